@@ -40,7 +40,8 @@ pub struct RunRecord {
     /// The user's action in scenario syntax; absent for a simulated event.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub act: Option<String>,
+    #[serde(rename = "act")]
+    pub action: Option<String>,
     /// The kind of a simulated event: `deliver` or `lose` (a message), `hold` (a message reaches a frozen
     /// server), `sync` (a disk write completes), `timeout` (a server's timer), `batch` (a server handles the
     /// requests that it has collected), `patience` (a client timeout) or `trouble` (a random fault).

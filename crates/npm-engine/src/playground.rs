@@ -7,7 +7,7 @@ use playback::{Opened, Playback, Remark};
 use scenario::link::ShareLink;
 use scenario::{Language, Run, Scenario, described};
 use serde::Serialize;
-use sim::{BranchId, NotActed, Time, Timeline};
+use sim::{ActionError, BranchId, Time, Timeline};
 
 /// A simulated cluster.
 #[derive(Clone, Debug)]
@@ -116,16 +116,16 @@ impl Playground {
     /// # Errors
     /// The text is invalid, or the action is impossible now. Nothing has changed then.
     pub fn act(&mut self, text: &str) -> Result<RunRecord, String> {
-        let acts =
-            scenario::acts(text, self.timeline.world()).map_err(|error| error.to_string())?;
+        let actions =
+            scenario::actions(text, self.timeline.world()).map_err(|error| error.to_string())?;
 
         let mut any_succeeded = false;
         let mut refusal = String::new();
-        for act in acts {
-            match self.timeline.act(act.clone()) {
+        for action in actions {
+            match self.timeline.act(action.clone()) {
                 Ok(()) => any_succeeded = true,
-                Err(NotActed::Refused(why)) => refusal = scenario::why_not(&why, self.language),
-                Err(NotActed::TooManyBranches) => {
+                Err(ActionError::Refused(why)) => refusal = scenario::why_not(&why, self.language),
+                Err(ActionError::TooManyBranches) => {
                     refusal = format!("there are {} branches already", Timeline::MAX_BRANCHES);
                 }
             }
@@ -324,6 +324,6 @@ impl Playground {
     /// True if the last record violated a property.
     #[must_use]
     pub fn broke(&self) -> bool {
-        !self.timeline.world().record().followed.violations.is_empty()
+        !self.timeline.world().record().consequences.violations.is_empty()
     }
 }

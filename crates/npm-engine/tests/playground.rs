@@ -21,7 +21,7 @@ fn a_cluster_is_made_acted_on_run_and_asked() {
     );
     let leader = leads(&playground).expect("somebody leads by now");
     let record = playground.act("put x 1").expect("it can be asked");
-    assert_eq!(record.act.as_deref(), Some("put x 1"));
+    assert_eq!(record.action.as_deref(), Some("put x 1"));
     assert_eq!(record.server.as_ref(), Some(&leader));
     let wanted = format!("{leader} has x = 1");
     assert_eq!(playground.run_until(6_000.0, Some(&wanted), 100_000), Ok(Reached::Fact));
@@ -119,8 +119,8 @@ fn what_is_wrong_says_what_was_expected_and_what_was_found() {
     assert!(wrong(&of("network loss", "5%\nat 1ms crash S1")).contains("in one line"));
     let mut playground = fresh();
     let before = playground.state();
-    for act in ["crash", "crash S9", "crash S1 S9", "fly", "", "restart S1"] {
-        assert!(!playground.act(act).expect_err(act).is_empty());
+    for action in ["crash", "crash S9", "crash S1 S9", "fly", "", "restart S1"] {
+        assert!(!playground.act(action).expect_err(action).is_empty());
     }
     for time in [-1.0, f64::NAN, f64::INFINITY, 1e12] {
         assert!(playground.seek(time).is_err(), "{time}");

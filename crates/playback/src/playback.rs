@@ -152,8 +152,8 @@ impl Playback {
             return log.trace.end();
         }
         let branch = self.timeline.branch();
-        let acts = branch.script().acts.last().map_or(Time::ZERO, |act| act.at);
-        branch.end().max(acts)
+        let actions = branch.script().actions.last().map_or(Time::ZERO, |action| action.at);
+        branch.end().max(actions)
     }
 
     /// The end of the scenario, or the farthest moment that was played if that is later.
@@ -169,8 +169,9 @@ impl Playback {
         let written = if self.lesson_is_left() { None } else { self.lesson.as_ref() };
         let end = written.map_or_else(
             || {
-                let waits = branch.script().acts.last().filter(|act| branch.end() < act.at);
-                waits.map_or(Time::ZERO, |act| act.at + Scenario::AFTERMATH)
+                let waits =
+                    branch.script().actions.last().filter(|action| branch.end() < action.at);
+                waits.map_or(Time::ZERO, |action| action.at + Scenario::AFTERMATH)
             },
             |lesson| lesson.scenario.end,
         );

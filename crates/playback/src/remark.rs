@@ -2,7 +2,7 @@
 
 use scenario::limits::MAX_RECORDS;
 use scenario::{Language, say};
-use sim::{ENGINE_VERSION, NotActed, Refusal, Timeline};
+use sim::{ActionError, ENGINE_VERSION, Refusal, Timeline};
 
 /// Something that the user should know about what they asked for.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,7 +21,7 @@ pub enum Remark {
     /// The servers of the scenario run a program of their own, which only `raft-lab` plays.
     HoldsProgram,
     /// The action was not possible.
-    NotActed(NotActed),
+    ActionFailed(ActionError),
 }
 
 impl Remark {
@@ -36,8 +36,8 @@ impl Remark {
             Self::TooFar => say!(language, "too-far", most = MAX_RECORDS),
             Self::Nowhere => String::new(),
             Self::HoldsProgram => say!(language, "holds-program").to_owned(),
-            Self::NotActed(NotActed::Refused(why)) => refusal(why, language),
-            Self::NotActed(NotActed::TooManyBranches) => {
+            Self::ActionFailed(ActionError::Refused(why)) => refusal(why, language),
+            Self::ActionFailed(ActionError::TooManyBranches) => {
                 say!(language, "too-many-branches", most = Timeline::MAX_BRANCHES)
             }
         }

@@ -18,7 +18,7 @@ pub(crate) fn text(world: &World, listings: &[Listing], language: Language) -> S
         add_listing(&mut lines, listing);
     }
 
-    for fired in &record.followed.rules {
+    for fired in &record.consequences.rules {
         if listings.iter().all(|listing| !listing.told.contains(fired)) {
             let explained = scenario::explain_in(record, fired, language);
             lines.push(format!(
@@ -27,7 +27,7 @@ pub(crate) fn text(world: &World, listings: &[Listing], language: Language) -> S
             ));
         }
     }
-    for violation in &record.followed.violations {
+    for violation in &record.consequences.violations {
         let sentence = scenario::explain_violation_in(world, record.number, violation, language);
         lines.push(format!("  VIOLATED {}: {sentence}", violation.property.id()));
     }

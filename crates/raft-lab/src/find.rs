@@ -13,7 +13,7 @@ use campaign::Campaign;
 use finding::Finding;
 use raft::{Rule, RuleSet};
 use scenario::Language;
-use sim::{Act, Property, Settings};
+use sim::{Action, Property, Settings};
 use sim_search::{Mix, Wanted};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
@@ -41,8 +41,8 @@ pub(crate) fn find(args: &Find) -> Result<ExitCode> {
 
     let has_edits = script
         .iter()
-        .flat_map(|script| &script.acts)
-        .any(|timed| matches!(timed.act, Act::Edit(_)));
+        .flat_map(|script| &script.actions)
+        .any(|timed| matches!(timed.action, Action::Edit(_)));
     if has_edits && args.at.is_none() {
         note!(
             "warning: the search ignores the actions of the run, including its edits; --at TIME keeps them"

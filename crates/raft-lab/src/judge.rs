@@ -68,10 +68,10 @@ fn text_warnings(
 /// The warnings about the actions, a line each. They are no failure.
 fn action_warnings(scenario: &Scenario, language: Language) -> Vec<String> {
     let mut lines = Vec::new();
-    for Warning { position, act, is_idle, why, .. } in scenario::warnings(scenario, language) {
-        let at = scenario::Moment::new(scenario.script.acts[position].at);
+    for Warning { position, action, is_idle, why, .. } in scenario::warnings(scenario, language) {
+        let at = scenario::Moment::new(scenario.script.actions[position].at);
         let effect = if is_idle { "no effect, " } else { "" };
-        lines.push(format!("at {at} {}: {effect}{why}", scenario::written(&act)));
+        lines.push(format!("at {at} {}: {effect}{why}", scenario::written(&action)));
     }
     lines
 }

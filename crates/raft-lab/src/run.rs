@@ -140,8 +140,8 @@ fn summary(
         }
     }
     text += &row("state", join([&report.sentence, &report.second_line()]));
-    for (label, acts) in &report.remedies {
-        text += &row("remedy", format!("{label}: {}", scenario_lines(acts, world).join("; ")));
+    for (label, actions) in &report.remedies {
+        text += &row("remedy", format!("{label}: {}", scenario_lines(actions, world).join("; ")));
     }
 
     text += &row("leader", leaders(state, world));

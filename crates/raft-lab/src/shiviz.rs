@@ -21,7 +21,7 @@ pub(crate) fn log(scenario: &Scenario) -> Result<String> {
     while run.step(&scenario.script, scenario.end).is_some() {
         check_limit(run.world())?;
         let record = run.world().record();
-        let Some(server) = record.followed.server.map(|server| server.to_string()) else {
+        let Some(server) = record.consequences.server.map(|server| server.to_string()) else {
             continue;
         };
 
@@ -34,7 +34,7 @@ pub(crate) fn log(scenario: &Scenario) -> Result<String> {
             }
         }
         *clock.entry(server.clone()).or_default() += 1;
-        for flight in &record.followed.sent {
+        for flight in &record.consequences.sent {
             sent.insert(flight.id, clock.clone());
         }
 

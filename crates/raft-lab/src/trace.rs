@@ -127,7 +127,7 @@ fn print_json(scenario: &Scenario, args: &Trace, line: Option<LineId>) -> Result
         let line = Line {
             record: RunRecord { log, ..described::last_record(world, language) },
             console: printed.iter().map(|line| &*line.value).collect(),
-            exception: world.record().followed.fault.as_ref().map(|fault| fault.says.as_str()),
+            exception: world.record().consequences.fault.as_ref().map(|fault| fault.says.as_str()),
             handlers: if args.algorithm {
                 Some(listings.iter().map(algorithm::json).collect())
             } else {
@@ -177,7 +177,7 @@ fn for_each_record(
 
 /// The last record's change to a server's log. `logs` holds each log as it was last printed, and is updated.
 fn log_change(world: &World, logs: &mut BTreeMap<NodeId, Log>) -> Option<LogChange> {
-    let server = world.server(world.record().followed.server?)?;
+    let server = world.server(world.record().consequences.server?)?;
     let previous = logs.entry(server.node().id()).or_default();
 
     let change = described::log_change(previous, server)?;

@@ -307,9 +307,9 @@ impl Scenes {
         let text = |text: &Text| text.read(self.store.language()).to_owned();
         let notes: Vec<_> = notes.map(|note| (note.moment.at, text(&note.text))).collect();
         // A note holds until the next action. From there to the next note, the events tell what happens.
-        let acts = &self.store.timeline().branch().script().acts;
+        let actions = &self.store.timeline().branch().script().actions;
         let holds =
-            |noted: Time, at: Time| !acts.iter().any(|timed| noted < timed.at && timed.at <= at);
+            |noted: Time, at: Time| !actions.iter().any(|timed| noted < timed.at && timed.at <= at);
         let is_noted = |at: Time| {
             notes
                 .iter()

@@ -113,7 +113,7 @@ fn address(scenario: &Scenario) -> String {
 
 fn events(store: &Store) -> Vec<Time> {
     let branch = store.timeline().branch();
-    let actions = branch.script().acts.iter().map(|action| action.at);
+    let actions = branch.script().actions.iter().map(|action| action.at);
     let changes = branch.history().changes().iter().map(|change| change.time);
     actions.chain(changes).filter(|time| *time <= store.timeline().now()).collect()
 }

@@ -65,7 +65,7 @@ pub use explain::sentences::{
     bounds, by_weight, explain_link_error, explain_named, explain_violation, headline,
     headline_of_program, mark, shown, verb, why_not,
 };
-pub use explain::sites::{describe_site_act, site_mark};
+pub use explain::sites::{describe_site_action, site_mark};
 pub use explain::{counts, described};
 pub use format::comments::with_comments;
 pub use format::complete::{Completion, complete};
@@ -117,12 +117,12 @@ pub use open::{OpenError, OpenedRun, Run, ends_address, is_task, open, open_buil
 pub use paste::{Doubt, NoTable, Pasted, TableReading, read as read_table};
 pub use syntax::encoding::decode;
 pub use syntax::error::{Correction, ParseError, Severity};
-pub use syntax::group::acts;
+pub use syntax::group::actions;
 pub use syntax::limits;
 pub use syntax::percent::{decoded, unescaped};
 pub use syntax::profile::{Figure, Profile, etcd_differences};
 pub use syntax::setting::{read as amount, say as say_amount};
 pub use syntax::value::span;
-pub use syntax::verb::{act, written};
+pub use syntax::verb::{parse_action, written};
 pub use syntax::words::distance;
 pub use view_option::ViewOption;

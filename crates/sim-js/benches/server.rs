@@ -3,7 +3,7 @@
 #![allow(clippy::float_arithmetic, reason = "a benchmark prints rates")]
 
 use raft::{NodeId, NodeSet};
-use sim::{ClientAct, Command, Own, Run, Script, Target, Time, TimedAction};
+use sim::{ClientAction, Command, Own, Run, Script, Target, Time, TimedAction};
 use sim_js::{OwnServer, SERVER};
 use std::time::Instant;
 
@@ -56,8 +56,8 @@ fn run(own: Option<Own>, commands: u64) -> (f64, u64) {
     script.settings.own = own;
     for at in (500..end).step_by(100) {
         let command = Command::Put { key: "x".into(), value: at.to_string() };
-        let act = ClientAct::ask(Target::Leader, command).into();
-        script.acts.push(TimedAction { at: Time::ms(at), after: 0, act });
+        let action = ClientAction::from_operation(Target::Leader, command).into();
+        script.actions.push(TimedAction { at: Time::ms(at), after: 0, action });
     }
     let mut run = Run::new(&script);
     let start = Instant::now();

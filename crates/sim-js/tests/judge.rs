@@ -2,7 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use scenario::Scenario;
-use sim::{Run, Script, ServerAct, Time, Timeline};
+use sim::{Run, Script, ServerAction, Time, Timeline};
 use sim_js::{
     COURSE, Judgement, Outcome, SERVER, Session, first_failure, judge, standalone_server,
 };
@@ -216,7 +216,7 @@ fn a_branch_from_the_past_is_the_run_that_its_script_gives() {
         let mut timeline = Timeline::new(session.script(&run("at 1s put x 1").script));
         timeline.seek(Time::ms(15_000));
         timeline.seek(Time::ms(9_000));
-        timeline.act(ServerAct::Crash(timeline.world().leader().unwrap())).unwrap();
+        timeline.act(ServerAction::Crash(timeline.world().leader().unwrap())).unwrap();
         timeline.seek(Time::ms(11_000));
         let fresh = Session::new(code).unwrap();
         let script = fresh.script(timeline.branch().script());

@@ -32,9 +32,9 @@ fn a_right_server_breaks_nothing_and_answers_as_raft_does() {
         let mut run = Run::new(&script);
         while let Some(record) = run.step(&script, Time::ms(4_000)) {
             events += 1;
-            assert_eq!(record.followed.fault, None, "seed {seed}, {}", record.time);
-            assert_eq!(record.followed.violations, [], "seed {seed}, {}", record.time);
-            assert_eq!(record.followed.deviation, None, "seed {seed}, {}", record.time);
+            assert_eq!(record.consequences.fault, None, "seed {seed}, {}", record.time);
+            assert_eq!(record.consequences.violations, [], "seed {seed}, {}", record.time);
+            assert_eq!(record.consequences.deviation, None, "seed {seed}, {}", record.time);
         }
         let world = run.world();
         let x = world.servers().iter().filter_map(|it| it.running()?.store().get("x"));
@@ -80,7 +80,7 @@ fn fault(from: &str, to: &str) -> Fault {
     let script = busy(7, server);
     let mut run = Run::new(&script);
     while let Some(record) = run.step(&script, Time::ms(4_000)) {
-        if let Some(fault) = &record.followed.fault {
+        if let Some(fault) = &record.consequences.fault {
             return fault.clone();
         }
     }
@@ -152,8 +152,8 @@ fn one_own_server_works_among_ours() {
         let script = Script { settings: Settings { servers: 5, ..settings }, ..script };
         let mut run = Run::new(&script);
         while let Some(record) = run.step(&script, Time::ms(3_000)) {
-            assert_eq!(record.followed.fault, None, "seed {seed}");
-            assert_eq!(record.followed.violations, [], "seed {seed}");
+            assert_eq!(record.consequences.fault, None, "seed {seed}");
+            assert_eq!(record.consequences.violations, [], "seed {seed}");
         }
     }
 }

@@ -9,7 +9,7 @@ use crate::walk::PLANTED;
 use common::{Dice, any, try_something};
 use raft::Rule;
 use sim::replay::{ServerStep, step_run};
-use sim::{Act, Run, Script, Settings, Span, Timeline};
+use sim::{Action, Run, Script, Settings, Span, Timeline};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
@@ -71,21 +71,21 @@ fn random_steps(level: Level, seed: u64) -> Vec<ServerStep> {
         Level::Extended => &["edit", "force-recovery"],
         Level::Broken => &[],
     };
-    let verbs: Vec<_> = Act::verbs().collect();
+    let verbs: Vec<_> = Action::verbs().collect();
     let dice = &mut Dice(seed);
     let mut timeline =
-        Timeline::new(Script { settings: settings(level, seed, dice), seed, acts: Vec::new() });
+        Timeline::new(Script { settings: settings(level, seed, dice), seed, actions: Vec::new() });
     for count in 0..120 {
         timeline.seek(timeline.now() + Span::ms(dice.one_of(&[1, 5, 20, 150])));
         let world = timeline.world();
-        let act = if count % 3 == 0 {
+        let action = if count % 3 == 0 {
             any(dice.one_of(&verbs), world, dice, count)
         } else {
             try_something(world, dice, count)
         };
-        let verb = verbs.iter().find(|verb| verb.number == act.apart().0).expect("a verb");
+        let verb = verbs.iter().find(|verb| verb.number == action.to_parts().0).expect("a verb");
         if !excluded.contains(&verb.name) {
-            timeline.act(act).ok();
+            timeline.act(action).ok();
         }
     }
 

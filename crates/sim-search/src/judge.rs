@@ -5,8 +5,8 @@ use crate::liveness::{Liveness, LivenessWatch};
 use crate::target::Target;
 use raft::RuleSet;
 use sim::{
-    Act, Amount, LinkAct, Property, Run, Script, ServerFault, SettingAct, Settings, Span, Time,
-    TimedAction, Violation, World,
+    Action, Amount, LinkAction, Property, Run, Script, ServerFault, SettingAction, Settings, Span,
+    Time, TimedAction, Violation, World,
 };
 
 /// The subject of a search.
@@ -112,7 +112,7 @@ impl Played {
         for _ in 0..self.max_records + extra_records {
             let record = run.step(script, end)?;
             self.records += 1;
-            if let Some(broken) = record.followed.violations.iter().find(is_wanted) {
+            if let Some(broken) = record.consequences.violations.iter().find(is_wanted) {
                 return Some((Failure::Broken(*broken), record.time));
             }
         }
@@ -162,7 +162,7 @@ impl Played {
         self.records += 1;
 
         for _ in 0..self.max_records + MAX_WAITING {
-            if liveness.is_none() && run.acts_done() == script.acts.len() {
+            if liveness.is_none() && run.actions_done() == script.actions.len() {
                 let world = run.world();
                 let watch = watch.get_or_insert_with(|| LivenessWatch::new(script, world));
                 liveness = watch.observe(world);
@@ -175,12 +175,12 @@ impl Played {
             let until = if liveness.is_some() { end } else { Time::NEVER };
             let record = run.step(script, until)?;
             self.records += 1;
-            if let Some(fault) = &record.followed.fault {
+            if let Some(fault) = &record.consequences.fault {
                 return if is_limit(fault) { None } else { Some((Failure::Stuck, record.time)) };
             }
 
             // A violation is a different failure, so this run does not count as stuck.
-            if !record.followed.violations.is_empty() {
+            if !record.consequences.violations.is_empty() {
                 break;
             }
         }
@@ -245,12 +245,12 @@ pub fn is_limit(fault: &sim::Fault) -> bool {
 
 /// The end of a run that shows a stall. The check itself plays on for much longer.
 pub(crate) fn stall_shown_at(script: &Script) -> Time {
-    script.acts.last().map_or(Time::ZERO, |timed| timed.at) + Span::ms(600)
+    script.actions.last().map_or(Time::ZERO, |timed| timed.at) + Span::ms(600)
 }
 
 /// The time at which all servers must agree.
 pub(crate) fn quiet_end(script: &Script) -> Time {
-    let last = script.acts.last().map_or(Time::ms(300), |timed| timed.at.max(Time::ms(300)));
+    let last = script.actions.last().map_or(Time::ms(300), |timed| timed.at.max(Time::ms(300)));
     last + Span(AGREEMENT_TIMEOUTS * script.settings.longest_timeout().0)
 }
 
@@ -258,22 +258,22 @@ pub(crate) fn quiet_end(script: &Script) -> Time {
 /// clock is fast, may disturb the others for ever (thesis §4.2.3). Where a rule is off, that is judged
 /// by comparison.
 pub(crate) fn must_agree(script: &Script) -> bool {
-    let is_promised = !keeps_all_rules(script) || !script.acts.iter().any(may_disturb_for_ever);
+    let is_promised = !keeps_all_rules(script) || !script.actions.iter().any(may_disturb_for_ever);
     script.settings.is_timely() && is_promised
 }
 
 /// True if a server may keep disrupting the cluster after this action.
 fn may_disturb_for_ever(timed: &TimedAction) -> bool {
-    match &timed.act {
-        Act::Member(_) | Act::Recovery(_) | Act::Edit(_) | Act::Clock(_) => true,
-        Act::Server(_)
-        | Act::Link(_)
-        | Act::Message(_)
-        | Act::Disk(_)
-        | Act::Client(_)
-        | Act::Caller(_)
-        | Act::Setting(_)
-        | Act::Trouble(_) => false,
+    match &timed.action {
+        Action::Member(_) | Action::Recovery(_) | Action::Edit(_) | Action::Clock(_) => true,
+        Action::Server(_)
+        | Action::Link(_)
+        | Action::Message(_)
+        | Action::Disk(_)
+        | Action::Client(_)
+        | Action::Caller(_)
+        | Action::Setting(_)
+        | Action::Trouble(_) => false,
     }
 }
 
@@ -281,7 +281,7 @@ fn may_disturb_for_ever(timed: &TimedAction) -> bool {
 /// leader has committed. False while a fault or manual mode holds the cluster back.
 pub(crate) fn is_stuck(world: &World) -> bool {
     // Healing is impossible exactly if no link has a fault.
-    let is_connected = world.allows(&LinkAct::Heal().into()).is_err();
+    let is_connected = world.allows(&LinkAction::Heal().into()).is_err();
     let mut faults = world.servers().iter().flat_map(ServerFault::of);
     let has_server_fault = faults.any(|fault| fault.stops_server() || fault.blocks_disk());
     let (random_faults, _) = world.trouble();
@@ -313,20 +313,20 @@ fn with_rules(script: &Script) -> Script {
     let mut script = script.clone();
     script.settings.own = None;
     script.settings.raft.off = RuleSet::NONE;
-    script.acts.retain(|timed| disabled_rules(&timed.act).is_none());
+    script.actions.retain(|timed| disabled_rules(&timed.action).is_none());
     script
 }
 
 /// True if the script runs the built-in Raft, and never disables a rule.
 fn keeps_all_rules(script: &Script) -> bool {
-    let mut switches = script.acts.iter().filter_map(|timed| disabled_rules(&timed.act));
+    let mut switches = script.actions.iter().filter_map(|timed| disabled_rules(&timed.action));
     let is_built_in = script.settings.own.is_none();
     is_built_in && script.settings.raft.off.is_empty() && switches.all(RuleSet::is_empty)
 }
 
 /// The rules that are off after this action, if it switches any.
-const fn disabled_rules(act: &Act) -> Option<RuleSet> {
-    let Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) = act else {
+const fn disabled_rules(action: &Action) -> Option<RuleSet> {
+    let Action::Setting(SettingAction::Set((_, Amount::Rules(off)))) = action else {
         return None;
     };
     Some(*off)

@@ -6,7 +6,10 @@
 
 use alloc::vec::Vec;
 use raft::{Index, Node, Term, Timer};
-use sim::{Act, DiskAct, LinkAct, Outcome, RoleKind, Script, Server, ServerAct, Span, Time, World};
+use sim::{
+    Action, DiskAction, LinkAction, Outcome, RoleKind, Script, Server, ServerAction, Span, Time,
+    World,
+};
 
 /// The number of election timeouts within which a leader must be stable.
 const ELECTION_TIMEOUTS: u64 = 60;
@@ -68,9 +71,9 @@ impl LivenessWatch {
     #[must_use]
     pub fn new(script: &Script, world: &World) -> Self {
         let record = world.record();
-        let is_write = matches!(record.act(), Some(Act::Client(sim::ClientAct::Put(..))));
+        let is_write = matches!(record.action(), Some(Action::Client(sim::ClientAction::Put(..))));
         let is_refused =
-            record.followed.settled.iter().any(|(_, outcome)| *outcome == Outcome::Refused);
+            record.consequences.settled.iter().any(|(_, outcome)| *outcome == Outcome::Refused);
 
         // A write that an idle leader refuses leaves no entry to wait for, so the cluster would look live. Its
         // position must still be committed.
@@ -208,17 +211,17 @@ pub(crate) fn is_idle(world: &World) -> bool {
 }
 
 /// True if the action can keep a cluster from working after its faults are healed.
-const fn is_lasting(act: &Act) -> bool {
-    match act {
-        Act::Member(_) | Act::Recovery(_) | Act::Edit(_) | Act::Trouble(_) => true,
-        Act::Server(act) => matches!(act, ServerAct::Wipe(_)),
-        Act::Disk(act) => !matches!(act, DiskAct::Becomes(..)),
-        Act::Link(_)
-        | Act::Message(_)
-        | Act::Clock(_)
-        | Act::Client(_)
-        | Act::Caller(_)
-        | Act::Setting(_) => false,
+const fn is_lasting(action: &Action) -> bool {
+    match action {
+        Action::Member(_) | Action::Recovery(_) | Action::Edit(_) | Action::Trouble(_) => true,
+        Action::Server(action) => matches!(action, ServerAction::Wipe(_)),
+        Action::Disk(action) => !matches!(action, DiskAction::SetState(..)),
+        Action::Link(_)
+        | Action::Message(_)
+        | Action::Clock(_)
+        | Action::Client(_)
+        | Action::Caller(_)
+        | Action::Setting(_) => false,
     }
 }
 
@@ -227,10 +230,10 @@ const fn is_lasting(act: &Act) -> bool {
 fn is_calm(script: &Script, world: &World) -> bool {
     world.settings().is_timely()
         && !world.settings().manual
-        && world.allows(&LinkAct::Heal().into()).is_err()
+        && world.allows(&LinkAction::Heal().into()).is_err()
         && running(world).count() >= world.all().majority()
         && running(world).all(sim::Server::is_healthy)
-        && !script.acts.iter().any(|timed| is_lasting(&timed.act))
+        && !script.actions.iter().any(|timed| is_lasting(&timed.action))
 }
 
 /// The time by which the messages and timers that began under earlier conditions are over.

@@ -62,7 +62,7 @@ impl Target {
         let counts = |violation: &&Violation| {
             wanted.map_or(!violation.property.is_of_time(), |wanted| wanted == violation.property)
         };
-        world.record().followed.violations.iter().find(counts).copied()
+        world.record().consequences.violations.iter().find(counts).copied()
     }
 
     /// True if a message can still bring the entry back: one in flight, or one that waits at a frozen server.
@@ -111,7 +111,7 @@ impl Target {
 
     /// True if the last record elected this server, with the log that it had at the question.
     fn has_just_won(&self, world: &World, id: NodeId) -> bool {
-        let Some(change) = world.record().followed.change else { return false };
+        let Some(change) = world.record().consequences.change else { return false };
         let Some(server) = world.server(id) else { return false };
         if change.server != id || change.to != RoleKind::Leader {
             return false;

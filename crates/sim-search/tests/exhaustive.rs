@@ -4,8 +4,8 @@
 
 use raft::{Index, LogPosition, Node, NodeId, Rule, RuleSet, Term};
 use sim::{
-    Act, ClientAct, DiskAct, DiskState, MessageAct, MessageId, Property, Run, Script, ServerAct,
-    Settings, SpanRange, Target, Time, Timeline, World,
+    Action, ClientAction, DiskAction, DiskState, MessageAction, MessageId, Property, Run, Script,
+    ServerAction, Settings, SpanRange, Target, Time, Timeline, World,
 };
 use sim_search::Bound::{Commands, Crashes, Duplicates, Heartbeats, Stalls, Terms, Timeouts};
 use sim_search::{
@@ -41,10 +41,10 @@ fn with_logs(logs: &[&[u8]], mut settings: Settings) -> Timeline {
 /// A run of three servers in automatic mode, with a command, a crash and messages in flight.
 fn moment(seed: u64, at: u64) -> Timeline {
     let settings = Settings { servers: 3, ..Settings::default() };
-    let mut timeline = Timeline::new(Script { settings, seed, acts: Vec::new() });
+    let mut timeline = Timeline::new(Script { settings, seed, actions: Vec::new() });
     timeline.seek(Time::ms(at));
-    _ = timeline.act(ClientAct::Put("y".into(), "1".into(), Target::Leader));
-    _ = timeline.act(ServerAct::Crash(id(1 + (seed % 3) as u8)));
+    _ = timeline.act(ClientAction::Put("y".into(), "1".into(), Target::Leader));
+    _ = timeline.act(ServerAction::Crash(id(1 + (seed % 3) as u8)));
     timeline.seek(Time::ms(at + seed % 12));
     timeline
 }
@@ -84,7 +84,7 @@ fn each_modelled_rule_has_a_short_counterexample_that_is_harmless_with_the_rule(
     ] {
         let Example { mut script, violation, .. } =
             found(search(&new(without(rule)), ANY, Plan::Rising));
-        assert_eq!(script.acts.len(), steps, "{rule}");
+        assert_eq!(script.actions.len(), steps, "{rule}");
         let first_violation = |script: &Script| {
             let mut run = Run::new(script);
             while run.step(script, Time::ms(100)).is_some() {}
@@ -229,22 +229,22 @@ fn roll(dice: &mut u64) -> u64 {
 }
 
 /// One of the actions that the model has, with the bound that limits it.
-fn random_step(world: &World, dice: u64) -> Option<(Option<Bound>, Vec<Act>)> {
+fn random_step(world: &World, dice: u64) -> Option<(Option<Bound>, Vec<Action>)> {
     let server = id(1 + (dice >> 8) as u8 % world.servers().len() as u8);
     let message = || world.messages().nth((dice >> 16) as usize % world.messages().count().max(1));
-    let put = |leader| ClientAct::Put("x".into(), "1".into(), Target::Server(leader));
+    let put = |leader| ClientAction::Put("x".into(), "1".into(), Target::Server(leader));
     Some(match dice % 24 {
-        0 | 1 => (Some(Timeouts), vec![ServerAct::ElectionTimeout(server).into()]),
-        2 => (Some(Heartbeats), vec![ServerAct::HeartbeatTimeout(server).into()]),
+        0 | 1 => (Some(Timeouts), vec![ServerAction::ElectionTimeout(server).into()]),
+        2 => (Some(Heartbeats), vec![ServerAction::HeartbeatTimeout(server).into()]),
         3 => (
             Some(Crashes),
-            vec![ServerAct::Crash(server).into(), ServerAct::Restart(server).into()],
+            vec![ServerAction::Crash(server).into(), ServerAction::Restart(server).into()],
         ),
         4 => (Some(Commands), vec![put(world.leader()?).into()]),
-        5 => (Some(Duplicates), vec![MessageAct::Duplicate(message()?.id).into()]),
-        6 => (Some(Stalls), vec![DiskAct::Becomes(server, DiskState::Stalled).into()]),
-        7 => (None, vec![DiskAct::Becomes(server, DiskState::Fine).into()]),
-        _ => (None, vec![MessageAct::Deliver(message()?.id).into()]),
+        5 => (Some(Duplicates), vec![MessageAction::Duplicate(message()?.id).into()]),
+        6 => (Some(Stalls), vec![DiskAction::SetState(server, DiskState::Stalled).into()]),
+        7 => (None, vec![DiskAction::SetState(server, DiskState::Fine).into()]),
+        _ => (None, vec![MessageAction::Deliver(message()?.id).into()]),
     })
 }
 
@@ -261,9 +261,9 @@ fn walks(timeline: &Timeline, within: Bounds, count: usize, dice: &mut u64) -> B
     for _ in 0..count {
         let (mut driver, mut left) = (start.clone(), within);
         for _ in 0..60 {
-            let Some((bound, acts)) = random_step(&driver.world, roll(dice)) else { continue };
+            let Some((bound, actions)) = random_step(&driver.world, roll(dice)) else { continue };
             let mut next = driver.clone();
-            if acts.into_iter().try_for_each(|act| next.step(act)).is_none() {
+            if actions.into_iter().try_for_each(|action| next.step(action)).is_none() {
                 continue;
             }
             let is_free = within[Timeouts] == 0 || terms(&next) != terms(&driver);
@@ -309,18 +309,18 @@ fn unusual_moment(dice: &mut u64) -> Timeline {
     (raft.eager_commit, raft.batch) = (one_in(4), if one_in(3) { 1 } else { raft.batch });
     settings.raft.leader_noop = !one_in(4);
     let mut timeline = new(settings);
-    _ = timeline.act(ServerAct::ElectionTimeout(id(1)));
+    _ = timeline.act(ServerAction::ElectionTimeout(id(1)));
     for _ in 0..6 + roll(dice) % 30 {
         let server = id(1 + (roll(dice) % 3) as u8);
-        let acts: Vec<Act> = match roll(dice) % 24 {
-            0 | 1 => vec![ServerAct::Transfer(server).into()],
-            2 => vec![ServerAct::Crash(server).into()],
-            3 => vec![ServerAct::Wipe(server).into()],
-            4 => vec![ServerAct::Pause(server).into()],
-            5 => vec![ClientAct::Get("x".into(), Target::Server(server)).into()],
+        let actions: Vec<Action> = match roll(dice) % 24 {
+            0 | 1 => vec![ServerAction::Transfer(server).into()],
+            2 => vec![ServerAction::Crash(server).into()],
+            3 => vec![ServerAction::Wipe(server).into()],
+            4 => vec![ServerAction::Pause(server).into()],
+            5 => vec![ClientAction::Get("x".into(), Target::Server(server)).into()],
             _ => random_step(timeline.world(), roll(dice)).map_or(Vec::new(), |it| it.1),
         };
-        acts.into_iter().for_each(|act| _ = timeline.act(act));
+        actions.into_iter().for_each(|action| _ = timeline.act(action));
     }
     timeline
 }
@@ -353,18 +353,18 @@ fn random_walks_from_unusual_moments_stay_within_what_the_search_reaches() {
 fn a_leader_can_abandon_its_transfer_without_a_bound_on_timeouts() {
     let mut driver = Driver::at(&new(without("has-entries"))).unwrap();
     let deliver =
-        |from, to| MessageAct::Deliver(MessageId { from: id(from), to: id(to), number: 0 });
-    let acts: [Act; 4] = [
-        ServerAct::ElectionTimeout(id(1)).into(),
+        |from, to| MessageAction::Deliver(MessageId { from: id(from), to: id(to), number: 0 });
+    let actions: [Action; 4] = [
+        ServerAction::ElectionTimeout(id(1)).into(),
         deliver(1, 2).into(),
         deliver(2, 1).into(),
-        ServerAct::Transfer(id(2)).into(),
+        ServerAction::Transfer(id(2)).into(),
     ];
-    acts.into_iter().for_each(|act| driver.step(act).unwrap());
+    actions.into_iter().for_each(|action| driver.step(action).unwrap());
     let mut timeline = Timeline::new(driver.witness.script);
     timeline.seek(Time::ms(4));
     let example = found(search(&timeline, ANY, Plan::Within(bounds(&[(Commands, 1)]))));
-    assert_eq!(example.script.acts[4].act, ServerAct::ElectionTimeout(id(1)).into());
+    assert_eq!(example.script.actions[4].action, ServerAction::ElectionTimeout(id(1)).into());
 }
 
 #[test]
@@ -372,7 +372,7 @@ fn an_entry_is_lost_and_a_server_elected_exactly_as_the_logs_allow() {
     let timeline = with_logs(&[&[1, 2], &[1, 2], &[1, 3]], without(""));
     let within = Plan::Within(bounds(&[(Terms, 1)]));
     let entry = |index, term| Goal::Loss(LogPosition { index: Index(index), term: Term(term) });
-    assert!(!found(search(&timeline, entry(2, 2), within)).script.acts.is_empty());
+    assert!(!found(search(&timeline, entry(2, 2), within)).script.actions.is_empty());
     assert!(matches!(search(&timeline, entry(1, 1), within).answer, Answer::NoneWithin(..)));
     for (rule, is_elected) in [("", false), ("up-to-date-log", true)] {
         let timeline = with_logs(&[&[1, 3], &[1, 3], &[1, 2]], without(rule));
@@ -439,7 +439,7 @@ fn unsupported_features_are_named() {
 
 /// The moments of a run in automatic mode just before its first violation.
 fn before_violation(settings: Settings, seed: u64) -> Vec<Timeline> {
-    let mut timeline = Timeline::new(Script { settings, seed, acts: Vec::new() });
+    let mut timeline = Timeline::new(Script { settings, seed, actions: Vec::new() });
     timeline.seek(Time::ms(400));
     let (record, _) = timeline.world().broken()[0];
     let earlier = |back| {
@@ -460,11 +460,11 @@ fn a_violation_that_follows_from_unfinished_writes_alone_is_found_without_a_step
             let mut run = Run::new(&script);
             while run
                 .step(&script, Time::ms(999))
-                .is_some_and(|it| it.followed.violations.is_empty())
+                .is_some_and(|it| it.consequences.violations.is_empty())
             {}
             // Every step is needed.
-            assert_eq!(Some(run.world().now()), script.acts.last().map(|it| it.at));
-            without_step += usize::from(script.acts.len() == 1);
+            assert_eq!(Some(run.world().now()), script.actions.last().map(|it| it.at));
+            without_step += usize::from(script.actions.len() == 1);
         }
     }
     assert!(0 < without_step);
@@ -473,10 +473,10 @@ fn a_violation_that_follows_from_unfinished_writes_alone_is_found_without_a_step
 #[test]
 fn the_recovery_may_elect_a_server_or_change_its_present_log() {
     let mut alone = new(Settings { servers: 1, ..without("") });
-    alone.act(DiskAct::Becomes(id(1), DiskState::Stalled)).unwrap();
-    alone.act(ServerAct::ElectionTimeout(id(1))).unwrap();
+    alone.act(DiskAction::SetState(id(1), DiskState::Stalled)).unwrap();
+    alone.act(ServerAction::ElectionTimeout(id(1))).unwrap();
     let report = search(&alone, Goal::Election(id(1)), Plan::Within(Bounds::default()));
-    assert_eq!(found(report).script.acts.len(), 3);
+    assert_eq!(found(report).script.actions.len(), 3);
 
     let mut settings = Settings { manual: false, ..without("") };
     settings.batch_wait = sim::Span::ms(50);
@@ -484,8 +484,8 @@ fn the_recovery_may_elect_a_server_or_change_its_present_log() {
     timeline.seek(Time::ms(600));
     let goal = Goal::Election(timeline.world().leader().unwrap());
     let again = Plan::Within(bounds(&[(Terms, 1), (Crashes, 1)]));
-    assert!(2 < found(search(&timeline, goal, again)).script.acts.len());
-    timeline.act(ClientAct::Put("x".into(), "1".into(), Target::Leader)).unwrap();
+    assert!(2 < found(search(&timeline, goal, again)).script.actions.len());
+    timeline.act(ClientAction::Put("x".into(), "1".into(), Target::Leader)).unwrap();
     timeline.seek(Time::ms(630));
     // Only a crash takes the batch out of its log again.
     found(search(&timeline, goal, again));
@@ -494,14 +494,14 @@ fn the_recovery_may_elect_a_server_or_change_its_present_log() {
 }
 
 /// A cluster whose leader S1 gets a command at 400 ms. The followers receive it at 410 ms, and a write takes 20 ms.
-fn writing(mut settings: Settings, faults: &[Act], ms: u64) -> Timeline {
+fn writing(mut settings: Settings, faults: &[Action], ms: u64) -> Timeline {
     (settings.manual, settings.disk_sync) = (false, SpanRange::ms(20, 20));
     settings.link.latency = SpanRange::ms(10, 10);
     let mut timeline = new(settings);
-    timeline.act(ServerAct::ElectionTimeout(id(1))).unwrap();
+    timeline.act(ServerAction::ElectionTimeout(id(1))).unwrap();
     timeline.seek(Time::ms(400));
-    faults.iter().for_each(|act| timeline.act(act.clone()).unwrap());
-    timeline.act(ClientAct::Put("x".into(), "1".into(), Target::Leader)).unwrap();
+    faults.iter().for_each(|action| timeline.act(action.clone()).unwrap());
+    timeline.act(ClientAction::Put("x".into(), "1".into(), Target::Leader)).unwrap();
     timeline.seek(Time::ms(ms));
     timeline
 }
@@ -516,21 +516,26 @@ fn first_answer(timeline: &Timeline, goal: Goal) -> Report {
 #[test]
 fn an_entry_that_is_not_on_a_majority_of_disks_is_lost_within_the_first_bounds() {
     let entry = Goal::Loss(LogPosition { index: Index(2), term: Term(1) });
-    let both = |act: fn(NodeId) -> Act| [act(id(2)), act(id(3))];
-    let stalled = both(|id| DiskAct::Becomes(id, DiskState::Stalled).into());
-    let full = both(|id| DiskAct::Becomes(id, DiskState::Full).into());
+    let both = |action: fn(NodeId) -> Action| [action(id(2)), action(id(3))];
+    let stalled = both(|id| DiskAction::SetState(id, DiskState::Stalled).into());
+    let full = both(|id| DiskAction::SetState(id, DiskState::Full).into());
     for (servers, faults, ms) in
         [(3, &[][..], 425), (5, &[], 425), (3, &stalled, 460), (3, &full, 460)]
     {
         let report = first_answer(&writing(Settings { servers, ..without("") }, faults, ms), entry);
         let crashes = report.bounds[Crashes];
         assert!(!report.is_shortest);
-        let acts = found(report).script.acts;
-        let count =
-            acts.iter().filter(|it| matches!(it.act, Act::Server(ServerAct::Crash(_)))).count();
-        assert!(0 < count && count <= crashes.into(), "{faults:?}: {acts:?}");
+        let actions = found(report).script.actions;
+        let count = actions
+            .iter()
+            .filter(|it| matches!(it.action, Action::Server(ServerAction::Crash(_))))
+            .count();
+        assert!(0 < count && count <= crashes.into(), "{faults:?}: {actions:?}");
     }
-    found(first_answer(&writing(without(""), &both(|id| ServerAct::Pause(id).into()), 460), entry));
+    found(first_answer(
+        &writing(without(""), &both(|id| ServerAction::Pause(id).into()), 460),
+        entry,
+    ));
     let on_disk = first_answer(&writing(without(""), &[], 435), entry);
     assert!(matches!(on_disk.answer, Answer::NoneWithin(..)), "{on_disk:?}");
     // Explicit bounds count every crash.

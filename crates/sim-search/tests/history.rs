@@ -2,7 +2,7 @@
 
 use raft::{NodeId, NodeSet, Rule, RuleSet};
 use sim::{
-    Act, ClientAct, LinkAct, ReadBy, RequestStatus, Run, Script, Settings, Target, Time,
+    Action, ClientAction, LinkAction, ReadBy, RequestStatus, Run, Script, Settings, Target, Time,
     TimedAction,
 };
 use sim_search::history::{Answer, Effect, Operation, Verdict, contradiction, judge, judge_all};
@@ -122,16 +122,16 @@ fn reader_at(off: RuleSet, (read, after): (Time, u32)) -> Run {
     let id = |number| NodeId::new(number).expect("a server's number");
     let group: NodeSet = [id(2), id(5)].into_iter().collect();
     let key = || "x".to_owned();
-    let acts: [(u64, Act); 4] = [
-        (350, ClientAct::Put(key(), "1".to_owned(), Target::Leader).into()),
-        (450, LinkAct::Partition(vec![group]).into()),
-        (800, ClientAct::Put(key(), "2".to_owned(), Target::Leader).into()),
-        (900, ClientAct::Read(key(), ReadBy::ReadIndex, Target::Server(id(5))).into()),
+    let actions: [(u64, Action); 4] = [
+        (350, ClientAction::Put(key(), "1".to_owned(), Target::Leader).into()),
+        (450, LinkAction::Partition(vec![group]).into()),
+        (800, ClientAction::Put(key(), "2".to_owned(), Target::Leader).into()),
+        (900, ClientAction::Read(key(), ReadBy::ReadIndex, Target::Server(id(5))).into()),
     ];
-    let cue = |(ms, act): (u64, Act)| TimedAction { at: Time::ms(ms), after: 0, act };
-    let mut acts = acts.map(cue);
-    (acts[3].at, acts[3].after) = (read, after);
-    let script = Script { seed: 4, settings, acts: acts.into() };
+    let cue = |(ms, action): (u64, Action)| TimedAction { at: Time::ms(ms), after: 0, action };
+    let mut actions = actions.map(cue);
+    (actions[3].at, actions[3].after) = (read, after);
+    let script = Script { seed: 4, settings, actions: actions.into() };
     let mut run = Run::new(&script);
     while run.step(&script, Time::ms(1_200)).is_some() {}
     run

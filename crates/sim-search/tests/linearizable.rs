@@ -5,8 +5,8 @@ use proptest::prelude::*;
 use proptest::test_runner::TestRunner;
 use raft::{Index, NodeId, RequestId};
 use sim::{
-    Act, CallerAct, ClientAct, ClientId, LinkAct, LinkSelector, ReadBy, Run, Script, ServerAct,
-    Span, Target, Time, TimedAction,
+    Action, CallerAction, ClientAction, ClientId, LinkAction, LinkSelector, ReadBy, Run, Script,
+    ServerAction, Span, Target, Time, TimedAction,
 };
 use sim_search::history::{Answer, Effect, Operation, Verdict, judge, judge_all};
 use std::cell::Cell;
@@ -17,32 +17,32 @@ fn server() -> impl Strategy<Value = NodeId> {
     (1..=3_u8).prop_map(|number| NodeId::new(number).unwrap())
 }
 
-fn request() -> impl Strategy<Value = ClientAct> {
+fn request() -> impl Strategy<Value = ClientAction> {
     let target = prop_oneof![3 => Just(Target::Leader), 1 => server().prop_map(Target::Server)];
     ("[xy]", "[12]", "[12]", target).prop_flat_map(|(key, value, other, to)| {
         prop::sample::select(vec![
-            ClientAct::Put(key.clone(), value.clone(), to),
-            ClientAct::Append(key.clone(), value.clone(), to),
-            ClientAct::CompareAndSet(key.clone(), other, value.clone(), to),
-            ClientAct::Get(key.clone(), to),
-            ClientAct::Delete(key.clone(), to),
-            ClientAct::Read(key.clone(), ReadBy::ReadIndex, to),
-            ClientAct::Read(key, ReadBy::Lease, to),
-            ClientAct::Push(value, to),
-            ClientAct::Query(Index(1), Index(3), to),
+            ClientAction::Put(key.clone(), value.clone(), to),
+            ClientAction::Append(key.clone(), value.clone(), to),
+            ClientAction::CompareAndSet(key.clone(), other, value.clone(), to),
+            ClientAction::Get(key.clone(), to),
+            ClientAction::Delete(key.clone(), to),
+            ClientAction::Read(key.clone(), ReadBy::ReadIndex, to),
+            ClientAction::Read(key, ReadBy::Lease, to),
+            ClientAction::Push(value, to),
+            ClientAction::Query(Index(1), Index(3), to),
         ])
     })
 }
 
-fn action() -> impl Strategy<Value = Act> {
+fn action() -> impl Strategy<Value = Action> {
     prop_oneof![
-        8 => request().prop_map(Act::from),
-        4 => request().prop_map(|it| CallerAct::As(ClientId::new(2).unwrap(), it).into()),
-        2 => (1..10_u64).prop_map(|id| CallerAct::Retry(RequestId(id), Target::Leader).into()),
-        1 => server().prop_map(|id| ServerAct::Crash(id).into()),
-        2 => server().prop_map(|id| ServerAct::Restart(id).into()),
-        1 => server().prop_map(|id| LinkAct::Cut(LinkSelector::around(id)).into()),
-        2 => Just(LinkAct::Heal().into()),
+        8 => request().prop_map(Action::from),
+        4 => request().prop_map(|it| CallerAction::As(ClientId::new(2).unwrap(), it).into()),
+        2 => (1..10_u64).prop_map(|id| CallerAction::Retry(RequestId(id), Target::Leader).into()),
+        1 => server().prop_map(|id| ServerAction::Crash(id).into()),
+        2 => server().prop_map(|id| ServerAction::Restart(id).into()),
+        1 => server().prop_map(|id| LinkAction::Cut(LinkSelector::around(id)).into()),
+        2 => Just(LinkAction::Heal().into()),
     ]
 }
 
@@ -58,9 +58,9 @@ fn every_history_of_a_correct_cluster_is_linearizable() {
         (settings.clients.sessions, settings.clients.retries) = (sessions, retries);
         settings.clients.timeout = Span::ms(150);
         let mut at = Time::ms(300);
-        for (gap, act) in actions {
+        for (gap, action) in actions {
             at = at + Span::ms(gap);
-            script.acts.push(TimedAction { at, after: 0, act });
+            script.actions.push(TimedAction { at, after: 0, action });
         }
         let mut run = Run::new(&script);
         while run.step(&script, at + Span::ms(500)).is_some() {}
@@ -98,10 +98,15 @@ fn reads_that_overlap_writes_need_no_search() {
             script.settings.raft.stickiness = true;
             for round in 0..400 {
                 let at = Time::ms(1_000 + 5 * round);
-                let put = ClientAct::Put("x".into(), (round % values).to_string(), Target::Leader);
-                let read = ClientAct::Read("x".into(), by, Target::Leader);
-                script.acts.push(TimedAction { at, after: 0, act: put.into() });
-                script.acts.push(TimedAction { at: at + Span::ms(2), after: 0, act: read.into() });
+                let put =
+                    ClientAction::Put("x".into(), (round % values).to_string(), Target::Leader);
+                let read = ClientAction::Read("x".into(), by, Target::Leader);
+                script.actions.push(TimedAction { at, after: 0, action: put.into() });
+                script.actions.push(TimedAction {
+                    at: at + Span::ms(2),
+                    after: 0,
+                    action: read.into(),
+                });
             }
 
             let mut run = Run::new(&script);

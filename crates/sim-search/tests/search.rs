@@ -1,7 +1,7 @@
 //! Searches that end soon.
 
 use raft::{Rule, RuleSet};
-use sim::{Act, ClientAct, RoleKind, Run, Script, Settings, Span, Target, Time, TimedAction};
+use sim::{Action, ClientAction, RoleKind, Run, Script, Settings, Span, Target, Time, TimedAction};
 use sim_search::{Fault, Found, Mix, Search, Share, Wanted};
 
 fn without(id: &str) -> Wanted {
@@ -37,7 +37,7 @@ fn a_rule_that_is_off_breaks_what_it_is_there_for() {
         ("drops-log", 6),
     ] {
         let found = shortest(without(id), 20, 50_000).unwrap_or_else(|| panic!("{id}: nothing"));
-        assert!(found.script.acts.len() <= most, "{id}: {:?}", found.script.acts);
+        assert!(found.script.actions.len() <= most, "{id}: {:?}", found.script.actions);
         let property = found.failure.property().expect("a property breaks");
         let breaks = |off: RuleSet| {
             let mut script = found.script.clone();
@@ -73,7 +73,7 @@ fn a_rule_that_is_passed_over_in_silence_is_counted() {
         let mut run = Run::new(script);
         while run.step(script, *at).is_some() {}
         let off = script.settings.raft.off.iter().next().expect("a rule is off");
-        assert!(0 < run.world().firing(off).missed, "{id}: {:?}", script.acts);
+        assert!(0 < run.world().firing(off).missed, "{id}: {:?}", script.actions);
     }
 }
 
@@ -91,12 +91,12 @@ fn without_the_found_fault_the_servers_of_a_cluster_that_hangs_agree() {
         let (members, commit) =
             (leader.node().configuration().0.members(), leader.node().commit_index());
         for server in run.world().servers() {
-            assert_ne!(server.standing(), RoleKind::Down, "{id}: {:?}", script.acts);
+            assert_ne!(server.standing(), RoleKind::Down, "{id}: {:?}", script.actions);
             let is_member = members.contains(server.node().id());
             assert!(
                 !is_member || server.node().commit_index() == commit,
                 "{id}: {:?}",
-                script.acts
+                script.actions
             );
         }
     }
@@ -153,10 +153,10 @@ fn every_rule_decides_in_some_cluster_of_a_search() {
 /// A run goes on from a moment: what was before it stays, and the found actions are after it.
 #[test]
 fn a_search_goes_on_from_a_moment_of_a_run() {
-    let write = ClientAct::Put("x".into(), "1".into(), Target::Leader);
-    let before = TimedAction { at: Time::ms(300), after: 0, act: write.clone().into() };
-    let later = TimedAction { at: Time::ms(900), after: 0, act: write.into() };
-    let script = Script { seed: 5, acts: vec![before.clone(), later], ..Script::default() };
+    let write = ClientAction::Put("x".into(), "1".into(), Target::Leader);
+    let before = TimedAction { at: Time::ms(300), after: 0, action: write.clone().into() };
+    let later = TimedAction { at: Time::ms(900), after: 0, action: write.into() };
+    let script = Script { seed: 5, actions: vec![before.clone(), later], ..Script::default() };
     let (wanted, at) = (without("up-to-date-log"), Time::ms(500));
     let mut search = Search::after(wanted, script.clone(), at, 7).expect("nothing broke");
     while search.shortest().is_none() {
@@ -164,9 +164,9 @@ fn a_search_goes_on_from_a_moment_of_a_run() {
     }
     search.advance(500_000);
     let found = search.shortest().expect("it is there").script.clone();
-    assert_eq!((found.seed, &found.settings, &found.acts[0]), (5, &script.settings, &before));
-    assert!(found.acts[1..].iter().all(|cue| at <= cue.at), "{:?}", found.acts);
-    assert!(matches!(found.acts[1].act, Act::Setting(_)), "the rule is off from then on");
+    assert_eq!((found.seed, &found.settings, &found.actions[0]), (5, &script.settings, &before));
+    assert!(found.actions[1..].iter().all(|cue| at <= cue.at), "{:?}", found.actions);
+    assert!(matches!(found.actions[1].action, Action::Setting(_)), "the rule is off from then on");
 }
 
 /// Nobody looks for a run that breaks in one that has broken.
@@ -182,7 +182,9 @@ fn nothing_goes_on_from_a_moment_after_a_violation() {
 fn only_what_may_go_wrong_does() {
     let mut wanted = without("up-to-date-log");
     let breaks = |wanted: Wanted| shortest(wanted, 20, 50_000).expect("a run that breaks");
-    let cuts = |found: &Found| found.script.acts.iter().any(|cue| matches!(cue.act, Act::Link(_)));
+    let cuts = |found: &Found| {
+        found.script.actions.iter().any(|cue| matches!(cue.action, Action::Link(_)))
+    };
     for fault in Fault::ALL {
         wanted.mix = wanted.mix.with(fault, Share::Never);
     }

@@ -39,7 +39,7 @@ fn servers_converge_and_reads_are_linearizable_from_every_start_that_can_occur()
         let rows = rows(dice);
         let start = InitialLogs::from_rows(&rows).expect("it fits");
         let settings = Settings { servers: rows.len() as u8, start, ..Settings::default() };
-        let mut script = Script { settings, seed, acts: Vec::new() };
+        let mut script = Script { settings, seed, actions: Vec::new() };
         let timeline = Timeline::new(script.clone());
         let occurrence = Question::of(&timeline).expect("a table").occurrence();
         if !matches!(occurrence, Occurrence::Possible(_)) {
@@ -57,7 +57,7 @@ fn servers_converge_and_reads_are_linearizable_from_every_start_that_can_occur()
         }
         let get = || ask(Target::Leader, Command::Get { key: "x".into() });
         let write = ask(Target::Leader, put("x", "new"));
-        script.acts = vec![act(2_000, get()), act(2_100, write), act(2_200, get())];
+        script.actions = vec![act(2_000, get()), act(2_100, write), act(2_200, get())];
         let run = play(&script, Time::ms(3_000));
         assert_eq!(run.world().commands_acknowledged(), 3, "{rows:?}");
         assert_eq!(run.world().broken(), [], "{rows:?}");

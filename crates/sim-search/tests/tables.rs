@@ -7,7 +7,8 @@ use common::{Dice, do_something, play, server};
 use raft::Index;
 use sim::table::Logs;
 use sim::{
-    Act, DiskAct, InitialLogs, InitialRow, Script, ServerAct, Settings, Time, Timeline, World,
+    Action, DiskAction, InitialLogs, InitialRow, Script, ServerAction, Settings, Time, Timeline,
+    World,
 };
 use sim_search::{Fate, Occurrence, Question, Unsupported, Witness};
 use std::collections::BTreeSet;
@@ -114,7 +115,7 @@ fn table_of(world: &World) -> Table {
 
 /// The world at the end of a witness, played from its script alone.
 fn replayed(witness: &Witness) -> World {
-    let end = witness.script.acts.last().map_or(Time::ZERO, |it| it.at);
+    let end = witness.script.actions.last().map_or(Time::ZERO, |it| it.at);
     let world = play(&witness.script, end).world().clone();
     assert!(world.broken().is_empty(), "{:?}", world.broken());
     world
@@ -350,12 +351,12 @@ fn random_runs_are_never_impossible_and_keep_what_is_called_safe() {
         let (dice, servers) = (&mut Dice(seed), [3, 4, 5, 7][seed as usize % 4]);
         let mut settings = Settings { servers, ..Settings::default() };
         settings.raft.leader_noop = seed % 3 != 0;
-        let mut timeline = Timeline::new(Script { settings, seed, acts: Vec::new() });
+        let mut timeline = Timeline::new(Script { settings, seed, actions: Vec::new() });
         let mut safe = BTreeSet::new();
         for count in 0..60 {
             timeline.seek(Time(timeline.now().0 + dice.one_of(&[300, 9_000, 120_000])));
-            let act = do_something(timeline.world(), dice, count);
-            timeline.act(act).unwrap();
+            let action = do_something(timeline.world(), dice, count);
+            timeline.act(action).unwrap();
             let Some(question) = Question::of(&timeline).ok().filter(|it| it.doubt().is_none())
             else {
                 break;
@@ -391,15 +392,16 @@ fn nothing_uncommitted_is_called_safe_while_a_leader_may_exist() {
     let mut timeline = starting_with(&vec![vec![1], vec![1], vec![]]);
     let fate = |timeline: &Timeline| Question::of(timeline).unwrap().fate(server(1), 1);
     assert_eq!(fate(&timeline), Fate::Safe);
-    timeline.act(ServerAct::ElectionTimeout(server(3))).unwrap();
+    timeline.act(ServerAction::ElectionTimeout(server(3))).unwrap();
     assert_eq!(fate(&timeline), Fate::Unknown);
     timeline.seek(Time::ms(2_000));
     assert_eq!(fate(&timeline), Fate::Committed);
-    for damage in
-        [Act::from(ServerAct::Wipe(server(2))), DiskAct::Corrupt(server(2), Index(1)).into()]
-    {
+    for damage in [
+        Action::from(ServerAction::Wipe(server(2))),
+        DiskAction::Corrupt(server(2), Index(1)).into(),
+    ] {
         let mut damaged = timeline.clone();
-        damaged.act(ServerAct::Crash(server(2))).unwrap();
+        damaged.act(ServerAction::Crash(server(2))).unwrap();
         damaged.act(damage).unwrap();
         assert_eq!(Question::of(&damaged).unwrap().doubt(), Some(Unsupported::DamagedDisk));
         assert!(!Question::of(&damaged).unwrap().knows_votes());

@@ -2,7 +2,7 @@
 
 #![allow(clippy::float_arithmetic, reason = "a benchmark prints rates")]
 
-use sim::{ClientAct, Command, Run, Script, Target, Time, TimedAction};
+use sim::{ClientAction, Command, Run, Script, Target, Time, TimedAction};
 use std::time::Instant;
 
 fn main() {
@@ -21,8 +21,8 @@ fn script(interval_ms: u64) -> Script {
     while interval_ms != 0 && at < END_MS {
         let key = "x".into();
         let command = Command::Put { key, value: at.to_string() };
-        let act = ClientAct::ask(Target::Leader, command).into();
-        script.acts.push(TimedAction { at: Time::ms(at), after: 0, act });
+        let action = ClientAction::from_operation(Target::Leader, command).into();
+        script.actions.push(TimedAction { at: Time::ms(at), after: 0, action });
         at += interval_ms;
     }
     script

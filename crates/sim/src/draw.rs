@@ -15,7 +15,7 @@ pub enum Purpose {
     /// The duration of a server's n-th disk sync.
     DiskSync,
     /// The actions of a random user.
-    Act,
+    Action,
     /// The extra latency of the n-th message on a link.
     Tail,
     /// The duplication of the n-th message on a link.
@@ -139,7 +139,7 @@ mod tests {
     #[test]
     fn a_share_is_what_wider_numbers_say() {
         let draws = Draws::new(3);
-        let word = |count| draws.word(Purpose::Act, 0, count);
+        let word = |count| draws.word(Purpose::Action, 0, count);
         let edges = [0, 1, 0xffff_ffff, 1 << 32, u64::MAX - 1, u64::MAX];
         let drawn = (0..1_000).flat_map(|count| [(word(count), word(count) >> (count % 64))]);
         for (word, whole) in

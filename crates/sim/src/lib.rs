@@ -17,9 +17,9 @@
 //! assert_eq!(timeline.world().leader(), Some(first));
 //! ```
 //!
-//! [`World::step`] is the entry point: it performs an [`WorldInput`], and returns a [`Record`] of the consequences.
+//! [`World::step`] is the entry point: it performs an [`Action`], and returns a [`Record`] of the consequences.
 //! A [`Script`] holds the seed, the settings and the user's actions; a [`Timeline`] plays it, and seeks in it.
-//! [`Script::settings`] has the number of servers, [`ClientAct::Put`] sends a write, and [`World::broken`] lists the
+//! [`Script::settings`] has the number of servers, [`ClientAction::Put`] sends a write, and [`World::broken`] lists the
 //! violations so far.
 //!
 //! # Layout
@@ -40,7 +40,7 @@
 //!
 //! - A script gives the same records in every build (`tests/parity.rs`, and
 //!   `web/tests/release/parity.test.mjs` for wasm).
-//! - Adding an action does not change unrelated random values (`an_added_act_draws_nothing_anew`).
+//! - Adding an action does not change unrelated random values (`an_added_action_draws_nothing_anew`).
 //! - The check of each safety property agrees with an oracle that reads
 //!   only the servers' states (`tests/suite/second_judge.rs`).
 //! - With all rules enabled, random faults never violate a checked property
@@ -84,10 +84,11 @@ mod time;
 pub use act::action::WorldInput;
 pub use act::event::Event;
 pub use act::setting::set;
-pub use act::site::{ServerVerb, SiteAct, SiteFold, SiteLinks, crossing_links};
+pub use act::site::{ServerVerb, SiteAction, SiteFold, SiteLinks, crossing_links};
 pub use act::{
-    Act, CallerAct, ClientAct, ClockAct, DiskAct, Kind, Leaves, LinkAct, MemberAct, MessageAct,
-    Prior, ServerAct, SettingAct, Several, TroubleAct, Value, Verb, Which,
+    Action, CallerAction, ClientAction, ClockAction, DiskAction, LikelyServer, LinkAction,
+    MemberAction, MessageAction, OperandKind, OperandValue, Prior, ServerAction, SettingAction,
+    Several, StateAfter, TroubleAct, Verb,
 };
 pub use check::properties::SentVote;
 pub use check::properties::monitor::Monitor;
@@ -126,12 +127,12 @@ pub use play::role::{FOLLOWER, LEADER, roles};
 pub use play::run::{Run, Script, TimedAction};
 pub use play::schedule::Schedule;
 pub use play::site_folds::site_folds;
-pub use play::timeline::{NotActed, Timeline};
+pub use play::timeline::{ActionError, Timeline};
 pub use play::working_leader::WorkingLeader;
 pub use play::world::{Firing, World};
 pub use program::{Deviation, Fault, Memory, Note, Own, Program, ProgramOut};
 pub use records::digest::Digest;
-pub use records::history::{History, Lead, LeftOut};
+pub use records::history::{History, Lead, SkippedAction};
 pub use records::mark::{Mark, MarkKind, Marker, is_routine};
 pub use records::record::Record;
 pub use records::transition::{Transition, TransitionCount, Transitions, Trigger, diagram_role};

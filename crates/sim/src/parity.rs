@@ -4,7 +4,10 @@
 //! The first twenty were written down action by action, and stay as they are. The others are drawn from the
 //! rows. A new verb or setting needs new runs at the end, which `tests/parity.rs` asks for.
 
-use crate::act::{Act, ClientAct, Kind, LinkAct, MessageAct, ServerAct, Several, Value, Which};
+use crate::act::{
+    Action, ClientAction, LikelyServer, LinkAction, MessageAction, OperandKind, OperandValue,
+    ServerAction, Several,
+};
 use crate::client::request::{ClientId, Target};
 use crate::cluster::edit::{Edit, EditTarget, Field};
 use crate::cluster::recovery::{Recovery, RecoveryStyle};
@@ -63,7 +66,7 @@ const PROCEDURE_MECHANISMS: [(&str, Amount); 3] = [
     ("raft strict-reconfig", Amount::Switch(true)),
 ];
 const VARIANTS: [&str; 3] = ["raft early-step-down", "raft ignore-stale", "raft early-vote"];
-const ACTS: u64 = 100;
+const ACTIONS: u64 = 100;
 
 /// The digest at [`END`] of the run of this seed.
 #[must_use]
@@ -86,21 +89,21 @@ fn play(script: &Script) -> Run {
 /// one.
 fn script(seed: u64) -> Script {
     let settings = if seed <= WRITTEN { settings(seed) } else { any_settings(seed) };
-    let mut script = Script { settings, seed, acts: Vec::new() };
+    let mut script = Script { settings, seed, actions: Vec::new() };
     let mut run = Run::new(&script);
-    for count in 0..ACTS {
-        let draw = |what| Draws::new(seed).word(Purpose::Act, what, count);
-        let time = Time(END.0 * count / ACTS + draw(0) % 10_000);
+    for count in 0..ACTIONS {
+        let draw = |what| Draws::new(seed).word(Purpose::Action, what, count);
+        let time = Time(END.0 * count / ACTIONS + draw(0) % 10_000);
         while run.step(&script, time).is_some() {}
         if draw(1).is_multiple_of(4) {
             run.step(&script, END);
         }
-        let act = if seed > LONG_RUNNING {
+        let action = if seed > LONG_RUNNING {
             let position = count.checked_sub(90);
             match position.and_then(|position| named(&PROCEDURE_MECHANISMS).nth(position as usize))
             {
                 Some((setting, _)) => crate::set(setting.name, setting.default),
-                None => any_act(run.world(), count, draw),
+                None => any_action(run.world(), count, draw),
             }
         } else if seed <= WRITTEN || seed > STRICT {
             Some(act(run.world(), count, draw))
@@ -112,31 +115,31 @@ fn script(seed: u64) -> Script {
                 .and_then(|position| named(&REAL_MECHANISMS).nth(position as usize))
             {
                 Some((setting, _)) => crate::set(setting.name, setting.default),
-                None => any_act(run.world(), count, draw),
+                None => any_action(run.world(), count, draw),
             }
         } else if UNEDITED < seed && count % 2 == 0 {
-            any_edit(run.world(), draw(0)).map(Act::Edit)
+            any_edit(run.world(), draw(0)).map(Action::Edit)
         } else if UNFORCED < seed && (count % 20 == 14 || count % 20 == 15) {
             let server = run.world().all().iter().last().unwrap_or(FIRST);
             let recovery = Recovery { server, style: RecoveryStyle::ALL[place(seed, 2)] };
             Some(if count % 20 == 14 {
-                ServerAct::Crash(server).into()
+                ServerAction::Crash(server).into()
             } else {
-                Act::Recovery(recovery)
+                Action::Recovery(recovery)
             })
         } else if AUTOMATIC < seed && count % 30 == 29 {
-            Act::set_manual(!run.world().settings().manual)
+            Action::set_manual(!run.world().settings().manual)
         } else if AUTOMATIC < seed && count == 70 {
             crate::set("raft leader-noop", Amount::Switch(true))
         } else if UNVARIED < seed && (71..74).contains(&count) {
             crate::set(VARIANTS[count as usize - 71], Amount::Switch(false))
         } else {
-            any_act(run.world(), count, draw)
+            any_action(run.world(), count, draw)
         };
-        let Some(act) = act else { continue };
-        if run.world().allows(&act).is_ok() {
+        let Some(action) = action else { continue };
+        if run.world().allows(&action).is_ok() {
             let (at, after) = run.moment();
-            script.acts.push(TimedAction { at, after, act });
+            script.actions.push(TimedAction { at, after, action });
             run.step(&script, at);
         }
     }
@@ -184,30 +187,30 @@ fn settings(seed: u64) -> Settings {
     }
 }
 
-fn act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Act {
+fn act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Action {
     let servers = world.settings().servers;
     let one_of = |all: NodeSet, which: u64| all.iter().nth(place(which, all.len()));
     let server = one_of(world.settings().all(), draw(2)).unwrap_or(FIRST);
     let target = if draw(3).is_multiple_of(3) { Target::Server(server) } else { Target::Leader };
     let key = (draw(4) % 5).to_string();
     match draw(5) % 16 {
-        0 => ServerAct::Crash(server).into(),
-        1 | 2 => ServerAct::Restart(server).into(),
+        0 => ServerAction::Crash(server).into(),
+        1 | 2 => ServerAction::Restart(server).into(),
         3 => {
             let group = (draw(6) % (1 << servers)) << 1;
-            LinkAct::Partition(NodeSet::from_bits(group).into_iter().collect()).into()
+            LinkAction::Partition(NodeSet::from_bits(group).into_iter().collect()).into()
         }
-        4 => LinkAct::Heal().into(),
-        5 => ServerAct::ElectionTimeout(server).into(),
-        6 => ServerAct::HeartbeatTimeout(world.leader().unwrap_or(server)).into(),
+        4 => LinkAction::Heal().into(),
+        5 => ServerAction::ElectionTimeout(server).into(),
+        6 => ServerAction::HeartbeatTimeout(world.leader().unwrap_or(server)).into(),
         7 | 8 => {
             let position = place(draw(7), world.messages().count());
             let flight = world.messages().nth(position);
-            flight.map_or(LinkAct::Heal().into(), |flight| MessageAct::Drop(flight.id).into())
+            flight.map_or(LinkAction::Heal().into(), |flight| MessageAction::Drop(flight.id).into())
         }
-        9 => ClientAct::Delete(key, target).into(),
-        10 | 11 => ClientAct::Get(key, target).into(),
-        _ => ClientAct::Put(key, count.to_string(), target).into(),
+        9 => ClientAction::Delete(key, target).into(),
+        10 | 11 => ClientAction::Get(key, target).into(),
+        _ => ClientAction::Put(key, count.to_string(), target).into(),
     }
 }
 
@@ -243,7 +246,7 @@ fn named(amounts: &[(&'static str, Amount)]) -> impl Iterator<Item = (&'static S
 
 /// Settings of which about every third is not as usual.
 fn any_settings(seed: u64) -> Settings {
-    let draw = |what| Draws::new(seed).word(Purpose::Act, what, ACTS);
+    let draw = |what| Draws::new(seed).word(Purpose::Action, what, ACTIONS);
     let mut settings = Settings { revision: 0, ..Settings::default() };
     for setting in drawn_settings() {
         let number = u64::from(setting.number);
@@ -319,79 +322,85 @@ fn any_amount(bounds: Bounds, draw: u64) -> Amount {
 }
 
 /// A random action of any verb, with random operands.
-fn any_act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Act> {
+fn any_action(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Action> {
     let servers = world.all();
     let server = servers.iter().nth(place(draw(2), servers.len()))?;
-    let value = |kind: &Kind| {
+    let value = |kind: &OperandKind| {
         Some(match kind {
-            Kind::Server(Which::New) if draw(18).is_multiple_of(2) => {
-                Value::Server(NodeId::new(servers.len() as u8 + 1)?)
+            OperandKind::Server(LikelyServer::New) if draw(18).is_multiple_of(2) => {
+                OperandValue::Server(NodeId::new(servers.len() as u8 + 1)?)
             }
-            Kind::Server(_) => Value::Server(server),
-            Kind::Message => {
-                Value::Message(world.messages().nth(place(draw(7), world.messages().count()))?.id)
-            }
-            Kind::Groups => {
+            OperandKind::Server(_) => OperandValue::Server(server),
+            OperandKind::Message => OperandValue::Message(
+                world.messages().nth(place(draw(7), world.messages().count()))?.id,
+            ),
+            OperandKind::Groups => {
                 let group = (draw(6) % (1 << servers.len())) << 1;
-                Value::Groups(NodeSet::from_bits(group).into_iter().collect())
+                OperandValue::Groups(NodeSet::from_bits(group).into_iter().collect())
             }
-            Kind::Members => {
+            OperandKind::Members => {
                 let all = servers.bits();
                 let listen = NodeSet::from_bits(all & draw(19) & draw(6)).unwrap_or_default();
                 let vote = NodeSet::from_bits(all & draw(19) & !draw(6)).unwrap_or_default();
                 let groups = [vote, listen];
-                Value::Groups(groups.into_iter().filter(|group| !group.is_empty()).collect())
+                OperandValue::Groups(groups.into_iter().filter(|group| !group.is_empty()).collect())
             }
-            Kind::Key => Value::Text(match draw(4) % 6 {
+            OperandKind::Key => OperandValue::Text(match draw(4) % 6 {
                 5 => "*".into(),
                 key => key.to_string(),
             }),
-            Kind::Content => Value::Text(count.to_string()),
-            Kind::Target if draw(3).is_multiple_of(3) => Value::Target(Target::Server(server)),
-            Kind::Target => Value::Target(Target::Leader),
-            Kind::Setting => {
+            OperandKind::Content => OperandValue::Text(count.to_string()),
+            OperandKind::Target if draw(3).is_multiple_of(3) => {
+                OperandValue::Target(Target::Server(server))
+            }
+            OperandKind::Target => OperandValue::Target(Target::Leader),
+            OperandKind::Setting => {
                 let rows = drawn_settings();
                 let setting = rows.clone().nth(place(draw(8), rows.count()))?;
-                Value::Setting((setting, any_amount(setting.bounds, draw(9))))
+                OperandValue::Setting((setting, any_amount(setting.bounds, draw(9))))
             }
-            Kind::Dial => {
+            OperandKind::Dial => {
                 let dials = drawn_settings().filter(|row| row.section == Section::Network);
                 let dial = dials.clone().nth(place(draw(8), dials.count()))?;
-                Value::Setting((dial, any_amount(dial.bounds, draw(9))))
+                OperandValue::Setting((dial, any_amount(dial.bounds, draw(9))))
             }
-            Kind::Several => Value::Several(match draw(10) % 3 {
+            OperandKind::Several => OperandValue::Several(match draw(10) % 3 {
                 0 => Several::All,
                 1 => Several::To(server),
                 _ => Several::Kind(MessageKind::ALL[place(draw(11), MessageKind::COUNT)]),
             }),
-            Kind::Ways => {
+            OperandKind::Ways => {
                 let to = servers.iter().nth(place(draw(12), servers.len()));
                 let links =
                     LinkSelector { from: Some(server), to, both: draw(13).is_multiple_of(2) };
-                Value::Ways(if links.is_proper() { links } else { LinkSelector::around(server) })
+                OperandValue::Ways(if links.is_proper() {
+                    links
+                } else {
+                    LinkSelector::around(server)
+                })
             }
-            Kind::Span => Value::Span(Span(1 + draw(14) % 300_000)),
-            Kind::Share(least, max) => {
-                Value::Share(least + (draw(15) % u64::from(max - least)) as u32)
+            OperandKind::Span => OperandValue::Span(Span(1 + draw(14) % 300_000)),
+            OperandKind::Share(least, max) => {
+                OperandValue::Share(least + (draw(15) % u64::from(max - least)) as u32)
             }
-            Kind::Index => Value::Index(Index(1 + draw(16) % 9)),
-            Kind::Choices(words) => {
-                Value::Choices(1 + (draw(17) % ((1 << words.len()) - 1)) as u32, words)
+            OperandKind::Index => OperandValue::Index(Index(1 + draw(16) % 9)),
+            OperandKind::Choices(words) => {
+                OperandValue::Choices(1 + (draw(17) % ((1 << words.len()) - 1)) as u32, words)
             }
-            Kind::Choice(words) => Value::Choice(words[place(draw(17), words.len())]),
-            Kind::Client => Value::Client(ClientId::new(1 + (draw(20) % 3) as u8)?),
-            Kind::Request => Value::Request(RequestId(1 + draw(21) % (count + 1))),
-            Kind::Asks => {
+            OperandKind::Choice(words) => OperandValue::Choice(words[place(draw(17), words.len())]),
+            OperandKind::Client => OperandValue::Client(ClientId::new(1 + (draw(20) % 3) as u8)?),
+            OperandKind::Request => OperandValue::Request(RequestId(1 + draw(21) % (count + 1))),
+            OperandKind::Operation => {
                 let key = (draw(4) % 5).to_string();
                 let value = count.to_string();
-                asks(&ClientAct::Append(key, value, Target::Leader))
+                asks(&ClientAction::Append(key, value, Target::Leader))
             }
         })
     };
     // Later rows must not change the older runs.
-    let verbs = Act::verbs().filter(|it| it.number < Recovery::VERB_NUMBER);
+    let verbs = Action::verbs().filter(|it| it.number < Recovery::VERB_NUMBER);
     let verb = verbs.clone().nth(place(draw(5), verbs.count()))?;
-    Act::of(verb, &verb.takes.iter().map(value).collect::<Option<Vec<_>>>()?)
+    Action::of(verb, &verb.operands.iter().map(value).collect::<Option<Vec<_>>>()?)
 }
 
 /// An edit of any field, which the world may refuse.
@@ -413,7 +422,7 @@ fn place(draw: u64, count: usize) -> usize {
 const FIRST: NodeId = NodeId::new(1).expect("1 is a server's number");
 
 /// A client's request as an operand.
-fn asks(act: &ClientAct) -> Value {
-    let (number, values) = Act::from(act.clone()).apart();
-    Value::Asks(number, values)
+fn asks(action: &ClientAction) -> OperandValue {
+    let (number, values) = Action::from(action.clone()).to_parts();
+    OperandValue::Operation(number, values)
 }

@@ -1,6 +1,9 @@
 //! The same script gives the same records in every build.
 
-use sim::{Act, Kind, Mutability, Run, Setting, SettingAct, Target, Value, WorldInput, parity};
+use sim::{
+    Action, Mutability, OperandKind, OperandValue, Run, Setting, SettingAction, Target, WorldInput,
+    parity,
+};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
@@ -28,38 +31,40 @@ fn the_runs_reach_every_action_every_setting_and_both_targets() {
     let (mut unusual, mut set) = (BTreeSet::new(), BTreeSet::new());
     for script in parity::scripts() {
         assert_eq!(script.settings.check(), Ok(()));
-        assert!(10 <= script.acts.len(), "seed {} does next to nothing", script.seed);
+        assert!(10 <= script.actions.len(), "seed {} does next to nothing", script.seed);
         let rows = Setting::ALL.iter().filter(|row| !row.is_usual(&script.settings));
         unusual.extend(rows.map(|row| row.name));
         let mut run = Run::new(&script);
         while let Some(record) = run.step(&script, parity::END) {
             assert_eq!(record.refused, None, "seed {}: {:?}", script.seed, record.input);
             if script.seed <= parity::WRITTEN {
-                assert_eq!(record.followed.violations, [], "seed {}", script.seed);
+                assert_eq!(record.consequences.violations, [], "seed {}", script.seed);
             }
             reached.insert(name(&record.input));
-            if let Some(Act::Setting(SettingAct::Set((setting, _)))) = record.act() {
+            if let Some(Action::Setting(SettingAction::Set((setting, _)))) = record.action() {
                 set.insert(setting.name);
             }
         }
-        assert_eq!(run.acts_done(), script.acts.len());
-        between += script.acts.iter().filter(|act| 0 < act.after).count();
+        assert_eq!(run.actions_done(), script.actions.len());
+        between += script.actions.iter().filter(|action| 0 < action.after).count();
     }
     assert!(10 < between, "{between} acts between two things at one microsecond");
     let events = ["Deliver", "Hold", "Lose", "Sync", "Timeout", "Trouble", "Patience", "Batch"];
-    let targets = Act::verbs().filter(|verb| verb.takes.contains(&Kind::Target)).count();
-    assert_eq!(reached.len(), events.len() + Act::verbs().count() + targets, "{reached:?}");
+    let targets =
+        Action::verbs().filter(|verb| verb.operands.contains(&OperandKind::Target)).count();
+    assert_eq!(reached.len(), events.len() + Action::verbs().count() + targets, "{reached:?}");
     let live = Setting::ALL.iter().filter(|setting| setting.change == Mutability::Live);
     assert_eq!((unusual.len(), set.len()), (Setting::ALL.len(), live.count()));
     assert!(events.iter().all(|event| reached.contains(*event)), "{reached:?}");
 }
 
 fn name(input: &WorldInput) -> String {
-    let WorldInput::Act(act) = input else {
+    let WorldInput::Action(action) = input else {
         let name = format!("{input:?}");
         return name.split(['(', ')']).nth(1).unwrap_or_default().to_owned();
     };
-    let (verb, values) = act.said().expect("every act has a verb");
-    let to = if values.contains(&Value::Target(Target::Leader)) { " to the leader" } else { "" };
+    let (verb, values) = action.verb_and_operands().expect("every act has a verb");
+    let to =
+        if values.contains(&OperandValue::Target(Target::Leader)) { " to the leader" } else { "" };
     format!("{}{to}", verb.id())
 }

@@ -6,8 +6,8 @@ mod common;
 use common::{Dice, do_something, report};
 use raft::{Index, NodeId, NodeSet, Payload, Rule, Term};
 use sim::{
-    Act, Clock, ClockAct, DiskAct, DiskState, LinkAct, MemberAct, Refusal, RoleKind, Run, Script,
-    ServerAct, Settings, Span, SpanRange, Time, TimedAction, World,
+    Action, Clock, ClockAction, DiskAction, DiskState, LinkAction, MemberAction, Refusal, RoleKind,
+    Run, Script, ServerAction, Settings, Span, SpanRange, Time, TimedAction, World,
 };
 
 /// The number of worlds among the tests.
@@ -28,14 +28,14 @@ fn settings(dice: &mut Dice) -> Settings {
 }
 
 /// True if this action belongs to these storms: its harm does not last, and it changes no setting.
-fn belongs(act: &Act) -> bool {
+fn belongs(action: &Action) -> bool {
     !matches!(
-        act,
-        Act::Server(ServerAct::Wipe(_))
-            | Act::Disk(DiskAct::Corrupt(..))
-            | Act::Setting(_)
-            | Act::Member(_)
-            | Act::Trouble(_)
+        action,
+        Action::Server(ServerAction::Wipe(_))
+            | Action::Disk(DiskAction::Corrupt(..))
+            | Action::Setting(_)
+            | Action::Member(_)
+            | Action::Trouble(_)
     )
 }
 
@@ -57,9 +57,9 @@ impl Storm {
         Ok(())
     }
 
-    fn act(&mut self, act: impl Into<Act>) -> Judged {
+    fn act(&mut self, action: impl Into<Action>) -> Judged {
         let (at, after) = self.run.moment();
-        self.script.acts.push(TimedAction { at, after, act: act.into() });
+        self.script.actions.push(TimedAction { at, after, action: action.into() });
         self.run.step(&self.script, at);
         self.judge()
     }
@@ -71,12 +71,13 @@ impl Storm {
     fn judge(&mut self) -> Judged {
         let world = self.run.world();
         let record = world.record();
-        if !record.followed.violations.is_empty() {
+        if !record.consequences.violations.is_empty() {
             return Err(self.wrong(&record));
         }
         let before = self.committed.len() as u64;
         if before < world.committed_through().0 {
-            let knows = record.followed.server.and_then(|id| world.server(id)).expect("a server");
+            let knows =
+                record.consequences.server.and_then(|id| world.server(id)).expect("a server");
             for index in before + 1..=world.committed_through().0 {
                 let entry = knows.node().log().entry(Index(index)).expect("it has applied it");
                 self.committed.push(entry.payload.clone());
@@ -114,20 +115,20 @@ impl Storm {
     }
 
     fn heal(&mut self) -> Judged {
-        let heal = LinkAct::Heal().into();
+        let heal = LinkAction::Heal().into();
         if self.run.world().allows(&heal).is_ok() {
             self.act(heal)?;
         }
         for id in self.run.world().all().iter() {
-            let acts: [Act; 4] = [
-                ServerAct::Restart(id).into(),
-                ServerAct::Resume(id).into(),
-                DiskAct::Becomes(id, DiskState::Fine).into(),
-                ClockAct::Rate(id, Clock::USUAL).into(),
+            let actions: [Action; 4] = [
+                ServerAction::Restart(id).into(),
+                ServerAction::Resume(id).into(),
+                DiskAction::SetState(id, DiskState::Fine).into(),
+                ClockAction::Rate(id, Clock::USUAL).into(),
             ];
-            for act in acts {
-                if self.run.world().allows(&act).is_ok() {
-                    self.act(act)?;
+            for action in actions {
+                if self.run.world().allows(&action).is_ok() {
+                    self.act(action)?;
                 }
             }
         }
@@ -147,7 +148,7 @@ fn agrees(world: &World) -> bool {
 /// of leaders that took over entries.
 fn storm(seed: u64, off: &[Rule]) -> Judged<(usize, u32)> {
     let dice = &mut Dice(seed);
-    let mut script = Script { settings: settings(dice), seed, acts: vec![] };
+    let mut script = Script { settings: settings(dice), seed, actions: vec![] };
     script.settings.raft.off = off.iter().copied().collect();
     let mut storm = Storm { run: Run::new(&script), script, committed: vec![] };
     let pause = dice.one_of(&[10_000, 50_000, 300_000]);
@@ -156,9 +157,9 @@ fn storm(seed: u64, off: &[Rule]) -> Judged<(usize, u32)> {
         let time = storm.run.world().now() + Span(dice.below(pause));
         storm.go_on(time)?;
         value += 1;
-        let act = do_something(storm.run.world(), dice, value);
-        if belongs(&act) {
-            storm.act(act)?;
+        let action = do_something(storm.run.world(), dice, value);
+        if belongs(&action) {
+            storm.act(action)?;
         }
     }
     storm.heal()?;
@@ -207,15 +208,15 @@ fn a_storm_breaks_something_without_a_rule_about_disks_and_nothing_with_it() {
 fn leadership_is_handed_over_though_servers_cling_to_their_leader_and_the_rest_is_refused() {
     let mut settings = Settings::default();
     (settings.raft.paxos, settings.raft.stickiness) = (true, true);
-    let script = Script { settings, seed: 7, acts: vec![] };
+    let script = Script { settings, seed: 7, actions: vec![] };
     let mut storm = Storm { run: Run::new(&script), script, committed: vec![] };
     storm.go_on(Time::ms(400)).expect("nothing breaks");
     let world = storm.run.world();
     let leader = world.leader().expect("one leads");
     let target = NodeId::new(leader.number() % 5 + 1).expect("a server");
-    let refused = [MemberAct::Remove(target).into(), ServerAct::Compact(target).into()];
-    assert_eq!(refused.map(|act: Act| world.allows(&act)), [Err(Refusal::NotInPaxos); 2]);
-    storm.act(ServerAct::Transfer(target)).expect("nothing breaks");
+    let refused = [MemberAction::Remove(target).into(), ServerAction::Compact(target).into()];
+    assert_eq!(refused.map(|action: Action| world.allows(&action)), [Err(Refusal::NotInPaxos); 2]);
+    storm.act(ServerAction::Transfer(target)).expect("nothing breaks");
     storm.go_on(Time::ms(500)).expect("nothing breaks");
     assert_eq!(storm.run.world().leader(), Some(target));
 }

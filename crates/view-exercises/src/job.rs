@@ -125,7 +125,7 @@ fn search(
             && progress.phase == Phase::Searches
         {
             let end =
-                script.acts.last().map(|timed| timed.at).unwrap_or_default() + AFTER_LAST_ACTION;
+                script.actions.last().map(|timed| timed.at).unwrap_or_default() + AFTER_LAST_ACTION;
             // Each election has a term of its own.
             let elections = u8::try_from(term.0).unwrap_or(u8::MAX);
             passed.push((elections, printed(script, end)));
@@ -141,7 +141,7 @@ fn search(
     }
 
     let found = search.shortest()?.clone();
-    notify(News::Shortens(found.script.acts.len() as u32));
+    notify(News::Shortens(found.script.actions.len() as u32));
 
     // A run that has reached a limit of time or memory is too slow to repeat.
     let max_records = if is_at_limit(&search) { 0 } else { MAX_SHRINK_RECORDS };

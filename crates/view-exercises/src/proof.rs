@@ -83,10 +83,10 @@ fn faults(
     language: Language,
 ) -> Option<(String, Vec<String>)> {
     let original_length = report.lengths.first()?;
-    let acts = &workshop.replay.as_ref()?.play.timeline().branch().script().acts;
+    let actions = &workshop.replay.as_ref()?.play.timeline().branch().script().actions;
 
-    let heading = say!(language, "exercise.faults", before = original_length, n = acts.len());
-    Some((heading, acts.iter().map(|timed| scenario::mark(&timed.act, language)).collect()))
+    let heading = say!(language, "exercise.faults", before = original_length, n = actions.len());
+    Some((heading, actions.iter().map(|timed| scenario::mark(&timed.action, language)).collect()))
 }
 
 fn rule_heading(rule: Rule, language: Language) -> String {

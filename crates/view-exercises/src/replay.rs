@@ -89,7 +89,7 @@ impl Replay {
         self.is_playing = until < self.stop_time;
         let world = self.play.timeline().world();
         self.leader = world.leader();
-        self.violation = world.record().followed.violations.first().copied();
+        self.violation = world.record().consequences.violations.first().copied();
     }
 
     /// The simulated time that the animation reaches after this many more milliseconds of real time.

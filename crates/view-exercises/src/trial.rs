@@ -16,7 +16,7 @@ pub(crate) fn with_server(script: &Script, server: &'static OwnServer) -> Script
 
 /// The text of a run, without its program.
 pub(crate) fn printed(mut script: Script, end: Time) -> String {
-    script.acts.retain(|timed| timed.at <= end);
+    script.actions.retain(|timed| timed.at <= end);
     scenario::print(&Scenario { script, end, ..Scenario::default() })
 }
 
@@ -140,9 +140,9 @@ fn vote_trail(code: &str, scenario: &str, candidate: u8) -> Option<sim_js::Trail
     let mut run = Run::new(&script);
     loop {
         let record = run.step(&script, scenario.end)?;
-        let is_handled = record.followed.server.is_some();
+        let is_handled = record.consequences.server.is_some();
         if is_handled
-            && let Some(message) = &record.followed.message
+            && let Some(message) = &record.consequences.message
             && message.from.number() == candidate
             && matches!(message.body, Body::RequestVoteRequest { .. })
         {

@@ -23,7 +23,7 @@ pub struct ViewModel<'a> {
     /// The stage.
     pub scene: Option<Scene>,
     /// The message of the button on the stage.
-    pub act: Option<Msg>,
+    pub button: Option<Msg>,
     /// The server from which an arrow points to the highlighted line.
     pub asked: Option<NodeId>,
     /// True if the stage shows a cluster of a search.
@@ -73,7 +73,7 @@ impl<'a> ViewModel<'a> {
         let has_dots = matches!(workshop.phase, Phase::Searching | Phase::Passed);
         let mut scene = if has_dots { None } else { scene(workshop, language) };
         let mut buttons = buttons(workshop, label, language);
-        let act = match &mut scene {
+        let action = match &mut scene {
             Some(scene) => add_stage_button(workshop, scene, &mut buttons),
             None => None,
         };
@@ -81,7 +81,7 @@ impl<'a> ViewModel<'a> {
         Self {
             sentence: [head, happened, matters],
             scene,
-            act,
+            button: action,
             asked: if workshop.phase == Phase::Editing {
                 NodeId::new(workshop.exercise.asked)
             } else {

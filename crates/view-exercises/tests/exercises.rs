@@ -232,7 +232,7 @@ fn a_link_has_code_result_and_moment_and_never_replaces_ones_own_code() {
 }
 
 #[test]
-fn the_lab_shows_the_same_run_links_to_it_and_offers_no_act_that_the_code_lacks() {
+fn the_lab_shows_the_same_run_links_to_it_and_offers_no_action_that_the_code_lacks() {
     let mut page = Page::open("own/2", None);
     page.tell(Msg::Run);
     page.tell(Msg::Lab);
@@ -363,7 +363,7 @@ fn each_answer_stands_at_its_line_and_only_the_cell_that_matters_is_open() {
     let marks: Vec<_> = marks.iter().map(|it| (it.line, it.says.as_str(), it.tone)).collect();
     assert_eq!(marks, [(6, "yes to S1", Tone::Right), (4, "no to S2", Tone::Right)]);
     assert_eq!(open(&page), [(1, true), (9, false)]);
-    page.tell(page.sheet().act.unwrap());
+    page.tell(page.sheet().button.unwrap());
     assert_eq!(open(&page), [(1, false), (9, true)]);
     assert_eq!(page.sheet().cells[1].note, "");
     page.tell(Msg::Choose(0));

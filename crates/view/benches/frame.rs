@@ -5,7 +5,7 @@
 
 use raft::NodeId;
 use scenario::Language;
-use sim::{ServerAct, Time};
+use sim::{ServerAction, Time};
 use std::hint::black_box;
 use std::time::Instant;
 use view::Page;
@@ -33,8 +33,8 @@ fn played(records: u64) -> Store {
         }
         let server = NodeId::new((step / 2 % 5 + 1) as u8).expect("S1 to S5");
         store.dispatch(Msg::Act(match step % 2 {
-            0 => ServerAct::Crash(server).into(),
-            _ => ServerAct::Restart(server).into(),
+            0 => ServerAction::Crash(server).into(),
+            _ => ServerAction::Restart(server).into(),
         }));
         store.dispatch(Msg::Type(format!("put x {step}")));
         store.dispatch(Msg::Send);

@@ -43,10 +43,10 @@ pub(super) fn exercise(
     notify: &Callback<Msg>,
 ) -> Html {
     let [head, happened, matters] = &sheet.sentence;
-    let act = sheet.act.clone();
+    let action = sheet.button.clone();
     let console = view_exercises::console(workshop);
-    let press =
-        notify.filter_reform(move |press| if press == Press::Button { act.clone() } else { None });
+    let press = notify
+        .filter_reform(move |press| if press == Press::Button { action.clone() } else { None });
     let button = |(place, (says, msg)): (usize, &(String, Msg))| {
         let look = if place == 0 && *msg != Msg::Stop { "primary" } else { "plain" };
         let class = classes!(look, (*msg == Msg::Search).then_some("is-breaking"));
@@ -243,8 +243,8 @@ fn proof(proof: &Proof, language: Language, notify: &Callback<Msg>) -> Html {
             </div>
         }
     };
-    let longer = |acts: &u32| {
-        html! { <p><>{ for (0..*acts).map(|_| html! { <i /> }) }</>{ acts.to_string() }</p> }
+    let longer = |actions: &u32| {
+        html! { <p><>{ for (0..*actions).map(|_| html! { <i /> }) }</>{ actions.to_string() }</p> }
     };
     if *proof == Proof::default() {
         return Html::default();

@@ -156,8 +156,8 @@ fn menu(props: &Props) -> Html {
     } else {
         Tool::ALL
     };
-    let mode_item =
-        sim::Act::set_manual(!props.is_manual).map(|act| item(other_mode, None, Msg::Act(act)));
+    let mode_item = sim::Action::set_manual(!props.is_manual)
+        .map(|action| item(other_mode, None, Msg::Act(action)));
     let tool_items =
         tools.iter().map(|it| item(language.part("panel", it.id(), 0), None, Msg::OpenTool(*it)));
     let language_items =

@@ -6,7 +6,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::button;
 use raft::{NodeId, NodeSet};
 use scenario::{Pin, say};
-use sim::{Act, ReadBy};
+use sim::{Action, ReadBy};
 use std::rc::Rc;
 use view::msg::Msg;
 use view::panel::{ClientPanel, RequestState, RequestView};
@@ -201,8 +201,8 @@ fn visible_hint<'a>(request: &'a RequestView, panel: &'a ClientPanel) -> Option<
 }
 
 /// A button that performs an action of the request's client.
-fn action(act: &Act, sign: &'static str, label: &'static str, dispatch: &Dispatch) -> Html {
-    let onclick = on_click(dispatch, Msg::Act(act.clone()));
+fn action(action: &Action, sign: &'static str, label: &'static str, dispatch: &Dispatch) -> Html {
+    let onclick = on_click(dispatch, Msg::Act(action.clone()));
     html! {
         <button type="button" class="again" title={label} aria-label={label} {onclick}>
             { sign }

@@ -20,7 +20,7 @@ use message::{message_of, nearest, parse_id};
 use raft::NodeId;
 use scenario::say;
 use server::Server;
-use sim::{LinkAct, RoleKind, ServerAct};
+use sim::{LinkAction, RoleKind, ServerAction};
 use std::rc::Rc;
 use view::NextWrite;
 use view::choice::{Composed, MenuOf};
@@ -172,7 +172,7 @@ fn head(
     let leaders = cluster.servers.iter().filter(|server| server.standing == RoleKind::Leader);
     let crash = leaders
         .max_by_key(|server| server.term)
-        .map(|server| on_click(dispatch, Msg::Act(ServerAct::Crash(server.id).into())));
+        .map(|server| on_click(dispatch, Msg::Act(ServerAction::Crash(server.id).into())));
 
     html! {
         <div key={if cluster.can_heal { "cut" } else { "whole" }} class="composer">
@@ -191,7 +191,7 @@ fn head(
                 <button
                     class="primary heal"
                     aria-label={say!(language, "heal")}
-                    onclick={on_click(dispatch, Msg::Act(LinkAct::Heal().into()))}
+                    onclick={on_click(dispatch, Msg::Act(LinkAction::Heal().into()))}
                 >
                     { language.part("act", "heal", 0) }
                 </button>

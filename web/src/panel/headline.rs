@@ -5,7 +5,7 @@ use crate::dispatch::Dispatch;
 use crate::ports;
 use scenario::say;
 use scenario::typography::join;
-use sim::LinkAct;
+use sim::LinkAction;
 use std::rc::Rc;
 use view::msg::Msg;
 use view::panel::Headline;
@@ -155,6 +155,6 @@ fn Contents(props: &Props) -> Html {
 
 /// True for a plain Heal. The ring has that button, where it stays in place while the sentence changes.
 fn is_heal(msg: &Msg) -> bool {
-    let heal = sim::Act::from(LinkAct::Heal());
+    let heal = sim::Action::from(LinkAction::Heal());
     *msg == Msg::Act(heal.clone()) || *msg == Msg::ActAll(vec![heal])
 }

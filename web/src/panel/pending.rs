@@ -8,7 +8,7 @@ use crate::dispatch::Dispatch;
 use crate::tools::tool::{Slot, Tools};
 use raft::{NodeId, Timer};
 use scenario::{Pin, say};
-use sim::{MessageAct, ServerAct};
+use sim::{MessageAction, ServerAction};
 use std::rc::Rc;
 use view::msg::Msg;
 use view::panel::{Pending, PendingMessage};
@@ -21,12 +21,13 @@ use yew::prelude::*;
 /// The switch between automatic and manual mode.
 pub(crate) fn mode(is_manual: bool, language: Language, dispatch: &Dispatch) -> Html {
     let modes = [(false, say!(language, "mode-auto")), (true, say!(language, "mode-manual"))];
-    let buttons = modes.map(|(selects_manual, label)| match sim::Act::set_manual(selects_manual) {
-        Some(act) if selects_manual != is_manual => {
-            choice("", label, false, Msg::Act(act), dispatch)
-        }
-        Some(_) | None => choice("", label, true, Msg::Dismiss, dispatch),
-    });
+    let buttons =
+        modes.map(|(selects_manual, label)| match sim::Action::set_manual(selects_manual) {
+            Some(action) if selects_manual != is_manual => {
+                choice("", label, false, Msg::Act(action), dispatch)
+            }
+            Some(_) | None => choice("", label, true, Msg::Dismiss, dispatch),
+        });
 
     html! {
         <div class="seek mode">
@@ -147,9 +148,9 @@ impl PendingList {
                     </span>
                 </button>
                 <span class="acts">
-                    if message.is_deliverable { { self.action("small", say!(language, "pending-deliver"), MessageAct::Deliver(id)) } }
-                    { self.action("plain small", language.part("act", "drop", 0), MessageAct::Drop(id)) }
-                    { self.action("plain small", language.part("act", "duplicate", 0), MessageAct::Duplicate(id)) }
+                    if message.is_deliverable { { self.action("small", say!(language, "pending-deliver"), MessageAction::Deliver(id)) } }
+                    { self.action("plain small", language.part("act", "drop", 0), MessageAction::Drop(id)) }
+                    { self.action("plain small", language.part("act", "duplicate", 0), MessageAction::Duplicate(id)) }
                 </span>
                 <p class="fields" translate="no">{ &message.fields }</p>
                 if let Some(text) = preview {
@@ -163,8 +164,8 @@ impl PendingList {
         }
     }
 
-    fn action(&self, class: &'static str, label: &'static str, act: MessageAct) -> Html {
-        button(class, label, Msg::Act(act.into()), &self.dispatch)
+    fn action(&self, class: &'static str, label: &'static str, action: MessageAction) -> Html {
+        button(class, label, Msg::Act(action.into()), &self.dispatch)
     }
 
     fn timer(&self, (id, timer): (NodeId, Timer)) -> Html {
@@ -172,7 +173,7 @@ impl PendingList {
             Timer::Election => say!(self.language, "pending-election"),
             Timer::Heartbeat => say!(self.language, "pending-heartbeat"),
         };
-        let onclick = on_click(&self.dispatch, Msg::Act(ServerAct::timeout(id, timer).into()));
+        let onclick = on_click(&self.dispatch, Msg::Act(ServerAction::timeout(id, timer).into()));
         html! {
             <button key={format!("{id} {name}")} class="small" {onclick}>
                 <b>{ id.to_string() }</b>

@@ -8,7 +8,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::{Index, NodeSet, Term};
 use sim::story::{Content, Defeat, Entry, Event, EventKind, Overwrite, Performed, Step, Votes};
-use sim::{Edge, RoleChange, RoleKind, ServerAct, Transition, Trigger, Violation, diagram_role};
+use sim::{Edge, RoleChange, RoleKind, ServerAction, Transition, Trigger, Violation, diagram_role};
 
 /// The maximum number of entries in one line that get an event each.
 const MAX_ENTRIES: u64 = 1_000;
@@ -26,10 +26,10 @@ pub(super) fn add_line(trace: &mut Trace, text: &str, before: Option<&Moment>, n
 
     let mut line = Line { trace, text, now };
     if starts && old.is_some() {
-        line.add_action(ServerAct::Restart(server));
+        line.add_action(ServerAction::Restart(server));
     }
     if from != RoleKind::Down && to == RoleKind::Down {
-        line.add_action(ServerAct::Crash(server));
+        line.add_action(ServerAction::Crash(server));
     }
 
     if from != to || old.is_none_or(|old| old.term != term) {
@@ -79,11 +79,11 @@ impl Line<'_> {
     }
 
     /// Adds a crash or a restart.
-    fn add_action(&mut self, act: ServerAct) {
+    fn add_action(&mut self, act: ServerAction) {
         let action = Performed {
             resets_links: false,
             edit: None,
-            act: act.into(),
+            action: act.into(),
             is_random: false,
             is_implied: false,
             record: None,

@@ -5,8 +5,8 @@
 
 use raft::{NodeId, RequestId};
 use sim::{
-    Act, ClientAct, Digest, DiskState, Outcome, RequestLife, RequestStatus, Response, Server, Span,
-    Target, Time, World,
+    Action, ClientAction, Digest, DiskState, Outcome, RequestLife, RequestStatus, Response, Server,
+    Span, Target, Time, World,
 };
 
 /// The pause after a successful routine write.
@@ -126,17 +126,17 @@ impl Client {
     }
 
     /// Begins the scheduled write, and returns its action.
-    pub(super) fn begin_write(&mut self) -> Act {
+    pub(super) fn begin_write(&mut self) -> Action {
         let (at, trigger) = self.next.take().expect("a scheduled write");
         self.writes.push(Write::new(at, trigger));
 
         let value = self.requests.len() + 1;
-        ClientAct::Put("probe".to_owned(), value.to_string(), Target::Leader).into()
+        ClientAction::Put("probe".to_owned(), value.to_string(), Target::Leader).into()
     }
 
     /// Notes that the world's last record has sent that write.
     pub(super) fn on_sent(&mut self, world: &World) {
-        if let Some(id) = world.record().followed.request {
+        if let Some(id) = world.record().consequences.request {
             let position = self.writes.len() - 1;
             self.requests.push((id, position));
             self.writes[position].is_pending = true;
@@ -146,10 +146,10 @@ impl Client {
     /// Takes in the world's last record.
     pub(super) fn update(&mut self, world: &World) {
         let record = world.record();
-        if record.did.is_some() {
+        if record.injected_fault.is_some() {
             self.next = Some((world.now(), Trigger::Change));
         }
-        if record.followed.change.is_some() {
+        if record.consequences.change.is_some() {
             self.follow_leader(world);
         }
 

@@ -162,10 +162,10 @@ fn expected_requests(scenario: &Scenario) -> Vec<(Time, String)> {
     while let Some(record) = run.step(script, scenario.end)
         && record.number < MAX_RECORDS
     {
-        let is_named = record.followed.request.is_some_and(|id| numbers.contains(&id.0));
-        if is_named && record.act().is_some() {
-            let timed = &script.acts[run.acts_done() - 1];
-            let line = scenario::written_among(&timed.act, &script.settings.sites);
+        let is_named = record.consequences.request.is_some_and(|id| numbers.contains(&id.0));
+        if is_named && record.action().is_some() {
+            let timed = &script.actions[run.actions_done() - 1];
+            let line = scenario::written_among(&timed.action, &script.settings.sites);
             lines.push((timed.at, line));
         }
     }

@@ -6,8 +6,8 @@ use raft::{Configuration, NodeId};
 use scenario::limits::MAX_RECORDS;
 use scenario::{Change, Comparison};
 use sim::{
-    ALL_LOST_PPM, Act, Amount, LEADER, LinkAct, Run, Script, ServerAct, Setting, SettingAct,
-    Settings, Site, Span, Time, TimedAction, Value, World,
+    ALL_LOST_PPM, Action, Amount, LEADER, LinkAction, OperandValue, Run, Script, ServerAction,
+    Setting, SettingAction, Settings, Site, Span, Time, TimedAction, World,
 };
 
 /// The number of the longest election timeouts for which a trial waits for its last outage to end.
@@ -62,14 +62,16 @@ pub enum Obstacle {
 
 impl Obstacle {
     pub(super) fn of(script: &Script) -> Option<Self> {
-        let acts = || script.acts.iter().map(|timed| &timed.act);
+        let actions = || script.actions.iter().map(|timed| &timed.action);
         if script.settings.own.is_some() {
             Some(Self::UserServer)
-        } else if script.settings.manual || acts().any(|act| act.switches_manual() == Some(true)) {
+        } else if script.settings.manual
+            || actions().any(|action| action.switches_manual() == Some(true))
+        {
             Some(Self::Manual)
-        } else if acts().any(|act| matches!(act, Act::Edit(_))) {
+        } else if actions().any(|action| matches!(action, Action::Edit(_))) {
             Some(Self::Edit)
-        } else if acts().any(is_numbered) {
+        } else if actions().any(is_numbered) {
             Some(Self::Numbered)
         } else {
             None
@@ -77,9 +79,11 @@ impl Obstacle {
     }
 }
 
-fn is_numbered(act: &Act) -> bool {
-    let (_, operands) = act.apart();
-    operands.iter().any(|operand| matches!(operand, Value::Message(_) | Value::Request(_)))
+fn is_numbered(action: &Action) -> bool {
+    let (_, operands) = action.to_parts();
+    operands
+        .iter()
+        .any(|operand| matches!(operand, OperandValue::Message(_) | OperandValue::Request(_)))
 }
 
 impl Plan {
@@ -89,10 +93,11 @@ impl Plan {
         let mut end = end.max(last_action(&script));
         let timeout = longest_timeout(&script, end);
 
-        let last_step = script.acts.iter().rfind(|timed| !is_set_up(timed)).map(|timed| timed.at);
+        let last_step =
+            script.actions.iter().rfind(|timed| !is_set_up(timed)).map(|timed| timed.at);
         if last_step.is_none() {
             end = end.max(Time(TIMEOUTS_TO_SETTLE * timeout.0));
-            script.acts.push(timed(end, ServerAct::Crash(LEADER).into()));
+            script.actions.push(timed(end, ServerAction::Crash(LEADER).into()));
         }
 
         let mut first_leader = None;
@@ -150,14 +155,14 @@ impl Plan {
     pub(super) fn is_step(&self, timed: &TimedAction) -> bool {
         let is_preparation = self.crash.is_some() && timed.at < self.last_step;
         (timed.at > Time::ZERO || !is_set_up(timed) || self.is_harmful_setting(timed))
-            && timed.act.asks().is_none()
+            && timed.action.client_request().is_none()
             && !is_preparation
             && !self.prepares_step(timed)
     }
 
     /// True if an action sets a loss, or a delay of messages or disks, that alone can fail a write or an election.
     fn is_harmful_setting(&self, timed: &TimedAction) -> bool {
-        let Some((setting, amount)) = changed_setting(&timed.act) else { return false };
+        let Some((setting, amount)) = changed_setting(&timed.action) else { return false };
         let mut changed = Settings::default();
         setting.set(&mut changed, *amount);
 
@@ -170,12 +175,12 @@ impl Plan {
     /// True for a setting that is changed just before a fault, as the page does when it stands at that fault. A
     /// write that follows the setting would still be in flight, and blame it for the fault's outage.
     fn prepares_step(&self, timed: &TimedAction) -> bool {
-        if !matches!(timed.act, Act::Setting(_)) {
+        if !matches!(timed.action, Action::Setting(_)) {
             return false;
         }
 
-        let acts = &self.script.acts;
-        let later = &acts[acts.partition_point(|other| other.at <= timed.at)..];
+        let actions = &self.script.actions;
+        let later = &actions[actions.partition_point(|other| other.at <= timed.at)..];
         let mut soon = later.iter().take_while(|other| other.at <= timed.at + SAME_STEP);
         soon.any(|other| !is_set_up(other))
     }
@@ -194,17 +199,18 @@ impl Plan {
             return Time::ZERO;
         }
 
-        let is_timeout =
-            |timed: &&TimedAction| matches!(timed.act, Act::Server(ServerAct::ElectionTimeout(_)));
-        self.script.acts.iter().find(is_timeout).map_or(Time::ZERO, |timed| timed.at)
+        let is_timeout = |timed: &&TimedAction| {
+            matches!(timed.action, Action::Server(ServerAction::ElectionTimeout(_)))
+        };
+        self.script.actions.iter().find(is_timeout).map_or(Time::ZERO, |timed| timed.at)
     }
 
     /// The action that starts the first election, unless the script does. A smaller variant may lack its server.
-    pub(super) fn first_election(&self) -> Option<Act> {
+    pub(super) fn first_election(&self) -> Option<Action> {
         let leader = self.first_leader?;
         let leader =
             if self.script.settings.all().contains(leader) { leader } else { FIRST_SERVER };
-        Some(ServerAct::ElectionTimeout(leader).into())
+        Some(ServerAction::ElectionTimeout(leader).into())
     }
 }
 
@@ -216,8 +222,10 @@ pub(super) fn loses_most_round_trips(settings: &Settings) -> bool {
 }
 
 /// The setting that an action changes, for the cluster or for some links.
-fn changed_setting(act: &Act) -> Option<&(&'static Setting, Amount)> {
-    if let Act::Link(LinkAct::Turn(_, change)) | Act::Setting(SettingAct::Set(change)) = act {
+fn changed_setting(action: &Action) -> Option<&(&'static Setting, Amount)> {
+    if let Action::Link(LinkAction::Turn(_, change)) | Action::Setting(SettingAction::Set(change)) =
+        action
+    {
         Some(change)
     } else {
         None
@@ -225,7 +233,7 @@ fn changed_setting(act: &Act) -> Option<&(&'static Setting, Amount)> {
 }
 
 fn last_action(script: &Script) -> Time {
-    script.acts.last().map_or(Time::ZERO, |last| last.at)
+    script.actions.last().map_or(Time::ZERO, |last| last.at)
 }
 
 /// True for the actions that a script has even if it tests nothing: requests, settings, timeouts, and the initial
@@ -238,13 +246,14 @@ fn is_set_up(timed: &TimedAction) -> bool {
         settings.link.loss_ppm == ALL_LOST_PPM
     };
 
-    let act = &timed.act;
-    if let Act::Link(LinkAct::Turn(_, change)) = act {
+    let action = &timed.action;
+    if let Action::Link(LinkAction::Turn(_, change)) = action {
         is_initial && !loses_all(change)
-    } else if let Act::Setting(SettingAct::Set(change)) = act {
+    } else if let Action::Setting(SettingAction::Set(change)) = action {
         !is_initial || !loses_all(change)
     } else {
-        act.asks().is_some() || matches!(act, Act::Server(ServerAct::ElectionTimeout(_)))
+        action.client_request().is_some()
+            || matches!(action, Action::Server(ServerAction::ElectionTimeout(_)))
     }
 }
 
@@ -256,16 +265,17 @@ fn first_winner(script: &Script, deadline: Time) -> Option<NodeId> {
     run.world().leader()
 }
 
-pub(super) const fn timed(at: Time, act: Act) -> TimedAction {
-    TimedAction { at, after: 0, act }
+pub(super) const fn timed(at: Time, action: Action) -> TimedAction {
+    TimedAction { at, after: 0, action }
 }
 
 /// True if the script starts an election before any timer can.
 fn starts_with_timeout(script: &Script) -> bool {
-    let Some(first) = script.acts.first() else { return false };
-    let mut simultaneous = script.acts.iter().take_while(|timed| timed.at == first.at);
+    let Some(first) = script.actions.first() else { return false };
+    let mut simultaneous = script.actions.iter().take_while(|timed| timed.at == first.at);
     first.at.0 < script.settings.election_timeout.least.0
-        && simultaneous.any(|timed| matches!(timed.act, Act::Server(ServerAct::ElectionTimeout(_))))
+        && simultaneous
+            .any(|timed| matches!(timed.action, Action::Server(ServerAction::ElectionTimeout(_))))
 }
 
 pub(super) fn starts_with_leader(script: &Script) -> bool {

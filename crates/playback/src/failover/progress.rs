@@ -1,7 +1,7 @@
 //! The fate of a plan's actions in one trial: which are steps, and which had no effect.
 
 use raft::{Fired, NodeId, RequestId};
-use sim::{Act, Outcome, Refusal, RequestLife, RequestStatus, Response, Time, World};
+use sim::{Action, Outcome, Refusal, RequestLife, RequestStatus, Response, Time, World};
 
 /// The fate of the plan's actions so far. Positions and times are those in the plan's script.
 #[derive(Default)]
@@ -29,18 +29,18 @@ struct Transfer {
 
 impl Progress {
     /// Notes that the next action is impossible.
-    pub(super) fn leave_out(&mut self, act: &Act, refusal: &Refusal) {
+    pub(super) fn skip(&mut self, action: &Action, refusal: &Refusal) {
         // A transfer to the server that leads has reached its goal, unless that server is handing over.
         if matches!(refusal, Refusal::Leads(_)) && self.transfer.is_none() {
             return;
         }
-        self.has_failed_to_add |= act.joins().is_some();
+        self.has_failed_to_add |= action.joining_server().is_some();
         self.without_effect.push(self.next);
     }
 
     /// Notes that the world's last record has performed the next action.
     pub(super) fn on_performed(&mut self, world: &World) {
-        let followed = &world.record().followed;
+        let followed = &world.record().consequences;
         for fired in &followed.rules {
             if let Fired::RejectsTransfer { .. } = fired {
                 self.without_effect.push(self.next);
@@ -59,7 +59,7 @@ impl Progress {
     /// Takes in the world's last record.
     pub(super) fn update(&mut self, world: &World) {
         let Some(transfer) = self.transfer else { return };
-        let followed = &world.record().followed;
+        let followed = &world.record().consequences;
         let leader = world.leader();
         let is_aborted = followed.rules.iter().any(|it| matches!(it, Fired::AbortsTransfer { .. }));
         if leader == Some(transfer.to) {

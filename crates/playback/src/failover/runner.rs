@@ -8,9 +8,9 @@ use super::outages::{Wait, Waits, writes_around};
 use super::plan::{Plan, loses_most_round_trips, starts_with_leader, timed};
 use super::progress::Progress;
 use super::trial::{Outage, Outcome, Skip, Trial};
-use scenario::limits::{LATEST, MAX_ACTS, MAX_RECORDS};
+use scenario::limits::{LATEST, MAX_ACTIONS, MAX_RECORDS};
 use scenario::link::{self, ShareLink};
-use sim::{Act, Amount, Property, Refusal, Run, Script, ServerAct, Span, Time, TimedAction};
+use sim::{Action, Amount, Property, Refusal, Run, Script, ServerAction, Span, Time, TimedAction};
 
 impl Plan {
     /// Plays the trial at this position.
@@ -49,18 +49,19 @@ impl Plan {
     pub(super) fn without_probes(&self, position: usize) -> Script {
         let mut script = Script { seed: self.seed(position), ..self.script.clone() };
         if self.adds_fault {
-            let fault = timed(self.last_step, ServerAct::Crash(sim::LEADER).into());
-            script.acts.retain(|timed| *timed != fault);
+            let fault = timed(self.last_step, ServerAction::Crash(sim::LEADER).into());
+            script.actions.retain(|timed| *timed != fault);
         }
 
-        let mut added = Vec::from_iter(self.first_election().map(|act| timed(Time::ZERO, act)));
-        if let Some(act) = postpone_leases(&mut script) {
+        let mut added =
+            Vec::from_iter(self.first_election().map(|action| timed(Time::ZERO, action)));
+        if let Some(action) = postpone_leases(&mut script) {
             let allowance = longest_election(Run::new(&script).world(), &script.settings);
-            added.push(timed(self.first_election_start() + allowance, act));
+            added.push(timed(self.first_election_start() + allowance, action));
         }
         for timed in added {
-            let position = script.acts.partition_point(|other| other.at <= timed.at);
-            script.acts.insert(position, timed);
+            let position = script.actions.partition_point(|other| other.at <= timed.at);
+            script.actions.insert(position, timed);
         }
         script
     }
@@ -68,7 +69,7 @@ impl Plan {
 
 /// Switches lease reads off for the first election, because fresh servers deny all votes with them. Returns the action
 /// that switches them on again.
-fn postpone_leases(script: &mut Script) -> Option<Act> {
+fn postpone_leases(script: &mut Script) -> Option<Action> {
     if !script.settings.raft.lease_reads || starts_with_leader(script) {
         return None;
     }
@@ -89,7 +90,7 @@ struct Runner<'a> {
     script: Script,
     run: Run,
     /// The action that switches lease reads on after the first election.
-    lease_switch: Option<Act>,
+    lease_switch: Option<Action>,
     progress: Progress,
     client: Client,
     needless: NeedlessElections,
@@ -101,7 +102,7 @@ struct Runner<'a> {
 
 impl<'a> Runner<'a> {
     fn new(plan: &'a Plan, seed: u64) -> Self {
-        let mut script = Script { settings: plan.script.settings, seed, acts: Vec::new() };
+        let mut script = Script { settings: plan.script.settings, seed, actions: Vec::new() };
         let lease_switch = postpone_leases(&mut script);
         let run = Run::new(&script);
         Self {
@@ -132,11 +133,11 @@ impl<'a> Runner<'a> {
             let election_end = self.plan.first_election_start() + allowance;
             self.client.on_leaderless_start(election_end, self.has_fault());
         }
-        if let Some(act) = self.plan.first_election() {
-            self.perform_if_possible(Time::ZERO, act);
+        if let Some(action) = self.plan.first_election() {
+            self.perform_if_possible(Time::ZERO, action);
         }
 
-        while let Some(timed) = self.plan.script.acts.get(self.progress.next)
+        while let Some(timed) = self.plan.script.actions.get(self.progress.next)
             && !self.is_at_limit()
         {
             // An action comes before the events and the write of its microsecond.
@@ -159,7 +160,7 @@ impl<'a> Runner<'a> {
     /// True if the cluster has a fault, at time 0: that of a step, a server that is down, or heavy loss.
     fn has_fault(&self) -> bool {
         let world = self.run.world();
-        let mut initial = self.plan.script.acts[..self.progress.next].iter();
+        let mut initial = self.plan.script.actions[..self.progress.next].iter();
         initial.any(|timed| self.plan.is_step(timed))
             || world.servers().iter().any(|server| server.running().is_none())
             || loses_most_round_trips(world.settings())
@@ -167,7 +168,7 @@ impl<'a> Runner<'a> {
 
     fn is_at_limit(&self) -> bool {
         self.run.world().record().number >= MAX_RECORDS
-            || self.script.acts.len() >= MAX_ACTS
+            || self.script.actions.len() >= MAX_ACTIONS
             || self.now() > LATEST
     }
 
@@ -197,13 +198,13 @@ impl<'a> Runner<'a> {
         }
 
         let mut is_step = false;
-        while let Some(timed) = plan.script.acts.get(self.progress.next)
+        while let Some(timed) = plan.script.actions.get(self.progress.next)
             && timed.at == planned
             && !self.is_at_limit()
         {
-            match self.run.world().allows(&timed.act) {
+            match self.run.world().allows(&timed.action) {
                 Ok(()) => self.perform_planned(timed, at),
-                Err(refusal) => self.leave_out(&timed.act, &refusal),
+                Err(refusal) => self.skip(&timed.action, &refusal),
             }
             is_step |= plan.is_step(timed);
             self.progress.next += 1;
@@ -215,58 +216,58 @@ impl<'a> Runner<'a> {
     }
 
     fn perform_planned(&mut self, timed: &TimedAction, at: Time) {
-        self.perform(at, timed.act.clone());
+        self.perform(at, timed.action.clone());
         if self.plan.is_step(timed) {
             self.progress.steps.push(timed.at);
         }
 
         self.progress.on_performed(self.run.world());
-        if let Act::Server(ServerAct::Restart(id)) = &timed.act {
+        if let Action::Server(ServerAction::Restart(id)) = &timed.action {
             self.catch_ups.on_started(*id, self.run.world());
-        } else if let Some(id) = timed.act.joins() {
+        } else if let Some(id) = timed.action.joining_server() {
             self.catch_ups.on_started(id, self.run.world());
         }
         self.observe();
     }
 
-    fn leave_out(&mut self, act: &Act, refusal: &Refusal) {
+    fn skip(&mut self, action: &Action, refusal: &Refusal) {
         let lacks_server =
             matches!(refusal, Refusal::NoSuchServer(id) if !sim::roles().contains(*id));
         if lacks_server && !self.progress.has_failed_to_add {
             self.skip = Some(Skip::MissingServer);
         }
-        self.progress.leave_out(act, refusal);
+        self.progress.skip(action, refusal);
     }
 
     fn write(&mut self, at: Time) {
         if self.run.world().leader().is_some()
-            && let Some(act) = self.lease_switch.take()
+            && let Some(action) = self.lease_switch.take()
         {
-            return self.perform_if_possible(at, act);
+            return self.perform_if_possible(at, action);
         }
 
-        let act = self.client.begin_write();
-        if self.run.world().allows(&act).is_ok() {
-            self.perform(at, act);
+        let action = self.client.begin_write();
+        if self.run.world().allows(&action).is_ok() {
+            self.perform(at, action);
             self.client.on_sent(self.run.world());
             self.observe();
         }
         self.client.schedule_routine_write(self.run.world());
     }
 
-    fn perform_if_possible(&mut self, at: Time, act: Act) {
-        if self.run.world().allows(&act).is_ok() {
-            self.perform(at, act);
+    fn perform_if_possible(&mut self, at: Time, action: Action) {
+        if self.run.world().allows(&action).is_ok() {
+            self.perform(at, action);
             self.observe();
         }
     }
 
     /// Adds an action to the script, and plays it. No event may lie before `at`.
-    fn perform(&mut self, at: Time, act: Act) {
+    fn perform(&mut self, at: Time, action: Action) {
         let (at, after) = self.run.moment().max((at, 0));
-        self.script.acts.push(TimedAction { at, after, act });
+        self.script.actions.push(TimedAction { at, after, action });
         self.run.step(&self.script, at);
-        debug_assert_eq!(self.run.acts_done(), self.script.acts.len());
+        debug_assert_eq!(self.run.actions_done(), self.script.actions.len());
     }
 
     /// Takes in the last record.

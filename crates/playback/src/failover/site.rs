@@ -3,8 +3,8 @@
 use super::plan::{Plan, SiteCrash, timed};
 use raft::{Configuration, NodeSet, Term};
 use sim::{
-    Act, InitialLogs, LinkAct, LinkSelector, MemberAct, Run, Script, ServerVerb, Settings, Site,
-    Sites, Span, Time, TimedAction,
+    Action, InitialLogs, LinkAction, LinkSelector, MemberAction, Run, Script, ServerVerb, Settings,
+    Site, Sites, Span, Time, TimedAction,
 };
 
 impl Plan {
@@ -35,13 +35,15 @@ impl Plan {
         let own_voters = site.servers().intersection(members.voters);
         let leader = own_voters.iter().chain(members.voters.iter()).next()?;
 
-        let mut acts = self.initial_link_settings(settings.all());
-        acts.extend(establish(members, settings));
+        let mut actions = self.initial_link_settings(settings.all());
+        actions.extend(establish(members, settings));
         let at = Time(2 * settings.election_timeout.most.0);
-        acts.extend(ServerVerb::Crash.acts(site.servers()).into_iter().map(|act| timed(at, act)));
+        actions.extend(
+            ServerVerb::Crash.actions(site.servers()).into_iter().map(|action| timed(at, action)),
+        );
 
         Some(Self {
-            script: Script { settings: *settings, seed: self.script.seed, acts },
+            script: Script { settings: *settings, seed: self.script.seed, actions },
             last_step: at,
             adds_fault: false,
             crash: Some(SiteCrash { site, leader, members }),
@@ -53,41 +55,41 @@ impl Plan {
     /// The `link` actions of time 0 for a cluster that starts with these servers.
     fn initial_link_settings(&self, servers: NodeSet) -> Vec<TimedAction> {
         let initial = self.script.settings.all();
-        let mut acts = Vec::new();
-        for action in self.script.acts.iter().take_while(|action| action.at == Time::ZERO) {
-            let Act::Link(LinkAct::Turn(links, setting)) = &action.act else {
+        let mut actions = Vec::new();
+        for action in self.script.actions.iter().take_while(|action| action.at == Time::ZERO) {
+            let Action::Link(LinkAction::Turn(links, setting)) = &action.action else {
                 continue;
             };
             if servers == initial {
-                acts.push(action.clone());
+                actions.push(action.clone());
                 continue;
             }
 
             // In the user's run, `all` did not include the servers that were added later.
             for from in initial.iter() {
                 for to in initial.iter().filter(|to| *to != from && links.covers(from, *to)) {
-                    acts.push(timed(
+                    actions.push(timed(
                         Time::ZERO,
-                        LinkAct::Turn(LinkSelector::one(from, to), *setting).into(),
+                        LinkAction::Turn(LinkSelector::one(from, to), *setting).into(),
                     ));
                 }
             }
         }
-        acts
+        actions
     }
 
     /// True if the script changes the settings of a link after its start, which the sites' plans leave out.
     #[must_use]
     pub(crate) fn sets_links_later(&self) -> bool {
-        self.script.acts.iter().any(|timed| timed.at > Time::ZERO && sets_link(timed))
+        self.script.actions.iter().any(|timed| timed.at > Time::ZERO && sets_link(timed))
     }
 
     /// All servers at the end of the first trial, and the last configuration that a leader committed in it.
     fn final_membership(&self) -> (NodeSet, Configuration) {
         let servers = self.script.settings.all();
         let mut members = Configuration::of(servers);
-        let mut acts = self.script.acts.iter().map(|timed| &timed.act);
-        if !acts.any(|act| matches!(act, Act::Member(_) | Act::Recovery(_))) {
+        let mut actions = self.script.actions.iter().map(|timed| &timed.action);
+        if !actions.any(|action| matches!(action, Action::Member(_) | Action::Recovery(_))) {
             return (servers, members);
         }
 
@@ -114,7 +116,7 @@ impl Plan {
 }
 
 fn sets_link(timed: &TimedAction) -> bool {
-    matches!(timed.act, Act::Link(LinkAct::Turn(..)))
+    matches!(timed.action, Action::Link(LinkAction::Turn(..)))
 }
 
 /// The actions that turn a cluster of voters into one with these members.
@@ -126,11 +128,11 @@ fn establish(members: Configuration, settings: &Settings) -> Vec<TimedAction> {
     let at = Time(settings.election_timeout.most.0);
     let mut groups = vec![members.voters, members.learners];
     groups.retain(|group| !group.is_empty());
-    let mut acts = vec![timed(at, MemberAct::Become(groups).into())];
+    let mut actions = vec![timed(at, MemberAction::SetMembers(groups).into())];
 
     // Removed servers stop before they can start an election.
     let stop_at = at + Span(settings.election_timeout.least.0 / 2);
-    let crashes = ServerVerb::Crash.acts(settings.all().without(members.members()));
-    acts.extend(crashes.into_iter().map(|act| timed(stop_at, act)));
-    acts
+    let crashes = ServerVerb::Crash.actions(settings.all().without(members.members()));
+    actions.extend(crashes.into_iter().map(|action| timed(stop_at, action)));
+    actions
 }

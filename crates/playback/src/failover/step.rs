@@ -5,23 +5,23 @@ use super::trial::Trial;
 use core::ops::Range;
 use raft::NodeSet;
 use scenario::written_among;
-use sim::{Time, Value, site_folds};
+use sim::{OperandValue, Time, site_folds};
 
 impl Plan {
     /// The lines at this time, each with the positions of its actions in the script.
     fn lines_at(&self, time: Time) -> Vec<(String, Range<usize>)> {
-        let acts = &self.script.acts;
-        let mut position = acts.partition_point(|timed| timed.at < time);
-        let end = acts.partition_point(|timed| timed.at <= time);
+        let actions = &self.script.actions;
+        let mut position = actions.partition_point(|timed| timed.at < time);
+        let end = actions.partition_point(|timed| timed.at <= time);
         let folds = site_folds(&self.script, position..end);
 
         let mut lines = Vec::new();
         while position < end {
-            let act = &acts[position].act;
+            let action = &actions[position].action;
             let fold = folds.iter().find(|(first, fold)| *first == position && fold.is_whole);
             let (text, count) = match fold {
-                Some((_, fold)) => (fold.act.to_string(), fold.count),
-                None => (written_among(act, &self.script.settings.sites), 1),
+                Some((_, fold)) => (fold.action.to_string(), fold.count),
+                None => (written_among(action, &self.script.settings.sites), 1),
             };
 
             lines.push((text, position..position + count));
@@ -34,7 +34,7 @@ impl Plan {
     #[must_use]
     pub(crate) fn lines_without_effect(&self, trial: &Trial) -> Vec<(Time, String)> {
         let mut times: Vec<Time> =
-            trial.without_effect.iter().map(|position| self.script.acts[*position].at).collect();
+            trial.without_effect.iter().map(|position| self.script.actions[*position].at).collect();
         sim::ascend(&mut times, |time| *time);
         times.dedup();
 
@@ -42,7 +42,8 @@ impl Plan {
         for time in times {
             for (line, mut actions) in self.lines_at(time) {
                 let is_idle = |position| {
-                    trial.without_effect.contains(&position) && !self.acts_on_all(position, trial)
+                    trial.without_effect.contains(&position)
+                        && !self.affects_all_servers(position, trial)
                 };
                 if actions.all(is_idle) {
                     lines.push((time, line));
@@ -53,17 +54,17 @@ impl Plan {
     }
 
     /// True if an action is part of one on all servers, such as `restart all`, of which some part had an effect.
-    fn acts_on_all(&self, position: usize, trial: &Trial) -> bool {
-        let acts = &self.script.acts;
-        let time = acts[position].at;
-        let (verb, _) = acts[position].act.apart();
+    fn affects_all_servers(&self, position: usize, trial: &Trial) -> bool {
+        let actions = &self.script.actions;
+        let time = actions[position].at;
+        let (verb, _) = actions[position].action.to_parts();
 
         let mut servers = NodeSet::EMPTY;
         let mut has_effect = false;
-        let first = acts.partition_point(|timed| timed.at < time);
-        for (other, timed) in (first..).zip(&acts[first..]).take_while(|(_, it)| it.at == time) {
-            let (other_verb, operands) = timed.act.apart();
-            if let [Value::Server(id)] = operands[..]
+        let first = actions.partition_point(|timed| timed.at < time);
+        for (other, timed) in (first..).zip(&actions[first..]).take_while(|(_, it)| it.at == time) {
+            let (other_verb, operands) = timed.action.to_parts();
+            if let [OperandValue::Server(id)] = operands[..]
                 && other_verb == verb
             {
                 servers.insert(id);
@@ -77,9 +78,11 @@ impl Plan {
     #[must_use]
     pub fn step_text(&self, time: Time, max_lines: usize) -> String {
         let mut lines = self.lines_at(time);
-        lines.retain(|(_, actions)| self.script.acts[actions.start].act.asks().is_none());
+        lines.retain(|(_, actions)| {
+            self.script.actions[actions.start].action.client_request().is_none()
+        });
         if time == Time::ZERO {
-            lines.retain(|(_, actions)| self.is_step(&self.script.acts[actions.start]));
+            lines.retain(|(_, actions)| self.is_step(&self.script.actions[actions.start]));
         }
 
         let mut lines: Vec<String> = lines.into_iter().map(|(text, _)| text).collect();

@@ -5,7 +5,8 @@ use super::survey::Survey;
 use raft::NodeId;
 use sim::quorum::servers_where;
 use sim::{
-    Act, DiskAct, DiskState, LinkAct, MessageAct, MessageId, Server, ServerAct, ServerVerb, Site,
+    Action, DiskAction, DiskState, LinkAction, MessageAction, MessageId, Server, ServerAction,
+    ServerVerb, Site,
 };
 
 /// An action that could help.
@@ -35,7 +36,8 @@ impl Repair {
     /// The possible repairs of a condition, the smallest first.
     pub(super) fn of(condition: &Condition, survey: &Survey<'_>) -> Vec<Self> {
         let world = survey.world;
-        let is_possible = |it: &Self| it.acts().iter().all(|act| world.allows(act).is_ok());
+        let is_possible =
+            |it: &Self| it.actions().iter().all(|action| world.allows(action).is_ok());
         let revive = || {
             let mut sites = world.settings().sites.among(world.all());
             sites.retain(|site| site.servers().without(survey.absent()).is_empty());
@@ -89,14 +91,14 @@ impl Repair {
 
     /// The actions on the cluster; none if it only shows something.
     #[must_use]
-    pub fn acts(self) -> Vec<Act> {
+    pub fn actions(self) -> Vec<Action> {
         match self {
-            Self::Restart(id) => vec![ServerAct::Restart(id).into()],
-            Self::RestartSite(site) => ServerVerb::Restart.acts(site.servers()),
-            Self::Unfreeze(id) => vec![ServerAct::Resume(id).into()],
-            Self::Heal => vec![LinkAct::Heal().into()],
-            Self::Disk(id) => vec![DiskAct::Becomes(id, DiskState::Fine).into()],
-            Self::Deliver(id) => vec![MessageAct::Deliver(id).into()],
+            Self::Restart(id) => vec![ServerAction::Restart(id).into()],
+            Self::RestartSite(site) => ServerVerb::Restart.actions(site.servers()),
+            Self::Unfreeze(id) => vec![ServerAction::Resume(id).into()],
+            Self::Heal => vec![LinkAction::Heal().into()],
+            Self::Disk(id) => vec![DiskAction::SetState(id, DiskState::Fine).into()],
+            Self::Deliver(id) => vec![MessageAction::Deliver(id).into()],
             Self::Show(_) | Self::Rewind(_) | Self::Recover(_) => Vec::new(),
         }
     }

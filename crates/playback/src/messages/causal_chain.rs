@@ -8,7 +8,7 @@ use crate::playback::Playback;
 use raft::{Fired, Index, NodeId, Term};
 use scenario::{Language, did, did_in, explain_difference, say};
 use sim::table::{impossible_start, needs_unknown_logs};
-use sim::{Act, CausalChain, Difference, Flight, Mistake, PastDeparture, Step};
+use sim::{Action, CausalChain, Difference, Flight, Mistake, PastDeparture, Step};
 
 impl BrokenView {
     /// The explanation of the property that broke here, if it is open.
@@ -94,7 +94,7 @@ fn view(
 
     let mistake = mistake_view(step, language);
     if let Some(mistake) = &mistake
-        && step.record.followed.server.is_some()
+        && step.record.consequences.server.is_some()
     {
         headline = mistake.sentence.clone();
     }
@@ -217,8 +217,9 @@ pub fn selected_step(playback: &Playback, server: NodeId) -> Option<Concern> {
         Some(log) if log.account().is_some() => log.trace.moment(log.record)?.server,
         None if playback.account().is_some() => {
             let record = playback.timeline().world().record();
-            let of_act = record.act().or(record.did.as_ref()).and_then(Act::server);
-            record.followed.server.or(of_act)?
+            let of_action =
+                record.action().or(record.injected_fault.as_ref()).and_then(Action::server);
+            record.consequences.server.or(of_action)?
         }
         Some(_) | None => return None,
     };

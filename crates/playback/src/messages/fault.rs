@@ -7,8 +7,8 @@ use raft::{NodeId, NodeSet};
 use scenario::typography::comma;
 use scenario::{Language, say, say_amount};
 use sim::{
-    Amount, DiskState, LinkAct, LinkFault, LinkSelector, NetworkFault, ServerFault, Setting, Site,
-    Sites, Span, World,
+    Amount, DiskState, LinkAction, LinkFault, LinkSelector, NetworkFault, ServerFault, Setting,
+    Site, Sites, Span, World,
 };
 
 /// The maximum number of faults that a sentence names.
@@ -213,7 +213,7 @@ pub(super) fn remedy_label(remedy: &Remedy, language: Language) -> String {
     let is_of_links = remedy.faults.iter().all(|fault| {
         matches!(fault, Fault::Network(fault) if !matches!(fault, NetworkFault::Shared(..)))
     });
-    if is_of_links && remedy.acts.last() == Some(&LinkAct::Heal().into()) {
+    if is_of_links && remedy.actions.last() == Some(&LinkAction::Heal().into()) {
         return Repair::Heal.label(language);
     }
 

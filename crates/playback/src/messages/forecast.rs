@@ -45,17 +45,17 @@ impl Forecast {
             report.causes = join([origin, deposed, wording.present_faults()]);
             report.figures.clear();
             if !violation.property.is_of_time() {
-                report.repairs.retain(|repair| repair.acts().is_empty());
+                report.repairs.retain(|repair| repair.actions().is_empty());
                 return report;
             }
         }
 
         for remedy in self.repair.iter().chain(&self.extension) {
-            report.remedies.push((remedy_label(remedy, language), remedy.acts.clone()));
+            report.remedies.push((remedy_label(remedy, language), remedy.actions.clone()));
         }
         if !report.remedies.is_empty() {
             // An untested action beside a tested one would pass for a remedy too.
-            let others = health.repairs.iter().copied().filter(|it| it.acts().is_empty());
+            let others = health.repairs.iter().copied().filter(|it| it.actions().is_empty());
             report.repairs = others.take(MAX_BUTTONS - report.remedies.len()).collect();
         }
         report

@@ -5,7 +5,7 @@ use crate::health::{Health, Repair, Wait};
 use raft::RequestId;
 use scenario::typography::join;
 use scenario::{Language, say};
-use sim::{Act, RequestLife, World};
+use sim::{Action, RequestLife, World};
 
 /// The maximum number of buttons.
 pub(super) const MAX_BUTTONS: usize = 2;
@@ -27,7 +27,7 @@ pub struct StateReport {
     /// The numbers of the forecast, which differ a little from moment to moment. May be empty.
     pub figures: String,
     /// The label and the actions of each remedy that was tested. Their buttons come first.
-    pub remedies: Vec<(String, Vec<Act>)>,
+    pub remedies: Vec<(String, Vec<Action>)>,
     /// Further actions that could help.
     pub repairs: Vec<Repair>,
     /// The outcome of the forecast, if there is one.

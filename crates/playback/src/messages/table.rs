@@ -382,7 +382,7 @@ pub fn scenario(witness: Witness, texts: &[String; 3], language: Language) -> Sc
     for (at, leadership) in &witness.reigns {
         let mut votes = String::new();
         while let Some(record) = run.step(&witness.script, *at) {
-            let has_won = record.followed.change.is_some_and(|change| {
+            let has_won = record.consequences.change.is_some_and(|change| {
                 change.to == RoleKind::Leader && change.term.0 == leadership.term
             });
             if has_won {

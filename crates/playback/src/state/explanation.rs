@@ -33,7 +33,7 @@ impl Explanation {
 /// The number of the record that has just violated a property.
 fn violation_here(timeline: &Timeline) -> Option<u64> {
     let world = timeline.world();
-    if !world.record().followed.violations.is_empty() {
+    if !world.record().consequences.violations.is_empty() {
         return Some(world.record().number);
     }
 

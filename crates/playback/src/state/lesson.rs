@@ -147,10 +147,14 @@ impl Lesson {
     /// None if nothing is left.
     #[inline(never)]
     pub(crate) fn about(&self, home: &Script, script: &Script) -> Option<Self> {
-        let shared =
-            home.acts.iter().zip(&script.acts).take_while(|(one, other)| one == other).count();
+        let shared = home
+            .actions
+            .iter()
+            .zip(&script.actions)
+            .take_while(|(one, other)| one == other)
+            .count();
         let next_action =
-            |script: &Script| script.acts.get(shared).map_or(Time::NEVER, |timed| timed.at);
+            |script: &Script| script.actions.get(shared).map_or(Time::NEVER, |timed| timed.at);
         let has_same_start = home.seed == script.seed && home.settings == script.settings;
 
         // A note comes after the actions of its moment, so only the other run may act at that very time.
@@ -180,8 +184,12 @@ impl Lesson {
     #[must_use]
     pub(crate) fn words(&self) -> String {
         // The texts may name servers that join by an action.
-        let Script { settings: Settings { servers, .. }, acts, .. } = &self.scenario.script;
-        let joined = acts.iter().filter_map(|timed| timed.act.joins()).map(|id| id.number()).max();
+        let Script { settings: Settings { servers, .. }, actions, .. } = &self.scenario.script;
+        let joined = actions
+            .iter()
+            .filter_map(|timed| timed.action.joining_server())
+            .map(|id| id.number())
+            .max();
         let servers = joined.unwrap_or_default().max(*servers);
         let settings = Settings { servers, ..Settings::default() };
         let script = Script { settings, ..Script::default() };
@@ -219,8 +227,8 @@ impl Lesson {
         if script == own {
             return alone();
         }
-        let shared = script.acts.iter().zip(&own.acts).take_while(|(a, b)| a == b).count();
-        let fork = script.acts.get(shared).map_or(moment.time, |act| act.at);
+        let shared = script.actions.iter().zip(&own.actions).take_while(|(a, b)| a == b).count();
+        let fork = script.actions.get(shared).map_or(moment.time, |action| action.at);
         // Of the lesson's own run as much is known as both have in common.
         let own = Kept { script: own.clone(), parent: None, end: (fork, u64::MAX) };
         let parent = Some((BranchId::default(), shared));
@@ -231,8 +239,12 @@ impl Lesson {
 
 /// True if a script is in manual mode after its actions up to this time.
 pub(crate) fn is_manual_at(script: &Script, time: Time) -> bool {
-    let acts = &script.acts[..script.acts.partition_point(|it| it.at <= time)];
-    acts.iter().rev().find_map(|it| it.act.switches_manual()).unwrap_or(script.settings.manual)
+    let actions = &script.actions[..script.actions.partition_point(|it| it.at <= time)];
+    actions
+        .iter()
+        .rev()
+        .find_map(|it| it.action.switches_manual())
+        .unwrap_or(script.settings.manual)
 }
 
 /// A part of the run that is played from a note of a lesson to the next.

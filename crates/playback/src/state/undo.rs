@@ -2,14 +2,14 @@
 
 use raft::NodeSet;
 use serde::{Deserialize, Serialize};
-use sim::{Act, BranchId, Time, Timeline};
+use sim::{Action, BranchId, Time, Timeline};
 
 /// The actions that the user can undo.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Deeds {
     count: usize,
     /// The actions that were done together, each with its record.
-    together: Vec<Vec<(u64, Act)>>,
+    together: Vec<Vec<(u64, Action)>>,
     /// The moments from which the run of an answer was opened, which counts as an action.
     questions: Vec<Question>,
 }
@@ -20,8 +20,8 @@ pub(crate) type Question = (usize, usize, u64, u64);
 impl Deeds {
     /// For the browser's history.
     pub(crate) fn keep(&self) -> SavedActions {
-        let written = |acts: &Vec<(u64, Act)>| {
-            acts.iter().map(|(record, act)| (*record, scenario::written(act))).collect()
+        let written = |actions: &Vec<(u64, Action)>| {
+            actions.iter().map(|(record, action)| (*record, scenario::written(action))).collect()
         };
         let together = self.together.iter().map(written).collect();
         SavedActions { count: self.count, together, questions: self.questions.clone() }
@@ -29,19 +29,19 @@ impl Deeds {
 
     /// The actions that a visit kept, for a cluster with these servers.
     pub(crate) fn kept(kept: &SavedActions, servers: NodeSet) -> Self {
-        let read = |acts: &Vec<(u64, String)>| -> Option<Vec<(u64, Act)>> {
-            let act = |text: &str| scenario::act(text, servers).ok();
-            acts.iter().map(|(record, text)| Some((*record, act(text)?))).collect()
+        let read = |actions: &Vec<(u64, String)>| -> Option<Vec<(u64, Action)>> {
+            let action = |text: &str| scenario::parse_action(text, servers).ok();
+            actions.iter().map(|(record, text)| Some((*record, action(text)?))).collect()
         };
         let together = kept.together.iter().filter_map(read).collect();
         Self { count: kept.count, together, questions: kept.questions.clone() }
     }
 
     /// Records actions that were done together, and are undone together.
-    pub(crate) fn push(&mut self, acts: Vec<(u64, Act)>) {
+    pub(crate) fn push(&mut self, actions: Vec<(u64, Action)>) {
         self.count += 1;
-        if 1 < acts.len() {
-            self.together.push(acts);
+        if 1 < actions.len() {
+            self.together.push(actions);
         }
     }
 
@@ -65,20 +65,20 @@ impl Deeds {
 
     /// The actions to undo, in order: the last one before this moment, and those done together with
     /// it. Returned with the record of the first.
-    pub(crate) fn last(&self, timeline: &Timeline) -> Option<(u64, Vec<Act>)> {
+    pub(crate) fn last(&self, timeline: &Timeline) -> Option<(u64, Vec<Action>)> {
         if self.count == 0 || self.question().is_some() {
             return None;
         }
-        let (act, last, _) = timeline.last_act()?;
-        let is_in = |acts: &&Vec<(u64, Act)>| {
-            acts.iter().any(|(record, other)| *record == last && other == act)
+        let (action, last, _) = timeline.last_action()?;
+        let is_in = |actions: &&Vec<(u64, Action)>| {
+            actions.iter().any(|(record, other)| *record == last && other == action)
         };
-        let Some(acts) = self.together.iter().rev().find(is_in) else {
-            return Some((last, vec![act.clone()]));
+        let Some(actions) = self.together.iter().rev().find(is_in) else {
+            return Some((last, vec![action.clone()]));
         };
-        let past = acts.iter().take_while(|(record, _)| *record <= last);
-        let (first, _) = acts.first()?;
-        Some((*first, past.map(|(_, act)| act.clone()).collect()))
+        let past = actions.iter().take_while(|(record, _)| *record <= last);
+        let (first, _) = actions.first()?;
+        Some((*first, past.map(|(_, action)| action.clone()).collect()))
     }
 }
 

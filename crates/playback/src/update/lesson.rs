@@ -5,7 +5,7 @@ use crate::remark::Remark;
 use crate::state::lesson::{Answered, Passage};
 use crate::update::open::Opening;
 use scenario::{Choice, Goal, Language, Moment, Question, progress};
-use sim::{Act, MarkKind, Time};
+use sim::{Action, MarkKind, Time};
 
 /// The effect of a click on Next.
 #[derive(Clone, Debug, PartialEq)]
@@ -269,10 +269,11 @@ impl Playback {
     #[must_use]
     pub fn faults_since(&self, goal: &Goal) -> usize {
         let lesson = self.lesson.as_ref().filter(|lesson| lesson.name.is_some());
-        let own = lesson.map_or(&[][..], |lesson| &lesson.scenario.script.acts);
-        let acts = self.timeline.branch().script().acts.iter();
-        let acts = acts.filter(|timed| goal.moment <= Moment::from(*timed) && !own.contains(timed));
-        acts.filter(|timed| is_harmful(&timed.act)).count()
+        let own = lesson.map_or(&[][..], |lesson| &lesson.scenario.script.actions);
+        let actions = self.timeline.branch().script().actions.iter();
+        let actions =
+            actions.filter(|timed| goal.moment <= Moment::from(*timed) && !own.contains(timed));
+        actions.filter(|timed| is_harmful(&timed.action)).count()
     }
 
     /// The run at the moment of the goal, without the actions that came after it.
@@ -284,7 +285,7 @@ impl Playback {
         let script = &mut lesson.scenario.script;
         if lesson.name.is_none() {
             // A link to a run in the middle of the task has the reader's actions too.
-            script.acts.retain(|timed| Moment::from(timed) <= moment);
+            script.actions.retain(|timed| Moment::from(timed) <= moment);
         }
         lesson.reached = None;
         Some(Opening::of_lesson(lesson, place))
@@ -293,7 +294,7 @@ impl Playback {
 
 /// True if the action is a fault, and not its repair.
 #[must_use]
-pub fn is_harmful(act: &Act) -> bool {
-    let verb = act.said().map(|(verb, _)| verb.name);
-    MarkKind::of(act) == MarkKind::Fault && verb.is_none_or(|verb| !HARMLESS.contains(&verb))
+pub fn is_harmful(action: &Action) -> bool {
+    let verb = action.verb_and_operands().map(|(verb, _)| verb.name);
+    MarkKind::of(action) == MarkKind::Fault && verb.is_none_or(|verb| !HARMLESS.contains(&verb))
 }

@@ -37,14 +37,14 @@ impl Playback {
     /// The time of the last step or note up to `time`, if the run is in manual mode then.
     pub(crate) fn step_before(&self, time: Time) -> Option<Time> {
         let script = self.timeline.branch().script();
-        let acts = &script.acts[..script.acts.partition_point(|it| it.at <= time)];
+        let actions = &script.actions[..script.actions.partition_point(|it| it.at <= time)];
         is_manual_at(script, time).then(|| {
             let notes = match &self.lesson {
                 Some(lesson) if !self.lesson_is_left() => &lesson.scenario.notes[..],
                 _ => &[],
             };
             let note = notes.iter().map(|it| it.moment.at).rfind(|at| *at <= time);
-            note.max(acts.last().map(|it| it.at)).unwrap_or_default()
+            note.max(actions.last().map(|it| it.at)).unwrap_or_default()
         })
     }
 

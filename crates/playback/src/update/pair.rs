@@ -4,7 +4,7 @@ use crate::playback::Playback;
 use crate::remark::Remark;
 use crate::state::pair::{Pair, SavedPair};
 use scenario::Comparison;
-use sim::{Act, Baseline, BranchId, DivergenceSearch, NotActed, SettingAct, Time};
+use sim::{Action, ActionError, Baseline, BranchId, DivergenceSearch, SettingAction, Time};
 
 impl Playback {
     /// The most records that the other run, and the search for the first difference, pass at once.
@@ -14,13 +14,13 @@ impl Playback {
     ///
     /// # Errors
     /// There are too many branches, or a running cluster cannot change so.
-    pub fn compare(&mut self, comparison: Comparison) -> Result<(), NotActed> {
+    pub fn compare(&mut self, comparison: Comparison) -> Result<(), ActionError> {
         self.leave_passage();
         self.end_comparison();
         self.begin_pair(comparison)
     }
 
-    pub(crate) fn begin_pair(&mut self, comparison: Comparison) -> Result<(), NotActed> {
+    pub(crate) fn begin_pair(&mut self, comparison: Comparison) -> Result<(), ActionError> {
         let now = self.timeline.now();
         let record = self.timeline.record();
         let begun = comparison.begin(&mut self.timeline).map(|since| {
@@ -48,9 +48,9 @@ impl Playback {
     /// Compares again what a visit compared. Both branches are there already.
     pub(crate) fn resume_pair(&mut self, kept: &SavedPair) {
         let Ok(comparison) = Comparison::read(&kept.comparison) else { return };
-        self.timeline.put_beside(BranchId(kept.beside));
+        self.timeline.set_compared(BranchId(kept.beside));
         if kept.is_changed {
-            self.timeline.turn();
+            self.timeline.swap_compared();
         }
         if let Some(from) = comparison.from {
             self.timeline.seek(from);
@@ -72,7 +72,7 @@ impl Playback {
     /// Compares no more. Both runs stay as branches.
     pub fn end_comparison(&mut self) {
         if self.pair.as_ref().is_some_and(|pair| pair.is_changed) {
-            self.timeline.turn();
+            self.timeline.swap_compared();
         }
         self.timeline.end_comparison();
         self.pair = None;
@@ -82,7 +82,7 @@ impl Playback {
     pub fn turn(&mut self) {
         if let Some(pair) = &mut self.pair {
             pair.is_changed = !pair.is_changed;
-            self.timeline.turn();
+            self.timeline.swap_compared();
         }
     }
 
@@ -112,7 +112,7 @@ impl Playback {
             pair.parting = divergence;
         }
         // A moment that is far away is reached first.
-        let is_there = self.heading.is_none() && self.timeline.follow(Self::MAX_BESIDE);
+        let is_there = self.heading.is_none() && self.timeline.advance_compared(Self::MAX_BESIDE);
         let until = self.timeline.now();
         pair.lags = !(is_there && pair.parting.go_on(&self.timeline, until, Self::MAX_BESIDE));
     }
@@ -128,12 +128,12 @@ impl Playback {
 
     /// After an action: does it in the other run too. Before the moment from which both differ, they
     /// differ from now on.
-    pub(crate) fn repeat_in_compared_run(&mut self, act: &Act) -> Result<(), NotActed> {
+    pub(crate) fn repeat_in_compared_run(&mut self, action: &Action) -> Result<(), ActionError> {
         let Some(pair) = &self.pair else { return Ok(()) };
 
         // In both runs, a change of the compared setting would undo their difference.
         let compared = pair.comparison.change.values_for(self.timeline.branch().script());
-        if let Act::Setting(SettingAct::Set((changed, _))) = act
+        if let Action::Setting(SettingAction::Set((changed, _))) = action
             && compared.iter().any(|(setting, _)| setting == changed)
         {
             self.timeline.end_comparison();
@@ -153,7 +153,7 @@ impl Playback {
             }
             return Ok(());
         }
-        let done = self.timeline.act_beside();
+        let done = self.timeline.repeat_in_compared();
         let now = self.timeline.now();
         if let Some(pair) = &mut self.pair
             && pair.parting.found().is_none_or(|found| now <= found.at)
@@ -169,7 +169,7 @@ impl Playback {
     pub(crate) fn undo_in_compared_run(&mut self, count: usize) {
         let Some(pair) = &self.pair else { return };
         let begins = pair.comparison.from.unwrap_or(Time::ZERO);
-        if self.timeline.now() < begins || self.timeline.take_back_beside(count).is_err() {
+        if self.timeline.now() < begins || self.timeline.undo_in_compared(count).is_err() {
             self.end_comparison();
         }
     }
@@ -177,6 +177,6 @@ impl Playback {
     /// The comparison with which a lesson begins.
     pub(crate) fn begin_comparison(&mut self) -> Option<Remark> {
         let comparison = self.lesson.as_ref()?.scenario.teaching.comparison?;
-        self.begin_pair(comparison).err().map(Remark::NotActed)
+        self.begin_pair(comparison).err().map(Remark::ActionFailed)
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::playback::Playback;
 use raft::RuleSet;
-use sim::{Act, Amount, Difference, DivergenceSearch, NotActed, Script, Setting, Time};
+use sim::{Action, ActionError, Amount, Difference, DivergenceSearch, Script, Setting, Time};
 
 /// The departures from Raft that a replay leaves out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,7 +18,7 @@ impl Correction {
         match self {
             Self::Edits => {
                 let mut script = original.clone();
-                script.acts.retain(|timed| !matches!(timed.act, Act::Edit(_)));
+                script.actions.retain(|timed| !matches!(timed.action, Action::Edit(_)));
                 script
             }
             Self::Rules(enabled) => {
@@ -45,7 +45,7 @@ impl Playback {
         &mut self,
         correction: Correction,
         end: Time,
-    ) -> Result<Option<Difference>, NotActed> {
+    ) -> Result<Option<Difference>, ActionError> {
         let original = self.timeline.current();
         let script = correction.applied_to(self.timeline.branch().script());
         let branch = sim::replay::add_branch(&mut self.timeline, script)?;

@@ -154,7 +154,7 @@ impl Playback {
         let end = self.step_before(Time::NEVER).filter(|end| *end <= time);
         let done = self.timeline.play_to(end.unwrap_or(time), max);
         // Playing on from where a property broke is not stopped by the same again.
-        let breaks = 0 < done && !self.timeline.world().record().followed.violations.is_empty();
+        let breaks = 0 < done && !self.timeline.world().record().consequences.violations.is_empty();
         let breaks = breaks && !self.narrates_violation();
         self.end_passage() || breaks || end.is_some_and(|end| end <= self.timeline.now())
     }

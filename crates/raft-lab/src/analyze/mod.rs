@@ -145,7 +145,7 @@ fn open(args: &Analyze) -> Result<Playback> {
     // Without `--at`, links and parameters open at their own moment, and other runs at their last action.
     let mut at = args.at;
     if at.is_none() && !matches!(run, Run::Link(_) | Run::Fresh(_)) {
-        at = Some(scenario.script.acts.last().map_or(Time::ZERO, |timed| timed.at));
+        at = Some(scenario.script.actions.last().map_or(Time::ZERO, |timed| timed.at));
     }
 
     let mut playback = open_at_moment(run)?;

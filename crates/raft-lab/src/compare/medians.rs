@@ -7,7 +7,7 @@ use crate::records::seek_within_limit;
 use crate::table::aligned;
 use playback::failover::{Options, percentile_rank};
 use scenario::{Comparison, Scenario};
-use sim::{Act, Baseline, Figures, LEADER, Mark, Refusal, Script, Span, Time, Timeline};
+use sim::{Action, Baseline, Figures, LEADER, Mark, Refusal, Script, Span, Time, Timeline};
 use std::sync::OnceLock;
 
 /// A row of the table.
@@ -70,7 +70,7 @@ impl Replays {
             }
         }
 
-        let has_edits = script.acts.iter().any(|timed| matches!(timed.act, Act::Edit(_)));
+        let has_edits = script.actions.iter().any(|timed| matches!(timed.action, Action::Edit(_)));
         Ok(Self { variants, seeds, has_edits })
     }
 
@@ -125,7 +125,7 @@ fn replay(script: Script, end: Time, options: &Options) -> Result<Vec<Replay>> {
             replays.push(Replay::of(&timeline, &since));
         }
         // A turn switches to the changed run.
-        timeline.turn();
+        timeline.swap_compared();
         replays.push(Replay::of(&timeline, &since));
     }
     Ok(replays)
@@ -134,7 +134,8 @@ fn replay(script: Script, end: Time, options: &Options) -> Result<Vec<Replay>> {
 impl Replay {
     fn of(timeline: &Timeline, since: &Baseline) -> Self {
         let history = timeline.branch().history();
-        let mut skipped = history.left_out().iter().filter(|it| it.act.asks().is_none());
+        let mut skipped =
+            history.skipped_actions().iter().filter(|it| it.action.client_request().is_none());
         let election = history.markers().iter().find(|it| matches!(it.mark, Mark::Election(..)));
         let lacks_leader = match election {
             Some(election) => {

@@ -10,8 +10,8 @@ use scenario::{
 };
 use serde_json::{Value, json};
 use sim::{
-    Baseline, BranchId, Difference, Disruptions, DivergenceSearch, Figures, LeftOut, Script, Time,
-    TimedAction, Timeline,
+    Baseline, BranchId, Difference, Disruptions, DivergenceSearch, Figures, Script, SkippedAction,
+    Time, TimedAction, Timeline,
 };
 
 /// Two runs at their end.
@@ -34,7 +34,7 @@ struct RunResult {
     digest: String,
     figures: Figures,
     disruptions: Disruptions,
-    left_out: Vec<LeftOut>,
+    skipped_actions: Vec<SkippedAction>,
     /// The edits that were made, each with its old and its new value.
     edits: Vec<String>,
     /// The property that was violated first.
@@ -50,16 +50,17 @@ impl RunResult {
             figures: Figures::of(branch, world, baseline),
             disruptions: Disruptions::of(branch, world, baseline),
             violated: world.broken().first().map(|(_, violation)| violation.property.id()),
-            left_out: branch.history().left_out().to_vec(),
+            skipped_actions: branch.history().skipped_actions().to_vec(),
             edits: world.edits().iter().map(edit_label).collect(),
         }
     }
 
     fn json(&self, name: &str, language: Language) -> Value {
         let mut left_out = Vec::new();
-        for LeftOut { time, act, refusal, .. } in &self.left_out {
+        for SkippedAction { time, action, refusal, .. } in &self.skipped_actions {
             let why = why_not(refusal, language);
-            left_out.push(json!({ "act": written(act), "time": described::ms(*time), "why": why }));
+            left_out
+                .push(json!({ "act": written(action), "time": described::ms(*time), "why": why }));
         }
 
         let figures = &self.figures;
@@ -87,11 +88,11 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, comparison: &Compariso
         if args.json { pair.json(args.language.value) } else { pair.text(args.language.value) };
     print(&text)?;
 
-    for TimedAction { at, act, .. } in &pair.renumbered {
+    for TimedAction { at, action, .. } in &pair.renumbered {
         let warning = scenario::say!(
             args.language.value,
             "compare-renumbered",
-            act = written(act),
+            act = written(action),
             clock = at
         );
         note!("warning: {warning}");
@@ -114,9 +115,9 @@ pub(super) fn play(
     // The changed run follows the original to its end.
     let end = end.max(timeline.now());
     seek_within_limit(&mut timeline, end)?;
-    timeline.turn();
+    timeline.swap_compared();
     seek_within_limit(&mut timeline, end)?;
-    timeline.turn();
+    timeline.swap_compared();
     Ok((timeline, baseline))
 }
 
@@ -130,9 +131,9 @@ impl Pair {
 
         // Each turn swaps the two runs, so the second one restores the order.
         let original = RunResult::of(timeline, baseline);
-        timeline.turn();
+        timeline.swap_compared();
         let changed = RunResult::of(timeline, baseline);
-        timeline.turn();
+        timeline.swap_compared();
 
         let runs = [original, changed];
         let scripts = branches.map(|id| timeline.branches()[id.0].script());
@@ -182,10 +183,10 @@ impl Pair {
                 let edits = run.edits.join("; ");
                 text.push_str(&format!("modified Raft with {name}: edited {edits}\n"));
             }
-            for LeftOut { time, act, refusal, .. } in &run.left_out {
+            for SkippedAction { time, action, refusal, .. } in &run.skipped_actions {
                 let why = why_not(refusal, language);
-                let act = written(act);
-                text.push_str(&format!("skipped with {name}: {act} at {time}: {why}\n"));
+                let action = written(action);
+                text.push_str(&format!("skipped with {name}: {action} at {time}: {why}\n"));
             }
         }
         text

@@ -82,7 +82,7 @@ fn as_written(
     // All variants run equally long, and the slowest has time for an election after the last action.
     let timeout =
         study.variants().iter().map(|series| series.plan.timeout()).max().unwrap_or_default();
-    let last_action = scenario.script.acts.last().map(|timed| timed.at).unwrap_or_default();
+    let last_action = scenario.script.actions.last().map(|timed| timed.at).unwrap_or_default();
     let end = study.options.until.unwrap_or(scenario.end).max(last_action + Span(2 * timeout.0));
 
     let replays = match Replays::play(scenario, &study.options, end, workers) {

@@ -7,7 +7,7 @@ use crate::exhaustive::{Summary, advance_until_stopped};
 use crate::{FAILED, NO_VERDICT, Result, print};
 use playback::messages::search as sentences;
 use scenario::Language;
-use sim::{Act, Amount, Script, Settings, Timeline, World, set};
+use sim::{Action, Amount, Script, Settings, Timeline, World, set};
 use sim_search::{
     Answer, Bound, Bounds, Exhaustive, Failure, Found, Goal, Halt, Obstacle, Plan, Report, Wanted,
     small_cluster,
@@ -48,7 +48,7 @@ pub(super) fn find(
     let result = search.report();
     if let Answer::Found(run) = &result.answer
         && let Some(violation) = run.violation
-        && let Some(last) = run.script.acts.last()
+        && let Some(last) = run.script.actions.last()
     {
         let found =
             Found { script: run.script.clone(), failure: Failure::Broken(violation), at: last.at };
@@ -79,7 +79,7 @@ fn starting_timeline(args: &Find, settings: Settings, script: Option<Script>) ->
     let (script, at) = match (script, args.at) {
         (Some(script), Some(at)) => (script, at),
         (given, _) => {
-            if given.as_ref().is_some_and(|script| !script.acts.is_empty()) {
+            if given.as_ref().is_some_and(|script| !script.actions.is_empty()) {
                 note!(
                     "The search uses only this run's settings and initial logs. Add --at to start after its actions."
                 );
@@ -103,10 +103,10 @@ fn starting_timeline(args: &Find, settings: Settings, script: Option<Script>) ->
         off.iter().filter(|rule| args.off.iter().any(|id| rule.id().eq_ignore_ascii_case(id)));
     let already_off = timeline.world().settings().raft.off;
     let off = added.fold(already_off, raft::RuleSet::with);
-    if let Some(act) = set::<Act>("rules off", Amount::Rules(off))
+    if let Some(action) = set::<Action>("rules off", Amount::Rules(off))
         && off != already_off
     {
-        timeline.act(act).map_err(|_| refusal(Obstacle::TooLong))?;
+        timeline.act(action).map_err(|_| refusal(Obstacle::TooLong))?;
     }
     Ok(timeline)
 }

@@ -65,7 +65,7 @@ impl Finding {
     /// The finding for a judged run of a user server, cut off at its failure.
     fn from_judgement(mut found: Found, server: &Server, judgement: Judgement) -> Result<Self> {
         let Judgement { outcome, at: (at, _), blame, .. } = judgement;
-        found.script.acts.retain(|timed| timed.at <= at);
+        found.script.actions.retain(|timed| timed.at <= at);
         found.at = at;
         // `Stuck` stands for every failure but a violation; `kind` distinguishes them.
         found.failure = Failure::Stuck;

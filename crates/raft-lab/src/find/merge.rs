@@ -11,7 +11,8 @@ use std::process::ExitCode;
 struct Line {
     #[serde(default)]
     off: Vec<String>,
-    acts: Option<usize>,
+    #[serde(rename = "acts")]
+    actions: Option<usize>,
     #[serde(default)]
     scenario: String,
     /// The number of clusters, which only the summary has.
@@ -52,12 +53,12 @@ pub(crate) fn merge(files: &[PathBuf]) -> Result<ExitCode> {
                 continue;
             }
 
-            let Some(acts) = line.acts else {
+            let Some(actions) = line.actions else {
                 return Err(format!("{location}: expected a line of raft-lab find --json"));
             };
             let best = shortest.entry(line.off).or_insert((usize::MAX, String::new()));
-            if acts < best.0 {
-                *best = (acts, line.scenario);
+            if actions < best.0 {
+                *best = (actions, line.scenario);
             }
         }
 

@@ -18,7 +18,8 @@ struct Line<'a> {
     off: Vec<&'static str>,
     /// The broken property; none if the servers never agree.
     property: Option<&'static str>,
-    acts: usize,
+    #[serde(rename = "acts")]
+    actions: usize,
     /// The seconds until it was found.
     seconds: f64,
     scenario: &'a str,
@@ -72,7 +73,7 @@ fn expected_violations(found: &Found, code: &str) -> Vec<Expect> {
     let mut run = Run::new(&script);
     let mut first_times = BTreeMap::new();
     while let Some(record) = run.step(&script, found.at) {
-        for violation in &record.followed.violations {
+        for violation in &record.consequences.violations {
             first_times.entry(violation.property).or_insert(record.time);
         }
     }
@@ -95,7 +96,7 @@ pub(super) fn progress_line(
     format!(
         "{:.1} s  {} actions  {kind}: {explanation}",
         elapsed.as_secs_f64(),
-        found.script.acts.len()
+        found.script.actions.len()
     )
 }
 
@@ -105,7 +106,7 @@ pub(super) fn json_line(finding: &Finding, elapsed: Duration, code: &str) -> Str
     let line = Line {
         off: Rule::ALL.iter().filter(|rule| off.contains(**rule)).map(|rule| rule.id()).collect(),
         property: found.failure.property().map(|property| property.id()),
-        acts: found.script.acts.len(),
+        actions: found.script.actions.len(),
         seconds: elapsed.as_secs_f64(),
         scenario: &scenario_text(finding, code),
         kind,
@@ -165,14 +166,14 @@ pub(super) fn row(rule: Rule, results: &mut [SearchResult]) -> String {
     results.sort_by_key(|result| result.first.unwrap_or(Duration::MAX));
     let first = results.get(middle).and_then(|result| result.first);
     results.sort_by_key(|result| {
-        result.shortest.as_ref().map_or(usize::MAX, |found| found.script.acts.len())
+        result.shortest.as_ref().map_or(usize::MAX, |found| found.script.actions.len())
     });
     let shortest = results.get(middle).and_then(|result| result.shortest.as_ref());
 
     let first = first.map_or("not found".to_owned(), |time| format!("{:.2} s", time.as_secs_f64()));
-    let (violated, acts) = match shortest {
-        Some(found) => (property(found), found.script.acts.len().to_string()),
+    let (violated, actions) = match shortest {
+        Some(found) => (property(found), found.script.actions.len().to_string()),
         None => ("", String::new()),
     };
-    format!("| `{}` | {first} | {violated} | {acts} |\n", rule.id())
+    format!("| `{}` | {first} | {violated} | {actions} |\n", rule.id())
 }

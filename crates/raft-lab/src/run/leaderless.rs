@@ -6,7 +6,7 @@ use core::cmp::Reverse;
 use playback::clock;
 use raft::NodeId;
 use sim::story::Step;
-use sim::{Act, LeaderlessPeriod, Mark, Timeline, World};
+use sim::{Action, LeaderlessPeriod, Mark, Timeline, World};
 
 const LABEL: &str = "no leader";
 const MAX_PERIODS: usize = 3;
@@ -57,17 +57,17 @@ fn blocked_server(period: LeaderlessPeriod, timeline: &Timeline) -> Option<NodeI
 }
 
 /// The action that began a period, with the others of its verb at that time; none if the leader stepped down.
-fn beginning(period: LeaderlessPeriod, timeline: &Timeline) -> Vec<Act> {
-    let mut acts = Vec::new();
+fn beginning(period: LeaderlessPeriod, timeline: &Timeline) -> Vec<Action> {
+    let mut actions = Vec::new();
     let mut verb = None;
     for marker in timeline.branch().history().markers().iter().filter(|it| it.time == period.from) {
-        if let Mark::Act(act) | Mark::Trouble(act) = &marker.mark {
-            acts.push(act.clone());
+        if let Mark::Act(action) | Mark::Trouble(action) = &marker.mark {
+            actions.push(action.clone());
             if period.record == Some(marker.record) {
-                verb = Some(act.apart().0);
+                verb = Some(action.to_parts().0);
             }
         }
     }
-    acts.retain(|act| Some(act.apart().0) == verb);
-    acts
+    actions.retain(|action| Some(action.to_parts().0) == verb);
+    actions
 }

@@ -1,6 +1,6 @@
 //! The form of the summary's rows.
 
-use sim::{Act, SiteAct, World};
+use sim::{Action, SiteAction, World};
 use std::fmt::Display;
 
 /// The width of the summary's first column.
@@ -12,14 +12,14 @@ pub(super) fn row(name: &str, value: impl Display) -> String {
 }
 
 /// Actions as the lines of a scenario. Those on a whole site share one.
-pub(super) fn scenario_lines(acts: &[Act], world: &World) -> Vec<String> {
+pub(super) fn scenario_lines(actions: &[Action], world: &World) -> Vec<String> {
     let sites = world.settings().sites.among(world.all());
-    let acts: Vec<&Act> = acts.iter().collect();
-    let mut rest = &acts[..];
+    let actions: Vec<&Action> = actions.iter().collect();
+    let mut rest = &actions[..];
     let mut lines = Vec::new();
     while let Some(first) = rest.first() {
-        let (line, count) = match SiteAct::fold(rest, &sites).filter(|fold| fold.is_whole) {
-            Some(fold) => (fold.act.to_string(), fold.count),
+        let (line, count) = match SiteAction::fold(rest, &sites).filter(|fold| fold.is_whole) {
+            Some(fold) => (fold.action.to_string(), fold.count),
             None => (scenario::written(first), 1),
         };
         lines.push(line);

@@ -15,11 +15,11 @@ mod translate;
 use crate::Result;
 use raft::RuleSet;
 use scenario::Scenario;
-use sim::{Act, Settings};
+use sim::{Action, Settings};
 
 /// The module for TLC.
 pub(crate) fn behaviour(scenario: &Scenario) -> Result<String> {
-    if scenario.script.acts.iter().any(|timed| matches!(timed.act, Act::Edit(_))) {
+    if scenario.script.actions.iter().any(|timed| matches!(timed.action, Action::Edit(_))) {
         return Err(
             "raft.tla has no step for an edit: remove the edit lines to export this run".into()
         );

@@ -35,12 +35,12 @@ pub(super) struct Behaviour {
 impl Behaviour {
     /// Takes the steps for one record, and checks that each server that acted then agrees with the run.
     fn translate_record(&mut self, record: &Record, world: &World) -> Result<()> {
-        let mut kinds = record.followed.sent.iter().map(|flight| flight.kind);
+        let mut kinds = record.consequences.sent.iter().map(|flight| flight.kind);
         if let Some(kind) = kinds.find(|kind| !is_in_spec(*kind)) {
             return Err(format!("it has no {} message", kind.id()));
         }
 
-        let mut acted: Vec<Id> = record.followed.server.map(spec_id).into_iter().collect();
+        let mut acted: Vec<Id> = record.consequences.server.map(spec_id).into_iter().collect();
         // An action can stop several servers at once.
         for (i, server) in world.servers().iter().enumerate().take(SERVERS) {
             let is_down = server.standing() == RoleKind::Down;
@@ -84,7 +84,7 @@ impl Behaviour {
         }
 
         if let WorldInput::Event(Event::Deliver(_)) = record.input
-            && let Some(message) = &record.followed.message
+            && let Some(message) = &record.consequences.message
         {
             self.deliver(i, run_state, message)?;
         }
@@ -121,7 +121,7 @@ impl Behaviour {
 
     /// Takes the steps that send the messages of `i` in this record.
     fn send(&mut self, i: Id, record: &Record, world: &World) {
-        for flight in &record.followed.sent {
+        for flight in &record.consequences.sent {
             let Some(sent) = world.messages().find(|message| message.id == flight.id) else {
                 continue;
             };

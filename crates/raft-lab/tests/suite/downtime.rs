@@ -3,7 +3,7 @@
 use crate::failover::{assert_replays, json, list, micros};
 use serde_json::Value;
 use sim::{
-    ClientAct, Draws, Outcome, Purpose, RequestStatus, Run, Script, Target, Time, TimedAction,
+    ClientAction, Draws, Outcome, Purpose, RequestStatus, Run, Script, Target, Time, TimedAction,
 };
 
 const TIMEOUT: u64 = 500_000;
@@ -40,7 +40,7 @@ fn chance(seed: u64) -> impl FnMut(usize) -> usize {
     let mut count = 0;
     move |choices| {
         count += 1;
-        (Draws::new(seed).word(Purpose::Act, 0, count) % choices as u64) as usize
+        (Draws::new(seed).word(Purpose::Action, 0, count) % choices as u64) as usize
     }
 }
 
@@ -84,8 +84,8 @@ fn successes(script: &Script, end: u64) -> Vec<(u64, u64)> {
 
 fn own_write_succeeds(script: &Script, time: u64) -> bool {
     let mut script = script.clone();
-    let act = ClientAct::Put("oracle".into(), "1".into(), Target::Leader).into();
-    script.insert(TimedAction { at: Time(time), after: 0, act });
+    let action = ClientAction::Put("oracle".into(), "1".into(), Target::Leader).into();
+    script.insert(TimedAction { at: Time(time), after: 0, action });
     successes(&script, time + TIMEOUT).iter().any(|(sent, _)| *sent == time)
 }
 

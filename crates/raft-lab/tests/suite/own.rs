@@ -164,7 +164,7 @@ fn verdict_of_the_page(code: &str) -> (Option<&'static str>, u32, String) {
     let (rule, _) =
         ViewModel::of(&page, scenario::Language::ENGLISH).proof.unwrap().rule.unwrap_or_default();
     let Some(Request::Lab(run)) = page.update(Msg::Lab).pop() else { panic!("no run") };
-    let violation = run.0.timeline().world().record().followed.violations.first();
+    let violation = run.0.timeline().world().record().consequences.violations.first();
     (violation.map(|it| it.property.id()), page.blamed_line().unwrap(), rule)
 }
 

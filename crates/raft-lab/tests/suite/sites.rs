@@ -197,7 +197,8 @@ fn an_added_server_keeps_its_chosen_site_in_text_and_links() {
         "{TO_GROW}at 1s add S4 to 서울\nat 2s ADD s5 learner TO B\nat 3s add S5\nat 4s crash 서울\n"
     );
     let scenario = scenario::parse(&text).unwrap();
-    let crashed = scenario.script.acts[3..].iter().map(|it| it.act.server().unwrap().number());
+    let crashed =
+        scenario.script.actions[3..].iter().map(|it| it.action.server().unwrap().number());
     assert_eq!(crashed.collect::<Vec<_>>(), [3, 4]);
     assert_eq!(scenario::parse(&scenario::print(&scenario)).unwrap(), scenario);
 

@@ -82,14 +82,14 @@ fn buttons_have_everyday_spellings_and_survive_printing() {
         "button ko 재시작\ndo restart S2 S3\ndo add S4\npin store\nmark index",
     );
     let scenario = parse(&rich);
-    assert_eq!(scenario.teaching.buttons().map(|it| it.acts.len()).collect::<Vec<_>>(), [1, 3]);
+    assert_eq!(scenario.teaching.buttons().map(|it| it.actions.len()).collect::<Vec<_>>(), [1, 3]);
     assert_eq!(scenario::parse(&scenario::print(&scenario)).unwrap(), scenario);
 }
 
 #[test]
 fn a_task_that_was_continued_in_the_lab_prints_as_a_valid_scenario() {
     let mut scenario = parse(TASK);
-    scenario.script.acts.extend(parse("at 400ms crash S1").script.acts);
+    scenario.script.actions.extend(parse("at 400ms crash S1").script.actions);
     let text = scenario::print(&scenario);
     assert!(text.contains("# button Order #7\n# do put order/7 paid\n"), "{text}");
     assert_eq!(scenario::parse(&text).unwrap().script, scenario.script);

@@ -154,7 +154,7 @@ impl Dice {
 }
 
 /// One action, sensible or not.
-fn any_act(s1: &mut Server, dice: &mut Dice) {
+fn any_action(s1: &mut Server, dice: &mut Dice) {
     match dice.below(25) {
         0 => drop(s1.act(Input::Timeout(Timer::Election))),
         1 => drop(s1.act(Input::Timeout(Timer::Heartbeat))),
@@ -226,7 +226,7 @@ fn no_input_makes_a_node_panic_or_go_back() {
         let mut kept = false;
         for _ in 0..200 {
             let before = s1.node.clone();
-            any_act(&mut s1, &mut dice);
+            any_action(&mut s1, &mut dice);
             assert!(!overwrote_committed(&s1, before.commit_index()), "{before:?}");
             kept |= s1.fired(raft::Rule::ConflictsWithCommitted);
             in_order(&before, &s1.node);
@@ -263,7 +263,7 @@ fn the_writes_asked_for_add_up_to_what_is_in_memory() {
         let mut dice = Dice(seed);
         let mut s1 = follower(5);
         for _ in 0..100 {
-            any_act(&mut s1, &mut dice);
+            any_action(&mut s1, &mut dice);
             let node = &s1.node;
             assert_eq!(s1.disk.current_term, node.current_term(), "seed {seed}");
             assert_eq!(s1.disk.voted_for, node.voted_for(), "seed {seed}");

@@ -110,7 +110,7 @@ impl Traffic {
             }
 
             let is_delivered =
-                record.followed.message.is_some() && record.followed.server == Some(id.to);
+                record.consequences.message.is_some() && record.consequences.server == Some(id.to);
             message.ending =
                 Some(Ending { record: record.number, time: record.time, is_delivered });
             if is_delivered {
@@ -118,7 +118,7 @@ impl Traffic {
             }
         }
 
-        for &flight in &record.followed.sent {
+        for &flight in &record.consequences.sent {
             let request = self.request_of(&flight, record.number);
             if let Some(request) = request {
                 self.messages[request].is_answered = true;

@@ -77,7 +77,7 @@ pub fn mermaid(store: &Store, from: Time, until: Time, all: bool) -> Result<Stri
     let branch = store.timeline().branch();
     let language = store.language();
     // Nothing happens after the last step in manual mode, so any later end includes that step.
-    let has_played_all = branch.script().acts.last().is_none_or(|it| it.at <= branch.end());
+    let has_played_all = branch.script().actions.last().is_none_or(|it| it.at <= branch.end());
     let is_over = has_played_all && store.playback().is_manual_at(branch.end());
     if branch.end() < until && !is_over {
         return Err(MermaidError::NotPlayed { end: branch.end() });
@@ -189,10 +189,10 @@ fn range(servers: NodeSet) -> Option<String> {
 fn note(marker: &Marker, edits: &[PastEdit], servers: NodeSet, language: Language) -> Option<Line> {
     let all = range(servers)?;
     let (phase, over, sentence) = match &marker.mark {
-        Mark::Act(act) | Mark::Trouble(act) => {
+        Mark::Act(action) | Mark::Trouble(action) => {
             let sentence = match edits.iter().find(|past| past.record == marker.record) {
                 Some(past) => scenario::explain_edit(past, language),
-                None => scenario::mark(act, language),
+                None => scenario::mark(action, language),
             };
             (Phase::Action, all, sentence)
         }

@@ -126,7 +126,7 @@ fn the_picture_of_the_read_me_is_of_today() {
 }
 
 #[test]
-fn a_note_is_no_caption_after_the_next_act() {
+fn a_note_is_no_caption_after_the_next_action() {
     let store =
         render_picture::open("lesson/real-systems", None, scenario::Language::ENGLISH).unwrap();
     let passage = Passage { from: Time::ms(4_100), until: Time::ms(5_300), slower: 20.0 };

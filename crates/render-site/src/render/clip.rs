@@ -36,7 +36,7 @@ fn start(script: &Script, step: &Step, previous: Time) -> Time {
 
 /// The moment just before a run's first action. Those at the very start only set it up.
 pub(super) fn opening(script: &Script) -> Time {
-    let first = script.acts.iter().find(|action| action.at > Time::ZERO);
+    let first = script.actions.iter().find(|action| action.at > Time::ZERO);
     first.map_or(Time::ZERO, |action| before(action.at))
 }
 

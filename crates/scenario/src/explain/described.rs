@@ -44,9 +44,9 @@ pub fn state(world: &World, language: Language) -> ClusterState {
 /// The last record of this world, with the server after its step or after the action on it.
 #[must_use]
 pub fn last_record(world: &World, language: Language) -> RunRecord {
-    let about = world.record().followed.server.or(world.record().input.server());
+    let about = world.record().consequences.server.or(world.record().input.server());
     let acted = about.and_then(|id| world.server(id));
-    let Record { number, followed, .. } = world.record();
+    let Record { number, consequences: followed, .. } = world.record();
     let broken = followed.violations.iter().map(|it| broken_in(world, *number, it, language));
     RunRecord {
         after: acted.map(summary),
@@ -58,9 +58,9 @@ pub fn last_record(world: &World, language: Language) -> RunRecord {
 /// A record. Its server after the step is unknown without the world.
 #[must_use]
 pub fn record(record: &Record, language: Language) -> RunRecord {
-    let followed = &record.followed;
-    let (act, event) = match &record.input {
-        WorldInput::Act(act) => (Some(crate::syntax::verb::written(act)), None),
+    let followed = &record.consequences;
+    let (action, event) = match &record.input {
+        WorldInput::Action(action) => (Some(crate::syntax::verb::written(action)), None),
         WorldInput::Event(event) => (None, Some(*event)),
     };
     let changes = followed.told.iter().map(|(request, _)| (request, "change"));
@@ -70,7 +70,7 @@ pub fn record(record: &Record, language: Language) -> RunRecord {
     RunRecord {
         number: record.number,
         time: ms(record.time),
-        act,
+        action,
         event: event.as_ref().map(named),
         message: event.as_ref().and_then(carried).map(|id| id.to_string()),
         headline: headline(record, language),
@@ -267,7 +267,7 @@ const fn named(event: &Event) -> &'static str {
         Event::Sync(_) => "sync",
         Event::Timeout(..) => "timeout",
         Event::Batch(_) => "batch",
-        Event::Patience(_) => "patience",
+        Event::ClientTimeout(_) => "patience",
         Event::Trouble => "trouble",
     }
 }
@@ -279,7 +279,7 @@ const fn carried(event: &Event) -> Option<MessageId> {
         Event::Sync(_)
         | Event::Timeout(..)
         | Event::Batch(_)
-        | Event::Patience(_)
+        | Event::ClientTimeout(_)
         | Event::Trouble => None,
     }
 }

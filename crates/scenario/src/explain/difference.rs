@@ -34,7 +34,7 @@ fn decision(difference: &Difference, side: usize, language: Language) -> String 
 
     let own = difference.decisions_only_in(side);
     let sentence = match by_weight(&own).first() {
-        Some(fired) if record.followed.server == Some(server) => {
+        Some(fired) if record.consequences.server == Some(server) => {
             let sentence = did_in(record, server, fired, language);
             match shared_decision(difference, 1 - side, language) {
                 Some(shared) => join([shared.as_str(), &sentence]),

@@ -17,6 +17,7 @@ const REJECTIONS: [Rule; 4] = [
 /// The reason, without a full stop, if this record rejects a membership change.
 #[must_use]
 pub fn rejection_in(record: &Record, language: Language) -> Option<String> {
-    let fired = record.followed.rules.iter().find(|fired| REJECTIONS.contains(&fired.rule()))?;
+    let fired =
+        record.consequences.rules.iter().find(|fired| REJECTIONS.contains(&fired.rule()))?;
     Some(explain_in(record, fired, language).reason)
 }

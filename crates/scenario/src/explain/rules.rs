@@ -44,7 +44,7 @@ fn explain_with(record: Option<&Record>, fired: &Fired, language: Language) -> E
 #[must_use]
 pub fn explain_in(record: &Record, fired: &Fired, language: Language) -> Explained {
     let rule = fired.rule();
-    let counted = record.followed.counted.iter().find(|(of, _)| *of == rule);
+    let counted = record.consequences.counted.iter().find(|(of, _)| *of == rule);
     let Some((_, counts)) = counted else { return explain_with(Some(record), fired, language) };
     let JointCount { old, new } = *counts;
     let explained = explain_with(Some(record), &with_count(*fired, new.votes), language);
@@ -58,7 +58,7 @@ pub fn explain_in(record: &Record, fired: &Fired, language: Language) -> Explain
             values.with("old", describe(old)).with("new", describe(new)).fill(line)
         }
         None => {
-            let server = record.followed.server.map(|server| server.to_string());
+            let server = record.consequences.server.map(|server| server.to_string());
             let reason = &explained.reason;
             let server = server.unwrap_or_default();
             crate::say!(language, "not-itself", reason = reason, server = server)
@@ -122,7 +122,7 @@ fn template(record: Option<&Record>, fired: &Fired, language: Language) -> (&'st
         Operand::Change(error) => values.add(name, language.part("change", error.id(), 0)),
     });
     if let Some(Message { body: Body::AppendEntriesResponse { result: verdict, .. }, .. }) =
-        record.and_then(|record| record.followed.message.as_ref())
+        record.and_then(|record| record.consequences.message.as_ref())
         && let AppendResult::Rejected { previous, .. } = verdict
     {
         values.add("rejected", previous);
@@ -138,7 +138,7 @@ fn template(record: Option<&Record>, fired: &Fired, language: Language) -> (&'st
 /// The same rule with the term that the server entered. In Paxos that is its next reserved term, while the rule,
 /// which digests hash, has the next term.
 fn with_real_term(fired: Fired, record: &Record) -> Fired {
-    match (fired, record.followed.change) {
+    match (fired, record.consequences.change) {
         (Fired::TimesOutNow { leader, term }, Some(change)) => {
             Fired::TimesOutNow { leader, term: term.max(change.term) }
         }
@@ -149,18 +149,18 @@ fn with_real_term(fired: Fired, record: &Record) -> Fired {
 /// The line that replaces a rule's usual one in this record.
 fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'static str> {
     let rule = fired.rule();
-    let all = &record.followed.rules;
+    let all = &record.consequences.rules;
     if let Some(line) = exception_line(record, fired, language) {
         return Some(line);
     }
-    if rule == Rule::StaleRequest && record.followed.sent.is_empty() {
+    if rule == Rule::StaleRequest && record.consequences.sent.is_empty() {
         return Some(crate::say!(language, "stale-ignored"));
     }
-    if matches!(fired, Fired::SendsHeartbeat { .. }) && record.followed.sent.is_empty() {
+    if matches!(fired, Fired::SendsHeartbeat { .. }) && record.consequences.sent.is_empty() {
         return Some(crate::say!(language, "heartbeat-unsent"));
     }
     if let Fired::VotedForAnother { voted_for, .. } = fired
-        && record.followed.server == Some(*voted_for)
+        && record.consequences.server == Some(*voted_for)
     {
         return Some(crate::say!(language, "voted-for-itself"));
     }
@@ -173,13 +173,13 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
         return Some(crate::say!(language, "steps-down-early"));
     }
 
-    let caveats = &record.followed.caveats;
+    let caveats = &record.consequences.caveats;
     if rule == Rule::LosesQuorum && caveats.contains(&Caveat::FastStepDown) {
         return Some(crate::say!(language, "steps-down-fast"));
     }
     if let Fired::HeardFromLeader { leader, .. } = fired {
-        let is_leader = record.followed.server == Some(*leader);
-        let request = record.followed.message.as_ref().map(|it| &it.body);
+        let is_leader = record.consequences.server == Some(*leader);
+        let request = record.consequences.message.as_ref().map(|it| &it.body);
         match (is_leader, matches!(request, Some(Body::PreVoteRequest { .. }))) {
             (true, true) => return Some(crate::say!(language, "sticky-leader-pre-vote")),
             (true, false) => return Some(crate::say!(language, "sticky-leader")),
@@ -191,18 +191,23 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
         }
     }
 
-    let operation = || record.act().and_then(sim::Act::asks).map(|(_, it)| it.wish());
+    let operation =
+        || record.action().and_then(sim::Action::client_request).map(|(_, it)| it.wish());
     if rule == Rule::ConfirmsLeadership
         && matches!(operation(), Some(ClientOperation::Read(_, ReadBy::Lease)))
     {
         return Some(crate::say!(language, "no-lease"));
     }
     if let Fired::SkipsDisabledRule { rule } = fired
-        && !record.followed.decisive.contains(*rule)
+        && !record.consequences.decisive.contains(*rule)
     {
         return Some(crate::say!(language, "skipped-without-effect"));
     }
-    record.followed.decisive.iter().find_map(|off| language.find("without", off.id(), rule.id()))
+    record
+        .consequences
+        .decisive
+        .iter()
+        .find_map(|off| language.find("without", off.id(), rule.id()))
 }
 
 /// The line for a duplicated vote, or for the rejection of a follower that has lost entries.
@@ -217,8 +222,8 @@ fn exception_line(record: &Record, fired: &Fired, language: Language) -> Option<
     }
 
     let is_vote = matches!(rule, Rule::CountsVote | Rule::CountsPreVote);
-    let is_counted = record.followed.rules.contains(&Fired::SkipsDisabledRule { rule });
-    if !is_vote || !record.followed.caveats.contains(&Caveat::RepeatedVote) || is_counted {
+    let is_counted = record.consequences.rules.contains(&Fired::SkipsDisabledRule { rule });
+    if !is_vote || !record.consequences.caveats.contains(&Caveat::RepeatedVote) || is_counted {
         return None;
     }
     Some(if rule == Rule::CountsVote {

@@ -12,9 +12,9 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Fired, Message, NodeId, Rule, Timer};
 use sim::{
-    Act, Amount, Bounds, ClientOperation, Consequences, Event, Kind, LinkSelector, MessageKind,
-    Outcome, ReadBy, Record, Refusal, Several, Target, Unsynced, Value, Verb, Violation,
-    WorldInput,
+    Action, Amount, Bounds, ClientOperation, Consequences, Event, LinkSelector, MessageKind,
+    OperandKind, OperandValue, Outcome, ReadBy, Record, Refusal, Several, Target, Unsynced, Verb,
+    Violation, WorldInput,
 };
 
 /// The rules that fired, with the one that the headline is about first.
@@ -33,8 +33,8 @@ pub fn headline(record: &Record, language: Language) -> String {
             .with("refusal", refusal)
             .fill(language.part("event", "refused", 0));
     }
-    let Consequences { server, rules, message, .. } = &record.followed;
-    if let Some((server, index)) = record.followed.corrupt {
+    let Consequences { server, rules, message, .. } = &record.consequences;
+    if let Some((server, index)) = record.consequences.corrupt {
         let values = Values::default().with("server", server).with("index", index);
         return values.fill(language.part("event", "corrupt", 0));
     }
@@ -44,12 +44,15 @@ pub fn headline(record: &Record, language: Language) -> String {
         return sentence;
     }
     let text = match &record.input {
-        WorldInput::Act(act) if act.asks().is_some() => requested(act, record, language),
-        WorldInput::Event(Event::Patience(request)) => {
-            let line = language.find("event", "patience", one(record.followed.request.is_none()));
+        WorldInput::Action(action) if action.client_request().is_some() => {
+            requested(action, record, language)
+        }
+        WorldInput::Event(Event::ClientTimeout(request)) => {
+            let line =
+                language.find("event", "patience", one(record.consequences.request.is_none()));
             line.map(|line| Values::default().with("request", request.0).fill(line))
         }
-        WorldInput::Act(act) => Some(done(act, message.as_ref(), language)),
+        WorldInput::Action(action) => Some(done(action, message.as_ref(), language)),
         WorldInput::Event(Event::Lose(_)) => {
             message.as_ref().map(|message| passed("lost", message, language))
         }
@@ -61,7 +64,7 @@ pub fn headline(record: &Record, language: Language) -> String {
             Some(Values::default().with("server", server).fill(line))
         }
         WorldInput::Event(Event::Trouble) => {
-            record.did.as_ref().map(|act| done(act, message.as_ref(), language))
+            record.injected_fault.as_ref().map(|action| done(action, message.as_ref(), language))
         }
         WorldInput::Event(
             Event::Deliver(_) | Event::Sync(_) | Event::Batch(_) | Event::Timeout(..),
@@ -77,7 +80,7 @@ pub fn headline(record: &Record, language: Language) -> String {
     });
 
     // The sentence trusts the message, whose sender may have said the opposite.
-    if record.followed.is_edited {
+    if record.consequences.is_edited {
         return join([sentence.as_str(), crate::say!(language, "edited-delivery")]);
     }
     sentence
@@ -85,8 +88,8 @@ pub fn headline(record: &Record, language: Language) -> String {
 
 /// The sentence about a crash that discarded a vote or entries.
 fn lossy_crash(record: &Record, language: Language) -> Option<String> {
-    let Unsynced { vote, first_entry } = record.followed.unsynced;
-    let server = record.act().or(record.did.as_ref())?.server()?;
+    let Unsynced { vote, first_entry } = record.consequences.unsynced;
+    let server = record.action().or(record.injected_fault.as_ref())?.server()?;
 
     let mut sentences = Vec::new();
     if let Some((term, candidate)) = vote {
@@ -113,28 +116,30 @@ fn lossy_crash(record: &Record, language: Language) -> Option<String> {
 pub fn headline_of_program(record: &Record, language: Language) -> String {
     let id = match &record.input {
         WorldInput::Event(Event::Timeout(..)) => Some("timer"),
-        WorldInput::Act(act) if done(act, None, language).is_empty() && act.asks().is_none() => {
+        WorldInput::Action(action)
+            if done(action, None, language).is_empty() && action.client_request().is_none() =>
+        {
             Some("timer")
         }
-        WorldInput::Act(act) if act.asks().is_some() => Some("asked"),
-        WorldInput::Event(_) | WorldInput::Act(_) => None,
+        WorldInput::Action(action) if action.client_request().is_some() => Some("asked"),
+        WorldInput::Event(_) | WorldInput::Action(_) => None,
     };
-    let text = id.zip(record.followed.server).map_or_else(
+    let text = id.zip(record.consequences.server).map_or_else(
         || headline(record, language),
         |(id, server)| Values::default().with("server", server).fill(language.part("event", id, 0)),
     );
-    match &record.followed.fault {
+    match &record.consequences.fault {
         Some(fault) => join([text.as_str(), &fault.says]),
         None => text,
     }
 }
 
 /// The event of a client's request.
-fn requested(act: &Act, record: &Record, language: Language) -> Option<String> {
-    let (_, asks) = act.asks()?;
-    let Consequences { server, rules, .. } = &record.followed;
+fn requested(action: &Action, record: &Record, language: Language) -> Option<String> {
+    let (_, asks) = action.client_request()?;
+    let Consequences { server, rules, .. } = &record.consequences;
     let command = asks.command();
-    let waits = record.followed.session.is_some() && record.followed.settled.is_empty();
+    let waits = record.consequences.session.is_some() && record.consequences.settled.is_empty();
     let (server, of_server) = server.map(|it| (it, Values::default().with("server", it)))?;
     match asks.wish() {
         ClientOperation::Command(_) if waits => {
@@ -142,7 +147,7 @@ fn requested(act: &Act, record: &Record, language: Language) -> Option<String> {
             Some(of_server.with("command", &command).fill(line))
         }
         ClientOperation::Read(key, ReadBy::ReadIndex | ReadBy::Lease)
-            if !record.followed.settled.is_empty() =>
+            if !record.consequences.settled.is_empty() =>
         {
             read_at_once(server, &key, record, language)
         }
@@ -163,7 +168,7 @@ fn requested(act: &Act, record: &Record, language: Language) -> Option<String> {
 /// The answer to a read that a server served at once and promised to be current.
 fn read_at_once(server: NodeId, key: &str, record: &Record, language: Language) -> Option<String> {
     let values = Values::default().with("server", server).with("key", key);
-    record.followed.settled.iter().find_map(|(_, outcome)| {
+    record.consequences.settled.iter().find_map(|(_, outcome)| {
         let Outcome::Read { response, .. } = outcome else { return None };
         let text = response.said();
         let form = if text.is_none() { "none" } else { "" };
@@ -203,20 +208,20 @@ fn named(message: &Message, language: Language) -> &'static str {
 
 /// The text of a button that performs this action.
 #[must_use]
-pub fn verb(act: &Act, language: Language) -> String {
-    describe_act(act, language, 0, None)
+pub fn verb(action: &Action, language: Language) -> String {
+    describe_action(action, language, 0, None)
 }
 
 /// An action in a word or two, for a mark on the timeline.
 #[must_use]
-pub fn mark(act: &Act, language: Language) -> String {
-    let mark = describe_act(act, language, 1, None);
-    if act.names_role() { crate::syntax::value::with_roles(mark) } else { mark }
+pub fn mark(action: &Action, language: Language) -> String {
+    let mark = describe_action(action, language, 1, None);
+    if action.names_role() { crate::syntax::value::with_roles(mark) } else { mark }
 }
 
 /// The effect of an action as a sentence; empty if the rules that fired say more.
-fn done(act: &Act, message: Option<&Message>, language: Language) -> String {
-    describe_act(act, language, 2, message)
+fn done(action: &Action, message: Option<&Message>, language: Language) -> String {
+    describe_action(action, language, 2, message)
 }
 
 /// Several messages in flight, in words.
@@ -234,32 +239,37 @@ fn messages(several: Several, language: Language) -> String {
     }
 }
 
-fn describe_act(act: &Act, language: Language, part: usize, message: Option<&Message>) -> String {
-    let Some((verb, given)) = act.said() else { return String::new() };
+fn describe_action(
+    action: &Action,
+    language: Language,
+    part: usize,
+    message: Option<&Message>,
+) -> String {
+    let Some((verb, given)) = action.verb_and_operands() else { return String::new() };
     let mut values = Values::default();
     let mut is_one = false;
     let mut id = Verb::id(verb);
-    for (kind, value) in verb.takes.iter().zip(&given) {
+    for (kind, value) in verb.operands.iter().zip(&given) {
         match value {
-            Value::Server(server) | Value::Target(Target::Server(server)) => {
+            OperandValue::Server(server) | OperandValue::Target(Target::Server(server)) => {
                 values.add("server", server);
             }
-            Value::Message(id) => {
+            OperandValue::Message(id) => {
                 values.add("from", id.from);
                 values.add("to", id.to);
             }
-            Value::Groups(groups) => {
+            OperandValue::Groups(groups) => {
                 let names: Vec<String> = groups.iter().map(ToString::to_string).collect();
                 is_one = names.len() == 1;
                 values.add("groups", names.join(" | "));
             }
-            Value::Text(text) => {
-                let is_key = *kind == Kind::Key;
+            OperandValue::Text(text) => {
+                let is_key = *kind == OperandKind::Key;
                 let name = if values.has("value") { "new" } else { "value" };
                 values.add(if is_key { "key" } else { name }, text);
             }
-            Value::Target(Target::Leader) => {}
-            Value::Setting((setting, amount)) => {
+            OperandValue::Target(Target::Leader) => {}
+            OperandValue::Setting((setting, amount)) => {
                 if let Amount::Rules(off) = amount {
                     id = if off.is_empty() { "rules-on" } else { "rules-off" }.to_string();
                     is_one = off.iter().count() == 1;
@@ -267,24 +277,25 @@ fn describe_act(act: &Act, language: Language, part: usize, message: Option<&Mes
                 values.add("setting", setting.name);
                 values.add("amount", AmountText(*amount));
             }
-            Value::Several(several) => values.add("several", messages(*several, language)),
-            Value::Ways(ways) => values.add("ways", shown(*ways, language)),
-            Value::Span(span) => values.add("span", span),
-            Value::Share(ppm) => values.add("share", AmountText(Amount::Share(*ppm))),
-            Value::Index(index) => {
+            OperandValue::Several(several) => values.add("several", messages(*several, language)),
+            OperandValue::Ways(ways) => values.add("ways", shown(*ways, language)),
+            OperandValue::Span(span) => values.add("span", span),
+            OperandValue::Share(ppm) => values.add("share", AmountText(Amount::Share(*ppm))),
+            OperandValue::Index(index) => {
                 values.add(if values.has("index") { "last" } else { "index" }, index);
             }
-            Value::Choices(bits, words) => {
+            OperandValue::Choices(bits, words) => {
                 let words = words.iter().enumerate().filter(|(place, _)| bits >> place & 1 == 1);
                 let words = words.map(|(_, word)| language.part("choice", word, 0));
                 values.add("choices", words.collect::<Vec<_>>().join(comma(language)));
             }
-            Value::Choice(word) => values.add("choice", language.part("choice", word, 0)),
-            Value::Client(client) => values.add("client", client),
-            Value::Request(request) => values.add("request", request.0),
-            Value::Asks(number, given) => {
-                let act = Act::numbered(*number).and_then(|verb| Act::of(verb, given));
-                let asks = act.map(|act| describe_act(&act, language, part, None));
+            OperandValue::Choice(word) => values.add("choice", language.part("choice", word, 0)),
+            OperandValue::Client(client) => values.add("client", client),
+            OperandValue::Request(request) => values.add("request", request.0),
+            OperandValue::Operation(number, given) => {
+                let action =
+                    Action::verb_by_number(*number).and_then(|verb| Action::of(verb, given));
+                let asks = action.map(|action| describe_action(&action, language, part, None));
                 values.add("asks", asks.unwrap_or_default());
             }
         }
@@ -312,7 +323,7 @@ pub fn shown(ways: LinkSelector, language: Language) -> String {
 pub(crate) fn refusal_in(record: &Record, language: Language) -> Option<String> {
     let refusal = record.refused.as_ref()?;
     Some(match (&record.input, refusal) {
-        (WorldInput::Act(_), Refusal::NothingToSync(server)) => {
+        (WorldInput::Action(_), Refusal::NothingToSync(server)) => {
             crate::say!(language, "torn-idle", server = server)
         }
         (_, _) => why_not(refusal, language),
@@ -453,9 +464,9 @@ pub fn explain_link_error(error: &LinkError, language: Language) -> String {
             values.add("setting", why.setting);
             values.add("bounds", bounds(why.bounds, true, language));
         }
-        LinkError::Bad { what, act } => {
+        LinkError::Bad { what, action } => {
             values.add("what", what);
-            values.add("act", act);
+            values.add("act", action);
         }
         LinkError::TooLong | LinkError::Truncated | LinkError::Typo | LinkError::Trailing => {}
     }

@@ -4,22 +4,22 @@ use crate::language::{Language, fill};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use sim::{Site, SiteAct, SiteLinks};
+use sim::{Site, SiteAction, SiteLinks};
 
 /// An action on a site in a word or two, for a mark on the timeline.
 #[must_use]
-pub fn site_mark(act: &SiteAct, language: Language) -> String {
-    describe_site_act(act, 1, language)
+pub fn site_mark(action: &SiteAction, language: Language) -> String {
+    describe_site_action(action, 1, language)
 }
 
 /// The text of the verb that the action repeats, with sites in the place of servers.
 #[must_use]
-pub fn describe_site_act(act: &SiteAct, part: usize, language: Language) -> String {
-    let (verb, name, value) = match act {
-        SiteAct::Servers(verb, site) => (verb.name(), "server", site.to_string()),
-        SiteAct::Cut(links) => ("cut", "ways", shown(links, language)),
-        SiteAct::Mend(links) => ("mend", "ways", shown(links, language)),
-        SiteAct::Partition(groups) => {
+pub fn describe_site_action(action: &SiteAction, part: usize, language: Language) -> String {
+    let (verb, name, value) = match action {
+        SiteAction::Servers(verb, site) => (verb.name(), "server", site.to_string()),
+        SiteAction::Cut(links) => ("cut", "ways", shown(links, language)),
+        SiteAction::Mend(links) => ("mend", "ways", shown(links, language)),
+        SiteAction::Partition(groups) => {
             let names =
                 |group: &Vec<Site>| group.iter().map(Site::name).collect::<Vec<_>>().join(" ");
             let text = groups.iter().map(names).collect::<Vec<_>>().join(" | ");

@@ -8,11 +8,11 @@ use crate::model::button::Button;
 use crate::model::expect::SourceLine;
 use crate::model::scenario::Scenario;
 use crate::syntax::error::ParseError;
-use crate::syntax::limits::{MAX_BUTTON_ACTS, MAX_BUTTONS};
+use crate::syntax::limits::{MAX_BUTTON_ACTIONS, MAX_BUTTONS};
 use crate::syntax::words::Words;
 use alloc::format;
 use alloc::vec::Vec;
-use sim::Act;
+use sim::Action;
 
 /// The buttons that were read so far.
 #[derive(Default)]
@@ -58,7 +58,7 @@ impl ButtonReader {
         // A button with a bad label still takes its `do` lines.
         let mut label = Text::default();
         let result = add_text(&mut label, language, &words);
-        let button = Button { label, acts: Vec::new(), line: SourceLine(words.line()) };
+        let button = Button { label, actions: Vec::new(), line: SourceLine(words.line()) };
         self.drafts.push(Draft { button, has_action: false, error });
         result
     }
@@ -72,22 +72,22 @@ impl ButtonReader {
     pub(crate) fn add_actions(
         &mut self,
         words: &Words<'_>,
-        acts: Result<Vec<Act>, ParseError>,
+        actions: Result<Vec<Action>, ParseError>,
     ) -> Result<(), ParseError> {
         let Some(draft) = self.drafts.last_mut() else {
             return Err(words.error(words.beginning().peek(), phrase!("wants-button")));
         };
         draft.has_action = true;
 
-        let acts = acts?;
-        if acts.iter().any(|act| act.switches_manual().is_some()) {
+        let actions = actions?;
+        if actions.iter().any(|action| action.switches_manual().is_some()) {
             return Err(words.error(words.peek(), phrase!("wants-running-clock")));
         }
-        if draft.button.acts.len() + acts.len() > MAX_BUTTON_ACTS {
-            return Err(too_many_error(words, phrase!("wants-acts", most = MAX_BUTTON_ACTS)));
+        if draft.button.actions.len() + actions.len() > MAX_BUTTON_ACTIONS {
+            return Err(too_many_error(words, phrase!("wants-acts", most = MAX_BUTTON_ACTIONS)));
         }
 
-        draft.button.acts.extend(acts);
+        draft.button.actions.extend(actions);
         Ok(())
     }
 

@@ -7,7 +7,7 @@ use crate::syntax::profile::Profile;
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::Rule;
-use sim::{Act, Mutability, Property, Setting};
+use sim::{Action, Mutability, Property, Setting};
 
 /// A word that could continue a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,7 +73,7 @@ fn described(table: &str, word: &'static str, language: Language) -> Completion 
 
 fn verbs(language: Language) -> Vec<Completion> {
     let mut verbs = Vec::new();
-    for verb in Act::verbs().filter(|verb| verb.ending.is_none()) {
+    for verb in Action::verbs().filter(|verb| verb.suffix.is_none()) {
         let means = language.part("act", &verb.id(), 3).into();
         verbs.push(Completion { word: verb.name, means });
     }

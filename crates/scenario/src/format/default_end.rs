@@ -3,7 +3,7 @@
 use crate::model::scenario::Scenario;
 use crate::play::Play;
 use crate::syntax::limits::LATEST;
-use sim::{Act, LinkAct, Script, SettingAct, Settings, Span, Time, WorkingLeader};
+use sim::{Action, LinkAction, Script, SettingAction, Settings, Span, Time, WorkingLeader};
 
 /// The number of election timeouts for which a leader is awaited.
 const AWAITED_TIMEOUTS: u64 = 10;
@@ -33,7 +33,7 @@ pub fn default_end(scenario: &Scenario) -> Time {
 fn late_election(script: &Script, end: Time) -> Option<Time> {
     let settings = &script.settings;
     if settings.elects_within(Scenario::AFTERMATH)
-        && !script.acts.iter().any(|timed| changes_timing(&timed.act))
+        && !script.actions.iter().any(|timed| changes_timing(&timed.action))
     {
         return None;
     }
@@ -64,8 +64,8 @@ fn late_election(script: &Script, end: Time) -> Option<Time> {
 /// The same for a run that is too long to play: with slow settings, its last fault gets all the time that is awaited.
 fn latest_election(script: &Script, end: Time) -> Option<Time> {
     let mut settings = script.settings;
-    for timed in &script.acts {
-        if let Act::Setting(SettingAct::Set((setting, amount))) = &timed.act {
+    for timed in &script.actions {
+        if let Action::Setting(SettingAction::Set((setting, amount))) = &timed.action {
             setting.set(&mut settings, *amount);
         }
     }
@@ -73,7 +73,8 @@ fn latest_election(script: &Script, end: Time) -> Option<Time> {
         return None;
     }
 
-    let last_fault = script.acts.iter().rfind(|timed| timed.act.asks().is_none())?;
+    let last_fault =
+        script.actions.iter().rfind(|timed| timed.action.client_request().is_none())?;
     let elected = last_fault.at + awaited(&settings);
     if elected > end { Some(elected) } else { None }
 }
@@ -82,6 +83,12 @@ const fn awaited(settings: &Settings) -> Span {
     Span(AWAITED_TIMEOUTS * settings.longest_timeout().0)
 }
 
-fn changes_timing(act: &Act) -> bool {
-    matches!(act, Act::Setting(_) | Act::Clock(_) | Act::Disk(_) | Act::Link(LinkAct::Turn(..)))
+fn changes_timing(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::Setting(_)
+            | Action::Clock(_)
+            | Action::Disk(_)
+            | Action::Link(LinkAction::Turn(..))
+    )
 }

@@ -10,7 +10,7 @@ use sim::Time;
 #[derive(Clone, Debug, Default)]
 pub struct Outline {
     /// The line of each action.
-    pub acts: Vec<u32>,
+    pub actions: Vec<u32>,
     /// The number and the time of each line that has one. The time is none for the end of the run.
     times: Vec<(u32, Option<Time>)>,
 }
@@ -22,11 +22,11 @@ impl Outline {
         words: &Words<'_>,
         moment: Option<Moment>,
         scenario: &Scenario,
-        acts_before: usize,
+        actions_before: usize,
     ) {
         let line = words.line();
-        for _ in acts_before..scenario.script.acts.len() {
-            self.acts.push(line);
+        for _ in actions_before..scenario.script.actions.len() {
+            self.actions.push(line);
         }
 
         let is_blank = words.peek().is_none();

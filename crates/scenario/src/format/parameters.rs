@@ -180,7 +180,7 @@ mod tests {
     fn a_fresh_cluster_is_said_in_an_address() {
         let fresh = of("servers=3&seed=7&at=1.5s");
         assert_eq!((fresh.script.settings.servers, fresh.script.seed), (3, 7));
-        assert_eq!((fresh.at, fresh.script.acts.len()), (Time::ms(1_500), 0));
+        assert_eq!((fresh.at, fresh.script.actions.len()), (Time::ms(1_500), 0));
         assert_eq!(
             of(""),
             Fresh { script: parse("raft-scenario 1").expect("it").script, at: Time::ZERO }

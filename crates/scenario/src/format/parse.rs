@@ -352,11 +352,11 @@ impl Reader {
             return;
         }
 
-        let acts_before = self.scenario.script.acts.len();
+        let actions_before = self.scenario.script.actions.len();
         if let Err(error) = self.read_in_any_width(&words) {
             self.mistakes.push(error);
         }
-        self.outline.add(&words, self.progress.moment, &self.scenario, acts_before);
+        self.outline.add(&words, self.progress.moment, &self.scenario, actions_before);
     }
 
     /// Parses a line exactly as it is written.

@@ -17,7 +17,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
-use sim::{Act, STEP, Setting, Sites, site_folds};
+use sim::{Action, STEP, Setting, Sites, site_folds};
 
 /// The canonical text of a scenario: [`crate::parse`] undoes it.
 #[must_use]
@@ -27,14 +27,14 @@ pub fn print(scenario: &Scenario) -> String {
 
 /// An action as its line has it, with the site that was chosen for a server that it adds.
 #[must_use]
-pub fn written_among(act: &Act, sites: &Sites) -> String {
-    if let Some(server) = act.joins()
+pub fn written_among(action: &Action, sites: &Sites) -> String {
+    if let Some(server) = action.joining_server()
         && sites.added().contains(server)
         && let Some(site) = sites.of(server)
     {
-        return format!("{} to {site}", Written(act));
+        return format!("{} to {site}", Written(action));
     }
-    Written(act).to_string()
+    Written(action).to_string()
 }
 
 /// The width at which a note continues on another line. A character outside ASCII counts as two.
@@ -104,7 +104,7 @@ fn write_settings(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Resul
 
 /// Actions and notes, ordered by moment. A note follows the actions of its moment.
 fn write_actions_and_notes(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-    let mut acts = scenario.script.acts.iter().enumerate().peekable();
+    let mut actions = scenario.script.actions.iter().enumerate().peekable();
     // Actions that together affect a whole site are folded into one line.
     let folds = site_folds(&scenario.script, 0..usize::MAX);
     let mut folds = folds.iter().filter(|(_, fold)| fold.is_whole).peekable();
@@ -117,24 +117,24 @@ fn write_actions_and_notes(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> f
 
     loop {
         let next_note = notes.peek().map(|note| note.moment);
-        let next_act =
-            acts.next_if(|(_, timed)| next_note.is_none_or(|note| Moment::from(*timed) <= note));
-        if let Some((position, timed)) = next_act {
+        let next_action =
+            actions.next_if(|(_, timed)| next_note.is_none_or(|note| Moment::from(*timed) <= note));
+        if let Some((position, timed)) = next_action {
             let is_step = is_manual && Moment::from(timed) == Moment::new(last_moment.at + STEP);
             last_moment = Moment::from(timed);
-            is_manual = timed.act.switches_manual().unwrap_or(is_manual);
+            is_manual = timed.action.switches_manual().unwrap_or(is_manual);
 
             let gap = if after_note { "\n" } else { "" };
             let head = if is_step { "step".into() } else { format!("at {last_moment}") };
             if let Some((first, fold)) = folds.next_if(|(first, _)| *first == position) {
-                writeln!(f, "{gap}{head} {}", fold.act)?;
+                writeln!(f, "{gap}{head} {}", fold.action)?;
                 // The line stands for the fold's other actions too.
-                while acts.next_if(|(position, _)| *position < first + fold.count).is_some() {}
+                while actions.next_if(|(position, _)| *position < first + fold.count).is_some() {}
             } else {
                 writeln!(
                     f,
                     "{gap}{head} {}",
-                    written_among(&timed.act, &scenario.script.settings.sites)
+                    written_among(&timed.action, &scenario.script.settings.sites)
                 )?;
             }
             after_note = false;
@@ -199,8 +199,8 @@ fn write_buttons(f: &mut fmt::Formatter<'_>, goal: &Goal, scenario: &Scenario) -
     let prefix = if scenario.waits_at_goal() { "" } else { "# " };
     for button in &goal.buttons {
         write_unwrapped(f, &format!("{prefix}button"), &button.label)?;
-        for act in &button.acts {
-            writeln!(f, "{prefix}do {}", written_among(act, &scenario.script.settings.sites))?;
+        for action in &button.actions {
+            writeln!(f, "{prefix}do {}", written_among(action, &scenario.script.settings.sites))?;
         }
     }
     Ok(())

@@ -21,7 +21,7 @@ use crate::model::scenario::Scenario;
 use crate::model::teaching::Goal;
 use crate::syntax::limits::MAX_RECORDS;
 use alloc::vec::Vec;
-use sim::{Act, Refusal, Run, Script, Span, Time, TimedAction, World};
+use sim::{Action, Refusal, Run, Script, Span, Time, TimedAction, World};
 
 /// The number of records at which a turn is cut short, so that a click cannot freeze the page.
 pub(crate) const MAX_TURN_RECORDS: u64 = 20_000;
@@ -113,39 +113,39 @@ impl Attempt {
     /// The reason why the button at this position does nothing now.
     #[must_use]
     pub fn obstacle(&self, position: usize) -> Option<Obstacle> {
-        let acts = &self.goal.buttons.get(position)?.acts;
+        let actions = &self.goal.buttons.get(position)?.actions;
         // Repeated writes would scroll the logs.
-        if self.clicks.contains(&position) && acts.iter().any(|act| act.is_request()) {
+        if self.clicks.contains(&position) && actions.iter().any(|action| action.is_request()) {
             return Some(Obstacle::Used);
         }
-        if acts.iter().any(|act| self.world().allows(act).is_ok()) {
+        if actions.iter().any(|action| self.world().allows(action).is_ok()) {
             return None;
         }
 
-        let first = acts.first()?;
+        let first = actions.first()?;
         Some(Obstacle::Refused(self.world().allows(first).err()?))
     }
 
     /// Performs the possible actions of a button, and plays a turn. Returns those actions; none if the button does nothing.
-    pub fn click(&mut self, position: usize) -> Option<Vec<Act>> {
+    pub fn click(&mut self, position: usize) -> Option<Vec<Action>> {
         if self.obstacle(position).is_some() {
             return None;
         }
-        let acts = self.goal.buttons.get(position)?.acts.clone();
-        Some(self.take_turn(position, acts))
+        let actions = self.goal.buttons.get(position)?.actions.clone();
+        Some(self.take_turn(position, actions))
     }
 
     /// Counts a click, performs those of its actions that are possible, and plays a turn. Returns those actions.
-    pub(crate) fn take_turn(&mut self, position: usize, acts: Vec<Act>) -> Vec<Act> {
+    pub(crate) fn take_turn(&mut self, position: usize, actions: Vec<Action>) -> Vec<Action> {
         self.clicks.push(position);
 
         let mut performed = Vec::new();
-        for act in acts {
-            if self.world().allows(&act).is_ok() {
+        for action in actions {
+            if self.world().allows(&action).is_ok() {
                 let (at, after) = self.run.moment();
-                self.script.acts.push(TimedAction { at, after, act: act.clone() });
+                self.script.actions.push(TimedAction { at, after, action: action.clone() });
                 self.step(at);
-                performed.push(act);
+                performed.push(action);
             }
         }
 

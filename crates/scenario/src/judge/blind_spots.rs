@@ -38,8 +38,8 @@ fn violation_without_win(
         let Some(property) = found else { continue };
 
         let mut lines = Vec::new();
-        for timed in &attempt.script.acts[scenario.script.acts.len()..] {
-            lines.push(format!("at {} {}", Moment::from(timed), written(&timed.act)));
+        for timed in &attempt.script.actions[scenario.script.actions.len()..] {
+            lines.push(format!("at {} {}", Moment::from(timed), written(&timed.action)));
         }
         let warning = say!(
             language,

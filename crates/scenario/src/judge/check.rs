@@ -166,7 +166,9 @@ fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
         let verdict = &mut verdicts[place];
         while let Some(record) = play.step(verdict.at) {
             let time = record.time;
-            broke.extend(record.followed.violations.iter().map(|broken| (time, broken.property)));
+            broke.extend(
+                record.consequences.violations.iter().map(|broken| (time, broken.property)),
+            );
         }
         if play.is_exhausted() {
             verdict.found = Some(format!("the limit of {max} events at {}", play.world().now()));

@@ -30,7 +30,7 @@ pub fn graded_warnings(text: &str, language: Language) -> Vec<(LineWarning, Seve
     let Ok(scenario) = crate::parse(text) else { return Vec::new() };
     let mut all = graded_line_warnings(text, language);
 
-    let lines = outline(text).acts;
+    let lines = outline(text).actions;
     for Warning { position, is_idle, why, .. } in warnings(&scenario, language) {
         let Some(&line) = lines.get(position) else { continue };
         let why = if is_idle { say!(language, "editor-no-effect", why = why) } else { why };
@@ -47,8 +47,8 @@ pub fn graded_warnings(text: &str, language: Language) -> Vec<(LineWarning, Seve
 pub fn static_warnings(text: &str, language: Language) -> Vec<LineWarning> {
     let Ok(scenario) = crate::parse(text) else { return Vec::new() };
     let mut all = line_warnings(text, language);
-    for (timed, line) in scenario.script.acts.iter().zip(outline(text).acts) {
-        if let Some(why) = punctuation_in(&timed.act, language) {
+    for (timed, line) in scenario.script.actions.iter().zip(outline(text).actions) {
+        if let Some(why) = punctuation_in(&timed.action, language) {
             all.push((line, why));
         }
     }
@@ -193,9 +193,11 @@ fn about_expectations(scenario: &Scenario, language: Language) -> Vec<LineWarnin
 fn written_keys(scenario: &Scenario) -> BTreeSet<String> {
     let mut commands: Vec<Command> =
         scenario.script.settings.initial_commands().into_iter().map(|it| it.1).collect();
-    let scripted = scenario.script.acts.iter().map(|timed| &timed.act);
-    for act in scripted.chain(scenario.teaching.buttons().flat_map(|button| &button.acts)) {
-        if let Some(ClientOperation::Command(command)) = act.asks().map(|it| it.1.wish()) {
+    let scripted = scenario.script.actions.iter().map(|timed| &timed.action);
+    for action in scripted.chain(scenario.teaching.buttons().flat_map(|button| &button.actions)) {
+        if let Some(ClientOperation::Command(command)) =
+            action.client_request().map(|it| it.1.wish())
+        {
             commands.push(command);
         }
     }

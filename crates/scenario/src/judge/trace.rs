@@ -14,10 +14,10 @@ use alloc::vec::Vec;
 use core::fmt::{self, Write};
 use raft::{AppendResult, Body, Message, NodeId, RequestId, Timer};
 use sim::{
-    Act, CallerAct, ClientAct, ClientId, Consequences, Event, LinkAct, MessageAct, MessageId,
-    Outcome, Record, Response, WorldInput,
+    Action, CallerAction, ClientAction, ClientId, Consequences, Event, LinkAction, MessageAction,
+    MessageId, Outcome, Record, Response, WorldInput,
 };
-use sim::{ClientOperation, Server, ServerAct, Time, Told, World};
+use sim::{ClientOperation, Server, ServerAction, Time, Told, World};
 
 /// The width of the column of times, including brackets.
 const TIMES: usize = 14;
@@ -63,14 +63,14 @@ pub fn trace(scenario: &Scenario) -> String {
             write_skipped(&mut text, &mut quiet);
             // Writing into a String cannot fail.
             let _ = write_record(&mut text, play.world());
-            for violation in &record.followed.violations {
+            for violation in &record.consequences.violations {
                 write_violation(&mut text, play.world(), violation);
             }
             for line in printed {
                 let _ =
                     writeln!(text, "{} {}console: {}", clock(time), who(line.server), line.value);
             }
-            if let Some(fault) = &record.followed.fault {
+            if let Some(fault) = &record.consequences.fault {
                 let _ =
                     writeln!(text, "{:REASONS$}STOPPED in {}: {}", "", fault.handler, fault.says);
             }
@@ -109,10 +109,10 @@ fn is_quiet(record: &Record) -> bool {
 
 /// True if the record delivers one of the `released` messages. Updates that list.
 fn is_delivered_by_hand(record: &Record, released: &mut Vec<MessageId>) -> bool {
-    if let Some(act) = record.act()
-        && let Act::Message(MessageAct::DeliverAll(_)) = act
+    if let Some(action) = record.action()
+        && let Action::Message(MessageAction::DeliverAll(_)) = action
     {
-        released.extend(record.followed.rerouted.iter().map(|message| message.id));
+        released.extend(record.consequences.rerouted.iter().map(|message| message.id));
     }
 
     let WorldInput::Event(Event::Deliver(id) | Event::Hold(id)) = record.input else {
@@ -140,36 +140,36 @@ fn write_record(f: &mut String, world: &World) -> fmt::Result {
         let text = crate::headline(record, Language::ENGLISH);
         writeln!(f, "{:REASONS$} {text}", "")?;
     }
-    if record.followed.is_edited {
+    if record.consequences.is_edited {
         writeln!(f, "{:REASONS$} {}", "", crate::say!(Language::ENGLISH, "edited-delivery"))?;
     }
-    if record.followed.corrupt.is_some() {
+    if record.consequences.corrupt.is_some() {
         let text = crate::headline(record, Language::ENGLISH);
         writeln!(f, "{:REASONS$} {text}", "")?;
     }
-    for fired in &record.followed.rules {
+    for fired in &record.consequences.rules {
         let explained = explain_in(record, fired, Language::ENGLISH);
         let reason = explained.reason;
         let consequence = explained.consequence;
         let section = explained.section;
         writeln!(f, "{:REASONS$}{reason:REASON$} -> {consequence:CONSEQUENCE$} {section}", "")?;
     }
-    if let Some(session) = record.followed.session {
+    if let Some(session) = record.consequences.session {
         writeln!(f, "{:REASONS$}the client registers a session first, request {}", "", session.0)?;
     }
-    for (request, outcome) in &record.followed.settled {
+    for (request, outcome) in &record.consequences.settled {
         write!(f, "{:REASONS$}reply to request {}: ", "", request.0)?;
         write_outcome(f, outcome)?;
     }
-    for (request, Told { index, key, value }) in &record.followed.told {
+    for (request, Told { index, key, value }) in &record.consequences.told {
         write!(f, "{:REASONS$}reply to request {}: ", "", request.0)?;
         match value {
             Some(value) => writeln!(f, "{key} is {value}, index {index}")?,
             None => writeln!(f, "{key} is deleted, index {index}")?,
         }
     }
-    if !record.followed.cut_off.is_empty() {
-        let ids: Vec<_> = record.followed.cut_off.iter().map(ToString::to_string).collect();
+    if !record.consequences.cut_off.is_empty() {
+        let ids: Vec<_> = record.consequences.cut_off.iter().map(ToString::to_string).collect();
         writeln!(f, "{:REASONS$}lost in flight: {}", "", ids.join(", "))?;
     }
     Ok(())
@@ -183,71 +183,75 @@ fn who(server: NodeId) -> String {
 /// The line of the record: a server's begins with its name.
 fn write_action(f: &mut String, world: &World) -> fmt::Result {
     let record = world.record();
-    let message = record.followed.message.as_ref();
+    let message = record.consequences.message.as_ref();
     let lost = |f: &mut String, id: &MessageId, how: &str, lost: &Message| {
         writeln!(f, "{:4}{how}: {} {id}, term {}", "", lost.body.name(), lost.term)
     };
     match &record.input {
         WorldInput::Event(event) => match (event, message) {
-            (Event::Deliver(_), Some(message)) => write_delivery(f, message, &record.followed),
+            (Event::Deliver(_), Some(message)) => write_delivery(f, message, &record.consequences),
             (Event::Hold(_), Some(message)) => write_hold(f, message),
             (Event::Hold(id), None) => writeln!(f, "{:4}hold {id}", ""),
             (Event::Lose(id), Some(message)) => lost(f, id, "lost", message),
             (Event::Deliver(id), None) => writeln!(f, "{:4}deliver {id}", ""),
             (Event::Lose(id), None) => writeln!(f, "{:4}lose {id}", ""),
             (Event::Sync(server), _) => writeln!(f, "{}disk completes a write", who(*server)),
-            (Event::Trouble, _) => match &record.did {
-                Some(act) => writeln!(f, "{:4}random fault: {}", "", Written(act)),
+            (Event::Trouble, _) => match &record.injected_fault {
+                Some(action) => writeln!(f, "{:4}random fault: {}", "", Written(action)),
                 None => writeln!(f, "{:4}random fault skipped", ""),
             },
             (Event::Batch(server), _) => {
                 writeln!(f, "{}handles a batch of client requests", who(*server))
             }
-            (Event::Patience(request), _) => write_client_timeout(f, *request, &record.followed),
+            (Event::ClientTimeout(request), _) => {
+                write_client_timeout(f, *request, &record.consequences)
+            }
             (Event::Timeout(server, timer), _) => write_timeout(f, *server, *timer),
         },
-        WorldInput::Act(act) => match (act, message) {
-            (Act::Server(to), _) => write_server_act(f, act, to),
-            (Act::Message(MessageAct::Drop(id)), Some(message)) => lost(f, id, "dropped", message),
-            (Act::Message(MessageAct::Deliver(_)), Some(message)) => {
-                writeln!(f, "{:4}{}", "", Written(act))?;
+        WorldInput::Action(action) => match (action, message) {
+            (Action::Server(to), _) => write_server_action(f, action, to),
+            (Action::Message(MessageAction::Drop(id)), Some(message)) => {
+                lost(f, id, "dropped", message)
+            }
+            (Action::Message(MessageAction::Deliver(_)), Some(message)) => {
+                writeln!(f, "{:4}{}", "", Written(action))?;
                 write!(f, "{} ", clock(record.time))?;
 
-                let is_received = record.followed.server.is_some();
+                let is_received = record.consequences.server.is_some();
                 if world.server(message.to).is_some_and(Server::is_frozen) && !is_received {
                     write_hold(f, message)
                 } else {
-                    write_delivery(f, message, &record.followed)
+                    write_delivery(f, message, &record.consequences)
                 }
             }
-            (Act::Link(LinkAct::Partition(groups)), _) => {
+            (Action::Link(LinkAction::Partition(groups)), _) => {
                 let groups: Vec<_> = groups.iter().map(ToString::to_string).collect();
                 let rest = if groups.len() == 1 { " | the others" } else { "" };
                 writeln!(f, "{:4}network partition: {}{rest}", "", groups.join(" | "))
             }
-            (Act::Link(LinkAct::Heal()), _) => writeln!(f, "{:4}the network heals", ""),
+            (Action::Link(LinkAction::Heal()), _) => writeln!(f, "{:4}the network heals", ""),
             (
-                Act::Trouble(_)
-                | Act::Setting(_)
-                | Act::Message(_)
-                | Act::Disk(_)
-                | Act::Clock(_)
-                | Act::Link(_)
-                | Act::Recovery(_)
-                | Act::Edit(_),
+                Action::Trouble(_)
+                | Action::Setting(_)
+                | Action::Message(_)
+                | Action::Disk(_)
+                | Action::Clock(_)
+                | Action::Link(_)
+                | Action::Recovery(_)
+                | Action::Edit(_),
                 _,
-            ) => writeln!(f, "{:4}{}", "", Written(act)),
-            (Act::Client(asks), _) => write_request(f, None, asks, &record.followed),
-            (Act::Caller(CallerAct::As(client, asks)), _) => {
-                write_request(f, Some(*client), asks, &record.followed)
+            ) => writeln!(f, "{:4}{}", "", Written(action)),
+            (Action::Client(asks), _) => write_request(f, None, asks, &record.consequences),
+            (Action::Caller(CallerAction::As(client, asks)), _) => {
+                write_request(f, Some(*client), asks, &record.consequences)
             }
-            (Act::Caller(CallerAct::Retry(request, _)), _) => {
-                write_retry(f, *request, &record.followed)
+            (Action::Caller(CallerAction::Retry(request, _)), _) => {
+                write_retry(f, *request, &record.consequences)
             }
-            (Act::Caller(CallerAct::Unwatch(request)), _) => {
+            (Action::Caller(CallerAction::Unwatch(request)), _) => {
                 writeln!(f, "{:4}the client of request {} stops watching", "", request.0)
             }
-            (Act::Member(_), _) => write_change(f, act, &record.followed),
+            (Action::Member(_), _) => write_change(f, action, &record.consequences),
         },
     }
 }
@@ -263,18 +267,18 @@ fn write_hold(f: &mut String, message: &Message) -> fmt::Result {
     writeln!(f, "{}is frozen and queues {name} from {}", who(message.to), message.from)
 }
 
-fn write_server_act(f: &mut String, act: &Act, to: &ServerAct) -> fmt::Result {
+fn write_server_action(f: &mut String, action: &Action, to: &ServerAction) -> fmt::Result {
     match to {
-        ServerAct::Crash(server) => writeln!(f, "{}crashes", who(*server)),
-        ServerAct::Restart(server) => writeln!(f, "{}restarts", who(*server)),
-        ServerAct::Pause(_)
-        | ServerAct::Resume(_)
-        | ServerAct::Wipe(_)
-        | ServerAct::CrashTorn(_)
-        | ServerAct::Compact(_)
-        | ServerAct::Transfer(_) => writeln!(f, "{:4}{}", "", Written(act)),
-        ServerAct::ElectionTimeout(server) => write_timeout(f, *server, Timer::Election),
-        ServerAct::HeartbeatTimeout(server) => write_timeout(f, *server, Timer::Heartbeat),
+        ServerAction::Crash(server) => writeln!(f, "{}crashes", who(*server)),
+        ServerAction::Restart(server) => writeln!(f, "{}restarts", who(*server)),
+        ServerAction::Pause(_)
+        | ServerAction::Resume(_)
+        | ServerAction::Wipe(_)
+        | ServerAction::CrashTorn(_)
+        | ServerAction::Compact(_)
+        | ServerAction::Transfer(_) => writeln!(f, "{:4}{}", "", Written(action)),
+        ServerAction::ElectionTimeout(server) => write_timeout(f, *server, Timer::Election),
+        ServerAction::HeartbeatTimeout(server) => write_timeout(f, *server, Timer::Heartbeat),
     }
 }
 
@@ -293,7 +297,7 @@ fn write_client_timeout(
 fn write_request(
     f: &mut String,
     client: Option<ClientId>,
-    asks: &ClientAct,
+    asks: &ClientAction,
     followed: &Consequences,
 ) -> fmt::Result {
     let server = followed.server.map_or("nobody".to_string(), |server| server.to_string());
@@ -315,10 +319,10 @@ fn write_retry(f: &mut String, again: RequestId, followed: &Consequences) -> fmt
     writeln!(f, "{server:<3} receives request {number}, a retry of request {}", again.0)
 }
 
-fn write_change(f: &mut String, act: &Act, followed: &Consequences) -> fmt::Result {
+fn write_change(f: &mut String, action: &Action, followed: &Consequences) -> fmt::Result {
     let leader = followed.server.map_or("nobody".to_string(), |server| server.to_string());
     let number = followed.request.map_or(0, |request| request.0);
-    writeln!(f, "{leader:<3} receives request {number}, a membership change: {}", Written(act))
+    writeln!(f, "{leader:<3} receives request {number}, a membership change: {}", Written(action))
 }
 
 fn write_timeout(f: &mut String, server: NodeId, timer: Timer) -> fmt::Result {

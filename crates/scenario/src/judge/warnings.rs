@@ -14,8 +14,8 @@ use alloc::vec::Vec;
 use core::ops::Range;
 use raft::Rule;
 use sim::{
-    Act, ClockAct, FOLLOWER, LEADER, LinkAct, MemberAct, Record, ServerAct, ServerVerb, Value,
-    World, WorldInput, site_folds,
+    Action, ClockAction, FOLLOWER, LEADER, LinkAction, MemberAction, OperandValue, Record,
+    ServerAction, ServerVerb, World, WorldInput, site_folds,
 };
 
 /// A doubt about an action.
@@ -24,7 +24,7 @@ pub struct Warning {
     /// The position of the action in its script.
     pub position: usize,
     /// The action, with the servers that its roles stood for.
-    pub act: Act,
+    pub action: Action,
     /// True if the action did nothing.
     pub is_idle: bool,
     /// The reason, without a full stop.
@@ -36,25 +36,25 @@ pub struct Warning {
 pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
     let mut play = Play::new(&scenario.script, MAX_RECORDS);
     let mut all = Vec::new();
-    let mut written = scenario.script.acts.iter().enumerate().peekable();
+    let mut written = scenario.script.actions.iter().enumerate().peekable();
     while written.peek().is_some()
         && let Some(record) = play.step(scenario.end)
     {
-        let WorldInput::Act(act) = &record.input else { continue };
-        let act = act.clone();
+        let WorldInput::Action(action) = &record.input else { continue };
+        let action = action.clone();
         let refusal = refusal_in(record, language);
         let rejection = rejected_change(record, language);
         let Some((position, timed)) = written.next() else { break };
         let names_role = matches!(
-            &timed.act,
-            Act::Server(ServerAct::Restart(id) | ServerAct::Resume(id)) if [LEADER, FOLLOWER].contains(id)
+            &timed.action,
+            Action::Server(ServerAction::Restart(id) | ServerAction::Resume(id)) if [LEADER, FOLLOWER].contains(id)
         );
         let idle = refusal
             .map(|why| if names_role { say!(language, "warn-role", why = why) } else { why })
-            .or_else(|| stays_silent(&act, play.world(), language));
+            .or_else(|| stays_silent(&action, play.world(), language));
         let is_idle = idle.is_some();
-        let why = idle.or(rejection).or_else(|| doubt(&act, play.world(), language));
-        all.extend(why.map(|why| Warning { position, act, is_idle, why }));
+        let why = idle.or(rejection).or_else(|| doubt(&action, play.world(), language));
+        all.extend(why.map(|why| Warning { position, action, is_idle, why }));
     }
 
     // An action on a site has an effect if any of its parts has one. Otherwise its first part stands for all.
@@ -78,21 +78,21 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
 /// The warning about a membership change that the leader rejects at once. The rest of the run has other members than
 /// its author may think.
 fn rejected_change(record: &Record, language: Language) -> Option<String> {
-    let Act::Member(_) = record.act()? else { return None };
+    let Action::Member(_) = record.action()? else { return None };
     let why = rejection_in(record, language)?;
-    Some(say!(language, "warn-rejected-change", server = record.followed.server?, why = why))
+    Some(say!(language, "warn-rejected-change", server = record.consequences.server?, why = why))
 }
 
 /// The positions of the actions that apply one verb to every server at one moment.
 fn actions_on_all(scenario: &Scenario) -> Vec<Range<usize>> {
-    let acts = &scenario.script.acts;
+    let actions = &scenario.script.actions;
     let mut servers = scenario.script.settings.all();
     let mut found = Vec::new();
-    for (first, timed) in acts.iter().enumerate() {
-        servers = servers.union(timed.act.joins().into_iter().collect());
-        let same_moment = acts[first..].iter().take_while(|other| other.at == timed.at);
-        let group = same_moment.take(servers.len()).map(|other| &other.act);
-        if ServerVerb::ALL.iter().any(|verb| group.clone().eq(&verb.acts(servers))) {
+    for (first, timed) in actions.iter().enumerate() {
+        servers = servers.union(timed.action.joining_server().into_iter().collect());
+        let same_moment = actions[first..].iter().take_while(|other| other.at == timed.at);
+        let group = same_moment.take(servers.len()).map(|other| &other.action);
+        if ServerVerb::ALL.iter().any(|verb| group.clone().eq(&verb.actions(servers))) {
             found.push(first..first + servers.len());
         }
     }
@@ -102,8 +102,8 @@ fn actions_on_all(scenario: &Scenario) -> Vec<Range<usize>> {
 /// The reason why an action will come to nothing, though it was done: a server with a new disk has lost its
 /// promises, and stays silent under its old name.
 #[must_use]
-pub fn stays_silent(act: &Act, world: &World, language: Language) -> Option<String> {
-    let Act::Member(MemberAct::Add(id) | MemberAct::AddLearner(id)) = act else {
+pub fn stays_silent(action: &Action, world: &World, language: Language) -> Option<String> {
+    let Action::Member(MemberAction::Add(id) | MemberAction::AddLearner(id)) = action else {
         return None;
     };
     let is_replaced = world.server(*id)?.disk().durable().replaced;
@@ -116,26 +116,26 @@ pub fn stays_silent(act: &Act, world: &World, language: Language) -> Option<Stri
 }
 
 /// The actual meaning of an action that is easy to misread.
-fn doubt(act: &Act, world: &World, language: Language) -> Option<String> {
-    if let Act::Link(LinkAct::Partition(groups)) = act
+fn doubt(action: &Action, world: &World, language: Language) -> Option<String> {
+    if let Action::Link(LinkAction::Partition(groups)) = action
         && let [group] = groups[..]
         && let [one, other] = group.iter().collect::<Vec<_>>()[..]
         && 2 < world.servers().len()
     {
         return Some(say!(language, "warn-pair", one = one, other = other));
     }
-    if let Act::Clock(ClockAct::Rate(_, ppm)) = *act
+    if let Action::Clock(ClockAction::Rate(_, ppm)) = *action
         && ppm < 300_000
     {
         let rate = ppm / 10_000;
         return Some(say!(language, "warn-clock", rate = rate, faster = 100 + rate));
     }
-    punctuation_in(act, language)
+    punctuation_in(action, language)
 }
 
 /// The warning about the first key or value of an action that has doubtful punctuation.
-pub(super) fn punctuation_in(act: &Act, language: Language) -> Option<String> {
-    let texts = texts(act.apart().1);
+pub(super) fn punctuation_in(action: &Action, language: Language) -> Option<String> {
+    let texts = texts(action.to_parts().1);
     if let [key, value] = &texts[..]
         && let Some(sign) = operator(key, value)
     {
@@ -159,12 +159,12 @@ fn is_numbered(text: &str) -> bool {
 }
 
 /// The keys and values among the operands of an action, and of a request in it.
-fn texts(operands: Vec<Value>) -> Vec<String> {
+fn texts(operands: Vec<OperandValue>) -> Vec<String> {
     let mut all = Vec::new();
     for operand in operands {
-        if let Value::Text(text) = operand {
+        if let OperandValue::Text(text) = operand {
             all.push(text);
-        } else if let Value::Asks(_, inner) = operand {
+        } else if let OperandValue::Operation(_, inner) = operand {
             all.extend(texts(inner));
         }
     }
@@ -196,14 +196,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn acts_that_do_nothing_are_named_with_the_reason_and_what_helps() {
+    fn actions_that_do_nothing_are_named_with_the_reason_and_what_helps() {
         let text = "raft-scenario 1\nservers 3\nseed 7\nat 500ms wipe S1\nat 600ms restart S2\n\
             at 700ms crash S3\nat 750ms wipe S3\nat 800ms restart S3\nat 1s remove S3\nat 1.5s add S3\n";
         let scenario = crate::parse(text).expect("a scenario");
         let mut idle = warnings(&scenario, Language::ENGLISH);
         idle.retain(|warning| warning.is_idle);
-        let acts: Vec<String> = idle.iter().map(|idle| crate::written(&idle.act)).collect();
-        assert_eq!(acts, ["wipe S1", "restart S2", "add S3"]);
+        let actions: Vec<String> = idle.iter().map(|idle| crate::written(&idle.action)).collect();
+        assert_eq!(actions, ["wipe S1", "restart S2", "add S3"]);
         assert!(idle.iter().all(|idle| !idle.why.is_empty()));
         assert!(idle[2].why.contains("add S4"), "{}", idle[2].why);
     }

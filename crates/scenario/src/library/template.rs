@@ -16,7 +16,7 @@ pub fn template(language: Language) -> String {
     ]
     .map(|text| language.prefix(text) + text);
     let question = say!(language, "template-question");
-    let [settings, acts, notes, expects] = [
+    let [settings, actions, notes, expects] = [
         say!(language, "template-settings"),
         say!(language, "template-acts"),
         say!(language, "template-notes"),
@@ -30,7 +30,7 @@ title {title}
 servers 3
 seed 7
 
-# {acts}
+# {actions}
 at 400ms put x 1
 
 # {notes}

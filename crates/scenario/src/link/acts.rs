@@ -11,8 +11,9 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Index, NodeId, NodeSet, RequestId};
 use sim::{
-    Act, Amount, ClientId, Command, Kind, Leaves, LinkSelector, MessageId, MessageKind, Mutability,
-    Prior, Section, Setting, Several, Span, Target, Time, TimedAction, Value, Verb, Which, roles,
+    Action, Amount, ClientId, Command, LikelyServer, LinkSelector, MessageId, MessageKind,
+    Mutability, OperandKind, OperandValue, Prior, Section, Setting, Several, Span, StateAfter,
+    Target, Time, TimedAction, Verb, roles,
 };
 
 /// The number of bits of a verb's number.
@@ -27,12 +28,12 @@ const NUMBERS_END: i64 = 1_000_000_000_000_000_000;
 /// The content of a value of this kind; none while reading, when there is no value yet.
 macro_rules! known {
     ($kind:ident, $value:expr) => {
-        if let Some(Value::$kind(value)) = $value { Some(*value) } else { None }
+        if let Some(OperandValue::$kind(value)) = $value { Some(*value) } else { None }
     };
 }
 
 /// The coder of actions, with the state that it learns from them.
-pub(super) struct Acts<'a> {
+pub(super) struct ActionCoder<'a> {
     coder: &'a mut dyn Coder,
     /// The unit of time in microseconds.
     unit: u64,
@@ -64,8 +65,8 @@ pub(super) struct Acts<'a> {
 /// The initial model of the verb, while a server is down or the network is partitioned.
 fn verb_model(down: bool, is_partitioned: bool) -> Tree<64> {
     let mut weights = [1; 64];
-    for verb in Act::verbs() {
-        let Prior { weight, while_down, while_divided, .. } = verb.usual;
+    for verb in Action::verbs() {
+        let Prior { weight, while_down, while_partitioned: while_divided, .. } = verb.prior;
         let while_down = if down { while_down } else { None };
         let while_divided = if is_partitioned { while_divided } else { None };
         weights[usize::from(verb.number)] = while_down.or(while_divided).unwrap_or(weight);
@@ -74,10 +75,10 @@ fn verb_model(down: bool, is_partitioned: bool) -> Tree<64> {
 }
 
 fn verb_with_number(number: u64) -> Option<&'static Verb> {
-    u8::try_from(number).ok().and_then(Act::numbered)
+    u8::try_from(number).ok().and_then(Action::verb_by_number)
 }
 
-impl<'a> Acts<'a> {
+impl<'a> ActionCoder<'a> {
     pub(super) fn new(coder: &'a mut dyn Coder, unit: u64, servers: NodeSet) -> Self {
         let small = Number::small();
         Self {
@@ -107,7 +108,7 @@ impl<'a> Acts<'a> {
     }
 
     /// The next action; `last` is the moment of the one before.
-    pub(super) fn act(
+    pub(super) fn action(
         &mut self,
         last: (Time, u32),
         known: Option<&TimedAction>,
@@ -128,116 +129,124 @@ impl<'a> Acts<'a> {
             return Err(bad("actions that are out of order"));
         }
 
-        let act = self.verb_and_values(known.map(|timed| &timed.act))?;
-        Ok(TimedAction { at, after, act })
+        let action = self.verb_and_values(known.map(|timed| &timed.action))?;
+        Ok(TimedAction { at, after, action })
     }
 
     /// The number of the verb and its operands: first the target, which came before the key in the
     /// first version, then the others in the order of the row.
-    fn verb_and_values(&mut self, known: Option<&Act>) -> Result<Act, LinkError> {
-        let (number, given) = known.map(Act::apart).unwrap_or_default();
+    fn verb_and_values(&mut self, known: Option<&Action>) -> Result<Action, LinkError> {
+        let (number, given) = known.map(Action::to_parts).unwrap_or_default();
         let tree =
             &mut self.verb[usize::from(!self.down.is_empty())][usize::from(self.is_partitioned)];
         let number = tree.code(self.coder, u64::from(number))?;
         let verb = verb_with_number(number).ok_or(LinkError::Newer { what: "verb", number })?;
 
-        let mut values: Vec<Option<Value>> = alloc::vec![None; verb.takes.len()];
+        let mut values: Vec<Option<OperandValue>> = alloc::vec![None; verb.operands.len()];
         for is_target_pass in [true, false] {
-            for (position, kind) in verb.takes.iter().enumerate() {
-                if (*kind == Kind::Target) == is_target_pass {
+            for (position, kind) in verb.operands.iter().enumerate() {
+                if (*kind == OperandKind::Target) == is_target_pass {
                     values[position] = Some(self.value(*kind, given.get(position))?);
                 }
             }
         }
-        let values: Vec<Value> = values.into_iter().flatten().collect();
-        self.track_faults(verb.usual.leaves, &values);
+        let values: Vec<OperandValue> = values.into_iter().flatten().collect();
+        self.track_faults(verb.prior.state_after, &values);
 
-        let act = match Act::of(verb, &values) {
-            Some(act) => act,
+        let action = match Action::of(verb, &values) {
+            Some(action) => action,
             // A later release can have more fields and values.
             None if verb.name == sim::Edit::VERB_NAME => {
                 return Err(LinkError::Newer { what: "a field of verb", number });
             }
             None => return Err(bad("an action that does not match its verb")),
         };
-        self.servers = self.servers.union(act.joins().into_iter().collect());
-        Ok(act)
+        self.servers = self.servers.union(action.joining_server().into_iter().collect());
+        Ok(action)
     }
 
     /// Tracks the crashed servers and the partition, which decide the likely next actions.
-    fn track_faults(&mut self, leaves: Leaves, values: &[Value]) {
+    fn track_faults(&mut self, leaves: StateAfter, values: &[OperandValue]) {
         match (leaves, values.first()) {
-            (Leaves::Divided, _) => self.is_partitioned = true,
-            (Leaves::Whole, _) => self.is_partitioned = false,
-            (Leaves::Down, Some(Value::Server(server))) => {
+            (StateAfter::Partitioned, _) => self.is_partitioned = true,
+            (StateAfter::Healed, _) => self.is_partitioned = false,
+            (StateAfter::Down, Some(OperandValue::Server(server))) => {
                 self.down.insert(*server);
             }
-            (Leaves::Up, Some(Value::Server(server))) => {
+            (StateAfter::Up, Some(OperandValue::Server(server))) => {
                 self.down.remove(*server);
             }
-            (Leaves::AsBefore | Leaves::Down | Leaves::Up, _) => {}
+            (StateAfter::Unchanged | StateAfter::Down | StateAfter::Up, _) => {}
         }
     }
 
     /// An operand of a verb. Its kind is always the expected one, because the row made it.
-    fn value(&mut self, kind: Kind, known: Option<&Value>) -> Result<Value, LinkError> {
+    fn value(
+        &mut self,
+        kind: OperandKind,
+        known: Option<&OperandValue>,
+    ) -> Result<OperandValue, LinkError> {
         let up = self.servers.without(self.down);
-        let text = if let Some(Value::Text(text)) = known { text.as_str() } else { "" };
+        let text = if let Some(OperandValue::Text(text)) = known { text.as_str() } else { "" };
 
         Ok(match kind {
-            Kind::Server(which) => {
+            OperandKind::Server(which) => {
                 let known = known!(Server, known);
-                Value::Server(match which {
-                    Which::Up => self.server(up, known)?,
-                    Which::Down => self.server(self.down, known)?,
-                    Which::New => self.new_server(known)?,
+                OperandValue::Server(match which {
+                    LikelyServer::Up => self.server(up, known)?,
+                    LikelyServer::Down => self.server(self.down, known)?,
+                    LikelyServer::New => self.new_server(known)?,
                 })
             }
-            Kind::Message => Value::Message(self.message(known!(Message, known))?),
-            Kind::Groups => Value::Groups(self.partition(known)?),
-            Kind::Members => {
+            OperandKind::Message => OperandValue::Message(self.message(known!(Message, known))?),
+            OperandKind::Groups => OperandValue::Groups(self.partition(known)?),
+            OperandKind::Members => {
                 let members = self.groups(groups_of(known))?;
                 if members.len() > 2 {
                     return Err(bad(TOO_MANY));
                 }
-                Value::Groups(members)
+                OperandValue::Groups(members)
             }
-            Kind::Target => Value::Target(self.target(known!(Target, known))?),
-            Kind::Setting => Value::Setting(self.setting(known!(Setting, known))?),
-            Kind::Dial => {
+            OperandKind::Target => OperandValue::Target(self.target(known!(Target, known))?),
+            OperandKind::Setting => OperandValue::Setting(self.setting(known!(Setting, known))?),
+            OperandKind::Dial => {
                 let known = known!(Setting, known);
                 let (dial, amount) = self.setting(known)?;
                 if dial.section != Section::Network {
                     return Err(bad("a link setting without a link"));
                 }
-                Value::Setting((dial, amount))
+                OperandValue::Setting((dial, amount))
             }
-            Kind::Several => Value::Several(self.several(known!(Several, known))?),
-            Kind::Ways => Value::Ways(self.link_selector(known!(Ways, known))?),
-            Kind::Span => Value::Span(self.span(as_number(known))?),
-            Kind::Share(least, max) => Value::Share(self.share(least, max, as_number(known))?),
-            Kind::Index => {
+            OperandKind::Several => OperandValue::Several(self.several(known!(Several, known))?),
+            OperandKind::Ways => OperandValue::Ways(self.link_selector(known!(Ways, known))?),
+            OperandKind::Span => OperandValue::Span(self.span(as_number(known))?),
+            OperandKind::Share(least, max) => {
+                OperandValue::Share(self.share(least, max, as_number(known))?)
+            }
+            OperandKind::Index => {
                 let index = Index(self.amount.code(self.coder, as_number(known))?);
                 if index == Index::ZERO {
                     return Err(bad("index 0"));
                 }
-                Value::Index(index)
+                OperandValue::Index(index)
             }
-            Kind::Choice(words) => {
-                let known = if let Some(Value::Choice(value)) = known { *value } else { "" };
-                Value::Choice(self.choice(words, known)?)
+            OperandKind::Choice(words) => {
+                let known = if let Some(OperandValue::Choice(value)) = known { *value } else { "" };
+                OperandValue::Choice(self.choice(words, known)?)
             }
-            Kind::Client => {
-                Value::Client(self.client(known!(Client, known).unwrap_or(ClientId::FIRST))?)
+            OperandKind::Client => {
+                OperandValue::Client(self.client(known!(Client, known).unwrap_or(ClientId::FIRST))?)
             }
-            Kind::Request => Value::Request(self.request(as_number(known))?),
-            Kind::Asks => self.client_action(known)?,
-            Kind::Choices(words) => Value::Choices(self.choices(words, as_number(known))?, words),
-            Kind::Key => {
+            OperandKind::Request => OperandValue::Request(self.request(as_number(known))?),
+            OperandKind::Operation => self.client_action(known)?,
+            OperandKind::Choices(words) => {
+                OperandValue::Choices(self.choices(words, as_number(known))?, words)
+            }
+            OperandKind::Key => {
                 let key = self.keys.code(self.coder, &mut self.letters, text)?;
                 word_value(key)?
             }
-            Kind::Content => word_value(self.content(text)?)?,
+            OperandKind::Content => word_value(self.content(text)?)?,
         })
     }
 
@@ -254,20 +263,20 @@ impl<'a> Acts<'a> {
     }
 
     /// A client's request as an action of its own.
-    fn client_action(&mut self, known: Option<&Value>) -> Result<Value, LinkError> {
+    fn client_action(&mut self, known: Option<&OperandValue>) -> Result<OperandValue, LinkError> {
         let known = match known {
-            Some(Value::Asks(number, given)) => {
-                Act::numbered(*number).and_then(|verb| Act::of(verb, given))
+            Some(OperandValue::Operation(number, given)) => {
+                Action::verb_by_number(*number).and_then(|verb| Action::of(verb, given))
             }
             _ => None,
         };
 
-        let act = self.verb_and_values(known.as_ref())?;
-        let Act::Client(_) = &act else {
+        let action = self.verb_and_values(known.as_ref())?;
+        let Action::Client(_) = &action else {
             return Err(bad("a client without a request"));
         };
-        let (number, operands) = act.apart();
-        Ok(Value::Asks(number, operands))
+        let (number, operands) = action.to_parts();
+        Ok(OperandValue::Operation(number, operands))
     }
 
     fn span(&mut self, known: u64) -> Result<Span, LinkError> {
@@ -328,7 +337,7 @@ impl<'a> Acts<'a> {
     }
 
     /// Groups that partition the cluster.
-    fn partition(&mut self, known: Option<&Value>) -> Result<Vec<NodeSet>, LinkError> {
+    fn partition(&mut self, known: Option<&OperandValue>) -> Result<Vec<NodeSet>, LinkError> {
         let groups = self.groups(groups_of(known))?;
         if *groups == [self.servers] { Err(bad(UNDIVIDED)) } else { Ok(groups) }
     }
@@ -481,21 +490,23 @@ impl<'a> Acts<'a> {
 }
 
 /// The number in a numeric value; otherwise 0.
-const fn as_number(known: Option<&Value>) -> u64 {
+const fn as_number(known: Option<&OperandValue>) -> u64 {
     if let Some(
-        Value::Span(Span(number)) | Value::Index(Index(number)) | Value::Request(RequestId(number)),
+        OperandValue::Span(Span(number))
+        | OperandValue::Index(Index(number))
+        | OperandValue::Request(RequestId(number)),
     ) = known
     {
         *number
-    } else if let Some(Value::Share(number) | Value::Choices(number, _)) = known {
+    } else if let Some(OperandValue::Share(number) | OperandValue::Choices(number, _)) = known {
         *number as u64
     } else {
         0
     }
 }
 
-const fn groups_of(known: Option<&Value>) -> &[NodeSet] {
-    if let Some(Value::Groups(groups)) = known { groups.as_slice() } else { &[] }
+const fn groups_of(known: Option<&OperandValue>) -> &[NodeSet] {
+    if let Some(OperandValue::Groups(groups)) = known { groups.as_slice() } else { &[] }
 }
 
 const UNDIVIDED: &str = "a partition that divides nothing";
@@ -532,6 +543,6 @@ fn message_kind(number: u64, first: u64) -> Result<MessageKind, LinkError> {
 }
 
 /// A key or a value, which must be one word of a scenario.
-fn word_value(text: String) -> Result<Value, LinkError> {
-    if Command::fits(&text) { Ok(Value::Text(text)) } else { Err(bad(NO_WORD)) }
+fn word_value(text: String) -> Result<OperandValue, LinkError> {
+    if Command::fits(&text) { Ok(OperandValue::Text(text)) } else { Err(bad(NO_WORD)) }
 }

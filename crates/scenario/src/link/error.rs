@@ -12,7 +12,7 @@ pub const LINK_VERSION: u8 = 4;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkError {
     /// The run has more than [`MAX_RECORDS`] records, or the link more than [`LONGEST_LINK`]
-    /// characters, [`MAX_ACTS`] actions or [`limits::MAX_LETTERS`](crate::limits::MAX_LETTERS)
+    /// characters, [`MAX_ACTIONS`] actions or [`limits::MAX_LETTERS`](crate::limits::MAX_LETTERS)
     /// bytes of keys and values.
     TooLong,
     /// A character is not one of base64url, or cannot be the last one.
@@ -42,7 +42,7 @@ pub enum LinkError {
         /// The value.
         what: &'static str,
         /// The number of the action, from 1; 0 if it is about none.
-        act: usize,
+        action: usize,
     },
 }
 
@@ -71,8 +71,8 @@ impl fmt::Display for LinkError {
             Self::OutOfBounds(why) => {
                 write!(f, "the link sets {} to a value outside {}", why.setting, why.bounds)
             }
-            Self::Bad { what, act: 0 } => write!(f, "the link contains {what}"),
-            Self::Bad { what, act } => write!(f, "action {act} of the link contains {what}"),
+            Self::Bad { what, action: 0 } => write!(f, "the link contains {what}"),
+            Self::Bad { what, action } => write!(f, "action {action} of the link contains {what}"),
         }
     }
 }
@@ -91,18 +91,18 @@ impl LinkError {
             Self::NewerFormat(_) => "newer-format",
             Self::Newer { .. } => "newer",
             Self::OutOfBounds(_) => "out-of-bounds",
-            Self::Bad { act: 0, .. } => "bad",
+            Self::Bad { action: 0, .. } => "bad",
             Self::Bad { .. } => "bad-act",
         }
     }
 
     /// The same error with the number of its action.
-    pub(super) fn in_act(self, act: usize) -> Self {
-        if let Self::Bad { what, .. } = self { Self::Bad { what, act } } else { self }
+    pub(super) fn in_action(self, action: usize) -> Self {
+        if let Self::Bad { what, .. } = self { Self::Bad { what, action } } else { self }
     }
 }
 
 /// An error in the current action. The caller adds its number.
 pub(super) const fn bad(what: &'static str) -> LinkError {
-    LinkError::Bad { what, act: 0 }
+    LinkError::Bad { what, action: 0 }
 }

@@ -17,8 +17,8 @@ mod strings;
 pub use error::{LINK_VERSION, LinkError};
 
 use crate::play::Play;
-use crate::syntax::limits::{LATEST, LONGEST_LINK, MAX_ACTS, MAX_RECORDS};
-use acts::Acts;
+use crate::syntax::limits::{LATEST, LONGEST_LINK, MAX_ACTIONS, MAX_RECORDS};
+use acts::ActionCoder;
 use alloc::string::String;
 use alloc::vec::Vec;
 use coder::{Coder, Number, Reader, Tree, Writer, unzigzag, zigzag};
@@ -130,7 +130,7 @@ const fn lower_half(digest: Digest) -> u32 {
 /// # Errors
 /// The link is too long, or has a value that the format cannot hold.
 pub fn encode(link: &ShareLink) -> Result<String, LinkError> {
-    let version = if link.script.acts.iter().any(|timed| timed.act.names_role()) {
+    let version = if link.script.actions.iter().any(|timed| timed.action.names_role()) {
         WITH_ROLES
     } else {
         lesson_format(link.lesson.as_ref())
@@ -139,7 +139,7 @@ pub fn encode(link: &ShareLink) -> Result<String, LinkError> {
     let mut writer = Writer::new(alloc::vec![version]);
     if code_body(&mut writer, version, Some(link))? != *link {
         let what = "a value that links cannot encode";
-        return Err(LinkError::Bad { what, act: 0 });
+        return Err(LinkError::Bad { what, action: 0 });
     }
 
     let mut bytes = writer.finish();
@@ -188,14 +188,14 @@ fn code_body(
     let settings = code_settings(coder, &mut number, known.map(|link| &link.script.settings))?;
     let seed = number.code(coder, known.map_or(0, |link| link.script.seed))?;
 
-    let acts = known.map(|link| link.script.acts.as_slice());
+    let actions = known.map(|link| link.script.actions.as_slice());
     let servers = settings.all();
     let servers = if version == WITH_ROLES { servers.union(roles()) } else { servers };
-    let acts = code_acts(coder, &mut number, servers, acts)?;
+    let actions = code_actions(coder, &mut number, servers, actions)?;
 
-    let last_act_at = acts.last().map_or(Time::ZERO, |act| act.at);
+    let last_action_at = actions.last().map_or(Time::ZERO, |action| action.at);
     let known_moment = known.map(|link| link.moment).unwrap_or_default();
-    let moment = code_moment(coder, &mut number, last_act_at, known_moment)?;
+    let moment = code_moment(coder, &mut number, last_action_at, known_moment)?;
     let digest = coder.even_bits(32, known.map_or(0, |link| u64::from(link.digest)))? as u32;
 
     let known_lesson = known.and_then(|link| link.lesson.as_ref());
@@ -210,7 +210,7 @@ fn code_body(
         _ => return Err(bad("an end of an unknown kind")),
     };
 
-    let script = Script { settings, seed, acts };
+    let script = Script { settings, seed, actions };
     Ok(ShareLink { script, moment, engine, digest, lesson })
 }
 
@@ -218,10 +218,10 @@ fn code_body(
 fn code_moment(
     coder: &mut dyn Coder,
     number: &mut Number,
-    last_act_at: Time,
+    last_action_at: Time,
     known: Reached,
 ) -> Result<Reached, LinkError> {
-    let origin = last_act_at.0 as i64;
+    let origin = last_action_at.0 as i64;
     let offset = number.code(coder, zigzag((known.time.0 as i64).wrapping_sub(origin)))?;
     let Some(micros @ 0..) = origin.checked_add(unzigzag(offset)) else {
         return Err(bad("a moment before the beginning"));
@@ -353,30 +353,30 @@ fn code_settings(
 const UNIT_BITS: u32 = 3;
 
 /// The number of actions, the greatest power of ten that divides all their times, and the actions.
-fn code_acts(
+fn code_actions(
     coder: &mut dyn Coder,
     number: &mut Number,
     servers: NodeSet,
     known: Option<&[TimedAction]>,
 ) -> Result<Vec<TimedAction>, LinkError> {
-    let count = number.code(coder, known.map_or(0, |acts| acts.len() as u64))?;
-    let count = usize::try_from(count).ok().filter(|count| *count <= MAX_ACTS);
+    let count = number.code(coder, known.map_or(0, |actions| actions.len() as u64))?;
+    let count = usize::try_from(count).ok().filter(|count| *count <= MAX_ACTIONS);
     let count = count.ok_or(LinkError::TooLong)?;
 
     // Times are coded in the largest power of ten that divides them all.
     let exponent = (0..1 << UNIT_BITS).rev().find(|exponent| {
         let unit = 10_u64.pow(*exponent);
-        known.unwrap_or_default().iter().all(|act| act.at.0.is_multiple_of(unit))
+        known.unwrap_or_default().iter().all(|action| action.at.0.is_multiple_of(unit))
     });
     let exponent = exponent.unwrap_or(0);
     let exponent = coder.even_bits(UNIT_BITS, u64::from(exponent))? as u32;
 
-    let mut act_coder = Acts::new(coder, 10_u64.pow(exponent), servers);
-    let mut acts: Vec<TimedAction> = Vec::new();
+    let mut action_coder = ActionCoder::new(coder, 10_u64.pow(exponent), servers);
+    let mut actions: Vec<TimedAction> = Vec::new();
     for position in 0..count {
-        let last = acts.last().map_or((Time::ZERO, 0), |act| (act.at, act.after));
-        let act = act_coder.act(last, known.and_then(|acts| acts.get(position)));
-        acts.push(act.map_err(|error| error.in_act(position + 1))?);
+        let last = actions.last().map_or((Time::ZERO, 0), |action| (action.at, action.after));
+        let action = action_coder.action(last, known.and_then(|actions| actions.get(position)));
+        actions.push(action.map_err(|error| error.in_action(position + 1))?);
     }
-    Ok(acts)
+    Ok(actions)
 }

@@ -4,7 +4,7 @@ use crate::language::text::Text;
 use crate::model::aim::Aim;
 use crate::model::expect::SourceLine;
 use alloc::vec::Vec;
-use sim::Act;
+use sim::Action;
 
 /// A button below a figure.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,7 +12,7 @@ pub struct Button {
     /// The label.
     pub label: Text,
     /// The actions of one click, in order.
-    pub acts: Vec<Act>,
+    pub actions: Vec<Action>,
     /// The line of its label.
     pub line: SourceLine,
 }

@@ -11,7 +11,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
-use sim::{Amount, Baseline, Mutability, NotActed, Script, Setting, Settings, Time, Timeline};
+use sim::{ActionError, Amount, Baseline, Mutability, Script, Setting, Settings, Time, Timeline};
 
 /// The name of a run whose settings are those of no profile.
 const AS_IT_IS: &str = "as it is";
@@ -177,7 +177,7 @@ impl Comparison {
     ///
     /// # Errors
     /// There are too many branches; then nothing changed.
-    pub fn begin(&self, timeline: &mut Timeline) -> Result<Baseline, NotActed> {
+    pub fn begin(&self, timeline: &mut Timeline) -> Result<Baseline, ActionError> {
         let values = self.change.values_for(timeline.branch().script());
         let Some(from) = self.from else {
             timeline.compare(&values, true)?;

@@ -8,7 +8,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 use raft::{Index, NodeId, NodeSet, Term};
-use sim::{Act, ClientOperation, Command};
+use sim::{Action, ClientOperation, Command};
 
 /// One part of a server's state, with its value.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -211,9 +211,9 @@ fn content(words: &mut Words<'_>, servers: NodeSet) -> Result<EntryFact, ParseEr
     }
 
     let start = words.clone();
-    let is_action = Act::verbs().any(|verb| start.clone().take(verb.name));
+    let is_action = Action::verbs().any(|verb| start.clone().take(verb.name));
     if is_action
-        && let Some((_, request)) = verb::parse(words, servers)?.asks()
+        && let Some((_, request)) = verb::parse(words, servers)?.client_request()
         && let ClientOperation::Command(command) = request.wish()
     {
         return Ok(EntryFact::Command(command));

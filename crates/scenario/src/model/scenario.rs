@@ -50,10 +50,10 @@ impl Scenario {
     /// The last time that an action, a note or an expectation names.
     #[must_use]
     pub fn last_named(&self) -> Time {
-        let acts = self.script.acts.iter().map(|act| act.at);
+        let actions = self.script.actions.iter().map(|action| action.at);
         let notes = self.notes.iter().map(|note| note.moment.at);
         let expects = self.expects.iter().filter_map(|expect| expect.claim.at());
-        acts.chain(notes).chain(expects).max().unwrap_or_default()
+        actions.chain(notes).chain(expects).max().unwrap_or_default()
     }
 
     /// True if it has buttons, and leaves everything after its goal to them. A run that was continued in the lab does not.
@@ -73,10 +73,10 @@ impl Scenario {
     /// True if it has one goal, after which the clock runs and no action is written.
     pub(crate) fn waits_at_goal(&self) -> bool {
         let [goal] = &self.teaching.goals[..] else { return false };
-        let acts = &self.script.acts;
-        let last_switch = acts.iter().rev().find_map(|timed| timed.act.switches_manual());
+        let actions = &self.script.actions;
+        let last_switch = actions.iter().rev().find_map(|timed| timed.action.switches_manual());
 
-        acts.iter().all(|timed| Moment::from(timed) <= goal.moment)
+        actions.iter().all(|timed| Moment::from(timed) <= goal.moment)
             && !last_switch.unwrap_or(self.script.settings.manual)
     }
 

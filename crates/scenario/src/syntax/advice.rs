@@ -7,7 +7,7 @@ use crate::syntax::value;
 use crate::syntax::words::comment;
 use alloc::format;
 use alloc::vec::Vec;
-use sim::Act;
+use sim::Action;
 
 /// Examples of `expect` lines, each after the words that ask for it. The first row that fits is used.
 const EXPECTATIONS: &[(&str, &[&str])] = &[
@@ -156,7 +156,7 @@ fn limit(line: &str, found: &str) -> Option<Phrase> {
             phrase!("hint-examples", examples = "site east S1 S2; site west S3; rtt east west 20ms")
         }
         _ if found.contains(['"', '\'']) => phrase!("hint-quotes"),
-        _ if first == found && Act::verbs().any(|it| it.name == first) => {
+        _ if first == found && Action::verbs().any(|it| it.name == first) => {
             phrase!("hint-timed", line = format!("at 1s {line}"))
         }
         _ => return None,

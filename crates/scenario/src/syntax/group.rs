@@ -10,7 +10,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet};
-use sim::{Act, FOLLOWER, LinkAct, Section, ServerVerb, World, crossing_links, roles};
+use sim::{Action, FOLLOWER, LinkAction, Section, ServerVerb, World, crossing_links, roles};
 
 /// The names that a line can use for servers.
 #[derive(Clone, Copy)]
@@ -25,7 +25,7 @@ pub(crate) struct Names<'a> {
 ///
 /// # Errors
 /// What is wrong with it; it is line 1.
-pub fn acts(text: &str, world: &World) -> Result<Vec<Act>, ParseError> {
+pub fn actions(text: &str, world: &World) -> Result<Vec<Action>, ParseError> {
     let sites = world.settings().sites.among(world.all());
     let sites: Vec<_> = sites.iter().map(|site| (site.name(), site.servers())).collect();
     Names { servers: world.all(), sites: &sites }.parse(&Words::new(1, text))
@@ -33,16 +33,17 @@ pub fn acts(text: &str, world: &World) -> Result<Vec<Act>, ParseError> {
 
 impl Names<'_> {
     /// Reads the rest of a line.
-    pub(crate) fn parse(self, words: &Words<'_>) -> Result<Vec<Act>, ParseError> {
+    pub(crate) fn parse(self, words: &Words<'_>) -> Result<Vec<Action>, ParseError> {
         let mut rest = words.clone();
-        let error =
-            match verb::parse(&mut rest, self.servers).and_then(|act| rest.end().map(|()| act)) {
-                Ok(act) => return Ok(Vec::from([act])),
-                Err(error) => error,
-            };
+        let error = match verb::parse(&mut rest, self.servers)
+            .and_then(|action| rest.end().map(|()| action))
+        {
+            Ok(action) => return Ok(Vec::from([action])),
+            Err(error) => error,
+        };
 
         match self.several(words.clone()) {
-            Some(Ok(acts)) => Ok(acts),
+            Some(Ok(actions)) => Ok(actions),
             Some(Err(error)) if !self.sites.is_empty() || words.clone().take("isolate") => {
                 Err(error)
             }
@@ -51,9 +52,9 @@ impl Names<'_> {
     }
 
     /// The actions of a line; none if its verb takes no groups.
-    fn several(self, mut words: Words<'_>) -> Option<Result<Vec<Act>, ParseError>> {
+    fn several(self, mut words: Words<'_>) -> Option<Result<Vec<Action>, ParseError>> {
         if let Some(verb) = ServerVerb::ALL.into_iter().find(|verb| words.take(verb.name())) {
-            return Some(self.list(&mut words).map(|servers| verb.acts(servers)));
+            return Some(self.list(&mut words).map(|servers| verb.actions(servers)));
         }
 
         let verb = words.next()?.text.to_ascii_lowercase();
@@ -67,7 +68,7 @@ impl Names<'_> {
     }
 
     /// `home` or `S1 S2`, which stay connected to each other.
-    fn isolate(self, mut words: Words<'_>) -> Result<Vec<Act>, ParseError> {
+    fn isolate(self, mut words: Words<'_>) -> Result<Vec<Action>, ParseError> {
         let first = words.clone().item();
         let servers = self.list(&mut words)?;
 
@@ -83,7 +84,7 @@ impl Names<'_> {
         }
 
         let links = crossing_links(servers, self.servers, true).into_iter();
-        Ok(links.map(|links| LinkAct::Cut(links).into()).collect())
+        Ok(links.map(|links| LinkAction::Cut(links).into()).collect())
     }
 
     /// The servers of a site, a range of servers, or one.
@@ -169,7 +170,7 @@ impl Names<'_> {
     }
 
     /// `home S5 | remote`.
-    fn partition(self, mut words: Words<'_>) -> Result<Vec<Act>, ParseError> {
+    fn partition(self, mut words: Words<'_>) -> Result<Vec<Action>, ParseError> {
         let mut groups: Vec<NodeSet> = Vec::new();
         while groups.is_empty() || words.item().is_some() {
             let first = words.clone().item();
@@ -185,11 +186,11 @@ impl Names<'_> {
                 .error(None, phrase!("wants-group"))
                 .with_hint(phrase!("hint-everybody")));
         }
-        Ok(Vec::from([LinkAct::Partition(groups).into()]))
+        Ok(Vec::from([LinkAction::Partition(groups).into()]))
     }
 
     /// `home<->remote`, and after `link` a setting of the network.
-    fn links(self, verb: &str, mut words: Words<'_>) -> Result<Vec<Act>, ParseError> {
+    fn links(self, verb: &str, mut words: Words<'_>) -> Result<Vec<Action>, ParseError> {
         let first = words.peek();
         let links = words.value(&phrase!("wants-links"), |text| {
             let (from, to, both) = self.ends(text)?;
@@ -200,8 +201,8 @@ impl Names<'_> {
 
         if verb != "link" {
             words.end()?;
-            let act = if verb == "cut" { LinkAct::Cut } else { LinkAct::Mend };
-            return Ok(links.into_iter().map(|links| act(links).into()).collect());
+            let action = if verb == "cut" { LinkAction::Cut } else { LinkAction::Mend };
+            return Ok(links.into_iter().map(|links| action(links).into()).collect());
         }
 
         let word = words.peek();
@@ -210,7 +211,10 @@ impl Names<'_> {
             return Err(words.error(word, phrase!("wants-network-setting")));
         }
         let amount = setting::amount(&mut words, setting)?;
-        Ok(links.into_iter().map(|links| LinkAct::Turn(links, (setting, amount)).into()).collect())
+        Ok(links
+            .into_iter()
+            .map(|links| LinkAction::Turn(links, (setting, amount)).into())
+            .collect())
     }
 
     /// The servers at both ends of `home->all`, and true for both directions. `all` is every other server.

@@ -7,7 +7,7 @@ pub const MAX_BYTES: usize = 1 << 20;
 /// The most lines of a scenario.
 pub(crate) const MAX_LINES: u32 = 20_000;
 /// The most actions of a scenario or a link.
-pub const MAX_ACTS: usize = 10_000;
+pub const MAX_ACTIONS: usize = 10_000;
 /// The most notes of a scenario.
 pub const MAX_NOTES: usize = 1_000;
 /// The most answers to a question, and the most facts of a goal.
@@ -30,4 +30,4 @@ pub const MAX_RECORDS: u64 = 2_000_000;
 /// The maximum number of buttons of a goal.
 pub(crate) const MAX_BUTTONS: usize = 3;
 /// The maximum number of actions of one button: enough to cut every link between two large sites.
-pub(crate) const MAX_BUTTON_ACTS: usize = 200;
+pub(crate) const MAX_BUTTON_ACTIONS: usize = 200;

@@ -8,7 +8,7 @@ use crate::syntax::words::{comment, half_width};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use sim::{ClientAct, Setting, Span, SpanRange};
+use sim::{ClientAction, Setting, Span, SpanRange};
 
 /// Another spelling of a line.
 #[derive(Clone, Debug)]
@@ -203,7 +203,7 @@ fn changes(line: &str) -> Vec<(String, bool)> {
 fn is_data(before: &[&str]) -> bool {
     let takes_data = |word: &&str| {
         word.eq_ignore_ascii_case("has")
-            || ClientAct::VERBS.iter().any(|it| it.name.eq_ignore_ascii_case(word))
+            || ClientAction::VERBS.iter().any(|it| it.name.eq_ignore_ascii_case(word))
     };
     before.iter().any(takes_data) && before.last().is_some_and(|it| !it.eq_ignore_ascii_case("to"))
 }

@@ -12,22 +12,23 @@ use alloc::vec::Vec;
 use core::fmt;
 use raft::{Index, NodeId, NodeSet, RequestId};
 use sim::{
-    Act, Amount, ClientId, Command, Edit, EditTarget, Field, Kind, LEADER, LinkSelector, MessageId,
-    MessageKind, Mutability, Section, Setting, Several, Span, Target, Value, Verb, Which, roles,
+    Action, Amount, ClientId, Command, Edit, EditTarget, Field, LEADER, LikelyServer, LinkSelector,
+    MessageId, MessageKind, Mutability, OperandKind, OperandValue, Section, Setting, Several, Span,
+    Target, Verb, roles,
 };
 
 /// Reads an action as in a scenario after the time: `crash S1`.
 ///
 /// # Errors
 /// What is wrong with it; it is line 1.
-pub fn act(text: &str, servers: NodeSet) -> Result<Act, ParseError> {
+pub fn parse_action(text: &str, servers: NodeSet) -> Result<Action, ParseError> {
     let mut words = Words::new(1, text);
-    let act = parse(&mut words, servers)?;
-    words.end().map(|()| act)
+    let action = parse(&mut words, servers)?;
+    words.end().map(|()| action)
 }
 
 /// Reads the rest of an `at` line. `put x = 1` means `put x 1`, but `put x =` has a value of its own.
-pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Act, ParseError> {
+pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Action, ParseError> {
     let start = words.clone();
     let read = plain(words, servers);
     if read.is_ok() && words.peek().is_none() {
@@ -36,31 +37,31 @@ pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Act, Pars
     let Some(respelled) = start.without_equals() else { return read };
     let mut other = start.respelled(&respelled);
     match plain(&mut other, servers) {
-        Ok(act) if other.peek().is_none() => {
+        Ok(action) if other.peek().is_none() => {
             words.skip_all();
-            Ok(act)
+            Ok(action)
         }
         Ok(_) | Err(_) => read,
     }
 }
 
 /// Reads an action.
-fn plain(words: &mut Words<'_>, servers: NodeSet) -> Result<Act, ParseError> {
-    let verbs = Act::verbs().filter(|verb| verb.ending.is_none());
+fn plain(words: &mut Words<'_>, servers: NodeSet) -> Result<Action, ParseError> {
+    let verbs = Action::verbs().filter(|verb| verb.suffix.is_none());
     let names: Vec<(&str, &Verb)> = verbs.map(|verb| (verb.name, verb)).collect();
     let verb = words.choice(&names, Some(phrase!("wants-verb")))?;
     if verb.name == Edit::VERB_NAME {
-        return edit(words, servers).map(Act::Edit);
+        return edit(words, servers).map(Action::Edit);
     }
 
     let mut values = Vec::new();
-    for kind in verb.takes {
+    for kind in verb.operands {
         values.push(read(*kind, words, servers)?);
     }
-    let mut same = Act::verbs().filter(|other| other.name == verb.name);
-    let ended = same.find(|other| other.ending.is_some_and(|ending| words.take(ending)));
+    let mut same = Action::verbs().filter(|other| other.name == verb.name);
+    let ended = same.find(|other| other.suffix.is_some_and(|ending| words.take(ending)));
     // The kinds of a verb's arguments make up its action.
-    Act::of(ended.unwrap_or(verb), &values)
+    Action::of(ended.unwrap_or(verb), &values)
         .ok_or_else(|| words.error(None, phrase!("found-word", word = verb.name)))
 }
 
@@ -107,63 +108,71 @@ fn with_other_fields(error: ParseError) -> ParseError {
 }
 
 /// A value of this kind.
-fn read(kind: Kind, words: &mut Words<'_>, servers: NodeSet) -> Result<Value, ParseError> {
+fn read(
+    kind: OperandKind,
+    words: &mut Words<'_>,
+    servers: NodeSet,
+) -> Result<OperandValue, ParseError> {
     Ok(match kind {
-        Kind::Server(Which::New) => Value::Server(server(words, with_next(servers))?),
-        Kind::Server(Which::Up | Which::Down) => Value::Server(server(words, servers)?),
-        Kind::Message => Value::Message(message(words, servers)?),
-        Kind::Groups => Value::Groups(divided(words, servers)?),
-        Kind::Members => Value::Groups(members(words, servers)?),
-        Kind::Key => Value::Text(text(words, &a_key())?),
-        Kind::Content => Value::Text(text(words, &a_value())?),
-        Kind::Target => Value::Target(target(words, servers)?),
-        Kind::Setting => {
+        OperandKind::Server(LikelyServer::New) => {
+            OperandValue::Server(server(words, with_next(servers))?)
+        }
+        OperandKind::Server(LikelyServer::Up | LikelyServer::Down) => {
+            OperandValue::Server(server(words, servers)?)
+        }
+        OperandKind::Message => OperandValue::Message(message(words, servers)?),
+        OperandKind::Groups => OperandValue::Groups(divided(words, servers)?),
+        OperandKind::Members => OperandValue::Groups(members(words, servers)?),
+        OperandKind::Key => OperandValue::Text(text(words, &a_key())?),
+        OperandKind::Content => OperandValue::Text(text(words, &a_value())?),
+        OperandKind::Target => OperandValue::Target(target(words, servers)?),
+        OperandKind::Setting => {
             let word = words.peek();
             let setting = setting::name(words)?;
             if setting.change == Mutability::NewRun {
                 let error = words.error(word, phrase!("wants-live-setting"));
                 return Err(error.with_hint(phrase!("hint-before-at")));
             }
-            Value::Setting((setting, setting::amount(words, setting)?))
+            OperandValue::Setting((setting, setting::amount(words, setting)?))
         }
-        Kind::Dial => {
+        OperandKind::Dial => {
             let word = words.peek();
             let dial = setting::name(words)?;
             if dial.section != Section::Network {
                 return Err(words.error(word, phrase!("wants-network-setting")));
             }
-            Value::Setting((dial, setting::amount(words, dial)?))
+            OperandValue::Setting((dial, setting::amount(words, dial)?))
         }
-        Kind::Several => Value::Several(several(words, servers)?),
-        Kind::Ways => Value::Ways(ways(words, servers)?),
-        Kind::Span => {
+        OperandKind::Several => OperandValue::Several(several(words, servers)?),
+        OperandKind::Ways => OperandValue::Ways(ways(words, servers)?),
+        OperandKind::Span => {
             let fits = |span: &Span| (1..=3_600_000_000).contains(&span.0);
             let expected = phrase!("wants-span");
-            Value::Span(words.value(&expected, |word| value::span(word).filter(fits))?)
+            OperandValue::Span(words.value(&expected, |word| value::span(word).filter(fits))?)
         }
-        Kind::Share(least, max) => {
+        OperandKind::Share(least, max) => {
             let expected = phrase!("wants-share-within", least = share(least), most = share(max));
             let fits = |ppm: &u32| (least..=max).contains(ppm);
-            Value::Share(words.value(&expected, |word| value::share(word).filter(fits))?)
+            OperandValue::Share(words.value(&expected, |word| value::share(word).filter(fits))?)
         }
-        Kind::Index => {
+        OperandKind::Index => {
             let number = |word: &str| value::number(word).filter(|index| 0 < *index);
-            Value::Index(Index(words.value(&phrase!("wants-index"), number)?))
+            OperandValue::Index(Index(words.value(&phrase!("wants-index"), number)?))
         }
-        Kind::Choice(choices) => {
+        OperandKind::Choice(choices) => {
             let choices: Vec<(&str, &'static str)> = choices.iter().map(|it| (*it, *it)).collect();
-            Value::Choice(words.choice(&choices, None)?)
+            OperandValue::Choice(words.choice(&choices, None)?)
         }
-        Kind::Client => {
+        OperandKind::Client => {
             let expected = phrase!("wants-client", most = ClientId::MAX);
-            Value::Client(words.value(&expected, value::client)?)
+            OperandValue::Client(words.value(&expected, value::client)?)
         }
-        Kind::Request => {
+        OperandKind::Request => {
             let number = |word: &str| value::number(word).filter(|number| 0 < *number);
-            Value::Request(RequestId(words.value(&phrase!("wants-request"), number)?))
+            OperandValue::Request(RequestId(words.value(&phrase!("wants-request"), number)?))
         }
-        Kind::Asks => asks(words, servers)?,
-        Kind::Choices(all) => Value::Choices(choices(words, all)?, all),
+        OperandKind::Operation => client_request(words, servers)?,
+        OperandKind::Choices(all) => OperandValue::Choices(choices(words, all)?, all),
     })
 }
 
@@ -178,12 +187,16 @@ fn choices(words: &mut Words<'_>, all: &[&str]) -> Result<u32, ParseError> {
 }
 
 /// A client's request as a verb of its own.
-fn asks(words: &mut Words<'_>, servers: NodeSet) -> Result<Value, ParseError> {
+fn client_request(words: &mut Words<'_>, servers: NodeSet) -> Result<OperandValue, ParseError> {
     let start = words.clone();
-    let act = parse(words, servers)?;
-    let (number, values) = act.apart();
+    let action = parse(words, servers)?;
+    let (number, values) = action.to_parts();
     let wrong = || start.error(start.peek(), phrase!("wants-request-of-client"));
-    if let Act::Client(_) = &act { Ok(Value::Asks(number, values)) } else { Err(wrong()) }
+    if let Action::Client(_) = &action {
+        Ok(OperandValue::Operation(number, values))
+    } else {
+        Err(wrong())
+    }
 }
 
 /// A server of the cluster.
@@ -332,24 +345,24 @@ fn groups(words: &mut Words<'_>, servers: NodeSet) -> Result<Vec<NodeSet>, Parse
 
 /// An action as a line of a scenario says it, after its moment.
 #[must_use]
-pub fn written(act: &Act) -> String {
-    Written(act).to_string()
+pub fn written(action: &Action) -> String {
+    Written(action).to_string()
 }
 
 /// An action as the user writes it.
-pub(crate) struct Written<'a>(pub(crate) &'a Act);
+pub(crate) struct Written<'a>(pub(crate) &'a Action);
 
 impl fmt::Display for Written<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Some((verb, values)) = self.0.said() else { return Ok(()) };
+        let Some((verb, values)) = self.0.verb_and_operands() else { return Ok(()) };
         write_verb(f, verb, &values)
     }
 }
 
-fn write_verb(f: &mut fmt::Formatter<'_>, verb: &Verb, values: &[Value]) -> fmt::Result {
+fn write_verb(f: &mut fmt::Formatter<'_>, verb: &Verb, values: &[OperandValue]) -> fmt::Result {
     f.write_str(verb.name)?;
     values.iter().try_for_each(|value| f.write_str(&said(value)))?;
-    verb.ending.map_or(Ok(()), |ending| write!(f, " {ending}"))
+    verb.suffix.map_or(Ok(()), |ending| write!(f, " {ending}"))
 }
 
 fn share(ppm: u32) -> AmountText {
@@ -357,13 +370,17 @@ fn share(ppm: u32) -> AmountText {
 }
 
 /// A value with the space before it, if it takes a word.
-fn said(value: &Value) -> String {
+fn said(value: &OperandValue) -> String {
     let text = Valued(value).to_string();
     // Text that a client writes is left alone.
-    if matches!(value, Value::Text(_) | Value::Asks(..)) { text } else { value::with_roles(text) }
+    if matches!(value, OperandValue::Text(_) | OperandValue::Operation(..)) {
+        text
+    } else {
+        value::with_roles(text)
+    }
 }
 
-struct Valued<'a>(&'a Value);
+struct Valued<'a>(&'a OperandValue);
 
 impl fmt::Display for Valued<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -371,35 +388,39 @@ impl fmt::Display for Valued<'_> {
     }
 }
 
-fn write(f: &mut fmt::Formatter<'_>, value: &Value) -> fmt::Result {
+fn write(f: &mut fmt::Formatter<'_>, value: &OperandValue) -> fmt::Result {
     match value {
-        Value::Server(server) => write!(f, " {server}"),
-        Value::Message(id) => write!(f, " {id}"),
-        Value::Groups(groups) => {
+        OperandValue::Server(server) => write!(f, " {server}"),
+        OperandValue::Message(id) => write!(f, " {id}"),
+        OperandValue::Groups(groups) => {
             let between = |place: usize| if place == 0 { "" } else { " |" };
             let mut groups = groups.iter().enumerate();
             groups.try_for_each(|(place, group)| write!(f, "{} {group}", between(place)))
         }
-        Value::Text(text) => write!(f, " {text}"),
-        Value::Target(Target::Leader) => Ok(()),
-        Value::Target(Target::Server(server)) => write!(f, " to {server}"),
-        Value::Setting((setting, amount)) => write!(f, " {} {}", setting.name, AmountText(*amount)),
-        Value::Several(Several::All) => f.write_str(" all"),
-        Value::Several(Several::To(server)) => write!(f, " to {server}"),
-        Value::Several(Several::Kind(kind)) => write!(f, " {}", kind.id()),
-        Value::Several(Several::Way(from, to, kind)) => write!(f, " {from}->{to} {}", kind.id()),
-        Value::Ways(ways) => write!(f, " {ways}"),
-        Value::Span(span) => write!(f, " {span}"),
-        Value::Share(ppm) => write!(f, " {}", share(*ppm)),
-        Value::Index(index) => write!(f, " {index}"),
-        Value::Choice(word) => write!(f, " {word}"),
-        Value::Client(client) => write!(f, " {client}"),
-        Value::Request(request) => write!(f, " {}", request.0),
-        Value::Asks(number, values) => {
-            f.write_str(" ")?;
-            Act::numbered(*number).map_or(Ok(()), |verb| write_verb(f, verb, values))
+        OperandValue::Text(text) => write!(f, " {text}"),
+        OperandValue::Target(Target::Leader) => Ok(()),
+        OperandValue::Target(Target::Server(server)) => write!(f, " to {server}"),
+        OperandValue::Setting((setting, amount)) => {
+            write!(f, " {} {}", setting.name, AmountText(*amount))
         }
-        Value::Choices(bits, words) => {
+        OperandValue::Several(Several::All) => f.write_str(" all"),
+        OperandValue::Several(Several::To(server)) => write!(f, " to {server}"),
+        OperandValue::Several(Several::Kind(kind)) => write!(f, " {}", kind.id()),
+        OperandValue::Several(Several::Way(from, to, kind)) => {
+            write!(f, " {from}->{to} {}", kind.id())
+        }
+        OperandValue::Ways(ways) => write!(f, " {ways}"),
+        OperandValue::Span(span) => write!(f, " {span}"),
+        OperandValue::Share(ppm) => write!(f, " {}", share(*ppm)),
+        OperandValue::Index(index) => write!(f, " {index}"),
+        OperandValue::Choice(word) => write!(f, " {word}"),
+        OperandValue::Client(client) => write!(f, " {client}"),
+        OperandValue::Request(request) => write!(f, " {}", request.0),
+        OperandValue::Operation(number, values) => {
+            f.write_str(" ")?;
+            Action::verb_by_number(*number).map_or(Ok(()), |verb| write_verb(f, verb, values))
+        }
+        OperandValue::Choices(bits, words) => {
             let mut words = words.iter().enumerate().filter(|(place, _)| bits >> place & 1 == 1);
             words.try_for_each(|(_, word)| write!(f, " {word}"))
         }

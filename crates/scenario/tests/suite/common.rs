@@ -8,9 +8,10 @@ use scenario::{
     Metric, Moment, Profile, Question, RequestFate, Scenario, SourceLine, Teaching, Text,
 };
 use sim::{
-    Act, Amount, Bounds, ClientAct, ClientId, Kind, LinkAct, LinkSelector, MessageAct, MessageId,
-    MessageKind, Mutability, Property, RoleKind, Script, Section, ServerAct, Setting, Settings,
-    Several, Span, SpanRange, Target, Time, TimedAction, Value, Which,
+    Action, Amount, Bounds, ClientAction, ClientId, LikelyServer, LinkAction, LinkSelector,
+    MessageAction, MessageId, MessageKind, Mutability, OperandKind, OperandValue, Property,
+    RoleKind, Script, Section, ServerAction, Setting, Settings, Several, Span, SpanRange, Target,
+    Time, TimedAction,
 };
 
 /// SplitMix64: the same numbers on every machine.
@@ -118,8 +119,8 @@ fn groups(chance: &mut Chance, servers: u8) -> Vec<NodeSet> {
 }
 
 /// An action of any verb; what it takes is drawn by its kinds, so that no new verb goes untried.
-pub(crate) fn act(chance: &mut Chance, servers: u8) -> Act {
-    let verb = chance.of(&Act::verbs().collect::<Vec<_>>());
+pub(crate) fn act(chance: &mut Chance, servers: u8) -> Action {
+    let verb = chance.of(&Action::verbs().collect::<Vec<_>>());
     let server = chance.server(servers);
     // The field and the value of an edit are texts, but not any.
     let mut edited = match verb.id().as_str() {
@@ -134,43 +135,43 @@ pub(crate) fn act(chance: &mut Chance, servers: u8) -> Act {
         _ => "",
     }
     .split(' ');
-    let value = |kind: &Kind| match kind {
-        Kind::Key | Kind::Content if verb.name == "edit" => {
-            Value::Text(edited.next().unwrap().into())
+    let value = |kind: &OperandKind| match kind {
+        OperandKind::Key | OperandKind::Content if verb.name == "edit" => {
+            OperandValue::Text(edited.next().unwrap().into())
         }
-        Kind::Members if verb.name == "edit" => {
-            Value::Groups(vec![[server, chance.server(servers)].into_iter().collect()])
+        OperandKind::Members if verb.name == "edit" => {
+            OperandValue::Groups(vec![[server, chance.server(servers)].into_iter().collect()])
         }
-        Kind::Server(Which::New) => {
+        OperandKind::Server(LikelyServer::New) => {
             let next = NodeId::new((servers + 1).min(Setting::MAX_SERVERS)).unwrap();
-            Value::Server(chance.of(&[server, next]))
+            OperandValue::Server(chance.of(&[server, next]))
         }
-        Kind::Server(Which::Up | Which::Down) => Value::Server(server),
-        Kind::Message => {
+        OperandKind::Server(LikelyServer::Up | LikelyServer::Down) => OperandValue::Server(server),
+        OperandKind::Message => {
             let to = NodeId::new(server.number() % servers + 1).unwrap();
             let number = chance.within(1, 9_999) as u32;
             let copy = MessageId::copy(server, to, number);
             let id = MessageId { from: server, to, number };
-            Value::Message(if chance.one_in(3) { copy } else { id })
+            OperandValue::Message(if chance.one_in(3) { copy } else { id })
         }
-        Kind::Groups => Value::Groups(groups(chance, servers)),
-        Kind::Members => {
+        OperandKind::Groups => OperandValue::Groups(groups(chance, servers)),
+        OperandKind::Members => {
             let mut groups = groups(chance, servers);
             groups.truncate(2);
-            Value::Groups(groups)
+            OperandValue::Groups(groups)
         }
-        Kind::Key | Kind::Content => Value::Text(word(chance)),
-        Kind::Setting => {
+        OperandKind::Key | OperandKind::Content => OperandValue::Text(word(chance)),
+        OperandKind::Setting => {
             let live = Setting::ALL.iter().filter(|setting| setting.change == Mutability::Live);
             let setting = chance.of(&live.collect::<Vec<_>>());
-            Value::Setting((setting, amount(chance, setting.bounds)))
+            OperandValue::Setting((setting, amount(chance, setting.bounds)))
         }
-        Kind::Dial => {
+        OperandKind::Dial => {
             let dials = Setting::ALL.iter().filter(|row| row.section == Section::Network);
             let dial = chance.of(&dials.collect::<Vec<_>>());
-            Value::Setting((dial, amount(chance, dial.bounds)))
+            OperandValue::Setting((dial, amount(chance, dial.bounds)))
         }
-        Kind::Several => Value::Several(match chance.below(4) {
+        OperandKind::Several => OperandValue::Several(match chance.below(4) {
             0 => Several::All,
             1 => Several::To(server),
             2 => {
@@ -179,34 +180,36 @@ pub(crate) fn act(chance: &mut Chance, servers: u8) -> Act {
             }
             _ => Several::Kind(chance.of(&MessageKind::ALL)),
         }),
-        Kind::Ways => {
+        OperandKind::Ways => {
             let end = |chance: &mut Chance| {
                 if chance.one_in(3) { None } else { Some(chance.server(servers)) }
             };
             let ways = LinkSelector { from: end(chance), to: end(chance), both: chance.one_in(2) };
-            Value::Ways(if ways.is_proper() { ways } else { LinkSelector::ALL })
+            OperandValue::Ways(if ways.is_proper() { ways } else { LinkSelector::ALL })
         }
-        Kind::Span => Value::Span(Span(chance.within(1, 9_999_999))),
-        Kind::Share(least, most) => {
-            Value::Share(chance.within(u64::from(*least), u64::from(*most)) as u32)
+        OperandKind::Span => OperandValue::Span(Span(chance.within(1, 9_999_999))),
+        OperandKind::Share(least, most) => {
+            OperandValue::Share(chance.within(u64::from(*least), u64::from(*most)) as u32)
         }
-        Kind::Index => Value::Index(Index(chance.within(1, 9_999))),
-        Kind::Choices(words) => {
-            Value::Choices(chance.within(1, (1 << words.len()) - 1) as u32, words)
+        OperandKind::Index => OperandValue::Index(Index(chance.within(1, 9_999))),
+        OperandKind::Choices(words) => {
+            OperandValue::Choices(chance.within(1, (1 << words.len()) - 1) as u32, words)
         }
-        Kind::Choice(words) => Value::Choice(chance.of(words)),
-        Kind::Client => Value::Client(ClientId::new(chance.within(1, 16) as u8).unwrap()),
-        Kind::Request => Value::Request(RequestId(chance.within(1, 9_999))),
-        Kind::Asks => {
+        OperandKind::Choice(words) => OperandValue::Choice(chance.of(words)),
+        OperandKind::Client => {
+            OperandValue::Client(ClientId::new(chance.within(1, 16) as u8).unwrap())
+        }
+        OperandKind::Request => OperandValue::Request(RequestId(chance.within(1, 9_999))),
+        OperandKind::Operation => {
             let (key, value) = (word(chance), word(chance));
-            asks(ClientAct::Append(key, value, Target::Server(server)))
+            asks(ClientAction::Append(key, value, Target::Server(server)))
         }
-        Kind::Target => {
+        OperandKind::Target => {
             let to = Target::Server(server);
-            Value::Target(if chance.one_in(2) { Target::Leader } else { to })
+            OperandValue::Target(if chance.one_in(2) { Target::Leader } else { to })
         }
     };
-    Act::of(verb, &verb.takes.iter().map(value).collect::<Vec<_>>()).unwrap()
+    Action::of(verb, &verb.operands.iter().map(value).collect::<Vec<_>>()).unwrap()
 }
 
 fn fact(chance: &mut Chance, servers: u8) -> Fact {
@@ -250,7 +253,7 @@ fn text(chance: &mut Chance) -> String {
 pub(crate) fn scenario(seed: u64) -> Scenario {
     let mut chance = Chance(seed);
     let settings = settings(&mut chance);
-    let script = Script { settings, seed: chance.next(), acts: Vec::new() };
+    let script = Script { settings, seed: chance.next(), actions: Vec::new() };
     let mut scenario = Scenario { script, ..Scenario::default() };
     let mut moment = Moment::default();
     let mut servers = settings.servers;
@@ -266,9 +269,14 @@ pub(crate) fn scenario(seed: u64) -> Scenario {
                 scenario.say(moment, chance.of(Language::ALL), &said);
             }
             _ => {
-                let act = act(&mut chance, servers);
-                servers += u8::from(act.joins().is_some_and(|it| servers < it.number()));
-                scenario.script.acts.push(TimedAction { at: moment.at, after: moment.after, act });
+                let action = act(&mut chance, servers);
+                servers +=
+                    u8::from(action.joining_server().is_some_and(|it| servers < it.number()));
+                scenario.script.actions.push(TimedAction {
+                    at: moment.at,
+                    after: moment.after,
+                    action,
+                });
             }
         }
     }
@@ -366,10 +374,10 @@ pub(crate) fn session(seed: u64, count: usize, grain: u64) -> Script {
     let servers = 5;
     let mut script = Script { seed: chance.below(10_000), ..Script::default() };
     let (mut at, mut down, mut cut, mut value) = (400_000, Vec::new(), false, 0);
-    while script.acts.len() < count {
+    while script.actions.len() < count {
         // From 2^17 to 2^21: most deltas have twenty bits or twenty-one.
         at += chance.within(1 << 17, 1 << 21);
-        let act = match chance.below(10) {
+        let action = match chance.below(10) {
             0..4 => {
                 value += 1;
                 let text = chance.of(&["on", "off", "red", "green", "hello"]);
@@ -377,7 +385,7 @@ pub(crate) fn session(seed: u64, count: usize, grain: u64) -> Script {
                 let key = chance.of(&["x", "x", "x", "y", "color"]).into();
                 let server = Target::Server(chance.server(servers));
                 let target = if chance.one_in(4) { server } else { Target::Leader };
-                ClientAct::Put(key, value, target).into()
+                ClientAction::Put(key, value, target).into()
             }
             4 | 5 if down.len() < 2 => {
                 let server = chance.server(servers);
@@ -385,9 +393,9 @@ pub(crate) fn session(seed: u64, count: usize, grain: u64) -> Script {
                     continue;
                 }
                 down.push(server);
-                ServerAct::Crash(server).into()
+                ServerAction::Crash(server).into()
             }
-            4..7 if !down.is_empty() => ServerAct::Restart(down.remove(0)).into(),
+            4..7 if !down.is_empty() => ServerAction::Restart(down.remove(0)).into(),
             7 | 8 => {
                 cut = !cut;
                 let side = chance.within(1, 2);
@@ -395,17 +403,17 @@ pub(crate) fn session(seed: u64, count: usize, grain: u64) -> Script {
                     |chance: &mut Chance| (0..side).map(|_| chance.server(servers)).collect();
                 let minority: NodeSet = some(&mut chance);
                 let parts = vec![minority, NodeSet::first(servers).without(minority)];
-                if cut { LinkAct::Partition(parts).into() } else { LinkAct::Heal().into() }
+                if cut { LinkAction::Partition(parts).into() } else { LinkAction::Heal().into() }
             }
-            6 => ServerAct::ElectionTimeout(chance.server(servers)).into(),
+            6 => ServerAction::ElectionTimeout(chance.server(servers)).into(),
             _ => {
                 let from = chance.server(servers);
                 let to = NodeId::new(from.number() % servers + 1).unwrap();
                 let number = (at / 60_000 + chance.below(20)) as u32;
-                MessageAct::Drop(MessageId { from, to, number }).into()
+                MessageAction::Drop(MessageId { from, to, number }).into()
             }
         };
-        script.acts.push(TimedAction { at: Time(at / grain * grain), after: 0, act });
+        script.actions.push(TimedAction { at: Time(at / grain * grain), after: 0, action });
     }
     script
 }
@@ -415,9 +423,9 @@ pub(crate) fn title(text: &str) -> Text {
 }
 
 /// A client's request as an operand.
-pub(crate) fn asks(act: ClientAct) -> Value {
-    let (number, values) = Act::from(act).apart();
-    Value::Asks(number, values)
+pub(crate) fn asks(action: ClientAction) -> OperandValue {
+    let (number, values) = Action::from(action).to_parts();
+    OperandValue::Operation(number, values)
 }
 
 /// The text without its translations, whose lines may break anywhere.

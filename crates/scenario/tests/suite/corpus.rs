@@ -62,14 +62,14 @@ fn it_is_what_the_rule_is_there_for() {
 }
 
 #[test]
-fn with_the_rule_the_same_acts_do_no_harm() {
+fn with_the_rule_the_same_actions_do_no_harm() {
     for (rule, mut scenario) in runs() {
         scenario.script.settings.raft.off = RuleSet::NONE;
         assert_ne!(check(&scenario), [], "{}: it must make a difference", rule.id());
         let mut run = Run::new(&scenario.script);
         while let Some(record) = run.step(&scenario.script, scenario.end) {
-            assert!(record.followed.violations.is_empty(), "{}: {record:?}", rule.id());
-            assert!(scenario.script.acts.len() < 20 && record.number < 10_000, "{}", rule.id());
+            assert!(record.consequences.violations.is_empty(), "{}: {record:?}", rule.id());
+            assert!(scenario.script.actions.len() < 20 && record.number < 10_000, "{}", rule.id());
         }
     }
 }
@@ -89,8 +89,9 @@ fn of_a_stale_read_it_is_told_who_committed_and_when_it_was_asked() {
         reads += 1;
         let account = timeline.account(record).unwrap();
         let (last, before) = account.steps.split_last().unwrap();
-        let ended: Vec<_> = last.record.followed.settled.iter().map(|(id, _)| *id).collect();
-        let asks = |step: &Step| step.record.followed.request.is_some_and(|id| ended.contains(&id));
+        let ended: Vec<_> = last.record.consequences.settled.iter().map(|(id, _)| *id).collect();
+        let asks =
+            |step: &Step| step.record.consequences.request.is_some_and(|id| ended.contains(&id));
         assert!(account.steps.iter().any(asks), "{}: nobody asks", rule.id());
         let commits = |step: &Step| matches!(step.told, Some(Fired::Commits { .. }));
         assert!(before.iter().any(commits), "{}: nobody commits", rule.id());

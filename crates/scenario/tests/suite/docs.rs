@@ -4,9 +4,10 @@
 use raft::{Index, NodeId, NodeSet, Rule};
 use scenario::{Fact, Language, Profile, setting, written};
 use sim::{
-    Act, Amount, Bounds, Kind, MessageId, MessageKind, Mutability, Property, Setting, Several, Span,
+    Action, Amount, Bounds, MessageId, MessageKind, Mutability, OperandKind, Property, Setting,
+    Several, Span,
 };
-use sim::{LinkSelector, Target, Value, Verb};
+use sim::{LinkSelector, OperandValue, Target, Verb};
 use std::fs;
 
 const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/");
@@ -86,56 +87,61 @@ fn etcd_differences() -> String {
     )
 }
 
-fn act(verb: &Verb) -> Act {
+fn act(verb: &Verb) -> Action {
     if verb.name == "edit" {
         let lines =
             ["edit S1 votedFor S2", "edit S1->S3 voteGranted true", "edit S1 members S1 S2"];
-        let acts = lines.map(|line| scenario::act(line, NodeSet::first(3)).unwrap());
-        return acts.into_iter().find(|act| act.apart().0 == verb.number).unwrap();
+        let actions = lines.map(|line| scenario::parse_action(line, NodeSet::first(3)).unwrap());
+        return actions.into_iter().find(|action| action.to_parts().0 == verb.number).unwrap();
     }
     let server = NodeId::new(1).unwrap();
     let group = |numbers: &[u8]| -> NodeSet {
         numbers.iter().filter_map(|number| NodeId::new(*number)).collect()
     };
-    let value = |kind: &Kind| match kind {
-        Kind::Server(sim::Which::New) => Value::Server(NodeId::new(6).unwrap()),
-        Kind::Server(_) => Value::Server(server),
-        Kind::Message => {
-            Value::Message(MessageId { from: server, to: NodeId::new(3).unwrap(), number: 12 })
+    let value = |kind: &OperandKind| match kind {
+        OperandKind::Server(sim::LikelyServer::New) => {
+            OperandValue::Server(NodeId::new(6).unwrap())
         }
-        Kind::Members => Value::Groups(vec![group(&[1, 3, 5]), group(&[4])]),
-        Kind::Groups => Value::Groups(vec![group(&[1, 2]), group(&[3, 4, 5])]),
-        Kind::Key => Value::Text("x".into()),
-        Kind::Content => Value::Text("1".into()),
-        Kind::Target => Value::Target(Target::Server(server)),
-        Kind::Setting => {
+        OperandKind::Server(_) => OperandValue::Server(server),
+        OperandKind::Message => OperandValue::Message(MessageId {
+            from: server,
+            to: NodeId::new(3).unwrap(),
+            number: 12,
+        }),
+        OperandKind::Members => OperandValue::Groups(vec![group(&[1, 3, 5]), group(&[4])]),
+        OperandKind::Groups => OperandValue::Groups(vec![group(&[1, 2]), group(&[3, 4, 5])]),
+        OperandKind::Key => OperandValue::Text("x".into()),
+        OperandKind::Content => OperandValue::Text("1".into()),
+        OperandKind::Target => OperandValue::Target(Target::Server(server)),
+        OperandKind::Setting => {
             let loss = Setting::numbered(5).unwrap();
-            Value::Setting((loss, example(loss)))
+            OperandValue::Setting((loss, example(loss)))
         }
-        Kind::Dial => {
+        OperandKind::Dial => {
             let latency = Setting::numbered(4).unwrap();
-            Value::Setting((latency, example(latency)))
+            OperandValue::Setting((latency, example(latency)))
         }
-        Kind::Several => Value::Several(Several::Kind(MessageKind::Heartbeat)),
-        Kind::Ways => Value::Ways(LinkSelector::one(server, NodeId::new(3).unwrap())),
-        Kind::Span => Value::Span(Span::ms(50)),
-        Kind::Share(..) => Value::Share(1_200_000),
-        Kind::Index => Value::Index(Index(5)),
-        Kind::Choices(words) => Value::Choices(0b101, words),
-        Kind::Choice(words) => Value::Choice(words[1]),
-        Kind::Client => Value::Client(sim::ClientId::new(2).unwrap()),
-        Kind::Request => Value::Request(raft::RequestId(3)),
-        Kind::Asks => {
+        OperandKind::Several => OperandValue::Several(Several::Kind(MessageKind::Heartbeat)),
+        OperandKind::Ways => OperandValue::Ways(LinkSelector::one(server, NodeId::new(3).unwrap())),
+        OperandKind::Span => OperandValue::Span(Span::ms(50)),
+        OperandKind::Share(..) => OperandValue::Share(1_200_000),
+        OperandKind::Index => OperandValue::Index(Index(5)),
+        OperandKind::Choices(words) => OperandValue::Choices(0b101, words),
+        OperandKind::Choice(words) => OperandValue::Choice(words[1]),
+        OperandKind::Client => OperandValue::Client(sim::ClientId::new(2).unwrap()),
+        OperandKind::Request => OperandValue::Request(raft::RequestId(3)),
+        OperandKind::Operation => {
             let (key, value, to) = ("x".into(), "1".into(), Target::Server(server));
-            let (number, values) = Act::from(sim::ClientAct::Append(key, value, to)).apart();
-            Value::Asks(number, values)
+            let (number, values) =
+                Action::from(sim::ClientAction::Append(key, value, to)).to_parts();
+            OperandValue::Operation(number, values)
         }
     };
-    Act::of(verb, &verb.takes.iter().map(value).collect::<Vec<_>>()).unwrap()
+    Action::of(verb, &verb.operands.iter().map(value).collect::<Vec<_>>()).unwrap()
 }
 
 fn verbs() -> String {
-    let rows = Act::verbs().map(|verb| {
+    let rows = Action::verbs().map(|verb| {
         let does = Language::ENGLISH.part("act", &verb.id(), 3).to_owned();
         vec![code(&written(&act(verb))), does]
     });
@@ -179,47 +185,47 @@ fn fields() -> String {
 }
 
 fn weights() -> String {
-    let rows = Act::verbs().map(|verb| {
-        let usual = verb.usual;
-        let weight = match (usual.while_down, usual.while_divided) {
+    let rows = Action::verbs().map(|verb| {
+        let usual = verb.prior;
+        let weight = match (usual.while_down, usual.while_partitioned) {
             (Some(down), _) => format!("{down} if a server is down, else {}", usual.weight),
             (None, Some(divided)) => format!("{divided} if partitioned, else {}", usual.weight),
             (None, None) => usual.weight.to_string(),
         };
         // The target comes first.
-        let mut takes: Vec<&Kind> = verb.takes.iter().collect();
-        takes.sort_by_key(|kind| **kind != Kind::Target);
+        let mut takes: Vec<&OperandKind> = verb.operands.iter().collect();
+        takes.sort_by_key(|kind| **kind != OperandKind::Target);
         let needs: Vec<&str> = takes
             .iter()
             .map(|kind| match kind {
-                Kind::Server(sim::Which::Up) => "running server",
-                Kind::Server(sim::Which::Down) => "crashed server",
-                Kind::Server(sim::Which::New) => "new or existing server",
-                Kind::Message => "message",
-                Kind::Groups => "groups",
-                Kind::Members => "members",
-                Kind::Key => "key",
-                Kind::Content => "value",
-                Kind::Target => "target",
-                Kind::Setting => "setting",
-                Kind::Dial => "network setting",
-                Kind::Several => "messages",
-                Kind::Ways => "links",
-                Kind::Span => "H, in µs",
-                Kind::Share(..) => "H, in millionths",
-                Kind::Index => "H",
-                Kind::Choice(_) => "choice",
-                Kind::Client => "client",
-                Kind::Request => "request",
-                Kind::Asks => "client action",
-                Kind::Choices(_) => "H, as a bit set",
+                OperandKind::Server(sim::LikelyServer::Up) => "running server",
+                OperandKind::Server(sim::LikelyServer::Down) => "crashed server",
+                OperandKind::Server(sim::LikelyServer::New) => "new or existing server",
+                OperandKind::Message => "message",
+                OperandKind::Groups => "groups",
+                OperandKind::Members => "members",
+                OperandKind::Key => "key",
+                OperandKind::Content => "value",
+                OperandKind::Target => "target",
+                OperandKind::Setting => "setting",
+                OperandKind::Dial => "network setting",
+                OperandKind::Several => "messages",
+                OperandKind::Ways => "links",
+                OperandKind::Span => "H, in µs",
+                OperandKind::Share(..) => "H, in millionths",
+                OperandKind::Index => "H",
+                OperandKind::Choice(_) => "choice",
+                OperandKind::Client => "client",
+                OperandKind::Request => "request",
+                OperandKind::Operation => "client action",
+                OperandKind::Choices(_) => "H, as a bit set",
             })
             .collect();
         vec![format!("{} {}", verb.number, verb.id()), weight, needs.join(", ")]
     });
     let mut rows: Vec<_> = rows.collect();
     rows.sort_by_key(|row| row[0].split(' ').next().and_then(|it| it.parse::<u8>().ok()));
-    let next = Act::verbs().map(|verb| verb.number).max().map_or(0, |last| last + 1);
+    let next = Action::verbs().map(|verb| verb.number).max().map_or(0, |last| last + 1);
     rows.push(vec![format!("{next} to 63"), "1".into(), "reserved for newer versions".into()]);
     table(&["Verb", "Weight", "Arguments"], rows)
 }

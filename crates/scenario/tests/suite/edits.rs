@@ -4,7 +4,7 @@ use scenario::{
     Language, Scenario, check, explain_violation_in, link, modifications, parse, play, print,
     why_not,
 };
-use sim::Act;
+use sim::Action;
 
 fn scenario(lines: &str) -> Scenario {
     parse(&format!("raft-scenario 1\nservers 3\n{}", lines.replace("; ", "\n"))).expect(lines)
@@ -21,7 +21,7 @@ fn each_report_is_retold_only_with_its_edits() {
         assert_eq!(check(&report), [], "{text}");
         assert_eq!(parse(&print(&report)).as_ref(), Ok(&report));
 
-        report.script.acts.retain(|timed| !matches!(timed.act, Act::Edit(_)));
+        report.script.actions.retain(|timed| !matches!(timed.action, Action::Edit(_)));
         assert_ne!(check(&report), [], "{text}");
         assert_eq!(play(&report).world.broken(), [], "{text}");
     }
@@ -51,8 +51,8 @@ fn a_refused_edit_names_its_remedy_and_changes_nothing() {
         let state = |world: &sim::World| format!("{:?} {:?}", world.servers(), world.edits());
         let unedited = state(&world);
 
-        let act = scenario::act(&format!("edit {edit}"), world.all()).unwrap();
-        let refusal = world.step(act.clone()).refused.expect(edit);
+        let action = scenario::parse_action(&format!("edit {edit}"), world.all()).unwrap();
+        let refusal = world.step(action.clone()).refused.expect(edit);
         let reason = why_not(&refusal, Language::ENGLISH);
         assert!(reason.contains(remedy), "{edit}: {reason}");
         assert_eq!(state(&world), unedited, "{edit}");
@@ -145,14 +145,14 @@ fn random_edits_among_all_other_faults_replay_from_text_and_link() {
     for seed in 0..test_scale::count(300) {
         let dice = &mut random::Dice(seed);
         let mut timeline = sim::Timeline::new(sim::Script { seed, ..Scenario::default().script });
-        let verbs: Vec<_> = sim::Act::verbs().collect();
+        let verbs: Vec<_> = sim::Action::verbs().collect();
         for count in 0..50 {
-            let act = match dice.below(4) {
+            let action = match dice.below(4) {
                 0 => random::any_edit(timeline.world(), dice),
                 1 => random::any(dice.one_of(&verbs), timeline.world(), dice, count),
                 _ => random::try_something(timeline.world(), dice, count),
             };
-            let _ = timeline.act(act);
+            let _ = timeline.act(action);
             random::on(&mut timeline, dice.one_of(&[1, 15, 150]));
         }
 

@@ -119,7 +119,7 @@ fn each_line_about_a_moment_has_its_time() {
     let times: Vec<_> =
         (2..=7).map(|line| outline.time_of(line, Time::ms(9)).map(|it| it.0 / 1_000)).collect();
     assert_eq!(
-        (times, outline.acts),
+        (times, outline.actions),
         (vec![None, Some(1_000), Some(1_000), None, Some(1_500), Some(9)], vec![3])
     );
 }

@@ -16,7 +16,7 @@ fn each_run_costs_as_much_more_otherwise_as_it_says() {
         let mut run = Run::new(&scenario.script);
         while let Some(record) = run.step(&scenario.script, scenario.end) {
             assert_eq!(record.refused, None, "{name}: {record:?}");
-            assert!(record.followed.violations.is_empty(), "{name}: {record:?}");
+            assert!(record.consequences.violations.is_empty(), "{name}: {record:?}");
         }
         // The run is about the setting that gives it its name, and makes no such difference by
         // itself.

@@ -117,7 +117,7 @@ fn every_mistake_of_a_text_is_told_in_the_order_of_its_lines() {
 #[test]
 fn a_message_has_one_line_in_every_language() {
     let mut wrong: Vec<String> = Setting::ALL.iter().map(|row| format!("{} ?", row.name)).collect();
-    let verbs = sim::Act::verbs().map(|verb| format!("at 1s {} ?", verb.name));
+    let verbs = sim::Action::verbs().map(|verb| format!("at 1s {} ?", verb.name));
     wrong.extend(verbs);
     wrong.extend(["?", "at", "at 1s ?", "expect ?", "expect always ?", "raft ?"].map(Into::into));
     for line in wrong {

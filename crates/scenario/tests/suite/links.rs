@@ -5,8 +5,8 @@ use crate::common::Chance;
 use scenario::link::{self, LINK_VERSION, LinkError, Reached, Reading, Replay, ShareLink};
 use scenario::{lessons, limits, parse};
 use sim::{
-    Act, Amount, ClientAct, ENGINE_VERSION, LinkAct, MemberAct, Run, Script, ServerAct, Setting,
-    SettingAct, Settings, SpanRange, Target, Time, TimedAction,
+    Action, Amount, ClientAction, ENGINE_VERSION, LinkAction, MemberAction, Run, Script,
+    ServerAction, Setting, SettingAction, Settings, SpanRange, Target, Time, TimedAction,
 };
 
 /// `https://`, a host of thirty characters, `/#`.
@@ -14,7 +14,7 @@ const ADDRESS: usize = 8 + 30 + 2;
 const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 fn link_of(script: Script) -> ShareLink {
-    let time = script.acts.last().map_or(Time::ZERO, |act| Time(act.at.0 + 987_654));
+    let time = script.actions.last().map_or(Time::ZERO, |action| Time(action.at.0 + 987_654));
     let moment = Reached { time, record: time.0 / 4_321 };
     ShareLink { script, moment, engine: ENGINE_VERSION, digest: 0x9e37_79b9, lesson: None }
 }
@@ -104,7 +104,7 @@ fn a_link_remembers_the_lesson_it_was_made_in() {
     }
     let nameless = Some(Reading { name: String::new(), note: 0, text: String::new() });
     let link = ShareLink { lesson: nameless, ..link_of(Script::default()) };
-    assert!(matches!(link::encode(&link), Err(LinkError::Bad { act: 0, .. })));
+    assert!(matches!(link::encode(&link), Err(LinkError::Bad { action: 0, .. })));
 }
 
 #[test]
@@ -147,7 +147,7 @@ impl Seen {
         match link::decode(text) {
             Ok(link) => {
                 self.link += 1;
-                assert!(link.script.acts.len() <= limits::MAX_ACTS);
+                assert!(link.script.actions.len() <= limits::MAX_ACTIONS);
                 if self.link.is_multiple_of(8) {
                     let again = link::encode(&link);
                     let again = again.unwrap_or_else(|error| panic!("{error}: {text}"));
@@ -235,13 +235,13 @@ fn hostile_texts_give_links_or_errors() {
 
 #[test]
 fn the_largest_link_is_read_and_a_larger_one_is_not_made() {
-    let act = |at| TimedAction { at: Time(at), after: 0, act: LinkAct::Heal().into() };
-    let most = (0..limits::MAX_ACTS as u64).map(act).collect();
-    let mut link = link_of(Script { acts: most, ..Script::default() });
+    let action = |at| TimedAction { at: Time(at), after: 0, action: LinkAction::Heal().into() };
+    let most = (0..limits::MAX_ACTIONS as u64).map(action).collect();
+    let mut link = link_of(Script { actions: most, ..Script::default() });
     assert_eq!(link::decode(&link::encode(&link).unwrap()).as_ref(), Ok(&link));
-    link.script.acts.push(act(1 << 30));
+    link.script.actions.push(action(1 << 30));
     assert_eq!(link::encode(&link), Err(LinkError::TooLong));
-    link.script.acts.clear();
+    link.script.actions.clear();
     link.moment.record = limits::MAX_RECORDS + 1;
     assert_eq!(link::encode(&link), Err(LinkError::TooLong));
 }
@@ -249,50 +249,53 @@ fn the_largest_link_is_read_and_a_larger_one_is_not_made() {
 #[test]
 fn what_no_link_can_hold_is_not_made_into_one() {
     let server = |number| raft::NodeId::new(number).unwrap();
-    let at = |at, act: Act| TimedAction { at: Time(at), after: 0, act };
-    let acts = |acts| Script { acts, ..Script::default() };
+    let at = |at, action: Action| TimedAction { at: Time(at), after: 0, action };
+    let actions = |actions| Script { actions, ..Script::default() };
     let set = |setting: &str, amount| {
         let setting = Setting::ALL.iter().find(|row| row.name == setting).unwrap();
-        Act::from(SettingAct::Set((setting, amount)))
+        Action::from(SettingAction::Set((setting, amount)))
     };
     let with = |settings| Script { settings, ..Script::default() };
     let groups = |groups: &[&[u8]]| {
         let group = |group: &&[u8]| group.iter().map(|number| server(*number)).collect();
-        LinkAct::Partition(groups.iter().map(group).collect()).into()
+        LinkAction::Partition(groups.iter().map(group).collect()).into()
     };
-    let heal = || LinkAct::Heal().into();
+    let heal = || LinkAction::Heal().into();
     let wrong = [
         (
-            acts(vec![at(2, heal()), at(1, heal())]),
+            actions(vec![at(2, heal()), at(1, heal())]),
             "action 2 of the link contains actions that are out",
         ),
         (
-            acts(vec![at(1, ServerAct::Crash(server(6)).into())]),
+            actions(vec![at(1, ServerAction::Crash(server(6)).into())]),
             "a server that the cluster does not",
         ),
         // A server that joins is there from then on; asking one to vote that is there already makes
         // nobody join.
         (
-            acts(vec![
-                at(1, MemberAct::Add(server(6)).into()),
-                at(2, MemberAct::AddLearner(server(2)).into()),
-                at(3, ServerAct::Crash(server(6)).into()),
-                at(4, ServerAct::Crash(server(7)).into()),
+            actions(vec![
+                at(1, MemberAction::Add(server(6)).into()),
+                at(2, MemberAction::AddLearner(server(2)).into()),
+                at(3, ServerAction::Crash(server(6)).into()),
+                at(4, ServerAction::Crash(server(7)).into()),
             ]),
             "action 4 of the link contains a server that the cluster does not",
         ),
-        (acts(vec![at(1, groups(&[]))]), "a partition without a group"),
-        (acts(vec![at(1, groups(&[&[1, 2], &[2]]))]), "in two groups"),
-        (acts(vec![at(1, groups(&[&[1], &[6]]))]), "in no cluster"),
-        (acts(vec![at(1, groups(&[&[1, 2, 3, 4, 5]]))]), "divides nothing"),
-        (acts(vec![at(limits::LATEST.0 + 1, heal())]), "a time later than a day"),
-        (acts(vec![at(1, ClientAct::Get("a b".into(), Target::Leader).into())]), "not one word"),
+        (actions(vec![at(1, groups(&[]))]), "a partition without a group"),
+        (actions(vec![at(1, groups(&[&[1, 2], &[2]]))]), "in two groups"),
+        (actions(vec![at(1, groups(&[&[1], &[6]]))]), "in no cluster"),
+        (actions(vec![at(1, groups(&[&[1, 2, 3, 4, 5]]))]), "divides nothing"),
+        (actions(vec![at(limits::LATEST.0 + 1, heal())]), "a time later than a day"),
         (
-            acts(vec![at(1, set("network loss", Amount::Share(1_000_001)))]),
+            actions(vec![at(1, ClientAction::Get("a b".into(), Target::Leader).into())]),
+            "not one word",
+        ),
+        (
+            actions(vec![at(1, set("network loss", Amount::Share(1_000_001)))]),
             "sets network loss to a value outside a percentage from 0% to 100%",
         ),
         (
-            acts(vec![at(1, set("servers", Amount::Number(3)))]),
+            actions(vec![at(1, set("servers", Amount::Number(3)))]),
             "cannot change while the cluster runs",
         ),
         (with(Settings { servers: 26, ..Settings::default() }), "sets servers to a value outside"),

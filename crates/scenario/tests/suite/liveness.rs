@@ -27,7 +27,7 @@ fn play(name: &str, pre_vote: bool, check_quorum: bool) -> Seen {
     let mut won = 0;
     while let Some(record) = run.step(&scenario.script, scenario.end) {
         assert_eq!(record.refused, None, "{name}: {record:?}");
-        let elected = record.followed.change.is_some_and(|it| it.to == RoleKind::Leader);
+        let elected = record.consequences.change.is_some_and(|it| it.to == RoleKind::Leader);
         won += u32::from(elected && Time::ms(1_250) < record.time);
     }
     let world = run.world();

@@ -126,7 +126,7 @@ fn what_cannot_be_opened_says_why() {
     let (text, _) = linked(7);
     let damaged = open(text.replacen('A', "B", 1).as_bytes());
     assert!(matches!(damaged, Err(OpenError::Link(LinkError::Typo | LinkError::NewerFormat(_)))));
-    assert_eq!(parse("raft-scenario 1\nat 1s heal").unwrap().script.acts[0].at, Time::ms(1_000));
+    assert_eq!(parse("raft-scenario 1\nat 1s heal").unwrap().script.actions[0].at, Time::ms(1_000));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 
 use raft::{Fired, Rule};
 use scenario::{Explained, Fact, Language, explain, headline};
-use sim::{Act, Property, Record, Run, Script, Setting, SpanRange, Time, WorldInput};
+use sim::{Action, Property, Record, Run, Script, Setting, SpanRange, Time, WorldInput};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
@@ -11,7 +11,7 @@ use std::fmt::Write;
 fn records(mut take: impl FnMut(&Record)) {
     for seed in 0..60 {
         let mut script: Script = crate::common::session(seed, 60, 1);
-        script.acts.iter_mut().for_each(|act| act.at = Time(act.at.0 / 8));
+        script.actions.iter_mut().for_each(|action| action.at = Time(action.at.0 / 8));
         script.settings.link.loss_ppm = 20_000;
         script.settings.link.latency = SpanRange::ms(1, 60);
         let mut run = Run::new(&script);
@@ -41,7 +41,7 @@ fn check(fired: &Fired, language: Language) {
 fn every_rule_of_the_paper_fires_somewhere_and_every_rule_is_explained_in_every_language() {
     let mut seen: BTreeMap<Rule, u64> = BTreeMap::new();
     records(|record| {
-        for fired in &record.followed.rules {
+        for fired in &record.consequences.rules {
             *seen.entry(fired.rule()).or_default() += 1;
             Language::ALL.iter().for_each(|language| check(fired, *language));
         }
@@ -50,7 +50,7 @@ fn every_rule_of_the_paper_fires_somewhere_and_every_rule_is_explained_in_every_
         for language in Language::ALL.iter().copied() {
             check(fired, language);
             let mut record = Record::clone(&first());
-            record.followed.rules = vec![*fired];
+            record.consequences.rules = vec![*fired];
             let told = headline(&record, language);
             assert!(
                 told.ends_with(['.', '。']) && !told.contains(['{', '=', '>']),
@@ -73,7 +73,7 @@ fn first() -> Record {
     let mut run = Run::new(&Script::default());
     loop {
         let record = run.step(&Script::default(), Time::ms(1_000)).expect("a timer runs out");
-        if record.followed.server.is_some() {
+        if record.consequences.server.is_some() {
             return record.clone();
         }
     }
@@ -84,7 +84,7 @@ fn first() -> Record {
 fn every_row_has_its_line_in_every_language() {
     let mut keys: Vec<(&str, String)> = Vec::new();
     keys.extend(Fired::EXAMPLES.iter().map(|fired| ("rule", fired.rule().id().to_owned())));
-    keys.extend(Act::verbs().map(|verb| ("act", verb.id())));
+    keys.extend(Action::verbs().map(|verb| ("act", verb.id())));
     keys.extend(Setting::ALL.iter().map(|setting| ("setting", setting.id())));
     let can_be_off = Rule::ALL.iter().filter(|rule| rule.can_be_off());
     keys.extend(can_be_off.map(|rule| ("keeps", rule.id().to_owned())));
@@ -157,7 +157,7 @@ fn every_record_has_a_headline_in_every_language() {
 fn a_headline_tells_of_elections_then_of_commits_before_all_else() {
     let (mut won, mut committed) = (0, 0);
     records(|record| {
-        let fired = |rule| record.followed.rules.iter().any(|fired| fired.rule() == rule);
+        let fired = |rule| record.consequences.rules.iter().any(|fired| fired.rule() == rule);
         let told = headline(record, Language::ENGLISH);
         if fired(Rule::WinsElection) {
             won += 1;
@@ -172,14 +172,15 @@ fn a_headline_tells_of_elections_then_of_commits_before_all_else() {
 
 /// The kind of a record, so that each kind is shown once.
 fn kind(record: &Record) -> String {
-    let rules: Vec<_> = record.followed.rules.iter().map(|fired| fired.rule().id()).collect();
+    let rules: Vec<_> = record.consequences.rules.iter().map(|fired| fired.rule().id()).collect();
     let action = format!("{:?}", record.input);
-    let depth = if matches!(record.input, WorldInput::Act(_)) { 2 } else { 1 };
+    let depth = if matches!(record.input, WorldInput::Action(_)) { 2 } else { 1 };
     let action = action.split(['(', ' ', ')']).nth(depth).unwrap().to_owned();
-    let message = record.followed.message.as_ref().map(|sent| sim::MessageKind::from(&sent.body));
+    let message =
+        record.consequences.message.as_ref().map(|sent| sim::MessageKind::from(&sent.body));
     match (&record.refused, rules.is_empty()) {
         (Some(refusal), _) => format!("{:?}", refusal).split('(').next().unwrap().to_owned(),
-        (None, true) => format!("{action} {message:?} {}", record.followed.server.is_some()),
+        (None, true) => format!("{action} {message:?} {}", record.consequences.server.is_some()),
         (None, false) => String::new(),
     }
 }
@@ -190,9 +191,9 @@ fn the_sentences_are_those_that_were_read() {
     let mut rules: BTreeMap<Rule, String> = BTreeMap::new();
     let mut others: BTreeMap<String, String> = BTreeMap::new();
     records(|record| {
-        for fired in &record.followed.rules {
+        for fired in &record.consequences.rules {
             let mut only = record.clone();
-            only.followed.rules = vec![*fired];
+            only.consequences.rules = vec![*fired];
             let form = matches!(fired, Fired::RejectsClient { leader: None });
             if !form {
                 rules.entry(fired.rule()).or_insert_with(|| told(&only, Some(fired)));
@@ -204,9 +205,9 @@ fn the_sentences_are_those_that_were_read() {
     // Mechanisms that no storm here switches on, with some values.
     for fired in Fired::EXAMPLES {
         let mut only = first();
-        only.followed.rules = vec![*fired];
+        only.consequences.rules = vec![*fired];
         if let Fired::SkipsDisabledRule { rule } = fired {
-            only.followed.decisive = raft::RuleSet::NONE.with(*rule);
+            only.consequences.decisive = raft::RuleSet::NONE.with(*rule);
         }
         rules.entry(fired.rule()).or_insert_with(|| told(&only, Some(fired)));
     }

@@ -25,7 +25,7 @@ fn every_stored_link_replays_to_its_digest() {
     let mut unchanged_of_older_engines = 0;
     for line in stored.lines() {
         let (text, link) = link_in(line);
-        let expected = format!("{text} {:08x} {}", link.digest, link.script.acts.len());
+        let expected = format!("{text} {:08x} {}", link.digest, link.script.actions.len());
         if !is_update || line != text {
             assert_eq!(line, expected);
         }
@@ -58,8 +58,8 @@ fn the_stored_links_have_every_format_revision_recovery_and_edit() {
         let (text, link) = link_in(line);
         formats.insert(crate::links::opened(text)[0]);
         revisions.insert(link.script.settings.revision);
-        for timed in &link.script.acts {
-            words.extend(scenario::written(&timed.act).split(' ').map(str::to_owned));
+        for timed in &link.script.actions {
+            words.extend(scenario::written(&timed.action).split(' ').map(str::to_owned));
         }
     }
 

@@ -33,14 +33,14 @@ fn storm(seed: u64) -> String {
         let at = 400 + 45 * step + dice.below(40);
         let mut server = || 1 + dice.below(all);
         let one = server();
-        let act = match server() + 2 * (step % 2) {
+        let action = match server() + 2 * (step % 2) {
             1 => format!("members S{one} S{}", one % all + 1),
             2 => format!("crash S{one}"),
             3 => format!("restart S{one}"),
             4 => format!("remove S{one}"),
             _ => format!("timeout S{one}"),
         };
-        writeln!(text, "at {at}ms {act}").unwrap();
+        writeln!(text, "at {at}ms {action}").unwrap();
     }
     text
 }
@@ -62,7 +62,7 @@ fn sums(says: &str) -> Vec<(u32, u32)> {
 
 /// The sentence with which a record tells of this rule.
 fn said(record: &Record, rule: Rule) -> Option<String> {
-    let fired = record.followed.rules.iter().find(|fired| fired.rule() == rule)?;
+    let fired = record.consequences.rules.iter().find(|fired| fired.rule() == rule)?;
     Some(explain_in(record, fired, Language::ENGLISH).reason)
 }
 
@@ -83,7 +83,7 @@ fn a_printed_sum_is_enough_exactly_where_it_decides() {
                 let counts = sums(&says);
                 assert!(!counts.is_empty(), "{says}");
                 let is_enough = counts.iter().all(|(agree, needed)| needed <= agree);
-                let has_won = record.followed.rules.iter().any(|fired| fired.rule() == wins);
+                let has_won = record.consequences.rules.iter().any(|fired| fired.rule() == wins);
                 assert_eq!(is_enough, has_won, "seed {seed}, {}: {says}", record.time);
                 (counted, joint) = (counted + 1, joint + usize::from(1 < counts.len()));
             }

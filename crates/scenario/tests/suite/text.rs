@@ -6,38 +6,40 @@ use raft::{Index, NodeId, Term};
 use scenario::{
     Choice, Claim, Fact, Language, Moment, RequestFate, Scenario, Teaching, limits, parse, print,
 };
-use sim::{Act, Property, Setting, Settings, Several, Span, Target, Time, Value};
+use sim::{Action, OperandValue, Property, Setting, Settings, Several, Span, Target, Time};
 use std::collections::BTreeMap;
 
 /// The parts of the format that a scenario uses, by name.
 fn used(scenario: &Scenario) -> Vec<String> {
     let mut used = Vec::new();
-    for cue in &scenario.script.acts {
-        let (verb, values) = cue.act.said().unwrap();
+    for cue in &scenario.script.actions {
+        let (verb, values) = cue.action.verb_and_operands().unwrap();
         used.push(format!("verb {}", verb.id()));
         used.extend(values.iter().filter_map(|value| match value {
-            Value::Groups(groups) => Some(format!("{} groups", groups.len().min(2))),
-            Value::Target(Target::Leader) => Some("to the leader".into()),
-            Value::Target(Target::Server(_)) => Some("to a server".into()),
-            Value::Message(id) => Some(format!("a copy {}", id.as_copy().is_some())),
-            Value::Several(Several::All) => Some("all messages".into()),
-            Value::Several(Several::To(_)) => Some("all messages to".into()),
-            Value::Several(Several::Kind(_)) => Some("all messages of a kind".into()),
-            Value::Several(Several::Way(..)) => Some("all messages of a kind on a link".into()),
-            Value::Ways(ways) => {
+            OperandValue::Groups(groups) => Some(format!("{} groups", groups.len().min(2))),
+            OperandValue::Target(Target::Leader) => Some("to the leader".into()),
+            OperandValue::Target(Target::Server(_)) => Some("to a server".into()),
+            OperandValue::Message(id) => Some(format!("a copy {}", id.as_copy().is_some())),
+            OperandValue::Several(Several::All) => Some("all messages".into()),
+            OperandValue::Several(Several::To(_)) => Some("all messages to".into()),
+            OperandValue::Several(Several::Kind(_)) => Some("all messages of a kind".into()),
+            OperandValue::Several(Several::Way(..)) => {
+                Some("all messages of a kind on a link".into())
+            }
+            OperandValue::Ways(ways) => {
                 Some(format!("ways {} {} {}", ways.from.is_some(), ways.to.is_some(), ways.both))
             }
-            Value::Server(_)
-            | Value::Text(_)
-            | Value::Setting(_)
-            | Value::Span(_)
-            | Value::Share(_)
-            | Value::Index(_)
-            | Value::Choice(_)
-            | Value::Client(_)
-            | Value::Request(_)
-            | Value::Asks(..)
-            | Value::Choices(..) => None,
+            OperandValue::Server(_)
+            | OperandValue::Text(_)
+            | OperandValue::Setting(_)
+            | OperandValue::Span(_)
+            | OperandValue::Share(_)
+            | OperandValue::Index(_)
+            | OperandValue::Choice(_)
+            | OperandValue::Client(_)
+            | OperandValue::Request(_)
+            | OperandValue::Operation(..)
+            | OperandValue::Choices(..) => None,
         }));
     }
     for expect in &scenario.expects {
@@ -93,7 +95,7 @@ fn what_is_printed_reads_as_it_was_whatever_it_says() {
     // other facts, each property that always holds or breaks and all of them, 5 costs, 4 times, 13 lines.
     assert_eq!(
         seen.len(),
-        Act::verbs().count()
+        Action::verbs().count()
             + Setting::ALL.len()
             + 2
             + 2
@@ -130,7 +132,7 @@ expect     finally all logs equal
 ";
     let scenario = parse(text).unwrap();
     assert_eq!(scenario.title.read(Language::KOREAN), "A cut-off leader cannot commit");
-    assert_eq!(scenario.script.acts.len(), 4);
+    assert_eq!(scenario.script.actions.len(), 4);
     assert_eq!(scenario.notes[0].moment, Moment::new(Time::ms(700)));
     assert_eq!(scenario.expects.iter().map(|e| e.line.0).collect::<Vec<_>>(), [11, 12, 13]);
     assert_eq!(scenario.end, Time::ms(3_000));
@@ -416,12 +418,12 @@ fn what_is_wrong_is_said_with_its_place() {
 #[test]
 fn every_limit_is_an_error_that_names_it() {
     let told = |body: &str| parse(&format!("raft-scenario 1\n{body}")).unwrap_err().to_string();
-    let acts = "at 1ms heal\n".repeat(limits::MAX_ACTS);
+    let actions = "at 1ms heal\n".repeat(limits::MAX_ACTIONS);
     assert_eq!(
-        parse(&format!("raft-scenario 1\n{acts}")).unwrap().script.acts.len(),
-        limits::MAX_ACTS
+        parse(&format!("raft-scenario 1\n{actions}")).unwrap().script.actions.len(),
+        limits::MAX_ACTIONS
     );
-    assert!(told(&(acts + "at 1ms heal")).contains("at most 10000 actions, found one more"));
+    assert!(told(&(actions + "at 1ms heal")).contains("at most 10000 actions, found one more"));
     assert!(told(&"\n".repeat(20_000)).contains("at most 20000 lines, found one more"));
     assert!(told(&" ".repeat(1 << 20)).contains("a text of at most 1048576 bytes"));
     let expects = "expect always all\n".repeat(1_001);
@@ -518,7 +520,7 @@ fn the_example_of_the_format_is_a_scenario_that_comes_out_as_it_says() {
                 _ if text.split(' ').any(|word| word == "of") => format!("expect finally {text}"),
                 _ if Setting::ALL.iter().any(|row| text.starts_with(row.name)) => text,
                 id if Property::ALL.iter().any(|it| it.id() == id) => format!("expect always {id}"),
-                verb if Act::verbs().any(|it| it.name == verb) => format!("at 1s {text}"),
+                verb if Action::verbs().any(|it| it.name == verb) => format!("at 1s {text}"),
                 "commit" => format!("log S1 1 1\n{text}"),
                 "next" => format!("log S1 1 1\nleader S1\n{text}"),
                 "S1" | "S2" | "all" | "no" | "request" => {

@@ -54,7 +54,7 @@ impl Evidence {
         if let WorldInput::Event(Event::Timeout(server, timer)) = record.input {
             self.timeouts.push((record.number, server, timer));
         }
-        if let Some(change) = record.followed.change
+        if let Some(change) = record.consequences.change
             && change.to == RoleKind::Down
         {
             self.crashes.push((record.number, change.server));
@@ -64,7 +64,7 @@ impl Evidence {
 
     /// Notes the RequestVote that a record delivers, and the answers that it sends.
     fn add_ballots(&mut self, record: &Record) {
-        let followed = &record.followed;
+        let followed = &record.consequences;
         if let Some(request) = &followed.message
             && followed.server.is_some()
             && matches!(request.body, Body::RequestVoteRequest { .. })

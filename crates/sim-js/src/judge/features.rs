@@ -1,6 +1,6 @@
 //! The features of the built-in Raft that user servers lack.
 
-use sim::{Act, ClientAct, ReadBy, Script, ServerAct, SettingAct, Settings};
+use sim::{Action, ClientAction, ReadBy, Script, ServerAction, SettingAction, Settings};
 
 /// A missing feature, ordered by priority: those that invalidate a verdict come first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,39 +24,41 @@ pub fn unsupported(script: &Script) -> Option<&'static str> {
     let mut settings = script.settings;
     let mut features = Vec::from_iter(Feature::of_settings(&settings));
 
-    for timed in &script.acts {
-        if let Act::Setting(SettingAct::Set((setting, amount))) = &timed.act {
+    for timed in &script.actions {
+        if let Action::Setting(SettingAction::Set((setting, amount))) = &timed.action {
             setting.set(&mut settings, *amount);
             features.extend(Feature::of_settings(&settings));
         }
-        features.extend(Feature::of_act(&timed.act));
+        features.extend(Feature::of_action(&timed.action));
     }
 
     features.into_iter().min().map(Feature::name)
 }
 
 impl Feature {
-    const fn of_act(act: &Act) -> Option<Self> {
-        if let Some((_, ClientAct::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _))) = act.asks() {
+    const fn of_action(action: &Action) -> Option<Self> {
+        if let Some((_, ClientAction::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _))) =
+            action.client_request()
+        {
             return Some(Self::FastReads);
         }
 
-        match act {
-            Act::Recovery(_) => Some(Self::Recovery),
-            Act::Edit(_) => Some(Self::Edits),
-            Act::Member(_) => Some(Self::Membership),
-            Act::Server(ServerAct::Wipe(_)) => Some(Self::ReplacedDisks),
-            Act::Server(ServerAct::Transfer(_)) => Some(Self::Transfer),
-            Act::Server(ServerAct::Compact(_)) => Some(Self::Snapshots),
-            Act::Server(_)
-            | Act::Link(_)
-            | Act::Message(_)
-            | Act::Disk(_)
-            | Act::Clock(_)
-            | Act::Client(_)
-            | Act::Caller(_)
-            | Act::Setting(_)
-            | Act::Trouble(_) => None,
+        match action {
+            Action::Recovery(_) => Some(Self::Recovery),
+            Action::Edit(_) => Some(Self::Edits),
+            Action::Member(_) => Some(Self::Membership),
+            Action::Server(ServerAction::Wipe(_)) => Some(Self::ReplacedDisks),
+            Action::Server(ServerAction::Transfer(_)) => Some(Self::Transfer),
+            Action::Server(ServerAction::Compact(_)) => Some(Self::Snapshots),
+            Action::Server(_)
+            | Action::Link(_)
+            | Action::Message(_)
+            | Action::Disk(_)
+            | Action::Clock(_)
+            | Action::Client(_)
+            | Action::Caller(_)
+            | Action::Setting(_)
+            | Action::Trouble(_) => None,
         }
     }
 

@@ -44,7 +44,8 @@ impl Trail {
                 marked_run.step(&marked_script, Time::NEVER)?,
                 plain_run.step(script, Time::NEVER)?,
             ];
-            if let [Some(fault), Some(_)] = records.map(|record| record.followed.fault.as_ref()) {
+            if let [Some(fault), Some(_)] = records.map(|record| record.consequences.fault.as_ref())
+            {
                 thrown_at = fault.line;
             } else if marked_run.world().digest() != plain_run.world().digest() {
                 return None;

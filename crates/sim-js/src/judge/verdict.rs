@@ -8,7 +8,7 @@ use crate::host::session::Session;
 use crate::js::mistake::Mistake;
 use crate::js::source::normalized;
 use raft::NodeId;
-use sim::{Act, Fault, Property, Run, Script, ServerAct, Span, Time, Violation};
+use sim::{Action, Fault, Property, Run, Script, ServerAction, Span, Time, Violation};
 use sim_search::{Liveness, LivenessWatch, Stall, is_limit};
 
 /// The time for which a run continues after a second vote, because two leaders show the consequence better.
@@ -55,9 +55,9 @@ pub struct Judgement {
 
 /// True if the outcome says nothing about the user's code after this action. A new server has no
 /// configuration, and one with a new disk has forgotten its votes.
-fn invalidates(act: &Act, outcome: &Outcome) -> bool {
-    let is_unsupported = act.is_outside_raft() || matches!(act, Act::Member(_));
-    let replaces_disk = matches!(act, Act::Server(ServerAct::Wipe(_)));
+fn invalidates(action: &Action, outcome: &Outcome) -> bool {
+    let is_unsupported = action.is_outside_raft() || matches!(action, Action::Member(_));
+    let replaces_disk = matches!(action, Action::Server(ServerAction::Wipe(_)));
     is_unsupported || (replaces_disk && *outcome != Outcome::Passed)
 }
 
@@ -75,7 +75,7 @@ pub fn judge(
     let code = &normalized(code);
     let session = Session(OwnServer::read(code, Mode::Judged)?);
     let mut script = session.script(script);
-    script.acts.retain(|timed| timed.at <= end);
+    script.actions.retain(|timed| timed.at <= end);
 
     let mut trial = Trial {
         session: &session,
@@ -91,9 +91,9 @@ pub fn judge(
 
     // An action that user servers cannot follow leaves no verdict, unless the engine's own limit ended the run.
     let is_at_limit = matches!(&outcome, Outcome::Stopped { fault, .. } if is_limit(fault));
-    let mut performed = script.acts.iter().filter(|timed| timed.at <= stop_time);
+    let mut performed = script.actions.iter().filter(|timed| timed.at <= stop_time);
     if !is_at_limit
-        && performed.any(|timed| invalidates(&timed.act, &outcome))
+        && performed.any(|timed| invalidates(&timed.action, &outcome))
         && let Some(feature) = unsupported(&script)
     {
         outcome = Outcome::Unsupported(feature);
@@ -232,7 +232,7 @@ impl Trial<'_> {
     /// Checks progress, once all actions are done.
     fn observe(&mut self) {
         let world = self.run.world();
-        if self.liveness.is_none() && self.run.acts_done() == self.script.acts.len() {
+        if self.liveness.is_none() && self.run.actions_done() == self.script.actions.len() {
             let (_, watch) = self.watch.get_or_insert_with(|| {
                 (world.record().number, LivenessWatch::new(self.script, world))
             });
@@ -242,7 +242,7 @@ impl Trial<'_> {
 
     /// The exception or the safety violation in the last record.
     fn failure(&self) -> Option<Outcome> {
-        let followed = &self.run.world().record().followed;
+        let followed = &self.run.world().record().consequences;
         if let Some((server, fault)) = followed.server.zip(followed.fault.clone()) {
             return Some(Outcome::Stopped { server, fault, correction: None });
         }

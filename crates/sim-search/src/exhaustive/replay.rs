@@ -8,8 +8,8 @@ use crate::table::witness::{Driver, Witness, is_disk_blocked};
 use alloc::vec::Vec;
 use raft::{Entry, Index, LogPosition, Message, NodeId, NodeSet, Term};
 use sim::{
-    Act, ClientAct, DiskAct, DiskState, InFlight, MessageAct, MessageId, Monitor, RoleKind, Run,
-    Script, ServerAct, Target, Time, Violation, World,
+    Action, ClientAction, DiskAction, DiskState, InFlight, MessageAction, MessageId, Monitor,
+    RoleKind, Run, Script, ServerAction, Target, Time, Violation, World,
 };
 
 /// A run that reaches a goal.
@@ -41,16 +41,16 @@ pub(super) fn replay(start: &Start, model: &Model, goal: Goal, path: &[Step]) ->
     }
 
     for position in (0..recovery.len()).rev() {
-        let act = recovery.remove(position);
+        let action = recovery.remove(position);
         match replay.play(stalled, &recovery) {
             Some(shorter) => witness = shorter,
-            None => recovery.insert(position, act),
+            None => recovery.insert(position, action),
         }
     }
 
     // A share link contains only the script, so the script alone must reach the goal.
     let mut run = Run::new(&witness.script);
-    let end = witness.script.acts.last()?.at;
+    let end = witness.script.actions.last()?.at;
     while run.step(&witness.script, end).is_some() {}
     if !is_reached(start, goal, run.world()) {
         return None;
@@ -70,11 +70,11 @@ struct Replay<'a> {
 
 impl Replay<'_> {
     /// Plays the path with these stalled disks, after these actions. Returns its run if that reaches the goal.
-    fn play(&self, stalled: NodeSet, recovery: &[Act]) -> Option<Witness> {
+    fn play(&self, stalled: NodeSet, recovery: &[Action]) -> Option<Witness> {
         let Self { start, model, goal, path } = *self;
         let mut driver = start.origin.clone().drive(stalled)?;
-        for act in recovery {
-            driver.step(act.clone())?;
+        for action in recovery {
+            driver.step(action.clone())?;
         }
 
         for step in path {
@@ -101,7 +101,7 @@ fn drop_copies(driver: &mut Driver, lost: LogPosition) -> Option<()> {
     let ids: Vec<MessageId> = copies.map(|flight| flight.id).collect();
 
     for id in ids {
-        driver.step(MessageAct::Drop(id))?;
+        driver.step(MessageAction::Drop(id))?;
     }
     Some(())
 }
@@ -110,23 +110,25 @@ fn drop_copies(driver: &mut Driver, lost: LogPosition) -> Option<()> {
 fn perform_step(driver: &mut Driver, model: &Model, step: Step) -> Option<()> {
     let id = NodeId::new(step.server as u8 + 1)?;
     match step.event {
-        Event::ElectionTimeout => driver.step(ServerAct::ElectionTimeout(id)),
-        Event::HeartbeatTimeout => driver.step(ServerAct::HeartbeatTimeout(id)),
+        Event::ElectionTimeout => driver.step(ServerAction::ElectionTimeout(id)),
+        Event::HeartbeatTimeout => driver.step(ServerAction::HeartbeatTimeout(id)),
         Event::Crash => {
-            driver.step(ServerAct::Crash(id))?;
-            driver.step(ServerAct::Restart(id))
+            driver.step(ServerAction::Crash(id))?;
+            driver.step(ServerAction::Restart(id))
         }
-        Event::Stall => driver.step(DiskAct::Becomes(id, DiskState::Stalled)),
+        Event::Stall => driver.step(DiskAction::SetState(id, DiskState::Stalled)),
         // The stall at the start may have been left out.
         Event::Sync if !is_disk_blocked(driver.world.server(id)?) => Some(()),
-        Event::Sync => driver.step(DiskAct::Becomes(id, DiskState::Fine)),
-        Event::Command(number) => driver.step(ClientAct::ask(Target::Server(id), command(number))),
+        Event::Sync => driver.step(DiskAction::SetState(id, DiskState::Fine)),
+        Event::Command(number) => {
+            driver.step(ClientAction::from_operation(Target::Server(id), command(number)))
+        }
         Event::Receive(number) => {
             let message = &model.tables.messages[number];
             if step.duplicates {
-                driver.step(MessageAct::Duplicate(message_id(&driver.world, message)?))?;
+                driver.step(MessageAction::Duplicate(message_id(&driver.world, message)?))?;
             }
-            driver.step(MessageAct::Deliver(message_id(&driver.world, message)?))
+            driver.step(MessageAction::Deliver(message_id(&driver.world, message)?))
         }
     }
 }

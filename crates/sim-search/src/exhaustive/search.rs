@@ -189,7 +189,7 @@ impl Exhaustive {
             return false;
         };
 
-        let actions = example.script.acts.len().saturating_sub(self.start.known_acts);
+        let actions = example.script.actions.len().saturating_sub(self.start.known_actions);
         self.report.depth = if path.len() < actions { Some(path.len()) } else { None };
         self.report.is_shortest = self.start.stalled.is_empty();
 

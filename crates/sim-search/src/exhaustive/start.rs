@@ -8,7 +8,7 @@ use crate::table::witness::Origin;
 use alloc::vec::Vec;
 use raft::{LocalTime, Message, NodeSet, Rule, Term};
 use sim::table::{impossible_start, needs_unknown_logs};
-use sim::{Act, DiskState, Monitor, Property, ServerFault, Settings, Timeline};
+use sim::{Action, DiskState, Monitor, Property, ServerFault, Settings, Timeline};
 
 /// The maximum cluster size.
 pub(super) const MAX_SERVERS: usize = 9;
@@ -60,9 +60,9 @@ pub struct Start {
     /// The servers that stay down.
     pub(super) down: NodeSet,
     /// The number of actions before the recovery.
-    pub(super) known_acts: usize,
+    pub(super) known_actions: usize,
     /// The actions of the recovery.
-    pub(super) recovery: Vec<Act>,
+    pub(super) recovery: Vec<Action>,
     pub(super) settings: Settings,
     pub(super) replicas: Vec<Replica>,
     /// The time on each server's clock, which does not advance.
@@ -86,11 +86,11 @@ impl Start {
         let origin = Origin::of(timeline);
         let stalled = busy_disks(&origin).ok_or(Obstacle::TooLong)?;
         let mut driver = origin.clone().drive(stalled).ok_or(Obstacle::TooLong)?;
-        let known_acts = driver.witness.script.acts.len();
+        let known_actions = driver.witness.script.actions.len();
         driver.recover_except(stalled);
 
         let world = &driver.world;
-        let recovery = &driver.witness.script.acts[known_acts..];
+        let recovery = &driver.witness.script.actions[known_actions..];
         let servers = world.servers();
         let down = world.stay_down();
 
@@ -107,7 +107,7 @@ impl Start {
         let term = server_terms.chain(message_terms).max().unwrap_or_default();
 
         Ok(Self {
-            recovery: recovery.iter().map(|timed| timed.act.clone()).collect(),
+            recovery: recovery.iter().map(|timed| timed.action.clone()).collect(),
             settings: *world.settings(),
             replicas: servers.iter().map(|server| Replica::of(world, server)).collect(),
             down,
@@ -117,7 +117,7 @@ impl Start {
             messages,
             origin,
             stalled,
-            known_acts,
+            known_actions,
         })
     }
 

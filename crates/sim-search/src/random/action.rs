@@ -6,9 +6,9 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet, RequestId};
 use sim::{
-    Act, Amount, CallerAct, ClientAct, ClientId, ClockAct, DiskAct, DiskState, LinkAct,
-    LinkSelector, MemberAct, MessageAct, MessageKind, ReadBy, RoleKind, ServerAct, Setting,
-    Several, Span, SpanRange, Target, World,
+    Action, Amount, CallerAction, ClientAction, ClientId, ClockAction, DiskAction, DiskState,
+    LinkAction, LinkSelector, MemberAction, MessageAction, MessageKind, ReadBy, RoleKind,
+    ServerAction, Setting, Several, Span, SpanRange, Target, World,
 };
 
 /// A kind of action.
@@ -49,7 +49,7 @@ impl ActionKind {
     }
 
     /// Draws an action of this kind, or `None` if it has no possible target. `count` makes values distinct.
-    pub(crate) fn act(self, world: &World, count: usize, rng: &mut Rng) -> Option<Act> {
+    pub(crate) fn action(self, world: &World, count: usize, rng: &mut Rng) -> Option<Action> {
         let running = world.servers().iter().filter(|server| server.standing() != RoleKind::Down);
         let up: Vec<NodeId> = running.map(|server| server.node().id()).collect();
         let down = restartable(world);
@@ -58,57 +58,57 @@ impl ActionKind {
         let target = if rng.once_in(4) { Target::Server(rng.choose(&up)?) } else { Target::Leader };
 
         Some(match self {
-            Self::Timeout => ServerAct::ElectionTimeout(rng.choose(&up)?).into(),
-            Self::Crash => ServerAct::Crash(rng.choose(&up)?).into(),
-            Self::Restart => ServerAct::Restart(rng.choose(&down)?).into(),
+            Self::Timeout => ServerAction::ElectionTimeout(rng.choose(&up)?).into(),
+            Self::Crash => ServerAction::Crash(rng.choose(&up)?).into(),
+            Self::Restart => ServerAction::Restart(rng.choose(&down)?).into(),
             Self::Disk => match rng.choose(&DiskState::ALL) {
                 // The last write may be there in part.
-                None | Some(DiskState::Fine) => ServerAct::CrashTorn(rng.choose(&up)?).into(),
-                Some(state) => DiskAct::Becomes(rng.choose(&up)?, state).into(),
+                None | Some(DiskState::Fine) => ServerAction::CrashTorn(rng.choose(&up)?).into(),
+                Some(state) => DiskAction::SetState(rng.choose(&up)?, state).into(),
             },
-            Self::Wipe => ServerAct::Wipe(rng.choose(&down)?).into(),
+            Self::Wipe => ServerAction::Wipe(rng.choose(&down)?).into(),
             Self::Partition => {
                 let group = random_half(&all, rng);
-                LinkAct::Partition([group].into()).into()
+                LinkAction::Partition([group].into()).into()
             }
             Self::Isolate => {
                 let server = match world.leader() {
                     Some(leader) if !rng.once_in(4) => leader,
                     _ => rng.choose(&up)?,
                 };
-                LinkAct::Cut(LinkSelector::around(server)).into()
+                LinkAction::Cut(LinkSelector::around(server)).into()
             }
-            Self::Heal => LinkAct::Heal().into(),
-            Self::Put => ClientAct::Put(key(), count.to_string(), target).into(),
+            Self::Heal => LinkAction::Heal().into(),
+            Self::Put => ClientAction::Put(key(), count.to_string(), target).into(),
             Self::Append => {
-                let append = ClientAct::Append(key(), count.to_string(), target);
+                let append = ClientAction::Append(key(), count.to_string(), target);
                 // Two clients share the appends. The first one needs no name in the action.
                 match ClientId::new(1 + rng.below(2) as u8) {
                     Some(client) if client != ClientId::FIRST => {
-                        CallerAct::As(client, append).into()
+                        CallerAction::As(client, append).into()
                     }
                     Some(_) | None => append.into(),
                 }
             }
             Self::Retry => {
                 let asked = world.ended() + world.pending().count();
-                CallerAct::Retry(RequestId(1 + rng.below(asked) as u64), target).into()
+                CallerAction::Retry(RequestId(1 + rng.below(asked) as u64), target).into()
             }
             Self::Read | Self::Lease => {
                 let by = if self == Self::Lease { ReadBy::Lease } else { ReadBy::ReadIndex };
-                ClientAct::Read(key(), by, target).into()
+                ClientAction::Read(key(), by, target).into()
             }
             Self::Members => members(world, &all, rng)?,
-            Self::Transfer => ServerAct::Transfer(rng.choose(&up)?).into(),
+            Self::Transfer => ServerAction::Transfer(rng.choose(&up)?).into(),
             Self::Message => message(world, rng)?,
             Self::Clock => {
                 let rate = rng.choose(&[550_000, 700_000, 1_500_000, 2_000_000])?;
-                ClockAct::Rate(rng.choose(&up)?, rate).into()
+                ClockAction::Rate(rng.choose(&up)?, rate).into()
             }
             Self::SlowLink => {
                 let latency = Setting::ALL.iter().find(|row| row.name == "network latency")?;
                 let slow = Amount::Range(SpanRange::ms(500, 500));
-                LinkAct::Turn(LinkSelector::around(rng.choose(&up)?), (latency, slow)).into()
+                LinkAction::Turn(LinkSelector::around(rng.choose(&up)?), (latency, slow)).into()
             }
         })
     }
@@ -135,22 +135,22 @@ fn random_half(servers: &[NodeId], rng: &mut Rng) -> NodeSet {
 const MAX_SERVERS: usize = 7;
 
 /// A membership change.
-fn members(world: &World, all: &[NodeId], rng: &mut Rng) -> Option<Act> {
+fn members(world: &World, all: &[NodeId], rng: &mut Rng) -> Option<Action> {
     Some(match rng.below(4) {
         0 | 1 if all.len() >= MAX_SERVERS => return None,
-        0 | 1 => MemberAct::Add(world.next_server()?).into(),
-        2 => MemberAct::Remove(rng.choose(all)?).into(),
+        0 | 1 => MemberAction::Add(world.next_server()?).into(),
+        2 => MemberAction::Remove(rng.choose(all)?).into(),
         _ => {
             let voters = random_half(all, rng);
             let voters =
                 if voters.is_empty() { all.iter().copied().take(1).collect() } else { voters };
-            MemberAct::Become([voters].into()).into()
+            MemberAction::SetMembers([voters].into()).into()
         }
     })
 }
 
 /// An action on a message in flight, or on all of a kind.
-fn message(world: &World, rng: &mut Rng) -> Option<Act> {
+fn message(world: &World, rng: &mut Rng) -> Option<Action> {
     let delay = Span::ms(rng.choose(&[50, 100, 200, 500])?);
     let all_of_kind = Several::Kind(rng.choose(&MessageKind::ALL)?);
     let flights = world.messages().count();
@@ -163,18 +163,18 @@ fn message(world: &World, rng: &mut Rng) -> Option<Act> {
         let kind = MessageKind::from(&flight.message.body);
         let all_on_link = Several::Way(flight.id.from, flight.id.to, kind);
         return Some(match rng.below(4) {
-            0 => MessageAct::DropAll(all_on_link).into(),
-            1 => MessageAct::DuplicateAll(all_on_link).into(),
-            _ => MessageAct::DelayAll(all_on_link, delay).into(),
+            0 => MessageAction::DropAll(all_on_link).into(),
+            1 => MessageAction::DuplicateAll(all_on_link).into(),
+            _ => MessageAction::DelayAll(all_on_link, delay).into(),
         });
     }
 
     let flight = flight.map(|flight| flight.id);
     Some(match (rng.below(6), flight) {
-        (0, _) => MessageAct::DropAll(all_of_kind).into(),
-        (1, _) | (_, None) => MessageAct::DelayAll(all_of_kind, delay).into(),
-        (2, Some(id)) => MessageAct::Drop(id).into(),
-        (3, Some(id)) => MessageAct::Duplicate(id).into(),
-        (_, Some(id)) => MessageAct::Delay(id, delay).into(),
+        (0, _) => MessageAction::DropAll(all_of_kind).into(),
+        (1, _) | (_, None) => MessageAction::DelayAll(all_of_kind, delay).into(),
+        (2, Some(id)) => MessageAction::Drop(id).into(),
+        (3, Some(id)) => MessageAction::Duplicate(id).into(),
+        (_, Some(id)) => MessageAction::Delay(id, delay).into(),
     })
 }

@@ -7,7 +7,8 @@ use crate::judge::{
 use crate::target::Target;
 use raft::{Rule, RuleSet};
 use sim::{
-    Act, Amount, Property, Run, Script, Setting, SettingAct, Span, Time, TimedAction, Violation,
+    Action, Amount, Property, Run, Script, Setting, SettingAction, Span, Time, TimedAction,
+    Violation,
 };
 
 /// The length of a random run.
@@ -63,7 +64,7 @@ impl Attempt {
         off: RuleSet,
         property: Option<Property>,
     ) -> Option<Self> {
-        script.acts.retain(|timed| timed.at <= at);
+        script.actions.retain(|timed| timed.at <= at);
         let mut attempt = Self::new(script, None);
         attempt.begin_at(at);
 
@@ -72,7 +73,7 @@ impl Attempt {
         let off_before = attempt.run.world().settings().raft.off;
         let all_off = off_before.iter().chain(off.iter()).collect();
         if all_off != off_before {
-            attempt.perform(SettingAct::Set((rules_setting, Amount::Rules(all_off))));
+            attempt.perform(SettingAction::Set((rules_setting, Amount::Rules(all_off))));
         }
 
         if attempt.is_over() {
@@ -100,10 +101,10 @@ impl Attempt {
     /// Plays up to a moment, and leaves manual mode: the search needs messages and timers that happen by themselves.
     fn begin_at(&mut self, at: Time) {
         self.play(at);
-        if let Some(act) = Act::set_manual(false)
+        if let Some(action) = Action::set_manual(false)
             && self.run.world().settings().manual
         {
-            self.perform(act);
+            self.perform(action);
         }
     }
 
@@ -125,9 +126,9 @@ impl Attempt {
         let is_wanted = |violation: &&Violation| {
             self.property.is_none_or(|wanted| wanted == violation.property)
         };
-        let violation = record.followed.violations.iter().find(is_wanted).copied();
+        let violation = record.consequences.violations.iter().find(is_wanted).copied();
         self.violation = violation.map(|violation| (violation, record.time));
-        self.failed_at = record.followed.fault.as_ref().map(|_| record.time);
+        self.failed_at = record.consequences.fault.as_ref().map(|_| record.time);
 
         // With a target, only reaching it counts as a failure.
         if let Some(target) = &self.target {
@@ -147,14 +148,14 @@ impl Attempt {
     }
 
     /// Adds the action to the script, at this moment, and performs it. False if it is impossible.
-    pub(crate) fn perform(&mut self, act: impl Into<Act>) -> bool {
-        let act = act.into();
-        if self.is_over() || self.run.world().allows(&act).is_err() {
+    pub(crate) fn perform(&mut self, action: impl Into<Action>) -> bool {
+        let action = action.into();
+        if self.is_over() || self.run.world().allows(&action).is_err() {
             return false;
         }
 
         let (at, after) = self.run.moment();
-        self.script.acts.push(TimedAction { at, after, act });
+        self.script.actions.push(TimedAction { at, after, action });
         self.step(at).is_some()
     }
 
@@ -178,7 +179,7 @@ impl Attempt {
 
     /// True if a user server reached a limit of records, steps, time or memory.
     pub(crate) fn is_at_limit(&self) -> bool {
-        let fault = self.run.world().record().followed.fault.as_ref();
+        let fault = self.run.world().record().consequences.fault.as_ref();
         self.violation.is_none()
             && (self.records >= self.max_records || fault.is_some_and(is_limit))
     }

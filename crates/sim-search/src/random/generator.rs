@@ -13,7 +13,7 @@ use crate::random::theme::{self, Theme};
 use crate::shrink::Past;
 use alloc::vec::Vec;
 use raft::{NodeSet, Term};
-use sim::{Act, LinkAct, Property, Script, ServerAct, Span, Time};
+use sim::{Action, LinkAction, Property, Script, ServerAction, Span, Time};
 
 /// The maximum number of moments to resume from.
 const MAX_MOMENTS: usize = 64;
@@ -68,7 +68,7 @@ impl Generator {
     /// The part that every run has in common; none if each starts from scratch.
     pub(crate) fn past(&self) -> Option<Past> {
         let begin = self.begin.as_ref()?;
-        Some(Past { actions: begin.script.acts.len(), end: begin.run.world().now() })
+        Some(Past { actions: begin.script.actions.len(), end: begin.run.world().now() })
     }
 
     /// Plays a random run until it violates a wanted property, or ends.
@@ -216,7 +216,7 @@ impl Generator {
         }
 
         let seed = 1 + self.rng.word() % 1_000_000;
-        let script = Script { settings, seed, acts: Vec::new() };
+        let script = Script { settings, seed, actions: Vec::new() };
         Opening { attempt: Attempt::new(script, property), theme, awaits_agreement }
     }
 
@@ -241,12 +241,12 @@ impl Generator {
                 }
             }
 
-            let act = self.draw_action(attempt, theme, count);
+            let action = self.draw_action(attempt, theme, count);
             if attempt.is_over() {
                 return;
             }
-            if let Some(act) = act {
-                let is_performed = attempt.perform(act);
+            if let Some(action) = action {
+                let is_performed = attempt.perform(action);
                 if !is_performed {
                     return;
                 }
@@ -255,7 +255,7 @@ impl Generator {
     }
 
     /// Draws an action that is possible now. `count` is the number of earlier ones.
-    fn draw_action(&mut self, attempt: &Attempt, theme: Theme, count: usize) -> Option<Act> {
+    fn draw_action(&mut self, attempt: &Attempt, theme: Theme, count: usize) -> Option<Action> {
         const TRIES: usize = 4;
         let world = attempt.run.world();
         // A target may need faults of several themes, such as a crash and a partition.
@@ -264,9 +264,9 @@ impl Generator {
 
         for _ in 0..TRIES {
             let Some(kind) = theme.action_kind(self.wanted.mix, &mut self.rng) else { continue };
-            let Some(act) = kind.act(world, count + 1, &mut self.rng) else { continue };
-            if world.allows(&act).is_ok() {
-                return Some(act);
+            let Some(action) = kind.action(world, count + 1, &mut self.rng) else { continue };
+            if world.allows(&action).is_ok() {
+                return Some(action);
             }
         }
         None
@@ -287,7 +287,7 @@ impl Generator {
 /// Heals the network and restarts the servers: from now on nothing prevents a leader.
 fn heal(attempt: &mut Attempt) {
     for server in restartable(attempt.run.world()) {
-        attempt.perform(ServerAct::Restart(server));
+        attempt.perform(ServerAction::Restart(server));
     }
-    attempt.perform(LinkAct::Heal());
+    attempt.perform(LinkAction::Heal());
 }

@@ -4,7 +4,7 @@ use crate::judge::MAX_WAITING;
 use crate::liveness::{Liveness, LivenessWatch, is_idle};
 use crate::random::attempt::Attempt;
 use raft::NodeSet;
-use sim::{ClientAct, DiskAct, DiskState, LinkAct, ServerAct, Target, Time, World};
+use sim::{ClientAction, DiskAction, DiskState, LinkAction, ServerAction, Target, Time, World};
 
 /// Heals the cluster, leaves exactly these servers running, and checks that they make progress. A
 /// thorough check also waits to see that the leader lasts.
@@ -14,16 +14,17 @@ pub(crate) fn probe(attempt: &mut Attempt, running: NodeSet, is_thorough: bool) 
     }
 
     attempt.max_records += MAX_WAITING;
-    attempt.perform(LinkAct::Heal());
+    attempt.perform(LinkAction::Heal());
     for id in attempt.run.world().all().iter() {
-        attempt.perform(DiskAct::Becomes(id, DiskState::Fine));
-        let act = if running.contains(id) { ServerAct::Restart(id) } else { ServerAct::Crash(id) };
-        attempt.perform(act);
+        attempt.perform(DiskAction::SetState(id, DiskState::Fine));
+        let action =
+            if running.contains(id) { ServerAction::Restart(id) } else { ServerAction::Crash(id) };
+        attempt.perform(action);
     }
 
     // The cluster must first have an idle leader, and then commit one more write.
     watch(attempt, is_idle);
-    let is_sent = attempt.perform(ClientAct::Put("x".into(), "last".into(), Target::Leader));
+    let is_sent = attempt.perform(ClientAction::Put("x".into(), "last".into(), Target::Leader));
     if is_sent {
         watch(attempt, if is_thorough { |_| false } else { is_idle });
     }

@@ -8,8 +8,8 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::NodeId;
 use sim::{
-    ClientAct, ClockAct, LinkAct, LinkSelector, MessageAct, MessageKind, ReadBy, RoleKind,
-    ServerAct, Several, Span, Target, Time, World,
+    ClientAction, ClockAction, LinkAction, LinkSelector, MessageAction, MessageKind, ReadBy,
+    RoleKind, ServerAction, Several, Span, Target, Time, World,
 };
 
 /// A run that is being prepared.
@@ -43,13 +43,13 @@ impl Recipe<'_> {
 
         if by_lease {
             if self.mix.has(Fault::Clocks) && self.rng.once_in(2) {
-                self.attempt.perform(ClockAct::Rate(leader, 550_000));
+                self.attempt.perform(ClockAction::Rate(leader, 550_000));
             } else if self.mix.has(Fault::Messages) {
                 // TimeoutNow bypasses the lease. It is delayed until the old leader has given up the transfer, and
                 // answers clients again.
-                self.attempt.perform(ServerAct::Transfer(self.rng.choose(&others)?));
+                self.attempt.perform(ServerAction::Transfer(self.rng.choose(&others)?));
                 let late = Several::Kind(MessageKind::TimeoutNow);
-                self.attempt.perform(MessageAct::DelayAll(late, Span::ms(500)));
+                self.attempt.perform(MessageAction::DelayAll(late, Span::ms(500)));
                 let now = self.attempt.run.world().now();
                 self.attempt.play(now + Span::ms(400 + 10 * (self.rng.word() % 10)));
             }
@@ -58,23 +58,23 @@ impl Recipe<'_> {
         // The old leader receives no messages, and perhaps its own are lost too.
         let incoming = LinkSelector { from: None, to: Some(leader), both: false };
         let cut_off = if self.rng.once_in(2) { LinkSelector::around(leader) } else { incoming };
-        self.attempt.perform(LinkAct::Cut(cut_off));
+        self.attempt.perform(LinkAction::Cut(cut_off));
         if self.attempt.run.world().settings().raft.variants.early_vote
             && self.mix.has(Fault::Crashes)
         {
             // The restarted servers have forgotten the leader, whose lease still holds.
             for id in &others {
-                self.attempt.perform(ServerAct::Crash(*id));
-                self.attempt.perform(ServerAct::Restart(*id));
+                self.attempt.perform(ServerAction::Crash(*id));
+                self.attempt.perform(ServerAction::Restart(*id));
             }
-            self.attempt.perform(ServerAct::ElectionTimeout(self.rng.choose(&others)?));
+            self.attempt.perform(ServerAction::ElectionTimeout(self.rng.choose(&others)?));
         }
 
         self.play_until(Span::ms(10), |world| world.leader() != Some(leader));
         self.write(Target::Leader);
         self.wait(60);
         let by = if by_lease { ReadBy::Lease } else { ReadBy::ReadIndex };
-        self.attempt.perform(ClientAct::Read(String::from("x"), by, Target::Server(leader)));
+        self.attempt.perform(ClientAction::Read(String::from("x"), by, Target::Server(leader)));
         Some(())
     }
 
@@ -92,10 +92,10 @@ impl Recipe<'_> {
             self.write(Target::Leader);
             self.wait(60);
             let late = Several::Kind(MessageKind::Acknowledgement);
-            self.attempt.perform(MessageAct::DelayAll(late, Span::ms(500)));
+            self.attempt.perform(MessageAction::DelayAll(late, Span::ms(500)));
         }
 
-        self.attempt.perform(LinkAct::Cut(LinkSelector::around(leader)));
+        self.attempt.perform(LinkAction::Cut(LinkSelector::around(leader)));
         for _ in 0..self.rng.below(5) {
             self.write(Target::Server(leader));
         }
@@ -105,7 +105,7 @@ impl Recipe<'_> {
             self.write(Target::Leader);
         }
         self.wait(100);
-        self.attempt.perform(LinkAct::Heal());
+        self.attempt.perform(LinkAction::Heal());
         Some(())
     }
 
@@ -118,49 +118,49 @@ impl Recipe<'_> {
             }
         }
 
-        self.attempt.perform(ServerAct::ElectionTimeout(NodeId::new(1)?));
+        self.attempt.perform(ServerAction::ElectionTimeout(NodeId::new(1)?));
         self.wait(300);
         let (early, others) = self.leader_and_others()?;
         let late = self.rng.choose(&others)?;
 
         // The leader gets an entry that nobody else has, and restarts as a follower.
         let outgoing = LinkSelector { from: Some(early), to: None, both: false };
-        self.attempt.perform(LinkAct::Cut(outgoing));
+        self.attempt.perform(LinkAction::Cut(outgoing));
         self.write(Target::Leader);
         self.wait(60);
-        self.attempt.perform(ServerAct::Crash(early));
-        self.attempt.perform(LinkAct::Heal());
-        self.attempt.perform(ServerAct::Restart(early));
+        self.attempt.perform(ServerAction::Crash(early));
+        self.attempt.perform(LinkAction::Heal());
+        self.attempt.perform(ServerAction::Restart(early));
 
         // The candidate does not learn that the election is over.
         let to_candidate = LinkSelector { from: Some(early), to: Some(late), both: false };
-        self.attempt.perform(LinkAct::Cut(to_candidate));
-        self.attempt.perform(ServerAct::ElectionTimeout(late));
+        self.attempt.perform(LinkAction::Cut(to_candidate));
+        self.attempt.perform(ServerAction::ElectionTimeout(late));
         self.play_until(Span::ms(5), |world| has_role(world, late, RoleKind::Candidate));
 
         let requests = self.attempt.run.world().messages();
         let requests = requests.filter(|flight| flight.id.from == late);
         let requests: Vec<_> = requests.map(|flight| flight.id).collect();
         for request in &requests {
-            self.attempt.perform(MessageAct::Delay(*request, Span::ms(1_000)));
+            self.attempt.perform(MessageAction::Delay(*request, Span::ms(1_000)));
         }
 
         // The former leader wins that term before the requests arrive.
-        self.attempt.perform(ServerAct::ElectionTimeout(early));
+        self.attempt.perform(ServerAction::ElectionTimeout(early));
         self.play_until(Span::ms(5), |world| world.leader() == Some(early));
         let voters: Vec<NodeId> = others.into_iter().filter(|id| *id != late).collect();
 
         // With pre-vote, a timeout keeps the term. The leader's next request then makes each voter a follower again,
         // which is when a faulty server forgets its vote.
         for voter in &voters {
-            self.attempt.perform(ServerAct::ElectionTimeout(*voter));
+            self.attempt.perform(ServerAction::ElectionTimeout(*voter));
         }
         self.play_until(Span::ms(1), |world| {
             voters.iter().all(|voter| has_role(world, *voter, RoleKind::Follower))
         });
 
         for request in requests {
-            self.attempt.perform(MessageAct::Deliver(request));
+            self.attempt.perform(MessageAction::Deliver(request));
         }
         Some(())
     }
@@ -179,12 +179,12 @@ impl Recipe<'_> {
             return None;
         }
 
-        self.attempt.perform(ServerAct::Crash(fast));
+        self.attempt.perform(ServerAction::Crash(fast));
         self.write(Target::Leader);
         self.wait(100);
-        self.attempt.perform(ClockAct::Rate(fast, 2_000_000));
-        self.attempt.perform(ServerAct::Crash(leader));
-        self.attempt.perform(ServerAct::Restart(fast));
+        self.attempt.perform(ClockAction::Rate(fast, 2_000_000));
+        self.attempt.perform(ServerAction::Crash(leader));
+        self.attempt.perform(ServerAction::Restart(fast));
         Some(())
     }
 
@@ -198,7 +198,7 @@ impl Recipe<'_> {
     /// Sends a write of a random value.
     fn write(&mut self, to: Target) {
         let value = self.rng.below(90).to_string();
-        self.attempt.perform(ClientAct::Put(String::from("x"), value, to));
+        self.attempt.perform(ClientAction::Put(String::from("x"), value, to));
     }
 
     /// Plays on for a random time of at most so many milliseconds.

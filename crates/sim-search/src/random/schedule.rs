@@ -10,8 +10,8 @@ use alloc::string::ToString;
 use alloc::vec::Vec;
 use raft::{Index, NodeId, Term};
 use sim::{
-    ClientAct, LinkAct, LinkSelector, MessageAct, MessageId, MessageKind, RoleKind, Server,
-    ServerAct, Settings, Several, Span, SpanRange, Target, Time, World,
+    ClientAction, LinkAction, LinkSelector, MessageAction, MessageId, MessageKind, RoleKind,
+    Server, ServerAction, Settings, Several, Span, SpanRange, Target, Time, World,
 };
 
 /// The delay of a held message, in round trips: longer than a schedule.
@@ -46,19 +46,19 @@ impl<'a> Schedule<'a> {
             }
         }
 
-        schedule.attempt.perform(LinkAct::Heal());
+        schedule.attempt.perform(LinkAction::Heal());
         for (from, to, kind) in schedule.held {
-            schedule.attempt.perform(MessageAct::DeliverAll(Several::Way(from, to, kind)));
+            schedule.attempt.perform(MessageAction::DeliverAll(Several::Way(from, to, kind)));
         }
     }
 
     /// Starts elections until a chosen server wins; none if it does not.
     fn elect(&mut self) -> Option<NodeId> {
         let candidate = self.candidate()?;
-        self.attempt.perform(LinkAct::Heal());
+        self.attempt.perform(LinkAction::Heal());
 
         // A deposed leader that does not know it yet learns of the newer term.
-        let was_leader = self.attempt.perform(ServerAct::HeartbeatTimeout(candidate));
+        let was_leader = self.attempt.perform(ServerAction::HeartbeatTimeout(candidate));
         if was_leader {
             self.wait();
         }
@@ -74,13 +74,13 @@ impl<'a> Schedule<'a> {
         for round in 0..3 {
             if self.rng.once_in(if round == 0 { 10 } else { 2 }) {
                 let rival = self.random_server()?;
-                self.attempt.perform(ServerAct::ElectionTimeout(rival));
+                self.attempt.perform(ServerAction::ElectionTimeout(rival));
             }
-            self.attempt.perform(ServerAct::ElectionTimeout(candidate));
+            self.attempt.perform(ServerAction::ElectionTimeout(candidate));
             if lacks_one_vote {
                 let world = self.attempt.run.world();
                 let rival = all.iter().find(|id| !world.connects(candidate, *id))?;
-                self.attempt.perform(ServerAct::ElectionTimeout(rival));
+                self.attempt.perform(ServerAction::ElectionTimeout(rival));
             }
 
             self.release(candidate);
@@ -140,7 +140,7 @@ impl<'a> Schedule<'a> {
         for _ in 0..min_heartbeats + self.rng.below(3) {
             self.wait();
             self.release(leader);
-            self.attempt.perform(ServerAct::HeartbeatTimeout(leader));
+            self.attempt.perform(ServerAction::HeartbeatTimeout(leader));
 
             // A new leader is disturbed after every heartbeat, and a returning one after 9 of 24.
             match self.rng.below(if is_returning { 24 } else { 9 }) {
@@ -178,7 +178,7 @@ impl<'a> Schedule<'a> {
             let to = others.swap_remove(preferred.unwrap_or(0));
 
             let link = LinkSelector { from: Some(from), to: Some(to), both: false };
-            self.attempt.perform(LinkAct::Cut(link));
+            self.attempt.perform(LinkAction::Cut(link));
         }
     }
 
@@ -204,10 +204,10 @@ impl<'a> Schedule<'a> {
         for id in chosen {
             let messages = Several::Way(id.from, id.to, kind);
             if is_duplicated {
-                self.attempt.perform(MessageAct::DuplicateAll(messages));
+                self.attempt.perform(MessageAction::DuplicateAll(messages));
             }
             if !is_duplicated || self.rng.once_in(2) {
-                self.attempt.perform(MessageAct::DelayAll(messages, delay));
+                self.attempt.perform(MessageAction::DelayAll(messages, delay));
                 self.held.push((id.from, id.to, kind));
             }
         }
@@ -226,7 +226,7 @@ impl<'a> Schedule<'a> {
             }
 
             let is_delivered =
-                self.attempt.perform(MessageAct::DeliverAll(Several::Way(from, to, kind)));
+                self.attempt.perform(MessageAction::DeliverAll(Several::Way(from, to, kind)));
             !is_delivered
         });
     }
@@ -236,15 +236,15 @@ impl<'a> Schedule<'a> {
         if let Some(id) = self.random_server()
             && self.mix.has(Fault::Crashes)
         {
-            self.attempt.perform(ServerAct::Crash(id));
-            self.attempt.perform(ServerAct::Restart(id));
+            self.attempt.perform(ServerAction::Crash(id));
+            self.attempt.perform(ServerAction::Restart(id));
         }
     }
 
     /// Sends this server a write with a new value.
     fn write(&mut self, leader: NodeId) {
-        let value = self.attempt.script.acts.len().to_string();
-        self.attempt.perform(ClientAct::Put("x".into(), value, Target::Server(leader)));
+        let value = self.attempt.script.actions.len().to_string();
+        self.attempt.perform(ClientAction::Put("x".into(), value, Target::Server(leader)));
     }
 
     fn random_server(&mut self) -> Option<NodeId> {

@@ -37,7 +37,7 @@ pub enum Phase {
     /// Shortens a run.
     Shortens {
         /// The number of its actions.
-        acts: usize,
+        actions: usize,
     },
 }
 
@@ -89,7 +89,7 @@ impl Search {
 
         let phase = match &self.shrinker {
             None => Phase::Searches,
-            Some(shrinker) => Phase::Shortens { acts: shrinker.best.script.acts.len() },
+            Some(shrinker) => Phase::Shortens { actions: shrinker.best.script.actions.len() },
         };
         Progress { worlds: self.played.worlds, records: self.played.records, phase, is_shorter }
     }
@@ -159,5 +159,5 @@ pub fn half_shortened(search: &Search) -> Option<&Found> {
 
 /// The order of failing runs: a shorter one has fewer actions, then fewer servers, then an earlier end.
 pub const fn run_length<T>(script: &sim::Script, end: T) -> (usize, u8, T) {
-    (script.acts.len(), script.settings.servers, end)
+    (script.actions.len(), script.settings.servers, end)
 }

@@ -42,7 +42,7 @@ pub fn effects(script: &Script, property: Option<Property>, at: Time) -> Vec<Eff
         causal_chain: property.and_then(|property| causal_chain(script, property, at)),
     };
 
-    let mut effects = alloc::vec![Effect::Nothing; script.acts.len()];
+    let mut effects = alloc::vec![Effect::Nothing; script.actions.len()];
     let mut played = 0;
     for (action, effect) in effects.iter_mut().enumerate().rev() {
         if played > MAX_PLAYED {
@@ -69,7 +69,7 @@ struct FailedRun<'a> {
 impl FailedRun<'_> {
     /// The contribution of the action at this position, by comparison with the run without it.
     fn effect_of(&self, action: usize, without_action: &Decisions) -> Effect {
-        let begin = self.script.acts[action].at;
+        let begin = self.script.actions[action].at;
         let needs_action =
             |decision: &&Decision| decision.at >= begin && !without_action.makes(decision);
         let may_be_caused =
@@ -112,7 +112,7 @@ impl Decision {
     /// Returns `None` for a decision that only repeats an action: one in the action's own record, or a
     /// candidate's vote for itself.
     fn of(record: &Record, server: Option<NodeId>, fired: Option<Fired>) -> Option<Self> {
-        if record.act().is_some() || matches!(fired, Some(Fired::VotesForItself { .. })) {
+        if record.action().is_some() || matches!(fired, Some(Fired::VotesForItself { .. })) {
             return None;
         }
         Some(Self { record: record.number, at: record.time, server: server?, fired: fired? })
@@ -147,8 +147,8 @@ impl Decisions {
         for _ in 0..MAX_RECORDS + MAX_WAITING {
             let Some(record) = run.step(script, until) else { break };
             if record.is_notable() {
-                let rules = record.followed.rules.iter();
-                let server = record.followed.server;
+                let rules = record.consequences.rules.iter();
+                let server = record.consequences.server;
                 all.extend(rules.filter_map(|fired| Decision::of(record, server, Some(*fired))));
             }
         }

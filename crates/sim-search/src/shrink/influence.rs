@@ -4,7 +4,7 @@
 use crate::judge::{MAX_RECORDS, MAX_WAITING};
 use alloc::vec::Vec;
 use raft::NodeId;
-use sim::{Act, Event, MessageAct, MessageId, Record, Run, Script, Time, WorldInput};
+use sim::{Action, Event, MessageAction, MessageId, Record, Run, Script, Time, WorldInput};
 
 /// A set of actions, with one bit for each position in the script. Those after the 64th are in no set.
 type ActionSet = u64;
@@ -26,41 +26,41 @@ impl Influence {
         let mut influence = Self { records: Vec::new(), decided: 0 };
         for _ in 0..MAX_RECORDS + MAX_WAITING {
             let Some(record) = run.step(script, until) else { break };
-            let act = spread.add_record(record);
-            if record.followed.server.is_some() && !record.followed.rules.is_empty() {
-                influence.decided |= act;
+            let action = spread.add_record(record);
+            if record.consequences.server.is_some() && !record.consequences.rules.is_empty() {
+                influence.decided |= action;
             }
-            influence.records.push(spread.at(record.followed.server));
+            influence.records.push(spread.at(record.consequences.server));
         }
         influence
     }
 
     /// True if a server decided something in that action.
-    pub(crate) fn is_decision(&self, act: usize) -> bool {
-        self.decided & bit(act) != 0
+    pub(crate) fn is_decision(&self, action: usize) -> bool {
+        self.decided & bit(action) != 0
     }
 
     /// False if what happened in this record cannot come from that action.
-    pub(crate) fn may_cause(&self, act: usize, record: u64) -> bool {
-        if !self.is_decision(act) {
+    pub(crate) fn may_cause(&self, action: usize, record: u64) -> bool {
+        if !self.is_decision(action) {
             return true;
         }
 
         // Records are numbered from 1.
         let Some(position) = (record as usize).checked_sub(1) else { return false };
-        self.records.get(position).is_some_and(|reached| reached & bit(act) != 0)
+        self.records.get(position).is_some_and(|reached| reached & bit(action) != 0)
     }
 }
 
 /// The set of the action at this position.
-fn bit(act: usize) -> ActionSet {
-    if act < ActionSet::BITS as usize { 1 << act } else { 0 }
+fn bit(action: usize) -> ActionSet {
+    if action < ActionSet::BITS as usize { 1 << action } else { 0 }
 }
 
 /// The actions that have reached each server and each message by now.
 struct Spread {
     /// The number of actions so far.
-    acts: usize,
+    actions: usize,
     /// By the number of the server.
     servers: [ActionSet; NodeId::MAX as usize + 1],
     /// The messages in flight.
@@ -69,7 +69,7 @@ struct Spread {
 
 impl Spread {
     const BEGIN: Self =
-        Self { acts: 0, servers: [0; NodeId::MAX as usize + 1], messages: Vec::new() };
+        Self { actions: 0, servers: [0; NodeId::MAX as usize + 1], messages: Vec::new() };
 
     /// The actions that have reached this server.
     fn at(&self, server: Option<NodeId>) -> ActionSet {
@@ -87,13 +87,13 @@ impl Spread {
 
     /// Spreads the influence through one record. Returns the record's own action, or the empty set for an event.
     fn add_record(&mut self, record: &Record) -> ActionSet {
-        let mut act = 0;
+        let mut action = 0;
         let mut received = 0;
         match &record.input {
-            WorldInput::Act(performed) => {
-                act = bit(self.acts);
-                self.acts += 1;
-                if let Act::Message(MessageAct::Deliver(id)) = performed {
+            WorldInput::Action(performed) => {
+                action = bit(self.actions);
+                self.actions += 1;
+                if let Action::Message(MessageAction::Deliver(id)) = performed {
                     received = self.take_message(*id);
                 }
             }
@@ -104,42 +104,42 @@ impl Spread {
         }
 
         // The server's new messages carry everything that has reached it.
-        let server = record.followed.server.map(|id| usize::from(id.number()));
+        let server = record.consequences.server.map(|id| usize::from(id.number()));
         if let Some(reached) = server.and_then(|number| self.servers.get_mut(number)) {
-            *reached |= act | received;
-            let sent = record.followed.sent.iter().map(|flight| (flight.id, *reached));
+            *reached |= action | received;
+            let sent = record.consequences.sent.iter().map(|flight| (flight.id, *reached));
             self.messages.extend(sent);
         }
-        act
+        action
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use sim::{ServerAct, Settings, TimedAction};
+    use sim::{ServerAction, Settings, TimedAction};
 
     #[test]
-    fn an_election_comes_from_its_own_act_and_reaches_others_with_its_messages() {
+    fn an_election_comes_from_its_own_action_and_reaches_others_with_its_messages() {
         let [one, three] = [1, 3].map(|number| NodeId::new(number).expect("a server"));
         let elect = |id| TimedAction {
             after: 0,
             at: Time::ms(10),
-            act: ServerAct::ElectionTimeout(id).into(),
+            action: ServerAction::ElectionTimeout(id).into(),
         };
-        let acts = alloc::vec![elect(three), elect(one)];
-        let script = Script { seed: 1, settings: Settings::default(), acts };
+        let actions = alloc::vec![elect(three), elect(one)];
+        let script = Script { seed: 1, settings: Settings::default(), actions };
         let end = Time::ms(100);
         let influence = Influence::of(&script, end);
         let (mut run, mut met) = (Run::new(&script), 0);
         while let Some(record) = run.step(&script, end) {
-            let causes = [0, 1].map(|act| influence.may_cause(act, record.number));
-            match (&record.input, record.followed.server) {
-                (WorldInput::Act(_), Some(id)) => assert_eq!(causes, [id == three, id == one]),
+            let causes = [0, 1].map(|action| influence.may_cause(action, record.number));
+            match (&record.input, record.consequences.server) {
+                (WorldInput::Action(_), Some(id)) => assert_eq!(causes, [id == three, id == one]),
                 (WorldInput::Event(Event::Deliver(_)), Some(id)) if id == one || id == three => {
                     met += usize::from(causes == [true, true]);
                 }
-                (WorldInput::Act(_) | WorldInput::Event(_), _) => {}
+                (WorldInput::Action(_) | WorldInput::Event(_), _) => {}
             }
         }
         assert!(0 < met, "each hears of the other");

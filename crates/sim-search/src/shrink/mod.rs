@@ -88,7 +88,7 @@ fn with_default_setting(script: &Script, position: usize) -> Option<Script> {
 
 /// The script without one action, and with another seed. Each action gets `SEEDS` attempts, the last one first.
 fn reseeded(script: &Script, attempt: usize) -> Option<Script> {
-    let dropped = script.acts.len().checked_sub(1 + attempt / SEEDS)?;
+    let dropped = script.actions.len().checked_sub(1 + attempt / SEEDS)?;
     let seed = 1 + (attempt % SEEDS) as u64;
     Some(Script { seed, ..without(script, dropped, dropped + 1) })
 }
@@ -112,7 +112,7 @@ impl Shrinker {
 
         let found = Found { script: without_later(candidate, at), failure, at };
         if played.is_safe_with_rules(&found) {
-            debug_assert!(found.script.acts.len() <= self.best.script.acts.len());
+            debug_assert!(found.script.actions.len() <= self.best.script.actions.len());
             self.best = found;
             self.is_shorter = true;
         } else {
@@ -144,7 +144,7 @@ impl Shrinker {
     /// The script without its next `size` actions, counted from the end: later actions depend on earlier ones.
     fn without_actions(&self, size: usize) -> Option<Script> {
         let script = &self.best.script;
-        let end = script.acts.len().checked_sub(self.rejected * size)?;
+        let end = script.actions.len().checked_sub(self.rejected * size)?;
         if end <= self.fixed_actions() {
             return None;
         }
@@ -157,7 +157,7 @@ impl Shrinker {
     fn with_rounded_time(&self, unit: u64) -> Option<Script> {
         let mut script = self.best.script.clone();
 
-        let mut odd = script.acts.iter_mut().skip(self.fixed_actions()).filter(|timed| {
+        let mut odd = script.actions.iter_mut().skip(self.fixed_actions()).filter(|timed| {
             let time = rounded(timed.at, unit);
             let stays_after_past = self.past.is_none_or(|past| time > past.end);
             stays_after_past && (timed.at != time || timed.after > 0)
@@ -166,7 +166,7 @@ impl Shrinker {
         timed.at = rounded(timed.at, unit);
         timed.after = 0;
 
-        sim::ascend(&mut script.acts, |timed| (timed.at, timed.after));
+        sim::ascend(&mut script.actions, |timed| (timed.at, timed.after));
         Some(script)
     }
 
@@ -194,22 +194,22 @@ impl Shrinker {
 
 /// The pass that drops half of the actions at once.
 fn first_pass(script: &Script) -> Pass {
-    Pass::Drop((script.acts.len() / 2).max(1))
+    Pass::Drop((script.actions.len() / 2).max(1))
 }
 
 /// The script without the actions from `begin` to `end`.
 pub(crate) fn without(script: &Script, begin: usize, end: usize) -> Script {
-    let acts = script.acts.iter().enumerate();
-    let acts: Vec<TimedAction> = acts
+    let actions = script.actions.iter().enumerate();
+    let actions: Vec<TimedAction> = actions
         .filter(|(place, _)| !(begin..end).contains(place))
         .map(|(_, timed)| timed.clone())
         .collect();
-    Script { acts, ..script.clone() }
+    Script { actions, ..script.clone() }
 }
 
 /// The script without the actions after the violation.
 fn without_later(mut script: Script, at: Time) -> Script {
-    script.acts.retain(|timed| timed.at <= at);
+    script.actions.retain(|timed| timed.at <= at);
     script
 }
 
@@ -217,11 +217,11 @@ fn without_later(mut script: Script, at: Time) -> Script {
 /// from the first run's to the last one's.
 #[must_use]
 pub fn shrink(found: Found, records: u64) -> (Found, Vec<u32>) {
-    let mut lengths = alloc::vec![found.script.acts.len() as u32];
+    let mut lengths = alloc::vec![found.script.actions.len() as u32];
     let mut played = Played::NONE;
     let mut shrinker = Shrinker::new(found, None);
     while played.records < records && shrinker.advance(&mut played) {
-        lengths.push(shrinker.best.script.acts.len() as u32);
+        lengths.push(shrinker.best.script.actions.len() as u32);
     }
     lengths.dedup();
     (shrinker.best, lengths)

@@ -5,9 +5,9 @@ use alloc::vec::Vec;
 use raft::{Index, Log, NodeId, NodeSet};
 use sim::table::Leadership;
 use sim::{
-    Act, Amount, ClientAct, DiskAct, DiskState, LinkAct, MessageAct, MessageId, RoleKind, STEP,
-    Script, Server, ServerAct, ServerFault, Settings, Several, Target, Time, TimedAction, Timeline,
-    World, set,
+    Action, Amount, ClientAction, DiskAction, DiskState, LinkAction, MessageAction, MessageId,
+    RoleKind, STEP, Script, Server, ServerAction, ServerFault, Settings, Several, Target, Time,
+    TimedAction, Timeline, World, set,
 };
 
 /// A run on the real core that shows a claim.
@@ -101,12 +101,12 @@ impl Origin {
 
         for id in stalled.iter() {
             // A disk that is stalled already refuses the action.
-            let act = DiskAct::Becomes(id, DiskState::Stalled).into();
-            driver.perform(TimedAction { at: begins, after, act });
+            let action = DiskAction::SetState(id, DiskState::Stalled).into();
+            driver.perform(TimedAction { at: begins, after, action });
         }
         if !is_manual {
-            let act = set("manual", Amount::Switch(true))?;
-            driver.perform(TimedAction { at: begins, after, act })?;
+            let action = set("manual", Amount::Switch(true))?;
+            driver.perform(TimedAction { at: begins, after, action })?;
         }
 
         driver.settle();
@@ -130,21 +130,21 @@ impl Driver {
 
     /// Performs an action and adds it to the script; none if it is impossible, or the script is full.
     fn perform(&mut self, timed: TimedAction) -> Option<()> {
-        let is_full = self.witness.script.acts.len() >= MAX_STEPS;
-        if is_full || self.world.allows(&timed.act).is_err() {
+        let is_full = self.witness.script.actions.len() >= MAX_STEPS;
+        if is_full || self.world.allows(&timed.action).is_err() {
             return None;
         }
 
         self.world.wait_until(timed.at);
-        let record = self.world.step(timed.act.clone());
-        debug_assert_eq!(record.refused, None, "{:?} was allowed", timed.act);
-        self.witness.script.acts.push(timed);
+        let record = self.world.step(timed.action.clone());
+        debug_assert_eq!(record.refused, None, "{:?} was allowed", timed.action);
+        self.witness.script.actions.push(timed);
         Some(())
     }
 
     /// Takes a step; none, without a change, if it is not possible.
-    pub fn step(&mut self, act: impl Into<Act>) -> Option<()> {
-        self.perform(TimedAction { at: self.world.now() + STEP, after: 0, act: act.into() })?;
+    pub fn step(&mut self, action: impl Into<Action>) -> Option<()> {
+        self.perform(TimedAction { at: self.world.now() + STEP, after: 0, action: action.into() })?;
         self.settle();
         Some(())
     }
@@ -168,18 +168,18 @@ impl Driver {
 
     /// Recovers everything but the disks of `stalled`. Steps that change nothing are refused, and so left out.
     pub fn recover_except(&mut self, stalled: NodeSet) {
-        self.step(LinkAct::Heal());
+        self.step(LinkAction::Heal());
         if self.world.settings().link.loss_ppm > 0
-            && let Some(act) = set::<Act>("network loss", Amount::Share(0))
+            && let Some(action) = set::<Action>("network loss", Amount::Share(0))
         {
-            self.step(act);
+            self.step(action);
         }
 
         for id in self.world.all().without(self.world.stay_down()).iter() {
-            self.step(ServerAct::Restart(id));
-            self.step(ServerAct::Resume(id));
+            self.step(ServerAction::Restart(id));
+            self.step(ServerAction::Resume(id));
             if !stalled.contains(id) && self.world.server(id).is_some_and(is_disk_blocked) {
-                self.step(DiskAct::Becomes(id, DiskState::Fine));
+                self.step(DiskAction::SetState(id, DiskState::Fine));
             }
         }
     }
@@ -187,7 +187,7 @@ impl Driver {
     /// Switches the leader's no-op off.
     pub(super) fn skip_noop(&mut self) -> Option<()> {
         self.witness.skips_noop = true;
-        self.step(set::<Act>("raft leader-noop", Amount::Switch(false))?)
+        self.step(set::<Action>("raft leader-noop", Amount::Switch(false))?)
     }
 
     /// Plays the work of these leaders, each in its term or else in the next unused one. None if the core does
@@ -208,7 +208,7 @@ impl Driver {
         // leader's no-op.
         let is_partial = copies.iter().any(|(_, copied)| *copied < length || *appends == 0);
         if is_partial {
-            let is_changed = self.step(set::<Act>("raft batch", Amount::Number(1))?).is_some();
+            let is_changed = self.step(set::<Action>("raft batch", Amount::Number(1))?).is_some();
             self.witness.limits_batch |= is_changed;
         }
 
@@ -216,7 +216,7 @@ impl Driver {
         while (self.log(*leader)?.last_index().0 as usize) < length {
             // Each write has a value of its own, so that conflicting entries look different.
             let value = (self.world.ended() + self.world.pending().count() + 1).to_string();
-            self.step(ClientAct::Put("x".into(), value, Target::Server(*leader)))?;
+            self.step(ClientAction::Put("x".into(), value, Target::Server(*leader)))?;
         }
 
         for (follower, copied) in copies {
@@ -225,7 +225,7 @@ impl Driver {
         if leadership.commits > 0 {
             for (follower, _) in copies {
                 let acknowledgement = oldest_message(*follower, *leader);
-                while self.step(MessageAct::Deliver(acknowledgement)).is_some() {}
+                while self.step(MessageAction::Deliver(acknowledgement)).is_some() {}
             }
         }
 
@@ -236,8 +236,8 @@ impl Driver {
     /// Makes a leader a follower, by a crash and a restart.
     fn depose(&mut self, id: NodeId) -> Option<()> {
         if self.leads(id) {
-            self.step(ServerAct::Crash(id))?;
-            self.step(ServerAct::Restart(id))?;
+            self.step(ServerAction::Crash(id))?;
+            self.step(ServerAction::Restart(id))?;
         }
         Some(())
     }
@@ -254,24 +254,24 @@ impl Driver {
             if self.term(id) + 1 >= term || has_pre_vote {
                 break;
             }
-            self.step(ServerAct::ElectionTimeout(id))?;
+            self.step(ServerAction::ElectionTimeout(id))?;
             // A single server wins at once.
             self.depose(id)?;
         }
 
         // Only the last election's requests arrive, and only at servers that may learn of this term.
-        self.step(MessageAct::DropAll(Several::All));
-        self.step(ServerAct::ElectionTimeout(id))?;
+        self.step(MessageAction::DropAll(Several::All));
+        self.step(ServerAction::ElectionTimeout(id))?;
         for (to, limit) in self.world.all().iter().zip(self.limits.clone()) {
             if term > limit {
-                self.step(MessageAct::Drop(oldest_message(id, to)))?;
+                self.step(MessageAction::Drop(oldest_message(id, to)))?;
             }
         }
 
         // Requests and replies, twice with a pre-vote.
         for _ in 0..4 {
             if !self.leads(id) {
-                self.step(MessageAct::DeliverAll(Several::All))?;
+                self.step(MessageAction::DeliverAll(Several::All))?;
             }
         }
         if self.leads(id) { Some(self.term(id)) } else { None }
@@ -280,7 +280,7 @@ impl Driver {
     /// Exchanges messages until the follower has the leader's entry at this index.
     fn copy(&mut self, leader: NodeId, follower: NodeId, index: Index) -> Option<()> {
         let term = self.log(leader)?.term_at(index)?;
-        let deliver = |from, to| MessageAct::Deliver(oldest_message(from, to));
+        let deliver = |from, to| MessageAction::Deliver(oldest_message(from, to));
 
         // Each entry takes a request and a reply, and so does each step back.
         for _ in 0..8 * (self.log(leader)?.last_index().0 + 2) {
@@ -291,7 +291,7 @@ impl Driver {
             // The first of these that is possible: a request arrives, a reply arrives, or the leader sends again.
             self.step(deliver(leader, follower))
                 .or_else(|| self.step(deliver(follower, leader)))
-                .or_else(|| self.step(ServerAct::HeartbeatTimeout(leader)))?;
+                .or_else(|| self.step(ServerAction::HeartbeatTimeout(leader)))?;
         }
         None
     }

@@ -1,6 +1,6 @@
 //! An action in the world: an event, or an action of the user.
 
-use crate::act::Act;
+use crate::act::Action;
 use crate::act::event::Event;
 use raft::{NodeId, StableHash};
 
@@ -10,7 +10,7 @@ pub enum WorldInput {
     /// An event that happens by itself.
     Event(Event),
     /// The user does it. A script holds only this.
-    Act(Act),
+    Action(Action),
 }
 
 impl WorldInput {
@@ -22,8 +22,8 @@ impl WorldInput {
             Self::Event(Event::Sync(server) | Event::Batch(server) | Event::Timeout(server, _)) => {
                 Some(*server)
             }
-            Self::Event(Event::Lose(_) | Event::Trouble | Event::Patience(_)) => None,
-            Self::Act(act) => act.server(),
+            Self::Event(Event::Lose(_) | Event::Trouble | Event::ClientTimeout(_)) => None,
+            Self::Action(action) => action.server(),
         }
     }
 }
@@ -34,9 +34,9 @@ impl From<Event> for WorldInput {
     }
 }
 
-impl<A: Into<Act>> From<A> for WorldInput {
-    fn from(act: A) -> Self {
-        Self::Act(act.into())
+impl<A: Into<Action>> From<A> for WorldInput {
+    fn from(action: A) -> Self {
+        Self::Action(action.into())
     }
 }
 
@@ -44,7 +44,7 @@ impl StableHash for WorldInput {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Event(event) => event.words(sink),
-            Self::Act(act) => act.words(sink),
+            Self::Action(action) => action.words(sink),
         }
     }
 }

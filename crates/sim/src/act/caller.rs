@@ -1,8 +1,8 @@
 //! The client that sends a request, and retries.
 
-use super::client::{ClientAct, resolve_target};
+use super::client::{ClientAction, resolve_target};
 use super::server::running;
-use super::verb::{Kind, Operand, Prior, Value, Verb, verbs, words_of};
+use super::verb::{Operand, OperandKind, OperandValue, Prior, Verb, verbs, words_of};
 use crate::client::request::{ClientId, ClientOperation, Outcome, RequestStatus, Target};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
@@ -12,20 +12,20 @@ use raft::{RequestId, StableHash};
 
 verbs! {
     /// The client that sends a request, and retries.
-    CallerAct {
+    CallerAction {
         /// Sends a request from a client other than the first.
-        As(client: ClientId as Kind::Client, asks: ClientAct as Kind::Asks)
+        As(client: ClientId as OperandKind::Client, asks: ClientAction as OperandKind::Operation)
             = 44 "as", Prior::LATER;
         /// Retries a request that has no answer.
-        Retry(request: RequestId as Kind::Request, target: Target as Kind::Target)
+        Retry(request: RequestId as OperandKind::Request, target: Target as OperandKind::Target)
             = 45 "retry", Prior::LATER;
         /// Ends a watch.
-        Unwatch(request: RequestId as Kind::Request)
+        Unwatch(request: RequestId as OperandKind::Request)
             = 49 "unwatch", Prior::LATER;
     }
 }
 
-impl CallerAct {
+impl CallerAction {
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
         match self {
             Self::As(_, asks) => asks.allows(cluster),
@@ -89,8 +89,8 @@ fn may_retry(cluster: &Cluster, id: RequestId) -> Result<(), Refusal> {
     if request.serial.is_some_and(gave_up) { Err(Refusal::GivenUp(id)) } else { Ok(()) }
 }
 
-impl StableHash for CallerAct {
+impl StableHash for CallerAction {
     fn words(&self, sink: &mut impl FnMut(u64)) {
-        words_of(self.apart(), sink);
+        words_of(self.to_parts(), sink);
     }
 }

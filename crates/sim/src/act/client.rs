@@ -1,7 +1,7 @@
 //! Requests of clients.
 
 use super::server::{awake, running};
-use super::verb::{Kind, Operand, Prior, Value, Verb, verbs, words_of};
+use super::verb::{Operand, OperandKind, OperandValue, Prior, Verb, verbs, words_of};
 use crate::client::request::{ClientId, ClientOperation, ReadBy, Target};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
@@ -13,65 +13,69 @@ use raft::{Index, NodeId, StableHash};
 
 verbs! {
     /// Requests of clients.
-    ClientAct {
+    ClientAction {
         /// Sets a key's value.
-        Put(key: String as Kind::Key, value: String as Kind::Content, target: Target as Kind::Target)
-            = 7 "put", Prior::weighing(192);
+        Put(key: String as OperandKind::Key, value: String as OperandKind::Content, target: Target as OperandKind::Target)
+            = 7 "put", Prior::with_weight(192);
         /// Asks for a key's value.
-        Get(key: String as Kind::Key, target: Target as Kind::Target)
-            = 8 "get", Prior::weighing(48);
+        Get(key: String as OperandKind::Key, target: Target as OperandKind::Target)
+            = 8 "get", Prior::with_weight(48);
         /// Removes a key.
-        Delete(key: String as Kind::Key, target: Target as Kind::Target)
-            = 9 "delete", Prior::weighing(16);
+        Delete(key: String as OperandKind::Key, target: Target as OperandKind::Target)
+            = 9 "delete", Prior::with_weight(16);
         /// Adds to the end of a key's value.
-        Append(key: String as Kind::Key, value: String as Kind::Content, target: Target as Kind::Target)
+        Append(key: String as OperandKind::Key, value: String as OperandKind::Content, target: Target as OperandKind::Target)
             = 42 "append", Prior::LATER;
         /// Sets a key's value if it is still this.
-        CompareAndSet(key: String as Kind::Key, expected: String as Kind::Content, value: String as Kind::Content, target: Target as Kind::Target)
+        CompareAndSet(key: String as OperandKind::Key, expected: String as OperandKind::Content, value: String as OperandKind::Content, target: Target as OperandKind::Target)
             = 43 "cas", Prior::LATER;
         /// Adds a line to the journal.
-        Push(line: String as Kind::Content, target: Target as Kind::Target)
+        Push(line: String as OperandKind::Content, target: Target as OperandKind::Target)
             = 46 "push", Prior::LATER;
         /// Asks for lines of the journal.
-        Query(first: Index as Kind::Index, last: Index as Kind::Index, target: Target as Kind::Target)
+        Query(first: Index as OperandKind::Index, last: Index as OperandKind::Index, target: Target as OperandKind::Target)
             = 47 "query", Prior::LATER;
         /// Asks for a notification of every change of a key.
-        Watch(key: String as Kind::Key, target: Target as Kind::Target)
+        Watch(key: String as OperandKind::Key, target: Target as OperandKind::Target)
             = 48 "watch", Prior::LATER;
         /// Asks for a key's value, and not through the log.
-        Read(key: String as Kind::Key, by: ReadBy as Kind::Choice(ReadBy::IDS), target: Target as Kind::Target)
+        Read(key: String as OperandKind::Key, by: ReadBy as OperandKind::Choice(ReadBy::IDS), target: Target as OperandKind::Target)
             = 37 "read", Prior::LATER;
     }
 }
 
 /// As a verb of its own.
-impl Operand for ClientAct {
-    fn value(&self) -> Value {
-        let (number, values) = self.apart();
-        Value::Asks(number, values)
+impl Operand for ClientAction {
+    fn value(&self) -> OperandValue {
+        let (number, values) = self.to_parts();
+        OperandValue::Operation(number, values)
     }
 
-    fn of(value: &Value) -> Option<Self> {
-        if let Value::Asks(number, values) = value { Self::of(*number, values) } else { None }
+    fn of(value: &OperandValue) -> Option<Self> {
+        if let OperandValue::Operation(number, values) = value {
+            Self::of(*number, values)
+        } else {
+            None
+        }
     }
 }
 
 /// As its name.
 impl Operand for ReadBy {
-    fn value(&self) -> Value {
-        Value::Choice(self.id())
+    fn value(&self) -> OperandValue {
+        OperandValue::Choice(self.id())
     }
 
-    fn of(value: &Value) -> Option<Self> {
-        let Value::Choice(id) = value else { return None };
+    fn of(value: &OperandValue) -> Option<Self> {
+        let OperandValue::Choice(id) = value else { return None };
         Self::ALL.into_iter().find(|by| by.id() == *id)
     }
 }
 
-impl ClientAct {
+impl ClientAction {
     /// Asks `target` for this.
     #[must_use]
-    pub fn ask(target: Target, command: Command) -> Self {
+    pub fn from_operation(target: Target, command: Command) -> Self {
         match command {
             Command::Put { key, value } => Self::Put(key, value, target),
             Command::Append { key, value } => Self::Append(key, value, target),
@@ -182,10 +186,10 @@ pub(super) fn resolve_target(cluster: &Cluster, target: Target) -> Result<NodeId
     }
 }
 
-impl StableHash for ClientAct {
+impl StableHash for ClientAction {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         if matches!(self, Self::Read(..) | Self::Watch(..)) {
-            return words_of(self.apart(), sink);
+            return words_of(self.to_parts(), sink);
         }
         9_u8.words(sink);
         match self.target() {

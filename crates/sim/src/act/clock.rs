@@ -1,8 +1,8 @@
 //! Actions on clocks, and on the timers that run by them.
 
-use super::message::sensible;
+use super::message::check_delay;
 use super::server::server;
-use super::verb::{Kind, Operand, Prior, Value, Verb, Which, verbs, words_of};
+use super::verb::{LikelyServer, Operand, OperandKind, OperandValue, Prior, Verb, verbs, words_of};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::freeze::TIMERS;
 use crate::cluster::refusal::Refusal;
@@ -15,15 +15,15 @@ use raft::{NodeId, StableHash, Timer};
 
 verbs! {
     /// Actions on clocks, and on the timers that run by them.
-    ClockAct {
+    ClockAction {
         /// From now on a server's clock goes so fast, and its timers with it.
-        Rate(server: NodeId as Kind::Server(Which::Up), rate: u32 as Kind::Share(Clock::RATES.0, Clock::RATES.1))
+        Rate(server: NodeId as OperandKind::Server(LikelyServer::Up), rate: u32 as OperandKind::Share(Clock::RATES.0, Clock::RATES.1))
             = 28 "clock", Prior::LATER;
         /// Moves a server's clock forward, so its timers expire earlier.
-        Jump(server: NodeId as Kind::Server(Which::Up), by: Span as Kind::Span)
+        Jump(server: NodeId as OperandKind::Server(LikelyServer::Up), by: Span as OperandKind::Span)
             = 29 "jump", Prior::LATER;
         /// Moves a server's clock back, so its timers expire later.
-        JumpBack(server: NodeId as Kind::Server(Which::Up), by: Span as Kind::Span)
+        JumpBack(server: NodeId as OperandKind::Server(LikelyServer::Up), by: Span as OperandKind::Span)
             = 30 "jump".."back", Prior::LATER;
         /// Every election timer runs out at the moment of the one that is next: the votes split.
         Align() = 31 "align", Prior::LATER;
@@ -33,7 +33,7 @@ verbs! {
     }
 }
 
-impl ClockAct {
+impl ClockAction {
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
         match self {
             Self::Rate(id, rate) => {
@@ -49,7 +49,7 @@ impl ClockAct {
             }
             Self::Jump(id, by) | Self::JumpBack(id, by) => {
                 server(cluster, *id)?;
-                sensible(*by)
+                check_delay(*by)
             }
             Self::Align() | Self::Spread() => {
                 let several = 2 <= waiting(cluster).len();
@@ -121,8 +121,8 @@ fn change(cluster: &mut Cluster, id: NodeId, how: impl FnOnce(&mut Clock)) {
     }
 }
 
-impl StableHash for ClockAct {
+impl StableHash for ClockAction {
     fn words(&self, sink: &mut impl FnMut(u64)) {
-        words_of(self.apart(), sink);
+        words_of(self.to_parts(), sink);
     }
 }

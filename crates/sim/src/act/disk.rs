@@ -1,7 +1,7 @@
 //! Actions on a server's disk.
 
 use super::server::server;
-use super::verb::{Kind, Operand, Prior, Value, Verb, Which, verbs, words_of};
+use super::verb::{LikelyServer, Operand, OperandKind, OperandValue, Prior, Verb, verbs, words_of};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
@@ -11,32 +11,32 @@ use raft::{Index, NodeId, StableHash};
 
 verbs! {
     /// Actions on a server's disk.
-    DiskAct {
+    DiskAction {
         /// From now on it works so.
-        Becomes(server: NodeId as Kind::Server(Which::Up), state: DiskState as Kind::Choice(DiskState::IDS))
+        SetState(server: NodeId as OperandKind::Server(LikelyServer::Up), state: DiskState as OperandKind::Choice(DiskState::IDS))
             = 26 "disk", Prior::LATER;
         /// Corrupts an entry on the disk. The server finds it by its checksum when it starts.
-        Corrupt(server: NodeId as Kind::Server(Which::Up), index: Index as Kind::Index)
+        Corrupt(server: NodeId as OperandKind::Server(LikelyServer::Up), index: Index as OperandKind::Index)
             = 27 "corrupt", Prior::LATER;
     }
 }
 
 /// As its name.
 impl Operand for DiskState {
-    fn value(&self) -> Value {
-        Value::Choice(self.id())
+    fn value(&self) -> OperandValue {
+        OperandValue::Choice(self.id())
     }
 
-    fn of(value: &Value) -> Option<Self> {
-        let Value::Choice(id) = value else { return None };
+    fn of(value: &OperandValue) -> Option<Self> {
+        let OperandValue::Choice(id) = value else { return None };
         Self::ALL.into_iter().find(|state| state.id() == *id)
     }
 }
 
-impl DiskAct {
+impl DiskAction {
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
         match self {
-            Self::Becomes(id, state) => {
+            Self::SetState(id, state) => {
                 let is_so = server(cluster, *id)?.disk.state() == *state;
                 if is_so { Err(Refusal::SameDisk(*id)) } else { Ok(()) }
             }
@@ -58,7 +58,7 @@ impl DiskAct {
         _followed: &mut Consequences,
     ) -> Result<(), Refusal> {
         match self {
-            Self::Becomes(id, state) => cluster.set_disk_state(*id, *state),
+            Self::SetState(id, state) => cluster.set_disk_state(*id, *state),
             Self::Corrupt(id, index) => {
                 let position = cluster.index_of(*id).ok_or(Refusal::NoSuchServer(*id))?;
                 cluster.servers[position].disk.corrupt_entry(*index);
@@ -68,8 +68,8 @@ impl DiskAct {
     }
 }
 
-impl StableHash for DiskAct {
+impl StableHash for DiskAction {
     fn words(&self, sink: &mut impl FnMut(u64)) {
-        words_of(self.apart(), sink);
+        words_of(self.to_parts(), sink);
     }
 }

@@ -1,6 +1,6 @@
 //! The action of an edit.
 
-use super::verb::{Kind, Prior, Value, Verb, Which, words_of};
+use super::verb::{LikelyServer, OperandKind, OperandValue, Prior, Verb, words_of};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::edit::{Edit, EditTarget, Field, as_set};
 use crate::cluster::refusal::Refusal;
@@ -12,10 +12,10 @@ use raft::StableHash;
 const OF_SERVER: u8 = 51;
 const OF_MESSAGE: u8 = 52;
 const OF_MEMBERS: u8 = 53;
-const SERVER: Kind = Kind::Server(Which::Up);
+const SERVER: OperandKind = OperandKind::Server(LikelyServer::Up);
 
-const fn verb(number: u8, takes: &'static [Kind]) -> Verb {
-    Verb { number, name: Edit::VERB_NAME, ending: None, takes, usual: Prior::LATER }
+const fn verb(number: u8, takes: &'static [OperandKind]) -> Verb {
+    Verb { number, name: Edit::VERB_NAME, suffix: None, operands: takes, prior: Prior::LATER }
 }
 
 impl Edit {
@@ -24,21 +24,23 @@ impl Edit {
 
     /// The field is text and no choice: the coding of a choice depends on their number, so a ninth would break links.
     pub(super) const VERBS: &'static [Verb] = &[
-        verb(OF_SERVER, &[SERVER, Kind::Key, Kind::Content]),
-        verb(OF_MESSAGE, &[Kind::Message, Kind::Key, Kind::Content]),
-        verb(OF_MEMBERS, &[SERVER, Kind::Choice(&["members"]), Kind::Members]),
+        verb(OF_SERVER, &[SERVER, OperandKind::Key, OperandKind::Content]),
+        verb(OF_MESSAGE, &[OperandKind::Message, OperandKind::Key, OperandKind::Content]),
+        verb(OF_MEMBERS, &[SERVER, OperandKind::Choice(&["members"]), OperandKind::Members]),
     ];
 
     /// The edit with these operands. Their kinds tell its three verbs apart.
-    pub(super) fn of(_verb: u8, values: &[Value]) -> Option<Self> {
+    pub(super) fn of(_verb: u8, values: &[OperandValue]) -> Option<Self> {
         let (target, name, word) = match values {
-            [Value::Server(id), Value::Choice(_), Value::Groups(groups)] if groups.len() == 1 => {
+            [OperandValue::Server(id), OperandValue::Choice(_), OperandValue::Groups(groups)]
+                if groups.len() == 1 =>
+            {
                 return Self::of_members(*id, groups[0]);
             }
-            [Value::Server(id), Value::Text(name), Value::Text(word)] => {
+            [OperandValue::Server(id), OperandValue::Text(name), OperandValue::Text(word)] => {
                 (EditTarget::Server(*id), name, word)
             }
-            [Value::Message(id), Value::Text(name), Value::Text(word)] => {
+            [OperandValue::Message(id), OperandValue::Text(name), OperandValue::Text(word)] => {
                 (EditTarget::Message(*id), name, word)
             }
             _ => return None,
@@ -49,19 +51,30 @@ impl Edit {
 
     /// The number of the verb, and its operands.
     #[inline(never)]
-    pub(super) fn apart(self) -> (u8, Vec<Value>) {
+    pub(super) fn to_parts(self) -> (u8, Vec<OperandValue>) {
         let name = self.field.name();
         let (number, target) = match self.target {
-            EditTarget::Message(id) => (OF_MESSAGE, Value::Message(id)),
-            EditTarget::Server(id) => (OF_SERVER, Value::Server(id)),
+            EditTarget::Message(id) => (OF_MESSAGE, OperandValue::Message(id)),
+            EditTarget::Server(id) => (OF_SERVER, OperandValue::Server(id)),
         };
         if self.field == Field::Members {
             return (
                 OF_MEMBERS,
-                vec![target, Value::Choice(name), Value::Groups(vec![as_set(self.value)])],
+                vec![
+                    target,
+                    OperandValue::Choice(name),
+                    OperandValue::Groups(vec![as_set(self.value)]),
+                ],
             );
         }
-        (number, vec![target, Value::Text(name.into()), Value::Text(self.field.show(self.value))])
+        (
+            number,
+            vec![
+                target,
+                OperandValue::Text(name.into()),
+                OperandValue::Text(self.field.show(self.value)),
+            ],
+        )
     }
 
     pub(super) fn allows(self, cluster: &Cluster) -> Result<(), Refusal> {
@@ -85,6 +98,6 @@ impl Edit {
 
 impl StableHash for Edit {
     fn words(&self, sink: &mut impl FnMut(u64)) {
-        words_of(self.apart(), sink);
+        words_of(self.to_parts(), sink);
     }
 }

@@ -1,7 +1,7 @@
 //! Events that happen by themselves.
 
 use crate::act::server::server;
-use crate::act::{self, Act};
+use crate::act::{self, Action};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
@@ -24,7 +24,7 @@ pub enum Event {
     /// A server has waited for more that clients ask for, and takes it in.
     Batch(NodeId),
     /// The client of this request has waited long enough.
-    Patience(RequestId),
+    ClientTimeout(RequestId),
     /// A random fault happens, or one is repaired.
     Trouble,
 }
@@ -34,7 +34,7 @@ impl Event {
     pub(crate) fn perform(
         self,
         cluster: &mut Cluster,
-        did: &mut Option<Act>,
+        did: &mut Option<Action>,
         consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         match self {
@@ -49,7 +49,7 @@ impl Event {
                 }
                 Ok(())
             }
-            Self::Patience(id) => {
+            Self::ClientTimeout(id) => {
                 cluster.on_client_timeout(id, consequences);
                 Ok(())
             }
@@ -77,7 +77,7 @@ impl StableHash for Event {
             Self::Sync(server) => (2_u8, *server).words(sink),
             Self::Trouble => 14_u8.words(sink),
             Self::Batch(server) => (16_u8, *server).words(sink),
-            Self::Patience(request) => (15_u8, *request).words(sink),
+            Self::ClientTimeout(request) => (15_u8, *request).words(sink),
             Self::Timeout(server, timer) => (3_u8, (*server, *timer)).words(sink),
         }
     }

@@ -1,6 +1,6 @@
 //! Actions on the links between servers.
 
-use super::verb::{Kind, Leaves, Operand, Prior, Value, Verb, verbs, words_of};
+use super::verb::{Operand, OperandKind, OperandValue, Prior, StateAfter, Verb, verbs, words_of};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
@@ -14,24 +14,24 @@ use raft::{NodeId, NodeSet, StableHash};
 
 verbs! {
     /// Actions on the links between servers.
-    LinkAct {
+    LinkAction {
         /// Partitions the network into these groups. Servers in none of them form one more.
         /// Messages between two groups are lost.
-        Partition(groups: Vec<NodeSet> as Kind::Groups) = 4 "partition",
-            Prior::weighing(48).while_divided(8).then(Leaves::Divided);
+        Partition(groups: Vec<NodeSet> as OperandKind::Groups) = 4 "partition",
+            Prior::with_weight(48).while_partitioned(8).then(StateAfter::Partitioned);
         /// The network is whole again.
-        Heal() = 5 "heal", Prior::LATER.while_divided(96).then(Leaves::Whole);
+        Heal() = 5 "heal", Prior::LATER.while_partitioned(96).then(StateAfter::Healed);
         /// Cuts these links. Messages in flight on them are lost.
-        Cut(ways: LinkSelector as Kind::Ways) = 21 "cut", Prior::LATER;
+        Cut(ways: LinkSelector as OperandKind::Ways) = 21 "cut", Prior::LATER;
         /// Restores these links.
-        Mend(ways: LinkSelector as Kind::Ways) = 22 "mend", Prior::LATER;
+        Mend(ways: LinkSelector as OperandKind::Ways) = 22 "mend", Prior::LATER;
         /// Changes a setting for these links only.
-        Turn(ways: LinkSelector as Kind::Ways, dial: (&'static Setting, Amount) as Kind::Dial)
+        Turn(ways: LinkSelector as OperandKind::Ways, dial: (&'static Setting, Amount) as OperandKind::Dial)
             = 23 "link", Prior::LATER;
     }
 }
 
-impl LinkAct {
+impl LinkAction {
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
         match self {
             Self::Partition(groups) if partition_of(cluster, groups)? == cluster.partition => {
@@ -112,7 +112,7 @@ fn partition_of(cluster: &Cluster, groups: &[NodeSet]) -> Result<Partition, Refu
     Partition::of(cluster.all(), groups).ok_or(Refusal::NotGroups)
 }
 
-impl StableHash for LinkAct {
+impl StableHash for LinkAction {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Partition(groups) => {
@@ -122,7 +122,7 @@ impl StableHash for LinkAct {
                 }
             }
             Self::Heal() => 7_u8.words(sink),
-            Self::Cut(_) | Self::Mend(_) | Self::Turn(..) => words_of(self.apart(), sink),
+            Self::Cut(_) | Self::Mend(_) | Self::Turn(..) => words_of(self.to_parts(), sink),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Membership changes (thesis §4).
 
 use super::server::{restart, server};
-use super::verb::{Kind, Operand, Prior, Value, Verb, Which, verbs, words_of};
+use super::verb::{LikelyServer, Operand, OperandKind, OperandValue, Prior, Verb, verbs, words_of};
 use crate::client::request::{ClientId, ClientOperation, Target};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
@@ -11,26 +11,26 @@ use alloc::vec;
 use alloc::vec::Vec;
 use raft::{Change, Configuration, Input, MemberChange, NodeId, NodeSet, StableHash};
 
-const NEW: Kind = Kind::Server(Which::New);
+const NEW: OperandKind = OperandKind::Server(LikelyServer::New);
 
 verbs! {
     /// Membership changes, which the leader carries out. A server that does not exist yet starts
     /// with an empty disk and without a configuration.
-    MemberAct {
+    MemberAction {
         /// Makes the server a voter. With rounds of catching up it is a learner first (thesis
         /// §4.2.1).
         Add(server: NodeId as NEW) = 38 "add", Prior::LATER;
         /// Makes the server a learner, without a vote.
         AddLearner(server: NodeId as NEW) = 39 "add".."learner", Prior::LATER;
         /// Removes the server from the cluster.
-        Remove(server: NodeId as Kind::Server(Which::Up)) = 40 "remove", Prior::LATER;
+        Remove(server: NodeId as OperandKind::Server(LikelyServer::Up)) = 40 "remove", Prior::LATER;
         /// Makes the first group voters and the second one learners, by joint consensus (thesis
         /// §4.3).
-        Become(members: Vec<NodeSet> as Kind::Members) = 41 "members", Prior::LATER;
+        SetMembers(members: Vec<NodeSet> as OperandKind::Members) = 41 "members", Prior::LATER;
     }
 }
 
-impl MemberAct {
+impl MemberAction {
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
         if cluster.settings.raft.paxos {
             return Err(Refusal::NotInPaxos);
@@ -43,7 +43,7 @@ impl MemberAct {
                 next.or(cluster.server(*id).map(|_| *id)).ok_or(Refusal::NoSuchServer(*id))?;
                 let is_so = match self {
                     Self::Add(_) => configuration.voters.contains(*id),
-                    Self::AddLearner(_) | Self::Remove(_) | Self::Become(_) => {
+                    Self::AddLearner(_) | Self::Remove(_) | Self::SetMembers(_) => {
                         configuration.learners.contains(*id)
                     }
                 };
@@ -60,8 +60,8 @@ impl MemberAct {
                 let is_member = configuration.members().contains(*id);
                 if is_member { Ok(()) } else { Err(Refusal::NoMember(*id)) }
             }
-            Self::Become(members) => {
-                let [voters, learners] = told_apart(members).ok_or(Refusal::NotMembers)?;
+            Self::SetMembers(members) => {
+                let [voters, learners] = voters_and_learners(members).ok_or(Refusal::NotMembers)?;
                 let all = voters.union(learners);
                 let stranger = all.without(cluster.all()).iter().next();
                 stranger.map_or(Ok(()), |id| Err(Refusal::NoSuchServer(id)))?;
@@ -93,8 +93,8 @@ impl MemberAct {
             Self::Add(id) => Change::Simple(vec![MemberChange::Voter(*id)]),
             Self::AddLearner(id) => Change::Simple(vec![MemberChange::Learner(*id)]),
             Self::Remove(id) => Change::Simple(vec![MemberChange::Remove(*id)]),
-            Self::Become(members) => {
-                let [voters, learners] = told_apart(members).ok_or(Refusal::NotMembers)?;
+            Self::SetMembers(members) => {
+                let [voters, learners] = voters_and_learners(members).ok_or(Refusal::NotMembers)?;
                 let configuration = server(cluster, leader)?.node.configuration().0;
                 let changes = changes(configuration, voters, learners);
                 Change::EnterJoint { changes, auto_leave: true }
@@ -114,7 +114,7 @@ impl MemberAct {
 }
 
 /// The voters and the learners.
-fn told_apart(members: &[NodeSet]) -> Option<[NodeSet; 2]> {
+fn voters_and_learners(members: &[NodeSet]) -> Option<[NodeSet; 2]> {
     let (voters, learners) = match members {
         [voters] => (*voters, NodeSet::EMPTY),
         [voters, learners] if !learners.is_empty() => (*voters, *learners),
@@ -131,8 +131,8 @@ fn changes(now: &Configuration, voters: NodeSet, learners: NodeSet) -> Vec<Membe
     enter.chain(listen).chain(leave.iter().map(MemberChange::Remove)).collect()
 }
 
-impl StableHash for MemberAct {
+impl StableHash for MemberAction {
     fn words(&self, sink: &mut impl FnMut(u64)) {
-        words_of(self.apart(), sink);
+        words_of(self.to_parts(), sink);
     }
 }

@@ -1,6 +1,6 @@
 //! Actions on messages in flight.
 
-use super::verb::{Kind, Operand, Prior, Several, Value, Verb, verbs, words_of};
+use super::verb::{Operand, OperandKind, OperandValue, Prior, Several, Verb, verbs, words_of};
 use crate::cluster::consequences::{Consequences, Rerouted};
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::{Cluster, can_reach};
@@ -12,25 +12,25 @@ use raft::StableHash;
 
 verbs! {
     /// Actions on messages in flight.
-    MessageAct {
+    MessageAction {
         /// Drops the message.
-        Drop(message: MessageId as Kind::Message) = 6 "drop", Prior::weighing(48);
+        Drop(message: MessageId as OperandKind::Message) = 6 "drop", Prior::with_weight(48);
         /// A copy of it arrives too, somewhat later.
-        Duplicate(message: MessageId as Kind::Message) = 14 "duplicate", Prior::LATER;
+        Duplicate(message: MessageId as OperandKind::Message) = 14 "duplicate", Prior::LATER;
         /// Delays the message. Later ones may overtake it.
-        Delay(message: MessageId as Kind::Message, by: Span as Kind::Span)
+        Delay(message: MessageId as OperandKind::Message, by: Span as OperandKind::Span)
             = 15 "delay", Prior::LATER;
         /// Delivers the message now, even if it would have been lost.
-        Deliver(message: MessageId as Kind::Message) = 16 "deliver", Prior::LATER;
+        Deliver(message: MessageId as OperandKind::Message) = 16 "deliver", Prior::LATER;
         /// Each of them is taken off the network.
-        DropAll(messages: Several as Kind::Several) = 17 "drop-all", Prior::LATER;
+        DropAll(messages: Several as OperandKind::Several) = 17 "drop-all", Prior::LATER;
         /// A copy of each of them arrives too.
-        DuplicateAll(messages: Several as Kind::Several) = 18 "duplicate-all", Prior::LATER;
+        DuplicateAll(messages: Several as OperandKind::Several) = 18 "duplicate-all", Prior::LATER;
         /// Delays each of these messages.
-        DelayAll(messages: Several as Kind::Several, by: Span as Kind::Span)
+        DelayAll(messages: Several as OperandKind::Several, by: Span as OperandKind::Span)
             = 19 "delay-all", Prior::LATER;
         /// Each of them arrives now, in the order in which they would have.
-        DeliverAll(messages: Several as Kind::Several) = 20 "deliver-all", Prior::LATER;
+        DeliverAll(messages: Several as OperandKind::Several) = 20 "deliver-all", Prior::LATER;
     }
 }
 
@@ -38,12 +38,12 @@ verbs! {
 const LONGEST: Span = Span(3_600_000_000);
 
 /// A time that an action may name.
-pub(super) fn sensible(span: Span) -> Result<(), Refusal> {
+pub(super) fn check_delay(span: Span) -> Result<(), Refusal> {
     let is_sensible = Span::ZERO < span && span <= LONGEST;
     if is_sensible { Ok(()) } else { Err(Refusal::NoSuchSpan) }
 }
 
-impl MessageAct {
+impl MessageAction {
     /// The same action on the oldest message of its link, if it names none by number. Only manual mode has this.
     pub(crate) fn on_oldest(&self, cluster: &Cluster) -> Option<Self> {
         let oldest = |id: &MessageId| cluster.oldest(*id, &|_| true);
@@ -60,24 +60,24 @@ impl MessageAct {
 
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
         if let Self::Delay(_, by) | Self::DelayAll(_, by) = self {
-            sensible(*by)?;
+            check_delay(*by)?;
         }
         match self {
             Self::Drop(id) | Self::Duplicate(id) => cluster.flight(*id).map(|_| ()),
-            Self::Delay(id, _) => moves(cluster.flight(*id)?),
+            Self::Delay(id, _) => require_in_flight(cluster.flight(*id)?),
             Self::Deliver(id) => {
-                moves(cluster.flight(*id)?)?;
+                require_in_flight(cluster.flight(*id)?)?;
                 let connects = cluster.connects(id.from, id.to);
                 if connects { Ok(()) } else { Err(Refusal::WayIsCut(id.from, id.to)) }
             }
             Self::DropAll(several) | Self::DuplicateAll(several) => {
-                some(cluster, &|flight| several.has(flight))
+                require_any(cluster, &|flight| several.has(flight))
             }
-            Self::DelayAll(several, _) => {
-                some(cluster, &|flight| several.has(flight) && moves(flight).is_ok())
-            }
+            Self::DelayAll(several, _) => require_any(cluster, &|flight| {
+                several.has(flight) && require_in_flight(flight).is_ok()
+            }),
             Self::DeliverAll(several) => {
-                some(cluster, &|flight| several.has(flight) && arrives(cluster, flight))
+                require_any(cluster, &|flight| several.has(flight) && can_deliver(cluster, flight))
             }
         }
     }
@@ -130,7 +130,8 @@ impl MessageAct {
                 }
             }
             Self::DelayAll(several, by) => {
-                let has = |flight: &InFlight| several.has(flight) && moves(flight).is_ok();
+                let has =
+                    |flight: &InFlight| several.has(flight) && require_in_flight(flight).is_ok();
                 for flight in cluster.queue.take_all(&has) {
                     delay(cluster, flight, *by, consequences);
                 }
@@ -142,7 +143,7 @@ impl MessageAct {
                 let has = |one: &InFlight| {
                     let InFlight { id, .. } = one;
                     let connects = can_reach(partition, links, id.from, id.to);
-                    several.has(one) && moves(one).is_ok() && connects
+                    several.has(one) && require_in_flight(one).is_ok() && connects
                 };
                 for flight in queue.take_all(&has) {
                     let id = flight.id;
@@ -157,7 +158,7 @@ impl MessageAct {
 }
 
 /// An error if the message has left the network, because it waits for a frozen server.
-fn moves(flight: &InFlight) -> Result<(), Refusal> {
+fn require_in_flight(flight: &InFlight) -> Result<(), Refusal> {
     match flight.fate {
         Fate::Arrives | Fate::LostHalfway => Ok(()),
         Fate::Waits => Err(Refusal::Waits(flight.id)),
@@ -165,11 +166,11 @@ fn moves(flight: &InFlight) -> Result<(), Refusal> {
 }
 
 /// True if the message can be delivered now.
-fn arrives(cluster: &Cluster, flight: &InFlight) -> bool {
-    moves(flight).is_ok() && cluster.connects(flight.id.from, flight.id.to)
+fn can_deliver(cluster: &Cluster, flight: &InFlight) -> bool {
+    require_in_flight(flight).is_ok() && cluster.connects(flight.id.from, flight.id.to)
 }
 
-fn some(cluster: &Cluster, is_one: &dyn Fn(&InFlight) -> bool) -> Result<(), Refusal> {
+fn require_any(cluster: &Cluster, is_one: &dyn Fn(&InFlight) -> bool) -> Result<(), Refusal> {
     let is_any = cluster.queue.messages().any(is_one);
     if is_any { Ok(()) } else { Err(Refusal::NoneOnTheirWay) }
 }
@@ -184,7 +185,7 @@ fn delay(cluster: &mut Cluster, mut flight: InFlight, by: Span, consequences: &m
     cluster.queue.send(flight);
 }
 
-impl StableHash for MessageAct {
+impl StableHash for MessageAction {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Drop(id) => (8_u8, *id).words(sink),
@@ -194,7 +195,7 @@ impl StableHash for MessageAct {
             | Self::DropAll(_)
             | Self::DuplicateAll(_)
             | Self::DelayAll(..)
-            | Self::DeliverAll(_) => words_of(self.apart(), sink),
+            | Self::DeliverAll(_) => words_of(self.to_parts(), sink),
         }
     }
 }

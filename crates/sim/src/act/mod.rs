@@ -21,18 +21,18 @@ pub(crate) mod setting;
 pub(crate) mod site;
 mod verb;
 
-pub use caller::CallerAct;
-pub use client::ClientAct;
-pub use clock::ClockAct;
-pub use disk::DiskAct;
-pub use link::LinkAct;
-pub use member::MemberAct;
-pub use message::MessageAct;
+pub use caller::CallerAction;
+pub use client::ClientAction;
+pub use clock::ClockAction;
+pub use disk::DiskAction;
+pub use link::LinkAction;
+pub use member::MemberAction;
+pub use message::MessageAction;
 pub use random_faults::TroubleAct;
 pub(crate) use random_faults::inject;
-pub use server::ServerAct;
-pub use setting::SettingAct;
-pub use verb::{Kind, Leaves, Prior, Several, Value, Verb, Which};
+pub use server::ServerAction;
+pub use setting::SettingAction;
+pub use verb::{LikelyServer, OperandKind, OperandValue, Prior, Several, StateAfter, Verb};
 
 use crate::client::request::ClientId;
 use crate::cluster::consequences::Consequences;
@@ -49,9 +49,9 @@ macro_rules! subjects {
     ($($(#[$doc:meta])* $name:ident($act:ident)),+ $(,)?) => {
         /// A user's action. Scripts consist of actions alone.
         #[derive(Clone, Debug, PartialEq, Eq)]
-        pub enum Act { $($(#[$doc])* $name($act)),+ }
+        pub enum Action { $($(#[$doc])* $name($act)),+ }
 
-        impl Act {
+        impl Action {
             /// Every verb there is.
             pub fn verbs() -> impl Iterator<Item = &'static Verb> + Clone {
                 [$($act::VERBS),+].into_iter().flatten()
@@ -59,7 +59,7 @@ macro_rules! subjects {
 
             /// The action of this verb with these operands; none if they do not fit.
             #[must_use]
-            pub fn of(verb: &Verb, values: &[Value]) -> Option<Self> {
+            pub fn of(verb: &Verb, values: &[OperandValue]) -> Option<Self> {
                 let number = verb.number;
                 $(if $act::VERBS.iter().any(|verb| verb.number == number) {
                     return $act::of(number, values).map(Self::$name);
@@ -69,13 +69,13 @@ macro_rules! subjects {
 
             /// The number of the verb, and its operands.
             #[must_use]
-            pub fn apart(&self) -> (u8, Vec<Value>) {
-                match self { $(Self::$name(act) => act.apart()),+ }
+            pub fn to_parts(&self) -> (u8, Vec<OperandValue>) {
+                match self { $(Self::$name(action) => action.to_parts()),+ }
             }
 
             /// An error if the action cannot be done now.
             pub(crate) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
-                match self { $(Self::$name(act) => act.allows(cluster)),+ }
+                match self { $(Self::$name(action) => action.allows(cluster)),+ }
             }
 
             pub(crate) fn perform(
@@ -86,19 +86,19 @@ macro_rules! subjects {
                 if cluster.settings.strict_reconfig {
                     cluster.note_disconnections();
                 }
-                match self { $(Self::$name(act) => act.perform(cluster, consequences)),+ }
+                match self { $(Self::$name(action) => action.perform(cluster, consequences)),+ }
             }
         }
 
-        $(impl From<$act> for Act {
-            fn from(act: $act) -> Self {
-                Self::$name(act)
+        $(impl From<$act> for Action {
+            fn from(action: $act) -> Self {
+                Self::$name(action)
             }
         })+
 
-        impl StableHash for Act {
+        impl StableHash for Action {
             fn words(&self, sink: &mut impl FnMut(u64)) {
-                match self { $(Self::$name(act) => act.words(sink)),+ }
+                match self { $(Self::$name(action) => action.words(sink)),+ }
             }
         }
     };
@@ -106,23 +106,23 @@ macro_rules! subjects {
 
 subjects! {
     /// An action on a server.
-    Server(ServerAct),
+    Server(ServerAction),
     /// An action on the links between servers.
-    Link(LinkAct),
+    Link(LinkAction),
     /// An action on messages in flight.
-    Message(MessageAct),
+    Message(MessageAction),
     /// An action on a server's disk.
-    Disk(DiskAct),
+    Disk(DiskAction),
     /// An action on clocks and timers.
-    Clock(ClockAct),
+    Clock(ClockAction),
     /// A client's request.
-    Client(ClientAct),
+    Client(ClientAction),
     /// A request of a named client, or a retry.
-    Caller(CallerAct),
+    Caller(CallerAction),
     /// A membership change.
-    Member(MemberAct),
+    Member(MemberAction),
     /// A change of a setting.
-    Setting(SettingAct),
+    Setting(SettingAction),
     /// The start or the end of random faults.
     Trouble(TroubleAct),
     /// A forced recovery.
@@ -131,26 +131,28 @@ subjects! {
     Edit(Edit),
 }
 
-impl Act {
+impl Action {
     /// The verb and its operands.
     #[must_use]
-    pub fn said(&self) -> Option<(&'static Verb, Vec<Value>)> {
-        let (number, values) = self.apart();
-        Self::numbered(number).map(|verb| (verb, values))
+    pub fn verb_and_operands(&self) -> Option<(&'static Verb, Vec<OperandValue>)> {
+        let (number, values) = self.to_parts();
+        Self::verb_by_number(number).map(|verb| (verb, values))
     }
 
     /// The verb of this number.
     #[must_use]
-    pub fn numbered(number: u8) -> Option<&'static Verb> {
+    pub fn verb_by_number(number: u8) -> Option<&'static Verb> {
         Self::verbs().find(|verb| verb.number == number)
     }
 
     /// The server that the action adds to the cluster, which may be a new one.
     #[must_use]
-    pub const fn joins(&self) -> Option<NodeId> {
+    pub const fn joining_server(&self) -> Option<NodeId> {
         match self {
-            Self::Member(MemberAct::Add(server) | MemberAct::AddLearner(server)) => Some(*server),
-            Self::Member(MemberAct::Remove(_) | MemberAct::Become(_))
+            Self::Member(MemberAction::Add(server) | MemberAction::AddLearner(server)) => {
+                Some(*server)
+            }
+            Self::Member(MemberAction::Remove(_) | MemberAction::SetMembers(_))
             | Self::Server(_)
             | Self::Link(_)
             | Self::Message(_)
@@ -167,11 +169,11 @@ impl Act {
 
     /// The client and its request, if the action sends one for the first time.
     #[must_use]
-    pub const fn asks(&self) -> Option<(ClientId, &ClientAct)> {
+    pub const fn client_request(&self) -> Option<(ClientId, &ClientAction)> {
         match self {
             Self::Client(asks) => Some((ClientId::FIRST, asks)),
-            Self::Caller(CallerAct::As(client, asks)) => Some((*client, asks)),
-            Self::Caller(CallerAct::Retry(..) | CallerAct::Unwatch(_))
+            Self::Caller(CallerAction::As(client, asks)) => Some((*client, asks)),
+            Self::Caller(CallerAction::Retry(..) | CallerAction::Unwatch(_))
             | Self::Member(_)
             | Self::Server(_)
             | Self::Link(_)
@@ -188,8 +190,8 @@ impl Act {
     /// The server that it happens to, if it happens to one.
     #[must_use]
     pub fn server(&self) -> Option<NodeId> {
-        let (_, values) = self.apart();
-        values.iter().find_map(Value::server)
+        let (_, values) = self.to_parts();
+        values.iter().find_map(OperandValue::server)
     }
 
     /// True if a client sends a request.
@@ -219,7 +221,7 @@ impl Act {
     /// The mode that an action switches to, if it does: true for manual.
     #[must_use]
     pub fn switches_manual(&self) -> Option<bool> {
-        let Self::Setting(SettingAct::Set((setting, amount))) = self else {
+        let Self::Setting(SettingAction::Set((setting, amount))) = self else {
             return None;
         };
         (setting.name == "manual").then_some(*amount == Amount::Switch(true))

@@ -1,8 +1,8 @@
 //! Random faults. Each is a draw by counter, so no other draw shifts. Most of the servers stay up.
 
-use super::message::sensible;
-use super::verb::{Kind, Operand, Prior, Value, Verb, verbs, words_of};
-use super::{Act, ClockAct, DiskAct, LinkAct, MessageAct, ServerAct};
+use super::message::check_delay;
+use super::verb::{Operand, OperandKind, OperandValue, Prior, Verb, verbs, words_of};
+use super::{Action, ClockAction, DiskAction, LinkAction, MessageAction, ServerAction};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::faults::{Faults, RandomFaults};
 use crate::cluster::refusal::Refusal;
@@ -21,7 +21,7 @@ verbs! {
     /// Faults at random.
     TroubleAct {
         /// From now on such faults happen, so far apart on the average, and are mended after a while.
-        Make(every: Span as Kind::Span, faults: Faults as Kind::Choices(Faults::IDS))
+        Make(every: Span as OperandKind::Span, faults: Faults as OperandKind::Choices(Faults::IDS))
             = 33 "trouble", Prior::LATER;
         /// Stops random faults. Existing ones stay.
         Calm() = 34 "calm", Prior::LATER;
@@ -30,12 +30,12 @@ verbs! {
 
 /// As a set of names.
 impl Operand for Faults {
-    fn value(&self) -> Value {
-        Value::Choices(self.0, Self::IDS)
+    fn value(&self) -> OperandValue {
+        OperandValue::Choices(self.0, Self::IDS)
     }
 
-    fn of(value: &Value) -> Option<Self> {
-        if let Value::Choices(bits, Self::IDS) = value { Some(Self(*bits)) } else { None }
+    fn of(value: &OperandValue) -> Option<Self> {
+        if let OperandValue::Choices(bits, Self::IDS) = value { Some(Self(*bits)) } else { None }
     }
 }
 
@@ -43,7 +43,7 @@ impl TroubleAct {
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
         match self {
             Self::Make(every, faults) => {
-                sensible(*every)?;
+                check_delay(*every)?;
                 let wished = RandomFaults { every: *every, faults: *faults };
                 let is_new = cluster.random_faults != Some(wished) && faults.is_proper();
                 if is_new { Ok(()) } else { Err(Refusal::SameTrouble) }
@@ -81,13 +81,13 @@ fn schedule_next(cluster: &mut Cluster) {
 const TRIES: u64 = 16;
 
 /// Performs a random fault or repair, and returns it.
-pub(crate) fn inject(cluster: &mut Cluster, consequences: &mut Consequences) -> Option<Act> {
+pub(crate) fn inject(cluster: &mut Cluster, consequences: &mut Consequences) -> Option<Action> {
     let trouble = cluster.random_faults?;
     cluster.random_fault_count += 1;
     let chance = Picker { cluster, trouble };
-    let acts = (0..TRIES).filter_map(|attempt| chance.act(attempt));
-    let act = acts.into_iter().find(|act| act.allows(cluster).is_ok());
-    let done = act.filter(|act| act.perform(cluster, consequences).is_ok());
+    let actions = (0..TRIES).filter_map(|attempt| chance.action(attempt));
+    let action = actions.into_iter().find(|action| action.allows(cluster).is_ok());
+    let done = action.filter(|action| action.perform(cluster, consequences).is_ok());
     cluster.check_action(consequences);
     schedule_next(cluster);
     done
@@ -101,7 +101,7 @@ struct Picker<'a> {
 
 impl Picker<'_> {
     /// A candidate for the next random action. A fault and its repair are equally likely.
-    fn act(&self, attempt: u64) -> Option<Act> {
+    fn action(&self, attempt: u64) -> Option<Action> {
         let draw = |what: u64| {
             self.cluster.draws.word(
                 Purpose::Trouble,
@@ -116,10 +116,10 @@ impl Picker<'_> {
         let breaks = draw(2).is_multiple_of(2);
         let time = Span::ms(10 + draw(3) % 190);
         Some(match kind {
-            0 if breaks => ServerAct::Crash(self.spared(id)?).into(),
-            0 => ServerAct::Restart(id).into(),
-            1 if breaks => ServerAct::Pause(self.spared(id)?).into(),
-            1 => ServerAct::Resume(id).into(),
+            0 if breaks => ServerAction::Crash(self.spared(id)?).into(),
+            0 => ServerAction::Restart(id).into(),
+            1 if breaks => ServerAction::Pause(self.spared(id)?).into(),
+            1 => ServerAction::Resume(id).into(),
             2 if breaks => {
                 let to = nth(servers.iter().filter(|to| *to != id), draw(4))?;
                 let links = [
@@ -127,21 +127,23 @@ impl Picker<'_> {
                     LinkSelector::between(id, to),
                     LinkSelector::around(id),
                 ];
-                LinkAct::Cut(*nth(links.iter(), draw(5))?).into()
+                LinkAction::Cut(*nth(links.iter(), draw(5))?).into()
             }
-            2 => LinkAct::Mend(LinkSelector::ALL).into(),
+            2 => LinkAction::Mend(LinkSelector::ALL).into(),
             3 => {
                 let flight = nth(self.cluster.queue.messages(), draw(4))?;
                 message(flight, time, draw(5)).into()
             }
             4 if breaks => {
                 let states = [DiskState::Slow, DiskState::Stalled, DiskState::Full];
-                DiskAct::Becomes(id, *nth(states.iter(), draw(4))?).into()
+                DiskAction::SetState(id, *nth(states.iter(), draw(4))?).into()
             }
-            4 => DiskAct::Becomes(id, DiskState::Fine).into(),
-            _ if breaks && draw(4).is_multiple_of(2) => ClockAct::Jump(id, time).into(),
-            _ if breaks => ClockAct::Rate(id, *nth([500_000, 2_000_000].iter(), draw(5))?).into(),
-            _ => ClockAct::Rate(id, Clock::USUAL).into(),
+            4 => DiskAction::SetState(id, DiskState::Fine).into(),
+            _ if breaks && draw(4).is_multiple_of(2) => ClockAction::Jump(id, time).into(),
+            _ if breaks => {
+                ClockAction::Rate(id, *nth([500_000, 2_000_000].iter(), draw(5))?).into()
+            }
+            _ => ClockAction::Rate(id, Clock::USUAL).into(),
         })
     }
 
@@ -155,11 +157,11 @@ impl Picker<'_> {
     }
 }
 
-fn message(flight: &InFlight, time: Span, draw: u64) -> MessageAct {
+fn message(flight: &InFlight, time: Span, draw: u64) -> MessageAction {
     match draw % 3 {
-        0 => MessageAct::Drop(flight.id),
-        1 => MessageAct::Duplicate(flight.id),
-        _ => MessageAct::Delay(flight.id, time),
+        0 => MessageAction::Drop(flight.id),
+        1 => MessageAction::Duplicate(flight.id),
+        _ => MessageAction::Delay(flight.id, time),
     }
 }
 
@@ -172,6 +174,6 @@ fn nth<T>(all: impl Iterator<Item = T>, draw: u64) -> Option<T> {
 
 impl StableHash for TroubleAct {
     fn words(&self, sink: &mut impl FnMut(u64)) {
-        words_of(self.apart(), sink);
+        words_of(self.to_parts(), sink);
     }
 }

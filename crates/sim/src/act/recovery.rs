@@ -1,7 +1,7 @@
 //! The action of a forced recovery.
 
 use super::server::restart;
-use super::verb::{Kind, Prior, Value, Verb, Which, words_of};
+use super::verb::{LikelyServer, OperandKind, OperandValue, Prior, Verb, words_of};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::recovery::{Recovery, RecoveryStyle};
 use crate::cluster::refusal::Refusal;
@@ -16,19 +16,25 @@ impl Recovery {
     pub(super) const VERBS: &'static [Verb] = &[Verb {
         number: Self::VERB_NUMBER,
         name: "force-recovery",
-        ending: None,
-        takes: &[Kind::Server(Which::Down), Kind::Choice(RecoveryStyle::IDS)],
-        usual: Prior::LATER,
+        suffix: None,
+        operands: &[
+            OperandKind::Server(LikelyServer::Down),
+            OperandKind::Choice(RecoveryStyle::IDS),
+        ],
+        prior: Prior::LATER,
     }];
 
-    pub(super) fn of(_verb: u8, values: &[Value]) -> Option<Self> {
-        let [Value::Server(server), Value::Choice(id)] = values else { return None };
+    pub(super) fn of(_verb: u8, values: &[OperandValue]) -> Option<Self> {
+        let [OperandValue::Server(server), OperandValue::Choice(id)] = values else { return None };
         let style = RecoveryStyle::ALL.into_iter().find(|it| it.id() == *id)?;
         Some(Self { server: *server, style })
     }
 
-    pub(super) fn apart(self) -> (u8, Vec<Value>) {
-        (Self::VERB_NUMBER, vec![Value::Server(self.server), Value::Choice(self.style.id())])
+    pub(super) fn to_parts(self) -> (u8, Vec<OperandValue>) {
+        (
+            Self::VERB_NUMBER,
+            vec![OperandValue::Server(self.server), OperandValue::Choice(self.style.id())],
+        )
     }
 
     pub(super) fn allows(self, cluster: &Cluster) -> Result<(), Refusal> {
@@ -56,6 +62,6 @@ impl StableHash for Recovery {
             RecoveryStyle::Etcd => vec![NodeSet::EMPTY, survivor, NodeSet::EMPTY],
             RecoveryStyle::Hashicorp => vec![NodeSet::EMPTY, NodeSet::EMPTY, survivor],
         };
-        words_of((MEMBERS, vec![Value::Groups(groups)]), sink);
+        words_of((MEMBERS, vec![OperandValue::Groups(groups)]), sink);
     }
 }

@@ -1,6 +1,8 @@
 //! Actions on a server.
 
-use super::verb::{Kind, Leaves, Operand, Prior, Value, Verb, Which, verbs, words_of};
+use super::verb::{
+    LikelyServer, Operand, OperandKind, OperandValue, Prior, StateAfter, Verb, verbs, words_of,
+};
 use crate::cluster::capture::capture;
 use crate::cluster::consequences::{Consequences, Unsynced};
 use crate::cluster::queue::Alarm;
@@ -12,19 +14,19 @@ use crate::server::state::{Running, Server, Status};
 use alloc::vec::Vec;
 use raft::{Index, Input, NodeId, Role, StableHash, Timer};
 
-const UP: Kind = Kind::Server(Which::Up);
-const DOWN: Kind = Kind::Server(Which::Down);
+const UP: OperandKind = OperandKind::Server(LikelyServer::Up);
+const DOWN: OperandKind = OperandKind::Server(LikelyServer::Down);
 
 verbs! {
     /// Actions on a server.
-    ServerAct {
+    ServerAction {
         /// Stops the server; only the contents of its disk survive.
-        Crash(server: NodeId as UP) = 0 "crash", Prior::weighing(48).then(Leaves::Down);
+        Crash(server: NodeId as UP) = 0 "crash", Prior::with_weight(48).then(StateAfter::Down);
         /// Stops the server during a write: a part of it is on disk, and its last entry is torn.
-        CrashTorn(server: NodeId as UP) = 25 "crash".."torn", Prior::LATER.then(Leaves::Down);
+        CrashTorn(server: NodeId as UP) = 25 "crash".."torn", Prior::LATER.then(StateAfter::Down);
         /// Starts a server with the contents of its disk.
         Restart(server: NodeId as DOWN) = 1 "restart",
-            Prior::LATER.while_down(96).then(Leaves::Up);
+            Prior::LATER.while_down(96).then(StateAfter::Up);
 /// Replaces the disk of a crashed server with an empty one.
         Wipe(server: NodeId as DOWN) = 13 "wipe", Prior::LATER;
         /// Freezes the server: messages to it wait, and its timers stop.
@@ -32,9 +34,9 @@ verbs! {
         /// Resumes a frozen server, which first reads the waiting messages.
         Resume(server: NodeId as UP) = 12 "resume", Prior::LATER;
         /// Lets its election timer expire now.
-        ElectionTimeout(server: NodeId as UP) = 2 "timeout", Prior::weighing(48);
+        ElectionTimeout(server: NodeId as UP) = 2 "timeout", Prior::with_weight(48);
         /// Lets its heartbeat timer expire now.
-        HeartbeatTimeout(server: NodeId as UP) = 3 "timeout".."heartbeat", Prior::weighing(16);
+        HeartbeatTimeout(server: NodeId as UP) = 3 "timeout".."heartbeat", Prior::with_weight(16);
         /// Saves a snapshot of its state, and compacts the log.
         Compact(server: NodeId as UP) = 35 "snapshot", Prior::LATER;
         /// Asks the leader to hand leadership over to it.
@@ -42,7 +44,7 @@ verbs! {
     }
 }
 
-impl ServerAct {
+impl ServerAction {
     /// The action that lets a server's timer expire now.
     #[must_use]
     pub const fn timeout(server: NodeId, timer: Timer) -> Self {
@@ -238,7 +240,7 @@ fn wipe(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     cluster.record_role_change(position, &before, consequences);
 }
 
-impl StableHash for ServerAct {
+impl StableHash for ServerAction {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::ElectionTimeout(server) => (3_u8, (*server, Timer::Election)).words(sink),
@@ -249,7 +251,7 @@ impl StableHash for ServerAct {
             Self::Resume(server) => (12_u8, *server).words(sink),
             Self::Wipe(server) => (13_u8, *server).words(sink),
             Self::CrashTorn(_) | Self::Compact(_) | Self::Transfer(_) => {
-                words_of(self.apart(), sink)
+                words_of(self.to_parts(), sink)
             }
         }
     }

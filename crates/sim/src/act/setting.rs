@@ -1,6 +1,6 @@
 //! Changes of settings while the cluster runs.
 
-use super::verb::{Kind, Operand, Prior, Value, Verb, verbs};
+use super::verb::{Operand, OperandKind, OperandValue, Prior, Verb, verbs};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
@@ -11,13 +11,13 @@ use raft::{Config, Input, StableHash, Variants};
 
 verbs! {
     /// Changes of settings while the cluster runs.
-    SettingAct {
+    SettingAction {
         /// Changes a setting from now on.
-        Set(setting: (&'static Setting, Amount) as Kind::Setting) = 10 "set", Prior::LATER;
+        Set(setting: (&'static Setting, Amount) as OperandKind::Setting) = 10 "set", Prior::LATER;
     }
 }
 
-impl SettingAct {
+impl SettingAction {
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
         let Self::Set((setting, amount)) = self;
         if setting.change == Mutability::NewRun {
@@ -62,11 +62,11 @@ impl SettingAct {
 
 /// The action that changes the setting of this name.
 #[must_use]
-pub fn set<A: From<SettingAct>>(name: &str, amount: Amount) -> Option<A> {
-    Some(SettingAct::Set((Setting::ALL.iter().find(|it| it.name == name)?, amount)).into())
+pub fn set<A: From<SettingAction>>(name: &str, amount: Amount) -> Option<A> {
+    Some(SettingAction::Set((Setting::ALL.iter().find(|it| it.name == name)?, amount)).into())
 }
 
-impl StableHash for SettingAct {
+impl StableHash for SettingAction {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         let Self::Set((setting, amount)) = self;
         (10_u8, setting.number).words(sink);

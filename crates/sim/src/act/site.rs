@@ -1,8 +1,8 @@
 //! Actions on a whole site. Each stands for several actions at one moment, so no run holds one.
 //!
-//! Invariant: folding the actions of a [`SiteAct`] gives one with the same actions.
+//! Invariant: folding the actions of a [`SiteAction`] gives one with the same actions.
 
-use super::{Act, LinkAct, ServerAct};
+use super::{Action, LinkAction, ServerAction};
 use crate::settings::link::LinkSelector;
 use crate::settings::sites::Site;
 use alloc::vec::Vec;
@@ -39,14 +39,14 @@ impl ServerVerb {
 
     /// One action for each of these servers.
     #[must_use]
-    pub fn acts(self, servers: NodeSet) -> Vec<Act> {
-        let act = match self {
-            Self::Crash => ServerAct::Crash,
-            Self::Restart => ServerAct::Restart,
-            Self::Pause => ServerAct::Pause,
-            Self::Resume => ServerAct::Resume,
+    pub fn actions(self, servers: NodeSet) -> Vec<Action> {
+        let action = match self {
+            Self::Crash => ServerAction::Crash,
+            Self::Restart => ServerAction::Restart,
+            Self::Pause => ServerAction::Pause,
+            Self::Resume => ServerAction::Resume,
         };
-        servers.iter().map(|id| act(id).into()).collect()
+        servers.iter().map(|id| action(id).into()).collect()
     }
 }
 
@@ -75,7 +75,7 @@ pub struct SiteLinks {
 
 /// An action on whole sites.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SiteAct {
+pub enum SiteAction {
     /// Applies a verb to the servers of a site.
     Servers(ServerVerb, Site),
     /// Cuts links.
@@ -90,69 +90,69 @@ pub enum SiteAct {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SiteFold {
     /// That action.
-    pub act: SiteAct,
+    pub action: SiteAction,
     /// The number of actions.
     pub count: usize,
     /// False if some of its actions are missing, as those that the page found to be impossible.
     pub is_whole: bool,
 }
 
-impl SiteAct {
+impl SiteAction {
     /// The actions that it stands for, among these sites.
     #[must_use]
-    pub fn acts(&self, sites: &[Site]) -> Vec<Act> {
+    pub fn actions(&self, sites: &[Site]) -> Vec<Action> {
         let selectors = |links: &SiteLinks| {
             let to = links.to.map_or(servers_of(sites), |site| site.servers());
             crossing_links(links.from.servers(), to, links.both).into_iter()
         };
         match self {
-            Self::Servers(verb, site) => verb.acts(site.servers()),
-            Self::Cut(links) => selectors(links).map(|it| LinkAct::Cut(it).into()).collect(),
-            Self::Mend(links) => selectors(links).map(|it| LinkAct::Mend(it).into()).collect(),
+            Self::Servers(verb, site) => verb.actions(site.servers()),
+            Self::Cut(links) => selectors(links).map(|it| LinkAction::Cut(it).into()).collect(),
+            Self::Mend(links) => selectors(links).map(|it| LinkAction::Mend(it).into()).collect(),
             Self::Partition(groups) => {
                 let groups = groups.iter().map(|group| servers_of(group)).collect();
-                Vec::from([LinkAct::Partition(groups).into()])
+                Vec::from([LinkAction::Partition(groups).into()])
             }
         }
     }
 
     /// The action on a site with which these actions begin: the one that covers the most, and of those a whole one.
     #[must_use]
-    pub fn fold(acts: &[&Act], sites: &[Site]) -> Option<SiteFold> {
+    pub fn fold(actions: &[&Action], sites: &[Site]) -> Option<SiteFold> {
         let mut best: Option<SiteFold> = None;
-        for act in Self::candidates(acts.first()?, sites) {
-            let parts = act.acts(sites);
+        for action in Self::candidates(actions.first()?, sites) {
+            let parts = action.actions(sites);
             let mut remaining = parts.iter();
-            let count = acts.iter().take_while(|it| remaining.any(|part| part == **it)).count();
+            let count = actions.iter().take_while(|it| remaining.any(|part| part == **it)).count();
             let is_whole = count == parts.len();
 
             let is_better =
                 best.as_ref().is_none_or(|it| (count, is_whole) > (it.count, it.is_whole));
             if is_better && (is_whole || count > 1) {
-                best = Some(SiteFold { act, count, is_whole });
+                best = Some(SiteFold { action, count, is_whole });
             }
         }
         best
     }
 
     /// The actions on sites of which this one may be a part.
-    fn candidates(act: &Act, sites: &[Site]) -> Vec<Self> {
+    fn candidates(action: &Action, sites: &[Site]) -> Vec<Self> {
         let site_of = |id: Option<NodeId>| {
             sites.iter().copied().find(|it| id.is_some_and(|id| it.servers().contains(id)))
         };
         let mut candidates = Vec::new();
-        match act {
-            Act::Server(
-                ServerAct::Crash(id)
-                | ServerAct::Restart(id)
-                | ServerAct::Pause(id)
-                | ServerAct::Resume(id),
+        match action {
+            Action::Server(
+                ServerAction::Crash(id)
+                | ServerAction::Restart(id)
+                | ServerAction::Pause(id)
+                | ServerAction::Resume(id),
             ) => {
                 if let Some(site) = site_of(Some(*id)) {
                     candidates.extend(ServerVerb::ALL.map(|verb| Self::Servers(verb, site)));
                 }
             }
-            Act::Link(LinkAct::Cut(links) | LinkAct::Mend(links)) => {
+            Action::Link(LinkAction::Cut(links) | LinkAction::Mend(links)) => {
                 if let Some(from) = site_of(links.from) {
                     for to in [None, site_of(links.to).filter(|to| *to != from)] {
                         let links = SiteLinks { from, to, both: links.both };
@@ -160,7 +160,7 @@ impl SiteAct {
                     }
                 }
             }
-            Act::Link(LinkAct::Partition(groups)) => {
+            Action::Link(LinkAction::Partition(groups)) => {
                 let within = |group: &NodeSet| {
                     sites
                         .iter()
@@ -170,18 +170,18 @@ impl SiteAct {
                 };
                 candidates.push(Self::Partition(groups.iter().map(within).collect()));
             }
-            Act::Server(_)
-            | Act::Link(LinkAct::Heal() | LinkAct::Turn(..))
-            | Act::Message(_)
-            | Act::Disk(_)
-            | Act::Clock(_)
-            | Act::Client(_)
-            | Act::Caller(_)
-            | Act::Member(_)
-            | Act::Setting(_)
-            | Act::Trouble(_)
-            | Act::Recovery(_)
-            | Act::Edit(_) => {}
+            Action::Server(_)
+            | Action::Link(LinkAction::Heal() | LinkAction::Turn(..))
+            | Action::Message(_)
+            | Action::Disk(_)
+            | Action::Clock(_)
+            | Action::Client(_)
+            | Action::Caller(_)
+            | Action::Member(_)
+            | Action::Setting(_)
+            | Action::Trouble(_)
+            | Action::Recovery(_)
+            | Action::Edit(_) => {}
         }
         candidates
     }
@@ -192,7 +192,7 @@ fn servers_of(sites: &[Site]) -> NodeSet {
 }
 
 /// The action as a scenario writes it: `crash home`, `isolate home`, `cut home->remote`.
-impl fmt::Display for SiteAct {
+impl fmt::Display for SiteAction {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Servers(verb, site) => write!(f, "{} {site}", verb.name()),

@@ -19,11 +19,11 @@ pub struct Verb {
     /// The word in scenarios.
     pub name: &'static str,
     /// A word after the operands that distinguishes verbs of the same name.
-    pub ending: Option<&'static str>,
+    pub suffix: Option<&'static str>,
     /// The operands, in the order of a scenario's line.
-    pub takes: &'static [Kind],
+    pub operands: &'static [OperandKind],
     /// The likelihood that a link assumes for the verb.
-    pub usual: Prior,
+    pub prior: Prior,
 }
 
 impl Verb {
@@ -31,10 +31,10 @@ impl Verb {
     #[must_use]
     pub fn id(&self) -> String {
         // The edits share their name, and differ in their operands.
-        let suffix = match self.takes {
-            [Kind::Message, Kind::Key, _] => Some("message"),
-            [_, Kind::Choice(_), Kind::Members] => Some("members"),
-            _ => self.ending,
+        let suffix = match self.operands {
+            [OperandKind::Message, OperandKind::Key, _] => Some("message"),
+            [_, OperandKind::Choice(_), OperandKind::Members] => Some("members"),
+            _ => self.suffix,
         };
         suffix.map_or(self.name.into(), |ending| [self.name, ending].join("-"))
     }
@@ -42,9 +42,9 @@ impl Verb {
 
 /// A kind of value that a verb takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum OperandKind {
     /// A server; which ones one would mostly do it to.
-    Server(Which),
+    Server(LikelyServer),
     /// A message in flight.
     Message,
     /// The groups of a partition.
@@ -76,7 +76,7 @@ pub enum Kind {
     /// A request by its number.
     Request,
     /// A client's request.
-    Asks,
+    Operation,
     /// One of these words.
     Choice(&'static [&'static str]),
     /// Some of these words, one at least.
@@ -112,7 +112,7 @@ impl Several {
 
 /// The servers that one would mostly do something to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Which {
+pub enum LikelyServer {
     /// Servers that are up.
     Up,
     /// Servers that are down.
@@ -123,7 +123,7 @@ pub enum Which {
 
 /// An operand of a verb.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Value {
+pub enum OperandValue {
     /// See [`Kind::Server`].
     Server(NodeId),
     /// See [`Kind::Message`].
@@ -150,20 +150,20 @@ pub enum Value {
     Client(ClientId),
     /// See [`Kind::Request`].
     Request(RequestId),
-    /// See [`Kind::Asks`]: another verb's number and operands.
-    Asks(u8, Vec<Value>),
+    /// See [`Kind::Operation`]: another verb's number and operands.
+    Operation(u8, Vec<OperandValue>),
     /// See [`Kind::Choice`].
     Choice(&'static str),
     /// See [`Kind::Choices`]: a bit for each, and the words.
     Choices(u32, &'static [&'static str]),
 }
 
-impl Value {
+impl OperandValue {
     /// The server that it names, if it names one that something happens to.
     pub(super) fn server(&self) -> Option<NodeId> {
         match self {
             Self::Server(server) | Self::Target(Target::Server(server)) => Some(*server),
-            Self::Asks(_, values) => values.iter().find_map(Self::server),
+            Self::Operation(_, values) => values.iter().find_map(Self::server),
             Self::Target(Target::Leader)
             | Self::Message(_)
             | Self::Groups(_)
@@ -182,7 +182,7 @@ impl Value {
     }
 }
 
-impl StableHash for Value {
+impl StableHash for OperandValue {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Server(server) => server.words(sink),
@@ -207,7 +207,7 @@ impl StableHash for Value {
             Self::Index(index) => index.words(sink),
             Self::Client(client) => client.number().words(sink),
             Self::Request(request) => request.words(sink),
-            Self::Asks(number, values) => {
+            Self::Operation(number, values) => {
                 number.words(sink);
                 for value in values {
                     value.words(sink);
@@ -220,11 +220,11 @@ impl StableHash for Value {
 }
 
 /// The number that a digest begins an action with that says itself by its row.
-const BY_ITS_ROW: u64 = 64;
+const OPERANDS_MATCH: u64 = 64;
 
 /// Passes an action's verb and operands to a digest.
-pub(super) fn words_of((number, values): (u8, Vec<Value>), sink: &mut impl FnMut(u64)) {
-    sink(BY_ITS_ROW + u64::from(number));
+pub(super) fn words_of((number, values): (u8, Vec<OperandValue>), sink: &mut impl FnMut(u64)) {
+    sink(OPERANDS_MATCH + u64::from(number));
     for value in &values {
         value.words(sink);
     }
@@ -239,41 +239,41 @@ pub struct Prior {
     /// The weight while a server is down, if it differs.
     pub while_down: Option<u32>,
     /// The weight while the network is partitioned, if it differs.
-    pub while_divided: Option<u32>,
+    pub while_partitioned: Option<u32>,
     /// The state of the cluster after the action, as far as the actions of a link determine it.
-    pub leaves: Leaves,
+    pub state_after: StateAfter,
 }
 
 /// The state of the cluster after an action, as far as the actions of a link determine it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Leaves {
+pub enum StateAfter {
     /// As before.
-    AsBefore,
+    Unchanged,
     /// The server is down.
     Down,
     /// The server is up.
     Up,
     /// The network is divided.
-    Divided,
+    Partitioned,
     /// The network is whole.
-    Whole,
+    Healed,
 }
 
 impl Prior {
     /// Of a verb that no link knew when the weights were settled.
-    pub(crate) const LATER: Self = Self::weighing(1);
+    pub(crate) const LATER: Self = Self::with_weight(1);
 
     /// As likely as this, whatever came before, and it changes nothing.
     #[must_use]
-    pub const fn weighing(weight: u32) -> Self {
-        let leaves = Leaves::AsBefore;
-        Self { weight, while_down: None, while_divided: None, leaves }
+    pub const fn with_weight(weight: u32) -> Self {
+        let leaves = StateAfter::Unchanged;
+        Self { weight, while_down: None, while_partitioned: None, state_after: leaves }
     }
 
     /// The same, and so the cluster is then.
     #[must_use]
-    pub const fn then(self, leaves: Leaves) -> Self {
-        Self { leaves, ..self }
+    pub const fn then(self, leaves: StateAfter) -> Self {
+        Self { state_after: leaves, ..self }
     }
 
     /// The same, with another weight while a server is down.
@@ -284,27 +284,27 @@ impl Prior {
 
     /// The same, with another weight while the network is divided.
     #[must_use]
-    pub(crate) const fn while_divided(self, weight: u32) -> Self {
-        Self { while_divided: Some(weight), ..self }
+    pub(crate) const fn while_partitioned(self, weight: u32) -> Self {
+        Self { while_partitioned: Some(weight), ..self }
     }
 }
 
 /// Something that a verb takes, as a value and back.
 pub(super) trait Operand: Sized + Clone {
-    fn value(&self) -> Value;
+    fn value(&self) -> OperandValue;
     /// None for a value of another kind.
-    fn of(value: &Value) -> Option<Self>;
+    fn of(value: &OperandValue) -> Option<Self>;
 }
 
 macro_rules! operands {
     ($($type:ty: $value:ident),+ $(,)?) => { $(
         impl Operand for $type {
-            fn value(&self) -> Value {
-                Value::$value(self.clone())
+            fn value(&self) -> OperandValue {
+                OperandValue::$value(self.clone())
             }
 
-            fn of(value: &Value) -> Option<Self> {
-                if let Value::$value(value) = value { Some(value.clone()) } else { None }
+            fn of(value: &OperandValue) -> Option<Self> {
+                if let OperandValue::$value(value) = value { Some(value.clone()) } else { None }
             }
         }
     )+ };
@@ -322,7 +322,7 @@ operands! {
 macro_rules! verbs {
     ($(#[$doc:meta])* $subject:ident {
         $($(#[$verb_doc:meta])* $name:ident($($operand:ident: $type:ty as $kind:expr),*)
-            = $number:literal $word:literal $(.. $ending:literal)?, $usual:expr;)+
+            = $number:literal $word:literal $(.. $ending:literal)?, $prior:expr;)+
     }) => {
         $(#[$doc])*
         #[derive(Clone, Debug, PartialEq, Eq)]
@@ -333,14 +333,14 @@ macro_rules! verbs {
             pub const VERBS: &'static [Verb] = &[$(Verb {
                 number: $number,
                 name: $word,
-                ending: verbs!(@ending $($ending)?),
-                takes: &[$($kind),*],
-                usual: $usual,
+                suffix: verbs!(@ending $($ending)?),
+                operands: &[$($kind),*],
+                prior: $prior,
             },)+];
 
             /// The action of this verb; none if the verb is another subject's or does not take these.
             #[allow(unused_variables, unused_mut, reason = "a verb may take nothing")]
-            pub(super) fn of(number: u8, values: &[Value]) -> Option<Self> {
+            pub(super) fn of(number: u8, values: &[OperandValue]) -> Option<Self> {
                 let mut values = values.iter();
                 match number {
                     $($number => Some(Self::$name($(<$type as crate::act::verb::Operand>::of(values.next()?)?),*)),)+
@@ -349,7 +349,7 @@ macro_rules! verbs {
             }
 
             /// The number of the verb, and its operands.
-            pub(super) fn apart(&self) -> (u8, Vec<Value>) {
+            pub(super) fn to_parts(&self) -> (u8, Vec<OperandValue>) {
                 match self { $(Self::$name($($operand),*) => ($number, alloc::vec![$($operand.value()),*]),)+ }
             }
         }

@@ -165,7 +165,7 @@ impl<'a> Blame<'a> {
             let record = world.record();
             if record.number == last {
                 run.world.set_disabled_rules(off);
-            } else if record.number < last && record.act().is_some() {
+            } else if record.number < last && record.action().is_some() {
                 enable(&mut run, rules);
             }
 

@@ -1,6 +1,6 @@
 //! One course of events: a script, and how far it was played.
 
-use crate::act::Act;
+use crate::act::Action;
 use crate::play::observer::Observer;
 use crate::play::run::{Run, Script};
 use crate::records::history::History;
@@ -119,8 +119,8 @@ impl Branch {
 
     /// The action with which it left its parent.
     #[must_use]
-    pub fn first_act(&self) -> Option<&Act> {
-        self.parent.and_then(|_| self.script.acts.get(self.shared)).map(|timed| &timed.act)
+    pub fn first_action(&self) -> Option<&Action> {
+        self.parent.and_then(|_| self.script.actions.get(self.shared)).map(|timed| &timed.action)
     }
 
     /// The history up to [`Branch::end`].

@@ -4,7 +4,7 @@
 //! it, committed it), the votes of one term, who led, and what was done to the servers that took part in that. A
 //! disabled rule is named only where `blame` shows that it caused the violation.
 
-use crate::act::{Act, ServerAct};
+use crate::act::{Action, ServerAction};
 use crate::check::violation::{Property, Violation};
 use crate::cluster::consequences::Unsynced;
 use crate::network::flight::Flight;
@@ -55,13 +55,13 @@ impl Step {
     /// True if the user or a random fault did it, not the cluster.
     #[must_use]
     pub const fn is_fault(&self) -> bool {
-        done(&self.record).is_some()
+        injected_fault(&self.record).is_some()
     }
 
     /// True if the step passed on a vote or an entry that correct Raft would have kept back.
     #[must_use]
     pub const fn passes_on_wrongly(&self) -> bool {
-        self.passes_on() && !self.record.followed.decisive.is_empty()
+        self.passes_on() && !self.record.consequences.decisive.is_empty()
     }
 
     /// True for a correct step that only passes on a vote or an entry.
@@ -84,16 +84,16 @@ impl Step {
     /// True for a forced recovery or an edit.
     #[must_use]
     pub fn is_outside_raft(&self) -> bool {
-        self.record.act().is_some_and(|act| act.is_outside_raft())
+        self.record.action().is_some_and(|action| action.is_outside_raft())
     }
 }
 
 /// The fault in this record, made by the user or at random.
-const fn done(record: &Record) -> Option<&Act> {
-    match record.act() {
-        Some(act) if matches!(MarkKind::of(act), MarkKind::Fault) => Some(act),
+const fn injected_fault(record: &Record) -> Option<&Action> {
+    match record.action() {
+        Some(action) if matches!(MarkKind::of(action), MarkKind::Fault) => Some(action),
         Some(_) => None,
-        None => record.did.as_ref(),
+        None => record.injected_fault.as_ref(),
     }
 }
 
@@ -185,11 +185,11 @@ impl Scope {
 
     /// True if a server lost data in this step that the violation is about.
     fn is_relevant_loss(&self, step: &Step) -> bool {
-        if let Some(Act::Server(ServerAct::Wipe(_))) = done(&step.record) {
+        if let Some(Action::Server(ServerAction::Wipe(_))) = injected_fault(&step.record) {
             return true;
         }
 
-        let Unsynced { vote, first_entry } = step.record.followed.unsynced;
+        let Unsynced { vote, first_entry } = step.record.consequences.unsynced;
         let is_vote = self.votes && vote.is_some_and(|(term, _)| term == self.violation.term);
         is_vote || first_entry.is_some_and(|first| first <= self.violation.index)
     }
@@ -224,8 +224,8 @@ impl Step {
     /// The current record as a cause, because of the rule `told`.
     fn of(world: &World, told: Option<Fired>) -> Self {
         let record = world.record();
-        let did = done(record).and_then(Act::server);
-        let server = record.followed.server.or(record.input.server()).or(did);
+        let did = injected_fault(record).and_then(Action::server);
+        let server = record.consequences.server.or(record.input.server()).or(did);
         let node = server.and_then(|id| world.server(id));
         let mut step = Self {
             record: record.clone(),
@@ -242,7 +242,7 @@ impl Step {
 
     /// True if it delayed or duplicated this message.
     fn holds_back(&self, id: MessageId) -> bool {
-        let followed = &self.record.followed;
+        let followed = &self.record.consequences;
         let is_delayed = followed.rerouted.iter().any(|message| message.id == id);
         let is_copy = id.as_copy().is_some() && followed.sent.iter().any(|flight| flight.id == id);
         is_delayed || is_copy
@@ -268,7 +268,7 @@ const MAX_REMEMBERED: usize = 64;
 impl Search {
     fn add_record(&mut self, world: &World) {
         let record = world.record();
-        if done(record).is_some() {
+        if injected_fault(record).is_some() {
             self.faults.push_back(Step::of(world, None));
             if self.faults.len() > MAX_REMEMBERED {
                 // The first departure from Raft always stays.
@@ -276,7 +276,7 @@ impl Search {
                 self.faults.remove(oldest.unwrap_or(1));
             }
         }
-        if let Some(id) = record.followed.request
+        if let Some(id) = record.consequences.request
             && self.scope.is_of_reads()
         {
             self.asked.push_back((id, Step::of(world, None)));
@@ -285,18 +285,18 @@ impl Search {
             }
         }
 
-        let decisive = record.followed.decisive;
+        let decisive = record.consequences.decisive;
         if !decisive.is_empty() {
             self.skips.push((record.number, decisive));
             for (id, rule) in
-                decisive.iter().filter_map(|rule| Some((record.followed.server?, rule)))
+                decisive.iter().filter_map(|rule| Some((record.consequences.server?, rule)))
             {
                 self.last_skips.insert((id, rule), record.number);
             }
         }
 
-        let Some(id) = record.followed.server else { return };
-        for fired in &record.followed.rules {
+        let Some(id) = record.consequences.server else { return };
+        for fired in &record.consequences.rules {
             let Some(topic) = self.scope.topic(id, fired) else { continue };
             if !topic.is_said_again() || self.found.get(&topic).is_none() {
                 self.found.insert(topic, Step::of(world, Some(*fired)));
@@ -346,7 +346,7 @@ impl Search {
 
     /// The reads that this record answers.
     fn reads_answered_in(&self, record: &Record) -> impl Iterator<Item = Step> {
-        let is_answered = |id: &RequestId| record.followed.settled.iter().any(|it| it.0 == *id);
+        let is_answered = |id: &RequestId| record.consequences.settled.iter().any(|it| it.0 == *id);
         self.asked.iter().filter(move |(id, _)| is_answered(id)).map(|(_, step)| step.clone())
     }
 }
@@ -454,7 +454,7 @@ impl Timeline {
     /// The step that sent the message of this one, if that is from an earlier term.
     fn sending_of_stale_message(&self, step: &Step) -> Option<Step> {
         let id = step.record.delivered()?;
-        if step.record.followed.message.as_ref()?.term >= step.term {
+        if step.record.consequences.message.as_ref()?.term >= step.term {
             return None;
         }
 

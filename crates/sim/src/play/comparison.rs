@@ -1,13 +1,13 @@
 //! Two runs at one moment: the branch that is played, and another one beside it.
 //!
-//! Both have the same seed and the same actions, and differ in settings. [`Timeline::turn`] plays the
+//! Both have the same seed and the same actions, and differ in settings. [`Timeline::swap_compared`] plays the
 //! other one instead, so that whatever works on a run works on either.
 
-use crate::act::{Act, CallerAct};
+use crate::act::{Action, CallerAction};
 use crate::cluster::refusal::Refusal;
 use crate::play::branch::{Branch, BranchId, ComparedPosition};
 use crate::play::run::{Run, TimedAction};
-use crate::play::timeline::{NotActed, Timeline};
+use crate::play::timeline::{ActionError, Timeline};
 use crate::play::world::World;
 use crate::settings::setting::{Amount, Mutability, Setting};
 use crate::time::Time;
@@ -26,7 +26,7 @@ impl Timeline {
         &mut self,
         changes: &[(&'static Setting, Amount)],
         from_start: bool,
-    ) -> Result<(), NotActed> {
+    ) -> Result<(), ActionError> {
         let fixed = changes.iter().find(|(setting, _)| setting.change == Mutability::NewRun);
         let original = self.branch().script();
         let just_before = if from_start { None } else { self.now().0.checked_sub(1) };
@@ -38,7 +38,7 @@ impl Timeline {
             }
             Some(before) => {
                 if let Some((setting, _)) = fixed {
-                    return Err(NotActed::Refused(Refusal::OnlyForANewRun(setting)));
+                    return Err(ActionError::Refused(Refusal::OnlyForANewRun(setting)));
                 }
                 let script = original.with_settings(changes, Some(self.now()));
                 let mut run = self.run.clone();
@@ -53,13 +53,13 @@ impl Timeline {
         let current = self.add(branch)?;
         let (run, recent) = beside;
         self.beside = Some(Box::new(ComparedPosition { current, run, recent }));
-        self.follow(usize::MAX);
+        self.advance_compared(usize::MAX);
         Ok(())
     }
 
     /// Plays two branches that exist already: `other` beside the current one. Nothing happens if they
     /// are the same, or there is no such branch.
-    pub fn put_beside(&mut self, other: BranchId) {
+    pub fn set_compared(&mut self, other: BranchId) {
         if other == self.current() {
             return;
         }
@@ -67,11 +67,11 @@ impl Timeline {
         let run = Run::new(branch.script());
         self.beside =
             Some(Box::new(ComparedPosition { current: other, run, recent: VecDeque::new() }));
-        self.follow(usize::MAX);
+        self.advance_compared(usize::MAX);
     }
 
     /// Plays the run that is beside this one, and this one beside it.
-    pub fn turn(&mut self) {
+    pub fn swap_compared(&mut self) {
         if let Some(beside) = &mut self.beside {
             core::mem::swap(&mut self.current, &mut beside.current);
             core::mem::swap(&mut self.run, &mut beside.run);
@@ -81,33 +81,33 @@ impl Timeline {
 
     /// Brings the run beside this one to this moment, over at most `max` records. True if it
     /// arrived, or if there is none.
-    pub fn follow(&mut self, max: usize) -> bool {
+    pub fn advance_compared(&mut self, max: usize) -> bool {
         if self.beside.is_none() {
             return true;
         }
         let now = self.now();
-        self.turn();
+        self.swap_compared();
         let is_there = self.now() == now || self.seek_within(now, u64::MAX, max);
-        self.turn();
+        self.swap_compared();
         is_there
     }
 
     /// Repeats this run's last action in the run beside it, at the same moment. An action that is impossible
-    /// there is left out, and [`History::left_out`](crate::History::left_out) lists it.
+    /// there is left out, and [`History::skipped_actions`](crate::History::left_out) lists it.
     ///
     /// # Errors
     /// There are too many branches; then nothing changed.
-    pub fn act_beside(&mut self) -> Result<(), NotActed> {
-        let done = self.run.acts_done();
-        let timed = done.checked_sub(1).and_then(|last| self.branch().script().acts.get(last));
+    pub fn repeat_in_compared(&mut self) -> Result<(), ActionError> {
+        let done = self.run.actions_done();
+        let timed = done.checked_sub(1).and_then(|last| self.branch().script().actions.get(last));
         let (Some(timed), true) = (timed.cloned(), self.beside.is_some()) else { return Ok(()) };
-        let keeps = !self.future_acts().is_empty();
-        self.turn();
+        let keeps = !self.future_actions().is_empty();
+        self.swap_compared();
         self.rewind_to((timed.at, timed.after));
-        let later = if keeps { self.future_acts().to_vec() } else { Vec::new() };
+        let later = if keeps { self.future_actions().to_vec() } else { Vec::new() };
         let is_step = self.world().settings().manual && self.now() < timed.at && later.is_empty();
-        let done = self.act_before(timed.act, is_step.then_some(timed.at), later);
-        self.turn();
+        let done = self.act_before(timed.action, is_step.then_some(timed.at), later);
+        self.swap_compared();
         done
     }
 
@@ -116,22 +116,22 @@ impl Timeline {
     ///
     /// # Errors
     /// There are too many branches; then nothing changed.
-    pub fn take_back_beside(&mut self, count: usize) -> Result<(), NotActed> {
+    pub fn undo_in_compared(&mut self, count: usize) -> Result<(), ActionError> {
         if self.beside.is_none() {
             return Ok(());
         }
-        let keeps = !self.future_acts().is_empty();
-        self.turn();
-        let left = self.run.acts_done().saturating_sub(count);
-        let later = if keeps { self.future_acts().to_vec() } else { Vec::new() };
-        let undone = match self.record_of_act(left) {
+        let keeps = !self.future_actions().is_empty();
+        self.swap_compared();
+        let left = self.run.actions_done().saturating_sub(count);
+        let later = if keeps { self.future_actions().to_vec() } else { Vec::new() };
+        let undone = match self.record_of_action(left) {
             Some(record) => {
                 self.seek_record(record - 1);
                 self.branch_off_before(later)
             }
             None => Ok(()),
         };
-        self.turn();
+        self.swap_compared();
         undone
     }
 
@@ -147,9 +147,11 @@ impl Timeline {
             let found = world.ended_from(0).chain(world.pending()).find(|it| it.id == id)?;
             Some(found.wish.clone())
         };
-        self.branch().script().acts.iter().take(self.run.acts_done()).filter(move |timed| {
-            let (Act::Caller(CallerAct::Retry(id, _) | CallerAct::Unwatch(id)), Some((_, other))) =
-                (&timed.act, self.beside())
+        self.branch().script().actions.iter().take(self.run.actions_done()).filter(move |timed| {
+            let (
+                Action::Caller(CallerAction::Retry(id, _) | CallerAction::Unwatch(id)),
+                Some((_, other)),
+            ) = (&timed.action, self.beside())
             else {
                 return false;
             };

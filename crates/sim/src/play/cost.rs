@@ -58,7 +58,7 @@ impl Trail {
     /// Follows a read to the leader that confirms it.
     fn follow(&mut self, record: &Record) {
         let Self::Read { id, asked, round } = self else { return };
-        let consequences = &record.followed;
+        let consequences = &record.consequences;
         let comes = consequences.request == Some(*id)
             || consequences.message.as_ref().is_some_and(|message| {
                 matches!(message.body, Body::ReadIndexRequest { id: other } if other == *id)
@@ -147,7 +147,7 @@ impl Timeline {
             }
             left = left.checked_sub(1)?;
             trail.follow(&record);
-            for flight in record.followed.sent.iter().filter(|it| it.id.as_copy().is_none()) {
+            for flight in record.consequences.sent.iter().filter(|it| it.id.as_copy().is_none()) {
                 let message = run.world().messages().find(|message| message.id == flight.id);
                 if let Some(entries) = message.and_then(|message| trail.takes(message)) {
                     spent.messages += 1;
@@ -156,7 +156,7 @@ impl Timeline {
                 }
             }
             spent.disk_writes += trail.written(run.world());
-            if record.followed.settled.iter().any(|(id, _)| *id == request.id) {
+            if record.consequences.settled.iter().any(|(id, _)| *id == request.id) {
                 return Some(spent);
             }
         }

@@ -6,7 +6,7 @@
 //!
 //! Invariant: the result does not depend on the slices in which the runs are played.
 
-use crate::act::Act;
+use crate::act::Action;
 use crate::act::action::WorldInput;
 use crate::act::event::Event;
 use crate::network::flight::MessageKind;
@@ -132,7 +132,7 @@ impl Difference {
         };
 
         if self.has_same_input() {
-            let is_own = |fired: &&Fired| !other.followed.rules.contains(fired);
+            let is_own = |fired: &&Fired| !other.consequences.rules.contains(fired);
             return record.decisions().filter(is_own).copied().collect();
         }
         let is_own = |fired: &&Fired| decisions(other).all(|made| made != decision(fired));
@@ -158,8 +158,8 @@ impl Difference {
             return None;
         }
 
-        let own = self.records[side].as_ref()?.followed.decisive;
-        let other = self.records[1 - side].as_ref()?.followed.decisive;
+        let own = self.records[side].as_ref()?.consequences.decisive;
+        let other = self.records[1 - side].as_ref()?.consequences.decisive;
         own.iter().find(|rule| !other.contains(*rule))
     }
 }
@@ -167,8 +167,8 @@ impl Difference {
 fn have_same_input(here: &Record, there: &Record) -> bool {
     here.time == there.time
         && here.input == there.input
-        && here.did == there.did
-        && here.followed.server == there.followed.server
+        && here.injected_fault == there.injected_fault
+        && here.consequences.server == there.consequences.server
 }
 
 /// True if the last steps of two worlds had the same result.
@@ -181,8 +181,8 @@ fn have_same_result([one, other]: [&World; 2]) -> bool {
     if have_same_rules && here.decisions().ne(there.decisions()) {
         return false;
     }
-    here.followed.decisive == there.followed.decisive
-        && here.followed.settled == there.followed.settled
+    here.consequences.decisive == there.consequences.decisive
+        && here.consequences.settled == there.consequences.settled
         && messages(here).eq(messages(there))
 }
 
@@ -193,18 +193,18 @@ fn differ_in_routine([one, other]: [&World; 2]) -> bool {
         return false;
     }
     decisions(one.record()).eq(decisions(other.record()))
-        && one.record().followed.settled == other.record().followed.settled
+        && one.record().consequences.settled == other.record().consequences.settled
 }
 
 /// The messages that a server sent, without the network's copies.
 fn messages(record: &Record) -> impl Iterator<Item = (MessageKind, NodeId)> {
-    let originals = record.followed.sent.iter().filter(|flight| flight.id.as_copy().is_none());
+    let originals = record.consequences.sent.iter().filter(|flight| flight.id.as_copy().is_none());
     originals.map(|flight| (flight.kind, flight.id.to))
 }
 
 /// True for the actions in which the scripts of compared runs may differ.
-fn is_intervention(act: &Act) -> bool {
-    matches!(act, Act::Setting(_) | Act::Edit(_))
+fn is_intervention(action: &Action) -> bool {
+    matches!(action, Action::Setting(_) | Action::Edit(_))
 }
 
 /// True if the clients or the property checks have had different results.
@@ -264,7 +264,11 @@ impl DivergenceSearch {
         if let Some((side, record)) = unmatched.into_iter().min_by_key(|(_, record)| record.time) {
             let mut records = [None, None];
             records[side] = Some(record.clone());
-            return Some(Difference { at: record.time, server: record.followed.server?, records });
+            return Some(Difference {
+                at: record.time,
+                server: record.consequences.server?,
+                records,
+            });
         }
 
         // All decisions are the same, so the timing itself has made the difference.
@@ -274,8 +278,8 @@ impl DivergenceSearch {
         }
         let records = records.each_ref().map(|record| record.as_deref().cloned());
         let first = records.iter().flatten().min_by_key(|record| record.time)?;
-        let receiver = first.followed.message.as_ref().map(|message| message.to);
-        let server = first.followed.server.or(first.input.server()).or(receiver)?;
+        let receiver = first.consequences.message.as_ref().map(|message| message.to);
+        let server = first.consequences.server.or(first.input.server()).or(receiver)?;
         Some(Difference { at: first.time, server, records })
     }
 
@@ -305,7 +309,7 @@ impl DivergenceSearch {
         let worlds = self.runs.each_ref().map(Run::world);
         let [here, there] = worlds.map(World::record);
         if has_record == [true, true] && have_same_input(here, there) {
-            let Some(server) = here.followed.server else { return true };
+            let Some(server) = here.consequences.server else { return true };
             if have_same_result(worlds) {
                 return true;
             }
@@ -346,7 +350,7 @@ impl DivergenceSearch {
     }
 
     fn add_record(&mut self, scripts: [&Script; 2], side: usize, record: Record) {
-        let server = record.followed.server.filter(|server| !self.parted.contains(*server));
+        let server = record.consequences.server.filter(|server| !self.parted.contains(*server));
         if decisions(&record).next().is_none() {
             return;
         }
@@ -409,7 +413,7 @@ impl DivergenceSearch {
             let now = self.runs[1 - side].world().now();
             let mut oldest = self.made[side].iter().filter_map(VecDeque::front);
             if let Some(late) = oldest.find(|it| it.deadline < now)
-                && let Some(server) = late.record.followed.server
+                && let Some(server) = late.record.consequences.server
             {
                 self.diverge(server, side, late.record.clone(), None);
             }
@@ -420,7 +424,7 @@ impl DivergenceSearch {
 /// Plays a run's next record, and the interventions before it. False if there is none by that time.
 fn play_input(run: &mut Run, script: &Script, until: Time) -> bool {
     while let Some(record) = run.step(script, until) {
-        if !matches!(&record.input, WorldInput::Act(act) if is_intervention(act)) {
+        if !matches!(&record.input, WorldInput::Action(action) if is_intervention(action)) {
             return true;
         }
     }

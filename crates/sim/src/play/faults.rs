@@ -3,7 +3,7 @@
 //! The views match these lists in full, so a listed fault cannot be missing from any. The safety
 //! checks use none of them.
 
-use crate::act::{Act, ClockAct, DiskAct, LinkAct, ServerAct, SettingAct};
+use crate::act::{Action, ClockAction, DiskAction, LinkAction, ServerAction, SettingAction};
 use crate::cluster::state::Cluster;
 use crate::network::fault::{LinkFault, link_faults};
 use crate::play::world::World;
@@ -18,14 +18,14 @@ use raft::{NodeId, NodeSet};
 impl ServerFault {
     /// The action that ends it; none for damage that cannot be undone, and for a sync that must end by itself.
     #[must_use]
-    pub fn repair(self, server: NodeId) -> Option<Act> {
+    pub fn repair(self, server: NodeId) -> Option<Action> {
         match self {
-            Self::Down => Some(ServerAct::Restart(server).into()),
-            Self::Frozen => Some(ServerAct::Resume(server).into()),
+            Self::Down => Some(ServerAction::Restart(server).into()),
+            Self::Frozen => Some(ServerAction::Resume(server).into()),
             Self::SlowDisk | Self::StalledDisk | Self::FullDisk => {
-                Some(DiskAct::Becomes(server, DiskState::Fine).into())
+                Some(DiskAction::SetState(server, DiskState::Fine).into())
             }
-            Self::ClockRate(_) => Some(ClockAct::Rate(server, Clock::USUAL).into()),
+            Self::ClockRate(_) => Some(ClockAction::Rate(server, Clock::USUAL).into()),
             Self::Blocked
             | Self::CorruptDisk(_)
             | Self::TornWrite
@@ -107,19 +107,19 @@ impl NetworkFault {
 
     /// The actions that end it, and leave the other faults of the network as they are.
     #[must_use]
-    pub fn repair(self, world: &World) -> Vec<Act> {
+    pub fn repair(self, world: &World) -> Vec<Action> {
         let mut healed = Self::of(world);
         healed.retain(|fault| !matches!(fault, Self::Shared(..)));
         if healed == [self] {
-            return Vec::from([LinkAct::Heal().into()]);
+            return Vec::from([LinkAction::Heal().into()]);
         }
 
         match self {
             Self::Partition => end_partition(world),
-            Self::Cuts(_) => Vec::from([LinkAct::Mend(LinkSelector::ALL).into()]),
+            Self::Cuts(_) => Vec::from([LinkAction::Mend(LinkSelector::ALL).into()]),
             Self::LinkSettings => reset_links(world),
             Self::Shared(setting, _) => {
-                Vec::from([SettingAct::Set((setting, setting.usual(world.settings()))).into()])
+                Vec::from([SettingAction::Set((setting, setting.usual(world.settings()))).into()])
             }
         }
     }
@@ -132,36 +132,36 @@ fn common_ends_of_cuts(world: &World) -> NodeSet {
 }
 
 /// Only `heal` ends a partition. It resets all links too, so their cuts and settings follow it.
-fn end_partition(world: &World) -> Vec<Act> {
-    let mut acts = Vec::from([LinkAct::Heal().into()]);
+fn end_partition(world: &World) -> Vec<Action> {
+    let mut actions = Vec::from([LinkAction::Heal().into()]);
     let mut settings = Vec::new();
     for fault in LinkFault::all(world) {
         for links in fault.links(world) {
             match fault {
                 LinkFault::Partition => {}
-                LinkFault::Cut => acts.push(LinkAct::Cut(links).into()),
+                LinkFault::Cut => actions.push(LinkAction::Cut(links).into()),
                 LinkFault::Setting(setting, amount) => {
-                    settings.push(LinkAct::Turn(links, (setting, amount)).into())
+                    settings.push(LinkAction::Turn(links, (setting, amount)).into())
                 }
             }
         }
     }
 
-    acts.append(&mut settings);
-    acts
+    actions.append(&mut settings);
+    actions
 }
 
-fn reset_links(world: &World) -> Vec<Act> {
-    let mut acts = Vec::new();
+fn reset_links(world: &World) -> Vec<Action> {
+    let mut actions = Vec::new();
     for fault in LinkFault::all(world) {
         let LinkFault::Setting(setting, _) = fault else { continue };
         let shared = setting.get(world.settings());
-        let act = LinkAct::Turn(LinkSelector::ALL, (setting, shared)).into();
-        if !acts.contains(&act) {
-            acts.push(act);
+        let action = LinkAction::Turn(LinkSelector::ALL, (setting, shared)).into();
+        if !actions.contains(&action) {
+            actions.push(action);
         }
     }
-    acts
+    actions
 }
 
 fn all_links(world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {

@@ -5,7 +5,7 @@ use crate::cluster::capture::ServerStep;
 use crate::network::message::MessageId;
 use crate::play::branch::{Branch, BranchId};
 use crate::play::run::{Run, Script};
-use crate::play::timeline::{NotActed, Timeline};
+use crate::play::timeline::{ActionError, Timeline};
 use crate::play::world::World;
 use crate::time::Time;
 use alloc::vec::Vec;
@@ -45,7 +45,7 @@ fn take_steps(world: &mut World) -> Vec<ServerStep> {
 ///
 /// # Errors
 /// There are too many branches.
-pub fn add_branch(timeline: &mut Timeline, script: Script) -> Result<BranchId, NotActed> {
+pub fn add_branch(timeline: &mut Timeline, script: Script) -> Result<BranchId, ActionError> {
     timeline.add(Branch::new(script))
 }
 

@@ -3,7 +3,7 @@
 //!
 //! They are two identities that no server has, so every verb, link and text takes them as servers.
 
-use crate::act::{Act, Several, Value};
+use crate::act::{Action, OperandValue, Several};
 use crate::client::request::Target;
 use crate::network::message::MessageId;
 use crate::play::world::World;
@@ -54,22 +54,22 @@ impl World {
     }
 }
 
-impl Act {
+impl Action {
     /// True if it names a server by its role.
     #[must_use]
     pub fn names_role(&self) -> bool {
-        let (_, values) = self.apart();
+        let (_, values) = self.to_parts();
         values.iter().any(names_role)
     }
 
     /// The same action on the servers that have the roles now; nothing if it names none.
     pub(crate) fn resolve_roles(&self, world: &World) -> Option<Self> {
-        let (number, values) = self.apart();
+        let (number, values) = self.to_parts();
         if !values.iter().any(names_role) {
             return None;
         }
-        let values: Vec<Value> = values.iter().map(|value| named(value, world)).collect();
-        Self::numbered(number).and_then(|verb| Self::of(verb, &values))
+        let values: Vec<OperandValue> = values.iter().map(|value| named(value, world)).collect();
+        Self::verb_by_number(number).and_then(|verb| Self::of(verb, &values))
     }
 }
 
@@ -77,61 +77,68 @@ fn is_role(id: NodeId) -> bool {
     id == LEADER || id == FOLLOWER
 }
 
-fn names_role(value: &Value) -> bool {
+fn names_role(value: &OperandValue) -> bool {
     match value {
-        Value::Server(id) | Value::Target(Target::Server(id)) | Value::Several(Several::To(id)) => {
-            is_role(*id)
+        OperandValue::Server(id)
+        | OperandValue::Target(Target::Server(id))
+        | OperandValue::Several(Several::To(id)) => is_role(*id),
+        OperandValue::Message(id) => is_role(id.from) || is_role(id.to),
+        OperandValue::Groups(groups) => groups.iter().any(|group| group.iter().any(is_role)),
+        OperandValue::Ways(links) => {
+            links.from.is_some_and(is_role) || links.to.is_some_and(is_role)
         }
-        Value::Message(id) => is_role(id.from) || is_role(id.to),
-        Value::Groups(groups) => groups.iter().any(|group| group.iter().any(is_role)),
-        Value::Ways(links) => links.from.is_some_and(is_role) || links.to.is_some_and(is_role),
-        Value::Several(Several::Way(from, to, _)) => is_role(*from) || is_role(*to),
-        Value::Asks(_, values) => values.iter().any(names_role),
-        Value::Target(Target::Leader)
-        | Value::Several(Several::All | Several::Kind(_))
-        | Value::Text(_)
-        | Value::Setting(_)
-        | Value::Span(_)
-        | Value::Share(_)
-        | Value::Index(_)
-        | Value::Client(_)
-        | Value::Request(_)
-        | Value::Choice(_)
-        | Value::Choices(..) => false,
+        OperandValue::Several(Several::Way(from, to, _)) => is_role(*from) || is_role(*to),
+        OperandValue::Operation(_, values) => values.iter().any(names_role),
+        OperandValue::Target(Target::Leader)
+        | OperandValue::Several(Several::All | Several::Kind(_))
+        | OperandValue::Text(_)
+        | OperandValue::Setting(_)
+        | OperandValue::Span(_)
+        | OperandValue::Share(_)
+        | OperandValue::Index(_)
+        | OperandValue::Client(_)
+        | OperandValue::Request(_)
+        | OperandValue::Choice(_)
+        | OperandValue::Choices(..) => false,
     }
 }
 
-fn named(value: &Value, world: &World) -> Value {
+fn named(value: &OperandValue, world: &World) -> OperandValue {
     match value {
-        Value::Server(id) => Value::Server(world.named(*id)),
-        Value::Target(Target::Server(id)) => Value::Target(Target::Server(world.named(*id))),
-        Value::Several(Several::To(id)) => Value::Several(Several::To(world.named(*id))),
-        Value::Several(Several::Way(from, to, kind)) => {
-            Value::Several(Several::Way(world.named(*from), world.named(*to), *kind))
+        OperandValue::Server(id) => OperandValue::Server(world.named(*id)),
+        OperandValue::Target(Target::Server(id)) => {
+            OperandValue::Target(Target::Server(world.named(*id)))
         }
-        Value::Message(id) => {
+        OperandValue::Several(Several::To(id)) => {
+            OperandValue::Several(Several::To(world.named(*id)))
+        }
+        OperandValue::Several(Several::Way(from, to, kind)) => {
+            OperandValue::Several(Several::Way(world.named(*from), world.named(*to), *kind))
+        }
+        OperandValue::Message(id) => {
             let (from, to) = (world.named(id.from), world.named(id.to));
-            Value::Message(MessageId { from, to, ..*id })
+            OperandValue::Message(MessageId { from, to, ..*id })
         }
-        Value::Ways(links) => {
+        OperandValue::Ways(links) => {
             let end = |id: Option<NodeId>| id.map(|id| world.named(id));
-            Value::Ways(LinkSelector { from: end(links.from), to: end(links.to), ..*links })
+            OperandValue::Ways(LinkSelector { from: end(links.from), to: end(links.to), ..*links })
         }
-        Value::Groups(groups) => Value::Groups(grouped(groups, world)),
-        Value::Asks(number, values) => {
-            Value::Asks(*number, values.iter().map(|value| named(value, world)).collect())
-        }
-        Value::Target(Target::Leader)
-        | Value::Several(Several::All | Several::Kind(_))
-        | Value::Text(_)
-        | Value::Setting(_)
-        | Value::Span(_)
-        | Value::Share(_)
-        | Value::Index(_)
-        | Value::Client(_)
-        | Value::Request(_)
-        | Value::Choice(_)
-        | Value::Choices(..) => value.clone(),
+        OperandValue::Groups(groups) => OperandValue::Groups(grouped(groups, world)),
+        OperandValue::Operation(number, values) => OperandValue::Operation(
+            *number,
+            values.iter().map(|value| named(value, world)).collect(),
+        ),
+        OperandValue::Target(Target::Leader)
+        | OperandValue::Several(Several::All | Several::Kind(_))
+        | OperandValue::Text(_)
+        | OperandValue::Setting(_)
+        | OperandValue::Span(_)
+        | OperandValue::Share(_)
+        | OperandValue::Index(_)
+        | OperandValue::Client(_)
+        | OperandValue::Request(_)
+        | OperandValue::Choice(_)
+        | OperandValue::Choices(..) => value.clone(),
     }
 }
 
@@ -149,7 +156,7 @@ fn grouped(groups: &[NodeSet], world: &World) -> Vec<NodeSet> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::act::{LinkAct, ServerAct};
+    use crate::act::{LinkAction, ServerAction};
     use crate::settings::values::Settings;
     use crate::time::Time;
 
@@ -165,16 +172,16 @@ mod tests {
     }
 
     #[test]
-    fn an_act_on_the_leader_is_the_act_on_the_server_that_leads() {
+    fn an_action_on_the_leader_is_the_action_on_the_server_that_leads() {
         let mut world = led();
         let leader = world.leader().expect("a leader");
         let mut other = world.clone();
-        world.step(ServerAct::Crash(LEADER));
-        other.step(ServerAct::Crash(leader));
+        world.step(ServerAction::Crash(LEADER));
+        other.step(ServerAction::Crash(leader));
         assert_eq!(world.digest(), other.digest());
         // Nobody leads now: that is refused, and changes nothing.
-        assert!(world.allows(&ServerAct::Crash(LEADER).into()).is_err());
-        assert!(world.step(ServerAct::Crash(LEADER)).refused.is_some());
+        assert!(world.allows(&ServerAction::Crash(LEADER).into()).is_err());
+        assert!(world.step(ServerAction::Crash(LEADER)).refused.is_some());
     }
 
     #[test]
@@ -182,7 +189,7 @@ mod tests {
         let mut world = led();
         let leader = world.leader().expect("a leader");
         let alone: NodeSet = [LEADER].into_iter().collect();
-        world.step(LinkAct::Partition(alloc::vec![alone, world.all()]));
+        world.step(LinkAction::Partition(alloc::vec![alone, world.all()]));
         let expected: NodeSet = [leader].into_iter().collect();
         assert!(world.groups().contains(&expected), "{:?}", world.groups());
     }

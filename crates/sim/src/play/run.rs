@@ -1,6 +1,6 @@
 //! A script, and a run that plays it.
 
-use crate::act::Act;
+use crate::act::Action;
 use crate::play::world::World;
 use crate::records::record::Record;
 use crate::settings::values::Settings;
@@ -15,7 +15,7 @@ pub struct Script {
     /// Every draw follows from it.
     pub seed: u64,
     /// The actions, ordered by time.
-    pub acts: Vec<TimedAction>,
+    pub actions: Vec<TimedAction>,
 }
 
 impl Script {
@@ -23,7 +23,7 @@ impl Script {
     #[must_use]
     pub fn is_same_but_for_revision(&self, other: &Self) -> bool {
         let settings = Settings { revision: other.settings.revision, ..self.settings };
-        settings == other.settings && self.seed == other.seed && self.acts == other.acts
+        settings == other.settings && self.seed == other.seed && self.actions == other.actions
     }
 }
 
@@ -36,15 +36,16 @@ pub struct TimedAction {
     /// steps through them can act between two.
     pub after: u32,
     /// The action.
-    pub act: Act,
+    pub action: Action,
 }
 
 impl Script {
     /// Adds `cue` where its moment puts it, after those of the same moment.
     pub fn insert(&mut self, timed: TimedAction) {
-        let position =
-            self.acts.partition_point(|other| (other.at, other.after) <= (timed.at, timed.after));
-        self.acts.insert(position, timed);
+        let position = self
+            .actions
+            .partition_point(|other| (other.at, other.after) <= (timed.at, timed.after));
+        self.actions.insert(position, timed);
     }
 }
 
@@ -53,7 +54,7 @@ impl Script {
 pub struct Run {
     pub(super) world: World,
     /// The number of actions done so far.
-    done: usize,
+    actions_done: usize,
     /// The number of events that happened at exactly this microsecond.
     ties: u32,
 }
@@ -62,7 +63,7 @@ impl Run {
     /// The beginning.
     #[must_use]
     pub fn new(script: &Script) -> Self {
-        Self { world: World::new(script.settings, script.seed), done: 0, ties: 0 }
+        Self { world: World::new(script.settings, script.seed), actions_done: 0, ties: 0 }
     }
 
     /// The beginning, for a search. Every skipped rule then counts as decisive, which saves a copy of each step.
@@ -77,7 +78,7 @@ impl Run {
     /// Then the clock shows `until`, and there is no record.
     pub fn step(&mut self, script: &Script, until: Time) -> Option<&Record> {
         let own = self.world.next_at();
-        let timed = script.acts.get(self.done);
+        let timed = script.actions.get(self.actions_done);
         match timed.filter(|timed| own.is_none_or(|own| self.is_before(timed, own))) {
             Some(timed) => {
                 let at = timed.at.max(self.world.now());
@@ -85,8 +86,8 @@ impl Run {
                     return self.wait_until(until);
                 }
                 self.wait_until(at);
-                self.done += 1;
-                Some(self.world.step(timed.act.clone()))
+                self.actions_done += 1;
+                Some(self.world.step(timed.action.clone()))
             }
             None => match self.world.next().filter(|(at, _)| *at <= until) {
                 None => self.wait_until(until),
@@ -102,8 +103,8 @@ impl Run {
     /// Moves the clock to `time`, at most to the next event or action.
     pub(crate) fn wait(&mut self, script: &Script, time: Time) {
         let own = self.world.next_at().unwrap_or(Time::NEVER);
-        let act = script.acts.get(self.done).map_or(Time::NEVER, |timed| timed.at);
-        self.wait_until(time.min(own).min(act));
+        let action = script.actions.get(self.actions_done).map_or(Time::NEVER, |timed| timed.at);
+        self.wait_until(time.min(own).min(action));
     }
 
     /// True if `cue` comes before the world's next event at `own`.
@@ -139,7 +140,7 @@ impl Run {
 
     /// The number of actions done so far.
     #[must_use]
-    pub const fn acts_done(&self) -> usize {
-        self.done
+    pub const fn actions_done(&self) -> usize {
+        self.actions_done
     }
 }

@@ -1,6 +1,6 @@
 //! The values that a script gives its settings over time, and the same script with other values.
 
-use crate::act::{Act, SettingAct};
+use crate::act::{Action, SettingAction};
 use crate::play::run::{Script, TimedAction};
 use crate::settings::setting::{Amount, Setting};
 use crate::settings::values::Settings;
@@ -12,8 +12,8 @@ use raft::RuleSet;
 pub type Schedule = Vec<(Time, Amount)>;
 
 /// The setting that an action changes, with its new value.
-fn assignment(act: &Act) -> Option<(&'static Setting, Amount)> {
-    let Act::Setting(SettingAct::Set(assignment)) = act else { return None };
+fn assignment(action: &Action) -> Option<(&'static Setting, Amount)> {
+    let Action::Setting(SettingAction::Set(assignment)) = action else { return None };
     Some(*assignment)
 }
 
@@ -33,12 +33,14 @@ impl Script {
     /// The settings after all actions up to this time.
     #[must_use]
     pub fn settings_at(&self, time: Time) -> Settings {
-        self.settings_after(self.acts.partition_point(|timed| timed.at <= time))
+        self.settings_after(self.actions.partition_point(|timed| timed.at <= time))
     }
 
     fn settings_after(&self, count: usize) -> Settings {
         let mut settings = self.settings;
-        for (setting, amount) in self.acts[..count].iter().filter_map(|it| assignment(&it.act)) {
+        for (setting, amount) in
+            self.actions[..count].iter().filter_map(|it| assignment(&it.action))
+        {
             setting.set(&mut settings, amount);
         }
         settings
@@ -48,8 +50,8 @@ impl Script {
     #[must_use]
     pub fn schedule(&self, setting: &Setting, from: Time) -> Schedule {
         let mut schedule = alloc::vec![(from, setting.get(&self.settings_at(from)))];
-        for timed in self.acts.iter().filter(|timed| timed.at > from) {
-            if let Some((changed, amount)) = assignment(&timed.act)
+        for timed in self.actions.iter().filter(|timed| timed.at > from) {
+            if let Some((changed, amount)) = assignment(&timed.action)
                 && changed == setting
             {
                 schedule.pop_if(|(time, _)| *time == timed.at);
@@ -61,17 +63,17 @@ impl Script {
     }
 
     /// The number of actions before the beginning of a microsecond; none for the start.
-    fn acts_before(&self, from: Option<Time>) -> usize {
-        from.map_or(0, |from| self.acts.partition_point(|timed| timed.at < from))
+    fn actions_before(&self, from: Option<Time>) -> usize {
+        from.map_or(0, |from| self.actions.partition_point(|timed| timed.at < from))
     }
 
     /// The rules that are off at any time from the beginning of a microsecond, or else from the start.
     #[must_use]
     pub fn disabled_rules(&self, from: Option<Time>) -> RuleSet {
-        let first = self.acts_before(from);
+        let first = self.actions_before(from);
         let mut disabled = self.settings_after(first).raft.off;
-        for timed in &self.acts[first..] {
-            if let Some((_, Amount::Rules(off))) = assignment(&timed.act) {
+        for timed in &self.actions[first..] {
+            if let Some((_, Amount::Rules(off))) = assignment(&timed.action) {
                 disabled = disabled.union(off);
             }
         }
@@ -83,9 +85,9 @@ impl Script {
     #[must_use]
     pub fn with_settings(&self, values: &[(&'static Setting, Amount)], from: Option<Time>) -> Self {
         let disabled = self.disabled_rules(from);
-        let first = self.acts_before(from);
+        let first = self.actions_before(from);
         let mut settings = self.settings_after(first);
-        let mut script = Self { acts: self.acts[..first].to_vec(), ..*self };
+        let mut script = Self { actions: self.actions[..first].to_vec(), ..*self };
         for &(setting, value) in values {
             let old = setting.get(&settings);
             let new = replacement(old, value, disabled);
@@ -95,16 +97,16 @@ impl Script {
 
             setting.set(&mut settings, new);
             if let Some(at) = from {
-                let act = SettingAct::Set((setting, new)).into();
-                script.acts.push(TimedAction { at, after: 0, act });
+                let action = SettingAction::Set((setting, new)).into();
+                script.actions.push(TimedAction { at, after: 0, action });
             } else {
                 setting.set(&mut script.settings, new);
             }
         }
 
-        for timed in &self.acts[first..] {
+        for timed in &self.actions[first..] {
             let mut timed = timed.clone();
-            if let Some((setting, old)) = assignment(&timed.act)
+            if let Some((setting, old)) = assignment(&timed.action)
                 && let Some((_, value)) = values.iter().find(|(other, _)| *other == setting)
             {
                 let new = replacement(old, *value, disabled);
@@ -112,9 +114,9 @@ impl Script {
                     continue;
                 }
                 setting.set(&mut settings, new);
-                timed.act = SettingAct::Set((setting, new)).into();
+                timed.action = SettingAction::Set((setting, new)).into();
             }
-            script.acts.push(timed);
+            script.actions.push(timed);
         }
         script
     }

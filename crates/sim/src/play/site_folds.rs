@@ -1,8 +1,8 @@
 //! The actions on whole sites in a script, for its text, its story, its timeline and its warnings.
 
 use super::run::Script;
-use crate::act::Act;
-use crate::act::site::{SiteAct, SiteFold};
+use crate::act::Action;
+use crate::act::site::{SiteAction, SiteFold};
 use alloc::vec::Vec;
 use core::ops::Range;
 
@@ -16,9 +16,9 @@ pub fn site_folds(script: &Script, positions: Range<usize>) -> Vec<(usize, SiteF
 
     let mut servers = script.settings.all();
     let mut next = positions.start;
-    let acts = &script.acts[..positions.end.min(script.acts.len())];
-    for (position, timed) in acts.iter().enumerate() {
-        if let Some(id) = timed.act.joins() {
+    let actions = &script.actions[..positions.end.min(script.actions.len())];
+    for (position, timed) in actions.iter().enumerate() {
+        if let Some(id) = timed.action.joining_server() {
             servers.insert(id);
         }
         if position < next {
@@ -27,10 +27,11 @@ pub fn site_folds(script: &Script, positions: Range<usize>) -> Vec<(usize, SiteF
 
         // No site has more pairs of servers with the others.
         const MAX_PARTS: usize = 160;
-        let moment =
-            acts[position..].iter().take_while(|it| (it.at, it.after) == (timed.at, timed.after));
-        let moment: Vec<&Act> = moment.take(MAX_PARTS).map(|it| &it.act).collect();
-        if let Some(fold) = SiteAct::fold(&moment, &script.settings.sites.among(servers)) {
+        let moment = actions[position..]
+            .iter()
+            .take_while(|it| (it.at, it.after) == (timed.at, timed.after));
+        let moment: Vec<&Action> = moment.take(MAX_PARTS).map(|it| &it.action).collect();
+        if let Some(fold) = SiteAction::fold(&moment, &script.settings.sites.among(servers)) {
             next = position + fold.count;
             folds.push((position, fold));
         }

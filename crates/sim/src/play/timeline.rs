@@ -31,7 +31,7 @@ pub struct Timeline {
 
 /// The reason why an action was not accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NotActed {
+pub enum ActionError {
     /// The world does not allow it now.
     Refused(Refusal),
     /// The timeline has [`Timeline::MAX_BRANCHES`] branches already.
@@ -92,7 +92,7 @@ impl Timeline {
         while self.record() < last_record.min(budget) && self.advance(end).is_some() {
             let branch = &mut self.branches[self.current.0];
             if let Some((parent_id, shared)) = parent
-                && self.run.acts_done() > shared
+                && self.run.actions_done() > shared
                 && branch.parent.is_none()
             {
                 let record = self.run.world().record();
@@ -109,7 +109,7 @@ impl Timeline {
 
         // A branch may not have played its first own action yet.
         if let Some((parent_id, shared)) = parent
-            && saved.script.acts.len() > shared
+            && saved.script.actions.len() > shared
             && branch.parent.is_none()
         {
             branch.parent = Some((parent_id, branch.end, branch.last_record));
@@ -157,7 +157,7 @@ impl Timeline {
             && let Some(record) = self.advance(time)
         {
             played += 1;
-            if !record.followed.violations.is_empty() {
+            if !record.consequences.violations.is_empty() {
                 break;
             }
         }
@@ -317,13 +317,14 @@ impl Timeline {
     /// True if an event or an action at the current time is still to come, so that the time alone names a later moment.
     #[must_use]
     pub fn has_due_step(&self) -> bool {
-        let is_action_due = self.future_acts().first().is_some_and(|timed| timed.at <= self.now());
+        let is_action_due =
+            self.future_actions().first().is_some_and(|timed| timed.at <= self.now());
         is_action_due || self.world().next_at().is_some_and(|time| time <= self.now())
     }
 
     /// The number of the script's actions that are done.
-    pub const fn acts_done(&self) -> usize {
-        self.run.acts_done()
+    pub const fn actions_done(&self) -> usize {
+        self.run.actions_done()
     }
 
     /// The last notable records up to this moment, the newest last. Older lost messages are left out first.

@@ -32,16 +32,17 @@ impl WorkingLeader {
     pub fn update(&mut self, world: &World) {
         let record = world.record();
         let old_configuration = self.configuration;
-        if let Some(server) = record.followed.server.and_then(|id| world.server(id))
+        if let Some(server) = record.consequences.server.and_then(|id| world.server(id))
             && server.standing() == RoleKind::Leader
         {
             self.configuration = server.node().configuration().1;
         }
 
         // Most records are heartbeats, which change nothing of this.
-        let is_action = matches!(record.input, WorldInput::Act(_)) || record.did.is_some();
-        let changes_server = record.followed.change.is_some()
-            || record.followed.fault.is_some()
+        let is_action =
+            matches!(record.input, WorldInput::Action(_)) || record.injected_fault.is_some();
+        let changes_server = record.consequences.change.is_some()
+            || record.consequences.fault.is_some()
             || world.cluster.blocking_changed_in == Some(record.number);
         if is_action || changes_server || self.configuration != old_configuration {
             self.current = find(world);

@@ -2,7 +2,7 @@
 //!
 //! Invariant: apart from the clock, only [`World::step`] changes it, and every step adds one record to the digest.
 
-use crate::act::Act;
+use crate::act::Action;
 use crate::act::action::WorldInput;
 use crate::act::event::Event;
 use crate::check::violation::Violation;
@@ -56,13 +56,13 @@ impl World {
     #[must_use]
     pub fn new(settings: Settings, seed: u64) -> Self {
         let mut record = Record::empty();
-        let mut cluster = Cluster::new(settings, seed, &mut record.followed);
+        let mut cluster = Cluster::new(settings, seed, &mut record.consequences);
         let violations = if settings.start.is_empty() { Vec::new() } else { cluster.check_start() };
 
         // The initial state's servers that are down stop without a record.
         if settings.own.is_none() {
             for id in settings.start.down().intersection(settings.all()).iter() {
-                let crash = Act::from(crate::act::ServerAct::Crash(id));
+                let crash = Action::from(crate::act::ServerAction::Crash(id));
                 let result = crash.perform(&mut cluster, &mut Consequences::default());
                 debug_assert!(result.is_ok(), "{id} has just started");
             }
@@ -86,25 +86,28 @@ impl World {
     }
 
     /// Performs `action` now, and returns its record. An impossible action changes nothing but the
-    /// record. An action is an [`Act`] of the user or a script, or an [`Event`] that the simulation has scheduled.
+    /// record. An action is an [`Action`] of the user or a script, or an [`Event`] that the simulation has scheduled.
     pub fn step(&mut self, input: impl Into<WorldInput>) -> &Record {
         let input = match input.into() {
-            WorldInput::Act(act) => WorldInput::Act(self.resolve(&act).unwrap_or(act)),
+            WorldInput::Action(action) => {
+                WorldInput::Action(self.resolve(&action).unwrap_or(action))
+            }
             event @ WorldInput::Event(_) => event,
         };
 
         self.record.begin(self.cluster.now, input);
-        let Record { number, input, refused, did, followed: consequences, .. } = &mut self.record;
+        let Record { number, input, refused, injected_fault: did, consequences, .. } =
+            &mut self.record;
         self.cluster.record_number = *number;
         self.cluster.checks.unhashed = 0;
 
         let result = match input {
             WorldInput::Event(event) => event.perform(&mut self.cluster, did, consequences),
-            WorldInput::Act(act) => {
+            WorldInput::Action(action) => {
                 // Only an action ends a departure, so each is seen here or is still present.
                 self.departures = self.departures.with_present(&self.cluster);
-                let result = act.allows(&self.cluster);
-                let result = result.and_then(|()| act.perform(&mut self.cluster, consequences));
+                let result = action.allows(&self.cluster);
+                let result = result.and_then(|()| action.perform(&mut self.cluster, consequences));
                 self.cluster.leader_watch.restart(self.cluster.now);
                 self.cluster.check_action(consequences);
                 result
@@ -117,7 +120,7 @@ impl World {
 
         self.count_rules();
         self.digest.record(&self.record, self.cluster.checks.unhashed);
-        if !self.record.followed.violations.is_empty() {
+        if !self.record.consequences.violations.is_empty() {
             self.list_violations();
         }
 
@@ -130,7 +133,7 @@ impl World {
     /// Adds the violations of the current record to the list. The digest has counted them, with their repetitions.
     fn list_violations(&mut self) {
         let number = self.record.number;
-        let violations = &mut self.record.followed.violations;
+        let violations = &mut self.record.consequences.violations;
         self.cluster.checks.end_record(violations);
         self.cluster.checks.remove_repeated_votes(violations);
 
@@ -142,10 +145,10 @@ impl World {
 
     /// Asserts the invariants of each server that the last record can have changed.
     fn assert_invariants(&self) {
-        let is_action =
-            matches!(self.record.input, WorldInput::Act(_)) || self.record.did.is_some();
+        let is_action = matches!(self.record.input, WorldInput::Action(_))
+            || self.record.injected_fault.is_some();
         for server in self.servers() {
-            if is_action || self.record.followed.server == Some(server.node.id()) {
+            if is_action || self.record.consequences.server == Some(server.node.id()) {
                 self.cluster.assert_invariants(server);
             }
         }
@@ -153,7 +156,7 @@ impl World {
 
     /// Counts the rules of the current record.
     fn count_rules(&mut self) {
-        let Record { number, time, followed: consequences, .. } = &self.record;
+        let Record { number, time, consequences, .. } = &self.record;
         let Consequences { server, rules, decisive, cancelled, .. } = consequences;
         let last = (*number, *time, *server);
 
@@ -187,17 +190,17 @@ impl World {
     ///
     /// A placeholder that matches nothing stays, and the action's guard then refuses it. A client's
     /// `Target::Leader` is no placeholder: the client looks for the leader when it sends.
-    fn resolve(&self, act: &Act) -> Option<Act> {
-        let with_server_ids = act.resolve_roles(self);
-        let act = with_server_ids.as_ref().unwrap_or(act);
+    fn resolve(&self, action: &Action) -> Option<Action> {
+        let with_server_ids = action.resolve_roles(self);
+        let action = with_server_ids.as_ref().unwrap_or(action);
 
         // An edit may omit the message's number in any mode, other actions only in manual mode.
-        let with_message_id = if let Act::Edit(edit) = *act {
-            self.cluster.edit_of_oldest(edit).map(Act::Edit)
+        let with_message_id = if let Action::Edit(edit) = *action {
+            self.cluster.edit_of_oldest(edit).map(Action::Edit)
         } else if self.settings().manual
-            && let Act::Message(message_act) = act
+            && let Action::Message(message_action) = action
         {
-            message_act.on_oldest(&self.cluster).map(Act::from)
+            message_action.on_oldest(&self.cluster).map(Action::from)
         } else {
             None
         };
@@ -225,7 +228,7 @@ impl World {
             Next::Alarm(server, Alarm::Sync) => Event::Sync(server),
             Next::Alarm(server, Alarm::Batch) => Event::Batch(server),
             Next::RandomFault => Event::Trouble,
-            Next::ClientTimeout => Event::Patience(self.cluster.sessions.next_timeout()?.1),
+            Next::ClientTimeout => Event::ClientTimeout(self.cluster.sessions.next_timeout()?.1),
         };
         Some((at, event))
     }
@@ -247,8 +250,8 @@ impl World {
     ///
     /// # Errors
     /// The reason, if not.
-    pub fn allows(&self, act: &Act) -> Result<(), Refusal> {
-        self.resolve(act).as_ref().unwrap_or(act).allows(&self.cluster)
+    pub fn allows(&self, action: &Action) -> Result<(), Refusal> {
+        self.resolve(action).as_ref().unwrap_or(action).allows(&self.cluster)
     }
 
     /// The current time.

@@ -30,7 +30,7 @@ impl Digest {
     /// the fate of sent messages, and the answers to clients. `unhashed` of its violations do not count.
     pub(crate) fn record(&mut self, record: &Record, unhashed: usize) {
         let mut sink = |word| self.word(word);
-        let consequences = &record.followed;
+        let consequences = &record.consequences;
         let refused = u64::from(record.refused.is_some());
         sink(record.time.0 << 1 | refused);
         let violations = consequences.violations.iter().filter(|it| it.property.is_hashed());
@@ -43,8 +43,8 @@ impl Digest {
         ];
         sink(counts.iter().fold(0, |counts, count| counts << 12 ^ *count as u64));
         record.input.words(&mut sink);
-        if let Some(act) = &record.did {
-            act.words(&mut sink);
+        if let Some(action) = &record.injected_fault {
+            action.words(&mut sink);
         }
         if let Some(message) = &consequences.message {
             message.words(&mut sink);

@@ -38,11 +38,11 @@ impl CheckResult {
 impl Check {
     /// The check that a follower made in this record. A request of an older term does not get that far.
     pub(crate) fn of(record: &Record) -> Option<Self> {
-        let message = record.followed.message.as_ref()?;
+        let message = record.consequences.message.as_ref()?;
         let Body::AppendEntriesRequest { previous, .. } = message.body else { return None };
 
         let mut accepted = CheckResult::Matches;
-        for fired in &record.followed.rules {
+        for fired in &record.consequences.rules {
             if *fired == (Fired::SkipsDisabledRule { rule: Rule::RejectsEntries }) {
                 accepted = CheckResult::Skipped;
             }

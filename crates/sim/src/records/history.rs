@@ -1,6 +1,6 @@
 //! The history of a run, small enough to keep whole.
 
-use crate::act::Act;
+use crate::act::Action;
 use crate::act::action::WorldInput;
 use crate::act::event::Event;
 use crate::cluster::consequences::Rerouted;
@@ -34,13 +34,13 @@ pub struct Lead {
 
 /// An action of the script that was impossible when its time came.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LeftOut {
+pub struct SkippedAction {
     /// The record.
     pub record: u64,
     /// The time.
     pub time: Time,
     /// The action.
-    pub act: Act,
+    pub action: Action,
     /// The reason.
     pub refusal: Refusal,
 }
@@ -71,7 +71,7 @@ pub struct History {
     longest: Span,
     /// The completed disk syncs, with their records.
     syncs: VecDeque<(Time, u64)>,
-    left_out: Vec<LeftOut>,
+    skipped_actions: Vec<SkippedAction>,
     /// The edits, with their old values.
     pub(crate) edits: Vec<PastEdit>,
     /// The actions in manual mode, each with its time and its record.
@@ -127,18 +127,18 @@ impl History {
             return;
         }
         self.through = record.number;
-        if let Some(change) = record.followed.change
+        if let Some(change) = record.consequences.change
             && self.changes.len() < Self::MAX_CHANGES
         {
             self.add(change);
         }
-        for id in &record.followed.cut_off {
+        for id in &record.consequences.cut_off {
             self.reroute(Rerouted { id: *id, ends_at: record.time, arrives: false });
         }
-        for rerouted in &record.followed.rerouted {
+        for rerouted in &record.consequences.rerouted {
             self.reroute(*rerouted);
         }
-        for flight in &record.followed.sent {
+        for flight in &record.consequences.sent {
             self.longest = self.longest.max(flight.length());
             self.flights.push_back(*flight);
         }
@@ -175,7 +175,7 @@ impl History {
         if record.number <= self.through {
             return;
         }
-        if was_manual && matches!(record.input, WorldInput::Act(_)) {
+        if was_manual && matches!(record.input, WorldInput::Action(_)) {
             self.steps.push((record.time, record.number));
         }
         self.add_record(record);
@@ -242,7 +242,8 @@ impl History {
     fn add_marker(&mut self, marker: Marker) {
         let is_step = || self.steps.binary_search_by_key(&marker.record, |it| it.1).is_ok();
         // In manual mode a delivery or a timeout is what would have happened anyway.
-        let is_routine = matches!(&marker.mark, Mark::Act(act) if is_routine(act)) && is_step();
+        let is_routine =
+            matches!(&marker.mark, Mark::Act(action) if is_routine(action)) && is_step();
         let kind = if is_routine { MarkKind::Request } else { marker.mark.kind() };
         let position = self.markers.len() as u32;
         self.of_kind[kind as usize].push(position);
@@ -266,13 +267,13 @@ impl History {
     }
 
     fn note_refusal(&mut self, record: &Record) {
-        if let (WorldInput::Act(act), Some(refusal)) = (&record.input, record.refused)
-            && self.left_out.len() < Self::MAX_CHANGES
+        if let (WorldInput::Action(action), Some(refusal)) = (&record.input, record.refused)
+            && self.skipped_actions.len() < Self::MAX_CHANGES
         {
             let number = record.number;
             let time = record.time;
-            let act = act.clone();
-            self.left_out.push(LeftOut { record: number, time, act, refusal });
+            let action = action.clone();
+            self.skipped_actions.push(SkippedAction { record: number, time, action, refusal });
         }
     }
 
@@ -323,8 +324,8 @@ impl History {
         for marker in markers {
             past.add_marker(marker.clone());
         }
-        let left_out = self.left_out.iter().take_while(|left_out| left_out.record <= record);
-        past.left_out = left_out.cloned().collect();
+        let left_out = self.skipped_actions.iter().take_while(|left_out| left_out.record <= record);
+        past.skipped_actions = left_out.cloned().collect();
         past.flights.retain(|flight| flight.record <= record);
         past.syncs.retain(|(_, at)| *at <= record);
         past.plan(on_their_way, is_manual);
@@ -421,8 +422,8 @@ impl History {
 
     /// The actions of the script that were impossible when their time came, in order.
     #[must_use]
-    pub fn left_out(&self) -> &[LeftOut] {
-        &self.left_out
+    pub fn skipped_actions(&self) -> &[SkippedAction] {
+        &self.skipped_actions
     }
 
     /// Everything worth a mark, in order.

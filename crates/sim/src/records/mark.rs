@@ -1,6 +1,6 @@
 //! Marks on the timeline.
 
-use crate::act::{Act, MessageAct, ServerAct, SettingAct};
+use crate::act::{Action, MessageAction, ServerAction, SettingAction};
 use crate::check::violation::Property;
 use crate::settings::setting::Section;
 use crate::time::Time;
@@ -21,9 +21,9 @@ pub struct Marker {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Mark {
     /// The user did this.
-    Act(Act),
+    Act(Action),
     /// A random fault.
-    Trouble(Act),
+    Trouble(Action),
     /// A server won an election.
     Election(NodeId, Term),
     /// A leader committed entries.
@@ -53,11 +53,11 @@ impl MarkKind {
 
     /// The kind of mark that an action leaves.
     #[must_use]
-    pub const fn of(act: &Act) -> Self {
-        match act {
-            Act::Client(_) | Act::Caller(_) | Act::Member(_) => Self::Request,
+    pub const fn of(action: &Action) -> Self {
+        match action {
+            Action::Client(_) | Action::Caller(_) | Action::Member(_) => Self::Request,
             // Changes of the configuration come from the operator.
-            Act::Setting(SettingAct::Set((setting, _)))
+            Action::Setting(SettingAction::Set((setting, _)))
                 if !matches!(
                     setting.section,
                     Section::Network | Section::Disk | Section::Rules
@@ -65,15 +65,15 @@ impl MarkKind {
             {
                 Self::Request
             }
-            Act::Server(_)
-            | Act::Message(_)
-            | Act::Link(_)
-            | Act::Disk(_)
-            | Act::Clock(_)
-            | Act::Trouble(_)
-            | Act::Recovery(_)
-            | Act::Edit(_)
-            | Act::Setting(_) => Self::Fault,
+            Action::Server(_)
+            | Action::Message(_)
+            | Action::Link(_)
+            | Action::Disk(_)
+            | Action::Clock(_)
+            | Action::Trouble(_)
+            | Action::Recovery(_)
+            | Action::Edit(_)
+            | Action::Setting(_) => Self::Fault,
         }
     }
 }
@@ -83,7 +83,7 @@ impl Mark {
     #[must_use]
     pub const fn kind(&self) -> MarkKind {
         match self {
-            Self::Act(act) | Self::Trouble(act) => MarkKind::of(act),
+            Self::Act(action) | Self::Trouble(action) => MarkKind::of(action),
             Self::Election(..) => MarkKind::Election,
             Self::Commit(_) => MarkKind::Commit,
             Self::Violation(_) => MarkKind::Violation,
@@ -93,10 +93,10 @@ impl Mark {
 
 /// True if the action is a delivery or a timeout, which in manual mode is no fault.
 #[must_use]
-pub const fn is_routine(act: &Act) -> bool {
+pub const fn is_routine(action: &Action) -> bool {
     matches!(
-        act,
-        Act::Message(MessageAct::Deliver(_) | MessageAct::DeliverAll(_))
-            | Act::Server(ServerAct::ElectionTimeout(_) | ServerAct::HeartbeatTimeout(_))
+        action,
+        Action::Message(MessageAction::Deliver(_) | MessageAction::DeliverAll(_))
+            | Action::Server(ServerAction::ElectionTimeout(_) | ServerAction::HeartbeatTimeout(_))
     )
 }

@@ -2,7 +2,7 @@
 
 use crate::act::action::WorldInput;
 use crate::act::event::Event;
-use crate::act::{Act, LinkAct, MessageAct, ServerAct};
+use crate::act::{Action, LinkAction, MessageAction, ServerAction};
 use crate::cluster::consequences::{Caveat, Consequences};
 use crate::cluster::refusal::Refusal;
 use crate::network::flight::MessageKind;
@@ -23,9 +23,9 @@ pub struct Record {
     /// The reason why the action could not be done, if it could not.
     pub refused: Option<Refusal>,
     /// The random fault that happened in this record.
-    pub did: Option<Act>,
+    pub injected_fault: Option<Action>,
     /// The consequences.
-    pub followed: Consequences,
+    pub consequences: Consequences,
 }
 
 impl Record {
@@ -33,10 +33,10 @@ impl Record {
         Self {
             number: 0,
             time: Time::ZERO,
-            input: LinkAct::Heal().into(),
+            input: LinkAction::Heal().into(),
             refused: None,
-            did: None,
-            followed: Consequences::default(),
+            injected_fault: None,
+            consequences: Consequences::default(),
         }
     }
 
@@ -46,16 +46,16 @@ impl Record {
         self.time = time;
         self.input = input;
         self.refused = None;
-        self.did = None;
-        self.followed.clear();
+        self.injected_fault = None;
+        self.consequences.clear();
     }
 
     /// The action of the user, if it could be done.
     #[must_use]
-    pub const fn act(&self) -> Option<&Act> {
+    pub const fn action(&self) -> Option<&Action> {
         match (&self.input, &self.refused) {
-            (WorldInput::Act(act), None) => Some(act),
-            (WorldInput::Act(_), Some(_)) | (WorldInput::Event(_), _) => None,
+            (WorldInput::Action(action), None) => Some(action),
+            (WorldInput::Action(_), Some(_)) | (WorldInput::Event(_), _) => None,
         }
     }
 
@@ -65,7 +65,7 @@ impl Record {
         if let WorldInput::Event(Event::Deliver(id)) = self.input {
             return Some(id);
         }
-        let Act::Message(MessageAct::Deliver(id)) = self.act()? else {
+        let Action::Message(MessageAction::Deliver(id)) = self.action()? else {
             return None;
         };
         Some(*id)
@@ -73,7 +73,7 @@ impl Record {
 
     /// The fired rules, without the reports of skipped ones.
     pub fn decisions(&self) -> impl Iterator<Item = &Fired> {
-        self.followed.rules.iter().filter(|fired| fired.rule() != Rule::SkipsDisabledRule)
+        self.consequences.rules.iter().filter(|fired| fired.rule() != Rule::SkipsDisabledRule)
     }
 
     /// True if it changed more than heartbeats and their answers do.
@@ -94,18 +94,19 @@ impl Record {
         if self.refused.is_some() {
             return false;
         }
-        let Consequences { server, rules, settled, told: changes, violations, .. } = &self.followed;
+        let Consequences { server, rules, settled, told: changes, violations, .. } =
+            &self.consequences;
         if !settled.is_empty()
             || !changes.is_empty()
             || !violations.is_empty()
-            || self.followed.fault.is_some()
+            || self.consequences.fault.is_some()
             || rules.iter().any(|fired| is_reported(fired) || self.is_about_lost_entries(fired))
         {
             return true;
         }
         match &self.input {
-            WorldInput::Event(Event::Trouble) => self.did.is_some(),
-            WorldInput::Event(Event::Patience(_)) => self.followed.request.is_some(),
+            WorldInput::Event(Event::Trouble) => self.injected_fault.is_some(),
+            WorldInput::Event(Event::ClientTimeout(_)) => self.consequences.request.is_some(),
             WorldInput::Event(Event::Deliver(_) | Event::Hold(_) | Event::Lose(_)) => {
                 server.is_none() && !self.is_routine()
             }
@@ -115,7 +116,9 @@ impl Record {
             WorldInput::Event(
                 Event::Sync(_) | Event::Batch(_) | Event::Timeout(_, Timer::Heartbeat),
             ) => false,
-            WorldInput::Act(act) => !matches!(act, Act::Server(ServerAct::HeartbeatTimeout(_))),
+            WorldInput::Action(action) => {
+                !matches!(action, Action::Server(ServerAction::HeartbeatTimeout(_)))
+            }
         }
     }
 
@@ -124,7 +127,7 @@ impl Record {
     #[must_use]
     pub fn is_about_lost_entries(&self, fired: &Fired) -> bool {
         let is_reaction = matches!(fired.rule(), Rule::StaleResponse | Rule::Backtracks);
-        is_reaction && self.followed.caveats.contains(&Caveat::LostEntries)
+        is_reaction && self.consequences.caveats.contains(&Caveat::LostEntries)
     }
 
     /// True if a message reached no server, and nothing followed.
@@ -132,12 +135,13 @@ impl Record {
     pub fn is_loss(&self) -> bool {
         let is_message =
             matches!(self.input, WorldInput::Event(Event::Deliver(_) | Event::Lose(_)));
-        is_message && self.followed.server.is_none() && self.followed.violations.is_empty()
+        is_message && self.consequences.server.is_none() && self.consequences.violations.is_empty()
     }
 
     /// True if its message is one that is repeated regularly.
     fn is_routine(&self) -> bool {
-        let kind = self.followed.message.as_ref().map(|message| MessageKind::from(&message.body));
+        let kind =
+            self.consequences.message.as_ref().map(|message| MessageKind::from(&message.body));
         matches!(kind, Some(MessageKind::Heartbeat | MessageKind::Acknowledgement))
     }
 }

@@ -120,6 +120,6 @@ pub(crate) fn has_data_edit(world: &World) -> bool {
 }
 
 fn snapshot_sender(world: &World) -> Option<NodeId> {
-    let message = world.record().followed.message.as_ref()?;
+    let message = world.record().consequences.message.as_ref()?;
     matches!(message.body, Body::InstallSnapshotRequest { .. }).then_some(message.from)
 }

@@ -6,9 +6,9 @@ pub(crate) mod histories;
 
 use raft::{NodeId, NodeSet};
 use sim::{
-    Act, Amount, ClientAct, Command, Edit, EditTarget, Field, Kind, LinkAct, LinkSelector,
-    MessageAct, MessageId, Run, Script, ServerAct, Setting, Settings, Several, Span, SpanRange,
-    Target, Time, TimedAction, Timeline, Value, Verb, Which, World,
+    Action, Amount, ClientAction, Command, Edit, EditTarget, Field, LikelyServer, LinkAction,
+    LinkSelector, MessageAction, MessageId, OperandKind, OperandValue, Run, Script, ServerAction,
+    Setting, Settings, Several, Span, SpanRange, Target, Time, TimedAction, Timeline, Verb, World,
 };
 use std::fmt::Write;
 
@@ -51,14 +51,14 @@ pub(crate) fn put(key: &str, value: impl ToString) -> Command {
     Command::Put { key: key.into(), value: value.to_string() }
 }
 
-pub(crate) fn ask(target: Target, command: Command) -> Act {
-    ClientAct::ask(target, command).into()
+pub(crate) fn ask(target: Target, command: Command) -> Action {
+    ClientAction::from_operation(target, command).into()
 }
 
 /// The user does this now, and can.
-pub(crate) fn does(timeline: &mut Timeline, act: impl Into<Act>) {
-    let act = act.into();
-    timeline.act(act.clone()).unwrap_or_else(|why| panic!("{act:?}: {why:?}"));
+pub(crate) fn does(timeline: &mut Timeline, action: impl Into<Action>) {
+    let action = action.into();
+    timeline.act(action.clone()).unwrap_or_else(|why| panic!("{action:?}: {why:?}"));
 }
 
 /// So much later.
@@ -73,8 +73,8 @@ pub(crate) fn both(timeline: &Timeline) -> (NodeId, NodeId) {
     (leader, other.expect("there are others"))
 }
 
-pub(crate) fn act(ms: u64, act: impl Into<Act>) -> TimedAction {
-    TimedAction { at: Time::ms(ms), after: 0, act: act.into() }
+pub(crate) fn act(ms: u64, action: impl Into<Action>) -> TimedAction {
+    TimedAction { at: Time::ms(ms), after: 0, action: action.into() }
 }
 
 /// Settings in which nothing is left to chance and much happens at the same microsecond.
@@ -97,7 +97,7 @@ pub(crate) fn play(script: &Script, end: Time) -> Run {
 }
 
 /// Something that the user might try, whether the world allows it or not.
-pub(crate) fn try_something(world: &World, dice: &mut Dice, value: u64) -> Act {
+pub(crate) fn try_something(world: &World, dice: &mut Dice, value: u64) -> Action {
     let servers = world.servers().len() as u8;
     let one = server(1 + dice.below(u64::from(servers)) as u8);
     let target = dice.one_of(&[Target::Leader, Target::Leader, Target::Server(one)]);
@@ -105,17 +105,18 @@ pub(crate) fn try_something(world: &World, dice: &mut Dice, value: u64) -> Act {
     match dice.below(21) {
         // Forced recoveries and edits void Raft's guarantees, and have tests of their own.
         20 => {
-            let verbs: Vec<_> =
-                Act::verbs().filter(|it| !["force-recovery", "edit"].contains(&it.name)).collect();
+            let verbs: Vec<_> = Action::verbs()
+                .filter(|it| !["force-recovery", "edit"].contains(&it.name))
+                .collect();
             any(dice.one_of(&verbs), world, dice, value)
         }
-        0 => ServerAct::Crash(one).into(),
-        1..=3 => ServerAct::Restart(one).into(),
-        4 => LinkAct::Partition(random_groups(servers, dice)).into(),
-        5 | 6 => LinkAct::Heal().into(),
-        7 => ServerAct::ElectionTimeout(one).into(),
-        8 => ServerAct::HeartbeatTimeout(one).into(),
-        9..=11 => MessageAct::Drop(some_message(world, dice)).into(),
+        0 => ServerAction::Crash(one).into(),
+        1..=3 => ServerAction::Restart(one).into(),
+        4 => LinkAction::Partition(random_groups(servers, dice)).into(),
+        5 | 6 => LinkAction::Heal().into(),
+        7 => ServerAction::ElectionTimeout(one).into(),
+        8 => ServerAction::HeartbeatTimeout(one).into(),
+        9..=11 => MessageAction::Drop(some_message(world, dice)).into(),
         12 => ask(target, Command::Delete { key }),
         13 | 14 => ask(target, Command::Get { key }),
         _ => ask(target, put(&key, value)),
@@ -123,7 +124,7 @@ pub(crate) fn try_something(world: &World, dice: &mut Dice, value: u64) -> Act {
 }
 
 /// An edit of any field, which the world allows if one of a few tries finds such.
-pub(crate) fn any_edit(world: &World, dice: &mut Dice) -> Act {
+pub(crate) fn any_edit(world: &World, dice: &mut Dice) -> Action {
     // Snapshots and votes are seldom in flight, so they get half of the edits while they are.
     let is_in_flight =
         |field: &Field| world.messages().any(|it| field.of_message(&it.message).is_some());
@@ -149,57 +150,67 @@ pub(crate) fn any_edit(world: &World, dice: &mut Dice) -> Act {
             continue;
         };
         tries += 1;
-        if tries == 12 || world.allows(&Act::Edit(edit)).is_ok() {
-            return Act::Edit(edit);
+        if tries == 12 || world.allows(&Action::Edit(edit)).is_ok() {
+            return Action::Edit(edit);
         }
     }
 }
 
 /// An action of this verb; what it takes is drawn by its kinds, so that no new verb goes untried.
-pub(crate) fn any(verb: &Verb, world: &World, dice: &mut Dice, number: u64) -> Act {
+pub(crate) fn any(verb: &Verb, world: &World, dice: &mut Dice, number: u64) -> Action {
     if verb.name == "edit" {
         return any_edit(world, dice);
     }
     let servers = world.servers().len() as u8;
     let one = server(1 + dice.below(u64::from(servers)) as u8);
-    let value = |kind: &Kind| match kind {
-        Kind::Server(Which::New) => Value::Server(dice.one_of(&[one, server(servers + 1)])),
-        Kind::Server(Which::Up | Which::Down) => Value::Server(one),
-        Kind::Message => Value::Message(some_message(world, dice)),
-        Kind::Groups => Value::Groups(random_groups(servers, dice)),
-        Kind::Members => {
-            let (groups, most) = (random_groups(servers, dice), 1 + dice.below(2) as usize);
-            Value::Groups(groups.into_iter().take(most).collect())
+    let value = |kind: &OperandKind| match kind {
+        OperandKind::Server(LikelyServer::New) => {
+            OperandValue::Server(dice.one_of(&[one, server(servers + 1)]))
         }
-        Kind::Key => Value::Text(dice.one_of(&["x", "y", "*"]).to_owned()),
-        Kind::Content => Value::Text(number.to_string()),
-        Kind::Target => Value::Target(dice.one_of(&[Target::Leader, Target::Server(one)])),
-        Kind::Setting => Value::Setting(some_setting(world.settings(), dice)),
-        Kind::Dial => {
+        OperandKind::Server(LikelyServer::Up | LikelyServer::Down) => OperandValue::Server(one),
+        OperandKind::Message => OperandValue::Message(some_message(world, dice)),
+        OperandKind::Groups => OperandValue::Groups(random_groups(servers, dice)),
+        OperandKind::Members => {
+            let (groups, most) = (random_groups(servers, dice), 1 + dice.below(2) as usize);
+            OperandValue::Groups(groups.into_iter().take(most).collect())
+        }
+        OperandKind::Key => OperandValue::Text(dice.one_of(&["x", "y", "*"]).to_owned()),
+        OperandKind::Content => OperandValue::Text(number.to_string()),
+        OperandKind::Target => {
+            OperandValue::Target(dice.one_of(&[Target::Leader, Target::Server(one)]))
+        }
+        OperandKind::Setting => OperandValue::Setting(some_setting(world.settings(), dice)),
+        OperandKind::Dial => {
             let loss = Setting::numbered(5).expect("loss");
             let servers = Setting::numbered(1).expect("servers");
             let loss = (loss, Amount::Share(dice.one_of(&[0, 50_000, 1_000_001])));
-            Value::Setting(dice.one_of(&[loss, loss, (servers, Amount::Number(3))]))
+            OperandValue::Setting(dice.one_of(&[loss, loss, (servers, Amount::Number(3))]))
         }
-        Kind::Several => Value::Several(dice.one_of(&[Several::To(one), Several::All])),
-        Kind::Ways => Value::Ways(dice.one_of(&[LinkSelector::around(one), LinkSelector::ALL])),
-        Kind::Span => Value::Span(Span(dice.one_of(&[0, 900, 50_000]))),
-        Kind::Share(..) => Value::Share(dice.one_of(&[900_000, 1_000_000, 1_100_000, 1])),
-        Kind::Index => Value::Index(raft::Index(1 + dice.below(20))),
-        Kind::Choices(words) => {
-            Value::Choices(1 + dice.below((1 << words.len()) - 1) as u32, words)
+        OperandKind::Several => {
+            OperandValue::Several(dice.one_of(&[Several::To(one), Several::All]))
         }
-        Kind::Choice(words) => Value::Choice(dice.one_of(words)),
-        Kind::Client => {
-            Value::Client(sim::ClientId::new(1 + dice.below(3) as u8).expect("a client"))
+        OperandKind::Ways => {
+            OperandValue::Ways(dice.one_of(&[LinkSelector::around(one), LinkSelector::ALL]))
         }
-        Kind::Request => Value::Request(raft::RequestId(1 + dice.below(number + 1))),
-        Kind::Asks => {
+        OperandKind::Span => OperandValue::Span(Span(dice.one_of(&[0, 900, 50_000]))),
+        OperandKind::Share(..) => {
+            OperandValue::Share(dice.one_of(&[900_000, 1_000_000, 1_100_000, 1]))
+        }
+        OperandKind::Index => OperandValue::Index(raft::Index(1 + dice.below(20))),
+        OperandKind::Choices(words) => {
+            OperandValue::Choices(1 + dice.below((1 << words.len()) - 1) as u32, words)
+        }
+        OperandKind::Choice(words) => OperandValue::Choice(dice.one_of(words)),
+        OperandKind::Client => {
+            OperandValue::Client(sim::ClientId::new(1 + dice.below(3) as u8).expect("a client"))
+        }
+        OperandKind::Request => OperandValue::Request(raft::RequestId(1 + dice.below(number + 1))),
+        OperandKind::Operation => {
             let value = number.to_string();
-            asks(ClientAct::Append("x".to_owned(), value, Target::Leader))
+            asks(ClientAction::Append("x".to_owned(), value, Target::Leader))
         }
     };
-    Act::of(verb, &verb.takes.iter().map(value).collect::<Vec<_>>())
+    Action::of(verb, &verb.operands.iter().map(value).collect::<Vec<_>>())
         .expect("they are what it takes")
 }
 
@@ -229,11 +240,11 @@ fn some_message(world: &World, dice: &mut Dice) -> MessageId {
 }
 
 /// Something that the world allows.
-pub(crate) fn do_something(world: &World, dice: &mut Dice, value: u64) -> Act {
+pub(crate) fn do_something(world: &World, dice: &mut Dice, value: u64) -> Action {
     loop {
-        let act = try_something(world, dice, value);
-        if world.allows(&act).is_ok() {
-            return act;
+        let action = try_something(world, dice, value);
+        if world.allows(&action).is_ok() {
+            return action;
         }
     }
 }
@@ -251,16 +262,16 @@ fn random_groups(servers: u8, dice: &mut Dice) -> Vec<NodeSet> {
 
 /// A timeline in which the user did something now and then up to `end`, at any moment or right
 /// after a record, while other things of the same microsecond had yet to happen.
-pub(crate) fn lived(settings: Settings, seed: u64, end: Time, acts: u64) -> Timeline {
+pub(crate) fn lived(settings: Settings, seed: u64, end: Time, actions: u64) -> Timeline {
     let dice = &mut Dice(seed);
-    let mut timeline = Timeline::new(Script { settings, seed, acts: vec![] });
-    for count in 0..acts {
-        timeline.seek(timeline.now().max(Time(end.0 * (count + 1) / (acts + 1))));
+    let mut timeline = Timeline::new(Script { settings, seed, actions: vec![] });
+    for count in 0..actions {
+        timeline.seek(timeline.now().max(Time(end.0 * (count + 1) / (actions + 1))));
         for _ in 0..dice.below(6) {
             timeline.step_forward();
         }
-        let act = do_something(timeline.world(), dice, count);
-        timeline.act(act).expect("the world allowed it");
+        let action = do_something(timeline.world(), dice, count);
+        timeline.act(action).expect("the world allowed it");
     }
     timeline.seek(end.max(timeline.now()));
     timeline
@@ -287,16 +298,16 @@ pub(crate) fn view(world: &World) -> String {
 /// The seed, settings and actions that reproduce a failure.
 pub(crate) fn report(script: &Script) -> String {
     let mut text = format!("seed {}, {:?}", script.seed, script.settings);
-    for TimedAction { at, after, act } in &script.acts {
-        write!(text, "\n  [{at} +{after}] {act:?}").expect("a string takes all");
+    for TimedAction { at, after, action } in &script.actions {
+        write!(text, "\n  [{at} +{after}] {action:?}").expect("a string takes all");
     }
     text
 }
 
 /// A client's request as an operand.
-pub(crate) fn asks(act: ClientAct) -> Value {
-    let (number, values) = Act::from(act).apart();
-    Value::Asks(number, values)
+pub(crate) fn asks(action: ClientAction) -> OperandValue {
+    let (number, values) = Action::from(action).to_parts();
+    OperandValue::Operation(number, values)
 }
 
 /// Spreads the servers over two to six sites, up to 400 ms apart. One server stays without.

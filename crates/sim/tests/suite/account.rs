@@ -3,20 +3,24 @@
 use crate::common::{does, on};
 use raft::{NodeId, Rule};
 use sim::{
-    Act, CausalChain, ClientAct, Command, LinkAct, LinkSelector, Property, Script, ServerAct,
-    Settings, Span, SpanRange, Step, Target, Time, Timeline,
+    Action, CausalChain, ClientAction, Command, LinkAction, LinkSelector, Property, Script,
+    ServerAction, Settings, Span, SpanRange, Step, Target, Time, Timeline,
 };
 
 /// The server, what was done to it or else the most telling of its rules, and which rule was missed.
 fn told(account: &CausalChain) -> Vec<String> {
     let step = |step: &Step| {
         let server = step.server.map_or("-".to_owned(), |server| server.to_string());
-        let rule = step.record.followed.rules.iter().map(|fired| fired.rule().id());
+        let rule = step.record.consequences.rules.iter().map(|fired| fired.rule().id());
         let telling = ["wins-election", "commits", "grants-vote", "appends-entries"];
         let rules: Vec<&str> = rule.collect();
         let told = telling.iter().find(|id| rules.contains(id)).or(rules.first());
-        let act = step.record.act().or(step.record.did.as_ref()).filter(|_| step.is_fault());
-        let verb = act.and_then(Act::said).map(|(verb, _)| verb.name);
+        let action = step
+            .record
+            .action()
+            .or(step.record.injected_fault.as_ref())
+            .filter(|_| step.is_fault());
+        let verb = action.and_then(Action::verb_and_operands).map(|(verb, _)| verb.name);
         let what = verb.or(told.copied()).unwrap_or_default();
         let off =
             step.mistake.as_ref().map_or(String::new(), |it| format!(" without {}", it.rule.id()));
@@ -36,20 +40,20 @@ fn lost() -> Timeline {
     let disk_sync = SpanRange::ms(60, 90);
     let mut settings = Settings { servers: 3, disk_sync, ..Settings::default() };
     settings.raft.off = [Rule::EntriesOnDisk].into_iter().collect();
-    let mut timeline = Timeline::new(Script { settings, seed: 7, acts: vec![] });
+    let mut timeline = Timeline::new(Script { settings, seed: 7, actions: vec![] });
     timeline.seek(Time::ms(1_500));
     let servers = timeline.world().settings().all();
     let mut ids = servers.iter();
     let [leader, forgets, other] = [(); 3].map(|()| ids.next().expect("there are three"));
     assert_eq!(timeline.world().leader(), Some(leader));
-    does(&mut timeline, LinkAct::Cut(LinkSelector::between(leader, other)));
+    does(&mut timeline, LinkAction::Cut(LinkSelector::between(leader, other)));
     let command = Command::Put { key: "x".into(), value: "7".into() };
-    does(&mut timeline, ClientAct::ask(Target::Leader, command));
+    does(&mut timeline, ClientAction::from_operation(Target::Leader, command));
     on(&mut timeline, 40);
-    does(&mut timeline, ServerAct::Crash(forgets));
+    does(&mut timeline, ServerAction::Crash(forgets));
     on(&mut timeline, 60);
-    does(&mut timeline, LinkAct::Cut(LinkSelector::between(leader, forgets)));
-    does(&mut timeline, ServerAct::Restart(forgets));
+    does(&mut timeline, LinkAction::Cut(LinkSelector::between(leader, forgets)));
+    does(&mut timeline, ServerAction::Restart(forgets));
     on(&mut timeline, 3_000);
     timeline
 }
@@ -95,17 +99,17 @@ fn that_a_term_has_two_leaders_is_told_by_who_voted_for_whom() {
     let disk_sync = SpanRange::ms(30, 30);
     let mut settings = Settings { servers: 3, disk_sync, ..Settings::default() };
     settings.raft.off = [Rule::VoteOnDisk].into_iter().collect();
-    let mut timeline = Timeline::new(Script { settings, seed: 3, acts: vec![] });
+    let mut timeline = Timeline::new(Script { settings, seed: 3, actions: vec![] });
     let servers = timeline.world().settings().all();
     let mut ids = servers.iter();
     let [one, voter, other] = [(); 3].map(|()| ids.next().expect("there are three"));
-    does(&mut timeline, LinkAct::Cut(LinkSelector::between(one, other)));
-    does(&mut timeline, ServerAct::ElectionTimeout(one));
+    does(&mut timeline, LinkAction::Cut(LinkSelector::between(one, other)));
+    does(&mut timeline, ServerAction::ElectionTimeout(one));
     on(&mut timeline, 15);
-    does(&mut timeline, ServerAct::ElectionTimeout(other));
+    does(&mut timeline, ServerAction::ElectionTimeout(other));
     on(&mut timeline, 35);
-    does(&mut timeline, ServerAct::Crash(voter));
-    does(&mut timeline, ServerAct::Restart(voter));
+    does(&mut timeline, ServerAction::Crash(voter));
+    does(&mut timeline, ServerAction::Restart(voter));
     on(&mut timeline, 100);
     let vote = account_of(&timeline, Property::OneVotePerTerm);
     let steps = ["S2 grants-vote without vote-on-disk", "S2 crash", "S2 restart", "S2 grants-vote"];
@@ -129,14 +133,14 @@ fn that_a_term_has_two_leaders_is_told_by_who_voted_for_whom() {
 #[test]
 fn of_servers_that_a_property_does_not_name_what_they_said_and_committed_is_told() {
     let settings = Settings { servers: 3, ..Settings::default() };
-    let mut timeline = Timeline::new(Script { settings, seed: 7, acts: vec![] });
+    let mut timeline = Timeline::new(Script { settings, seed: 7, actions: vec![] });
     timeline.seek(Time::ms(600));
     let command = Command::Put { key: "x".into(), value: "7".into() };
-    does(&mut timeline, ClientAct::ask(Target::Leader, command));
+    does(&mut timeline, ClientAction::from_operation(Target::Leader, command));
     on(&mut timeline, 200);
     for id in timeline.world().settings().all().iter().skip(1) {
-        does(&mut timeline, ServerAct::Crash(id));
-        does(&mut timeline, ServerAct::Wipe(id));
+        does(&mut timeline, ServerAction::Crash(id));
+        does(&mut timeline, ServerAction::Wipe(id));
     }
     let account = account_of(&timeline, Property::CommittedIsKept);
     let steps = [
@@ -162,16 +166,16 @@ fn of_servers_that_a_property_does_not_name_what_they_said_and_committed_is_told
 fn of_a_stale_read_the_commit_elsewhere_is_told() {
     let mut settings = Settings { servers: 3, ..Settings::default() };
     settings.raft.off = [Rule::ConfirmsLeadership].into_iter().collect();
-    let mut timeline = Timeline::new(Script { settings, seed: 7, acts: vec![] });
+    let mut timeline = Timeline::new(Script { settings, seed: 7, actions: vec![] });
     timeline.seek(Time::ms(1_000));
     let old = timeline.world().leader().expect("somebody leads");
-    does(&mut timeline, LinkAct::Cut(LinkSelector::around(old)));
+    does(&mut timeline, LinkAction::Cut(LinkSelector::around(old)));
     on(&mut timeline, 1_500);
     let command = Command::Put { key: "x".into(), value: "7".into() };
-    does(&mut timeline, ClientAct::ask(Target::Leader, command));
+    does(&mut timeline, ClientAction::from_operation(Target::Leader, command));
     on(&mut timeline, 300);
     let by = sim::ReadBy::ReadIndex;
-    does(&mut timeline, ClientAct::Read("x".into(), by, Target::Server(old)));
+    does(&mut timeline, ClientAction::Read("x".into(), by, Target::Server(old)));
     on(&mut timeline, 200);
     let Some((record, broken)) = timeline.world().broken().first().copied() else {
         panic!("it answered")
@@ -205,12 +209,12 @@ fn whatever_breaks_has_an_account_that_can_be_read() {
         let disk_sync = SpanRange::ms(1, 60);
         let mut settings = Settings { servers: 3, disk_sync, ..Settings::default() };
         settings.raft.off = [*rule].into_iter().collect();
-        let mut timeline = Timeline::new(Script { settings, seed, acts: vec![] });
+        let mut timeline = Timeline::new(Script { settings, seed, actions: vec![] });
         does(&mut timeline, sim::TroubleAct::Make(Span::ms(80), sim::Faults::USUAL));
         for value in 0..40 {
             let command = Command::Put { key: "x".into(), value: value.to_string() };
             if timeline.world().leader().is_some() {
-                does(&mut timeline, ClientAct::ask(Target::Leader, command));
+                does(&mut timeline, ClientAction::from_operation(Target::Leader, command));
             }
             on(&mut timeline, 100);
         }

@@ -3,10 +3,10 @@
 use crate::common::{Dice, act, ask, message, play, put, server, set, try_something, view};
 use raft::{Fired, Index, NodeId, NodeSet, Rule, Timer};
 use sim::{
-    Act, Amount, Command, Edge, Event, Fate, LinkAct, MessageAct, MessageId, MessageKind, Outcome,
-    Property, Record, RequestStatus, Setting, SettingAct, WorldInput,
+    Action, Amount, Command, Edge, Event, Fate, LinkAction, MessageAction, MessageId, MessageKind,
+    Outcome, Property, Record, RequestStatus, Setting, SettingAction, WorldInput,
 };
-use sim::{Refusal, Run, Script, ServerAct};
+use sim::{Refusal, Run, Script, ServerAction};
 use sim::{RoleKind, Settings, Span, SpanRange, Target, Time, World};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,9 +35,12 @@ fn stage() -> Stage {
     let mut others = script.settings.all().iter().filter(|id| *id != leader);
     let mut other = || others.next().expect("there are five");
     let (follower, candidate, down) = (other(), other(), other());
-    let alone = LinkAct::Partition(vec![[candidate].into_iter().collect()]);
-    script.acts =
-        vec![act(500, ask(LEADER, put("x", 1))), act(700, alone), act(700, ServerAct::Crash(down))];
+    let alone = LinkAction::Partition(vec![[candidate].into_iter().collect()]);
+    script.actions = vec![
+        act(500, ask(LEADER, put("x", 1))),
+        act(700, alone),
+        act(700, ServerAction::Crash(down)),
+    ];
     let world = play(&script, Time::ms(1_200)).world().clone();
     let standing = |id| world.server(id).map(sim::Server::standing);
     assert_eq!(standing(leader), Some(RoleKind::Leader));
@@ -51,19 +54,22 @@ fn stage() -> Stage {
 fn a_server_can_be_crashed_while_it_is_up_and_restarted_while_it_is_down() {
     let Stage { world, leader, follower, candidate, down } = stage();
     for up in [leader, follower, candidate] {
-        assert_eq!(world.allows(&ServerAct::Restart(up).into()), Err(Refusal::Up(up)));
-        let crashed = tried(&world, ServerAct::Crash(up));
+        assert_eq!(world.allows(&ServerAction::Restart(up).into()), Err(Refusal::Up(up)));
+        let crashed = tried(&world, ServerAction::Crash(up));
         let server = crashed.server(up).expect("it is still a server");
         assert_eq!(server.standing(), RoleKind::Down);
         assert_eq!(server.node().commit_index(), Index::ZERO, "Figure 2: volatile");
         assert_eq!(server.node().last_applied(), Index::ZERO, "Figure 2: volatile");
         assert_eq!(server.node().log(), &server.disk().durable().log);
         assert!(server.running().is_none(), "neither timers nor a state machine");
-        assert_eq!(crashed.allows(&ServerAct::Crash(up).into()), Err(Refusal::Down(up)));
-        assert_eq!(crashed.record().followed.change.map(|change| change.to), Some(RoleKind::Down));
+        assert_eq!(crashed.allows(&ServerAction::Crash(up).into()), Err(Refusal::Down(up)));
+        assert_eq!(
+            crashed.record().consequences.change.map(|change| change.to),
+            Some(RoleKind::Down)
+        );
     }
-    assert_eq!(world.allows(&ServerAct::Crash(down).into()), Err(Refusal::Down(down)));
-    let restarted = tried(&world, ServerAct::Restart(down));
+    assert_eq!(world.allows(&ServerAction::Crash(down).into()), Err(Refusal::Down(down)));
+    let restarted = tried(&world, ServerAction::Restart(down));
     let server = restarted.server(down).expect("it is a server");
     let running = server.running().expect("it is up");
     assert_eq!(server.standing(), RoleKind::Follower, "§5.2: servers start as followers");
@@ -76,10 +82,10 @@ fn a_server_can_be_crashed_while_it_is_up_and_restarted_while_it_is_down() {
 #[test]
 fn a_timer_can_be_made_to_run_out_only_where_it_runs() {
     let Stage { world, leader, follower, candidate, down } = stage();
-    let refused = |id, timer| world.allows(&ServerAct::timeout(id, timer).into()).err();
+    let refused = |id, timer| world.allows(&ServerAction::timeout(id, timer).into()).err();
     for id in [follower, candidate] {
         let term = world.server(id).expect("a server").node().current_term();
-        let after = tried(&world, ServerAct::ElectionTimeout(id));
+        let after = tried(&world, ServerAction::ElectionTimeout(id));
         let node = after.server(id).expect("a server").node();
         assert_eq!((node.current_term(), node.voted_for()), (term.next(), Some(id)));
         assert_eq!(after.server(id).map(sim::Server::standing), Some(RoleKind::Candidate));
@@ -88,9 +94,12 @@ fn a_timer_can_be_made_to_run_out_only_where_it_runs() {
     }
     let no_timer = Refusal::NoSuchTimer(leader, Timer::Election);
     assert_eq!(refused(leader, Timer::Election), Some(no_timer), "a leader has no such timeout");
-    let after = tried(&world, ServerAct::HeartbeatTimeout(leader));
-    assert_eq!(after.record().followed.sent.len(), 4);
-    assert_eq!(after.record().followed.rules.first().map(Fired::rule), Some(Rule::SendsHeartbeat));
+    let after = tried(&world, ServerAction::HeartbeatTimeout(leader));
+    assert_eq!(after.record().consequences.sent.len(), 4);
+    assert_eq!(
+        after.record().consequences.rules.first().map(Fired::rule),
+        Some(Rule::SendsHeartbeat)
+    );
     for timer in [Timer::Election, Timer::Heartbeat] {
         assert_eq!(refused(down, timer), Some(Refusal::Down(down)), "it does not come back so");
     }
@@ -105,7 +114,8 @@ fn a_request_is_served_by_a_leader_and_refused_by_others() {
     assert_eq!(tried(&world, ask(LEADER, get())).pending().count(), 1);
     for (id, names) in [(follower, Some(leader)), (candidate, None)] {
         let world = asked(id);
-        let settled = world.record().followed.settled.first().map(|(_, outcome)| outcome.clone());
+        let settled =
+            world.record().consequences.settled.first().map(|(_, outcome)| outcome.clone());
         assert_eq!(settled, Some(Outcome::Failed { leader: names }));
     }
     assert_eq!(world.allows(&ask(Target::Server(down), get())), Err(Refusal::Down(down)));
@@ -120,7 +130,7 @@ fn a_request_is_served_by_a_leader_and_refused_by_others() {
 fn the_leader_is_the_one_of_the_latest_term() {
     let mut script = Script { seed: 7, ..Script::default() };
     let old = play(&script, Time::ms(500)).world().leader().expect("a leader");
-    script.acts = vec![act(500, LinkAct::Partition(vec![[old].into_iter().collect()]))];
+    script.actions = vec![act(500, LinkAction::Partition(vec![[old].into_iter().collect()]))];
     let run = play(&script, Time::ms(1_500));
     let leads = |one: &&sim::Server| one.standing() == RoleKind::Leader;
     assert_eq!(run.world().servers().iter().filter(leads).count(), 2);
@@ -136,7 +146,7 @@ fn the_leader_is_the_one_of_the_latest_term() {
 fn a_partition_needs_two_groups_that_share_nobody() {
     let world = World::new(Settings::default(), 1);
     let refused =
-        |groups: &[NodeSet]| world.allows(&LinkAct::Partition(groups.to_vec()).into()).err();
+        |groups: &[NodeSet]| world.allows(&LinkAction::Partition(groups.to_vec()).into()).err();
     for bad in [
         &[][..],
         &[set(&[])],
@@ -147,33 +157,33 @@ fn a_partition_needs_two_groups_that_share_nobody() {
     ] {
         assert_eq!(refused(bad), Some(Refusal::NotGroups), "{bad:?}");
     }
-    assert_eq!(world.allows(&LinkAct::Heal().into()), Err(Refusal::NotPartitioned));
-    let cut = tried(&world, LinkAct::Partition(vec![set(&[1, 2])]));
+    assert_eq!(world.allows(&LinkAction::Heal().into()), Err(Refusal::NotPartitioned));
+    let cut = tried(&world, LinkAction::Partition(vec![set(&[1, 2])]));
     assert_eq!(cut.groups(), [set(&[1, 2]), set(&[3, 4, 5])], "the rest is a group as well");
     assert!(cut.connects(server(1), server(2)) && cut.connects(server(3), server(5)));
     assert!(!cut.connects(server(1), server(3)) && !cut.connects(server(3), server(1)));
-    let same = LinkAct::Partition(vec![set(&[3, 4, 5]), set(&[1, 2])]).into();
+    let same = LinkAction::Partition(vec![set(&[3, 4, 5]), set(&[1, 2])]).into();
     assert_eq!(cut.allows(&same), Err(Refusal::SamePartition));
-    let again = tried(&cut, LinkAct::Partition(vec![set(&[1]), set(&[3])]));
+    let again = tried(&cut, LinkAction::Partition(vec![set(&[1]), set(&[3])]));
     assert_eq!(again.groups(), [set(&[1]), set(&[3]), set(&[2, 4, 5])]);
-    let healed = tried(&again, LinkAct::Heal());
+    let healed = tried(&again, LinkAction::Heal());
     assert!(healed.groups().is_empty() && healed.connects(server(1), server(3)));
 }
 
 #[test]
 fn a_partition_loses_what_crosses_it_and_nothing_else() {
     let Stage { world, leader, .. } = stage();
-    let healed = tried(&tried(&world, LinkAct::Heal()), ServerAct::HeartbeatTimeout(leader));
+    let healed = tried(&tried(&world, LinkAction::Heal()), ServerAction::HeartbeatTimeout(leader));
     let group: NodeSet = [leader, healed.servers()[0].node().id()].into_iter().collect();
     let crosses = |id: &MessageId| group.contains(id.from) != group.contains(id.to);
     let ids = |world: &World| world.messages().map(|flight| flight.id).collect::<BTreeSet<_>>();
     let before = ids(&healed);
-    let cut = tried(&healed, LinkAct::Partition(vec![group]));
+    let cut = tried(&healed, LinkAction::Partition(vec![group]));
     let (lost, kept): (BTreeSet<_>, BTreeSet<_>) = before.into_iter().partition(crosses);
     assert!(!lost.is_empty() && !kept.is_empty());
     assert_eq!(ids(&cut), kept);
-    assert_eq!(cut.record().followed.cut_off.iter().copied().collect::<BTreeSet<_>>(), lost);
-    let beating = tried(&cut, ServerAct::HeartbeatTimeout(leader));
+    assert_eq!(cut.record().consequences.cut_off.iter().copied().collect::<BTreeSet<_>>(), lost);
+    let beating = tried(&cut, ServerAction::HeartbeatTimeout(leader));
     for flight in beating.messages().filter(|flight| !kept.contains(&flight.id)) {
         let halfway = crosses(&flight.id);
         assert_eq!(flight.fate == Fate::LostHalfway, halfway, "{}", flight.id);
@@ -189,15 +199,15 @@ fn a_message_is_dropped_by_its_name_and_only_it_is() {
     }
     let world = run.world();
     let flights: Vec<_> = world.messages().cloned().collect();
-    let dropped = tried(world, MessageAct::Drop(flights[1].id));
-    assert_eq!(dropped.record().followed.message.as_ref(), Some(&flights[1].message));
+    let dropped = tried(world, MessageAction::Drop(flights[1].id));
+    assert_eq!(dropped.record().consequences.message.as_ref(), Some(&flights[1].message));
     assert_eq!(
         dropped.messages().cloned().collect::<Vec<_>>(),
         [&flights[..1], &flights[2..]].concat()
     );
     for gone in [flights[1].id, message(1, 2, 99), message(1, 1, 1)] {
         assert_eq!(
-            dropped.allows(&MessageAct::Drop(gone).into()),
+            dropped.allows(&MessageAction::Drop(gone).into()),
             Err(Refusal::NoSuchMessage(gone))
         );
     }
@@ -208,14 +218,14 @@ fn a_message_is_dropped_by_its_name_and_only_it_is() {
 fn there_are_no_other_servers_than_those_of_the_cluster() {
     let world = World::new(Settings::default(), 1);
     let six = server(6);
-    for act in [
-        ServerAct::Crash(six).into(),
-        ServerAct::Restart(six).into(),
-        ServerAct::ElectionTimeout(six).into(),
+    for action in [
+        ServerAction::Crash(six).into(),
+        ServerAction::Restart(six).into(),
+        ServerAction::ElectionTimeout(six).into(),
         ask(Target::Server(six), put("x", 1)),
     ] {
-        assert_eq!(world.allows(&act), Err(Refusal::NoSuchServer(six)), "{act:?}");
-        assert!(tried(&world, act).record().refused.is_some());
+        assert_eq!(world.allows(&action), Err(Refusal::NoSuchServer(six)), "{action:?}");
+        assert!(tried(&world, action).record().refused.is_some());
     }
     for event in [Event::Sync(six), Event::Deliver(message(1, 6, 1))] {
         assert!(tried(&world, event).record().refused.is_some());
@@ -226,10 +236,10 @@ fn there_are_no_other_servers_than_those_of_the_cluster() {
 fn anything(world: &World, dice: &mut Dice, value: u64) -> WorldInput {
     let one = server(1 + dice.below(7) as u8);
     match dice.below(12) {
-        10 => SettingAct::Set((&Setting::ALL[0], Amount::Number(3))).into(),
+        10 => SettingAction::Set((&Setting::ALL[0], Amount::Number(3))).into(),
         11 => {
             let too_much = dice.one_of(&[Amount::Share(1_000_001), Amount::Switch(true)]);
-            SettingAct::Set((&Setting::ALL[4], too_much)).into()
+            SettingAction::Set((&Setting::ALL[4], too_much)).into()
         }
         0 => Event::Sync(one).into(),
         1 => {
@@ -238,7 +248,7 @@ fn anything(world: &World, dice: &mut Dice, value: u64) -> WorldInput {
             if dice.below(2) == 0 { unknown.into() } else { next.unwrap_or(unknown).into() }
         }
         2 => Event::Lose(message(2, 1, dice.below(9) as u32)).into(),
-        3 => LinkAct::Partition(vec![set(&[1, 9]), set(&[2])]).into(),
+        3 => LinkAction::Partition(vec![set(&[1, 9]), set(&[2])]).into(),
         4 => ask(Target::Server(one), Command::Get { key: String::new() }).into(),
         _ => try_something(world, dice, value).into(),
     }
@@ -248,8 +258,13 @@ fn anything(world: &World, dice: &mut Dice, value: u64) -> WorldInput {
 fn goes_on_alike(mut one: World, mut other: World, records: usize) -> bool {
     let told = |record: &Record| {
         let sent: Vec<_> =
-            record.followed.sent.iter().map(|flight| (flight.id, flight.ended_at)).collect();
-        (record.input.clone(), record.followed.rules.clone(), sent, record.followed.settled.clone())
+            record.consequences.sent.iter().map(|flight| (flight.id, flight.ended_at)).collect();
+        (
+            record.input.clone(),
+            record.consequences.rules.clone(),
+            sent,
+            record.consequences.settled.clone(),
+        )
     };
     (0..records).all(|_| match (one.next(), other.next()) {
         (Some((here, action)), Some((there, same))) => {
@@ -276,7 +291,7 @@ fn an_action_is_refused_where_the_world_does_not_allow_it_and_then_changes_nothi
             }
             let input = anything(&world, dice, value);
             let allowed = match &input {
-                WorldInput::Act(act) => Some(world.allows(act)),
+                WorldInput::Action(action) => Some(world.allows(action)),
                 WorldInput::Event(_) => None,
             };
             let (number, digest) = (world.record().number, world.digest());
@@ -312,7 +327,7 @@ fn a_crash_loses_exactly_what_was_not_synced() {
     let mut lost = 0;
     for seed in 1..=20 {
         let dice = &mut Dice(seed);
-        let mut script = Script { settings, seed, acts: vec![] };
+        let mut script = Script { settings, seed, actions: vec![] };
         for count in 0..200 {
             script.insert(act(300 + dice.below(2_000), ask(LEADER, put("x", count))));
         }
@@ -320,7 +335,7 @@ fn a_crash_loses_exactly_what_was_not_synced() {
         for ms in (300..2_300).step_by(50) {
             while run.step(&script, Time::ms(ms)).is_some() {}
             for one in run.world().servers() {
-                let crashed = tried(run.world(), ServerAct::Crash(one.node().id()));
+                let crashed = tried(run.world(), ServerAction::Crash(one.node().id()));
                 let after = crashed.server(one.node().id()).expect("a server");
                 assert_eq!(after.disk().durable(), one.disk().durable());
                 assert_eq!(after.disk().waiting(), 0);
@@ -336,7 +351,7 @@ fn a_crash_loses_exactly_what_was_not_synced() {
                         && one.node().voted_for() == after.node().voted_for()
                 );
                 lost += memory.saturating_sub(kept);
-                let back = tried(&crashed, ServerAct::Restart(one.node().id()));
+                let back = tried(&crashed, ServerAction::Restart(one.node().id()));
                 let syncs = |(_, event): (Time, Event)| event == Event::Sync(one.node().id());
                 assert!(!back.next().is_some_and(syncs), "the old sync does not end any more");
             }
@@ -349,17 +364,17 @@ fn a_crash_loses_exactly_what_was_not_synced() {
 fn the_clients_of_a_server_that_crashes_learn_that_nobody_knows() {
     let mut script = Script { seed: 7, ..Script::default() };
     let leader = play(&script, Time::ms(500)).world().leader().expect("a leader");
-    script.acts = vec![
+    script.actions = vec![
         act(500, ask(LEADER, put("x", 1))),
         act(501, ask(LEADER, put("x", 2))),
-        act(502, ServerAct::Crash(leader)),
+        act(502, ServerAction::Crash(leader)),
     ];
     let run = play(&script, Time::ms(502));
     let ends: Vec<_> = run.world().ended_from(0).map(|request| request.life.clone()).collect();
     let unknown = RequestStatus::Settled { at: Time::ms(502), outcome: Outcome::Unknown };
     assert_eq!(ends, [unknown.clone(), unknown]);
     assert_eq!(run.world().pending().count(), 0);
-    assert_eq!(run.world().record().followed.settled.len(), 2);
+    assert_eq!(run.world().record().consequences.settled.len(), 2);
 }
 
 #[test]
@@ -378,7 +393,7 @@ fn a_way_keeps_the_order_of_its_messages_and_every_message_ends_once() {
         let mut shuffles = false;
         while let Some(record) = run.step(&script, Time::ms(4_000)) {
             let mut delivered = None;
-            let set = record.act().is_some_and(|act| matches!(act, Act::Setting(_)));
+            let set = record.action().is_some_and(|action| matches!(action, Action::Setting(_)));
             shuffles |= set;
             match &record.input {
                 WorldInput::Event(Event::Deliver(id)) if moved.contains(id) => {
@@ -391,31 +406,33 @@ fn a_way_keeps_the_order_of_its_messages_and_every_message_ends_once() {
                     assert!(on_their_way.remove(id), "seed {seed}: {id} arrived twice");
                 }
                 WorldInput::Event(Event::Lose(id))
-                | WorldInput::Act(Act::Message(MessageAct::Drop(id))) => {
+                | WorldInput::Action(Action::Message(MessageAction::Drop(id))) => {
                     assert!(on_their_way.remove(id), "seed {seed}: {id} ended twice");
                 }
-                WorldInput::Act(Act::Message(MessageAct::Deliver(id))) => delivered = Some(*id),
+                WorldInput::Action(Action::Message(MessageAction::Deliver(id))) => {
+                    delivered = Some(*id)
+                }
                 WorldInput::Event(
                     Event::Hold(_)
                     | Event::Sync(_)
                     | Event::Timeout(..)
                     | Event::Batch(_)
-                    | Event::Patience(_)
+                    | Event::ClientTimeout(_)
                     | Event::Trouble,
                 )
-                | WorldInput::Act(_) => {}
+                | WorldInput::Action(_) => {}
             }
-            if let Some(Act::Message(MessageAct::Drop(id))) = &record.did {
+            if let Some(Action::Message(MessageAction::Drop(id))) = &record.injected_fault {
                 assert!(on_their_way.remove(id), "seed {seed}: {id} ended twice");
             }
             // Delayed and copied messages keep no order.
-            moved.extend(record.followed.rerouted.iter().map(|one| one.id));
-            let copies = record.followed.sent.iter().filter(|one| one.id.as_copy().is_some());
+            moved.extend(record.consequences.rerouted.iter().map(|one| one.id));
+            let copies = record.consequences.sent.iter().filter(|one| one.id.as_copy().is_some());
             moved.extend(copies.map(|one| one.id));
-            for id in &record.followed.cut_off {
+            for id in &record.consequences.cut_off {
                 assert!(on_their_way.remove(id), "seed {seed}: {id} ended twice");
             }
-            on_their_way.extend(record.followed.sent.iter().map(|flight| flight.id));
+            on_their_way.extend(record.consequences.sent.iter().map(|flight| flight.id));
             // At a server that is frozen it waits.
             let waits = |id: &MessageId| run.world().messages().any(|flight| flight.id == *id);
             if let Some(id) = delivered.filter(|id| !waits(id)) {
@@ -433,12 +450,12 @@ fn a_way_keeps_the_order_of_its_messages_and_every_message_ends_once() {
 fn no_write_is_durable_before_its_sync_is_over() {
     let disk_sync = SpanRange::always(Span::ms(10));
     let settings = Settings { servers: 1, disk_sync, ..Settings::default() };
-    let script = Script { settings, seed: 1, acts: vec![] };
+    let script = Script { settings, seed: 1, actions: vec![] };
     let mut run = Run::new(&script);
     let mut elected = None;
     while run.world().committed_through() == Index::ZERO {
         let record = run.step(&script, Time::ms(1_000)).expect("a lone server elects itself");
-        if record.followed.change.is_some_and(|change| change.to == RoleKind::Leader) {
+        if record.consequences.change.is_some_and(|change| change.to == RoleKind::Leader) {
             elected = Some(record.time);
         }
     }
@@ -449,7 +466,7 @@ fn no_write_is_durable_before_its_sync_is_over() {
 #[test]
 fn a_message_that_finds_a_server_down_has_no_effect() {
     let Stage { world, leader, down, .. } = stage();
-    let mut world = tried(&world, ServerAct::HeartbeatTimeout(leader));
+    let mut world = tried(&world, ServerAction::HeartbeatTimeout(leader));
     let mut delivered = 0;
     for _ in 0..200 {
         let (_, event) = world.next().expect("there are timers");
@@ -459,7 +476,11 @@ fn a_message_that_finds_a_server_down_has_no_effect() {
         {
             delivered += 1;
             assert_eq!(
-                (record.followed.server, record.followed.rules.len(), record.followed.sent.len()),
+                (
+                    record.consequences.server,
+                    record.consequences.rules.len(),
+                    record.consequences.sent.len()
+                ),
                 (None, 0, 0)
             );
         }
@@ -474,19 +495,19 @@ fn a_message_that_finds_a_server_down_has_no_effect() {
 fn a_setting_is_in_force_once_it_is_set() {
     let Stage { world, leader, down, .. } = stage();
     let named = |name| Setting::ALL.iter().find(|row| row.name == name).expect("a setting");
-    let lossy = SettingAct::Set((named("network loss"), Amount::Share(1_000_000)));
+    let lossy = SettingAction::Set((named("network loss"), Amount::Share(1_000_000)));
     let mut world = tried(&world, lossy.clone());
     assert_eq!(world.allows(&lossy.into()), Err(Refusal::SameSetting(named("network loss"))));
-    let sent = &world.step(ServerAct::HeartbeatTimeout(leader)).followed.sent;
+    let sent = &world.step(ServerAction::HeartbeatTimeout(leader)).consequences.sent;
     assert!(!sent.is_empty() && sent.iter().all(|flight| !flight.arrived));
-    let watched = SettingAct::Set((named("raft check-quorum"), Amount::Switch(true)));
+    let watched = SettingAction::Set((named("raft check-quorum"), Amount::Switch(true)));
     let record = world.step(watched);
-    assert_eq!((record.followed.server, record.is_notable()), (None, true));
+    assert_eq!((record.consequences.server, record.is_notable()), (None, true));
     let server = |world: &World, id| world.server(id).expect("a server").clone();
     let timer = |world: &World, id| server(world, id).running()?.runs(Timer::Election);
     assert!(timer(&world, leader).is_some(), "a leader that watches has an election timer");
     assert!(!server(&world, down).node().config().check_quorum);
-    world.step(ServerAct::Restart(down));
+    world.step(ServerAction::Restart(down));
     assert!(server(&world, down).node().config().check_quorum);
 }
 
@@ -497,15 +518,20 @@ fn a_server_that_wakes_reads_what_waits_before_its_timers_run_out() {
     let leader = play(&script, Time::ms(500)).world().leader().expect("a leader");
     let frozen = script.settings.all().iter().find(|id| *id != leader).expect("there are five");
     // Longer than any election timeout, while the leader is heard all the time.
-    script.acts = vec![act(500, ServerAct::Pause(frozen)), act(1_500, ServerAct::Resume(frozen))];
+    script.actions =
+        vec![act(500, ServerAction::Pause(frozen)), act(1_500, ServerAction::Resume(frozen))];
     let mut run = play(&script, Time::ms(500));
     let node = |run: &Run, id| run.world().server(id).expect("a server").node().clone();
-    for act in [ServerAct::Pause(frozen), ServerAct::ElectionTimeout(frozen)] {
-        assert_eq!(run.world().allows(&act.into()), Err(Refusal::Frozen(frozen)), "it cannot act");
+    for action in [ServerAction::Pause(frozen), ServerAction::ElectionTimeout(frozen)] {
+        assert_eq!(
+            run.world().allows(&action.into()),
+            Err(Refusal::Frozen(frozen)),
+            "it cannot act"
+        );
     }
     let (before, mut held) = (node(&run, frozen), 0);
     while let Some(record) = run.step(&script, Time::ms(1_499)) {
-        assert_ne!(record.followed.server, Some(frozen), "it does nothing");
+        assert_ne!(record.consequences.server, Some(frozen), "it does nothing");
         let hold = |id: &MessageId| id.to == frozen;
         held +=
             usize::from(matches!(&record.input, WorldInput::Event(Event::Hold(id)) if hold(id)));
@@ -515,7 +541,7 @@ fn a_server_that_wakes_reads_what_waits_before_its_timers_run_out() {
     assert_eq!(run.world().messages().filter(waits).count(), held);
     let mut read = 0;
     while let Some(record) = run.step(&script, Time::ms(1_500)) {
-        read += usize::from(record.followed.server == Some(frozen));
+        read += usize::from(record.consequences.server == Some(frozen));
     }
     assert!(15 < held && held <= read, "{held} waited, {read} were read");
     let standing = |id| run.world().server(id).expect("a server").standing();
@@ -529,19 +555,20 @@ fn a_server_that_wakes_reads_what_waits_before_its_timers_run_out() {
 fn a_leader_that_wakes_is_deposed_by_what_it_reads() {
     let mut script = Script { seed: 7, ..Script::default() };
     let old = play(&script, Time::ms(500)).world().leader().expect("a leader");
-    script.acts = vec![act(500, ServerAct::Pause(old)), act(2_000, ServerAct::Resume(old))];
+    script.actions =
+        vec![act(500, ServerAction::Pause(old)), act(2_000, ServerAction::Resume(old))];
     let mut run = play(&script, Time::ms(1_999));
     let standing = |run: &Run, id| run.world().server(id).map(sim::Server::standing);
     assert_eq!(standing(&run, old), Some(RoleKind::Leader), "it knows nothing yet");
     let new = run.world().leader().expect("the others have a leader");
     assert_ne!(new, old);
     let woke = run.step(&script, Time::ms(2_000)).expect("the act is due");
-    assert_eq!(woke.followed.rules.len(), 0, "to wake decides nothing");
+    assert_eq!(woke.consequences.rules.len(), 0, "to wake decides nothing");
     while run.step(&script, Time::ms(2_000)).is_some() {}
     assert_eq!(standing(&run, old), Some(RoleKind::Follower));
     assert_eq!(run.world().leader(), Some(new));
     while let Some(record) = run.step(&script, Time::ms(4_000)) {
-        assert_eq!(record.followed.violations, []);
+        assert_eq!(record.consequences.violations, []);
     }
     assert_eq!(run.world().leader(), Some(new), "and it stays");
 }
@@ -552,11 +579,11 @@ fn a_frozen_server_that_crashes_loses_what_waits_and_keeps_what_its_disk_wrote()
     let mut script = Script { seed: 7, ..Script::default() };
     let leader = play(&script, Time::ms(500)).world().leader().expect("a leader");
     let frozen = script.settings.all().iter().find(|id| *id != leader).expect("there are five");
-    script.acts = vec![
+    script.actions = vec![
         act(500, ask(LEADER, put("x", 1))),
-        act(520, ServerAct::Pause(frozen)),
-        act(700, ServerAct::Crash(frozen)),
-        act(710, ServerAct::Restart(frozen)),
+        act(520, ServerAction::Pause(frozen)),
+        act(700, ServerAction::Crash(frozen)),
+        act(710, ServerAction::Restart(frozen)),
     ];
     let before = play(&script, Time::ms(699));
     let waits = |flight: &&sim::InFlight| flight.id.to == frozen && flight.fate == Fate::Waits;
@@ -565,11 +592,11 @@ fn a_frozen_server_that_crashes_loses_what_waits_and_keeps_what_its_disk_wrote()
     let mut run = play(&script, Time::ms(699));
     let crash = loop {
         let record = run.step(&script, Time::ms(700)).expect("the crash");
-        if matches!(record.act(), Some(Act::Server(ServerAct::Crash(_)))) {
+        if matches!(record.action(), Some(Action::Server(ServerAction::Crash(_)))) {
             break record.clone();
         }
     };
-    assert_eq!(crash.followed.cut_off, held);
+    assert_eq!(crash.consequences.cut_off, held);
     while run.step(&script, Time::ms(2_000)).is_some() {}
     let server = run.world().server(frozen).expect("a server");
     assert_eq!(server.standing(), RoleKind::Follower);
@@ -590,24 +617,24 @@ fn a_tally_is_the_sum_of_the_records() {
     let (mut heard, mut won, mut fired) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
     while let Some(record) = run.step(&script, Time::ms(4_000)) {
         // The network makes the copy, and no server sends one.
-        for flight in record.followed.sent.iter().filter(|it| it.id.as_copy().is_none()) {
+        for flight in record.consequences.sent.iter().filter(|it| it.id.as_copy().is_none()) {
             *sent.entry((flight.id.from, flight.kind)).or_default() += 1;
         }
-        let message = record.followed.message.as_ref();
+        let message = record.consequences.message.as_ref();
         if let (
             WorldInput::Event(Event::Deliver(id))
-            | WorldInput::Act(Act::Message(MessageAct::Deliver(id))),
+            | WorldInput::Action(Action::Message(MessageAction::Deliver(id))),
             Some(message),
         ) = (&record.input, message)
-            && record.followed.server.is_some()
+            && record.consequences.server.is_some()
         {
             *received.entry((id.to, MessageKind::from(&message.body))).or_default() += 1;
             heard.insert((id.to, id.from), record.time);
         }
-        for rule in &record.followed.rules {
+        for rule in &record.consequences.rules {
             *fired.entry(rule.rule()).or_insert(0) += 1;
         }
-        let change = record.followed.change.filter(|it| it.edge == Some(Edge::WinsElection));
+        let change = record.consequences.change.filter(|it| it.edge == Some(Edge::WinsElection));
         if let Some(change) = change {
             *won.entry(change.server).or_default() += 1;
         }
@@ -650,11 +677,11 @@ fn messages_overtake_each_other_only_where_no_order_is_kept() {
         };
         let mut script =
             crate::common::lived(settings, 5, Time::ms(4_000), 60).branch().script().clone();
-        script.acts.retain(|cue| !matches!(cue.act, Act::Setting(_)));
+        script.actions.retain(|cue| !matches!(cue.action, Action::Setting(_)));
         let mut run = Run::new(&script);
         let (mut last, mut overtaken): (BTreeMap<(NodeId, NodeId), u32>, u32) = Default::default();
         while let Some(record) = run.step(&script, Time::ms(4_000)) {
-            assert_eq!(record.followed.violations, []);
+            assert_eq!(record.consequences.violations, []);
             if let WorldInput::Event(Event::Deliver(id)) = &record.input {
                 let before = last.insert((id.from, id.to), id.number);
                 overtaken += u32::from(before.is_some_and(|before| id.number < before));
@@ -668,17 +695,17 @@ fn messages_overtake_each_other_only_where_no_order_is_kept() {
 /// by S3, which has nothing.
 fn with_a_lost_disk(off: &[Rule]) -> Run {
     let settings = Settings { servers: 3, ..Settings::default() };
-    let mut script = Script { settings, seed: 1, acts: vec![] };
+    let mut script = Script { settings, seed: 1, actions: vec![] };
     script.settings.raft.off = off.iter().copied().collect();
-    let alone = |number| LinkAct::Partition(vec![[server(number)].into_iter().collect()]);
-    script.acts = vec![
+    let alone = |number| LinkAction::Partition(vec![[server(number)].into_iter().collect()]);
+    script.actions = vec![
         act(0, alone(3)),
         act(1_000, ask(LEADER, put("x", 1))),
-        act(1_500, ServerAct::Crash(server(2))),
-        act(1_510, ServerAct::Wipe(server(2))),
-        act(1_520, ServerAct::Crash(server(1))),
-        act(1_530, LinkAct::Heal()),
-        act(1_540, ServerAct::Restart(server(2))),
+        act(1_500, ServerAction::Crash(server(2))),
+        act(1_510, ServerAction::Wipe(server(2))),
+        act(1_520, ServerAction::Crash(server(1))),
+        act(1_530, LinkAction::Heal()),
+        act(1_540, ServerAction::Restart(server(2))),
     ];
     play(&script, Time::ms(6_000))
 }
@@ -704,14 +731,14 @@ fn a_server_that_lost_its_disk_takes_part_in_nothing() {
 #[test]
 fn a_disk_is_replaced_only_while_its_server_is_down() {
     let Stage { world, leader, down, .. } = stage();
-    assert_eq!(world.allows(&ServerAct::Wipe(leader).into()), Err(Refusal::Up(leader)));
-    let wiped = tried(&world, ServerAct::Wipe(down));
+    assert_eq!(world.allows(&ServerAction::Wipe(leader).into()), Err(Refusal::Up(leader)));
+    let wiped = tried(&world, ServerAction::Wipe(down));
     let server = wiped.server(down).expect("it is still a server");
     assert_eq!(
         (server.standing(), server.node().log().last_index()),
         (RoleKind::Down, Index::ZERO)
     );
-    let back = tried(&wiped, ServerAct::Restart(down));
+    let back = tried(&wiped, ServerAction::Restart(down));
     assert_eq!(back.server(down).expect("it is up").standing(), RoleKind::Follower);
 }
 
@@ -720,13 +747,13 @@ fn a_disk_is_replaced_only_while_its_server_is_down() {
 fn a_follower_that_lost_acknowledged_entries_gets_them_again_if_losses_are_repaired() {
     for repairs_losses in [false, true] {
         let settings = Settings { servers: 3, repairs_losses, ..Settings::default() };
-        let mut script = Script { settings, seed: 7, acts: vec![] };
+        let mut script = Script { settings, seed: 7, actions: vec![] };
         script.settings.raft.off = [Rule::DiskReplaced].into_iter().collect();
-        script.acts = vec![
+        script.actions = vec![
             act(400, ask(LEADER, put("x", 1))),
-            act(600, ServerAct::Crash(server(3))),
-            act(610, ServerAct::Wipe(server(3))),
-            act(620, ServerAct::Restart(server(3))),
+            act(600, ServerAction::Crash(server(3))),
+            act(610, ServerAction::Wipe(server(3))),
+            act(620, ServerAction::Restart(server(3))),
         ];
         let run = play(&script, Time::ms(1_500));
         let s3 = run.world().server(server(3)).expect("it is up again").node();
@@ -749,7 +776,7 @@ fn an_event_of_a_server_that_does_not_exist_is_refused() {
 fn an_event_of_a_server_that_is_down_changes_nothing() {
     let mut world = World::new(Settings { servers: 3, ..Settings::default() }, 1);
     let down = server(1);
-    world.step(Act::from(ServerAct::Crash(down)));
+    world.step(Action::from(ServerAction::Crash(down)));
 
     let timeouts = [Timer::Election, Timer::Heartbeat].map(|timer| Event::Timeout(down, timer));
     for event in timeouts.into_iter().chain([Event::Sync(down), Event::Batch(down)]) {

@@ -2,8 +2,8 @@
 
 use raft::{NodeId, Rule};
 use sim::{
-    Act, Amount, ClientAct, DivergenceSearch, LinkAct, LinkSelector, NotActed, Refusal, Run,
-    Script, ServerAct, Setting, Target, Time, TimedAction, Timeline,
+    Action, ActionError, Amount, ClientAction, DivergenceSearch, LinkAction, LinkSelector, Refusal,
+    Run, Script, ServerAction, Setting, Target, Time, TimedAction, Timeline,
 };
 
 fn setting(name: &str) -> &'static Setting {
@@ -20,10 +20,11 @@ fn script() -> Script {
         [LinkSelector::one(id(from), id(to)), LinkSelector::one(id(to), id(from))]
     };
     let all = || (1..5).flat_map(move |other| ways(5, other));
-    let at = |ms: u64, act: Act| TimedAction { at: Time::ms(ms), after: 0, act };
-    let mut acts: Vec<TimedAction> = all().map(|ways| at(600, LinkAct::Cut(ways).into())).collect();
-    acts.extend(all().map(|ways| at(1_000, LinkAct::Mend(ways).into())));
-    Script { seed: 7, acts, ..Script::default() }
+    let at = |ms: u64, action: Action| TimedAction { at: Time::ms(ms), after: 0, action };
+    let mut actions: Vec<TimedAction> =
+        all().map(|ways| at(600, LinkAction::Cut(ways).into())).collect();
+    actions.extend(all().map(|ways| at(1_000, LinkAction::Mend(ways).into())));
+    Script { seed: 7, actions, ..Script::default() }
 }
 
 /// The run of the current branch, played from its beginning to now.
@@ -42,7 +43,7 @@ fn the_first_difference_is_what_a_server_decided_and_both_runs_go_on() {
     let mut parting = DivergenceSearch::new(&timeline, [timeline.current(), other]).unwrap();
     for ms in 301..1_500 {
         timeline.seek(Time::ms(ms));
-        assert!(timeline.follow(usize::MAX));
+        assert!(timeline.advance_compared(usize::MAX));
         parting.go_on(&timeline, timeline.now(), usize::MAX);
     }
     let found = parting.found().expect("they differ");
@@ -50,17 +51,17 @@ fn the_first_difference_is_what_a_server_decided_and_both_runs_go_on() {
         found.records.each_ref().map(|record| record.clone().expect("both decided"));
     assert_eq!((found.server, here.time, there.time), (id(5), found.at, found.at));
     let is = |rule: Rule| move |fired: &raft::Fired| fired.rule() == rule;
-    assert!(here.followed.rules.iter().any(is(Rule::ElectionTimeout)), "{here:?}");
-    assert!(there.followed.rules.iter().any(is(Rule::RequestsPreVotes)), "{there:?}");
+    assert!(here.consequences.rules.iter().any(is(Rule::ElectionTimeout)), "{here:?}");
+    assert!(there.consequences.rules.iter().any(is(Rule::RequestsPreVotes)), "{there:?}");
 
     assert_is_its_script(&timeline);
-    timeline.turn();
+    timeline.swap_compared();
     assert!(timeline.world().settings().raft.pre_vote);
     // Actions that were to come when the setting changed have come here too.
-    assert_eq!(timeline.branch().script().acts.len(), script().acts.len() + 1);
+    assert_eq!(timeline.branch().script().actions.len(), script().actions.len() + 1);
     assert_is_its_script(&timeline);
     timeline.seek(Time::ms(100));
-    assert!(timeline.follow(usize::MAX));
+    assert!(timeline.advance_compared(usize::MAX));
     assert_eq!(timeline.beside().unwrap().1.now(), Time::ms(100));
     assert_is_its_script(&timeline);
 }
@@ -71,7 +72,7 @@ fn a_slower_network_alone_is_no_difference_until_a_server_decides_otherwise() {
     let slower = Amount::Range(sim::SpanRange::ms(12, 22));
     timeline.compare(&[(setting("network latency"), slower)], true).unwrap();
     timeline.seek(Time::ms(1_000));
-    timeline.follow(usize::MAX);
+    timeline.advance_compared(usize::MAX);
     let (other, world) = timeline.beside().unwrap();
     assert_ne!(world.digest(), timeline.world().digest());
     let mut parting = DivergenceSearch::new(&timeline, [timeline.current(), other]).unwrap();
@@ -80,24 +81,24 @@ fn a_slower_network_alone_is_no_difference_until_a_server_decides_otherwise() {
 }
 
 #[test]
-fn an_act_is_done_in_both_and_left_out_where_it_is_impossible() {
+fn an_action_is_done_in_both_and_left_out_where_it_is_impossible() {
     let mut timeline = Timeline::new(Script { seed: 7, ..Script::default() });
     timeline.compare(&[(setting("servers"), Amount::Number(3))], true).unwrap();
     timeline.seek(Time::ms(500));
-    timeline.follow(usize::MAX);
-    let crash = ServerAct::Crash(id(5));
+    timeline.advance_compared(usize::MAX);
+    let crash = ServerAction::Crash(id(5));
     timeline.act(crash.clone()).unwrap();
-    timeline.act_beside().unwrap();
-    let put = ClientAct::Put("x".into(), "1".into(), Target::Leader);
+    timeline.repeat_in_compared().unwrap();
+    let put = ClientAction::Put("x".into(), "1".into(), Target::Leader);
     timeline.act(put).unwrap();
-    timeline.act_beside().unwrap();
+    timeline.repeat_in_compared().unwrap();
     timeline.seek(Time::ms(800));
-    timeline.follow(usize::MAX);
-    assert!(timeline.branch().history().left_out().is_empty());
-    timeline.turn();
-    let left_out = timeline.branch().history().left_out();
+    timeline.advance_compared(usize::MAX);
+    assert!(timeline.branch().history().skipped_actions().is_empty());
+    timeline.swap_compared();
+    let left_out = timeline.branch().history().skipped_actions();
     assert_eq!(left_out.len(), 1, "{left_out:?}");
-    assert_eq!((&left_out[0].act, left_out[0].time), (&crash.into(), Time::ms(500)));
+    assert_eq!((&left_out[0].action, left_out[0].time), (&crash.into(), Time::ms(500)));
     assert_eq!(timeline.world().commands_acknowledged(), 1);
     assert_is_its_script(&timeline);
 }
@@ -109,7 +110,7 @@ fn what_takes_a_new_run_is_compared_from_the_beginning_only() {
     let servers = setting("servers");
     assert_eq!(
         timeline.compare(&[(servers, Amount::Number(3))], false),
-        Err(NotActed::Refused(Refusal::OnlyForANewRun(servers)))
+        Err(ActionError::Refused(Refusal::OnlyForANewRun(servers)))
     );
     assert!(timeline.beside().is_none());
     timeline.compare(&[(servers, Amount::Number(3))], true).unwrap();
@@ -121,7 +122,7 @@ fn what_takes_a_new_run_is_compared_from_the_beginning_only() {
 
 /// The same actions in both, from a moment between two events too, so that a link brings both back.
 #[test]
-fn an_act_between_two_events_happens_between_them_in_both_runs() {
+fn an_action_between_two_events_happens_between_them_in_both_runs() {
     let pre_vote = [(setting("raft pre-vote"), Amount::Switch(true))];
     // Everything happens on whole milliseconds, so much of it at once.
     let even = |name, ms| (setting(name), Amount::Range(sim::SpanRange::ms(ms, ms)));
@@ -134,22 +135,24 @@ fn an_act_between_two_events_happens_between_them_in_both_runs() {
         timeline.seek(Time::ms(300));
         timeline.compare(&pre_vote, false).unwrap();
         (0..steps).for_each(|_| _ = timeline.step_forward());
-        timeline.follow(usize::MAX);
-        for act in [ServerAct::Crash(id(2)), ServerAct::Crash(id(3)), ServerAct::Restart(id(2))] {
-            timeline.act(act).unwrap();
-            timeline.act_beside().unwrap();
+        timeline.advance_compared(usize::MAX);
+        for action in
+            [ServerAction::Crash(id(2)), ServerAction::Crash(id(3)), ServerAction::Restart(id(2))]
+        {
+            timeline.act(action).unwrap();
+            timeline.repeat_in_compared().unwrap();
         }
         assert_eq!(timeline.branches().len(), 2);
         let there = |timeline: &mut Timeline| {
             timeline.seek(Time::ms(900));
-            timeline.follow(usize::MAX);
+            timeline.advance_compared(usize::MAX);
             timeline.beside().unwrap().1.digest()
         };
         let mut again = Timeline::new(timeline.branch().script().clone());
         again.seek(Time::ms(300));
         again.compare(&pre_vote, false).unwrap();
         assert_eq!(there(&mut timeline), there(&mut again), "after {steps} steps");
-        timeline.turn();
+        timeline.swap_compared();
         assert_is_its_script(&timeline);
     }
 }
@@ -160,18 +163,18 @@ fn undone_is_what_was_done_in_both() {
     timeline.compare(&[(setting("servers"), Amount::Number(3))], true).unwrap();
     timeline.seek(Time::ms(400));
     for server in [5, 1] {
-        timeline.act(ServerAct::Crash(id(server))).unwrap();
-        timeline.act_beside().unwrap();
+        timeline.act(ServerAction::Crash(id(server))).unwrap();
+        timeline.repeat_in_compared().unwrap();
         timeline.seek(timeline.now() + sim::Span::ms(100));
-        timeline.follow(usize::MAX);
+        timeline.advance_compared(usize::MAX);
     }
     for left in [1, 0] {
-        let (_, record, _) = timeline.last_act().unwrap();
-        timeline.take_back(record).unwrap();
-        timeline.take_back_beside(1).unwrap();
-        timeline.follow(usize::MAX);
+        let (_, record, _) = timeline.last_action().unwrap();
+        timeline.undo_actions(record).unwrap();
+        timeline.undo_in_compared(1).unwrap();
+        timeline.advance_compared(usize::MAX);
         let (other, world) = timeline.beside().unwrap();
-        assert_eq!(timeline.branches()[other.0].script().acts.len(), left);
+        assert_eq!(timeline.branches()[other.0].script().actions.len(), left);
         assert_eq!(world.now(), timeline.now());
     }
 }

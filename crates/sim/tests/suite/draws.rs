@@ -6,8 +6,8 @@
 use crate::common::{Dice, act, ask, do_something, lived, put, report, server};
 use raft::{NodeId, Timer};
 use sim::{
-    Act, Draws, Flight, LinkAct, MessageId, Purpose, Record, Run, Script, ServerAct, Settings,
-    Span, TimedAction,
+    Action, Draws, Flight, LinkAction, MessageId, Purpose, Record, Run, Script, ServerAction,
+    Settings, Span, TimedAction,
 };
 use sim::{RoleKind, SpanRange, Target, Time};
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,11 +28,11 @@ fn records(script: &Script) -> Vec<Record> {
 fn fates(records: &[Record]) -> BTreeMap<MessageId, (Span, bool)> {
     let told =
         |flight: &Flight| (flight.id, (flight.ended_at.since(flight.sent_at), flight.arrived));
-    records.iter().flat_map(|record| record.followed.sent.iter().map(told)).collect()
+    records.iter().flat_map(|record| record.consequences.sent.iter().map(told)).collect()
 }
 
 #[test]
-fn an_added_act_changes_nothing_before_it() {
+fn an_added_action_changes_nothing_before_it() {
     for seed in 1..=15 {
         let settings = Settings {
             link: sim::Link { loss_ppm: 50_000, ..sim::Link::default() },
@@ -46,9 +46,9 @@ fn an_added_act_changes_nothing_before_it() {
             let mut run = Run::new(&script);
             while run.step(&script, at).is_some() {}
             let (at, after) = run.moment();
-            let act = do_something(run.world(), dice, value);
+            let action = do_something(run.world(), dice, value);
             let mut edited = script.clone();
-            edited.insert(TimedAction { at, after, act });
+            edited.insert(TimedAction { at, after, action });
             let same = run.world().record().number as usize;
             let after = records(&edited);
             assert_eq!(before[..same], after[..same], "at {at}: {}", report(&edited));
@@ -60,7 +60,7 @@ fn an_added_act_changes_nothing_before_it() {
 /// An added action leaves the latency of the n-th message on a link and the n-th timeout of a server
 /// unchanged.
 #[test]
-fn an_added_act_draws_nothing_anew() {
+fn an_added_action_draws_nothing_anew() {
     // Messages are sent at least one heartbeat apart, and none takes longer: no message waits for
     // the one before it, so what is seen is what was drawn.
     let latency = SpanRange { least: Span::ZERO, most: Span(90) };
@@ -68,22 +68,22 @@ fn an_added_act_draws_nothing_anew() {
         link: sim::Link { latency, loss_ppm: 200_000, ..sim::Link::default() },
         ..Settings::default()
     };
-    let plain = Script { settings, seed: 11, acts: vec![] };
+    let plain = Script { settings, seed: 11, actions: vec![] };
     let leader = crate::common::play(&plain, Time::ms(900)).world().leader();
     let mut followers = plain.settings.all().iter().filter(|id| Some(*id) != leader);
     let follower = followers.next().expect("one leads, four follow");
     for fault in [
-        ServerAct::Crash(follower).into(),
-        ServerAct::ElectionTimeout(follower).into(),
-        LinkAct::Partition(vec![[follower].into_iter().collect()]).into(),
+        ServerAction::Crash(follower).into(),
+        ServerAction::ElectionTimeout(follower).into(),
+        LinkAction::Partition(vec![[follower].into_iter().collect()]).into(),
         ask(Target::Leader, put("x", 1)),
     ] {
         let mut edited = plain.clone();
-        edited.acts = vec![act(900, fault.clone()), act(1_200, LinkAct::Heal())];
+        edited.actions = vec![act(900, fault.clone()), act(1_200, LinkAction::Heal())];
         let (one, other) = (records(&plain), records(&edited));
         assert_ne!(one.len(), other.len(), "{fault:?} has an effect");
         let (one, other) = (fates(&one), fates(&other));
-        let cut = |id: &MessageId| matches!(fault, Act::Link(_)) && crosses(*id, follower);
+        let cut = |id: &MessageId| matches!(fault, Action::Link(_)) && crosses(*id, follower);
         let both = one.iter().filter(|(id, _)| !cut(id));
         let both: Vec<_> = both.filter_map(|(id, fate)| Some((id, fate, other.get(id)?))).collect();
         assert!(100 < both.len(), "{} messages in both", both.len());
@@ -100,7 +100,7 @@ fn messages_of_one_number_take_different_times_on_different_ways() {
         link: sim::Link { latency: SpanRange::ms(0, 1_000), ..sim::Link::default() },
         ..Settings::default()
     };
-    let records = records(&Script { settings, seed: 5, acts: vec![] });
+    let records = records(&Script { settings, seed: 5, actions: vec![] });
     let first = fates(&records).into_iter().filter(|(id, _)| id.number == 1);
     let took: Vec<Span> = first.map(|(_, (took, _))| took).collect();
     let different: BTreeSet<u64> = took.iter().map(|Span(took)| *took).collect();
@@ -120,7 +120,7 @@ fn draws_for_one_purpose_or_server_say_nothing_of_another() {
         Purpose::Latency,
         Purpose::Loss,
         Purpose::DiskSync,
-        Purpose::Act,
+        Purpose::Action,
     ];
     let mut seen = BTreeSet::new();
     for purpose in purposes {
@@ -142,7 +142,7 @@ fn every_election_timeout_of_the_interval_occurs() {
     for standing in [RoleKind::Follower, RoleKind::Candidate] {
         let mut seen = [0; 150];
         for seed in 1..=3_000 {
-            let script = Script { settings: alone_of_three(), seed, acts: vec![] };
+            let script = Script { settings: alone_of_three(), seed, actions: vec![] };
             let mut run = Run::new(&script);
             let runs = |run: &Run| {
                 let running = run.world().server(server(1)).and_then(sim::Server::running);

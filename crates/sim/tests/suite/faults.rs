@@ -3,15 +3,15 @@
 use crate::common::{does, message, on, server};
 use raft::{Index, NodeId};
 use sim::{
-    Act, Amount, ClientAct, Clock, ClockAct, Command, DiskAct, DiskState, Edge, Fate, Faults,
-    Flight, InFlight, Kind, Link, LinkAct, LinkSelector, Mark, MessageAct, MessageId, MessageKind,
-    NotActed, Property, RoleKind, Script, ServerAct, Setting, Settings, Several, Span, SpanRange,
-    Status, Target, Time, Timeline, TroubleAct, Value, Verb,
+    Action, ActionError, Amount, ClientAction, Clock, ClockAction, Command, DiskAction, DiskState,
+    Edge, Fate, Faults, Flight, InFlight, Link, LinkAction, LinkSelector, Mark, MessageAction,
+    MessageId, MessageKind, OperandKind, OperandValue, Property, RoleKind, Script, ServerAction,
+    Setting, Settings, Several, Span, SpanRange, Status, Target, Time, Timeline, TroubleAct, Verb,
 };
 use std::fmt::Write as _;
 
 fn timeline(settings: Settings, until: u64) -> Timeline {
-    let mut timeline = Timeline::new(Script { settings, seed: 7, acts: vec![] });
+    let mut timeline = Timeline::new(Script { settings, seed: 7, actions: vec![] });
     timeline.seek(Time::ms(until));
     timeline
 }
@@ -33,7 +33,7 @@ fn both(timeline: &Timeline) -> (NodeId, NodeId) {
 
 fn put(timeline: &mut Timeline, value: u32) {
     let command = Command::Put { key: "x".into(), value: value.to_string() };
-    does(timeline, ClientAct::ask(Target::Leader, command));
+    does(timeline, ClientAction::from_operation(Target::Leader, command));
 }
 
 fn on_its_way(timeline: &Timeline, is_it: impl Fn(&InFlight) -> bool) -> InFlight {
@@ -47,8 +47,8 @@ fn flight(timeline: &Timeline, id: MessageId) -> Flight {
 }
 
 /// The name of the refusal of an action.
-fn refused(timeline: &Timeline, act: impl Into<Act>) -> &'static str {
-    timeline.world().allows(&act.into()).expect_err("it cannot be done").id()
+fn refused(timeline: &Timeline, action: impl Into<Action>) -> &'static str {
+    timeline.world().allows(&action.into()).expect_err("it cannot be done").id()
 }
 
 /// The states that a server can be in, each by what leads there.
@@ -61,13 +61,13 @@ fn states() -> Vec<(&'static str, Timeline, NodeId)> {
     };
     let (follower, leader) = both(&start());
     let (mut frozen, mut down, mut stopped) = (start(), start(), start());
-    does(&mut frozen, ServerAct::Pause(follower));
+    does(&mut frozen, ServerAction::Pause(follower));
     on(&mut frozen, 400);
-    does(&mut down, ServerAct::Crash(follower));
+    does(&mut down, ServerAction::Crash(follower));
     on(&mut down, 400);
-    does(&mut stopped, DiskAct::Corrupt(follower, Index(1)));
-    does(&mut stopped, ServerAct::Crash(follower));
-    does(&mut stopped, ServerAct::Restart(follower));
+    does(&mut stopped, DiskAction::Corrupt(follower, Index(1)));
+    does(&mut stopped, ServerAction::Crash(follower));
+    does(&mut stopped, ServerAction::Restart(follower));
     on(&mut stopped, 400);
     vec![
         ("leader", start(), leader),
@@ -79,48 +79,52 @@ fn states() -> Vec<(&'static str, Timeline, NodeId)> {
 }
 
 /// An action of this verb to that server; of a message or a way, to one from the leader to it.
-fn act(verb: &Verb, timeline: &Timeline, id: NodeId) -> Option<Act> {
+fn act(verb: &Verb, timeline: &Timeline, id: NodeId) -> Option<Action> {
     let world = timeline.world();
     let others = world.all().iter().filter(|other| *other != id);
     let from = others.clone().find(|it| Some(*it) == world.leader()).or(others.clone().next())?;
     let to_it = |flight: &&InFlight| flight.id.to == id;
-    let value = |kind: &Kind| {
+    let value = |kind: &OperandKind| {
         Some(match kind {
-            Kind::Server(_) => Value::Server(id),
-            Kind::Message => {
-                Value::Message(world.messages().find(to_it).map_or(message(1, 2, 1), |it| it.id))
+            OperandKind::Server(_) => OperandValue::Server(id),
+            OperandKind::Message => OperandValue::Message(
+                world.messages().find(to_it).map_or(message(1, 2, 1), |it| it.id),
+            ),
+            OperandKind::Several => OperandValue::Several(Several::To(id)),
+            OperandKind::Ways => OperandValue::Ways(LinkSelector::one(from, id)),
+            OperandKind::Span => OperandValue::Span(Span::ms(50)),
+            OperandKind::Share(..) => OperandValue::Share(1_200_000),
+            OperandKind::Index => OperandValue::Index(Index(1)),
+            OperandKind::Choice(words) => OperandValue::Choice(words.get(1).unwrap_or(&words[0])),
+            OperandKind::Dial => {
+                OperandValue::Setting((Setting::numbered(5)?, Amount::Share(200_000)))
             }
-            Kind::Several => Value::Several(Several::To(id)),
-            Kind::Ways => Value::Ways(LinkSelector::one(from, id)),
-            Kind::Span => Value::Span(Span::ms(50)),
-            Kind::Share(..) => Value::Share(1_200_000),
-            Kind::Index => Value::Index(Index(1)),
-            Kind::Choice(words) => Value::Choice(words.get(1).unwrap_or(&words[0])),
-            Kind::Dial => Value::Setting((Setting::numbered(5)?, Amount::Share(200_000))),
-            Kind::Target => Value::Target(Target::Server(id)),
-            Kind::Key | Kind::Content => Value::Text("x".into()),
+            OperandKind::Target => OperandValue::Target(Target::Server(id)),
+            OperandKind::Key | OperandKind::Content => OperandValue::Text("x".into()),
             // Faults of the network concern no server.
-            Kind::Members => Value::Groups(vec![[id, from].into_iter().collect()]),
-            Kind::Client => Value::Client(sim::ClientId::FIRST),
-            Kind::Request => Value::Request(raft::RequestId(1)),
-            Kind::Asks => crate::common::asks(ClientAct::Get("x".into(), Target::Server(id))),
-            Kind::Groups | Kind::Setting | Kind::Choices(_) => return None,
+            OperandKind::Members => OperandValue::Groups(vec![[id, from].into_iter().collect()]),
+            OperandKind::Client => OperandValue::Client(sim::ClientId::FIRST),
+            OperandKind::Request => OperandValue::Request(raft::RequestId(1)),
+            OperandKind::Operation => {
+                crate::common::asks(ClientAction::Get("x".into(), Target::Server(id)))
+            }
+            OperandKind::Groups | OperandKind::Setting | OperandKind::Choices(_) => return None,
         })
     };
-    let values: Option<Vec<Value>> = verb.takes.iter().map(value).collect();
-    Act::of(verb, &values.filter(|values| !values.is_empty())?)
+    let values: Option<Vec<OperandValue>> = verb.operands.iter().map(value).collect();
+    Action::of(verb, &values.filter(|values| !values.is_empty())?)
 }
 
 /// For every action and every state of a server: can it be done, and if not, why.
 #[test]
-fn each_act_has_one_effect_in_every_state_of_its_target() {
+fn each_action_has_one_effect_in_every_state_of_its_target() {
     let states = states();
     let mut table = String::new();
-    for verb in Act::verbs() {
+    for verb in Action::verbs() {
         let mut line = format!("{:22}", verb.id());
         for (name, timeline, id) in &states {
-            let Some(act) = act(verb, timeline, *id) else { continue };
-            let said = match timeline.world().allows(&act) {
+            let Some(action) = act(verb, timeline, *id) else { continue };
+            let said = match timeline.world().allows(&action) {
                 Ok(()) => "yes",
                 Err(refusal) => refusal.id(),
             };
@@ -128,13 +132,15 @@ fn each_act_has_one_effect_in_every_state_of_its_target() {
             // Impossible actions change nothing; possible ones keep the run alive.
             let mut copy = timeline.clone();
             let before = crate::common::view(copy.world());
-            match copy.act(act.clone()) {
+            match copy.act(action.clone()) {
                 Ok(()) => {
                     on(&mut copy, 300);
-                    assert!(copy.world().broken().is_empty(), "{act:?} while {name}");
+                    assert!(copy.world().broken().is_empty(), "{action:?} while {name}");
                 }
-                Err(NotActed::Refused(_)) => assert_eq!(crate::common::view(copy.world()), before),
-                Err(why) => panic!("{act:?}: {why:?}"),
+                Err(ActionError::Refused(_)) => {
+                    assert_eq!(crate::common::view(copy.world()), before)
+                }
+                Err(why) => panic!("{action:?}: {why:?}"),
             }
         }
         if 22 < line.trim_end().len() {
@@ -156,7 +162,7 @@ fn a_copy_arrives_after_its_original_and_shifts_no_other_message() {
     put(&mut timeline, 1);
     let original = on_its_way(&timeline, |flight| flight.fate == Fate::Arrives);
     let mut plain = timeline.clone();
-    does(&mut timeline, MessageAct::Duplicate(original.id));
+    does(&mut timeline, MessageAction::Duplicate(original.id));
     let MessageId { from, to, .. } = original.id;
     let copy = flight(&timeline, MessageId::copy(from, to, 1));
     assert!(original.arrives_at < copy.arrives_at);
@@ -183,7 +189,7 @@ fn a_message_that_is_delayed_is_overtaken_by_what_was_sent_after_it() {
     let mut timeline = timeline(Settings::default(), 1_000);
     put(&mut timeline, 1);
     let first = on_its_way(&timeline, |one| MessageKind::Entries == (&one.message.body).into());
-    does(&mut timeline, MessageAct::Delay(first.id, Span::ms(200)));
+    does(&mut timeline, MessageAction::Delay(first.id, Span::ms(200)));
     assert_eq!(
         on_its_way(&timeline, |one| one.id == first.id).arrives_at,
         first.arrives_at + Span::ms(200)
@@ -206,8 +212,8 @@ fn a_message_is_delivered_now_even_if_chance_would_have_lost_it() {
         timeline.step_forward();
     }
     let id = on_its_way(&timeline, lost).id;
-    does(&mut timeline, MessageAct::Deliver(id));
-    assert_eq!(timeline.world().record().followed.server, Some(id.to));
+    does(&mut timeline, MessageAction::Deliver(id));
+    assert_eq!(timeline.world().record().consequences.server, Some(id.to));
     let flight = flight(&timeline, id);
     assert!(flight.arrived && flight.ended_at == timeline.now());
 }
@@ -217,13 +223,13 @@ fn what_is_delivered_to_a_frozen_server_waits_and_cannot_be_moved_any_more() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let (follower, _) = both(&timeline);
     put(&mut timeline, 1);
-    does(&mut timeline, ServerAct::Pause(follower));
+    does(&mut timeline, ServerAction::Pause(follower));
     let id = on_its_way(&timeline, |flight| flight.id.to == follower).id;
-    does(&mut timeline, MessageAct::Deliver(id));
+    does(&mut timeline, MessageAction::Deliver(id));
     assert_eq!(on_its_way(&timeline, |flight| flight.id == id).fate, Fate::Waits);
-    assert_eq!(refused(&timeline, MessageAct::Deliver(id)), "waits");
-    assert_eq!(refused(&timeline, MessageAct::Delay(id, Span::ms(1))), "waits");
-    does(&mut timeline, MessageAct::Drop(id));
+    assert_eq!(refused(&timeline, MessageAction::Deliver(id)), "waits");
+    assert_eq!(refused(&timeline, MessageAction::Delay(id, Span::ms(1))), "waits");
+    does(&mut timeline, MessageAction::Drop(id));
 }
 
 #[test]
@@ -235,10 +241,10 @@ fn all_messages_of_a_kind_or_to_a_server_are_dropped_delayed_copied_or_delivered
     let count = timeline.world().messages().filter(is_entries).count();
     assert_eq!(count, 4);
     let mut copied = timeline.clone();
-    does(&mut copied, MessageAct::DuplicateAll(entries));
+    does(&mut copied, MessageAction::DuplicateAll(entries));
     assert_eq!(copied.world().messages().filter(is_entries).count(), 8);
     let mut late = timeline.clone();
-    does(&mut late, MessageAct::DelayAll(entries, Span::ms(100)));
+    does(&mut late, MessageAction::DelayAll(entries, Span::ms(100)));
     on(&mut late, 90);
     assert_eq!(
         late.world()
@@ -249,13 +255,13 @@ fn all_messages_of_a_kind_or_to_a_server_are_dropped_delayed_copied_or_delivered
         4
     );
     let mut now = timeline.clone();
-    does(&mut now, MessageAct::DeliverAll(entries));
+    does(&mut now, MessageAction::DeliverAll(entries));
     while now.world().messages().any(|flight| is_entries(&flight)) {
         now.step_forward();
     }
     assert_eq!((now.now(), now.world().messages().filter(is_entries).count()), (timeline.now(), 0));
     let (follower, _) = both(&timeline);
-    does(&mut timeline, MessageAct::DropAll(Several::To(follower)));
+    does(&mut timeline, MessageAction::DropAll(Several::To(follower)));
     assert_eq!(timeline.world().messages().filter(|one| one.id.to == follower).count(), 0);
     assert_eq!(timeline.world().messages().filter(is_entries).count(), 3);
 }
@@ -265,9 +271,9 @@ fn a_way_that_is_cut_passes_nothing_and_the_way_back_passes_all() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let (follower, leader) = both(&timeline);
     let ways = LinkSelector::one(follower, leader);
-    assert_eq!(refused(&timeline, LinkAct::Mend(ways)), "nothing-to-mend");
-    does(&mut timeline, LinkAct::Cut(ways));
-    assert_eq!(refused(&timeline, LinkAct::Cut(ways)), "nothing-to-cut");
+    assert_eq!(refused(&timeline, LinkAction::Mend(ways)), "nothing-to-mend");
+    does(&mut timeline, LinkAction::Cut(ways));
+    assert_eq!(refused(&timeline, LinkAction::Cut(ways)), "nothing-to-cut");
     let cut_at = timeline.now();
     on(&mut timeline, 300);
     let sent = |timeline: &Timeline, from, to| -> Vec<bool> {
@@ -281,7 +287,7 @@ fn a_way_that_is_cut_passes_nothing_and_the_way_back_passes_all() {
     assert!(sent(&timeline, leader, follower).iter().all(|arrived| *arrived));
     assert!(timeline.world().is_cut(follower, leader));
     assert!(!timeline.world().connects(follower, leader));
-    does(&mut timeline, LinkAct::Mend(LinkSelector::between(leader, follower)));
+    does(&mut timeline, LinkAction::Mend(LinkSelector::between(leader, follower)));
     assert!(timeline.world().connects(follower, leader));
 }
 
@@ -289,13 +295,13 @@ fn a_way_that_is_cut_passes_nothing_and_the_way_back_passes_all() {
 fn healing_undoes_partitions_cuts_and_whatever_single_ways_were_set_to() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let loss = Setting::numbered(5).expect("loss");
-    does(&mut timeline, LinkAct::Cut(LinkSelector::around(server(2))));
+    does(&mut timeline, LinkAction::Cut(LinkSelector::around(server(2))));
     does(
         &mut timeline,
-        LinkAct::Turn(LinkSelector::one(server(1), server(3)), (loss, Amount::Share(9))),
+        LinkAction::Turn(LinkSelector::one(server(1), server(3)), (loss, Amount::Share(9))),
     );
-    does(&mut timeline, LinkAct::Heal());
-    assert_eq!(refused(&timeline, LinkAct::Heal()), "not-partitioned");
+    does(&mut timeline, LinkAction::Heal());
+    assert_eq!(refused(&timeline, LinkAction::Heal()), "not-partitioned");
     assert_eq!(timeline.world().link(server(1), server(3)), &Link::default());
 }
 
@@ -306,19 +312,19 @@ fn a_dial_turns_some_ways_and_stays_when_all_are_set() {
     let (loss, latency) = (loss.expect("loss"), latency.expect("latency"));
     let all = Amount::Share(1_000_000);
     let way = LinkSelector { from: Some(server(1)), to: None, both: false };
-    does(&mut timeline, LinkAct::Turn(way, (loss, all)));
-    assert_eq!(refused(&timeline, LinkAct::Turn(way, (loss, all))), "same-dial");
+    does(&mut timeline, LinkAction::Turn(way, (loss, all)));
+    assert_eq!(refused(&timeline, LinkAction::Turn(way, (loss, all))), "same-dial");
     let servers = (Setting::numbered(1).expect("servers"), Amount::Number(3));
-    assert_eq!(refused(&timeline, LinkAct::Turn(way, servers)), "not-a-dial");
+    assert_eq!(refused(&timeline, LinkAction::Turn(way, servers)), "not-a-dial");
     let range = SpanRange::ms(30, 40);
-    does(&mut timeline, sim::SettingAct::Set((latency, Amount::Range(range))));
+    does(&mut timeline, sim::SettingAction::Set((latency, Amount::Range(range))));
     let world = timeline.world();
     assert_eq!(world.dials(server(1), server(3)), [(loss, all)]);
     let link = Link { loss_ppm: 1_000_000, latency: range, ..Link::default() };
     assert_eq!(world.link(server(1), server(3)), &link);
     assert_eq!(world.link(server(3), server(1)), &Link { latency: range, ..Link::default() });
     // A value that all links have is no link's own.
-    does(&mut timeline, LinkAct::Turn(way, (loss, Amount::Share(0))));
+    does(&mut timeline, LinkAction::Turn(way, (loss, Amount::Share(0))));
     assert_eq!(timeline.world().dials(server(1), server(3)), []);
 }
 
@@ -389,8 +395,8 @@ fn a_disk_is_slow_stands_still_or_is_full_and_recovers() {
         let mut timeline = timeline(Settings::default(), 1_000);
         let (follower, _) = both(&timeline);
         if state != DiskState::Fine {
-            does(&mut timeline, DiskAct::Becomes(follower, state));
-            assert_eq!(refused(&timeline, DiskAct::Becomes(follower, state)), "same-disk");
+            does(&mut timeline, DiskAction::SetState(follower, state));
+            assert_eq!(refused(&timeline, DiskAction::SetState(follower, state)), "same-disk");
         }
         put(&mut timeline, 1);
         on(&mut timeline, 100);
@@ -400,7 +406,7 @@ fn a_disk_is_slow_stands_still_or_is_full_and_recovers() {
         };
         let before = there(&timeline);
         if state != DiskState::Fine {
-            does(&mut timeline, DiskAct::Becomes(follower, DiskState::Fine));
+            does(&mut timeline, DiskAction::SetState(follower, DiskState::Fine));
         }
         on(&mut timeline, 100);
         (before, there(&timeline))
@@ -413,7 +419,7 @@ fn a_disk_is_slow_stands_still_or_is_full_and_recovers() {
     // Twenty times as slow: what takes 1 to 3 ms takes 20 to 60.
     let mut timeline = timeline(Settings::default(), 1_000);
     let (follower, _) = both(&timeline);
-    does(&mut timeline, DiskAct::Becomes(follower, DiskState::Slow));
+    does(&mut timeline, DiskAction::SetState(follower, DiskState::Slow));
     put(&mut timeline, 1);
     on(&mut timeline, 30);
     assert!(timeline.world().server(follower).expect("it").disk().is_syncing());
@@ -426,7 +432,7 @@ fn a_disk_that_stands_still_keeps_the_sync_that_was_under_way_and_one_that_is_fu
         let leader = leader(&timeline);
         put(&mut timeline, 1);
         assert!(timeline.world().server(leader).expect("it").disk().is_syncing());
-        does(&mut timeline, DiskAct::Becomes(leader, state));
+        does(&mut timeline, DiskAction::SetState(leader, state));
         on(&mut timeline, 50);
         let disk = timeline.world().server(leader).expect("it").disk();
         assert_eq!(disk.is_syncing(), !ends, "{state:?}");
@@ -438,13 +444,13 @@ fn a_disk_that_stands_still_keeps_the_sync_that_was_under_way_and_one_that_is_fu
 fn a_write_that_is_torn_leaves_what_was_whole_and_the_server_goes_on_with_that() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let (follower, _) = both(&timeline);
-    assert_eq!(refused(&timeline, ServerAct::CrashTorn(follower)), "nothing-to-sync");
-    does(&mut timeline, LinkAct::Cut(LinkSelector::around(follower)));
+    assert_eq!(refused(&timeline, ServerAction::CrashTorn(follower)), "nothing-to-sync");
+    does(&mut timeline, LinkAction::Cut(LinkSelector::around(follower)));
     for value in 0..6 {
         put(&mut timeline, value);
     }
     on(&mut timeline, 60);
-    does(&mut timeline, LinkAct::Mend(LinkSelector::around(follower)));
+    does(&mut timeline, LinkAction::Mend(LinkSelector::around(follower)));
     let disk = |timeline: &Timeline| timeline.world().server(follower).expect("it").disk().clone();
     while !disk(&timeline).is_syncing() || disk(&timeline).durable().log.last_index() < Index(1) {
         timeline.step_forward();
@@ -452,10 +458,10 @@ fn a_write_that_is_torn_leaves_what_was_whole_and_the_server_goes_on_with_that()
     let before = disk(&timeline).durable().log.last_index();
     let wanted = timeline.world().server(follower).expect("it").node().log().last_index();
     assert!(before.0 + 1 < wanted.0, "several entries are being written");
-    does(&mut timeline, ServerAct::CrashTorn(follower));
+    does(&mut timeline, ServerAction::CrashTorn(follower));
     let after = disk(&timeline).durable().log.last_index();
     assert!(before < after && after < wanted, "{before} to {after} of {wanted}");
-    does(&mut timeline, ServerAct::Restart(follower));
+    does(&mut timeline, ServerAction::Restart(follower));
     on(&mut timeline, 500);
     assert_eq!(disk(&timeline).durable().log.last_index(), wanted);
     assert!(timeline.world().broken().is_empty());
@@ -465,19 +471,19 @@ fn a_write_that_is_torn_leaves_what_was_whole_and_the_server_goes_on_with_that()
 fn a_server_that_finds_a_corrupt_entry_on_its_disk_stops_and_does_not_guess() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let (follower, _) = both(&timeline);
-    assert_eq!(refused(&timeline, DiskAct::Corrupt(follower, Index(9))), "not-on-disk");
-    does(&mut timeline, DiskAct::Corrupt(follower, Index(1)));
-    assert_eq!(refused(&timeline, DiskAct::Corrupt(follower, Index(1))), "corrupt");
+    assert_eq!(refused(&timeline, DiskAction::Corrupt(follower, Index(9))), "not-on-disk");
+    does(&mut timeline, DiskAction::Corrupt(follower, Index(1)));
+    assert_eq!(refused(&timeline, DiskAction::Corrupt(follower, Index(1))), "corrupt");
     on(&mut timeline, 300);
     assert!(timeline.world().server(follower).expect("it").running().is_some(), "nobody knows yet");
-    does(&mut timeline, ServerAct::Crash(follower));
-    does(&mut timeline, ServerAct::Restart(follower));
-    assert_eq!(timeline.world().record().followed.corrupt, Some((follower, Index(1))));
+    does(&mut timeline, ServerAction::Crash(follower));
+    does(&mut timeline, ServerAction::Restart(follower));
+    assert_eq!(timeline.world().record().consequences.corrupt, Some((follower, Index(1))));
     let status = timeline.world().server(follower).expect("it").status();
     assert!(matches!(status, Status::Refuses(Index(1))));
-    assert_eq!(refused(&timeline, ServerAct::Restart(follower)), "corrupt");
-    does(&mut timeline, ServerAct::Wipe(follower));
-    does(&mut timeline, ServerAct::Restart(follower));
+    assert_eq!(refused(&timeline, ServerAction::Restart(follower)), "corrupt");
+    does(&mut timeline, ServerAction::Wipe(follower));
+    does(&mut timeline, ServerAction::Restart(follower));
     on(&mut timeline, 500);
     let server = timeline.world().server(follower).expect("it");
     assert!(server.running().is_some());
@@ -489,14 +495,14 @@ fn a_server_that_finds_a_corrupt_entry_on_its_disk_stops_and_does_not_guess() {
 fn an_entry_that_is_written_anew_is_well_again() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let old = leader(&timeline);
-    does(&mut timeline, LinkAct::Cut(LinkSelector::around(old)));
+    does(&mut timeline, LinkAction::Cut(LinkSelector::around(old)));
     let lonely = Command::Put { key: "x".into(), value: "1".into() };
-    does(&mut timeline, ClientAct::ask(Target::Server(old), lonely));
+    does(&mut timeline, ClientAction::from_operation(Target::Server(old), lonely));
     on(&mut timeline, 20);
-    does(&mut timeline, DiskAct::Corrupt(old, Index(2)));
+    does(&mut timeline, DiskAction::Corrupt(old, Index(2)));
     on(&mut timeline, 800);
     put(&mut timeline, 2);
-    does(&mut timeline, LinkAct::Heal());
+    does(&mut timeline, LinkAction::Heal());
     on(&mut timeline, 800);
     let disk = timeline.world().server(old).expect("it").disk();
     assert_eq!((disk.corrupt(), disk.durable().log.last_index()), (None, Index(3)));
@@ -513,22 +519,22 @@ fn the_timers_of_a_server_run_by_its_clock() {
     let (now, before) = (timeline.now(), ends_at(&timeline));
     let left = before.since(now).0;
     let mut fast = timeline.clone();
-    does(&mut fast, ClockAct::Rate(follower, 2_000_000));
+    does(&mut fast, ClockAction::Rate(follower, 2_000_000));
     assert_eq!(ends_at(&fast).since(now).0, left.div_ceil(2));
-    assert_eq!(refused(&fast, ClockAct::Rate(follower, 2_000_000)), "same-rate");
-    assert_eq!(refused(&fast, ClockAct::Rate(follower, 20_000_000)), "no-such-rate");
-    does(&mut fast, ClockAct::Rate(follower, Clock::USUAL));
+    assert_eq!(refused(&fast, ClockAction::Rate(follower, 2_000_000)), "same-rate");
+    assert_eq!(refused(&fast, ClockAction::Rate(follower, 20_000_000)), "no-such-rate");
+    does(&mut fast, ClockAction::Rate(follower, Clock::USUAL));
     assert!(ends_at(&fast).0.abs_diff(before.0) <= 1);
     let mut ahead = timeline.clone();
-    does(&mut ahead, ClockAct::Jump(follower, Span::ms(20)));
+    does(&mut ahead, ClockAction::Jump(follower, Span::ms(20)));
     assert_eq!(ends_at(&ahead), Time(before.0 - 20_000));
-    does(&mut ahead, ClockAct::JumpBack(follower, Span::ms(30)));
+    does(&mut ahead, ClockAction::JumpBack(follower, Span::ms(30)));
     assert_eq!(ends_at(&ahead), Time(before.0 + 10_000));
     let server = ahead.world().server(follower).expect("it");
     assert_eq!(server.clock().jumped(), -10_000);
     assert_eq!(server.clock().shows(ahead.now()).0, ahead.now().0 - 10_000);
     // Far ahead it runs out at once, and its server stands.
-    does(&mut timeline, ClockAct::Jump(follower, Span::ms(900)));
+    does(&mut timeline, ClockAction::Jump(follower, Span::ms(900)));
     assert_eq!(ends_at(&timeline), now);
     timeline.step_forward();
     assert_eq!(timeline.world().server(follower).expect("it").standing(), RoleKind::Candidate);
@@ -538,7 +544,7 @@ fn the_timers_of_a_server_run_by_its_clock() {
 fn a_clock_that_is_ten_times_slow_makes_a_leader_too_rare_a_voice() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let slow = leader(&timeline);
-    does(&mut timeline, ClockAct::Rate(slow, 100_000));
+    does(&mut timeline, ClockAction::Rate(slow, 100_000));
     on(&mut timeline, 1_000);
     assert_ne!(leader(&timeline), slow, "its heartbeats come too late");
 }
@@ -548,8 +554,8 @@ fn timers_that_are_aligned_split_the_vote_and_timers_that_are_spread_do_not() {
     let same = with(Link { latency: SpanRange::ms(15, 15), ..Link::default() });
     let mut timeline = timeline(Settings { disk_sync: SpanRange::ms(2, 2), ..same }, 10);
     let mut spread = timeline.clone();
-    does(&mut timeline, ClockAct::Align());
-    does(&mut spread, ClockAct::Spread());
+    does(&mut timeline, ClockAction::Align());
+    does(&mut spread, ClockAction::Spread());
     on(&mut timeline, 420);
     on(&mut spread, 420);
     let split = |timeline: &Timeline| {
@@ -564,8 +570,8 @@ fn timers_that_are_aligned_split_the_vote_and_timers_that_are_spread_do_not() {
             .map(|change| change.time)
             .all(|time| time == timeline.branch().history().changes()[0].time)
     );
-    (1..=4).for_each(|id| does(&mut spread, ServerAct::Crash(server(id))));
-    assert_eq!(refused(&spread, ClockAct::Align()), "too-few-timers");
+    (1..=4).for_each(|id| does(&mut spread, ServerAction::Crash(server(id))));
+    assert_eq!(refused(&spread, ClockAction::Align()), "too-few-timers");
 }
 
 #[test]
@@ -631,8 +637,8 @@ fn a_committed_entry_that_too_few_disks_keep_is_said_once() {
     let mut followers = followers.iter();
     let mut lose = |timeline: &mut Timeline| {
         let id = followers.next().expect("there are four");
-        does(timeline, ServerAct::Crash(id));
-        does(timeline, ServerAct::Wipe(id));
+        does(timeline, ServerAction::Crash(id));
+        does(timeline, ServerAction::Wipe(id));
     };
     lose(&mut timeline);
     lose(&mut timeline);
@@ -646,9 +652,9 @@ fn a_committed_entry_that_too_few_disks_keep_is_said_once() {
     assert_eq!(broken(&timeline), [Property::CommittedIsKept], "it is said once");
     // The last that has it is the leader; then a client was told something that nobody knows.
     let last = leader(&timeline);
-    does(&mut timeline, ServerAct::Crash(last));
+    does(&mut timeline, ServerAction::Crash(last));
     assert_eq!(broken(&timeline), [Property::CommittedIsKept], "its disk has it");
-    does(&mut timeline, ServerAct::Wipe(last));
+    does(&mut timeline, ServerAction::Wipe(last));
     assert_eq!(broken(&timeline), [Property::CommittedIsKept, Property::AcknowledgedIsKept]);
 }
 
@@ -658,10 +664,10 @@ fn an_entry_that_is_corrupt_is_not_kept() {
     put(&mut timeline, 1);
     on(&mut timeline, 300);
     for id in 1..=2 {
-        does(&mut timeline, DiskAct::Corrupt(server(id), Index(1)));
+        does(&mut timeline, DiskAction::Corrupt(server(id), Index(1)));
     }
     assert_eq!(broken(&timeline), []);
-    does(&mut timeline, DiskAct::Corrupt(server(3), Index(2)));
+    does(&mut timeline, DiskAction::Corrupt(server(3), Index(2)));
     assert_eq!(broken(&timeline), [Property::CommittedIsKept]);
 }
 
@@ -689,11 +695,11 @@ fn a_member_that_the_leader_reaches_catches_up_or_it_is_said() {
         let mut timeline = timeline(settings, 1_000);
         let leader = leader(&timeline);
         let other = settings.all().iter().find(|id| *id != leader).unwrap();
-        does(&mut timeline, LinkAct::Cut(LinkSelector::around(other)));
+        does(&mut timeline, LinkAction::Cut(LinkSelector::around(other)));
         put(&mut timeline, 1);
         put(&mut timeline, 2);
         on(&mut timeline, 500);
-        does(&mut timeline, LinkAct::Heal());
+        does(&mut timeline, LinkAction::Heal());
         timeline
     };
     let mut right = cut_off(raft::RuleSet::NONE);
@@ -712,10 +718,10 @@ fn a_member_that_the_leader_reaches_catches_up_or_it_is_said() {
 fn a_majority_that_is_left_alone_has_a_leader_in_time_or_it_is_said() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let old = leader(&timeline);
-    does(&mut timeline, ServerAct::Crash(old));
+    does(&mut timeline, ServerAction::Crash(old));
     on(&mut timeline, 10_000);
     assert_eq!(broken(&timeline), []);
-    does(&mut timeline, ServerAct::Restart(old));
+    does(&mut timeline, ServerAction::Restart(old));
     wipe_all(&mut timeline);
     let before = broken(&timeline);
     on(&mut timeline, 5_900);
@@ -730,22 +736,22 @@ fn a_majority_that_is_left_alone_has_a_leader_in_time_or_it_is_said() {
 /// Nobody may lead any more: all have lost what told them who they are.
 fn wipe_all(timeline: &mut Timeline) {
     for id in timeline.world().settings().all().iter() {
-        does(timeline, ServerAct::Crash(id));
-        does(timeline, ServerAct::Wipe(id));
-        does(timeline, ServerAct::Restart(id));
+        does(timeline, ServerAction::Crash(id));
+        does(timeline, ServerAction::Wipe(id));
+        does(timeline, ServerAction::Restart(id));
     }
 }
 
 /// Every other server is hindered, in one way after the other: two well ones are no majority.
 #[test]
 fn no_leader_is_promised_to_servers_that_are_not_up_awake_in_order_and_connected() {
-    let hindered: [fn(NodeId) -> Act; 6] = [
-        |id| ServerAct::Crash(id).into(),
-        |id| ServerAct::Pause(id).into(),
-        |id| DiskAct::Becomes(id, DiskState::Stalled).into(),
-        |id| ClockAct::Rate(id, 1_000_001).into(),
-        |id| LinkAct::Cut(LinkSelector::around(id)).into(),
-        |id| LinkAct::Cut(LinkSelector { from: Some(id), to: None, both: false }).into(),
+    let hindered: [fn(NodeId) -> Action; 6] = [
+        |id| ServerAction::Crash(id).into(),
+        |id| ServerAction::Pause(id).into(),
+        |id| DiskAction::SetState(id, DiskState::Stalled).into(),
+        |id| ClockAction::Rate(id, 1_000_001).into(),
+        |id| LinkAction::Cut(LinkSelector::around(id)).into(),
+        |id| LinkAction::Cut(LinkSelector { from: Some(id), to: None, both: false }).into(),
     ];
     for (at, hinders) in hindered.into_iter().enumerate() {
         let mut timeline = timeline(Settings::default(), 1_000);

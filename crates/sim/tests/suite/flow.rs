@@ -4,21 +4,21 @@
 use crate::common::{does, on};
 use raft::{Index, NodeId};
 use sim::{
-    ClientAct, MessageKind, Outcome, RequestStatus, Script, ServerAct, Settings, Span, SpanRange,
-    Target, Timeline,
+    ClientAction, MessageKind, Outcome, RequestStatus, Script, ServerAction, Settings, Span,
+    SpanRange, Target, Timeline,
 };
 
 fn start(set: impl FnOnce(&mut Settings)) -> (Timeline, NodeId) {
     let mut settings = Settings { servers: 3, ..Settings::default() };
     set(&mut settings);
-    let mut timeline = Timeline::new(Script { settings, seed: 7, acts: vec![] });
+    let mut timeline = Timeline::new(Script { settings, seed: 7, actions: vec![] });
     on(&mut timeline, 1_000);
     let leader = timeline.world().leader().expect("somebody leads");
     (timeline, leader)
 }
 
 fn put(timeline: &mut Timeline, value: u32) {
-    does(timeline, ClientAct::Put("x".into(), value.to_string(), Target::Leader));
+    does(timeline, ClientAction::Put("x".into(), value.to_string(), Target::Leader));
 }
 
 fn last(timeline: &Timeline, id: NodeId) -> Index {
@@ -58,12 +58,12 @@ fn what_clients_ask_for_is_gathered_and_taken_in_together() {
 fn what_was_gathered_when_the_server_crashes_was_never_taken_in() {
     let (mut timeline, leader) = start(|settings| settings.batch_wait = Span::ms(10));
     put(&mut timeline, 1);
-    does(&mut timeline, ServerAct::Crash(leader));
+    does(&mut timeline, ServerAction::Crash(leader));
     on(&mut timeline, 1_500);
     let request = timeline.world().ended_from(0).next().expect("it ended").clone();
     assert!(matches!(request.life, RequestStatus::Settled { outcome: Outcome::Unknown, .. }));
     assert_eq!(request.entry, None);
-    does(&mut timeline, ServerAct::Restart(leader));
+    does(&mut timeline, ServerAction::Restart(leader));
     on(&mut timeline, 1_000);
     assert!(
         timeline
@@ -80,10 +80,10 @@ fn a_frozen_server_takes_its_batch_in_when_it_wakes() {
     let (mut timeline, leader) = start(|settings| settings.batch_wait = Span::ms(10));
     let before = last(&timeline, leader);
     put(&mut timeline, 1);
-    does(&mut timeline, ServerAct::Pause(leader));
+    does(&mut timeline, ServerAction::Pause(leader));
     on(&mut timeline, 30);
     assert_eq!(last(&timeline, leader), before);
-    does(&mut timeline, ServerAct::Resume(leader));
+    does(&mut timeline, ServerAction::Resume(leader));
     assert_eq!(last(&timeline, leader), before.next());
 }
 
@@ -130,9 +130,9 @@ fn a_leader_whose_disk_comes_first_sends_nothing_that_is_not_on_it() {
         // Entries that are sent again are not sent early either.
         let behind =
             timeline.world().settings().all().iter().find(|id| *id != leader).expect("two follow");
-        does(&mut timeline, ServerAct::Crash(behind));
+        does(&mut timeline, ServerAction::Crash(behind));
         (0..20).for_each(|value| put(&mut timeline, value));
-        does(&mut timeline, ServerAct::Restart(behind));
+        does(&mut timeline, ServerAction::Restart(behind));
         on(&mut timeline, 1_000);
         assert_eq!(last(&timeline, behind), last(&timeline, leader));
     }

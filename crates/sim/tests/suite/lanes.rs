@@ -258,10 +258,12 @@ fn judge(seed: u64, seen: &mut BTreeMap<String, usize>) {
         let record = world.record();
 
         let count = deliveries.len();
-        if let Some((id, message)) = record.followed.server.zip(record.followed.message.clone()) {
+        if let Some((id, message)) =
+            record.consequences.server.zip(record.consequences.message.clone())
+        {
             let sent = world
                 .messages()
-                .filter(|it| record.followed.sent.iter().any(|sent| sent.id == it.id));
+                .filter(|it| record.consequences.sent.iter().any(|sent| sent.id == it.id));
             deliveries.push(Delivery {
                 message,
                 before: servers

@@ -3,7 +3,9 @@
 use crate::common::{act, server};
 use crate::story::random_run;
 use raft::{NodeId, NodeSet, Role};
-use sim::{Baseline, Figures, Run, Script, ServerAct, Settings, SpanRange, Time, Timeline, World};
+use sim::{
+    Baseline, Figures, Run, Script, ServerAction, Settings, SpanRange, Time, Timeline, World,
+};
 
 fn leaderless(timeline: &Timeline) -> u64 {
     Figures::of(timeline.branch(), timeline.world(), &Baseline::default()).leaderless.0
@@ -67,7 +69,7 @@ fn the_time_without_a_leader_is_that_in_which_no_leader_reaches_a_majority() {
         }
 
         // A new branch keeps only its own past.
-        if timeline.act(ServerAct::Pause(sim::LEADER)).is_ok() {
+        if timeline.act(ServerAction::Pause(sim::LEADER)).is_ok() {
             timeline.seek(end);
             assert_eq!(leaderless(&timeline), expected(timeline.branch().script(), end), "{seed}");
             outages += u32::from(leaderless(&timeline) > 0);
@@ -88,10 +90,11 @@ fn elections_take_as_long_as_in_the_thesis() {
     settings.link.latency = SpanRange::ms(30, 40);
 
     for (down, thesis_ms) in [(1, 475), (2, 650)] {
-        let acts: Vec<_> = (1..=down).map(|id| act(0, ServerAct::Crash(server(id)))).collect();
+        let actions: Vec<_> =
+            (1..=down).map(|id| act(0, ServerAction::Crash(server(id)))).collect();
         let mut sum = 0;
         for seed in 0..SEEDS {
-            let script = Script { settings, seed, acts: acts.clone() };
+            let script = Script { settings, seed, actions: actions.clone() };
             let mut run = Run::new(&script);
             while run.world().leader().is_none() {
                 run.step(&script, Time::ms(60_000)).expect("a leader within a minute");

@@ -5,8 +5,8 @@
 use crate::common::{Dice, any, ask, put, report, server};
 use raft::Rule;
 use sim::{
-    Act, Amount, DiskAct, DiskState, LinkAct, Property, RoleKind, Run, Script, ServerAct, Settings,
-    Span, SpanRange, Target, TimedAction, Violation, World, set,
+    Action, Amount, DiskAction, DiskState, LinkAction, Property, RoleKind, Run, Script,
+    ServerAction, Settings, Span, SpanRange, Target, TimedAction, Violation, World, set,
 };
 use std::collections::BTreeMap;
 
@@ -29,7 +29,7 @@ impl Trial {
         }
 
         let settings = crate::common::with_real_mechanisms(settings, seed);
-        let script = Script { settings, seed, acts: Vec::new() };
+        let script = Script { settings, seed, actions: Vec::new() };
         Self { run: Run::new(&script), script }
     }
 
@@ -37,9 +37,9 @@ impl Trial {
         self.run.world()
     }
 
-    fn act_after(&mut self, ms: u64, act: impl Into<Act>) {
+    fn act_after(&mut self, ms: u64, action: impl Into<Action>) {
         let at = self.world().now() + Span::ms(ms);
-        self.script.acts.push(TimedAction { at, after: 0, act: act.into() });
+        self.script.actions.push(TimedAction { at, after: 0, action: action.into() });
         while self.run.step(&self.script, at).is_some() {}
     }
 
@@ -49,36 +49,36 @@ impl Trial {
         let id = server(1 + dice.below(self.world().servers().len() as u64) as u8);
         match dice.below(8) {
             0 => {
-                self.act_after(ms, ServerAct::Crash(id));
-                self.act_after(1, ServerAct::Wipe(id));
-                self.act_after(1, ServerAct::Restart(id));
+                self.act_after(ms, ServerAction::Crash(id));
+                self.act_after(1, ServerAction::Wipe(id));
+                self.act_after(1, ServerAction::Restart(id));
             }
             1 => self.act_after(ms, ask(Target::Leader, put("x", value))),
             2 => {
                 let (name, slow, usual) = dice.one_of(&timing_settings());
-                self.act_after(ms, set::<Act>(name, slow).expect(name));
-                self.act_after(400, set::<Act>(name, usual).expect(name));
+                self.act_after(ms, set::<Action>(name, slow).expect(name));
+                self.act_after(400, set::<Action>(name, usual).expect(name));
             }
             _ => {
-                let verb = dice.one_of(&Act::verbs().collect::<Vec<_>>());
-                let act = any(verb, self.world(), dice, value);
-                self.act_after(ms, act);
+                let verb = dice.one_of(&Action::verbs().collect::<Vec<_>>());
+                let action = any(verb, self.world(), dice, value);
+                self.act_after(ms, action);
             }
         }
     }
 
     fn repair(&mut self) {
         self.act_after(1, sim::TroubleAct::Calm());
-        self.act_after(1, LinkAct::Heal());
-        self.act_after(0, set::<Act>("disk tail", Amount::Share(0)).expect("a setting"));
+        self.act_after(1, LinkAction::Heal());
+        self.act_after(0, set::<Action>("disk tail", Amount::Share(0)).expect("a setting"));
         self.act_after(
             0,
-            set::<Act>("raft fast-step-down", Amount::Switch(false)).expect("a setting"),
+            set::<Action>("raft fast-step-down", Amount::Switch(false)).expect("a setting"),
         );
         for id in self.world().all().iter() {
-            self.act_after(1, DiskAct::Becomes(id, DiskState::Fine));
-            self.act_after(1, ServerAct::Resume(id));
-            self.act_after(1, ServerAct::Restart(id));
+            self.act_after(1, DiskAction::SetState(id, DiskState::Fine));
+            self.act_after(1, ServerAction::Resume(id));
+            self.act_after(1, ServerAction::Restart(id));
         }
     }
 
@@ -88,7 +88,7 @@ impl Trial {
         let mut stalls: Vec<Violation> = Vec::new();
         while self.run.step(&self.script, end).is_some() {
             let world = self.world();
-            let violations = world.record().followed.violations.iter();
+            let violations = world.record().consequences.violations.iter();
             stalls.extend(violations.filter(|violation| violation.property.is_of_time()));
             for stall in &stalls {
                 assert!(lasts(stall, world), "{stall:?} ended\n{}", report(&self.script));
@@ -115,7 +115,7 @@ fn lasts(stall: &Violation, world: &World) -> bool {
     if stall.property == Property::AgreementInTime {
         return world.server(stall.server).expect("a server").node().commit_index() < stall.index;
     }
-    !world.record().followed.change.iter().any(|change| change.to == RoleKind::Leader)
+    !world.record().consequences.change.iter().any(|change| change.to == RoleKind::Leader)
 }
 
 /// True if all servers run at the usual pace, and each counts all of them as voters.

@@ -3,21 +3,21 @@
 use crate::common::{both, does, on, server, set};
 use raft::{Index, Rule};
 use sim::{
-    ClientAct, ClientOperation, Command, Edge, LinkAct, MemberAct, NotActed, Outcome, Refusal,
-    RequestStatus, RoleKind, Script, ServerAct, Settings, Target, Time, Timeline,
+    ActionError, ClientAction, ClientOperation, Command, Edge, LinkAction, MemberAction, Outcome,
+    Refusal, RequestStatus, RoleKind, Script, ServerAction, Settings, Target, Time, Timeline,
 };
 
 fn timeline(servers: u8, catch_up_rounds: u32) -> Timeline {
     let mut settings = Settings { servers, ..Settings::default() };
     settings.raft.catch_up_rounds = catch_up_rounds;
-    let mut timeline = Timeline::new(Script { settings, seed: 7, acts: vec![] });
+    let mut timeline = Timeline::new(Script { settings, seed: 7, actions: vec![] });
     timeline.seek(Time::ms(600));
     timeline
 }
 
 fn put(timeline: &mut Timeline, value: u32) {
     let command = Command::Put { key: "x".into(), value: value.to_string() };
-    does(timeline, ClientAct::ask(Target::Leader, command));
+    does(timeline, ClientAction::from_operation(Target::Leader, command));
     on(timeline, 150);
 }
 
@@ -42,8 +42,8 @@ fn last_outcome(timeline: &Timeline) -> Outcome {
 fn a_new_server_starts_empty_listens_until_it_has_caught_up_and_then_votes() {
     let mut timeline = timeline(3, 10);
     (1..=4).for_each(|value| put(&mut timeline, value));
-    let act = MemberAct::Add(server(4));
-    does(&mut timeline, act);
+    let action = MemberAction::Add(server(4));
+    does(&mut timeline, action);
     assert_eq!(timeline.world().servers().len(), 4);
     assert_eq!(standing(&timeline, 4), RoleKind::Learner);
     assert!(
@@ -69,13 +69,13 @@ fn a_new_server_starts_empty_listens_until_it_has_caught_up_and_then_votes() {
 #[test]
 fn a_learner_gets_the_log_and_is_not_counted() {
     let mut timeline = timeline(3, 0);
-    does(&mut timeline, MemberAct::AddLearner(server(4)));
+    does(&mut timeline, MemberAction::AddLearner(server(4)));
     on(&mut timeline, 200);
     let (leader, _) = both(&timeline);
     assert_eq!(standing(&timeline, 4), RoleKind::Learner);
     // With one voter and the learner a leader of three commits nothing.
     let others = timeline.world().all().iter().filter(|id| *id != leader && *id != server(4));
-    others.for_each(|id| does(&mut timeline, ServerAct::Crash(id)));
+    others.for_each(|id| does(&mut timeline, ServerAction::Crash(id)));
     let committed = timeline.world().committed_through();
     put(&mut timeline, 1);
     assert_eq!(timeline.world().committed_through(), committed);
@@ -89,7 +89,7 @@ fn a_learner_gets_the_log_and_is_not_counted() {
 fn a_leader_that_is_removed_steps_down_when_that_is_committed() {
     let mut timeline = timeline(5, 0);
     let (leader, _) = both(&timeline);
-    does(&mut timeline, MemberAct::Remove(leader));
+    does(&mut timeline, MemberAction::Remove(leader));
     on(&mut timeline, 1_000);
     assert_eq!(fired(&timeline, Rule::RemovedLeaderStepsDown), 1);
     assert_eq!(timeline.world().server(leader).unwrap().standing(), RoleKind::Learner);
@@ -106,15 +106,15 @@ fn a_leader_that_is_removed_steps_down_when_that_is_committed() {
 fn the_members_become_any_others_and_both_majorities_decide_until_then() {
     let mut timeline = timeline(3, 0);
     for number in 4..=6 {
-        does(&mut timeline, MemberAct::AddLearner(server(number)));
+        does(&mut timeline, MemberAction::AddLearner(server(number)));
         on(&mut timeline, 150);
     }
     let all = [set(&[1, 4, 5, 6]), set(&[2])];
-    does(&mut timeline, MemberAct::Become(all.to_vec()));
+    does(&mut timeline, MemberAction::SetMembers(all.to_vec()));
     let leader = timeline.world().leader().unwrap();
     let joint = *timeline.world().server(leader).unwrap().node().configuration().0;
     assert_eq!((joint.outgoing, joint.voters), (set(&[1, 2, 3]), set(&[1, 4, 5, 6])));
-    let again = timeline.act(MemberAct::Become(vec![set(&[1, 2])]));
+    let again = timeline.act(MemberAction::SetMembers(vec![set(&[1, 2])]));
     assert!(again.is_ok(), "one may ask");
     assert_eq!(last_outcome(&timeline), Outcome::Refused);
     on(&mut timeline, 1_000);
@@ -131,14 +131,14 @@ fn the_members_become_any_others_and_both_majorities_decide_until_then() {
 #[test]
 fn what_a_new_server_is_survives_its_crash_and_not_its_disk() {
     let mut timeline = timeline(3, 0);
-    does(&mut timeline, MemberAct::Add(server(4)));
+    does(&mut timeline, MemberAction::Add(server(4)));
     on(&mut timeline, 300);
-    does(&mut timeline, ServerAct::Crash(server(4)));
-    does(&mut timeline, ServerAct::Restart(server(4)));
+    does(&mut timeline, ServerAction::Crash(server(4)));
+    does(&mut timeline, ServerAction::Restart(server(4)));
     assert_eq!(standing(&timeline, 4), RoleKind::Follower);
-    does(&mut timeline, ServerAct::Crash(server(4)));
-    does(&mut timeline, ServerAct::Wipe(server(4)));
-    does(&mut timeline, ServerAct::Restart(server(4)));
+    does(&mut timeline, ServerAction::Crash(server(4)));
+    does(&mut timeline, ServerAction::Wipe(server(4)));
+    does(&mut timeline, ServerAction::Restart(server(4)));
     assert_eq!(standing(&timeline, 4), RoleKind::Learner);
 }
 
@@ -148,8 +148,8 @@ fn a_server_that_joins_a_divided_network_is_where_the_leader_is() {
     let mut timeline = timeline(5, 0);
     let (leader, other) = both(&timeline);
     let third = timeline.world().all().iter().find(|id| *id != leader && *id != other).unwrap();
-    does(&mut timeline, LinkAct::Partition(vec![[other, third].into_iter().collect()]));
-    does(&mut timeline, MemberAct::Add(server(6)));
+    does(&mut timeline, LinkAction::Partition(vec![[other, third].into_iter().collect()]));
+    does(&mut timeline, MemberAction::Add(server(6)));
     assert!(timeline.world().connects(leader, server(6)));
     assert!(!timeline.world().connects(other, server(6)));
 }
@@ -158,14 +158,14 @@ fn a_server_that_joins_a_divided_network_is_where_the_leader_is() {
 #[test]
 fn a_second_change_waits_until_the_first_is_committed() {
     let mut timeline = timeline(3, 0);
-    does(&mut timeline, MemberAct::Add(server(4)));
-    does(&mut timeline, MemberAct::Add(server(5)));
+    does(&mut timeline, MemberAction::Add(server(4)));
+    does(&mut timeline, MemberAction::Add(server(5)));
     assert_eq!(last_outcome(&timeline), Outcome::Refused);
     assert_eq!(fired(&timeline, Rule::OneChangeAtATime), 1);
     // The server runs, and nobody knows it.
     assert_eq!(standing(&timeline, 5), RoleKind::Learner);
     on(&mut timeline, 300);
-    does(&mut timeline, MemberAct::Add(server(5)));
+    does(&mut timeline, MemberAction::Add(server(5)));
     on(&mut timeline, 300);
     assert_eq!(timeline.world().members(), set(&[1, 2, 3, 4, 5]));
 }
@@ -173,23 +173,29 @@ fn a_second_change_waits_until_the_first_is_committed() {
 #[test]
 fn what_cannot_be_asked_says_why() {
     let mut timeline = timeline(3, 0);
-    let mut refused = |act: MemberAct| match timeline.act(act) {
-        Err(NotActed::Refused(refusal)) => Some(refusal),
+    let mut refused = |action: MemberAction| match timeline.act(action) {
+        Err(ActionError::Refused(refusal)) => Some(refusal),
         _ => None,
     };
     let s = server;
-    assert_eq!(refused(MemberAct::Add(s(5))), Some(Refusal::NoSuchServer(s(5))));
-    assert_eq!(refused(MemberAct::Add(s(2))), Some(Refusal::SameMember(s(2))));
-    assert_eq!(refused(MemberAct::Remove(s(4))), Some(Refusal::NoSuchServer(s(4))));
-    assert_eq!(refused(MemberAct::Become(vec![set(&[1, 2, 3])])), Some(Refusal::SameMembers));
-    assert_eq!(refused(MemberAct::Become(vec![set(&[1]), set(&[1])])), Some(Refusal::NotMembers));
+    assert_eq!(refused(MemberAction::Add(s(5))), Some(Refusal::NoSuchServer(s(5))));
+    assert_eq!(refused(MemberAction::Add(s(2))), Some(Refusal::SameMember(s(2))));
+    assert_eq!(refused(MemberAction::Remove(s(4))), Some(Refusal::NoSuchServer(s(4))));
+    assert_eq!(
+        refused(MemberAction::SetMembers(vec![set(&[1, 2, 3])])),
+        Some(Refusal::SameMembers)
+    );
+    assert_eq!(
+        refused(MemberAction::SetMembers(vec![set(&[1]), set(&[1])])),
+        Some(Refusal::NotMembers)
+    );
     let stranger = Refusal::NoSuchServer(s(7));
-    assert_eq!(refused(MemberAct::Become(vec![set(&[1, 7])])), Some(stranger));
-    does(&mut timeline, MemberAct::Remove(s(3)));
+    assert_eq!(refused(MemberAction::SetMembers(vec![set(&[1, 7])])), Some(stranger));
+    does(&mut timeline, MemberAction::Remove(s(3)));
     on(&mut timeline, 300);
     assert_eq!(
-        timeline.act(MemberAct::Remove(s(3))).map(|_| ()),
-        Err(NotActed::Refused(Refusal::NoMember(s(3))))
+        timeline.act(MemberAction::Remove(s(3))).map(|_| ()),
+        Err(ActionError::Refused(Refusal::NoMember(s(3))))
     );
     let asked = timeline.world().ended_from(0).last().unwrap();
     assert!(matches!(asked.wish, ClientOperation::Change(_)));

@@ -6,7 +6,9 @@ use raft::{
     Index, Input, LogPosition, Message, Node, NodeId, NodeSet, Payload, Request, RequestId, Role,
     Round, Term, Timer, Write, WriteId,
 };
-use sim::{LinkAct, Own, Program, ProgramOut, Run, Script, ServerAct, Settings, Target, Time};
+use sim::{
+    LinkAction, Own, Program, ProgramOut, Run, Script, ServerAction, Settings, Target, Time,
+};
 use std::sync::Arc;
 
 /// Raft in 150 lines: its state is what its node shows.
@@ -285,20 +287,20 @@ fn storm(seed: u64, servers: NodeSet) -> (Run, Script) {
     let mut dice = Dice(seed);
     for turn in 0..20 {
         let (at, one) = (400 + 150 * turn, crate::common::server(1 + dice.below(5) as u8));
-        let next: sim::Act = match dice.below(4) {
-            0 => ServerAct::Crash(one).into(),
-            1 => ServerAct::Restart(one).into(),
-            2 => LinkAct::Partition(vec![set(&[1, 2]), set(&[3, 4, 5])]).into(),
-            _ => LinkAct::Heal().into(),
+        let next: sim::Action = match dice.below(4) {
+            0 => ServerAction::Crash(one).into(),
+            1 => ServerAction::Restart(one).into(),
+            2 => LinkAction::Partition(vec![set(&[1, 2]), set(&[3, 4, 5])]).into(),
+            _ => LinkAction::Heal().into(),
         };
-        script.acts.push(act(at, next));
-        script.acts.push(act(at + 20, ask(Target::Leader, put("x", turn))));
+        script.actions.push(act(at, next));
+        script.actions.push(act(at + 20, ask(Target::Leader, put("x", turn))));
     }
     for number in 1..=5 {
-        script.acts.push(act(3_500, ServerAct::Restart(crate::common::server(number))));
+        script.actions.push(act(3_500, ServerAction::Restart(crate::common::server(number))));
     }
-    script.acts.push(act(3_500, LinkAct::Heal()));
-    script.acts.push(act(7_000, ask(Target::Leader, put("x", "99"))));
+    script.actions.push(act(3_500, LinkAction::Heal()));
+    script.actions.push(act(7_000, ask(Target::Leader, put("x", "99"))));
     (crate::common::play(&script, Time::ms(8_000)), script)
 }
 

@@ -3,13 +3,13 @@
 use crate::common::{both, does, on};
 use raft::{Index, NodeId, Rule};
 use sim::{
-    ClientAct, ClockAct, Command, LinkAct, LinkSelector, NotActed, Outcome, Property, ReadBy,
-    Refusal, RequestLife, RequestStatus, Response, Script, ServerAct, Settings, Target, Time,
-    Timeline,
+    ActionError, ClientAction, ClockAction, Command, LinkAction, LinkSelector, Outcome, Property,
+    ReadBy, Refusal, RequestLife, RequestStatus, Response, Script, ServerAction, Settings, Target,
+    Time, Timeline,
 };
 
 fn timeline(settings: Settings) -> Timeline {
-    let mut timeline = Timeline::new(Script { settings, seed: 7, acts: vec![] });
+    let mut timeline = Timeline::new(Script { settings, seed: 7, actions: vec![] });
     timeline.seek(Time::ms(600));
     put(&mut timeline, Target::Leader, "1");
     timeline
@@ -17,12 +17,12 @@ fn timeline(settings: Settings) -> Timeline {
 
 fn put(timeline: &mut Timeline, target: Target, value: &str) {
     let command = Command::Put { key: "x".into(), value: value.into() };
-    does(timeline, ClientAct::ask(target, command));
+    does(timeline, ClientAction::from_operation(target, command));
     on(timeline, 100);
 }
 
 fn read(timeline: &mut Timeline, by: ReadBy, target: Target) {
-    does(timeline, ClientAct::Read("x".into(), by, target));
+    does(timeline, ClientAction::Read("x".into(), by, target));
 }
 
 /// The outcome of the last request.
@@ -83,7 +83,7 @@ fn a_leader_with_a_lease_answers_at_once() {
 fn cut_off(settings: Settings) -> (Timeline, NodeId) {
     let mut timeline = timeline(settings);
     let (old, _) = both(&timeline);
-    does(&mut timeline, LinkAct::Cut(LinkSelector::around(old)));
+    does(&mut timeline, LinkAction::Cut(LinkSelector::around(old)));
     on(&mut timeline, 1_500);
     let (new, _) = both(&timeline);
     assert_ne!(old, new);
@@ -126,9 +126,9 @@ fn a_clock_that_is_slower_than_the_bound_makes_a_lease_read_stale() {
     (settings.raft.lease_reads, settings.raft.stickiness) = (true, true);
     let mut timeline = timeline(settings);
     let (old, _) = both(&timeline);
-    does(&mut timeline, ClockAct::Rate(old, 100_000));
+    does(&mut timeline, ClockAction::Rate(old, 100_000));
     on(&mut timeline, 60);
-    does(&mut timeline, LinkAct::Cut(LinkSelector::around(old)));
+    does(&mut timeline, LinkAction::Cut(LinkSelector::around(old)));
     on(&mut timeline, 700);
     let (new, _) = both(&timeline);
     assert_ne!(old, new);
@@ -142,11 +142,11 @@ fn a_clock_that_is_slower_than_the_bound_makes_a_lease_read_stale() {
 fn who_is_down_or_frozen_reads_nothing() {
     let mut timeline = timeline(Settings::default());
     let (_, id) = both(&timeline);
-    does(&mut timeline, ServerAct::Pause(id));
-    let asks = |by| ClientAct::Read("x".into(), by, Target::Server(id));
+    does(&mut timeline, ServerAction::Pause(id));
+    let asks = |by| ClientAction::Read("x".into(), by, Target::Server(id));
     let refused = timeline.act(asks(ReadBy::Local));
-    assert_eq!(refused, Err(NotActed::Refused(Refusal::Frozen(id))));
-    does(&mut timeline, ServerAct::Crash(id));
+    assert_eq!(refused, Err(ActionError::Refused(Refusal::Frozen(id))));
+    does(&mut timeline, ServerAction::Crash(id));
     let refused = timeline.act(asks(ReadBy::ReadIndex));
-    assert_eq!(refused, Err(NotActed::Refused(Refusal::Down(id))));
+    assert_eq!(refused, Err(ActionError::Refused(Refusal::Down(id))));
 }

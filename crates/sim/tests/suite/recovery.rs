@@ -3,15 +3,15 @@
 use crate::common::{Dice, ask, does, on, put, server, set};
 use raft::{Index, NodeId};
 use sim::{
-    Act, AffectedWrite, ClientOperation, ClientSettings, Command, CostError, DiskAct, LinkAct,
-    MemberAct, Outcome, Property, Recovery, RecoveryStyle, Refusal, RequestStatus, Script,
-    ServerAct, Settings, Span, Target, Timeline, World,
+    Action, AffectedWrite, ClientOperation, ClientSettings, Command, CostError, DiskAction,
+    LinkAction, MemberAction, Outcome, Property, Recovery, RecoveryStyle, Refusal, RequestStatus,
+    Script, ServerAction, Settings, Span, Target, Timeline, World,
 };
 use std::collections::BTreeSet;
 
 fn start(settings: Settings, seed: u64) -> Timeline {
-    let mut timeline = Timeline::new(Script { settings, seed, acts: Vec::new() });
-    does(&mut timeline, ServerAct::ElectionTimeout(server(1)));
+    let mut timeline = Timeline::new(Script { settings, seed, actions: Vec::new() });
+    does(&mut timeline, ServerAction::ElectionTimeout(server(1)));
     on(&mut timeline, 140);
     timeline
 }
@@ -47,22 +47,22 @@ fn after_faults(seed: u64) -> Timeline {
     for step in 0..10 + dice.below(50) {
         let id = server(1 + dice.below(u64::from(settings.servers)) as u8);
         let write = Command::Append { key: format!("k{step}"), value: "v".into() };
-        let act: Act = match dice.below(20) {
-            0 => ServerAct::Crash(id).into(),
-            1 => ServerAct::CrashTorn(id).into(),
-            2 | 3 => ServerAct::Restart(id).into(),
-            4 => LinkAct::Partition(vec![
+        let action: Action = match dice.below(20) {
+            0 => ServerAction::Crash(id).into(),
+            1 => ServerAction::CrashTorn(id).into(),
+            2 | 3 => ServerAction::Restart(id).into(),
+            4 => LinkAction::Partition(vec![
                 [timeline.world().leader().unwrap_or(id)].into_iter().collect(),
             ])
             .into(),
-            5 => LinkAct::Heal().into(),
-            6 => dice.one_of(&[ServerAct::Pause(id), ServerAct::Resume(id)]).into(),
-            7 => ServerAct::ElectionTimeout(id).into(),
-            8 => dice.one_of(&[MemberAct::Remove(id), MemberAct::Add(id)]).into(),
+            5 => LinkAction::Heal().into(),
+            6 => dice.one_of(&[ServerAction::Pause(id), ServerAction::Resume(id)]).into(),
+            7 => ServerAction::ElectionTimeout(id).into(),
+            8 => dice.one_of(&[MemberAction::Remove(id), MemberAction::Add(id)]).into(),
             9 => ask(Target::Server(id), write),
             _ => ask(Target::Leader, write),
         };
-        _ = timeline.act(act);
+        _ = timeline.act(action);
         on(&mut timeline, dice.one_of(&[1, 15, 30, 120]));
     }
     timeline
@@ -95,8 +95,8 @@ fn the_predicted_cost_equals_the_actual_one_in_both_styles() {
                 other => other.expect("a cost"),
             };
             let mut after = before.clone();
-            world.all().iter().for_each(|id| _ = after.act(ServerAct::Crash(id)));
-            does(&mut after, Act::Recovery(recovery));
+            world.all().iter().for_each(|id| _ = after.act(ServerAction::Crash(id)));
+            does(&mut after, Action::Recovery(recovery));
             let (kept, forced) = (stored(after.world(), id), keys(&cost.forced));
             // Without sessions a retry is a write of its own, which shares its key with the first attempt.
             let clients = world.settings().clients;
@@ -135,8 +135,8 @@ fn the_predicted_cost_equals_the_actual_one_in_both_styles() {
             (0..3).for_each(|it| seen[style as usize][it] += usize::from(counts[it]));
 
             // The old members return, which must not stop the simulator.
-            world.all().iter().for_each(|id| _ = after.act(ServerAct::Restart(id)));
-            _ = after.act(LinkAct::Heal());
+            world.all().iter().for_each(|id| _ = after.act(ServerAction::Restart(id)));
+            _ = after.act(LinkAction::Heal());
             on(&mut after, 800);
         }
     }
@@ -154,10 +154,10 @@ fn quorum_lost() -> Timeline {
     while timeline.world().commands_acknowledged() < 2 {
         on(&mut timeline, 1);
     }
-    does(&mut timeline, LinkAct::Partition(vec![set(&[1])]));
+    does(&mut timeline, LinkAction::Partition(vec![set(&[1])]));
     does(&mut timeline, ask(Target::Leader, put("z", 3)));
     on(&mut timeline, 20);
-    (1..=3).for_each(|id| does(&mut timeline, ServerAct::Crash(server(id))));
+    (1..=3).for_each(|id| does(&mut timeline, ServerAction::Crash(server(id))));
     timeline
 }
 
@@ -178,9 +178,9 @@ fn etcd_drops_an_acknowledged_entry_that_hashicorp_keeps() {
 fn old_members_form_a_second_cluster_and_the_recovery_is_among_the_causes() {
     let mut timeline = quorum_lost();
     let recovery = Recovery { server: server(3), style: RecoveryStyle::Etcd };
-    does(&mut timeline, LinkAct::Heal());
-    does(&mut timeline, Act::Recovery(recovery));
-    (1..=2).for_each(|id| does(&mut timeline, ServerAct::Restart(server(id))));
+    does(&mut timeline, LinkAction::Heal());
+    does(&mut timeline, Action::Recovery(recovery));
+    (1..=2).for_each(|id| does(&mut timeline, ServerAction::Restart(server(id))));
     on(&mut timeline, 1_500);
     let world = timeline.world();
     let leaders = world.servers().iter().filter(|it| it.standing() == sim::RoleKind::Leader);
@@ -190,7 +190,7 @@ fn old_members_form_a_second_cluster_and_the_recovery_is_among_the_causes() {
     for (record, violation) in world.broken() {
         let steps = timeline.account_of(*record, *violation).expect("a chain").steps;
         assert!(
-            steps.iter().any(|it| it.record.act() == Some(&Act::Recovery(recovery))),
+            steps.iter().any(|it| it.record.action() == Some(&Action::Recovery(recovery))),
             "{violation:?}"
         );
     }
@@ -204,8 +204,8 @@ fn another_survivor_that_keeps_campaigning_does_not_depose_the_recovered_server(
     for style in RecoveryStyle::ALL {
         let mut timeline = start(Settings::default(), 1);
         on(&mut timeline, 200);
-        (1..=4).for_each(|id| does(&mut timeline, ServerAct::Crash(server(id))));
-        does(&mut timeline, Act::Recovery(Recovery { server: server(4), style }));
+        (1..=4).for_each(|id| does(&mut timeline, ServerAction::Crash(server(id))));
+        does(&mut timeline, Action::Recovery(Recovery { server: server(4), style }));
         on(&mut timeline, 3_000);
         let node = timeline.world().server(server(4)).expect("S4").node();
         assert_eq!((timeline.world().leader(), node.current_term().0), (Some(server(4)), 2));
@@ -218,10 +218,10 @@ fn a_recovered_cluster_grows_again() {
     let mut timeline = quorum_lost();
     does(
         &mut timeline,
-        Act::Recovery(Recovery { server: server(1), style: RecoveryStyle::Hashicorp }),
+        Action::Recovery(Recovery { server: server(1), style: RecoveryStyle::Hashicorp }),
     );
     on(&mut timeline, 500);
-    does(&mut timeline, MemberAct::Add(server(4)));
+    does(&mut timeline, MemberAction::Add(server(4)));
     on(&mut timeline, 500);
     assert_eq!(timeline.world().members(), set(&[1, 4]));
     assert_eq!(Vec::from_iter(stored(timeline.world(), server(4))), ["x", "y", "z"]);
@@ -231,13 +231,13 @@ fn a_recovered_cluster_grows_again() {
 #[test]
 fn a_running_server_and_an_empty_or_corrupt_disk_are_refused() {
     let mut timeline = quorum_lost();
-    does(&mut timeline, ServerAct::Restart(server(1)));
-    does(&mut timeline, ServerAct::Wipe(server(2)));
-    does(&mut timeline, DiskAct::Corrupt(server(3), Index(2)));
+    does(&mut timeline, ServerAction::Restart(server(1)));
+    does(&mut timeline, ServerAction::Wipe(server(2)));
+    does(&mut timeline, DiskAction::Corrupt(server(3), Index(2)));
     let refusals = [1, 2, 3].map(|id| {
         timeline
             .world()
-            .allows(&Act::Recovery(Recovery { server: server(id), style: RecoveryStyle::Etcd }))
+            .allows(&Action::Recovery(Recovery { server: server(id), style: RecoveryStyle::Etcd }))
     });
     let expected = [
         Refusal::Up(server(1)),

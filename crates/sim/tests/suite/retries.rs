@@ -4,8 +4,8 @@ use crate::common::Dice;
 use raft::NodeId;
 use sim::story::{Step, WriteState};
 use sim::{
-    Act, ClientAct, ClientOperation, ClockAct, Command, DiskAct, DiskState, LinkAct, MemberAct,
-    Outcome, RequestStatus, Script, ServerAct, Settings, Span, Target, Timeline,
+    Action, ClientAction, ClientOperation, ClockAction, Command, DiskAction, DiskState, LinkAction,
+    MemberAction, Outcome, RequestStatus, Script, ServerAction, Settings, Span, Target, Timeline,
 };
 
 /// A run in which each write appends one letter to a key of its own, among faults under which Raft is safe.
@@ -19,48 +19,48 @@ fn random_run(seed: u64) -> Timeline {
     settings.raft.paxos = seed % 8 == 1;
     settings.raft.check_quorum = seed % 3 == 1;
 
-    let mut timeline = Timeline::new(Script { settings, seed, acts: Vec::new() });
+    let mut timeline = Timeline::new(Script { settings, seed, actions: Vec::new() });
     let servers: Vec<NodeId> = timeline.world().all().iter().collect();
     for count in 0..80 {
         timeline.seek(timeline.now() + Span::ms(dice.one_of(&[1, 15, 25, 200])));
         let any = dice.one_of(&servers);
         let leader = timeline.world().leader().unwrap_or(any);
         let write = Command::Append { key: format!("k{count}"), value: "a".into() };
-        let act: Act = match dice.one_of(&[0, 1, 2, 3, 3, 4, 4, 4, 5, 5, 6, 7, 7, 8, 8, 8, 8, 8, 8])
-        {
-            0 => ServerAct::Crash(leader).into(),
-            1 => ServerAct::Pause(leader).into(),
-            2 => LinkAct::Partition(vec![[leader].into_iter().collect()]).into(),
-            3 => LinkAct::Heal().into(),
-            4 => ServerAct::Restart(any).into(),
-            5 => ServerAct::Resume(any).into(),
-            6 => ServerAct::Compact(any).into(),
-            7 => rare_fault(leader, any, dice),
-            _ => ClientAct::ask(Target::Leader, write).into(),
-        };
-        timeline.act(act).ok();
+        let action: Action =
+            match dice.one_of(&[0, 1, 2, 3, 3, 4, 4, 4, 5, 5, 6, 7, 7, 8, 8, 8, 8, 8, 8]) {
+                0 => ServerAction::Crash(leader).into(),
+                1 => ServerAction::Pause(leader).into(),
+                2 => LinkAction::Partition(vec![[leader].into_iter().collect()]).into(),
+                3 => LinkAction::Heal().into(),
+                4 => ServerAction::Restart(any).into(),
+                5 => ServerAction::Resume(any).into(),
+                6 => ServerAction::Compact(any).into(),
+                7 => rare_fault(leader, any, dice),
+                _ => ClientAction::from_operation(Target::Leader, write).into(),
+            };
+        timeline.act(action).ok();
     }
 
-    timeline.act(LinkAct::Heal()).ok();
+    timeline.act(LinkAction::Heal()).ok();
     for id in servers {
-        timeline.act(ServerAct::Restart(id)).ok();
-        timeline.act(ServerAct::Resume(id)).ok();
-        timeline.act(DiskAct::Becomes(id, DiskState::Fine)).ok();
+        timeline.act(ServerAction::Restart(id)).ok();
+        timeline.act(ServerAction::Resume(id)).ok();
+        timeline.act(DiskAction::SetState(id, DiskState::Fine)).ok();
     }
     timeline.seek(timeline.now() + Span::ms(3_000));
     timeline
 }
 
-fn rare_fault(leader: NodeId, any: NodeId, dice: &mut Dice) -> Act {
+fn rare_fault(leader: NodeId, any: NodeId, dice: &mut Dice) -> Action {
     match dice.below(10) {
-        0 => DiskAct::Becomes(any, dice.one_of(&DiskState::ALL)).into(),
-        1 => ClockAct::Jump(any, Span::ms(200)).into(),
-        2 => ClockAct::JumpBack(any, Span::ms(200)).into(),
-        3 => MemberAct::Remove(any).into(),
-        4 | 5 => MemberAct::Add(any).into(),
-        6 => ServerAct::Transfer(any).into(),
-        7 => ServerAct::CrashTorn(leader).into(),
-        _ => DiskAct::Becomes(any, DiskState::Fine).into(),
+        0 => DiskAction::SetState(any, dice.one_of(&DiskState::ALL)).into(),
+        1 => ClockAction::Jump(any, Span::ms(200)).into(),
+        2 => ClockAction::JumpBack(any, Span::ms(200)).into(),
+        3 => MemberAction::Remove(any).into(),
+        4 | 5 => MemberAction::Add(any).into(),
+        6 => ServerAction::Transfer(any).into(),
+        7 => ServerAction::CrashTorn(leader).into(),
+        _ => DiskAction::SetState(any, DiskState::Fine).into(),
     }
 }
 

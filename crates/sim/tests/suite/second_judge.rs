@@ -4,8 +4,8 @@ use crate::common::{Dice, any, any_edit, ask, put, report, server, try_something
 use crate::oracle::Oracle;
 use raft::Rule;
 use sim::{
-    Act, InitialLogs, InitialRow, LinkAct, Property, Recovery, RecoveryStyle, Run, Script,
-    ServerAct, Settings, Span, SpanRange, Target, Time, TimedAction, World,
+    Action, InitialLogs, InitialRow, LinkAction, Property, Recovery, RecoveryStyle, Run, Script,
+    ServerAction, Settings, Span, SpanRange, Target, Time, TimedAction, World,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -56,38 +56,38 @@ fn initial_rows(dice: &mut Dice, servers: u8) -> Vec<InitialRow> {
 }
 
 /// An action, often one of those that lead to two clusters with writes of their own.
-fn action(world: &World, dice: &mut Dice, value: u64, has_recoveries: bool) -> Act {
+fn action(world: &World, dice: &mut Dice, value: u64, has_recoveries: bool) -> Action {
     let one = server(1 + dice.below(world.servers().len() as u64) as u8);
     match dice.below(14) {
         0 | 1 => ask(Target::Server(one), put("x", value)),
-        2 => ServerAct::Crash(one).into(),
-        3 => ServerAct::Restart(one).into(),
-        4 => LinkAct::Partition(vec![[one].into_iter().collect()]).into(),
+        2 => ServerAction::Crash(one).into(),
+        3 => ServerAction::Restart(one).into(),
+        4 => LinkAction::Partition(vec![[one].into_iter().collect()]).into(),
         5 if has_recoveries => {
-            Act::Recovery(Recovery { server: one, style: dice.one_of(&RecoveryStyle::ALL) })
+            Action::Recovery(Recovery { server: one, style: dice.one_of(&RecoveryStyle::ALL) })
         }
         // An automatic snapshot would replace entries in the record that applies them, unseen by the oracle.
-        6 => ServerAct::Compact(one).into(),
+        6 => ServerAction::Compact(one).into(),
         7 => ask(Target::Server(one), sim::Command::Get { key: "x".into() }),
         8 | 9 => {
             let name = dice.one_of(&["read", "read", "append", "retry", "retry"]);
-            any(Act::verbs().find(|verb| verb.name == name).expect(name), world, dice, value)
+            any(Action::verbs().find(|verb| verb.name == name).expect(name), world, dice, value)
         }
         _ => try_something(world, dice, value),
     }
 }
 
 /// An action of a run in which S3 misses some writes, S2 forgets them, and S1 returns only after newer ones.
-fn losing_action(world: &World, dice: &mut Dice, value: u64) -> Act {
+fn losing_action(world: &World, dice: &mut Dice, value: u64) -> Action {
     let key = dice.one_of(&["x", "y"]);
     match (value, dice.below(4)) {
-        (4, _) => LinkAct::Partition(vec![[server(3)].into_iter().collect()]).into(),
-        (10, _) => ServerAct::Crash(server(1)).into(),
-        (11, _) => ServerAct::Crash(server(2)).into(),
-        (12, _) => ServerAct::Wipe(server(2)).into(),
-        (13, _) => ServerAct::Restart(server(2)).into(),
-        (14, _) => LinkAct::Heal().into(),
-        (24, _) => ServerAct::Restart(server(1)).into(),
+        (4, _) => LinkAction::Partition(vec![[server(3)].into_iter().collect()]).into(),
+        (10, _) => ServerAction::Crash(server(1)).into(),
+        (11, _) => ServerAction::Crash(server(2)).into(),
+        (12, _) => ServerAction::Wipe(server(2)).into(),
+        (13, _) => ServerAction::Restart(server(2)).into(),
+        (14, _) => LinkAction::Heal().into(),
+        (24, _) => ServerAction::Restart(server(1)).into(),
         (_, 0) => ask(Target::Leader, put(key, value)),
         (_, 1) => ask(Target::Leader, sim::Command::Get { key: key.into() }),
         _ => action(world, dice, value, false),
@@ -122,7 +122,7 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
     let mut script = Script {
         settings: crate::common::with_real_mechanisms(settings(dice), seed),
         seed,
-        acts: Vec::new(),
+        actions: Vec::new(),
     };
     if has_edits {
         script.settings.raft.paxos = false;
@@ -147,13 +147,13 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
                 + Span::ms(dice.one_of(if loses_writes { &[60, 350] } else { &[1, 15, 60, 350] }));
             match run.world().leader() {
                 Some(leader) if has_edits && dice.below(5) == 0 => {
-                    ServerAct::Compact(leader).into()
+                    ServerAction::Compact(leader).into()
                 }
                 _ if loses_writes => losing_action(run.world(), dice, value),
                 _ => action(run.world(), dice, value, has_recoveries),
             }
         };
-        script.acts.push(TimedAction { at: now, after: 0, act });
+        script.actions.push(TimedAction { at: now, after: 0, action: act });
         while run.step(&script, now).is_some() {
             let world = run.world();
             oracle.observe(world);
@@ -172,10 +172,10 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
             let at = world.now() + Span(1);
             let is_snapshot =
                 |it: &sim::InFlight| sim::Field::Data.of_message(&it.message).is_some();
-            let has_room = at < now && run.acts_done() + 1 == script.acts.len();
+            let has_room = at < now && run.actions_done() + 1 == script.actions.len();
             if has_edits && has_room && world.messages().any(is_snapshot) && dice.below(4) == 0 {
-                let edit = TimedAction { at, after: 0, act: any_edit(world, dice) };
-                script.acts.insert(run.acts_done(), edit);
+                let edit = TimedAction { at, after: 0, action: any_edit(world, dice) };
+                script.actions.insert(run.actions_done(), edit);
             }
         }
     }

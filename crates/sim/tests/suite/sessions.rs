@@ -4,9 +4,9 @@
 use crate::common::{does, on, server};
 use raft::{Index, NodeId, RequestId, Rule, RuleSet};
 use sim::{
-    Applied, Asked, CallerAct, ClientAct, ClientId, ClientOperation, ClientSettings, Command,
-    LinkAct, NotActed, Outcome, Property, Refusal, RequestLife, RequestStatus, Response, Script,
-    Serial, ServerAct, Settings, Span, StateMachine, Target, Timeline,
+    ActionError, Applied, Asked, CallerAction, ClientAction, ClientId, ClientOperation,
+    ClientSettings, Command, LinkAction, Outcome, Property, Refusal, RequestLife, RequestStatus,
+    Response, Script, Serial, ServerAction, Settings, Span, StateMachine, Target, Timeline,
 };
 
 fn cluster(sessions: u32) -> Timeline {
@@ -16,21 +16,21 @@ fn cluster(sessions: u32) -> Timeline {
 }
 
 fn start(settings: Settings) -> Timeline {
-    let mut timeline = Timeline::new(Script { settings, seed: 7, acts: vec![] });
+    let mut timeline = Timeline::new(Script { settings, seed: 7, actions: vec![] });
     on(&mut timeline, 1_000);
     timeline
 }
 
-fn append(value: &str) -> ClientAct {
-    ClientAct::Append("x".into(), value.into(), Target::Leader)
+fn append(value: &str) -> ClientAction {
+    ClientAction::Append("x".into(), value.into(), Target::Leader)
 }
 
-fn as_client(number: u8, asks: ClientAct) -> CallerAct {
-    CallerAct::As(ClientId::new(number).expect("a client"), asks)
+fn as_client(number: u8, asks: ClientAction) -> CallerAction {
+    CallerAction::As(ClientId::new(number).expect("a client"), asks)
 }
 
-fn retry(request: RequestId) -> CallerAct {
-    CallerAct::Retry(request, Target::Leader)
+fn retry(request: RequestId) -> CallerAction {
+    CallerAction::Retry(request, Target::Leader)
 }
 
 fn leader(timeline: &Timeline) -> NodeId {
@@ -97,7 +97,7 @@ fn committed_without_an_answer(timeline: &mut Timeline) -> RequestId {
         RequestStatus::Pending,
         "the leader does not know it yet"
     );
-    does(timeline, ServerAct::Crash(old));
+    does(timeline, ServerAction::Crash(old));
     on(timeline, 1_500);
     let asked = request(timeline, id);
     assert!(matches!(asked.life, RequestStatus::Settled { outcome: Outcome::Unknown, .. }));
@@ -191,7 +191,7 @@ fn what_a_session_keeps_is_bounded_by_what_its_client_gives_up() {
         on(&mut timeline, 200);
     }
     let refused = timeline.act(retry(lost));
-    assert_eq!(refused, Err(NotActed::Refused(Refusal::GivenUp(lost))));
+    assert_eq!(refused, Err(ActionError::Refused(Refusal::GivenUp(lost))));
     let running = timeline.world().server(leader(&timeline)).expect("it leads").running();
     let mut sessions = running.expect("it is up").machine().sessions().iter();
     let (_, session) = sessions.next().expect("a session");
@@ -260,12 +260,12 @@ fn a_snapshot_brings_the_sessions_along() {
     does(&mut timeline, as_client(2, append("2")));
     on(&mut timeline, 500);
     let leads = leader(&timeline);
-    does(&mut timeline, ServerAct::Compact(leads));
+    does(&mut timeline, ServerAction::Compact(leads));
     on(&mut timeline, 100);
-    does(&mut timeline, ServerAct::Wipe(down));
+    does(&mut timeline, ServerAction::Wipe(down));
     assert!(0 < fired(&timeline, Rule::SavesSnapshot));
     // One that joins has nothing, and gets the snapshot.
-    does(&mut timeline, sim::MemberAct::Add(server(4)));
+    does(&mut timeline, sim::MemberAction::Add(server(4)));
     on(&mut timeline, 1_000);
     let new = || timeline.world().server(server(4)).and_then(sim::Server::running);
     assert!(!new().expect("it is up").machine().sessions().is_empty());
@@ -298,7 +298,7 @@ fn a_client_that_loses_its_patience_asks_whoever_leads_then() {
     let old = leader(&timeline);
     does(&mut timeline, append("0"));
     on(&mut timeline, 300);
-    does(&mut timeline, LinkAct::Partition(vec![[old].into_iter().collect()]));
+    does(&mut timeline, LinkAction::Partition(vec![[old].into_iter().collect()]));
     does(&mut timeline, append("1"));
     let id = last(&timeline).id;
     on(&mut timeline, 890);
@@ -322,7 +322,7 @@ fn a_client_asks_again_as_often_as_is_said_and_no_more() {
     let patience = ClientSettings { sessions: 0, timeout: Span::ms(100), retries: 3 };
     let mut timeline = start(Settings { servers: 3, clients: patience, ..Settings::default() });
     let all: Vec<_> = (1..=3).map(|number| [server(number)].into_iter().collect()).collect();
-    does(&mut timeline, LinkAct::Partition(all));
+    does(&mut timeline, LinkAction::Partition(all));
     does(&mut timeline, append("1"));
     on(&mut timeline, 5_000);
     let all = requests(&timeline);
@@ -339,8 +339,8 @@ fn a_client_that_was_made_to_ask_again_waits_for_that() {
     let patience = ClientSettings { sessions: 0, timeout: Span::ms(900), retries: 3 };
     let mut timeline = start(Settings { servers: 3, clients: patience, ..Settings::default() });
     let old = leader(&timeline);
-    does(&mut timeline, LinkAct::Partition(vec![[old].into_iter().collect()]));
-    does(&mut timeline, ClientAct::Append("x".into(), "1".into(), Target::Server(old)));
+    does(&mut timeline, LinkAction::Partition(vec![[old].into_iter().collect()]));
+    does(&mut timeline, ClientAction::Append("x".into(), "1".into(), Target::Server(old)));
     let id = last(&timeline).id;
     on(&mut timeline, 600);
     assert_ne!(leader(&timeline), old);
@@ -357,7 +357,7 @@ fn what_waits_for_a_session_ends_with_it() {
     let follower = [server(1), server(2), server(3)].into_iter();
     let follower = follower.clone().find(|id| *id != leader(&timeline)).expect("two follow");
     let to = Target::Server(follower);
-    does(&mut timeline, ClientAct::Append("x".into(), "1".into(), to));
+    does(&mut timeline, ClientAction::Append("x".into(), "1".into(), to));
     assert!(requests(&timeline).iter().all(|it| it.entry.is_none()), "a follower puts it nowhere");
     let refused = Outcome::Failed { leader: Some(leader(&timeline)) };
     let settled = |it: &RequestLife| matches!(&it.life, RequestStatus::Settled { outcome, .. } if *outcome == refused);
@@ -366,7 +366,7 @@ fn what_waits_for_a_session_ends_with_it() {
     does(&mut timeline, append("2"));
     let waits = last(&timeline).id;
     let leads = leader(&timeline);
-    does(&mut timeline, ServerAct::Crash(leads));
+    does(&mut timeline, ServerAction::Crash(leads));
     let unsent = Outcome::Failed { leader: None };
     assert!(
         matches!(request(&timeline, waits).life, RequestStatus::Settled { outcome, .. } if outcome == unsent)
@@ -384,7 +384,7 @@ fn a_request_is_asked_again_only_if_there_is_no_answer() {
     on(&mut timeline, 500);
     let (session, answered) = (RequestId(2), last(&timeline).id);
     let refused = |timeline: &mut Timeline, id| match timeline.act(retry(id)) {
-        Err(NotActed::Refused(why)) => why,
+        Err(ActionError::Refused(why)) => why,
         other => panic!("{other:?}"),
     };
     assert_eq!(refused(&mut timeline, answered), Refusal::Answered(answered));
@@ -407,8 +407,8 @@ fn a_server_that_starts_again_finds_the_sessions_in_its_log() {
     does(&mut timeline, append("1"));
     on(&mut timeline, 500);
     let id = leader(&timeline);
-    does(&mut timeline, ServerAct::Crash(id));
-    does(&mut timeline, ServerAct::Restart(id));
+    does(&mut timeline, ServerAction::Crash(id));
+    does(&mut timeline, ServerAction::Restart(id));
     on(&mut timeline, 2_000);
     let machines: Vec<_> = timeline
         .world()
@@ -427,16 +427,16 @@ fn what_waited_at_two_servers_is_told_of_each_by_its_own_record() {
     let leads = leader(&timeline);
     let follower = timeline.world().all().iter().find(|id| *id != leads).expect("there are three");
     does(&mut timeline, append("1"));
-    does(&mut timeline, ClientAct::Append("x".into(), "2".into(), Target::Server(follower)));
+    does(&mut timeline, ClientAction::Append("x".into(), "2".into(), Target::Server(follower)));
     let mut refused_by = Vec::new();
     while refused_by.is_empty() && timeline.world().now() < sim::Time(3_000_000) {
         timeline.step_forward();
-        let followed = &timeline.world().record().followed;
+        let followed = &timeline.world().record().consequences;
         let refuses = |fired: &raft::Fired| matches!(fired, raft::Fired::RejectsClient { .. });
         refused_by.extend(followed.server.filter(|_| followed.rules.iter().any(refuses)));
     }
     assert_eq!(refused_by, [follower]);
-    let rules = timeline.world().record().followed.rules.iter().map(raft::Fired::rule);
+    let rules = timeline.world().record().consequences.rules.iter().map(raft::Fired::rule);
     assert_eq!(rules.collect::<Vec<_>>(), [Rule::RejectsClient], "and nothing that the leader did");
     on(&mut timeline, 500);
     assert_eq!(values(&timeline), vec![Some("1".to_owned()); 3]);

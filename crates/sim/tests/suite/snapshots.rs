@@ -4,9 +4,9 @@
 use crate::common::{does, on};
 use raft::{Index, NodeId, RuleSet};
 use sim::{
-    Asked, ClientAct, Command, Faults, Flight, LinkAct, LinkSelector, MessageKind, NotActed,
-    Refusal, Script, Serial, ServerAct, Settings, Span, StateMachine, Target, Time, Timeline,
-    TroubleAct,
+    ActionError, Asked, ClientAction, Command, Faults, Flight, LinkAction, LinkSelector,
+    MessageKind, Refusal, Script, Serial, ServerAction, Settings, Span, StateMachine, Target, Time,
+    Timeline, TroubleAct,
 };
 
 fn settings(every: u32, tail: u32, chunk: u32) -> Settings {
@@ -17,14 +17,14 @@ fn settings(every: u32, tail: u32, chunk: u32) -> Settings {
 }
 
 fn timeline(settings: Settings) -> Timeline {
-    let mut timeline = Timeline::new(Script { settings, seed: 7, acts: vec![] });
+    let mut timeline = Timeline::new(Script { settings, seed: 7, actions: vec![] });
     timeline.seek(Time::ms(600));
     timeline
 }
 
 fn put(timeline: &mut Timeline, key: &str, value: u32) {
     let command = Command::Put { key: key.into(), value: value.to_string() };
-    does(timeline, ClientAct::ask(Target::Leader, command));
+    does(timeline, ClientAction::from_operation(Target::Leader, command));
     on(timeline, 60);
 }
 
@@ -78,8 +78,8 @@ fn a_server_that_starts_again_has_the_state_of_its_snapshot_and_of_what_follows(
     on(&mut timeline, 200);
     let id = follower(&timeline);
     let before = of(&timeline, id);
-    does(&mut timeline, ServerAct::Crash(id));
-    does(&mut timeline, ServerAct::Restart(id));
+    does(&mut timeline, ServerAction::Crash(id));
+    does(&mut timeline, ServerAction::Restart(id));
     let (compacted, _, store) = of(&timeline, id);
     assert_eq!(compacted, Index(4));
     assert_eq!(store, [("x".into(), "2".into()), ("y".into(), "3".into())], "as of index 4");
@@ -92,14 +92,14 @@ fn a_server_that_starts_again_has_the_state_of_its_snapshot_and_of_what_follows(
 fn a_follower_too_far_behind_gets_the_snapshot_in_chunks_and_then_the_entries() {
     let mut timeline = timeline(settings(0, 0, 8));
     let id = follower(&timeline);
-    does(&mut timeline, LinkAct::Cut(LinkSelector::around(id)));
+    does(&mut timeline, LinkAction::Cut(LinkSelector::around(id)));
     for value in 1..=6 {
         put(&mut timeline, &format!("key-{value}"), value);
     }
     for other in timeline.world().settings().all().iter().filter(|other| *other != id) {
-        does(&mut timeline, ServerAct::Compact(other));
+        does(&mut timeline, ServerAction::Compact(other));
     }
-    does(&mut timeline, LinkAct::Mend(LinkSelector::around(id)));
+    does(&mut timeline, LinkAction::Mend(LinkSelector::around(id)));
     on(&mut timeline, 1_500);
     let leader = leader(&timeline);
     assert_ne!(leader, id);
@@ -124,10 +124,10 @@ fn a_snapshot_is_saved_when_somebody_asks_and_there_is_something_new() {
     on(&mut timeline, 200);
     let id = leader(&timeline);
     assert_eq!(of(&timeline, id).0, Index(0));
-    does(&mut timeline, ServerAct::Compact(id));
+    does(&mut timeline, ServerAction::Compact(id));
     assert_eq!(of(&timeline, id).0, Index(2));
-    let again = timeline.act(ServerAct::Compact(id));
-    assert_eq!(again, Err(NotActed::Refused(Refusal::NothingToCompact(id))));
+    let again = timeline.act(ServerAction::Compact(id));
+    assert_eq!(again, Err(ActionError::Refused(Refusal::NothingToCompact(id))));
 }
 
 #[test]
@@ -162,13 +162,13 @@ fn with_snapshots_and_all_kinds_of_trouble_every_property_holds() {
     for seed in 0..60 {
         let mut settings = settings(1 + seed as u32 % 5, seed as u32 % 3, 4 + seed as u32 % 40);
         settings.servers = 3 + (seed % 2) as u8 * 2;
-        let mut timeline = Timeline::new(Script { settings, seed, acts: vec![] });
+        let mut timeline = Timeline::new(Script { settings, seed, actions: vec![] });
         does(&mut timeline, TroubleAct::Make(Span::ms(120), Faults::USUAL));
         for value in 0..60 {
             on(&mut timeline, 100);
             let command = Command::Put { key: format!("k{}", value % 7), value: value.to_string() };
             if timeline.world().leader().is_some() {
-                does(&mut timeline, ClientAct::ask(Target::Leader, command));
+                does(&mut timeline, ClientAction::from_operation(Target::Leader, command));
             }
         }
         let world = timeline.world();

@@ -2,11 +2,13 @@
 
 use crate::common::{does, on};
 use raft::NodeId;
-use sim::{ClientAct, ReadBy, RequestCost, RequestLife, Script, Settings, Span, Target, Timeline};
+use sim::{
+    ClientAction, ReadBy, RequestCost, RequestLife, Script, Settings, Span, Target, Timeline,
+};
 
 fn cluster(settings: Settings) -> Timeline {
     let settings = Settings { servers: 3, ..settings };
-    let mut timeline = Timeline::new(Script { settings, seed: 7, acts: vec![] });
+    let mut timeline = Timeline::new(Script { settings, seed: 7, actions: vec![] });
     on(&mut timeline, 1_000);
     timeline
 }
@@ -21,8 +23,8 @@ fn follower(timeline: &Timeline) -> NodeId {
     timeline.world().all().iter().find(|id| *id != leads).expect("there are three")
 }
 
-fn put(value: u32) -> ClientAct {
-    ClientAct::Put("x".into(), value.to_string(), Target::Leader)
+fn put(value: u32) -> ClientAction {
+    ClientAction::Put("x".into(), value.to_string(), Target::Leader)
 }
 
 /// "In the common case, a command can complete as soon as a majority of the cluster has responded to a
@@ -59,7 +61,7 @@ fn a_read_costs_the_round_that_confirms_it_a_lease_and_a_local_one_nothing() {
     let mut timeline = cluster(settings);
     let at = follower(&timeline);
     let mut read = |by, target| {
-        does(&mut timeline, ClientAct::Read("x".into(), by, target));
+        does(&mut timeline, ClientAction::Read("x".into(), by, target));
         on(&mut timeline, 300);
         spent(&timeline).expect("it ended")
     };
@@ -77,6 +79,6 @@ fn a_read_costs_the_round_that_confirms_it_a_lease_and_a_local_one_nothing() {
 fn what_was_refused_left_no_trail_and_costs_nothing_that_could_be_told() {
     let mut timeline = cluster(Settings::default());
     let at = follower(&timeline);
-    does(&mut timeline, ClientAct::Put("x".into(), "1".into(), Target::Server(at)));
+    does(&mut timeline, ClientAction::Put("x".into(), "1".into(), Target::Server(at)));
     assert_eq!(spent(&timeline), None);
 }

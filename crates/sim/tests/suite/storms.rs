@@ -4,11 +4,11 @@
 use crate::common::{Dice, do_something, report, with_real_mechanisms};
 use raft::{Config, Entry, Fired, Index, Log, NodeSet, Rule, VoteResult};
 use sim::{
-    Act, Amount, Applied, Asked, ClientOperation, ClientSettings, Command, LinkAct, MessageKind,
-    Outcome, ReadBy, Record, RequestStatus, Response, RoleKind, Run, Script, ServerAct, Setting,
-    SettingAct, Settings, StateMachine, TimedAction, Told, Watched,
+    Action, Amount, Applied, Asked, ClientOperation, ClientSettings, Command, LinkAction,
+    MessageKind, Outcome, ReadBy, Record, RequestStatus, Response, RoleKind, Run, Script,
+    ServerAction, Setting, SettingAction, Settings, StateMachine, TimedAction, Told, Watched,
 };
-use sim::{Clock, ClockAct, DiskAct, DiskState, Span, SpanRange, Time, TroubleAct, World};
+use sim::{Clock, ClockAction, DiskAction, DiskState, Span, SpanRange, Time, TroubleAct, World};
 use std::collections::BTreeSet;
 use std::ops::AddAssign;
 
@@ -182,7 +182,7 @@ struct Storm {
 fn storm(seed: u64) -> Tally {
     let dice = &mut Dice(seed);
     let script =
-        Script { settings: with_real_mechanisms(settings(dice), seed), seed, acts: vec![] };
+        Script { settings: with_real_mechanisms(settings(dice), seed), seed, actions: vec![] };
     let (run, committed) = (Run::new(&script), vec![]);
     let mut storm = Storm { run, script, committed, tally: Tally::default() };
     let pause = dice.one_of(&[10_000, 50_000, 300_000]);
@@ -194,10 +194,12 @@ fn storm(seed: u64) -> Tally {
         let action = do_something(storm.run.world(), dice, value);
         // A cluster heals by what its disks have; and clocks go wrong here beyond any bound, by which a
         // lease could be trusted.
-        let is_lasting =
-            matches!(action, Act::Server(ServerAct::Wipe(_)) | Act::Disk(DiskAct::Corrupt(..)));
+        let is_lasting = matches!(
+            action,
+            Action::Server(ServerAction::Wipe(_)) | Action::Disk(DiskAction::Corrupt(..))
+        );
         let trusts_clocks = matches!(
-            action, Act::Setting(SettingAct::Set((setting, _))) if setting.name == "raft lease-reads"
+            action, Action::Setting(SettingAction::Set((setting, _))) if setting.name == "raft lease-reads"
         );
         if !is_lasting && !trusts_clocks {
             storm.act(action);
@@ -216,14 +218,14 @@ impl Storm {
         }
     }
 
-    fn act(&mut self, act: impl Into<Act>) {
-        let act = act.into();
-        if let Act::Server(ServerAct::Crash(id)) = &act {
+    fn act(&mut self, action: impl Into<Action>) {
+        let action = action.into();
+        if let Action::Server(ServerAction::Crash(id)) = &action {
             let disk = self.run.world().server(*id).expect("it was allowed").disk();
             self.tally.tails_lost += u64::from(0 < disk.waiting());
         }
         let (at, after) = self.run.moment();
-        self.script.acts.push(TimedAction { at, after, act });
+        self.script.actions.push(TimedAction { at, after, action });
         let record = self.run.step(&self.script, at).expect("the act is due");
         assert_eq!(record.refused, None, "{}", report(&self.script));
         self.judge_record();
@@ -233,16 +235,18 @@ impl Storm {
         let (world, script) = (self.run.world(), &self.script);
         let record = world.record();
         self.tally.record(record);
-        assert!(record.followed.violations.is_empty(), "{record:#?}\n{}", report(script));
+        assert!(record.consequences.violations.is_empty(), "{record:#?}\n{}", report(script));
         judge_promises(world, script);
-        let rules = &record.followed.rules;
+        let rules = &record.consequences.rules;
         let is_commit = |rule: &Fired| matches!(rule, Fired::Commits { .. });
         if let Some(place) = rules.iter().rposition(is_commit) {
             judge_commit(world, &rules[place..], script);
         }
         // A snapshot may take the place of an entry as soon as it is committed; the disks that it is
         // committed by have it then.
-        let Some(knows) = record.followed.server.and_then(|id| world.server(id)) else { return };
+        let Some(knows) = record.consequences.server.and_then(|id| world.server(id)) else {
+            return;
+        };
         let voters = knows.node().configuration().0.voters;
         let voters = || world.servers().iter().filter(|it| voters.contains(it.node().id()));
         for index in self.committed.len() as u64 + 1..=world.committed_through().0 {
@@ -265,27 +269,27 @@ impl Storm {
         // Half a timeout is too short for the losses that remain.
         let usual_step_down =
             sim::set("raft fast-step-down", Amount::Switch(false)).expect("a setting");
-        for act in [
+        for action in [
             TroubleAct::Calm().into(),
-            LinkAct::Heal().into(),
-            SettingAct::Set(clings).into(),
+            LinkAction::Heal().into(),
+            SettingAction::Set(clings).into(),
             usual_syncs,
             usual_step_down,
         ] {
-            if self.run.world().allows(&act).is_ok() {
-                self.act(act);
+            if self.run.world().allows(&action).is_ok() {
+                self.act(action);
             }
         }
         for id in self.run.world().all().iter() {
-            let acts: [Act; 4] = [
-                ServerAct::Restart(id).into(),
-                ServerAct::Resume(id).into(),
-                DiskAct::Becomes(id, DiskState::Fine).into(),
-                ClockAct::Rate(id, Clock::USUAL).into(),
+            let actions: [Action; 4] = [
+                ServerAction::Restart(id).into(),
+                ServerAction::Resume(id).into(),
+                DiskAction::SetState(id, DiskState::Fine).into(),
+                ClockAction::Rate(id, Clock::USUAL).into(),
             ];
-            for act in acts {
-                if self.run.world().allows(&act).is_ok() {
-                    self.act(act);
+            for action in actions {
+                if self.run.world().allows(&action).is_ok() {
+                    self.act(action);
                 }
             }
         }
@@ -426,9 +430,10 @@ impl Storm {
 
 impl Tally {
     fn record(&mut self, record: &Record) {
-        let elected = record.followed.change.is_some_and(|change| change.to == RoleKind::Leader);
+        let elected =
+            record.consequences.change.is_some_and(|change| change.to == RoleKind::Leader);
         self.leaders += u64::from(elected);
-        for rule in &record.followed.rules {
+        for rule in &record.consequences.rules {
             self.rules.insert(rule.rule());
             if let Fired::DeletesConflict { index, last_index, .. } = rule {
                 self.overwritten += last_index.0 + 1 - index.0;
@@ -442,15 +447,15 @@ impl Tally {
 /// RPCs" (thesis §3.8): what leaves a server that promises something is on its disk.
 fn judge_promises(world: &World, script: &Script) {
     let record = world.record();
-    let Some(server) = record.followed.server.and_then(|id| world.server(id)) else { return };
+    let Some(server) = record.consequences.server.and_then(|id| world.server(id)) else { return };
     let (node, durable) = (server.node(), server.disk().durable());
     let vote_is_durable =
         durable.current_term == node.current_term() && durable.voted_for == node.voted_for();
-    let asks = record.followed.rules.iter().any(|rule| rule.rule() == Rule::VotesForItself);
-    let votes = record.followed.sent.iter().any(|flight| flight.kind == MessageKind::Vote);
+    let asks = record.consequences.rules.iter().any(|rule| rule.rule() == Rule::VotesForItself);
+    let votes = record.consequences.sent.iter().any(|flight| flight.kind == MessageKind::Vote);
     let early = || format!("a vote too early: {record:#?}\n{}", report(script));
     assert!(vote_is_durable || !(asks || votes), "{}", early());
-    for rule in &record.followed.rules {
+    for rule in &record.consequences.rules {
         if let Fired::Acknowledges { match_index, .. } = rule {
             let compacted = node.log().compacted().index.max(durable.log.compacted().index);
             let is_there = *match_index < compacted
@@ -466,7 +471,7 @@ fn judge_promises(world: &World, script: &Script) {
 /// such as a change of members, did not decide.
 fn judge_commit(world: &World, rules: &[Fired], script: &Script) {
     // A setting concerns them all.
-    let server = world.record().followed.server.and_then(|id| world.server(id));
+    let server = world.record().consequences.server.and_then(|id| world.server(id));
     let Some((server, Fired::Commits { index, .. })) = server.zip(rules.first()) else { return };
     let node = server.node();
     let Some(term) = node.log().term_at(*index) else {

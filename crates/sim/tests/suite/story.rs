@@ -4,8 +4,8 @@ use crate::common::{Dice, act, any, ask, do_something, does, on, put, server, se
 use raft::{Index, NodeId, Payload, Role, Rule, RuleSet, Term};
 use sim::story::{Content, Entry, Event, Step, Story};
 use sim::{
-    Act, ClientOperation, LinkAct, Recovery, RecoveryStyle, Run, Script, Server, ServerAct,
-    Settings, Span, Target, Time, Timeline,
+    Action, ClientOperation, LinkAction, Recovery, RecoveryStyle, Run, Script, Server,
+    ServerAction, Settings, Span, Target, Time, Timeline,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -137,17 +137,17 @@ pub(crate) fn random_run_with(seed: u64, adjust: impl Fn(&mut Settings)) -> Time
     settings = crate::common::with_real_mechanisms(settings, seed);
     adjust(&mut settings);
 
-    let mut timeline = Timeline::new(Script { settings, seed, acts: Vec::new() });
-    let verbs: Vec<_> = Act::verbs().collect();
+    let mut timeline = Timeline::new(Script { settings, seed, actions: Vec::new() });
+    let verbs: Vec<_> = Action::verbs().collect();
     for count in 0..150 {
         timeline.seek(timeline.now() + Span::ms(dice.one_of(&[0, 1, 10, 30, 150])));
         let world = timeline.world();
         let verb = dice.one_of(&verbs);
         let tries = dice.one_of(&[0, 20]);
-        let act =
+        let action =
             (0..tries).map(|_| any(verb, world, dice, count)).find(|it| world.allows(it).is_ok());
-        let act = act.unwrap_or_else(|| do_something(world, dice, count));
-        timeline.act(act).expect("the world allowed it");
+        let action = action.unwrap_or_else(|| do_something(world, dice, count));
+        timeline.act(action).expect("the world allowed it");
     }
     timeline.seek(timeline.now() + Span::ms(500));
     timeline
@@ -156,7 +156,7 @@ pub(crate) fn random_run_with(seed: u64, adjust: impl Fn(&mut Settings)) -> Time
 #[test]
 #[ignore = "slow"]
 fn the_story_has_exactly_the_elections_commits_and_overwrites_that_the_states_show() {
-    let mut unused: BTreeSet<_> = Act::verbs().map(|verb| verb.number).collect();
+    let mut unused: BTreeSet<_> = Action::verbs().map(|verb| verb.number).collect();
     let mut counts = [0; 3];
     for seed in 0..test_scale::count(600).max(220) {
         let timeline = random_run(seed);
@@ -167,8 +167,8 @@ fn the_story_has_exactly_the_elections_commits_and_overwrites_that_the_states_sh
         let invented: Vec<_> = found.difference(&expected).collect();
         assert_eq!((missing, invented), (vec![], vec![]), "seed {seed}: missing, invented");
 
-        for timed in &script.acts {
-            unused.remove(&timed.act.apart().0);
+        for timed in &script.actions {
+            unused.remove(&timed.action.to_parts().0);
         }
         for (_, _, fact) in expected {
             counts[match fact {
@@ -251,14 +251,14 @@ fn a_write_is_called_lost_exactly_if_no_server_has_it() {
 
 #[test]
 fn a_lost_no_op_is_regained_when_a_delayed_message_delivers_it() {
-    let acts = vec![act(0, ServerAct::ElectionTimeout(server(1)))];
-    let mut timeline = Timeline::new(Script { acts, ..Script::default() });
+    let actions = vec![act(0, ServerAction::ElectionTimeout(server(1)))];
+    let mut timeline = Timeline::new(Script { actions, ..Script::default() });
     while story(&timeline).writes_at(Index(1)).is_empty() {
         timeline.play_to_record(timeline.record() + 1);
     }
 
-    does(&mut timeline, ServerAct::Crash(server(1)));
-    does(&mut timeline, ServerAct::Wipe(server(1)));
+    does(&mut timeline, ServerAction::Crash(server(1)));
+    does(&mut timeline, ServerAction::Wipe(server(1)));
     assert!(is_first_entry_lost(&timeline, Index(1)));
 
     on(&mut timeline, 50);
@@ -271,9 +271,9 @@ fn a_lost_no_op_is_regained_when_a_delayed_message_delivers_it() {
 fn write_in_partition(group: &[u8]) -> Timeline {
     let settings = Settings { servers: 3, ..Settings::default() };
     let mut timeline = Timeline::new(Script { settings, ..Script::default() });
-    does(&mut timeline, ServerAct::ElectionTimeout(server(1)));
+    does(&mut timeline, ServerAction::ElectionTimeout(server(1)));
     on(&mut timeline, 140);
-    does(&mut timeline, LinkAct::Partition(vec![set(group)]));
+    does(&mut timeline, LinkAction::Partition(vec![set(group)]));
     does(&mut timeline, ask(Target::Leader, put("x", 1)));
     on(&mut timeline, 60);
     timeline
@@ -287,7 +287,7 @@ fn is_first_entry_lost(timeline: &Timeline, index: Index) -> bool {
 fn a_crash_brings_back_a_write_whose_overwrite_was_not_on_disk() {
     let mut timeline = write_in_partition(&[1]);
     on(&mut timeline, 1_000);
-    does(&mut timeline, LinkAct::Heal());
+    does(&mut timeline, LinkAction::Heal());
 
     let old_term = timeline.world().servers()[0].node().log().term_at(Index(2));
     while timeline.world().servers()[0].node().log().term_at(Index(2)) == old_term {
@@ -295,7 +295,7 @@ fn a_crash_brings_back_a_write_whose_overwrite_was_not_on_disk() {
     }
     assert!(is_first_entry_lost(&timeline, Index(2)));
 
-    does(&mut timeline, ServerAct::Crash(server(1)));
+    does(&mut timeline, ServerAction::Crash(server(1)));
     assert_eq!(timeline.world().servers()[0].node().log().term_at(Index(2)), old_term);
     assert!(!is_first_entry_lost(&timeline, Index(2)));
 }
@@ -304,12 +304,15 @@ fn a_crash_brings_back_a_write_whose_overwrite_was_not_on_disk() {
 fn a_restart_brings_back_a_write_that_a_forced_recovery_left_behind() {
     let mut timeline = write_in_partition(&[1, 2]);
     for id in 1..=3 {
-        does(&mut timeline, ServerAct::Crash(server(id)));
+        does(&mut timeline, ServerAction::Crash(server(id)));
     }
-    does(&mut timeline, Act::Recovery(Recovery { server: server(3), style: RecoveryStyle::Etcd }));
+    does(
+        &mut timeline,
+        Action::Recovery(Recovery { server: server(3), style: RecoveryStyle::Etcd }),
+    );
     assert!(is_first_entry_lost(&timeline, Index(2)));
 
-    does(&mut timeline, ServerAct::Restart(server(1)));
+    does(&mut timeline, ServerAction::Restart(server(1)));
     assert!(!is_first_entry_lost(&timeline, Index(2)));
 }
 
@@ -350,12 +353,12 @@ fn the_rows_at_a_moment_do_not_depend_on_later_events() {
 
 #[test]
 fn background_writes_and_repeated_failures_fold_although_they_alternate() {
-    let mut acts = vec![
-        act(0, ServerAct::ElectionTimeout(server(1))),
-        act(100, LinkAct::Partition(vec![set(&[5])])),
+    let mut actions = vec![
+        act(0, ServerAction::ElectionTimeout(server(1))),
+        act(100, LinkAction::Partition(vec![set(&[5])])),
     ];
-    acts.extend((0..300).map(|n| act(200 + 10 * n, ask(Target::Leader, put("x", n)))));
-    let mut timeline = Timeline::new(Script { acts, ..Script::default() });
+    actions.extend((0..300).map(|n| act(200 + 10 * n, ask(Target::Leader, put("x", n)))));
+    let mut timeline = Timeline::new(Script { actions, ..Script::default() });
     timeline.seek(Time::ms(4_000));
 
     let rows = story(&timeline).rows(usize::MAX);

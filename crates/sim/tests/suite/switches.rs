@@ -2,7 +2,7 @@
 
 use crate::common::{Dice, any, on, try_something, with_real_mechanisms};
 use raft::{Rule, RuleSet};
-use sim::{Act, Script, Settings, SpanRange, Timeline};
+use sim::{Action, Script, Settings, SpanRange, Timeline};
 
 /// More records than a healthy cluster has in such a run.
 const MAX_RECORDS: u64 = 200_000;
@@ -34,21 +34,21 @@ fn settings(seed: u64, dice: &mut Dice) -> Settings {
 
 #[test]
 fn no_combination_of_switches_panics_or_hangs() {
-    let verbs: Vec<_> = Act::verbs().collect();
+    let verbs: Vec<_> = Action::verbs().collect();
     let mut decided = RuleSet::NONE;
     for seed in 0..test_scale::count(3_000).max(300) {
         let dice = &mut Dice(seed);
-        let script = Script { settings: settings(seed, dice), seed, acts: Vec::new() };
+        let script = Script { settings: settings(seed, dice), seed, actions: Vec::new() };
         let mut timeline = Timeline::new(script);
         for count in 0..80 {
             on(&mut timeline, dice.one_of(&[1, 5, 20, 100]));
             let world = timeline.world();
-            let act = if count % 3 == 0 {
+            let action = if count % 3 == 0 {
                 any(dice.one_of(&verbs), world, dice, count)
             } else {
                 try_something(world, dice, count)
             };
-            timeline.act(act).ok();
+            timeline.act(action).ok();
             assert!(timeline.record() < MAX_RECORDS, "seed {seed}");
         }
 

@@ -3,9 +3,9 @@
 use crate::common::{Dice, act, all_at_once, do_something, lived, message, play, report, view};
 use raft::NodeId;
 use sim::{
-    Act, Amount, BranchId, Digest, Event, Flight, LinkAct, Mark, MessageAct, NotActed, Refusal,
-    RoleKind, Run, Script, ServerAct, Setting, SettingAct, Settings, Span, SpanRange, Time,
-    Timeline, WorldInput,
+    Action, ActionError, Amount, BranchId, Digest, Event, Flight, LinkAction, Mark, MessageAction,
+    Refusal, RoleKind, Run, Script, ServerAction, Setting, SettingAction, Settings, Span,
+    SpanRange, Time, Timeline, WorldInput,
 };
 use std::collections::BTreeMap;
 
@@ -116,7 +116,7 @@ fn a_moment_counts_what_happened_at_its_own_microsecond() {
             if time < record.time {
                 (time, count) = (record.time, 0);
             }
-            let happened = run.world().record().number - run.acts_done() as u64;
+            let happened = run.world().record().number - run.actions_done() as u64;
             count += u32::from(by_itself < happened);
             by_itself = happened;
             assert_eq!(run.moment(), (time, count), "{}", report(&script));
@@ -206,11 +206,11 @@ fn a_branch_is_what_its_script_says() {
             }
         }
         assert!(10 < seen.len(), "{} branches", seen.len());
-        let mut acts_between = 0;
+        let mut actions_between = 0;
         for (branch, seen) in timeline.branches().iter().zip(&seen) {
             let script = branch.script();
-            acts_between += script.acts.iter().filter(|act| 0 < act.after).count();
-            assert!(script.acts.is_sorted_by_key(|act| (act.at, act.after)));
+            actions_between += script.actions.iter().filter(|action| 0 < action.after).count();
+            assert!(script.actions.is_sorted_by_key(|action| (action.at, action.after)));
             let mut run = Run::new(script);
             for (number, digest) in seen {
                 while run.world().record().number < *number {
@@ -219,7 +219,7 @@ fn a_branch_is_what_its_script_says() {
                 assert_eq!(run.world().digest(), *digest, "record {number}: {}", report(script));
             }
         }
-        assert!(50 < acts_between, "{acts_between} acts between two things of one moment");
+        assert!(50 < actions_between, "{actions_between} acts between two things of one moment");
     }
 }
 
@@ -250,11 +250,11 @@ fn a_branch_remembers_what_a_fresh_run_of_its_script_remembers() {
 fn a_branch_remembers_that_what_a_frozen_server_holds_has_arrived() {
     let mut script = Script { seed: 7, ..Script::default() };
     let frozen = script.settings.all().iter().last().expect("there are five");
-    script.acts = vec![act(500, ServerAct::Pause(frozen))];
+    script.actions = vec![act(500, ServerAction::Pause(frozen))];
     let mut timeline = Timeline::new(script);
     timeline.seek(Time::ms(900));
     timeline.seek(Time::ms(700));
-    timeline.act(ServerAct::Resume(frozen)).expect("it is frozen");
+    timeline.act(ServerAction::Resume(frozen)).expect("it is frozen");
     let held = |flight: &&Flight| flight.id.to == frozen && Time::ms(500) < flight.arrives_at;
     let held: Vec<_> = timeline.branch().history().flights().filter(held).collect();
     assert!(2 < held.len(), "{} reached it while it was frozen", held.len());
@@ -295,23 +295,23 @@ fn acting_in_the_past_starts_a_branch_and_keeps_the_old_one() {
 #[test]
 fn acting_at_the_end_goes_on_with_the_branch() {
     let mut timeline = lived(Settings::default(), 1, END, 10);
-    let acts = timeline.branch().script().acts.len();
+    let actions = timeline.branch().script().actions.len();
     timeline.seek(timeline.now() + Span::ms(1));
     let action = do_something(timeline.world(), &mut Dice(1), 0);
     timeline.act(action.clone()).expect("the world allowed it");
     assert_eq!(timeline.branches().len(), 1);
-    assert_eq!(timeline.branch().script().acts.len(), acts + 1);
-    assert_eq!(timeline.world().record().input, WorldInput::Act(action));
+    assert_eq!(timeline.branch().script().actions.len(), actions + 1);
+    assert_eq!(timeline.world().record().input, WorldInput::Action(action));
 }
 
 #[test]
-fn an_act_that_is_not_taken_changes_nothing() {
+fn an_action_that_is_not_taken_changes_nothing() {
     let mut timeline = lived(Settings::default(), 1, END, 10);
     timeline.seek(Time::ms(1_000));
     let nobody = message(1, 2, u32::MAX);
     let before = view(timeline.world());
-    let refused = timeline.act(MessageAct::Drop(nobody));
-    assert_eq!(refused, Err(NotActed::Refused(Refusal::NoSuchMessage(nobody))));
+    let refused = timeline.act(MessageAction::Drop(nobody));
+    assert_eq!(refused, Err(ActionError::Refused(Refusal::NoSuchMessage(nobody))));
     assert_eq!(timeline.branches().len(), 1);
     for _ in 1..Timeline::MAX_BRANCHES {
         timeline.seek(Time::ms(1_000));
@@ -323,7 +323,7 @@ fn an_act_that_is_not_taken_changes_nothing() {
     timeline.seek(Time::ms(1_000));
     let script = timeline.branch().script().clone();
     let action = do_something(timeline.world(), &mut Dice(1), 0);
-    assert_eq!(timeline.act(action), Err(NotActed::TooManyBranches));
+    assert_eq!(timeline.act(action), Err(ActionError::TooManyBranches));
     assert_eq!(timeline.branches().len(), Timeline::MAX_BRANCHES);
     assert_eq!((view(timeline.world()), timeline.branch().script()), (before, &script));
 }
@@ -334,7 +334,7 @@ fn time_goes_on_when_nothing_happens_any_more() {
     let mut timeline = Timeline::new(Script { seed: 1, ..Script::default() });
     timeline.seek(Time::ms(100));
     for id in timeline.world().settings().all().iter() {
-        timeline.act(ServerAct::Crash(id)).expect("it is up");
+        timeline.act(ServerAction::Crash(id)).expect("it is up");
     }
     timeline.seek(Time::ms(5_000));
     assert_eq!(timeline.now(), Time::ms(5_000));
@@ -346,7 +346,7 @@ fn time_goes_on_when_nothing_happens_any_more() {
     assert_eq!((timeline.record(), timeline.now()), (last - 1, Time::ms(100)));
     timeline.seek(Time::ms(3_000));
     for id in timeline.world().settings().all().iter() {
-        timeline.act(ServerAct::Restart(id)).expect("it is down");
+        timeline.act(ServerAction::Restart(id)).expect("it is down");
     }
     assert_eq!(timeline.branches().len(), 2, "five seconds were known");
     timeline.seek(Time::ms(4_000));
@@ -411,7 +411,7 @@ fn a_refused_drop_does_not_undo_an_arrival() {
     before.seek(Time::ms(1_000));
     let arrived = before.branch().history().flights().next().copied().expect("an election");
     assert!(arrived.arrived && arrived.ended_at < Time::ms(500));
-    script.acts = vec![act(500, MessageAct::Drop(arrived.id)), act(600, LinkAct::Heal())];
+    script.actions = vec![act(500, MessageAction::Drop(arrived.id)), act(600, LinkAction::Heal())];
     let mut after = Timeline::new(script);
     after.seek(Time::ms(1_000));
     assert_eq!(after.branch().history().flights().next(), Some(&arrived));
@@ -442,19 +442,19 @@ fn a_flight_ends_where_its_message_did() {
                 None
             }
             WorldInput::Event(Event::Lose(id))
-            | WorldInput::Act(Act::Message(MessageAct::Drop(id))) => {
+            | WorldInput::Action(Action::Message(MessageAction::Drop(id))) => {
                 ends.insert(*id, (record.time, false))
             }
             WorldInput::Event(
                 Event::Sync(_)
                 | Event::Timeout(..)
                 | Event::Batch(_)
-                | Event::Patience(_)
+                | Event::ClientTimeout(_)
                 | Event::Trouble,
             )
-            | WorldInput::Act(_) => None,
+            | WorldInput::Action(_) => None,
         };
-        ends.extend(record.followed.cut_off.iter().map(|id| (*id, (record.time, false))));
+        ends.extend(record.consequences.cut_off.iter().map(|id| (*id, (record.time, false))));
     }
     let mut known = 0;
     for flight in timeline.branch().history().flights() {
@@ -579,7 +579,7 @@ fn what_is_remembered_is_found_as_if_all_of_it_were_walked() {
 
 /// The record of what was done last.
 fn last(timeline: &Timeline) -> u64 {
-    timeline.last_act().map_or(0, |(_, record, _)| record)
+    timeline.last_action().map_or(0, |(_, record, _)| record)
 }
 
 #[test]
@@ -593,31 +593,32 @@ fn what_was_done_last_can_be_taken_back_and_its_branch_stays() {
         let before = (crate::common::view(timeline.world()), timeline.moment(), timeline.record());
         let digest = timeline.world().digest();
         let server = crate::common::server(1);
-        let act = if timeline.world().server(server).is_some_and(|it| it.running().is_some()) {
-            ServerAct::Crash(server)
+        let action = if timeline.world().server(server).is_some_and(|it| it.running().is_some()) {
+            ServerAction::Crash(server)
         } else {
-            ServerAct::Restart(server)
+            ServerAction::Restart(server)
         };
-        timeline.act(act.clone()).expect("it can be done");
+        timeline.act(action.clone()).expect("it can be done");
         let with_it = timeline.current();
         timeline.seek(Time(timeline.now().0 + 200_000));
-        assert_eq!(timeline.last_act().map(|(act, ..)| act.clone()), Some(act.into()));
-        timeline.take_back(last(&timeline)).expect("there are few branches");
+        assert_eq!(timeline.last_action().map(|(action, ..)| action.clone()), Some(action.into()));
+        timeline.undo_actions(last(&timeline)).expect("there are few branches");
         assert_eq!(crate::common::view(timeline.world()), before.0);
         assert_eq!((timeline.moment(), timeline.record()), (before.1, before.2));
         assert_eq!(timeline.world().digest(), digest);
         assert_ne!(timeline.current(), with_it);
         // Later records are as if the action had not been done, and the action can be done again.
-        let acts = timeline.branch().script().acts.clone();
+        let actions = timeline.branch().script().actions.clone();
         assert!(
-            timeline.branches()[with_it.0].script().acts.len() > if past { 0 } else { acts.len() }
+            timeline.branches()[with_it.0].script().actions.len()
+                > if past { 0 } else { actions.len() }
         );
         timeline.switch(with_it);
-        assert!(!timeline.branch().script().acts.is_empty());
+        assert!(!timeline.branch().script().actions.is_empty());
         // All of it can be taken back, one after the other.
         let mut count = 0;
-        while timeline.last_act().is_some() {
-            timeline.take_back(last(&timeline)).expect("there are few branches");
+        while timeline.last_action().is_some() {
+            timeline.undo_actions(last(&timeline)).expect("there are few branches");
             count += 1;
         }
         assert!(0 < count && count < 10, "{count}");
@@ -630,25 +631,25 @@ fn a_setting_that_changes_in_the_past_keeps_what_was_done_later() {
     let id = |number| NodeId::new(number).unwrap();
     let mut timeline = Timeline::new(Script { seed: 7, ..Script::default() });
     timeline.seek(Time::ms(400));
-    timeline.act(ServerAct::Crash(id(2))).unwrap();
+    timeline.act(ServerAction::Crash(id(2))).unwrap();
     timeline.seek(Time::ms(900));
     let old = timeline.branch().script().clone();
     timeline.seek(Time::ms(300));
     let setting = |name: &str| Setting::ALL.iter().find(|it| it.name == name).unwrap();
-    let on = |name| SettingAct::Set((setting(name), Amount::Switch(true)));
-    timeline.change(on("raft pre-vote")).unwrap();
+    let on = |name| SettingAction::Set((setting(name), Amount::Switch(true)));
+    timeline.insert_action(on("raft pre-vote")).unwrap();
     // A second one needs no second branch.
-    timeline.change(on("raft check-quorum")).unwrap();
+    timeline.insert_action(on("raft check-quorum")).unwrap();
     assert_eq!(timeline.branches().len(), 2);
     assert_eq!(timeline.branches()[0].script(), &old);
-    assert_eq!(timeline.branch().script().acts.len(), 3);
+    assert_eq!(timeline.branch().script().actions.len(), 3);
     timeline.seek(Time::ms(900));
     assert_eq!(timeline.world().server(id(2)).unwrap().standing(), RoleKind::Down);
     assert!(timeline.world().settings().raft.pre_vote);
     // Undo removes the setting alone there.
     timeline.seek(Time::ms(350));
-    let (_, record, _) = timeline.last_act().unwrap();
-    timeline.take_back(record).unwrap();
+    let (_, record, _) = timeline.last_action().unwrap();
+    timeline.undo_actions(record).unwrap();
     timeline.seek(Time::ms(900));
     assert_eq!(timeline.world().server(id(2)).unwrap().standing(), RoleKind::Down);
     assert!(timeline.world().settings().raft.pre_vote);

@@ -3,13 +3,13 @@
 use crate::common::{both, does, on};
 use raft::Rule;
 use sim::{
-    ClientAct, Command, DiskAct, DiskState, LinkAct, LinkSelector, NotActed, Outcome, Refusal,
-    Script, ServerAct, Settings, Target, Time, Timeline,
+    ActionError, ClientAction, Command, DiskAction, DiskState, LinkAction, LinkSelector, Outcome,
+    Refusal, Script, ServerAction, Settings, Target, Time, Timeline,
 };
 
 fn timeline() -> Timeline {
     let mut timeline =
-        Timeline::new(Script { settings: Settings::default(), seed: 7, acts: vec![] });
+        Timeline::new(Script { settings: Settings::default(), seed: 7, actions: vec![] });
     timeline.seek(Time::ms(600));
     timeline
 }
@@ -19,7 +19,7 @@ fn the_leader_brings_the_target_up_to_date_and_has_it_stand_at_once() {
     let mut timeline = timeline();
     let (leader, target) = both(&timeline);
     let term = timeline.world().server(leader).map(|server| server.node().current_term());
-    does(&mut timeline, ServerAct::Transfer(target));
+    does(&mut timeline, ServerAction::Transfer(target));
     // Much sooner than an election timeout.
     on(&mut timeline, 100);
     assert_eq!(timeline.world().leader(), Some(target));
@@ -34,19 +34,19 @@ fn the_leader_brings_the_target_up_to_date_and_has_it_stand_at_once() {
 fn a_target_that_cannot_take_over_is_given_up_after_an_election_timeout() {
     let mut timeline = timeline();
     let (leader, target) = both(&timeline);
-    does(&mut timeline, LinkAct::Cut(LinkSelector::around(target)));
+    does(&mut timeline, LinkAction::Cut(LinkSelector::around(target)));
     // The target lacks an entry by now.
     let put = |value: &str| {
         let command = Command::Put { key: "x".into(), value: value.into() };
-        ClientAct::ask(Target::Server(leader), command)
+        ClientAction::from_operation(Target::Server(leader), command)
     };
     does(&mut timeline, put("1"));
     on(&mut timeline, 100);
-    does(&mut timeline, ServerAct::Transfer(target));
-    let again = timeline.act(ServerAct::Transfer(target));
-    assert_eq!(again, Err(NotActed::Refused(Refusal::HandsOver(leader))));
+    does(&mut timeline, ServerAction::Transfer(target));
+    let again = timeline.act(ServerAction::Transfer(target));
+    assert_eq!(again, Err(ActionError::Refused(Refusal::HandsOver(leader))));
     does(&mut timeline, put("2"));
-    let refused = &timeline.world().record().followed.settled[0].1;
+    let refused = &timeline.world().record().consequences.settled[0].1;
     assert!(matches!(refused, Outcome::Failed { .. }), "{refused:?}");
     on(&mut timeline, 400);
     assert_eq!(timeline.world().fired(Rule::AbortsTransfer), 1);
@@ -61,12 +61,12 @@ fn a_target_that_cannot_take_over_is_given_up_after_an_election_timeout() {
 fn who_leads_already_or_is_down_is_not_handed_the_lead() {
     let mut timeline = timeline();
     let (leader, target) = both(&timeline);
-    let refused = |timeline: &mut Timeline, id| timeline.act(ServerAct::Transfer(id));
-    assert_eq!(refused(&mut timeline, leader), Err(NotActed::Refused(Refusal::Leads(leader))));
-    does(&mut timeline, DiskAct::Becomes(target, DiskState::Slow));
-    does(&mut timeline, ServerAct::Crash(target));
-    assert_eq!(refused(&mut timeline, target), Err(NotActed::Refused(Refusal::Down(target))));
-    does(&mut timeline, ServerAct::Pause(leader));
-    does(&mut timeline, ServerAct::Restart(target));
-    assert_eq!(refused(&mut timeline, target), Err(NotActed::Refused(Refusal::Frozen(leader))));
+    let refused = |timeline: &mut Timeline, id| timeline.act(ServerAction::Transfer(id));
+    assert_eq!(refused(&mut timeline, leader), Err(ActionError::Refused(Refusal::Leads(leader))));
+    does(&mut timeline, DiskAction::SetState(target, DiskState::Slow));
+    does(&mut timeline, ServerAction::Crash(target));
+    assert_eq!(refused(&mut timeline, target), Err(ActionError::Refused(Refusal::Down(target))));
+    does(&mut timeline, ServerAction::Pause(leader));
+    does(&mut timeline, ServerAction::Restart(target));
+    assert_eq!(refused(&mut timeline, target), Err(ActionError::Refused(Refusal::Frozen(leader))));
 }

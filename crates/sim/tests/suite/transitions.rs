@@ -17,9 +17,12 @@ fn is_true(transition: &Transition, before: &Server, world: &World) -> bool {
     let node = world.server(server).expect("a server").node();
     let old_term = before.node().current_term();
     let keeps_term = node.current_term() == old_term;
-    let message = record.followed.message.as_ref();
+    let message = record.consequences.message.as_ref();
     let body = message.map(|message| &message.body);
-    let verb = record.act().or(record.did.as_ref()).map(|act| act.said().expect("a verb").0.name);
+    let verb = record
+        .action()
+        .or(record.injected_fault.as_ref())
+        .map(|action| action.verb_and_operands().expect("a verb").0.name);
     let is_timer = verb == Some("timeout") || verb.is_none() && message.is_none();
     let is_voter = node.configuration().0.is_voter(server);
 

@@ -3,13 +3,13 @@
 use crate::common::{does, on};
 use raft::{Index, NodeId, RequestId};
 use sim::{
-    CallerAct, ClientAct, NotActed, Outcome, Refusal, RequestLife, RequestStatus, Script,
-    ServerAct, Settings, Target, Timeline, Told, Watched,
+    ActionError, CallerAction, ClientAction, Outcome, Refusal, RequestLife, RequestStatus, Script,
+    ServerAction, Settings, Target, Timeline, Told, Watched,
 };
 
 fn cluster(settings: Settings) -> Timeline {
     let settings = Settings { servers: 3, ..settings };
-    let mut timeline = Timeline::new(Script { settings, seed: 7, acts: vec![] });
+    let mut timeline = Timeline::new(Script { settings, seed: 7, actions: vec![] });
     on(&mut timeline, 1_000);
     timeline
 }
@@ -20,12 +20,12 @@ fn follower(timeline: &Timeline) -> NodeId {
 }
 
 fn watch(timeline: &mut Timeline, key: &str, server: NodeId) -> RequestId {
-    does(timeline, ClientAct::Watch(key.into(), Target::Server(server)));
-    timeline.world().record().followed.request.expect("a client asked")
+    does(timeline, ClientAction::Watch(key.into(), Target::Server(server)));
+    timeline.world().record().consequences.request.expect("a client asked")
 }
 
 fn put(timeline: &mut Timeline, key: &str, value: &str) {
-    does(timeline, ClientAct::Put(key.into(), value.into(), Target::Leader));
+    does(timeline, ClientAction::Put(key.into(), value.into(), Target::Leader));
 }
 
 fn life(timeline: &Timeline, id: RequestId) -> RequestStatus {
@@ -40,7 +40,7 @@ fn told_until(timeline: &mut Timeline, id: RequestId, ms: u64) -> Vec<(String, O
     let mut all = Vec::new();
     while timeline.world().now() < end {
         timeline.step_forward();
-        let followed = &timeline.world().record().followed;
+        let followed = &timeline.world().record().consequences;
         for (request, Told { key, value, .. }) in &followed.told {
             if *request == id {
                 all.push((key.to_string(), value.as_deref().map(ToOwned::to_owned)));
@@ -65,7 +65,7 @@ fn a_client_is_told_of_every_change_of_its_key_at_the_server_that_it_watches() {
     put(&mut timeline, "y", "9");
     put(&mut timeline, "x", "2");
     put(&mut timeline, "x", "2");
-    does(&mut timeline, ClientAct::Delete("x".into(), Target::Leader));
+    does(&mut timeline, ClientAction::Delete("x".into(), Target::Leader));
     let told = told_until(&mut timeline, id, 500);
     assert_eq!(told, [pair("x", Some("1")), pair("x", Some("2")), pair("x", None)]);
     let RequestStatus::Watching(watched) = life(&timeline, id) else { panic!("it goes on") };
@@ -83,7 +83,7 @@ fn a_watch_of_many_keys_tells_each_that_begins_so() {
     for key in ["user/1", "users", "user/2"] {
         put(&mut timeline, key, "v");
     }
-    does(&mut timeline, ClientAct::Delete("user/*".into(), Target::Leader));
+    does(&mut timeline, ClientAction::Delete("user/*".into(), Target::Leader));
     let told = told_until(&mut timeline, id, 500);
     let keys = [("user/1", Some("v")), ("user/2", Some("v")), ("user/1", None), ("user/2", None)];
     assert_eq!(told, keys.map(|(key, value)| pair(key, value)));
@@ -96,11 +96,11 @@ fn a_watch_at_a_server_that_is_cut_off_is_late_and_complete() {
     let mut timeline = cluster(Settings::default());
     let at = follower(&timeline);
     let id = watch(&mut timeline, "x", at);
-    does(&mut timeline, sim::LinkAct::Partition(vec![[at].into_iter().collect()]));
+    does(&mut timeline, sim::LinkAction::Partition(vec![[at].into_iter().collect()]));
     put(&mut timeline, "x", "1");
     put(&mut timeline, "x", "2");
     assert_eq!(told_until(&mut timeline, id, 1_000), []);
-    does(&mut timeline, sim::LinkAct::Heal());
+    does(&mut timeline, sim::LinkAction::Heal());
     let told = told_until(&mut timeline, id, 2_000);
     assert_eq!(told, [pair("x", Some("1")), pair("x", Some("2"))]);
 }
@@ -115,16 +115,16 @@ fn after_a_snapshot_a_watch_tells_what_is_otherwise_and_not_each_change() {
     on(&mut timeline, 300);
     let at = follower(&timeline);
     let id = watch(&mut timeline, "*", at);
-    does(&mut timeline, sim::LinkAct::Partition(vec![[at].into_iter().collect()]));
+    does(&mut timeline, sim::LinkAction::Partition(vec![[at].into_iter().collect()]));
     for (key, value) in [("x", "1"), ("x", "2"), ("y", "1")] {
         put(&mut timeline, key, value);
     }
-    does(&mut timeline, ClientAct::Delete("old".into(), Target::Leader));
+    does(&mut timeline, ClientAction::Delete("old".into(), Target::Leader));
     on(&mut timeline, 1_000);
     for other in timeline.world().all().iter().filter(|other| *other != at) {
-        does(&mut timeline, ServerAct::Compact(other));
+        does(&mut timeline, ServerAction::Compact(other));
     }
-    does(&mut timeline, sim::LinkAct::Heal());
+    does(&mut timeline, sim::LinkAction::Heal());
     let told = told_until(&mut timeline, id, 3_000);
     assert_eq!(told, [pair("old", None), pair("x", Some("2")), pair("y", Some("1"))]);
     let RequestStatus::Watching(watched) = life(&timeline, id) else { panic!("it goes on") };
@@ -137,26 +137,26 @@ fn a_watch_ends_with_its_server_and_can_be_asked_for_again_and_be_ended() {
     let mut timeline = cluster(Settings::default());
     let at = follower(&timeline);
     let id = watch(&mut timeline, "x", at);
-    let again = |id| CallerAct::Retry(id, Target::Server(at));
-    let refused = |timeline: &mut Timeline, act: CallerAct| match timeline.act(act) {
-        Err(NotActed::Refused(why)) => Some(why),
+    let again = |id| CallerAction::Retry(id, Target::Server(at));
+    let refused = |timeline: &mut Timeline, action: CallerAction| match timeline.act(action) {
+        Err(ActionError::Refused(why)) => Some(why),
         Ok(_) | Err(_) => None,
     };
     assert_eq!(refused(&mut timeline, again(id)), Some(Refusal::Answered(id)));
-    does(&mut timeline, ServerAct::Crash(at));
+    does(&mut timeline, ServerAction::Crash(at));
     let ended = RequestStatus::Settled {
         at: timeline.world().now(),
         outcome: Outcome::Closed(Box::new(Watched { since: Index(1), changes: 0, last: None })),
     };
     assert_eq!(life(&timeline, id), ended);
-    does(&mut timeline, ServerAct::Restart(at));
+    does(&mut timeline, ServerAction::Restart(at));
     does(&mut timeline, again(id));
-    let id = timeline.world().record().followed.request.expect("it asked again");
+    let id = timeline.world().record().consequences.request.expect("it asked again");
     on(&mut timeline, 100);
     put(&mut timeline, "x", "1");
     assert_eq!(told_until(&mut timeline, id, 500).len(), 1);
-    does(&mut timeline, CallerAct::Unwatch(id));
-    assert_eq!(refused(&mut timeline, CallerAct::Unwatch(id)), Some(Refusal::DoesNotWatch(id)));
+    does(&mut timeline, CallerAction::Unwatch(id));
+    assert_eq!(refused(&mut timeline, CallerAction::Unwatch(id)), Some(Refusal::DoesNotWatch(id)));
     put(&mut timeline, "x", "2");
     assert_eq!(told_until(&mut timeline, id, 500), []);
 }

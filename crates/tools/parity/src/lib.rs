@@ -6,7 +6,8 @@ mod travel;
 pub use travel::Travel;
 
 use sim::{
-    ClientAct, Command, Faults, Run, Script, ServerAct, Span, Target, Time, TimedAction, TroubleAct,
+    ClientAction, Command, Faults, Run, Script, ServerAction, Span, Target, Time, TimedAction,
+    TroubleAct,
 };
 
 /// Work whose speed is compared.
@@ -35,25 +36,25 @@ impl Work {
         }
         if self == Self::Stormy {
             let all = Faults((1 << Faults::IDS.len()) - 1);
-            let act = TroubleAct::Make(Span::ms(50), all).into();
-            script.insert(TimedAction { at: Time::ms(500), after: 0, act });
+            let action = TroubleAct::Make(Span::ms(50), all).into();
+            script.insert(TimedAction { at: Time::ms(500), after: 0, action });
         } else {
             script.settings.link.loss_ppm = 10_000;
         }
         for step in 0..ms / 10 {
             let at = Time::ms(500 + step * 10);
             let command = Command::Put { key: "x".into(), value: step.to_string() };
-            let act = ClientAct::ask(Target::Leader, command).into();
-            script.insert(TimedAction { at, after: 0, act });
+            let action = ClientAction::from_operation(Target::Leader, command).into();
+            script.insert(TimedAction { at, after: 0, action });
             let server = raft::NodeId::new((step / 100 % 5) as u8 + 1);
             let server = if self == Self::Busy { server } else { None };
             let fault = server.and_then(|server| match step % 100 {
-                40 => Some(ServerAct::Crash(server)),
-                70 => Some(ServerAct::Restart(server)),
+                40 => Some(ServerAction::Crash(server)),
+                70 => Some(ServerAction::Restart(server)),
                 _ => None,
             });
-            if let Some(act) = fault {
-                script.insert(TimedAction { at, after: 0, act: act.into() });
+            if let Some(action) = fault {
+                script.insert(TimedAction { at, after: 0, action: action.into() });
             }
         }
         script

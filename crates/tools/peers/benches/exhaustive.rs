@@ -70,7 +70,7 @@ fn counterexample(rule: Rule) -> Option<usize> {
         Exhaustive::new(&timeline, Goal::Violation(None), Plan::Rising, 1 << 30).ok()?;
     while !search.advance(10_000).is_final() {}
     let Answer::Found(example) = &search.report().answer else { panic!("none for {}", rule.id()) };
-    Some(example.script.acts.len())
+    Some(example.script.actions.len())
 }
 
 /// The search that finds a counterexample with five servers within five seconds, and its time.

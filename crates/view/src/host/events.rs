@@ -103,9 +103,9 @@ impl Teller {
             news.push(Told::Link { link: self.link.clone() });
         }
         self.push_records(store, news);
-        let broke = (!last.followed.violations.is_empty()).then_some(last.number);
+        let broke = (!last.consequences.violations.is_empty()).then_some(last.number);
         if broke.is_some() && self.broke != broke {
-            news.extend(last.followed.violations.iter().map(|violation| Told::Violation {
+            news.extend(last.consequences.violations.iter().map(|violation| Told::Violation {
                 time: ms(last.time),
                 record: last.number,
                 property: violation.property.id(),

@@ -85,7 +85,7 @@ impl Asked {
             Question::Play => (!store.is_moving()).then_some(Msg::PlayOrPause),
             Question::Pause => store.is_moving().then_some(Msg::PlayOrPause),
             Question::Seek => Some(Msg::Seek(self.time(store)?)),
-            Question::Act => Some(self.act(store)?),
+            Question::Act => Some(self.action(store)?),
             Question::Open => Some(self.open(store)?),
             Question::Set => Some(self.option(store)?),
             Question::State => None,
@@ -108,23 +108,23 @@ impl Asked {
         micros.map(Time).ok_or_else(wrong)
     }
 
-    fn act(&self, store: &Store) -> Result<Msg, String> {
+    fn action(&self, store: &Store) -> Result<Msg, String> {
         let world = store.timeline().world();
-        let acts =
-            scenario::acts(&self.with, world).map_err(|error| error.say_in_full(store.language))?;
+        let actions = scenario::actions(&self.with, world)
+            .map_err(|error| error.say_in_full(store.language))?;
 
         // An action on a site succeeds if any of its parts does.
         let mut possible = Vec::new();
         let mut refusal = String::new();
-        for act in acts {
-            match world.allows(&act) {
-                Ok(()) => possible.push(act),
+        for action in actions {
+            match world.allows(&action) {
+                Ok(()) => possible.push(action),
                 Err(why) => refusal = playback::refusal(&why, store.language),
             }
         }
         match &possible[..] {
             [] => Err(refusal),
-            [act] => Ok(Msg::Act(act.clone())),
+            [action] => Ok(Msg::Act(action.clone())),
             [_, _, ..] => Ok(Msg::ActAll(possible)),
         }
     }

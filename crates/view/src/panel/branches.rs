@@ -30,14 +30,17 @@ impl BranchView {
         };
         let view = |(place, branch): (usize, &Branch)| Self {
             id: BranchId(place),
-            label: match (store.play.name_of(BranchId(place)), branch.parent(), branch.first_act())
-            {
+            label: match (
+                store.play.name_of(BranchId(place)),
+                branch.parent(),
+                branch.first_action(),
+            ) {
                 (Some(name), ..) => name.clone(),
-                (None, Some((_, at, _)), Some(act)) => {
+                (None, Some((_, at, _)), Some(action)) => {
                     let number = place + 1;
                     let clock = clock(at);
-                    let act = scenario::mark(act, language);
-                    say!(language, "branch", number = number, clock = clock, act = act)
+                    let action = scenario::mark(action, language);
+                    say!(language, "branch", number = number, clock = clock, act = action)
                 }
                 (None, Some((_, at, _)), None) => {
                     say!(language, "branch-without-act", number = place + 1, clock = clock(at))

@@ -14,7 +14,7 @@ use playback::{Gaps, Observed, ServerState, clusters, deciding_configuration};
 use raft::{NodeId, NodeSet};
 use scenario::Language;
 use sim::quorum::Count;
-use sim::{LinkAct, World};
+use sim::{LinkAction, World};
 
 /// The ring of servers, with its network.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -87,7 +87,7 @@ impl ClusterPanel {
         panel.composing = store.composing.as_ref().and_then(|_| Composer::of(store));
 
         panel.links = marks::links(store);
-        panel.can_heal = world.allows(&LinkAct::Heal().into()).is_ok();
+        panel.can_heal = world.allows(&LinkAction::Heal().into()).is_ok();
         panel.groups = world.groups().to_vec();
         panel.clusters = separate_clusters(world);
         panel.sites = SiteDetails::of(store);

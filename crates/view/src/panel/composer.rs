@@ -7,7 +7,7 @@ use crate::state::msg::Msg;
 use crate::state::store::Store;
 use raft::{NodeId, NodeSet};
 use scenario::say;
-use sim::{Act, LinkAct, MemberAct, ServerAct};
+use sim::{Action, LinkAction, MemberAction, ServerAction};
 
 /// A selection of several servers.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,15 +22,15 @@ pub struct Composer {
     pub makes: Vec<Item>,
 }
 
-type OfServer = fn(NodeId) -> ServerAct;
+type OfServer = fn(NodeId) -> ServerAction;
 
 /// The actions on several servers at once: the key, the verb, the action, and whether it does harm.
 const TO_SEVERAL: [(&str, &str, OfServer, bool); 5] = [
-    ("c", "crash", ServerAct::Crash, true),
-    ("r", "restart", ServerAct::Restart, false),
-    ("z", "pause", ServerAct::Pause, false),
-    ("Z", "resume", ServerAct::Resume, false),
-    ("W", "wipe", ServerAct::Wipe, true),
+    ("c", "crash", ServerAction::Crash, true),
+    ("r", "restart", ServerAction::Restart, false),
+    ("z", "pause", ServerAction::Pause, false),
+    ("Z", "resume", ServerAction::Resume, false),
+    ("W", "wipe", ServerAction::Wipe, true),
 ];
 
 impl Composer {
@@ -39,13 +39,13 @@ impl Composer {
         let language = store.language;
         let (hint, makes) = match composing {
             Composing::Partition(groups) => {
-                let act = LinkAct::Partition(groups.groups().to_vec()).into();
-                let cut = item(store, say!(language, "cut"), "Enter", vec![act]);
+                let action = LinkAction::Partition(groups.groups().to_vec()).into();
+                let cut = item(store, say!(language, "cut"), "Enter", vec![action]);
                 (say!(language, "partition-hint"), vec![Item { is_harm: true, ..cut }])
             }
             Composing::Members(seats) => {
-                let act = MemberAct::Become(seats.members()).into();
-                let change = item(store, say!(language, "change"), "Enter", vec![act]);
+                let action = MemberAction::SetMembers(seats.members()).into();
+                let change = item(store, say!(language, "change"), "Enter", vec![action]);
                 (say!(language, "members-hint"), vec![change])
             }
             Composing::Several(seats) => {
@@ -67,20 +67,20 @@ impl Composer {
 /// five reasons have no room.
 fn to_several(store: &Store, chosen: NodeSet) -> Vec<Item> {
     let world = store.timeline().world();
-    let offer = |&(key, id, act, is_harm): &(&'static str, &str, OfServer, bool)| {
-        let acts = chosen.iter().map(|id| act(id).into());
-        let can: Vec<Act> = acts.filter(|one| world.allows(one).is_ok()).collect();
+    let offer = |&(key, id, action, is_harm): &(&'static str, &str, OfServer, bool)| {
+        let actions = chosen.iter().map(|id| action(id).into());
+        let can: Vec<Action> = actions.filter(|one| world.allows(one).is_ok()).collect();
         let label = store.language.part("act", id, 0);
         (!can.is_empty()).then(|| Item { is_harm, ..item(store, label, key, can) })
     };
     TO_SEVERAL.iter().filter_map(offer).collect()
 }
 
-fn item(store: &Store, label: &str, key: &'static str, acts: Vec<Act>) -> Item {
+fn item(store: &Store, label: &str, key: &'static str, actions: Vec<Action>) -> Item {
     let world = store.timeline().world();
     let language = store.language;
-    let refused = acts.iter().find_map(|act| world.allows(act).err());
+    let refused = actions.iter().find_map(|action| world.allows(action).err());
     let refusal = refused.map(|why| scenario::why_not(&why, language));
-    let message = Msg::ActAll(acts);
+    let message = Msg::ActAll(actions);
     Item { label: label.to_owned(), key, message, refusal, is_harm: false, is_on: false }
 }

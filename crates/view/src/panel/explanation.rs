@@ -89,7 +89,10 @@ pub(crate) fn is_idle_timer(record: &Record) -> bool {
         record.input,
         WorldInput::Event(Event::Timeout(..) | Event::Batch(_) | Event::Trouble)
     );
-    is_timer && record.followed.rules.is_empty() && record.did.is_none() && !record.is_notable()
+    is_timer
+        && record.consequences.rules.is_empty()
+        && record.injected_fault.is_none()
+        && !record.is_notable()
 }
 
 /// The notable records, the newest first. Lost messages are folded, unless the user has asked for them.
@@ -101,7 +104,8 @@ fn listed(store: &Store) -> impl Iterator<Item = &Record> {
 fn of_steps(store: &Store) -> Vec<Why> {
     let timeline = store.timeline();
     let step = &step_records(timeline, timeline.now(), timeline.record());
-    let earlier = listed(store).filter(|it| step.first().is_none_or(|act| it.number < act.number));
+    let earlier =
+        listed(store).filter(|it| step.first().is_none_or(|action| it.number < action.number));
     let mut all = step_why(store, step)
         .into_iter()
         .chain(earlier.map(|it| why(store, it)))
@@ -115,8 +119,8 @@ fn of_steps(store: &Store) -> Vec<Why> {
 pub(crate) fn step_records(timeline: &Timeline, time: Time, last: u64) -> Vec<Record> {
     let mut records = timeline.records(time, time, MAX_IN_STEP);
     records.retain(|it| it.number <= last);
-    let act = records.iter().rposition(|it| matches!(it.input, WorldInput::Act(_)));
-    records.split_off(act.unwrap_or(records.len()))
+    let action = records.iter().rposition(|it| matches!(it.input, WorldInput::Action(_)));
+    records.split_off(action.unwrap_or(records.len()))
 }
 
 /// The most records of one step that are explained.
@@ -124,8 +128,9 @@ const MAX_IN_STEP: usize = 2_000;
 
 /// An action and the records that follow it at once, as one explanation.
 pub(super) fn step_why(store: &Store, records: &[Record]) -> Option<Why> {
-    let server = |it: &Record| it.followed.server.or(it.input.server());
-    let deciding = || records.iter().filter(|it| !it.followed.rules.is_empty()).filter_map(server);
+    let server = |it: &Record| it.consequences.server.or(it.input.server());
+    let deciding =
+        || records.iter().filter(|it| !it.consequences.rules.is_empty()).filter_map(server);
     let has_several = deciding().min() != deciding().max();
     let mut whys = records.iter().map(|record| {
         let mut why = why(store, record);
@@ -166,8 +171,8 @@ fn add_console(all: &mut Vec<Why>, world: &sim::World) {
 fn why(store: &Store, record: &Record) -> Why {
     let language = store.language;
     let world = store.timeline().world();
-    let server = record.followed.server.or(record.input.server());
-    let term = match record.followed.change {
+    let server = record.consequences.server.or(record.input.server());
+    let term = match record.consequences.change {
         Some(change) => change.term,
         None => server
             .and_then(|id| world.server(id))
@@ -179,11 +184,11 @@ fn why(store: &Store, record: &Record) -> Why {
         time: clock::brief(record.time),
         term,
         headline: headline(store.timeline(), record, language),
-        reasons: scenario::by_weight(&record.followed.rules)
+        reasons: scenario::by_weight(&record.consequences.rules)
             .into_iter()
             .map(|fired| Reason::of(record, fired, language))
             .collect(),
-        detail: record.followed.message.as_ref().map(message_fields).unwrap_or_default(),
+        detail: record.consequences.message.as_ref().map(message_fields).unwrap_or_default(),
     }
 }
 

@@ -6,7 +6,7 @@ use playback::OpenLog;
 use playback::messages::{profile_name, summary};
 use scenario::typography::{colon, comma};
 use scenario::{Departure, Language, Profile, modifications, say, site_mark};
-use sim::{Act, ENGINE_VERSION, Settings, SiteAct};
+use sim::{Action, ENGINE_VERSION, Settings, SiteAction};
 
 /// The bar on top.
 #[derive(Clone, Debug, PartialEq)]
@@ -116,9 +116,9 @@ fn undo(store: &Store) -> Option<String> {
     if store.editor.as_ref().is_some_and(|it| !it.undo.is_empty()) {
         return Some(say!(language, "undo-change").to_owned());
     }
-    let kept = || store.play.last_acts().map(Label::Acts);
+    let kept = || store.play.last_actions().map(Label::Actions);
     Some(match store.past.changes.last().map(|it| it.label.clone()).or_else(kept)? {
-        Label::Acts(acts) => say!(language, "undo-act", act = marks(store, &acts)),
+        Label::Actions(actions) => say!(language, "undo-act", act = marks(store, &actions)),
         Label::Answer => say!(language, "undo-answer").to_owned(),
         Label::Run => say!(language, "undo-hint").to_owned(),
         Label::Other => say!(language, "undo-change").to_owned(),
@@ -126,17 +126,17 @@ fn undo(store: &Store) -> Option<String> {
 }
 
 /// The actions of one change in a few words.
-fn marks(store: &Store, acts: &[Act]) -> String {
+fn marks(store: &Store, actions: &[Action]) -> String {
     let language = store.language;
     let world = store.timeline().world();
-    let parts: Vec<&Act> = acts.iter().collect();
-    if let Some(fold) = SiteAct::fold(&parts, &world.settings().sites.among(world.all()))
-        && fold.count == acts.len()
+    let parts: Vec<&Action> = actions.iter().collect();
+    if let Some(fold) = SiteAction::fold(&parts, &world.settings().sites.among(world.all()))
+        && fold.count == actions.len()
     {
-        return site_mark(&fold.act, language);
+        return site_mark(&fold.action, language);
     }
 
-    let marks: Vec<_> = acts.iter().map(|act| scenario::mark(act, language)).collect();
+    let marks: Vec<_> = actions.iter().map(|action| scenario::mark(action, language)).collect();
     marks.join(comma(language))
 }
 

@@ -91,8 +91,8 @@ impl Headline {
         if only_needs_time(store, report) {
             repairs.push((say!(language, "health-play").to_owned(), Msg::PlayOrPause));
         }
-        for (label, acts) in &report.remedies {
-            repairs.push((label.clone(), Msg::ActAll(acts.clone())));
+        for (label, actions) in &report.remedies {
+            repairs.push((label.clone(), Msg::ActAll(actions.clone())));
         }
         for repair in &report.repairs {
             if *repair != Repair::Show(store.timeline().record())
@@ -166,8 +166,8 @@ fn msg(repair: Repair) -> Option<Msg> {
         // The list of pending messages has that button.
         Repair::Deliver(_) => None,
         Repair::Restart(_) | Repair::Unfreeze(_) | Repair::Heal | Repair::Disk(_) => {
-            repair.acts().pop().map(Msg::Act)
+            repair.actions().pop().map(Msg::Act)
         }
-        Repair::RestartSite(_) => Some(Msg::ActAll(repair.acts())),
+        Repair::RestartSite(_) => Some(Msg::ActAll(repair.actions())),
     }
 }

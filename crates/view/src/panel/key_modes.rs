@@ -12,7 +12,7 @@ use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::tools::find::question::state::SearchMsg;
 use crate::tools::table::state::{Edit, Editor};
-use sim::{Act, MessageAct};
+use sim::{Action, MessageAction};
 
 /// A key that was pressed on a page.
 #[derive(Clone, Copy, Debug)]
@@ -27,12 +27,12 @@ pub struct Keystroke<'a> {
     pub is_embedded: bool,
 }
 
-fn perform(act: impl Into<Act>) -> Msg {
-    Msg::Act(act.into())
+fn perform(action: impl Into<Action>) -> Msg {
+    Msg::Act(action.into())
 }
 
 pub(super) fn toggle_manual_mode(Keystroke { store, .. }: Keystroke<'_>) -> Option<Msg> {
-    Act::set_manual(!store.play.is_manual()).map(perform)
+    Action::set_manual(!store.play.is_manual()).map(perform)
 }
 
 /// Selects the next message in flight, and after the last one the first.
@@ -72,13 +72,13 @@ pub(super) fn next_link(Keystroke { store, .. }: Keystroke<'_>) -> Option<Msg> {
 pub(super) fn pending_messages(Keystroke { key, store, .. }: Keystroke<'_>) -> Option<Msg> {
     let selected = store.selected.message();
     if key == "D" {
-        return Some(perform(MessageAct::Duplicate(selected?)));
+        return Some(perform(MessageAction::Duplicate(selected?)));
     }
     if !store.play.is_manual() || store.screen() != Screen::Lab {
         return None;
     }
     if key == "Enter" {
-        return Some(perform(MessageAct::Deliver(selected?)));
+        return Some(perform(MessageAction::Deliver(selected?)));
     }
     if key == " " {
         return Pending::of(store, false).next.map(perform);

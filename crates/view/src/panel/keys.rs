@@ -11,7 +11,7 @@ use crate::text::words::Language;
 use crate::tools::table::state::Edit;
 use raft::{NodeId, Timer};
 use scenario::{Line, line};
-use sim::{LinkAct, MessageAct, RoleKind, Server, ServerAct};
+use sim::{LinkAction, MessageAction, RoleKind, Server, ServerAction};
 
 /// One line of the table.
 pub struct Row {
@@ -78,7 +78,7 @@ pub const TABLE: &[Row] = &[
         means: line("key-crash"),
         keys: &["c"],
         meaning: Usual(|now| {
-            Some(Msg::Act(ServerAct::Crash(selected_server(now.store)?.node().id()).into()))
+            Some(Msg::Act(ServerAction::Crash(selected_server(now.store)?.node().id()).into()))
         }),
     },
     Row {
@@ -86,7 +86,7 @@ pub const TABLE: &[Row] = &[
         means: line("key-restart"),
         keys: &["r"],
         meaning: Usual(|now| {
-            Some(Msg::Act(ServerAct::Restart(selected_server(now.store)?.node().id()).into()))
+            Some(Msg::Act(ServerAction::Restart(selected_server(now.store)?.node().id()).into()))
         }),
     },
     Row {
@@ -96,8 +96,9 @@ pub const TABLE: &[Row] = &[
         meaning: Usual(|now| {
             let server = selected_server(now.store)?;
             let id = server.node().id();
-            let act = if server.is_paused() { ServerAct::Resume(id) } else { ServerAct::Pause(id) };
-            Some(Msg::Act(act.into()))
+            let action =
+                if server.is_paused() { ServerAction::Resume(id) } else { ServerAction::Pause(id) };
+            Some(Msg::Act(action.into()))
         }),
     },
     Row {
@@ -116,7 +117,7 @@ pub const TABLE: &[Row] = &[
                 | RoleKind::PreCandidate
                 | RoleKind::Candidate => Timer::Election,
             };
-            Some(Msg::Act(ServerAct::timeout(id, timer).into()))
+            Some(Msg::Act(ServerAction::timeout(id, timer).into()))
         }),
     },
     Row {
@@ -136,7 +137,7 @@ pub const TABLE: &[Row] = &[
         means: line("key-drop"),
         keys: &["x"],
         meaning: Usual(|now| {
-            Some(Msg::Act(MessageAct::Drop(now.store.selected.message()?).into()))
+            Some(Msg::Act(MessageAction::Drop(now.store.selected.message()?).into()))
         }),
     },
     Row {
@@ -163,7 +164,7 @@ pub const TABLE: &[Row] = &[
         shown: "h",
         means: line("key-heal"),
         keys: &["h"],
-        meaning: Usual(|_| Some(Msg::Act(LinkAct::Heal().into()))),
+        meaning: Usual(|_| Some(Msg::Act(LinkAction::Heal().into()))),
     },
     Row {
         shown: "e E",

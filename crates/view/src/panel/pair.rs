@@ -5,7 +5,7 @@ use crate::text::words::Language;
 use playback::Playback;
 use playback::messages::run_names;
 use scenario::{say, written};
-use sim::{Branch, LeftOut, Refusal, World};
+use sim::{Branch, Refusal, SkippedAction, World};
 
 /// The names of two runs.
 #[derive(Clone, Debug, PartialEq)]
@@ -55,18 +55,18 @@ pub(crate) fn runs(play: &Playback) -> Option<[(&Branch, &World); 2]> {
 /// The actions that were impossible so far, each with the side of its run.
 pub(crate) fn skipped<'a>(
     runs: [(&'a Branch, &'a World); 2],
-) -> impl Iterator<Item = (usize, &'a LeftOut)> {
+) -> impl Iterator<Item = (usize, &'a SkippedAction)> {
     runs.into_iter().enumerate().flat_map(|(side, (branch, world))| {
-        let all = branch.history().left_out().iter();
+        let all = branch.history().skipped_actions().iter();
         all.take_while(|it| it.record <= world.record().number).map(move |it| (side, it))
     })
 }
 
 pub(crate) fn renumbered(play: &Playback, language: Language) -> impl Iterator<Item = String> {
     play.timeline().renumbered().map(move |timed| {
-        let act = written(&timed.act);
+        let action = written(&timed.action);
         let clock = clock::clock(timed.at);
-        say!(language, "compare-renumbered", act = act, clock = clock)
+        say!(language, "compare-renumbered", act = action, clock = clock)
     })
 }
 
@@ -75,26 +75,26 @@ pub(crate) fn warning(play: &Playback, language: Language) -> Option<String> {
     let names = Names::of(play, language)?;
     let runs = runs(play)?;
     // A setting that one run has already, and an action that neither can take, leave the comparison fair.
-    let is_unfair = |(side, it): &(usize, &LeftOut)| {
-        let is_same = |(of, other): (usize, &LeftOut)| {
-            of != *side && (other.time, &other.act) == (it.time, &it.act)
+    let is_unfair = |(side, it): &(usize, &SkippedAction)| {
+        let is_same = |(of, other): (usize, &SkippedAction)| {
+            of != *side && (other.time, &other.action) == (it.time, &it.action)
         };
         !matches!(it.refusal, Refusal::SameSetting(_)) && !skipped(runs).any(is_same)
     };
     let first = skipped(runs).find(is_unfair);
-    let first = first.map(|(side, it)| not_done(&names.whole(side), it, language) + ".");
+    let first = first.map(|(side, it)| skipped_action(&names.whole(side), it, language) + ".");
     let parts: Vec<String> = first.into_iter().chain(renumbered(play, language).take(1)).collect();
     (!parts.is_empty()).then(|| parts.join(" "))
 }
-pub(crate) fn not_done(name: &str, left_out: &LeftOut, language: Language) -> String {
-    let LeftOut { time, act, refusal, .. } = left_out;
+pub(crate) fn skipped_action(name: &str, left_out: &SkippedAction, language: Language) -> String {
+    let SkippedAction { time, action, refusal, .. } = left_out;
     let why = scenario::why_not(refusal, language);
-    let act = written(act);
+    let action = written(action);
     say!(
         language,
         "compare-left-out",
         name = name,
-        act = act,
+        act = action,
         clock = clock::clock(*time),
         why = why
     )

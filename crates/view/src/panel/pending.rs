@@ -6,8 +6,8 @@ use crate::state::store::Store;
 use crate::text::fields::message_field_list;
 use raft::{NodeId, NodeSet, Term, Timer};
 use sim::{
-    Act, EditTarget, Fate, InFlight, MessageAct, MessageId, MessageKind, Record, ServerAct,
-    Several, World,
+    Action, EditTarget, Fate, InFlight, MessageAction, MessageId, MessageKind, Record,
+    ServerAction, Several, World,
 };
 
 /// The list of pending events.
@@ -22,15 +22,15 @@ pub struct Pending {
     /// The server whose messages are listed; none for all.
     pub filter: Option<NodeId>,
     /// The actions that deliver all messages that pass the filter.
-    pub deliver_all: Vec<Act>,
+    pub deliver_all: Vec<Action>,
     /// The actions that drop them.
-    pub drop_all: Vec<Act>,
+    pub drop_all: Vec<Action>,
     /// The timers that can fire.
     pub timers: Vec<(NodeId, Timer)>,
     /// The selected message, and the effect of delivering it.
     pub preview: Option<(MessageId, String)>,
     /// The delivery of the selected message, or else of the oldest; none while the script has more steps.
-    pub next: Option<Act>,
+    pub next: Option<Action>,
     /// True if the script has no more steps.
     pub is_at_end: bool,
 }
@@ -90,10 +90,10 @@ pub(super) fn previewed(store: &Store) -> Option<(World, Vec<Record>)> {
         return None;
     }
     let id = store.selected.message()?;
-    let act = Act::from(MessageAct::Deliver(id));
-    store.timeline().world().allows(&act).ok()?;
+    let action = Action::from(MessageAction::Deliver(id));
+    store.timeline().world().allows(&action).ok()?;
     let mut world = store.timeline().world().clone();
-    let mut records = vec![world.step(act).clone()];
+    let mut records = vec![world.step(action).clone()];
     while let Some((_, event)) = world.next() {
         records.push(world.step(event).clone());
     }
@@ -125,7 +125,7 @@ impl Pending {
 
         let timers =
             world.all().iter().flat_map(|id| [(id, Timer::Election), (id, Timer::Heartbeat)]);
-        let is_allowed = |act: &Act| world.allows(act).is_ok();
+        let is_allowed = |action: &Action| world.allows(action).is_ok();
         let preview = previewed(store).and_then(|(_, records)| {
             let why = step_why(store, &records)?;
             let reason = match why.reasons.first() {
@@ -137,13 +137,14 @@ impl Pending {
         let is_at_end = store.play.last_moment() <= world.now();
         let choices = store.selected.message().into_iter().chain(all.iter().map(|it| it.id));
 
-        let for_all = |one: fn(MessageId) -> MessageAct, several: fn(Several) -> MessageAct| {
-            let mut acts: Vec<Act> = match filter {
+        let for_all = |one: fn(MessageId) -> MessageAction,
+                       several: fn(Several) -> MessageAction| {
+            let mut actions: Vec<Action> = match filter {
                 Some(_) => all.iter().map(|it| one(it.id).into()).collect(),
                 None => vec![several(Several::All).into()],
             };
-            acts.retain(is_allowed);
-            acts
+            actions.retain(is_allowed);
+            actions
         };
         let more = all.len().saturating_sub(MAX);
         Self {
@@ -151,14 +152,14 @@ impl Pending {
             more,
             servers: world.all(),
             filter,
-            deliver_all: for_all(MessageAct::Deliver, MessageAct::DeliverAll),
-            drop_all: for_all(MessageAct::Drop, MessageAct::DropAll),
+            deliver_all: for_all(MessageAction::Deliver, MessageAction::DeliverAll),
+            drop_all: for_all(MessageAction::Drop, MessageAction::DropAll),
             timers: timers
-                .filter(|it| is_allowed(&ServerAct::timeout(it.0, it.1).into()))
+                .filter(|it| is_allowed(&ServerAction::timeout(it.0, it.1).into()))
                 .collect(),
             preview,
             next: if is_at_end {
-                choices.map(|id| MessageAct::Deliver(id).into()).find(is_allowed)
+                choices.map(|id| MessageAction::Deliver(id).into()).find(is_allowed)
             } else {
                 None
             },

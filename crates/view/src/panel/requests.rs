@@ -11,8 +11,8 @@ use scenario::say;
 use sim::quorum::servers_where;
 use sim::story::{Attempts, WriteHistory, WriteState, holders};
 use sim::{
-    Act, CallerAct, ClientId, ClientOperation, Command, Outcome, ReadBy, RequestCost, RequestLife,
-    RequestStatus, Response, Span, Target, Told, Watched,
+    Action, CallerAction, ClientId, ClientOperation, Command, Outcome, ReadBy, RequestCost,
+    RequestLife, RequestStatus, Response, Span, Target, Told, Watched,
 };
 use std::borrow::Cow;
 
@@ -36,9 +36,9 @@ pub struct RequestView {
     /// The entry and the cost, if the request is open in the list.
     pub detail: Option<String>,
     /// The action by which its client retries at the current leader, if that is possible.
-    pub retry: Option<Act>,
+    pub retry: Option<Action>,
     /// The action by which its client stops watching, if it watches.
-    pub unwatch: Option<Act>,
+    pub unwatch: Option<Action>,
 }
 
 /// The state of a request.
@@ -113,9 +113,9 @@ pub(crate) fn view(store: &Store, request: &RequestLife) -> RequestView {
         text = say!(language, "read-by", text = text, by = by);
     }
 
-    let retry: Act = CallerAct::Retry(request.id, Target::Leader).into();
+    let retry: Action = CallerAction::Retry(request.id, Target::Leader).into();
     let retry = if world.allows(&retry).is_ok() { Some(retry) } else { None };
-    let unwatch = CallerAct::Unwatch(request.id).into();
+    let unwatch = CallerAction::Unwatch(request.id).into();
     let unwatch = if state == RequestState::Watching { Some(unwatch) } else { None };
 
     let hint = match write.map(|write| (write, write.state())) {

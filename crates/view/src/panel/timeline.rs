@@ -173,14 +173,14 @@ fn is_repair(marker: &MarkerView, store: &Store, history: &History) -> bool {
         return false;
     }
     if marker.record.is_none() {
-        let acts = store.timeline().branch().script().acts.iter();
-        return !acts.filter(|it| it.at == marker.time).any(|it| is_harmful(&it.act));
+        let actions = store.timeline().branch().script().actions.iter();
+        return !actions.filter(|it| it.at == marker.time).any(|it| is_harmful(&it.action));
     }
 
     let first = history.notable_before(marker.time);
     let last = history.notable_before(marker.time + Span(1));
     !history.notable(first..last).any(|it| match &it.mark {
-        Mark::Act(act) | Mark::Trouble(act) => is_harmful(act),
+        Mark::Act(action) | Mark::Trouble(action) => is_harmful(action),
         Mark::Election(..) | Mark::Commit(_) | Mark::Violation(_) => false,
     })
 }

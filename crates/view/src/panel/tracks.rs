@@ -9,8 +9,8 @@ use crate::text::words::Language;
 use raft::{NodeId, Term};
 use scenario::say;
 use sim::{
-    Act, Flight, History, Mark, MarkKind, Marker, MessageKind, RoleKind, Span, Time, TimedAction,
-    is_routine,
+    Action, Flight, History, Mark, MarkKind, Marker, MessageKind, RoleKind, Span, Time,
+    TimedAction, is_routine,
 };
 
 /// The run beside the one that is shown.
@@ -125,10 +125,10 @@ pub(super) fn step_ticks(store: &Store) -> Vec<(Time, String)> {
     let window = store.window;
     let timeline = store.timeline();
     let since = timeline.world().manual_since().unwrap_or_default();
-    let acts = timeline.branch().script().acts.iter().filter(|it| {
-        since < it.at || since == Time::ZERO && it.act.switches_manual() != Some(true)
+    let actions = timeline.branch().script().actions.iter().filter(|it| {
+        since < it.at || since == Time::ZERO && it.action.switches_manual() != Some(true)
     });
-    let shown = acts.zip(1..).filter(|(it, _)| (window.from..=window.to()).contains(&it.at));
+    let shown = actions.zip(1..).filter(|(it, _)| (window.from..=window.to()).contains(&it.at));
     let mut ticks: Vec<(Time, String)> =
         shown.take(MAX_PIECES).map(|(it, number): (_, u32)| (it.at, number.to_string())).collect();
     ticks.dedup_by_key(|it| it.0);
@@ -259,12 +259,12 @@ impl Past<'_> {
         {
             label = format!("✎ {}", scenario::edit_label(past));
         }
-        if let Mark::Act(act) = &marker.mark
-            && is_routine(act)
+        if let Mark::Act(action) = &marker.mark
+            && is_routine(action)
             && self.history.manual_steps().binary_search_by_key(&marker.record, |it| it.1).is_ok()
         {
             // The line of a delivered message shows its step.
-            if matches!(act, Act::Message(_)) {
+            if matches!(action, Action::Message(_)) {
                 return None;
             }
             kind = MarkerKind::Request;
@@ -290,9 +290,9 @@ impl Past<'_> {
 
 /// True if the first marker is the crash that a forced recovery begins with.
 fn is_part_of(first: &Marker, next: &Marker) -> bool {
-    let (Mark::Act(crash), Mark::Act(act)) = (&first.mark, &next.mark) else { return false };
-    let Act::Recovery(recovery) = act else { return false };
-    first.time == next.time && *crash == sim::ServerAct::Crash(recovery.server).into()
+    let (Mark::Act(crash), Mark::Act(action)) = (&first.mark, &next.mark) else { return false };
+    let Action::Recovery(recovery) = action else { return false };
+    first.time == next.time && *crash == sim::ServerAction::Crash(recovery.server).into()
 }
 
 /// The marks of a run, with those that are still to come.
@@ -303,9 +303,9 @@ pub(super) fn markers(store: &Store, window: Window) -> Vec<MarkerView> {
     let past = Past { history, record, language: store.language };
     let mut markers = past.markers(window);
     // Actions of the script are decided, though the run has not come so far.
-    let coming = branch.script().acts.iter();
+    let coming = branch.script().actions.iter();
     let coming = coming.filter(|it| branch.end() < it.at && it.at <= window.to());
-    let coming = coming.filter(|it| !store.play.is_manual() || !is_routine(&it.act));
+    let coming = coming.filter(|it| !store.play.is_manual() || !is_routine(&it.action));
     markers.extend(coming.map(|it| to_come(store, it)));
     fold_sites(&mut markers, store, window);
     markers.extend(store.play.pair().and_then(|_| first_difference(store, window)));
@@ -332,12 +332,12 @@ fn first_difference(store: &Store, window: Window) -> Option<MarkerView> {
 /// Gives each action on a site one marker, in the place of that of its last part.
 fn fold_sites(markers: &mut Vec<MarkerView>, store: &Store, window: Window) {
     let script = store.timeline().branch().script();
-    let first = script.acts.partition_point(|timed| timed.at < window.from);
-    let last = script.acts.partition_point(|timed| timed.at <= window.to());
+    let first = script.actions.partition_point(|timed| timed.at < window.from);
+    let last = script.actions.partition_point(|timed| timed.at <= window.to());
     for (position, fold) in sim::site_folds(script, first..last.min(first + 10 * MAX_MARKS)) {
-        let parts = &script.acts[position..position + fold.count];
+        let parts = &script.actions[position..position + fold.count];
         let labels: Vec<String> =
-            parts.iter().map(|part| scenario::mark(&part.act, store.language)).collect();
+            parts.iter().map(|part| scenario::mark(&part.action, store.language)).collect();
 
         // So many parts may have been combined already.
         let is_part = |marker: &MarkerView| {
@@ -345,7 +345,7 @@ fn fold_sites(markers: &mut Vec<MarkerView>, store: &Store, window: Window) {
             marker.time == parts[0].at && (is_combined || labels.contains(&marker.label))
         };
         if let Some(kept) = markers.iter().rposition(is_part) {
-            markers[kept].label = scenario::site_mark(&fold.act, store.language);
+            markers[kept].label = scenario::site_mark(&fold.action, store.language);
             markers[kept].count = 1;
             markers.retain(|marker| !is_part(marker));
         }
@@ -353,13 +353,13 @@ fn fold_sites(markers: &mut Vec<MarkerView>, store: &Store, window: Window) {
 }
 
 fn to_come(store: &Store, it: &TimedAction) -> MarkerView {
-    let kind = kind(&it.act);
-    let label = scenario::mark(&it.act, store.language);
+    let kind = kind(&it.action);
+    let label = scenario::mark(&it.action, store.language);
     MarkerView { time: it.at, record: None, is_to_come: true, count: 1, label, kind }
 }
 
-fn kind(act: &Act) -> MarkerKind {
-    if MarkKind::of(act) == MarkKind::Request { MarkerKind::Request } else { MarkerKind::Fault }
+fn kind(action: &Action) -> MarkerKind {
+    if MarkKind::of(action) == MarkKind::Request { MarkerKind::Request } else { MarkerKind::Fault }
 }
 
 fn mark(mark: &Mark, language: Language) -> Option<(MarkerKind, String)> {

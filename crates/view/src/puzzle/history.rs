@@ -56,7 +56,7 @@ fn sentences_of(
     // The move's name tells its action. That is repeated only if nothing else has happened, or a button has several.
     let has_several_actions = match turn.played {
         Move::On(..) => false,
-        Move::Button(position) => game.attempt.goal.buttons[position].acts.len() > 1,
+        Move::Button(position) => game.attempt.goal.buttons[position].actions.len() > 1,
     };
     if !has_several_actions && !rows.iter().all(is_action) {
         rows.retain(|row| !is_action(row));

@@ -5,7 +5,7 @@ use crate::text::words::Language;
 use core::ops::Range;
 use playback::founder;
 use scenario::say;
-use sim::{Act, Server, Timeline, World};
+use sim::{Action, Server, Timeline, World};
 
 /// Neighbouring servers of one cluster or site.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,8 +35,8 @@ pub(super) fn of(timeline: &Timeline, stage: &Stage, language: Language) -> Opti
         }));
     }
 
-    let mut acts = timeline.branch().script().acts.iter();
-    let will_recover = acts.any(|timed| matches!(timed.act, Act::Recovery(_)));
+    let mut actions = timeline.branch().script().actions.iter();
+    let will_recover = actions.any(|timed| matches!(timed.action, Action::Recovery(_)));
     will_recover.then(Vec::new)
 }
 

@@ -378,9 +378,9 @@ fn current_note(play: &Playback) -> Option<(&Lesson, &Note)> {
     let place = notes.iter().rposition(|note| note.moment.at <= now)?;
     let is_since = |at| notes[place].moment.at < at && at <= now;
     let mut added =
-        play.timeline().branch().script().acts.iter().skip(lesson.scenario.script.acts.len());
+        play.timeline().branch().script().actions.iter().skip(lesson.scenario.script.actions.len());
     let is_old = added.any(|timed| (notes[place].moment.at..=now).contains(&timed.at))
-        || lesson.scenario.script.acts.iter().any(|timed| is_since(timed.at))
+        || lesson.scenario.script.actions.iter().any(|timed| is_since(timed.at))
         || play.history().changes().iter().any(|change| is_since(change.time));
     let is_answer = place.checked_sub(1).is_some_and(|it| lesson.question_at(it).is_some());
     let is_second_run = play.pair().is_some_and(|pair| pair.is_changed);
@@ -410,16 +410,18 @@ fn has_request(lesson: &Lesson) -> bool {
     let at = |place: Option<usize>| lesson.scenario.notes.get(place?).map(|note| note.moment.at);
     let from = at(lesson.place.checked_sub(1));
     let until = at(Some(lesson.place));
-    let mut acts = lesson.scenario.script.acts.iter();
-    acts.any(|timed| timed.act.asks().is_some() && from < Some(timed.at) && Some(timed.at) <= until)
+    let mut actions = lesson.scenario.script.actions.iter();
+    actions.any(|timed| {
+        timed.action.client_request().is_some() && from < Some(timed.at) && Some(timed.at) <= until
+    })
 }
 
 /// The last action of the step that is playing.
 fn last_action(lesson: &Lesson, play: &Playback, language: Language) -> Option<String> {
     let passage = lesson.passage?;
-    let last = lesson.scenario.script.acts.iter().rfind(|timed| timed.at <= play.now())?;
+    let last = lesson.scenario.script.actions.iter().rfind(|timed| timed.at <= play.now())?;
     let is_in_step = last.at + passage.length > passage.until;
-    if is_in_step { Some(scenario::mark(&last.act, language)) } else { None }
+    if is_in_step { Some(scenario::mark(&last.action, language)) } else { None }
 }
 
 /// The last request with its outcome, unless a card shows it.

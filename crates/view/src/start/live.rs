@@ -12,7 +12,8 @@ use scenario::typography::join;
 use scenario::{Line, key};
 use sim::quorum::{Count, runs, servers_where};
 use sim::{
-    Act, ClientAct, Command, LinkAct, RoleKind, Script, ServerAct, Span, Target, Time, World,
+    Action, ClientAction, Command, LinkAction, RoleKind, Script, ServerAction, Span, Target, Time,
+    World,
 };
 
 /// The sentence, by what it is about.
@@ -151,8 +152,8 @@ impl Live {
     /// Crashes a server, or brings it back.
     pub(super) fn press(&mut self, id: NodeId, language: Language) {
         let is_down = self.gone.contains(&id);
-        let act = if is_down { ServerAct::Restart(id) } else { ServerAct::Crash(id) };
-        self.do_all([(act, id)], language);
+        let action = if is_down { ServerAction::Restart(id) } else { ServerAction::Crash(id) };
+        self.do_all([(action, id)], language);
     }
 
     /// The press of the button.
@@ -162,9 +163,9 @@ impl Live {
             Some(Suggestion::Crash(id, _)) => self.press(id, language),
             Some(Suggestion::Return(all)) => {
                 let back = self.gone.iter().take(if all { usize::MAX } else { 1 });
-                let acts: Vec<_> = back.map(|id| (ServerAct::Restart(*id), *id)).collect();
+                let actions: Vec<_> = back.map(|id| (ServerAction::Restart(*id), *id)).collect();
                 self.was_stuck &= !all;
-                self.do_all(acts, language);
+                self.do_all(actions, language);
                 if all {
                     self.returned = None;
                     self.retell(language);
@@ -179,8 +180,8 @@ impl Live {
         let is_cut = !self.play.timeline().world().groups().is_empty();
         let left = NodeSet::first(columns as u8);
         let groups = vec![left, NodeSet::first(all).without(left)];
-        let act = if is_cut { LinkAct::Heal() } else { LinkAct::Partition(groups) };
-        self.faults += u32::from(0 < self.play.act([Act::from(act)]).count && !is_cut);
+        let action = if is_cut { LinkAction::Heal() } else { LinkAction::Partition(groups) };
+        self.faults += u32::from(0 < self.play.act([Action::from(action)]).count && !is_cut);
         self.retell(language);
     }
 
@@ -194,11 +195,15 @@ impl Live {
         self.plan(language);
     }
 
-    fn do_all(&mut self, acts: impl IntoIterator<Item = (ServerAct, NodeId)>, language: Language) {
+    fn do_all(
+        &mut self,
+        actions: impl IntoIterator<Item = (ServerAction, NodeId)>,
+        language: Language,
+    ) {
         let led = self.play.timeline().world().leader();
-        for (act, id) in acts {
-            let crashes = matches!(act, ServerAct::Crash(_));
-            if self.play.act([Act::from(act)]).count == 0 {
+        for (action, id) in actions {
+            let crashes = matches!(action, ServerAction::Crash(_));
+            if self.play.act([Action::from(action)]).count == 0 {
                 continue;
             }
             self.gone.retain(|other| *other != id);
@@ -255,7 +260,7 @@ impl Live {
         {
             self.entries.push(LogPosition { term, index: log.last_index().next() });
             let command = Command::Put { key: "x".into(), value };
-            self.play.act([Act::from(ClientAct::ask(Target::Leader, command))]);
+            self.play.act([Action::from(ClientAction::from_operation(Target::Leader, command))]);
         }
         let is_new = self.asked.replace(term) != Some(term);
         is_new || self.caption == Caption::Writing

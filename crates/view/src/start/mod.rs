@@ -15,7 +15,7 @@ use live::Live;
 use playback::{Playback, Visit};
 use questions::{Played, QUESTIONS};
 use raft::NodeId;
-use sim::{Act, ClientAct, Command, Script, Target, Time, TimedAction};
+use sim::{Action, ClientAction, Command, Script, Target, Time, TimedAction};
 
 /// The fragment of the address.
 pub const ADDRESS: &str = "start";
@@ -77,10 +77,10 @@ enum Room {
 /// Five servers that remember x = 1.
 fn greeting(seed: u64) -> Live {
     let command = Command::Put { key: "x".into(), value: "1".into() };
-    let act = Act::from(ClientAct::ask(Target::Leader, command));
-    let acts = vec![TimedAction { at: Time::ms(400), after: 0, act }];
+    let action = Action::from(ClientAction::from_operation(Target::Leader, command));
+    let actions = vec![TimedAction { at: Time::ms(400), after: 0, action }];
     // With this seed a click within the first 600 ms of the run elects a leader at the first try.
-    Live::new(Script { seed, acts, ..Script::default() }, Time::ms(500))
+    Live::new(Script { seed, actions, ..Script::default() }, Time::ms(500))
 }
 
 /// The number of the question that a fragment names, from 0.

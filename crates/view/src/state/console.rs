@@ -1,7 +1,10 @@
 //! The parser of the client's console: a client's verb with its operands.
 
 use raft::{Index, NodeId};
-use sim::{Act, CallerAct, ClientAct, ClientId, Kind, ReadBy, Refusal, Target, Value, Verb};
+use sim::{
+    Action, CallerAction, ClientAction, ClientId, OperandKind, OperandValue, ReadBy, Refusal,
+    Target, Verb,
+};
 
 /// The mistake in a typed command.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,10 +37,10 @@ impl Console {
     }
 
     /// The typed command as an action. If it is wrong, the console says so.
-    pub(crate) fn act(&mut self) -> Option<Act> {
+    pub(crate) fn action(&mut self) -> Option<Action> {
         let target = self.target.map_or(Target::Leader, Target::Server);
         match parse(&self.input, target, self.reads) {
-            Ok(act) => Some(act),
+            Ok(action) => Some(action),
             Err(error) => {
                 self.error = Some(error);
                 None
@@ -57,22 +60,26 @@ pub(crate) fn is_get(text: &str) -> bool {
 ///
 /// # Errors
 /// Says what is wrong.
-pub(crate) fn parse(text: &str, target: Target, by: Option<ReadBy>) -> Result<Act, ConsoleError> {
+pub(crate) fn parse(
+    text: &str,
+    target: Target,
+    by: Option<ReadBy>,
+) -> Result<Action, ConsoleError> {
     let plain = |text: &str| read(&mut text.split_whitespace(), target);
     // `x = 5` and `put x = 5` mean `put x 5`.
-    let act = plain(text).or_else(|error| {
+    let action = plain(text).or_else(|error| {
         let (key, value) = text.split_once('=').ok_or(error.clone())?;
         let key = key.trim_start();
         plain(&format!("put {} {value}", key.strip_prefix("put ").unwrap_or(key))).or(Err(error))
     })?;
-    let act = match (&act, by) {
-        (Act::Client(ClientAct::Get(key, target)), Some(by)) => {
-            ClientAct::Read(key.clone(), by, *target).into()
+    let action = match (&action, by) {
+        (Action::Client(ClientAction::Get(key, target)), Some(by)) => {
+            ClientAction::Read(key.clone(), by, *target).into()
         }
-        _ => act,
+        _ => action,
     };
-    let objection = act.asks().and_then(|(_, asks)| asks.command().objection());
-    objection.map_or(Ok(act), |refusal| Err(ConsoleError::Refused(refusal)))
+    let objection = action.client_request().and_then(|(_, asks)| asks.command().objection());
+    objection.map_or(Ok(action), |refusal| Err(ConsoleError::Refused(refusal)))
 }
 
 /// The command that a text means if its verb is in another case, or from another store: `put x 9` for `set x=9`.
@@ -95,64 +102,67 @@ pub(crate) fn suggestion(text: &str) -> Option<String> {
 fn read<'a>(
     words: &mut impl Iterator<Item = &'a str>,
     target: Target,
-) -> Result<Act, ConsoleError> {
+) -> Result<Action, ConsoleError> {
     let name = words.next();
     let verb = verbs().find(|verb| Some(verb.name) == name).ok_or(ConsoleError::NoSuchCommand)?;
     let mut values = Vec::new();
-    for kind in verb.takes {
+    for kind in verb.operands {
         values.extend(value(*kind, words, target)?);
     }
-    match Act::of(verb, &values) {
-        Some(act) if words.next().is_none() => Ok(act),
+    match Action::of(verb, &values) {
+        Some(action) if words.next().is_none() => Ok(action),
         _ => Err(ConsoleError::Wrong { expected: usage(verb) }),
     }
 }
 
 /// The next operand of a verb; none if the next word does not fit.
 fn value<'a>(
-    kind: Kind,
+    kind: OperandKind,
     words: &mut impl Iterator<Item = &'a str>,
     target: Target,
-) -> Result<Option<Value>, ConsoleError> {
+) -> Result<Option<OperandValue>, ConsoleError> {
     Ok(match kind {
-        Kind::Target => Some(Value::Target(target)),
-        Kind::Key | Kind::Content => words.next().map(|word| Value::Text(word.to_owned())),
-        Kind::Choice(all) => {
+        OperandKind::Target => Some(OperandValue::Target(target)),
+        OperandKind::Key | OperandKind::Content => {
+            words.next().map(|word| OperandValue::Text(word.to_owned()))
+        }
+        OperandKind::Choice(all) => {
             let chosen = words.next().and_then(|word| all.iter().find(|choice| **choice == word));
-            chosen.map(|choice| Value::Choice(choice))
+            chosen.map(|choice| OperandValue::Choice(choice))
         }
-        Kind::Client => {
+        OperandKind::Client => {
             let number = words.next().and_then(|word| word.strip_prefix('C')?.parse().ok());
-            number.and_then(ClientId::new).map(Value::Client)
+            number.and_then(ClientId::new).map(OperandValue::Client)
         }
-        Kind::Request => {
+        OperandKind::Request => {
             let number = words.next().and_then(|word| word.trim_start_matches('#').parse().ok());
-            number.map(|number| Value::Request(raft::RequestId(number)))
+            number.map(|number| OperandValue::Request(raft::RequestId(number)))
         }
-        Kind::Index => {
-            words.next().and_then(|word| word.parse().ok()).map(|index| Value::Index(Index(index)))
-        }
-        Kind::Asks => {
-            let (number, values) = read(words, target)?.apart();
-            Some(Value::Asks(number, values))
+        OperandKind::Index => words
+            .next()
+            .and_then(|word| word.parse().ok())
+            .map(|index| OperandValue::Index(Index(index))),
+        OperandKind::Operation => {
+            let (number, values) = read(words, target)?.to_parts();
+            Some(OperandValue::Operation(number, values))
         }
         // No client's verb takes any of these.
-        Kind::Server(_)
-        | Kind::Message
-        | Kind::Groups
-        | Kind::Members
-        | Kind::Setting
-        | Kind::Dial
-        | Kind::Several
-        | Kind::Ways
-        | Kind::Span
-        | Kind::Share(..)
-        | Kind::Choices(_) => None,
+        OperandKind::Server(_)
+        | OperandKind::Message
+        | OperandKind::Groups
+        | OperandKind::Members
+        | OperandKind::Setting
+        | OperandKind::Dial
+        | OperandKind::Several
+        | OperandKind::Ways
+        | OperandKind::Span
+        | OperandKind::Share(..)
+        | OperandKind::Choices(_) => None,
     })
 }
 
 fn verbs() -> impl Iterator<Item = &'static Verb> {
-    ClientAct::VERBS.iter().chain(CallerAct::VERBS)
+    ClientAction::VERBS.iter().chain(CallerAction::VERBS)
 }
 
 /// The commands that can be typed: `put KEY VALUE` and so on.
@@ -161,7 +171,7 @@ pub(crate) fn usages() -> impl Iterator<Item = String> {
 }
 
 fn usage(verb: &Verb) -> String {
-    let contents = verb.takes.iter().filter(|kind| **kind == Kind::Content).count();
+    let contents = verb.operands.iter().filter(|kind| **kind == OperandKind::Content).count();
     let mut named = if contents < 2 { &["VALUE"][..] } else { &["EXPECTED", "VALUE"] }.iter();
     let mut places = ["FIRST", "LAST"].iter();
     let mut text = verb.name.to_owned();
@@ -169,20 +179,20 @@ fn usage(verb: &Verb) -> String {
         text += " ";
         text += word;
     };
-    for kind in verb.takes {
-        if *kind == Kind::Key {
+    for kind in verb.operands {
+        if *kind == OperandKind::Key {
             say("KEY");
-        } else if *kind == Kind::Content {
+        } else if *kind == OperandKind::Content {
             say(named.next().unwrap_or(&"VALUE"));
-        } else if *kind == Kind::Index {
+        } else if *kind == OperandKind::Index {
             say(places.next().unwrap_or(&"LAST"));
-        } else if *kind == Kind::Client {
+        } else if *kind == OperandKind::Client {
             say("C2");
-        } else if *kind == Kind::Request {
+        } else if *kind == OperandKind::Request {
             say("NUMBER");
-        } else if *kind == Kind::Asks {
+        } else if *kind == OperandKind::Operation {
             say("…");
-        } else if let Kind::Choice(words) = kind {
+        } else if let OperandKind::Choice(words) = kind {
             say(&words.join("|"));
         }
     }
@@ -197,12 +207,12 @@ mod tests {
     fn a_command_that_cannot_be_read_says_what_was_expected() {
         let by_lease = |text: &str| parse(text, Target::Leader, Some(ReadBy::Lease));
         let parse = |text: &str| parse(text, Target::Leader, None);
-        let put = ClientAct::Put("x".into(), "3".into(), Target::Leader);
+        let put = ClientAction::Put("x".into(), "3".into(), Target::Leader);
         assert_eq!(parse(" put  x 3 "), Ok(put.clone().into()));
-        let cas = ClientAct::CompareAndSet("x".into(), "3".into(), "4".into(), Target::Leader);
+        let cas = ClientAction::CompareAndSet("x".into(), "3".into(), "4".into(), Target::Leader);
         assert_eq!(parse("cas x 3 4"), Ok(cas.into()));
-        assert_eq!(parse("get x"), Ok(ClientAct::Get("x".into(), Target::Leader).into()));
-        let read = ClientAct::Read("x".into(), ReadBy::Lease, Target::Leader);
+        assert_eq!(parse("get x"), Ok(ClientAction::Get("x".into(), Target::Leader).into()));
+        let read = ClientAction::Read("x".into(), ReadBy::Lease, Target::Leader);
         assert_eq!(parse("read x lease"), Ok(read.clone().into()));
         assert_eq!(by_lease("get x"), Ok(read.into()));
         assert_eq!(by_lease("put x 3"), parse("put x 3"));
@@ -213,11 +223,11 @@ mod tests {
         assert_eq!(parse("put x 3 4"), wrong("put KEY VALUE"));
         assert_eq!(parse("cas x 3"), wrong("cas KEY EXPECTED VALUE"));
         let second = ClientId::new(2).expect("a client");
-        assert_eq!(parse("as C2 put x 3"), Ok(CallerAct::As(second, put).into()));
+        assert_eq!(parse("as C2 put x 3"), Ok(CallerAction::As(second, put).into()));
         assert_eq!(parse("as C2 put x"), wrong("put KEY VALUE"));
         assert_eq!(parse("as C17 put x 3"), wrong("as C2 …"));
         assert_eq!(parse("as C2 retry 3"), wrong("as C2 …"));
-        let retry: Act = CallerAct::Retry(raft::RequestId(3), Target::Leader).into();
+        let retry: Action = CallerAction::Retry(raft::RequestId(3), Target::Leader).into();
         assert_eq!((parse("retry 3"), parse("retry #3")), (Ok(retry.clone()), Ok(retry)));
         assert_eq!(parse("retry x"), wrong("retry NUMBER"));
         assert_eq!(parse("pit x"), Err(ConsoleError::NoSuchCommand));
@@ -228,7 +238,7 @@ mod tests {
         assert_eq!(parse("query 5 3"), refused(Refusal::NoRange));
         assert_eq!(parse("query 3"), wrong("query FIRST LAST"));
         assert_eq!(parse("push"), wrong("push VALUE"));
-        let query = ClientAct::Query(Index(3), Index(5), Target::Leader);
+        let query = ClientAction::Query(Index(3), Index(5), Target::Leader);
         assert_eq!(parse("query 3 5"), Ok(query.into()));
     }
 }

@@ -7,7 +7,7 @@ use playback::Lesson;
 use scenario::{
     Choice, Claim, Language, Marked, Pin, Scenario, StageDetail, Text, Variable, Word, say,
 };
-use sim::Act;
+use sim::Action;
 
 /// The details of one note.
 #[derive(Clone, Copy, Debug, Default)]
@@ -66,9 +66,9 @@ pub(crate) fn has_indexes(lesson: &Scenario) -> bool {
     let is_violated = lesson.expects.iter().any(|it| matches!(it.claim, Claim::Breaks(..)));
 
     // A configuration entry is hidden with the no-ops, and a pinned index counts both.
-    let scripted = lesson.script.acts.iter().map(|timed| &timed.act);
-    let mut acts = scripted.chain(lesson.teaching.buttons().flat_map(|button| &button.acts));
-    let changes_members = acts.any(|act| matches!(act, Act::Member(_)));
+    let scripted = lesson.script.actions.iter().map(|timed| &timed.action);
+    let mut actions = scripted.chain(lesson.teaching.buttons().flat_map(|button| &button.actions));
+    let changes_members = actions.any(|action| matches!(action, Action::Member(_)));
     let pins_index = marks.clone().any(is_pinned_index);
 
     is_violated

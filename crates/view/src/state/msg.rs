@@ -23,7 +23,7 @@ use crate::tools::violation::state::ViolationMsg;
 use playback::Visit;
 use raft::{NodeId, RequestId};
 use scenario::{Pin, Word};
-use sim::{Act, BranchId, MessageId, ReadBy, Time};
+use sim::{Action, BranchId, MessageId, ReadBy, Time};
 
 /// A message from the user, the clock or the browser.
 #[derive(Clone, Debug, PartialEq)]
@@ -70,9 +70,9 @@ pub enum Msg {
 
     // Actions.
     /// Do this to the cluster, now.
-    Act(Act),
+    Act(Action),
     /// Performs several actions now, as composed.
-    ActAll(Vec<Act>),
+    ActAll(Vec<Action>),
     /// Sends a fresh value to this server, or else to the newest leader.
     Write(Option<NodeId>),
     /// Begin to compose this.

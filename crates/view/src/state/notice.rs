@@ -81,7 +81,7 @@ impl Notices {
     pub(crate) fn tick(&mut self, ms: f64) {
         self.for_ms += ms;
         if Self::LONGEST_MS < self.for_ms
-            && matches!(self.shown, Some(Notice::Run(Remark::NotActed(_))))
+            && matches!(self.shown, Some(Notice::Run(Remark::ActionFailed(_))))
         {
             self.dismiss();
         }

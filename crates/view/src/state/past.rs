@@ -1,7 +1,7 @@
 //! The state behind Undo and the browser's Back.
 
 use playback::{Playback, Visit};
-use sim::Act;
+use sim::Action;
 
 /// The maximum number of changes that can be undone.
 const MAX_CHANGES: usize = 100;
@@ -65,7 +65,7 @@ pub(crate) struct Change {
 /// The description of a change, for the Undo button.
 #[derive(Clone, Debug, Default)]
 pub(crate) enum Label {
-    Acts(Vec<Act>),
+    Actions(Vec<Action>),
     /// The run of an answer was opened.
     Answer,
     /// Another run was opened.

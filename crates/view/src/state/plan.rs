@@ -3,7 +3,7 @@
 use super::details;
 use raft::{Index, NodeId, Payload};
 use scenario::{Aim, Attempt, Scenario};
-use sim::{Act, RoleKind, Run, Script, Server, Timeline, World, WorldInput};
+use sim::{Action, RoleKind, Run, Script, Server, Timeline, World, WorldInput};
 
 /// The size of the stage. It is counted ahead, so that the picture never jumps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,7 +73,7 @@ impl Outlook {
         if let Some(comparison) = teaching.comparison {
             let mut timeline = Timeline::new(lesson.script.clone());
             comparison.begin(&mut timeline).ok()?;
-            timeline.turn();
+            timeline.swap_compared();
             outlook.include(Self::of(lesson, timeline.branch().script())?);
         }
         outlook.has_candidate_lane |= has_goals || details::has_candidate_lane(lesson);
@@ -94,8 +94,8 @@ impl Outlook {
                     shows_all = false;
                     break 'run;
                 }
-                if let WorldInput::Act(act) = &record.input {
-                    shows_all &= !is_of_clocks(act) && shows(run.world());
+                if let WorldInput::Action(action) = &record.input {
+                    shows_all &= !is_of_clocks(action) && shows(run.world());
                 }
                 has_joint |= run.world().configuration().0.is_joint();
             }
@@ -147,11 +147,13 @@ fn is_candidate(server: &Server) -> bool {
 }
 
 fn has_manual_steps(script: &Script) -> bool {
-    script.settings.manual || script.acts.iter().any(|it| it.act.switches_manual() == Some(true))
+    script.settings.manual
+        || script.actions.iter().any(|it| it.action.switches_manual() == Some(true))
 }
 
-fn is_of_clocks(act: &Act) -> bool {
-    matches!(act, Act::Clock(_)) && act.said().is_some_and(|(verb, _)| verb.name != "align")
+fn is_of_clocks(action: &Action) -> bool {
+    matches!(action, Action::Clock(_))
+        && action.verb_and_operands().is_some_and(|(verb, _)| verb.name != "align")
 }
 
 /// True if the stage shows every fault of this world.

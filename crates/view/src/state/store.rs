@@ -42,7 +42,7 @@ use raft::NodeId;
 use scenario::link::LinkError;
 use scenario::{Moment, Scenario};
 use sim::table::{impossible_start, needs_unknown_logs};
-use sim::{Act, BranchId, MessageId, Script, Settings, Sites, Span, Time, Timeline};
+use sim::{Action, BranchId, MessageId, Script, Settings, Sites, Span, Time, Timeline};
 use std::fmt::Debug;
 use std::rc::Rc;
 
@@ -402,30 +402,30 @@ impl Store {
         }
     }
 
-    pub(crate) fn act(&mut self, act: impl Into<Act>) {
-        self.act_all([act.into()]);
+    pub(crate) fn act(&mut self, action: impl Into<Action>) {
+        self.act_all([action.into()]);
     }
 
     /// Performs several actions at this moment, which can be undone together. True if any was possible.
-    pub(crate) fn act_all(&mut self, acts: impl IntoIterator<Item = Act>) -> bool {
-        let acts: Vec<Act> = acts.into_iter().collect();
+    pub(crate) fn act_all(&mut self, actions: impl IntoIterator<Item = Action>) -> bool {
+        let actions: Vec<Action> = actions.into_iter().collect();
         // Refused here and not by the engine, so that old links with such an action keep their run.
-        if let Some(why) = acts.iter().find_map(|act| self.objection(act)) {
+        if let Some(why) = actions.iter().find_map(|action| self.objection(action)) {
             self.notices.show(Notice::Refused(why));
             return false;
         }
-        let Done { count, refused } = self.play.act(acts);
+        let Done { count, refused } = self.play.act(actions);
         self.name_pair();
         if 0 < count {
             self.action_count += 1;
             self.story.received = None;
             self.past.revision += 1;
-            self.past.label = self.play.last_acts().map_or(Label::Other, Label::Acts);
+            self.past.label = self.play.last_actions().map_or(Label::Other, Label::Actions);
         }
         // The last refusal is out of date.
         self.notices.dismiss();
         if let Some(why) = refused {
-            self.notices.show(Notice::Run(Remark::NotActed(why)));
+            self.notices.show(Notice::Run(Remark::ActionFailed(why)));
         }
         0 < count
     }

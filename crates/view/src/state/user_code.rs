@@ -3,7 +3,8 @@
 use crate::state::choice::Tool;
 use scenario::link::{self, LinkError, Reached, Reading, ShareLink};
 use sim::{
-    Act, ClientAct, ENGINE_VERSION, ReadBy, Script, ServerAct, Setting, SettingAct, Time, World,
+    Action, ClientAction, ENGINE_VERSION, ReadBy, Script, ServerAction, Setting, SettingAction,
+    Time, World,
 };
 
 /// The first word in the fragment of an exercise.
@@ -65,15 +66,21 @@ pub fn is_ours(setting: &Setting) -> bool {
 }
 
 /// True if the action needs something that only our algorithm has.
-pub(crate) fn lacks(act: &Act) -> bool {
-    match act {
-        Act::Member(_) | Act::Recovery(_) | Act::Edit(_) => true,
-        Act::Setting(SettingAct::Set((setting, _))) => is_ours(setting),
-        Act::Server(act) => matches!(act, ServerAct::Transfer(_) | ServerAct::Compact(_)),
-        Act::Client(_) | Act::Caller(_) => matches!(
-            act.asks(),
-            Some((_, ClientAct::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _)))
+pub(crate) fn lacks(action: &Action) -> bool {
+    match action {
+        Action::Member(_) | Action::Recovery(_) | Action::Edit(_) => true,
+        Action::Setting(SettingAction::Set((setting, _))) => is_ours(setting),
+        Action::Server(action) => {
+            matches!(action, ServerAction::Transfer(_) | ServerAction::Compact(_))
+        }
+        Action::Client(_) | Action::Caller(_) => matches!(
+            action.client_request(),
+            Some((_, ClientAction::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _)))
         ),
-        Act::Link(_) | Act::Message(_) | Act::Disk(_) | Act::Clock(_) | Act::Trouble(_) => false,
+        Action::Link(_)
+        | Action::Message(_)
+        | Action::Disk(_)
+        | Action::Clock(_)
+        | Action::Trouble(_) => false,
     }
 }

@@ -49,8 +49,8 @@ impl Writes {
         for (_, command) in script.settings.initial_commands() {
             writes.add(&command);
         }
-        for timed in &script.acts {
-            if let Some((_, request)) = timed.act.asks()
+        for timed in &script.actions {
+            if let Some((_, request)) = timed.action.client_request()
                 && let ClientOperation::Command(command) = request.wish()
             {
                 writes.add(&command);

@@ -378,11 +378,11 @@ mod tests {
     }
 
     #[test]
-    fn the_address_names_the_step_until_the_reader_acts() {
+    fn the_address_names_the_step_until_the_reader_actions() {
         let mut store = open("lesson/majorities;step.6");
         assert_eq!(store.visit().fragment, "lesson/majorities;step.6");
 
-        store.dispatch(Msg::Act(sim::ServerAct::Crash(NodeId::new(1).unwrap()).into()));
+        store.dispatch(Msg::Act(sim::ServerAction::Crash(NodeId::new(1).unwrap()).into()));
         let copied = open(&store.visit().fragment);
         assert_eq!(copied.timeline().world().digest(), store.timeline().world().digest());
     }

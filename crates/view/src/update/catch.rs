@@ -31,8 +31,8 @@ impl Store {
         let now = self.play.now();
         let in_flight: Vec<MessageId> =
             self.timeline().world().messages().map(|it| it.id).collect();
-        let acts = &self.timeline().branch().script().acts;
-        let last_action = acts.iter().rfind(|it| it.at <= now).map_or(Time::ZERO, |it| it.at);
+        let actions = &self.timeline().branch().script().actions;
+        let last_action = actions.iter().rfind(|it| it.at <= now).map_or(Time::ZERO, |it| it.at);
 
         let caught = DELAYS_MS.into_iter().find_map(|ms| {
             let delay = (1_000.0 * ms * self.player.rate()) as u64;

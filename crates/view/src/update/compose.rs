@@ -4,7 +4,7 @@ use crate::state::choice::{Composed, MenuOf};
 use crate::state::groups::{Composing, Groups, Seats};
 use crate::state::store::Store;
 use raft::NodeId;
-use sim::Act;
+use sim::Action;
 
 impl Store {
     /// Starts a selection of several servers. The run pauses, and nothing else can be done
@@ -66,8 +66,8 @@ impl Store {
     }
 
     /// Performs the composed actions. The selection stays open if none was possible.
-    pub(crate) fn perform_composed(&mut self, acts: Vec<Act>) {
-        if self.act_all(acts) {
+    pub(crate) fn perform_composed(&mut self, actions: Vec<Action>) {
+        if self.act_all(actions) {
             self.end_composing();
             if self.selected.is_recovery_open {
                 self.open_menu(MenuOf::Nothing);

@@ -266,8 +266,8 @@ impl Store {
             Msg::Fit => self.fit(),
             Msg::Branch(id) => self.switch_branch(id),
             Msg::Rename(id, name) => self.rename(id, name.trim()),
-            Msg::Act(act) => self.choose_action(act),
-            Msg::ActAll(acts) => self.perform_composed(acts),
+            Msg::Act(action) => self.choose_action(action),
+            Msg::ActAll(actions) => self.perform_composed(actions),
             Msg::Write(server) => self.write(server),
             Msg::Compose(composed) => self.compose(composed),
             Msg::SwitchSide(id) => self.switch_side(id),
@@ -388,7 +388,7 @@ impl Store {
 
     /// A value that changes whenever the script of this run does.
     fn script_version(&self) -> (BranchId, usize) {
-        (self.timeline().current(), self.timeline().branch().script().acts.len())
+        (self.timeline().current(), self.timeline().branch().script().actions.len())
     }
 
     /// The values that the timeline's window follows: the branch, the time, and true in manual mode.
@@ -427,8 +427,8 @@ impl Store {
     }
 
     fn send_console_command(&mut self) {
-        if let Some(act) = self.console.act() {
-            self.act(act);
+        if let Some(action) = self.console.action() {
+            self.act(action);
         }
     }
 

@@ -85,8 +85,8 @@ impl Store {
     }
 
     fn first_request(&self) -> Option<Time> {
-        let mut acts = self.timeline().branch().script().acts.iter();
-        acts.find(|timed| timed.act.is_request()).map(|timed| timed.at)
+        let mut actions = self.timeline().branch().script().actions.iter();
+        actions.find(|timed| timed.action.is_request()).map(|timed| timed.at)
     }
 
     /// The reason why an embed has no run. It then shows nothing else, until it opens another run.
@@ -123,10 +123,10 @@ impl Store {
         } else {
             None
         };
-        let acts = self.timeline().branch().script().acts.len();
+        let actions = self.timeline().branch().script().actions.len();
         let has_requests = self.has_requests();
         if let Some(embedded) = &mut self.embedded {
-            embedded.outcome = outcome.map(|time| (time, acts));
+            embedded.outcome = outcome.map(|time| (time, actions));
             embedded.has_requests = has_requests;
         }
         if let Some(Start { time, record }) =
@@ -212,7 +212,7 @@ impl Store {
     pub fn starts_empty(&self) -> bool {
         let scenario = self.scenario();
         let has_logs = !self.timeline().world().settings().start.is_empty();
-        let is_table = has_logs && scenario.script.acts.is_empty();
+        let is_table = has_logs && scenario.script.actions.is_empty();
         self.timeline().now() == Time::ZERO && scenario.notes.is_empty() && !is_table
     }
 
@@ -264,9 +264,9 @@ impl Store {
         }
 
         let outcome = self.embedded.as_mut().and_then(|it| it.outcome.take());
-        let acts = self.timeline().branch().script().acts.len();
+        let actions = self.timeline().branch().script().actions.len();
         let is_at_outcome = outcome.is_some_and(|(time, written)| {
-            written == acts && (time == self.play.now() || self.play.is_on_its_way())
+            written == actions && (time == self.play.now() || self.play.is_on_its_way())
         });
         if !self.player.is_playing() && (is_at_outcome || self.is_at_end()) {
             self.seek(self.start());
@@ -320,7 +320,7 @@ mod tests {
     use crate::page::Page;
     use crate::state::choice::Theme;
     use crate::state::msg::Msg;
-    use sim::ServerAct;
+    use sim::ServerAction;
 
     fn embedded(query: &str, fragment: &str) -> Store {
         let embed = Embed::of(query).unwrap();
@@ -380,12 +380,12 @@ mod tests {
     #[test]
     fn an_outcome_plays_from_the_beginning_unless_the_reader_has_acted() {
         let run = "raft-scenario 1\nat 400ms put x 1\nend 2s";
-        for (acts, expected) in [(false, Time::ZERO), (true, Time::ms(2_000))] {
+        for (actions, expected) in [(false, Time::ZERO), (true, Time::ms(2_000))] {
             let mut store = embedded("?embed&start=end", run);
             assert_eq!(store.timeline().now(), Time::ms(2_000));
-            if acts {
+            if actions {
                 let id = store.timeline().world().servers()[0].node().id();
-                store.dispatch(Msg::Act(ServerAct::Crash(id).into()));
+                store.dispatch(Msg::Act(ServerAction::Crash(id).into()));
             }
             store.dispatch(Msg::PlayOrPause);
             assert!(store.is_moving());
@@ -422,25 +422,25 @@ mod tests {
         let mut store = embedded("?embed&readonly&start=1s", "");
         let digest = store.timeline().world().digest();
         let id = store.timeline().world().servers()[0].node().id();
-        store.dispatch(Msg::Act(ServerAct::Crash(id).into()));
+        store.dispatch(Msg::Act(ServerAction::Crash(id).into()));
         store.dispatch(Msg::Drag(id, None));
         store.dispatch(Msg::Send);
         store.dispatch(Msg::Restart(9));
         assert_eq!(store.timeline().world().digest(), digest);
-        assert!(store.timeline().branch().script().acts.is_empty());
+        assert!(store.timeline().branch().script().actions.is_empty());
         // One may look.
         store.dispatch(Msg::Select(id));
         assert!(Page::of_one_run(&store).run.card.inspector.is_some());
         let mut open = embedded("?embed&start=1s", "");
-        open.dispatch(Msg::Act(ServerAct::Crash(id).into()));
-        assert_eq!(open.timeline().branch().script().acts.len(), 1);
+        open.dispatch(Msg::Act(ServerAction::Crash(id).into()));
+        assert_eq!(open.timeline().branch().script().actions.len(), 1);
     }
 
     #[test]
     fn the_way_out_leads_to_what_is_shown() {
         let mut store = embedded("?embed&start=1s", "");
         let id = store.timeline().world().servers()[0].node().id();
-        store.dispatch(Msg::Act(ServerAct::Crash(id).into()));
+        store.dispatch(Msg::Act(ServerAction::Crash(id).into()));
         let embedded = store.embedded.clone().unwrap();
         let other =
             Store::open("https://a.example/", &embedded.link, Language::ENGLISH, Theme::System);
@@ -538,13 +538,13 @@ mod tests {
     fn what_cannot_be_opened_changes_nothing() {
         let mut store = embedded("?embed&start=1s", "");
         let id = store.timeline().world().servers()[0].node().id();
-        store.dispatch(Msg::Act(ServerAct::Crash(id).into()));
+        store.dispatch(Msg::Act(ServerAction::Crash(id).into()));
         for with in ["lesson/none", "raft-scenario 1\nservers many", "servers=many", "Ag7-nothing"]
         {
             let asked = Asked { id: 1, ask: Question::Open, with: with.to_owned() };
             assert!(asked.msg(&store).is_err(), "{with}");
         }
-        assert_eq!(store.timeline().branch().script().acts.len(), 1);
+        assert_eq!(store.timeline().branch().script().actions.len(), 1);
         let asked = Asked { id: 1, ask: Question::Open, with: "lesson/stale-read;S9".to_owned() };
         assert!(matches!(asked.msg(&store), Ok(Some(Msg::Fragment(_)))));
     }

@@ -69,7 +69,7 @@ impl Store {
     /// Completes the current turn, and starts that of this button.
     fn click(&mut self, position: usize) {
         let Some(mut attempt) = self.clickable_attempt().cloned() else { return };
-        let Some(acts) = attempt.click(position) else { return };
+        let Some(actions) = attempt.click(position) else { return };
         let follows_win = self.attempt().is_some_and(|it| it.won_after.is_some());
         if follows_win {
             self.reopen_figure();
@@ -77,7 +77,7 @@ impl Store {
 
         self.skip_to_end();
         let lost_write = LostWrite::between(self.timeline().world(), attempt.world());
-        self.play.act(acts);
+        self.play.act(actions);
 
         if let Some(embedded) = &mut self.embedded {
             embedded.is_stuck = attempt.is_dead_end();

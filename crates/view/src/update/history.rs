@@ -101,7 +101,7 @@ impl Store {
         if cause == Cause::Undo && self.past.has_work {
             // A reload forgets that the run was work. An action or a note on top of work is work too.
             change.has_work |=
-                matches!(change.label, Label::Acts(_)) || change.visit.has_same_actions(&now);
+                matches!(change.label, Label::Actions(_)) || change.visit.has_same_actions(&now);
         }
         if is_changed || change.visit.has_other_pins(&now) {
             self.past.is_typing = cause == Cause::Typing;
@@ -149,14 +149,14 @@ impl Store {
     /// again, so they are not among the recent runs.
     fn is_work(&self, cause: Cause, label: &Label) -> bool {
         let script = self.timeline().branch().script();
-        let is_empty = script.acts.is_empty()
+        let is_empty = script.actions.is_empty()
             && script.settings == Settings::default()
             && self.timeline().branches().len() == 1
             && self.play.lesson().is_none()
             && self.scenario.written.is_none();
         let is_course = self.play.lesson().is_some_and(|lesson| lesson.name.is_some())
             && (self.screen() != Screen::Lab
-                || !matches!(label, Label::Acts(_)) && !self.play.lesson_is_left());
+                || !matches!(label, Label::Actions(_)) && !self.play.lesson_is_left());
         let is_trial = self.compare.trials.origin.is_some() && matches!(label, Label::Run);
         !matches!(cause, Cause::Navigation | Cause::Reload) && !is_empty && !is_course && !is_trial
     }
@@ -240,8 +240,8 @@ impl Store {
             it.run.is_none() && bytes <= MAX_SAVED_BYTES
         });
         let saved = |it: &Change| {
-            let acts = if let Label::Acts(acts) = &it.label { &acts[..] } else { &[] };
-            (acts.iter().map(scenario::written).collect(), it.visit.clone())
+            let actions = if let Label::Actions(actions) = &it.label { &actions[..] } else { &[] };
+            (actions.iter().map(scenario::written).collect(), it.visit.clone())
         };
         visit.undo = fitting.map(saved).collect();
         visit.undo.reverse();
@@ -330,11 +330,11 @@ impl Store {
             self.player.play();
         }
         let servers = self.timeline().world().all();
-        let change = |(acts, visit): &(Vec<String>, Visit)| {
-            let acts: Vec<_> =
-                acts.iter().filter_map(|it| scenario::act(it, servers).ok()).collect();
+        let change = |(actions, visit): &(Vec<String>, Visit)| {
+            let actions: Vec<_> =
+                actions.iter().filter_map(|it| scenario::parse_action(it, servers).ok()).collect();
             Change {
-                label: if acts.is_empty() { Label::Other } else { Label::Acts(acts) },
+                label: if actions.is_empty() { Label::Other } else { Label::Actions(actions) },
                 visit: visit.clone(),
                 has_work: true,
                 run: None,
@@ -360,7 +360,7 @@ impl Store {
             let is_applied =
                 parsed.as_ref().is_ok_and(|it| it.script.is_same_but_for_revision(script));
             // A valid text would have been followed. An invalid one may lack any of the actions.
-            let is_outdated = !is_applied && (parsed.is_ok() || !script.acts.is_empty());
+            let is_outdated = !is_applied && (parsed.is_ok() || !script.actions.is_empty());
             self.scenario.draft =
                 Some(Draft { is_applied, is_outdated, ..Draft::new(text.clone()) });
             self.drawer.tool = Some(Tool::Text);

@@ -4,7 +4,7 @@ use crate::state::choice::MenuOf;
 use crate::state::selection::{CardSection, Selection};
 use crate::state::store::Store;
 use raft::NodeId;
-use sim::Act;
+use sim::Action;
 
 impl Store {
     /// Opens the menu without a selection, or closes it.
@@ -56,12 +56,12 @@ impl Store {
     }
 
     /// Performs a chosen action. The forced recovery in a menu only opens the list of costs.
-    pub(crate) fn choose_action(&mut self, act: Act) {
+    pub(crate) fn choose_action(&mut self, action: Action) {
         let is_in_menu = self.selected.is_menu_open && !self.selected.is_recovery_open;
-        if is_in_menu && let Act::Recovery(recovery) = &act {
+        if is_in_menu && let Action::Recovery(recovery) = &action {
             self.open_recoveries(recovery.server);
         } else {
-            self.act(act);
+            self.act(action);
         }
     }
 }

@@ -26,7 +26,7 @@ impl Store {
     pub(super) fn plays_whole_span(&self) -> bool {
         let Some(embedded) = &self.embedded else { return false };
         let is_fitted = embedded.written.speed == Some(Speed::Fit) && embedded.embed.end.is_some();
-        let is_at_violation = !self.timeline().world().record().followed.violations.is_empty();
+        let is_at_violation = !self.timeline().world().record().consequences.violations.is_empty();
         is_at_violation && (is_fitted || embedded.attempt.is_some())
     }
 

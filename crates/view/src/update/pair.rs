@@ -13,7 +13,7 @@ impl Store {
         self.player.pause();
         let now = self.play.now();
         if let Err(error) = self.play.compare(comparison) {
-            self.notices.show(Notice::Run(Remark::NotActed(error)));
+            self.notices.show(Notice::Run(Remark::ActionFailed(error)));
             return;
         }
         self.name_pair();

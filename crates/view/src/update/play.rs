@@ -84,8 +84,8 @@ impl Store {
     /// they are seen one after the other.
     fn paced(&self, passage: Passage) -> Passage {
         const SEVERAL: usize = 3;
-        let acts = self.timeline().branch().script().acts.iter();
-        let within = acts
+        let actions = self.timeline().branch().script().actions.iter();
+        let within = actions
             .filter(|timed| timed.at <= passage.until && passage.until < timed.at + passage.length);
         if within.count() < SEVERAL {
             passage

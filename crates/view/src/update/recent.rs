@@ -79,7 +79,7 @@ impl RecentRun {
             language,
             "recent-size",
             servers = scenario.script.settings.servers,
-            actions = scenario.script.acts.len(),
+            actions = scenario.script.actions.len(),
             notes = scenario.notes.len()
         );
         (name, size)

@@ -11,7 +11,7 @@ use crate::state::store::Store;
 use playback::Lesson;
 use raft::NodeId;
 use scenario::{Choice, Note, Word};
-use sim::{Act, ClientAct, Command, RoleKind, ServerAct, Target};
+use sim::{Action, ClientAction, Command, RoleKind, ServerAction, Target};
 
 impl Store {
     /// The place in which the run is shown.
@@ -144,9 +144,12 @@ impl Store {
             Press::Button if self.embedded.is_some() => Some(Msg::PlayOrPause),
             Press::Button => {
                 let (key, value) = wanted_write(&self.play)?;
-                Some(self.act_and_play(
-                    ClientAct::ask(Target::Leader, Command::Put { key, value }).into(),
-                ))
+                Some(
+                    self.act_and_play(
+                        ClientAction::from_operation(Target::Leader, Command::Put { key, value })
+                            .into(),
+                    ),
+                )
             }
             Press::Server(id) => self.press_server(id),
             Press::Between(_) => None,
@@ -168,7 +171,7 @@ impl Store {
         let server = self.timeline().world().server(id)?;
         let is_down = server.standing() == RoleKind::Down;
         Some(self.act_and_play(
-            if is_down { ServerAct::Restart(id) } else { ServerAct::Crash(id) }.into(),
+            if is_down { ServerAction::Restart(id) } else { ServerAction::Crash(id) }.into(),
         ))
     }
 
@@ -183,9 +186,9 @@ impl Store {
     }
 
     /// Performs an action, and plays what follows: the stage has no timeline on which to do that.
-    fn act_and_play(&mut self, act: Act) -> Msg {
+    fn act_and_play(&mut self, action: Action) -> Msg {
         self.player.play();
-        Msg::Act(act)
+        Msg::Act(action)
     }
 
     /// Plays the current step again. A step that changes to the other run plays that from the first difference.

@@ -15,7 +15,7 @@ impl Store {
         }
         match self.past.changes.pop() {
             Some(change) => self.restore_change(change),
-            None => self.take_back(),
+            None => self.undo_actions(),
         }
     }
 
@@ -68,14 +68,14 @@ impl Store {
     }
 
     /// Undoes an action that a visit has kept without the state before it.
-    fn take_back(&mut self) {
-        match self.play.take_back() {
+    fn undo_actions(&mut self) {
+        match self.play.undo_actions() {
             Ok(false) => {}
             Ok(true) => {
                 self.player.pause();
                 self.past.revision += 1;
             }
-            Err(error) => self.notices.show(Notice::Run(Remark::NotActed(error))),
+            Err(error) => self.notices.show(Notice::Run(Remark::ActionFailed(error))),
         }
     }
 }

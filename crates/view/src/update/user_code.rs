@@ -8,7 +8,7 @@ use crate::text::words::Language;
 use crate::tools::list::ToolSet;
 use playback::Playback;
 use scenario::Scenario;
-use sim::{Act, Span};
+use sim::{Action, Span};
 
 impl Store {
     /// Shows a run of user code, standing at its moment.
@@ -65,15 +65,15 @@ impl Store {
     }
 
     /// The reason why an action would come to nothing, though the engine would take it.
-    pub(crate) fn objection(&self, act: &Act) -> Option<String> {
-        if self.code().is_some() && lacks(act) {
+    pub(crate) fn objection(&self, action: &Action) -> Option<String> {
+        if self.code().is_some() && lacks(action) {
             return Some(scenario::say!(self.language, "own-lacks").to_owned());
         }
         // A bare refusal would lose the remedy of an edit.
-        if matches!(act, Act::Edit(_)) {
-            let refusal = self.timeline().world().allows(act).err()?;
+        if matches!(action, Action::Edit(_)) {
+            let refusal = self.timeline().world().allows(action).err()?;
             return Some(scenario::why_not(&refusal, self.language));
         }
-        scenario::stays_silent(act, self.timeline().world(), self.language)
+        scenario::stays_silent(action, self.timeline().world(), self.language)
     }
 }

@@ -57,9 +57,9 @@ fn is_reworded(old: &str, new: &str) -> bool {
 fn keeps_most(old: &Script, new: &Script) -> bool {
     let mut parts = 2;
     let mut kept = usize::from(old.seed == new.seed) + usize::from(old.settings == new.settings);
-    for moment in old.acts.chunk_by(|one, other| one.at == other.at) {
+    for moment in old.actions.chunk_by(|one, other| one.at == other.at) {
         parts += 1;
-        if new.acts.iter().any(|timed| timed.act == moment[0].act) {
+        if new.actions.iter().any(|timed| timed.action == moment[0].action) {
             kept += 1;
         }
     }

@@ -18,7 +18,7 @@ impl Store {
     /// True if the run has actions or random faults to tell, and no notes that tell them.
     pub(crate) fn has_walkthrough(&self) -> bool {
         let has_notes = self.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
-        let has_actions = !self.timeline().branch().script().acts.is_empty()
+        let has_actions = !self.timeline().branch().script().actions.is_empty()
             || self.play.history().mark_of(MarkKind::Fault, 0).is_some();
         let is_simulated = self.play.log().is_none() && self.editor.is_none();
         has_actions
@@ -44,7 +44,7 @@ impl Store {
             .timeline()
             .branch()
             .script()
-            .acts
+            .actions
             .iter()
             .find(|action| action.at > sim::Time::ZERO);
         if record == 0 || first.is_some_and(|action| time < action.at) {
@@ -59,9 +59,9 @@ impl Store {
         self.story.received = Some(self.story_end());
 
         let (now, _) = self.play.destination();
-        let acts = &self.play.timeline().branch().script().acts;
+        let actions = &self.play.timeline().branch().script().actions;
         let is_course = self.play.lesson().is_some_and(|lesson| lesson.name.is_some());
-        let Some((first, last)) = acts.first().zip(acts.last()) else { return };
+        let Some((first, last)) = actions.first().zip(actions.last()) else { return };
         if is_course || self.player.is_playing() {
             return;
         }

@@ -3,7 +3,7 @@
 use crate::state::store::Store;
 use crate::state::writes::{NextWrite, Writes};
 use raft::NodeId;
-use sim::{ClientAct, Target};
+use sim::{ClientAction, Target};
 
 impl Store {
     /// The command that Write sends, if the page offers it.
@@ -19,7 +19,7 @@ impl Store {
     pub(super) fn write(&mut self, server: Option<NodeId>) {
         let target = server.map_or(Target::Leader, Target::Server);
         let value = self.writes.next_value.to_string();
-        self.act(ClientAct::Put(Writes::KEY.into(), value, target));
+        self.act(ClientAction::Put(Writes::KEY.into(), value, target));
         self.layout.opened_stack = None;
         if !self.play.is_manual() {
             self.player.play();

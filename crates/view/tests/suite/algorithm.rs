@@ -2,7 +2,7 @@
 
 use crate::support::{act, at_end, open, seek, server, sharing};
 use raft::{Index, Rule};
-use sim::{RoleKind, ServerAct, Time};
+use sim::{RoleKind, ServerAction, Time};
 use std::rc::Rc;
 use view::embed::Embed;
 use view::msg::Msg;
@@ -187,7 +187,7 @@ fn manual_mode_shows_a_step_with_its_disk_write_and_previews_a_message() {
     let preview = shown(store);
     assert!(preview.is_preview);
 
-    act(store, sim::MessageAct::Deliver(id));
+    act(store, sim::MessageAction::Deliver(id));
     assert_eq!(handlers(store), [Handler::RequestVote, Handler::DiskDone]);
     assert_eq!(shown(store).listings[0].lines, preview.listings[0].lines);
 }
@@ -199,7 +199,7 @@ fn a_selected_server_shows_its_own_handler_and_an_event_without_one_its_sentence
     assert!(shown(store).listings[0].title.starts_with("S3"));
 
     store.dispatch(Msg::Deselect);
-    act(store, ServerAct::Crash(server(3)));
+    act(store, ServerAction::Crash(server(3)));
     assert_eq!(handlers(store), []);
     assert_eq!(Page::of(&mut open("raft.paxos=on&at=1s;algorithm"), false).run.why.algorithm, None);
 }

@@ -86,7 +86,7 @@ fn violations(script: &Script, end: Time) -> Vec<(Time, Violation)> {
     let mut run = Run::new(script);
     let mut all = Vec::new();
     while let Some(record) = run.step(script, end).filter(|record| record.number < 5_000) {
-        all.extend(record.followed.violations.iter().map(|it| (record.time, *it)));
+        all.extend(record.consequences.violations.iter().map(|it| (record.time, *it)));
     }
     all
 }

@@ -5,7 +5,7 @@ use crate::support::{at_end, headline};
 use playback::Health;
 use playback::messages::StateReport;
 use raft::NodeId;
-use sim::{ServerAct, Time};
+use sim::{ServerAction, Time};
 use view::Page;
 use view::msg::Msg;
 use view::store::Store;
@@ -32,7 +32,7 @@ fn deferring(lines: &str) -> Store {
 }
 
 fn crash(number: u8) -> Msg {
-    Msg::Act(ServerAct::Crash(NodeId::new(number).expect("a server")).into())
+    Msg::Act(ServerAction::Crash(NodeId::new(number).expect("a server")).into())
 }
 
 #[test]

@@ -5,7 +5,7 @@ use crate::support::clusters::random_cluster;
 use crate::support::scenario_of;
 use raft::{Node, Rule, RuleSet};
 use scenario::{Comparison, Language, Scenario, corpus, explain_difference};
-use sim::{Act, Difference, DivergenceSearch, Run, Script, Server, Time, Timeline, World};
+use sim::{Action, Difference, DivergenceSearch, Run, Script, Server, Time, Timeline, World};
 
 /// The most records of a run that are compared. Some disabled rules cause a storm of messages.
 const MAX_RECORDS: u64 = 3_000;
@@ -28,7 +28,8 @@ fn are_alike(one: &World, other: &World) -> bool {
 
     // A change of settings notes the time in every server, so only the one that has just stepped is compared.
     let pairs = one.servers().iter().zip(other.servers());
-    let mut servers = pairs.filter(|(a, _)| one.record().followed.server == Some(a.node().id()));
+    let mut servers =
+        pairs.filter(|(a, _)| one.record().consequences.server == Some(a.node().id()));
     flights(one) == flights(other)
         && one.ended() == other.ended()
         && servers.all(|(a, b)| {
@@ -41,7 +42,7 @@ fn are_alike(one: &World, other: &World) -> bool {
 /// Plays the next record that does not change a setting.
 fn advance(run: &mut Run, script: &Script, end: Time) -> bool {
     while let Some(record) = run.step(script, end) {
-        if !matches!(record.act(), Some(Act::Setting(_))) {
+        if !matches!(record.action(), Some(Action::Setting(_))) {
             return true;
         }
     }

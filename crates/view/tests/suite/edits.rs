@@ -4,7 +4,7 @@ use crate::support::{open_any, seek};
 use playback::messages::Narrator;
 use raft::{Index, LogPosition, NodeId, Term};
 use scenario::Language;
-use sim::{Field, MessageAct, MessageKind, Time};
+use sim::{Field, MessageAction, MessageKind, Time};
 use sim_search::{Goal, Obstacle, Question, Unsupported, is_safely_committed, obstacle};
 use view::events::Teller;
 use view::tools::ViolationMsg;
@@ -66,7 +66,7 @@ fn a_forged_vote_is_previewed_shown_everywhere_and_can_be_replayed_without() {
     store.dispatch(Msg::Undo);
     assert_eq!((store.timeline().world().edits().len(), denials_on_timeline(&store)), (0, 1));
     store.dispatch(Msg::Redo);
-    store.dispatch(Msg::Act(MessageAct::Deliver(denial).into()));
+    store.dispatch(Msg::Act(MessageAction::Deliver(denial).into()));
     let broken = Page::of_one_run(&store).run.why.violation.unwrap();
     assert!(
         broken.can_play_again && broken.steps.iter().any(|it| it.headline.contains("false → true"))

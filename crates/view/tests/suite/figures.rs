@@ -285,7 +285,7 @@ fn a_readers_fault_plays_past_the_end_and_a_hosts_does_not() {
     let leader = store.timeline().world().leader().unwrap();
 
     let mut hosted = store.clone();
-    hosted.dispatch(Msg::Act(sim::ServerAct::Crash(leader).into()));
+    hosted.dispatch(Msg::Act(sim::ServerAction::Crash(leader).into()));
     assert_eq!((rest(&mut hosted), hosted.timeline().now()), (0, Time::ms(430)));
 
     let before = store.action_count();

@@ -75,7 +75,7 @@ fn a_rule_that_is_off_is_searched_for_and_the_run_opens_where_it_breaks() {
 /// thread says; what they cannot read is lost.
 #[test]
 #[ignore = "slow"]
-fn a_found_run_is_read_as_it_was_written_and_its_notes_name_each_act() {
+fn a_found_run_is_read_as_it_was_written_and_its_notes_name_each_action() {
     for rule in ["confirms-leadership", "lease-ends-with-transfer", "has-entries", "steps-back"] {
         let mut store = open_greeting();
         let rule = Rule::ALL.iter().copied().find(|it| it.id() == rule);
@@ -91,7 +91,7 @@ fn a_found_run_is_read_as_it_was_written_and_its_notes_name_each_act() {
             told.notes.iter().map(|it| it.text.read(Language::ENGLISH)).collect();
         assert!(notes[0].contains("is disabled: a server "), "{notes:?}");
         let effects = notes.iter().flat_map(|note| note.match_indices(" this, ")).count();
-        assert!(0 < effects && effects <= found.script.acts.len(), "{notes:#?}");
+        assert!(0 < effects && effects <= found.script.actions.len(), "{notes:#?}");
         assert_eq!(scenario::check(&told), [], "the notes change nothing of the run");
     }
 }
@@ -129,8 +129,8 @@ fn the_choices_of_a_search_begin_it_again_and_it_goes_on_from_the_shown_moment()
     assert_eq!((first.search, task.search), (1, 2));
     let found = search(&mut store, task);
     assert!(found.breaks.starts_with("“Leader Completeness”"), "{found:?}");
-    assert!(found.acts.iter().all(|(_, says)| !says.starts_with("crash")), "{found:?}");
-    assert!(found.acts.iter().any(|(_, says)| says.contains("up-to-date-log")), "{found:?}");
+    assert!(found.actions.iter().all(|(_, says)| !says.starts_with("crash")), "{found:?}");
+    assert!(found.actions.iter().any(|(_, says)| says.contains("up-to-date-log")), "{found:?}");
     let copied = store.dispatch(Msg::Find(FindMsg::CopyLink));
     let link = copied
         .into_iter()

@@ -42,14 +42,14 @@ fn facts(script: &Script, end: Time) -> Facts {
     while run.step(script, end).is_some() {
         let record = run.world().record();
         if let Some((receiver, message)) =
-            record.followed.server.zip(record.followed.message.as_ref())
+            record.consequences.server.zip(record.consequences.message.as_ref())
         {
             let term = message.term.0;
             if let Body::RequestVoteRequest { .. } | Body::PaxosVoteRequest { .. } = message.body {
                 let election = facts.elections.entry((message.from, term)).or_default();
                 election
                     .denials
-                    .extend(record.followed.rules.iter().map(|it| (receiver, it.rule())));
+                    .extend(record.consequences.rules.iter().map(|it| (receiver, it.rule())));
             } else if let Body::RequestVoteResponse { .. } | Body::PaxosVoteResponse { .. } =
                 message.body
             {

@@ -7,9 +7,9 @@ use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use raft::{NodeId, NodeSet, Rule};
 use sim::{
-    Act, Amount, DiskAct, DiskState, Edit, EditTarget, Field, LinkAct, LinkSelector, MemberAct,
-    Outcome, Recovery, RecoveryStyle, RequestStatus, RoleKind, Server, ServerAct, Settings, Span,
-    Target, Time, World, set,
+    Action, Amount, DiskAction, DiskState, Edit, EditTarget, Field, LinkAction, LinkSelector,
+    MemberAction, Outcome, Recovery, RecoveryStyle, RequestStatus, RoleKind, Server, ServerAction,
+    Settings, Span, Target, Time, World, set,
 };
 use std::collections::BTreeSet;
 use view::Page;
@@ -24,34 +24,36 @@ const ENGLISH: Language = Language::ENGLISH;
 const DISABLED: [Rule; 4] =
     [Rule::VotedForAnother, Rule::LogNotUpToDate, Rule::OldTermNotCounted, Rule::DiskReplaced];
 
-fn random_act(world: &World, rng: &mut TestRng) -> Option<Act> {
+fn random_action(world: &World, rng: &mut TestRng) -> Option<Action> {
     let servers: Vec<NodeId> = world.all().iter().collect();
     let one = servers[rng.random_range(0..servers.len())];
     let other = servers[rng.random_range(0..servers.len())];
     let side: NodeSet = servers.iter().copied().filter(|_| rng.random_bool(0.5)).collect();
     Some(match rng.random_range(0..40) {
-        0..4 => ServerAct::Crash(one).into(),
-        4..9 => ServerAct::Restart(one).into(),
-        9 => ServerAct::Pause(one).into(),
-        10 => ServerAct::Resume(one).into(),
-        11..14 => LinkAct::Partition(vec![side]).into(),
-        14 => LinkAct::Heal().into(),
-        15 | 16 => LinkAct::Cut(LinkSelector::one(one, other)).into(),
-        17 => LinkAct::Cut(LinkSelector::around(one)).into(),
-        18 => LinkAct::Mend(LinkSelector::around(one)).into(),
-        19 => DiskAct::Becomes(one, DiskState::Stalled).into(),
-        20 => DiskAct::Becomes(one, DiskState::Fine).into(),
-        21 => ServerAct::Wipe(one).into(),
-        22 => MemberAct::Remove(one).into(),
-        23 => MemberAct::Add(world.next_server()?).into(),
-        34 => MemberAct::AddLearner(world.next_server()?).into(),
-        35 => MemberAct::AddLearner(one).into(),
-        24 => Act::Recovery(Recovery { server: one, style: RecoveryStyle::Etcd }),
-        25 => Act::set_manual(!world.settings().manual)?,
+        0..4 => ServerAction::Crash(one).into(),
+        4..9 => ServerAction::Restart(one).into(),
+        9 => ServerAction::Pause(one).into(),
+        10 => ServerAction::Resume(one).into(),
+        11..14 => LinkAction::Partition(vec![side]).into(),
+        14 => LinkAction::Heal().into(),
+        15 | 16 => LinkAction::Cut(LinkSelector::one(one, other)).into(),
+        17 => LinkAction::Cut(LinkSelector::around(one)).into(),
+        18 => LinkAction::Mend(LinkSelector::around(one)).into(),
+        19 => DiskAction::SetState(one, DiskState::Stalled).into(),
+        20 => DiskAction::SetState(one, DiskState::Fine).into(),
+        21 => ServerAction::Wipe(one).into(),
+        22 => MemberAction::Remove(one).into(),
+        23 => MemberAction::Add(world.next_server()?).into(),
+        34 => MemberAction::AddLearner(world.next_server()?).into(),
+        35 => MemberAction::AddLearner(one).into(),
+        24 => Action::Recovery(Recovery { server: one, style: RecoveryStyle::Etcd }),
+        25 => Action::set_manual(!world.settings().manual)?,
         26 => set("pre-vote", Amount::Switch(true))?,
-        27 => LinkAct::Cut(LinkSelector { from: None, ..LinkSelector::one(one, world.leader()?) })
-            .into(),
-        28..34 => Act::Edit(random_edit(world, one, side, rng)?),
+        27 => {
+            LinkAction::Cut(LinkSelector { from: None, ..LinkSelector::one(one, world.leader()?) })
+                .into()
+        }
+        28..34 => Action::Edit(random_edit(world, one, side, rng)?),
         _ => put(Target::Leader, "x"),
     })
 }
@@ -72,7 +74,7 @@ fn random_edit(world: &World, server: NodeId, side: NodeSet, rng: &mut TestRng) 
 /// The same world in automatic mode.
 fn automatic(world: &World) -> World {
     let mut world = world.clone();
-    world.step(Act::set_manual(false).expect("a setting"));
+    world.step(Action::set_manual(false).expect("a setting"));
     world
 }
 
@@ -271,12 +273,13 @@ fn every_sentence_is_true_of_its_state() {
         let mut world = World::new(settings, seed);
         play(&mut world, 500);
         for _ in 0..12 {
-            let Some(act) = random_act(&world, &mut rng).filter(|it| world.allows(it).is_ok())
+            let Some(action) =
+                random_action(&world, &mut rng).filter(|it| world.allows(it).is_ok())
             else {
                 continue;
             };
-            println!("seed {seed}, at {}: {act:?}", world.now());
-            world.step(act);
+            println!("seed {seed}, at {}: {action:?}", world.now());
+            world.step(action);
             let pause =
                 if world.settings().manual { 0 } else { [0, 5, 60, 600][rng.random_range(0..4)] };
             play(&mut world, pause);
@@ -284,8 +287,8 @@ fn every_sentence_is_true_of_its_state() {
             for condition in &health.conditions {
                 kinds.insert(judge(&condition.sentence(ENGLISH), &world));
             }
-            for act in health.repairs.iter().flat_map(|it| it.acts()) {
-                assert_eq!(world.allows(&act), Ok(()));
+            for action in health.repairs.iter().flat_map(|it| it.actions()) {
+                assert_eq!(world.allows(&action), Ok(()));
             }
         }
     }
@@ -411,7 +414,7 @@ fn a_timer_that_changed_nothing_is_no_event() {
 fn manual_mode_keeps_the_past_on_the_timeline_until_the_first_step() {
     let mut store = open_at(&format!("{FIVE}end 2s"), 500);
     let start = |store: &mut Store| Page::of(store, false).run.timeline.from;
-    store.dispatch(Msg::Act(Act::set_manual(true).expect("a setting")));
+    store.dispatch(Msg::Act(Action::set_manual(true).expect("a setting")));
     assert_eq!(start(&mut store), Time::ZERO);
     store.dispatch(Msg::Act(put(Target::Leader, "y")));
     assert!(Time::ms(500) <= start(&mut store));
@@ -500,7 +503,7 @@ fn while_a_run_plays_a_sentence_is_true_or_is_replaced_in_the_next_frame() {
 fn an_action_or_an_election_replaces_the_sentence_at_once() {
     let mut store = open_at(&format!("{FIVE}end 2s"), 400);
     store.dispatch(Msg::PlayOrPause);
-    store.dispatch(Msg::Act(ServerAct::Crash(NodeId::new(1).expect("a server")).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(NodeId::new(1).expect("a server")).into()));
     assert!(headline(&mut store).sentence.starts_with("No server leads."));
     store.dispatch(Msg::Speed(30));
     store.dispatch(Msg::Tick(900.0));

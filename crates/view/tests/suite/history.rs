@@ -4,7 +4,7 @@ use crate::support::{open, server};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 use scenario::{Pin, Variable};
-use sim::{LinkAct, Script, ServerAct, Time};
+use sim::{LinkAction, Script, ServerAction, Time};
 use view::choice::{Opening, Tool};
 use view::msg::Msg;
 use view::store::Store;
@@ -63,11 +63,11 @@ impl Tab {
 fn gestures() -> Vec<Vec<Msg>> {
     let write = |text: &str| Msg::Scenario(ScenarioMsg::Write(text.into()));
     let single = [
-        Msg::Act(ServerAct::Crash(server(1)).into()),
-        Msg::Act(ServerAct::Crash(server(2)).into()),
-        Msg::Act(ServerAct::Restart(server(1)).into()),
-        Msg::Act(LinkAct::Heal().into()),
-        Msg::Act(sim::Act::set_manual(true).expect("a setting")),
+        Msg::Act(ServerAction::Crash(server(1)).into()),
+        Msg::Act(ServerAction::Crash(server(2)).into()),
+        Msg::Act(ServerAction::Restart(server(1)).into()),
+        Msg::Act(LinkAction::Heal().into()),
+        Msg::Act(sim::Action::set_manual(true).expect("a setting")),
         Msg::Seek(Time(300_000)),
         Msg::Seek(Time(1_200_000)),
         Msg::StepForward,
@@ -178,7 +178,7 @@ fn the_text_does_not_drop_an_action_that_came_after_it() {
     let mut tab = Tab { store: open("servers=5&at=1s"), earlier: Vec::new() };
     let text = "raft-scenario 1\nservers 5\nat 2s crsh S2\n";
     tab.send(Msg::Scenario(ScenarioMsg::Write(text.into())));
-    tab.send(Msg::Act(sim::ServerAct::Crash(raft::NodeId::new(1).unwrap()).into()));
+    tab.send(Msg::Act(sim::ServerAction::Crash(raft::NodeId::new(1).unwrap()).into()));
     let crashed = tab.run();
     let mut reloaded = Tab { store: open("lab"), earlier: Vec::new() };
     reloaded.send(Msg::Reload(Box::new(tab.store.visit())));

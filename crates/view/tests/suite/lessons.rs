@@ -3,7 +3,7 @@
 
 use crate::support::open_any;
 use raft::NodeId;
-use sim::ServerAct;
+use sim::ServerAction;
 use std::rc::Rc;
 use view::choice::Opening;
 use view::msg::Msg;
@@ -112,7 +112,7 @@ fn a_question_is_answered_by_key_by_server_and_not_at_all() {
 }
 
 #[test]
-fn a_goal_is_reached_by_the_readers_acts_and_can_be_begun_again() {
+fn a_goal_is_reached_by_the_readers_actions_and_can_be_begun_again() {
     let mut store = open_any("lesson/majorities");
     let last = lesson(&store).of;
     for _ in 1..last {
@@ -121,7 +121,7 @@ fn a_goal_is_reached_by_the_readers_acts_and_can_be_begun_again() {
     let goal = lesson(&store).goal.expect("a goal");
     assert!(goal.reached.is_none() && goal.aims.iter().all(|aim| !aim.is_reached));
     let crash = |store: &mut Store, number: u8| {
-        store.dispatch(Msg::Act(ServerAct::Crash(NodeId::new(number).unwrap()).into()));
+        store.dispatch(Msg::Act(ServerAction::Crash(NodeId::new(number).unwrap()).into()));
     };
     crash(&mut store, 3);
     crash(&mut store, 4);

@@ -2,7 +2,7 @@
 
 use crate::support::{act, open, press, server};
 use proptest::prelude::*;
-use sim::{MessageAct, ServerAct, Several, Span, Time};
+use sim::{MessageAction, ServerAction, Several, Span, Time};
 use view::Page;
 use view::msg::Msg;
 use view::panel::{Motion, Pending};
@@ -19,7 +19,7 @@ const ELECTION: &str = "raft-scenario 1\nservers 3\nseed 0\nmanual on\n\nstep ti
 #[test]
 fn nothing_happens_without_a_choice() {
     let mut store = open("servers=3&manual=on");
-    act(&mut store, ServerAct::ElectionTimeout(server(1)));
+    act(&mut store, ServerAction::ElectionTimeout(server(1)));
     let record = store.timeline().record();
     store.dispatch(Msg::PlayOrPause);
     (0..100).for_each(|_| drop(store.dispatch(Msg::Tick(100.0))));
@@ -90,8 +90,8 @@ fn a_preview_shows_the_effect_and_changes_nothing() {
 #[test]
 fn deliver_all_delivers_only_the_listed_messages() {
     let mut store = open("servers=3&manual=on");
-    act(&mut store, ServerAct::ElectionTimeout(server(1)));
-    act(&mut store, MessageAct::DeliverAll(Several::All));
+    act(&mut store, ServerAction::ElectionTimeout(server(1)));
+    act(&mut store, MessageAction::DeliverAll(Several::All));
     assert!(pending(&mut store).messages.iter().map(|it| it.id.to).eq([server(1); 2]));
 }
 
@@ -102,8 +102,8 @@ fn timers_keep_their_remaining_time() {
     let timers = Motion::of(&store).timers;
     press(&mut store, "k");
     for _ in 0..400 {
-        act(&mut store, ServerAct::HeartbeatTimeout(server(1)));
-        act(&mut store, MessageAct::DropAll(Several::All));
+        act(&mut store, ServerAction::HeartbeatTimeout(server(1)));
+        act(&mut store, MessageAction::DropAll(Several::All));
     }
     assert_eq!(Motion::of(&store).timers, timers);
     press(&mut store, "k");
@@ -128,16 +128,16 @@ proptest! {
             let (world, id) = (store.timeline().world(), server(1 + place as u8 % 3));
             let message = world.messages().nth(place % world.messages().count().max(1)).map(|it| it.id);
             let msg = match (kind, message) {
-                (0..=3, Some(id)) => Msg::Act(MessageAct::Deliver(id).into()),
-                (4, Some(id)) => Msg::Act(MessageAct::Drop(id).into()),
-                (5, Some(id)) => Msg::Act(MessageAct::Duplicate(id).into()),
-                (6, _) => Msg::Act(MessageAct::DeliverAll(Several::All).into()),
-                (7, _) => Msg::Act([ServerAct::Crash, ServerAct::Restart, ServerAct::Pause][place / 3](id).into()),
-                (8, _) => Msg::Act(ServerAct::Resume(id).into()),
-                (9, _) => Msg::Act(sim::Act::set_manual(!world.settings().manual).unwrap()),
+                (0..=3, Some(id)) => Msg::Act(MessageAction::Deliver(id).into()),
+                (4, Some(id)) => Msg::Act(MessageAction::Drop(id).into()),
+                (5, Some(id)) => Msg::Act(MessageAction::Duplicate(id).into()),
+                (6, _) => Msg::Act(MessageAction::DeliverAll(Several::All).into()),
+                (7, _) => Msg::Act([ServerAction::Crash, ServerAction::Restart, ServerAction::Pause][place / 3](id).into()),
+                (8, _) => Msg::Act(ServerAction::Resume(id).into()),
+                (9, _) => Msg::Act(sim::Action::set_manual(!world.settings().manual).unwrap()),
                 (10, _) => [Msg::StepBack, Msg::StepForward, Msg::Undo][place % 3].clone(),
-                (11, _) => Msg::Act(scenario::act("put x 1", world.all()).unwrap()),
-                _ => Msg::Act(ServerAct::ElectionTimeout(id).into()),
+                (11, _) => Msg::Act(scenario::parse_action("put x 1", world.all()).unwrap()),
+                _ => Msg::Act(ServerAction::ElectionTimeout(id).into()),
             };
             store.dispatch(msg);
             let _ = Page::of(&mut store, false);
@@ -149,7 +149,7 @@ proptest! {
         prop_assert_eq!(reloaded.timeline().world().digest(), digest);
         let written = store.scenario();
         prop_assert_eq!(scenario::parse(&scenario::print(&written)).unwrap().script, written.script);
-        act(&mut store, sim::Act::set_manual(false).unwrap());
+        act(&mut store, sim::Action::set_manual(false).unwrap());
         store.dispatch(Msg::Seek(store.timeline().now() + Span::ms(8_000)));
         prop_assert_eq!(store.timeline().world().broken(), []);
     }
@@ -164,7 +164,7 @@ fn each_branch_keeps_its_own_notes() {
     };
     let mut store = open(ELECTION);
     store.dispatch(Msg::StepBack);
-    act(&mut store, MessageAct::DropAll(Several::All));
+    act(&mut store, MessageAction::DropAll(Several::All));
     assert!(notes(&store).is_empty(), "S2 has not voted here");
     for msg in [Msg::BeginNote, Msg::TypeNote(Some("Lost.".into())), Msg::SaveNote] {
         store.dispatch(msg);
@@ -193,7 +193,7 @@ fn an_entry_on_a_majority_of_the_voters_stays_committed_when_they_crash() {
 #[test]
 fn a_filter_for_a_server_that_has_not_joined_hides_no_message() {
     let mut store = open("servers=3&manual=on");
-    act(&mut store, ServerAct::ElectionTimeout(server(1)));
+    act(&mut store, ServerAction::ElectionTimeout(server(1)));
     for (number, count) in [(2, 1), (4, 2)] {
         store.dispatch(Msg::FilterPending(Some(server(number))));
         assert_eq!(pending(&mut store).messages.len(), count);

@@ -18,17 +18,17 @@ fn random_run(seed: u64) -> String {
     let mut lines =
         format!("{}; rtt all 10ms; seed {seed}; at 0us timeout S1; ", sites[seed as usize % 2]);
 
-    let acts = "add N, add N, add N learner, add A learner, add A, crash A, crash A, crash all, restart A, \
+    let actions = "add N, add N, add N learner, add A learner, add A, crash A, crash A, crash all, restart A, \
         restart all, isolate a, isolate b, partition A, heal, put x 1, remove A, remove A, members A S1 S3";
-    let acts: Vec<&str> = acts.split(", ").collect();
+    let actions: Vec<&str> = actions.split(", ").collect();
     let has_removals = !seed.is_multiple_of(3);
     let mut ms = 300;
     let mut next = 6;
     for _ in 0..rng.random_range(2..8) {
-        let act = acts[rng.random_range(0..acts.len() - if has_removals { 0 } else { 3 })];
+        let action = actions[rng.random_range(0..actions.len() - if has_removals { 0 } else { 3 })];
         let one = [2, 4, 5][rng.random_range(0..3)];
-        let line = act.replace('A', &format!("S{one}")).replace('N', &format!("S{next}"));
-        next += usize::from(act.contains('N'));
+        let line = action.replace('A', &format!("S{one}")).replace('N', &format!("S{next}"));
+        next += usize::from(action.contains('N'));
         lines += &format!("at {ms}ms {line}; ");
         ms += [1, 15, 100, 600][rng.random_range(0..4)];
     }

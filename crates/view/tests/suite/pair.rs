@@ -4,7 +4,7 @@
 use crate::support::open_any;
 use raft::{NodeId, Rule};
 use scenario::Change;
-use sim::{Amount, ServerAct, Setting, Time};
+use sim::{Amount, ServerAction, Setting, Time};
 use view::Page;
 use view::choice::Tool;
 use view::msg::Msg;
@@ -101,7 +101,7 @@ fn the_same_run_with_one_difference_says_who_decided_differently_and_what_it_cos
 #[test]
 fn either_run_is_shown_and_what_is_done_happens_in_both() {
     let mut store = compared(700);
-    let crash = ServerAct::Crash(NodeId::new(2).unwrap());
+    let crash = ServerAction::Crash(NodeId::new(2).unwrap());
     tell(&mut store, [Msg::Act(crash.into()), Msg::Seek(Time::ms(1_200))]);
     let down = |store: &Store| {
         let servers = Page::of_one_run(store).run.cluster.servers.clone();
@@ -123,7 +123,7 @@ fn either_run_is_shown_and_what_is_done_happens_in_both() {
 #[test]
 fn a_link_and_a_reload_bring_both_runs_back_to_the_digest() {
     let mut store = compared(1_000);
-    tell(&mut store, [Msg::Act(ServerAct::Crash(NodeId::new(1).unwrap()).into())]);
+    tell(&mut store, [Msg::Act(ServerAction::Crash(NodeId::new(1).unwrap()).into())]);
     tell(&mut store, [Msg::Seek(Time::ms(1_400))]);
     let digests = |store: &mut Store| {
         let here = store.timeline().world().digest();
@@ -152,10 +152,10 @@ fn a_link_and_a_reload_bring_both_runs_back_to_the_digest() {
 }
 
 #[test]
-fn an_act_before_the_runs_differ_moves_that_moment() {
+fn an_action_before_the_runs_differ_moves_that_moment() {
     let mut store = compared(900);
     tell(&mut store, [Msg::Seek(Time::ms(200)), TURN]);
-    tell(&mut store, [Msg::Act(ServerAct::Crash(NodeId::new(1).unwrap()).into())]);
+    tell(&mut store, [Msg::Act(ServerAction::Crash(NodeId::new(1).unwrap()).into())]);
     tell(&mut store, [Msg::Seek(Time::ms(900))]);
     let shown = pair(&store);
     assert!(shown.names.is_changed);
@@ -205,7 +205,7 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
     tell(&mut store, [Msg::Compare(CompareMsg::Start), Msg::Seek(Time::ms(1_500)), TURN]);
     assert_eq!(Page::of_one_run(&store).run.cluster.servers.len(), 3);
     // Nobody can be cut off who is not there.
-    let left_out = pair(&store).left_out;
+    let left_out = pair(&store).skipped_actions;
     assert!(left_out[0].starts_with("Servers 3 skipped partition"), "{left_out:?}");
 }
 
@@ -228,14 +228,14 @@ fn a_value_that_cannot_be_is_said_and_the_same_value_is_no_difference() {
 #[test]
 fn a_setting_that_is_changed_in_the_past_keeps_what_people_did_later() {
     let mut store = open_paused(RUN);
-    let acts = store.timeline().branch().script().acts.len();
+    let actions = store.timeline().branch().script().actions.len();
     tell(&mut store, [Msg::Seek(Time::ms(1_200)), Msg::Seek(Time::ms(300))]);
     let pre_vote = setting("raft pre-vote");
     tell(&mut store, [Msg::Settings(SettingsMsg::Set(pre_vote, Amount::Switch(true)))]);
     assert_eq!(store.timeline().branches().len(), 2);
-    assert_eq!(store.timeline().branch().script().acts.len(), acts + 1);
+    assert_eq!(store.timeline().branch().script().actions.len(), actions + 1);
     tell(&mut store, [Msg::Undo]);
-    assert_eq!(store.timeline().branch().script().acts.len(), acts);
+    assert_eq!(store.timeline().branch().script().actions.len(), actions);
 }
 
 #[test]

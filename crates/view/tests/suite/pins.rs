@@ -2,7 +2,7 @@
 
 use crate::support::{act, open, server, sharing};
 use scenario::{Pin, Variable};
-use sim::{ServerAct, Time};
+use sim::{ServerAction, Time};
 use view::Page;
 use view::choice::{Opening, Tool};
 use view::msg::Msg;
@@ -53,15 +53,15 @@ fn a_link_opens_on_the_authors_screen_unless_the_author_chooses_the_other() {
 }
 
 #[test]
-fn a_note_keeps_the_pins_and_later_acts_and_can_be_edited_and_removed() {
+fn a_note_keeps_the_pins_and_later_actions_and_can_be_edited_and_removed() {
     let mut store = open("servers=3&seed=7&at=500ms");
     store.dispatch(Msg::TogglePin(VOTE));
     note(&mut store, "All voted\nfor S1; see #2.");
-    act(&mut store, ServerAct::Crash(server(1)));
+    act(&mut store, ServerAction::Crash(server(1)));
     store.dispatch(Msg::Seek(Time::ms(1_200)));
     store.dispatch(Msg::TogglePin(VOTE));
     note(&mut store, "Later.");
-    act(&mut store, ServerAct::Restart(server(1)));
+    act(&mut store, ServerAction::Restart(server(1)));
     for mut other in [shared(&mut store, &[]), reloaded(&store)] {
         assert_eq!(other.scenario(), store.scenario());
         other.dispatch(Msg::Seek(Time::ms(600)));
@@ -84,7 +84,7 @@ fn a_note_keeps_the_pins_and_later_acts_and_can_be_edited_and_removed() {
 fn a_note_on_a_branch_is_about_that_branch() {
     let mut store = open("servers=3&seed=7&at=900ms");
     store.dispatch(Msg::Seek(Time::ms(500)));
-    act(&mut store, ServerAct::Crash(server(1)));
+    act(&mut store, ServerAction::Crash(server(1)));
     note(&mut store, "S1 is down.");
     for store in [shared(&mut store, &[]), reloaded(&store), store] {
         assert!(store.playback().is_at_note());

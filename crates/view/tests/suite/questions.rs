@@ -292,7 +292,7 @@ fn an_answer_does_not_outlive_a_change_of_the_run() {
     let mut store = open("raft-scenario 1\nservers 3\nmanual on\n");
     search(&mut store, SearchMsg::Start(ANY), 1_500.0);
     assert!(safety(&mut store).verdict.is_some());
-    store.dispatch(Msg::Act(sim::ServerAct::Crash(server(1)).into()));
+    store.dispatch(Msg::Act(sim::ServerAction::Crash(server(1)).into()));
     assert_eq!(safety(&mut store).verdict, None);
 
     // Both runs are at their first record.
@@ -377,7 +377,7 @@ fn a_run_from_unfinished_writes_is_not_called_the_shortest() {
 #[test]
 fn undo_returns_from_a_counterexample_to_its_question() {
     let mut store = open("raft-scenario 1\nservers 3\nrules off has-entries\n");
-    let crash = |number| Msg::Act(sim::ServerAct::Crash(server(number)).into());
+    let crash = |number| Msg::Act(sim::ServerAction::Crash(server(number)).into());
     store.dispatch(Msg::Seek(Time::ms(400)));
     store.dispatch(crash(2));
     let moment = |it: &Store| (it.timeline().record(), it.timeline().now(), it.scenario());
@@ -398,7 +398,7 @@ fn undo_returns_from_a_counterexample_to_its_question() {
         assert_eq!(safety(&mut store).goal, ANY);
         assert!(effects.iter().any(|it| matches!(it, Effect::Search(Some(_)))));
         store.dispatch(Msg::Undo);
-        assert!(store.timeline().branch().script().acts.is_empty());
+        assert!(store.timeline().branch().script().actions.is_empty());
         let branches = Page::of_one_run(&store).run.timeline.branches.clone();
         assert_eq!(branches.iter().filter(|it| it.label == "Original run").count(), 1);
     }

@@ -34,7 +34,7 @@ impl Tab {
     }
 
     fn crash(&mut self) {
-        self.send(Msg::Act(sim::ServerAct::Crash(server(3)).into()));
+        self.send(Msg::Act(sim::ServerAction::Crash(server(3)).into()));
     }
 
     fn run(&mut self, lines: &str) {

@@ -89,7 +89,7 @@ fn a_single_server_takes_two_arrows_in_one_record() {
 fn a_branch_has_only_the_transitions_before_its_fork() {
     let mut store = at_end(QUORUM);
     seek(&mut store, 150);
-    act(&mut store, sim::ServerAct::Crash(server(1)));
+    act(&mut store, sim::ServerAction::Crash(server(1)));
     seek(&mut store, 1_200);
     assert!(arrow(&store, "→ Down").description.starts_with("crashes as leader ×1 ("));
     assert!(arrow(&store, "Candidate → Leader").description.contains("×2"));

@@ -2,7 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use crate::support::{act, open, put, seek, server, sharing};
-use sim::{BranchId, ServerAct, Target, Time, TimedAction};
+use sim::{BranchId, ServerAction, Target, Time, TimedAction};
 use view::choice::Opening;
 use view::embed::Embed;
 use view::msg::Msg;
@@ -64,7 +64,7 @@ fn actions_before(store: &Store, time: Time) -> Vec<TimedAction> {
         .timeline()
         .branch()
         .script()
-        .acts
+        .actions
         .iter()
         .filter(|timed| timed.at < time)
         .cloned()
@@ -88,9 +88,9 @@ fn what_is_shared_is_on_screen_after_any_actions_rewinds_branches_and_notes() {
         for step in 0..14 {
             let id = server(1 + random(3) as u8);
             match random(11) {
-                0 => act(&mut store, ServerAct::Crash(id)),
-                1 => act(&mut store, ServerAct::Restart(id)),
-                2 => act(&mut store, ServerAct::timeout(id, raft::Timer::Election)),
+                0 => act(&mut store, ServerAction::Crash(id)),
+                1 => act(&mut store, ServerAction::Restart(id)),
+                2 => act(&mut store, ServerAction::timeout(id, raft::Timer::Election)),
                 3 => act(&mut store, put(Target::Leader, "x")),
                 4 | 5 => seek(&mut store, 50 * random(30)),
                 6 => _ = store.dispatch(Msg::StepBack),
@@ -154,7 +154,7 @@ fn what_is_shared_is_on_screen_after_any_actions_rewinds_branches_and_notes() {
 fn a_branch_inherits_only_the_notes_from_before_it_began() {
     let mut store = open("raft-scenario 1\nat 300ms\nnote Early.\nat 1s crash S1\nnote Late.\n");
     seek(&mut store, 500);
-    act(&mut store, ServerAct::Crash(server(3)));
+    act(&mut store, ServerAction::Crash(server(3)));
     assert_eq!(notes(&received(&store)[0]), ["Early."]);
 
     store.dispatch(Msg::Open(Opening::Share));
@@ -169,7 +169,7 @@ fn a_branch_inherits_only_the_notes_from_before_it_began() {
 fn a_lesson_of_the_course_is_shared_with_the_readers_actions() {
     for name in ["cut-off-leader", "cut-off-leader;step.3"] {
         let mut store = open(&format!("lesson/{name}"));
-        act(&mut store, ServerAct::Crash(server(2)));
+        act(&mut store, ServerAction::Crash(server(2)));
         assert!(received(&store).iter().all(|other| digest(other) == digest(&store)), "{name}");
     }
 }
@@ -196,7 +196,7 @@ fn a_typed_text_that_the_run_has_followed_gets_the_next_action() {
     store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.to_owned())));
     store.dispatch(Msg::Scenario(ScenarioMsg::SeekToLine(4)));
     seek(&mut store, 700);
-    act(&mut store, ServerAct::Crash(server(2)));
+    act(&mut store, ServerAction::Crash(server(2)));
 
     let effects = store.dispatch(Msg::Scenario(ScenarioMsg::Save));
     let saved = format!("{effects:?}");

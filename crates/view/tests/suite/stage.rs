@@ -146,7 +146,7 @@ fn an_embedded_stage_says_what_holds_now_and_takes_no_fault_if_it_is_readonly() 
 }
 
 #[test]
-fn the_acts_of_a_step_are_named_one_at_a_time() {
+fn the_actions_of_a_step_are_named_one_at_a_time() {
     let (mut store, mut said) = (after("why-consensus", 2), Vec::new());
     store.dispatch(Msg::NextNote);
     while store.is_moving() {

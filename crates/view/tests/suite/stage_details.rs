@@ -135,7 +135,7 @@ fn a_link_and_a_visit_keep_the_shown_run_and_an_older_link_keeps_the_first() {
 fn the_second_run_returns_after_the_reader_has_left_the_lesson() {
     let mut store = at("two-data-centres", 4);
     let expected = at("two-data-centres", 6).timeline().world().digest();
-    store.dispatch(Msg::Act(sim::ServerAct::Crash(raft::NodeId::new(4).unwrap()).into()));
+    store.dispatch(Msg::Act(sim::ServerAction::Crash(raft::NodeId::new(4).unwrap()).into()));
     assert!(store.playback().lesson_is_left());
     for _ in 0..2 {
         store.dispatch(Msg::NextNote);
@@ -200,8 +200,8 @@ fn a_history_plays_in_the_lesson_view_and_names_the_voters_and_undo_returns() {
 
 #[test]
 fn links_are_drawn_only_for_faults_that_a_partition_line_cannot_show() {
-    let links = |acts: &str| {
-        let run = format!("raft-scenario 1\nservers 4\n{acts}\nat 50ms\nnote Look.");
+    let links = |actions: &str| {
+        let run = format!("raft-scenario 1\nservers 4\n{actions}\nat 50ms\nnote Look.");
         let links = stage_details(&mut open_any(&run)).links;
         let faults = links.lines.into_iter().map(|it| it.fault.unwrap_or("works".to_owned()));
         (faults.collect::<Vec<_>>().join(", "), links.legend.map(|[title, _]| title))
@@ -467,10 +467,10 @@ fn a_file_from_the_list_of_lessons_opens_as_a_lesson_unless_it_has_a_mistake() {
 fn undo_in_an_embed_keeps_the_automatic_speed() {
     let mut store = embedded("?embed&speed=auto&start=1s", "servers=3");
     let is_auto = |store: &Store| format!("{:?}", Page::of_one_run(store)).contains('≥');
-    store.dispatch(Msg::Act(sim::ServerAct::Crash(raft::NodeId::new(1).unwrap()).into()));
+    store.dispatch(Msg::Act(sim::ServerAction::Crash(raft::NodeId::new(1).unwrap()).into()));
     assert!(is_auto(&store));
 
     store.dispatch(Msg::Undo);
-    assert!(store.timeline().branch().script().acts.is_empty());
+    assert!(store.timeline().branch().script().actions.is_empty());
     assert!(is_auto(&store));
 }

@@ -194,8 +194,8 @@ fn check(start: &Start, view: &View) {
         assert!(up < 3 && view.stage.leader().is_some(), "{text}");
     }
     if text.starts_with("x is") && text.ends_with("now.") {
-        let acts = &start.playback().timeline().branch().script().acts;
-        let asked = acts.iter().rfind(|it| it.act.asks().is_some()).unwrap().at;
+        let actions = &start.playback().timeline().branch().script().actions;
+        let asked = actions.iter().rfind(|it| it.action.client_request().is_some()).unwrap().at;
         let last = world
             .ended_from(0)
             .chain(world.pending())

@@ -2,7 +2,7 @@
 
 use crate::support::{act, open, server};
 use playback::messages::Narrator;
-use sim::{Act, ServerAct, Time, Timeline};
+use sim::{Action, ServerAction, Time, Timeline};
 use view::tools::ImportMsg;
 
 use view::Page;
@@ -85,7 +85,7 @@ fn a_recovery_names_the_writes_that_its_cost_has_predicted() {
         let mut store = played(&lines, 500);
         let recovery = Recovery { server: survivor, style };
         let cost = recovery.cost(store.timeline().world()).expect("a cost");
-        store.dispatch(Msg::Act(Act::Recovery(recovery)));
+        store.dispatch(Msg::Act(Action::Recovery(recovery)));
 
         let told = sentences(&store);
         let kinds = [(cost.lost, " was acknowledged at 0."), (cost.forced, "The recovery of")];
@@ -150,7 +150,7 @@ fn every_row_and_reason_of_every_lesson_is_worded_in_every_language() {
 #[test]
 fn manual_mode_shows_the_records_until_the_story_is_chosen() {
     let mut store = open("servers=3&manual=on");
-    act(&mut store, ServerAct::ElectionTimeout(server(2)));
+    act(&mut store, ServerAction::ElectionTimeout(server(2)));
     assert_eq!(StoryView::of(&store), None);
     store.dispatch(Msg::Story(StoryMsg::ShowRecords(false)));
     assert_eq!(sentences(&store), ["S2 started an election for term 1."]);
@@ -247,7 +247,7 @@ fn only_a_run_that_the_user_has_changed_is_kept_for_the_next_visit() {
     for other in others {
         assert!(!store.has_work());
         store.dispatch(Msg::Screen(Screen::Lab));
-        act(&mut store, ServerAct::Crash(server(2)));
+        act(&mut store, ServerAction::Crash(server(2)));
         assert!(store.has_work());
         store.dispatch(other);
     }

@@ -3,7 +3,7 @@
 pub(crate) mod clusters;
 
 use raft::NodeId;
-use sim::{Act, ClientAct, Command, Span, Target, Time, World};
+use sim::{Action, ClientAction, Command, Span, Target, Time, World};
 use std::rc::Rc;
 use view::choice::{Opening, Theme};
 use view::msg::Msg;
@@ -33,8 +33,8 @@ pub(crate) fn seek(store: &mut Store, ms: u64) {
     }
 }
 
-pub(crate) fn act(store: &mut Store, act: impl Into<Act>) {
-    store.dispatch(Msg::Act(act.into()));
+pub(crate) fn act(store: &mut Store, action: impl Into<Action>) {
+    store.dispatch(Msg::Act(action.into()));
 }
 
 pub(crate) fn server(number: u8) -> NodeId {
@@ -60,8 +60,8 @@ pub(crate) fn play(world: &mut World, ms: u64) {
     world.wait_until(until);
 }
 
-pub(crate) fn put(to: Target, key: &str) -> Act {
-    ClientAct::ask(to, Command::Put { key: key.into(), value: "1".into() }).into()
+pub(crate) fn put(to: Target, key: &str) -> Action {
+    ClientAction::from_operation(to, Command::Put { key: key.into(), value: "1".into() }).into()
 }
 
 pub(crate) fn headline(store: &mut Store) -> Headline {

@@ -69,7 +69,7 @@ fn each_point_opens_a_run_that_ends_its_plotted_time() {
                 Page::of(&mut store, false).run.timeline.measured.clone().expect("a bracket");
             let (value, _) = before.report.plot.curves[point.curve].values.points[point.rank];
             assert_eq!((period.length().0, period.to), (value, store.timeline().now().0));
-            assert!(!store.timeline().world().record().followed.settled.is_empty());
+            assert!(!store.timeline().world().record().consequences.settled.is_empty());
             assert_eq!(
                 bracket(&mut open_and_tick(&store.shared_link().unwrap())),
                 bracket(&mut store)
@@ -82,7 +82,7 @@ fn each_point_opens_a_run_that_ends_its_plotted_time() {
 fn the_users_run_returns_whole_by_button_undo_and_back_also_after_a_reload() {
     let mut store = open_and_tick(RUN);
     send(&mut store, Msg::Seek(sim::Time::ms(500)));
-    assert!(send(&mut store, Msg::Act(sim::ServerAct::Pause(sim::LEADER).into())) > 0);
+    assert!(send(&mut store, Msg::Act(sim::ServerAction::Pause(sim::LEADER).into())) > 0);
     for msg in [Msg::BeginNote, Msg::TypeNote(Some("Mine".into())), Msg::SaveNote] {
         send(&mut store, msg);
     }
@@ -134,7 +134,7 @@ fn the_workers_stop_with_cancel_and_with_the_drawer() {
 #[test]
 fn manual_mode_gets_a_reason_until_it_is_undone() {
     let mut store = open_and_tick(RUN);
-    send(&mut store, Msg::Act(sim::Act::set_manual(true).unwrap()));
+    send(&mut store, Msg::Act(sim::Action::set_manual(true).unwrap()));
     assert!(
         Page::of(&mut store, false)
             .drawer
@@ -181,9 +181,9 @@ fn a_text_with_a_scaled_profile_is_refused_until_one_click_corrects_it() {
         send(&mut store, Msg::Scenario(ScenarioMsg::SeekToLine(6)));
         if has_click {
             crate::support::seek(&mut store, 6_000);
-            crate::support::act(&mut store, sim::ServerAct::Restart(crate::support::server(1)));
+            crate::support::act(&mut store, sim::ServerAction::Restart(crate::support::server(1)));
         }
-        let acts = store.timeline().branch().script().acts.clone();
+        let actions = store.timeline().branch().script().actions.clone();
 
         assert_eq!(send(&mut store, Msg::Trials(TrialsMsg::Show(true))), 0);
         let trials = Page::of(&mut store, false).drawer.and_then(crate::support::trials).unwrap();
@@ -195,7 +195,7 @@ fn a_text_with_a_scaled_profile_is_refused_until_one_click_corrects_it() {
         let names: Vec<String> =
             study(&mut store).report.variants.iter().map(|it| it.name.clone()).collect();
         assert_eq!(names, ["Consul", "etcd 3.6"]);
-        assert_eq!(store.timeline().branch().script().acts, acts);
+        assert_eq!(store.timeline().branch().script().actions, actions);
         assert!(store.visit().text.unwrap().contains("profile consul-1.20 # ours"));
 
         store.dispatch(Msg::Undo);

@@ -118,7 +118,7 @@ fn a_replay_is_a_branch_that_stops_at_the_first_difference() {
         "The replay first differs here. Now: S2 denied its vote: the candidate's log is not up to date. \
          Before: S2 voted for S4 in term 4."
     );
-    assert_eq!(store.timeline().world().record().followed.server, raft::NodeId::new(2));
+    assert_eq!(store.timeline().world().record().consequences.server, raft::NodeId::new(2));
 
     store.dispatch(Msg::Undo);
     assert_eq!(store.timeline().branch().script(), &original);
@@ -177,7 +177,7 @@ fn a_line_leads_back_to_the_last_time_that_it_ran() {
             store.dispatch(Msg::Algorithm(AlgorithmMsg::Continue));
         }
         let record = store.timeline().world().record();
-        let deletes = record.followed.rules.iter().any(|it| it.rule() == Rule::DeletesConflict);
+        let deletes = record.consequences.rules.iter().any(|it| it.rule() == Rule::DeletesConflict);
         (record.number, deletes, Page::of_one_run(&store).chrome.notice.map(|it| it.text))
     };
 
@@ -230,7 +230,7 @@ fn a_story_of_log_matching_has_both_entries_at_which_the_logs_differ() {
 fn a_win_by_a_repeated_vote_is_no_removal() {
     let (_, _, store) = examples().into_iter().find(|it| it.0 == Rule::CountsVote).unwrap();
     for record in store.timeline().records(Time::ZERO, Time::NEVER, usize::MAX) {
-        assert_eq!(record.followed.counted, [], "{record:?}");
+        assert_eq!(record.consequences.counted, [], "{record:?}");
     }
 }
 

@@ -48,7 +48,7 @@ struct History {
 
 impl History {
     fn add(&mut self, before: &World, after: &World) {
-        for sent in &after.record().followed.sent {
+        for sent in &after.record().consequences.sent {
             let (from, to) = (sent.id.from.number().into(), sent.id.to.number().into());
             let candidate = [(MessageKind::Vote, to), (MessageKind::VoteRequest, from)];
             let candidate = candidate.into_iter().find(|it| it.0 == sent.kind);
@@ -71,7 +71,7 @@ impl History {
             {
                 // A snapshot in the same record may have compacted the entry, which then came with the message.
                 let sent = || {
-                    let body = &after.record().followed.message.as_ref()?.body;
+                    let body = &after.record().consequences.message.as_ref()?.body;
                     let Body::AppendEntriesRequest { previous, entries, .. } = body else {
                         unreachable!("{body:?}")
                     };
@@ -206,7 +206,7 @@ impl History {
 fn is_installed(world: &World) -> bool {
     world
         .record()
-        .followed
+        .consequences
         .rules
         .iter()
         .any(|it| matches!(it.rule(), Rule::KeepsSuffix | Rule::DropsLog))
@@ -214,7 +214,7 @@ fn is_installed(world: &World) -> bool {
 
 /// True if the reason for a decision in the last record holds; none if it says nothing about a log.
 fn is_true_reason(text: &str, before: &World, after: &World) -> Option<bool> {
-    let followed = &after.record().followed;
+    let followed = &after.record().consequences;
     let log = before.server(followed.server?)?.node().log();
     Some(if let Some([index, term]) = fits(text, "its log has index # with term #") {
         term_at(log, index) == Some(term)
@@ -277,7 +277,7 @@ fn check(script: &Script, end: Time) -> [usize; 2] {
     while run.step(script, end).is_some_and(|it| it.number < 5_000) {
         let (after, record) = (run.world(), run.world().record());
         history.add(&before, after);
-        for fired in &record.followed.rules {
+        for fired in &record.consequences.rules {
             let reason = explain_in(record, fired, Language::ENGLISH).reason;
             assert_ne!(
                 is_true_reason(&reason, &before, after),
@@ -286,7 +286,7 @@ fn check(script: &Script, end: Time) -> [usize; 2] {
                 text()
             );
         }
-        for violation in &record.followed.violations {
+        for violation in &record.consequences.violations {
             let sentence = explain_violation(violation, Language::ENGLISH);
             let holds = history.confirms(&sentence, &before, after);
             assert_ne!(holds, Some(false), "{sentence} {}\n{}", record.time, text());

@@ -2,7 +2,7 @@
 
 use crate::support::{open, sharing};
 use raft::NodeId;
-use sim::{LinkAct, Time};
+use sim::{LinkAction, Time};
 use view::Page;
 use view::choice::Opening;
 use view::msg::Msg;
@@ -72,7 +72,7 @@ fn a_link_with_any_fault_plays_to_its_moment_and_stays_as_it_was() {
         assert_eq!(digest(store.on_screen()), digest(&store), "{lines}");
         assert_eq!(page(&mut store).stage.is_some(), !lines.contains("servers 12"), "{lines}");
 
-        store.dispatch(Msg::Act(LinkAct::Heal().into()));
+        store.dispatch(Msg::Act(LinkAction::Heal().into()));
         assert_eq!(store.visit(), before, "{lines}");
     }
 }
@@ -178,7 +178,7 @@ fn rows(store: &mut Store) -> Vec<(String, bool)> {
 }
 
 #[test]
-fn going_back_dims_the_later_rows_until_the_reader_acts() {
+fn going_back_dims_the_later_rows_until_the_reader_actions() {
     let mut store = recipient(LOST_WRITE, 1_600);
     let before = rows(&mut store);
     let mut earlier = sender(LOST_WRITE, 600);
@@ -188,7 +188,7 @@ fn going_back_dims_the_later_rows_until_the_reader_acts() {
     assert_eq!(past, rows(&mut earlier));
     assert!(later.iter().chain(&past).map(|it| &it.0).eq(before.iter().map(|it| &it.0)));
 
-    store.dispatch(Msg::Act(LinkAct::Heal().into()));
+    store.dispatch(Msg::Act(LinkAction::Heal().into()));
     assert!(rows(&mut store).iter().all(|it| !it.1));
     store.dispatch(Msg::Undo);
     assert_eq!(rows(&mut store), [later, past].concat());

@@ -6,7 +6,7 @@ use view::msg::Msg;
 use view::store::Store;
 
 fn last_action(store: &Store) -> String {
-    scenario::written(&store.timeline().branch().script().acts.last().expect("an action").act)
+    scenario::written(&store.timeline().branch().script().actions.last().expect("an action").action)
 }
 
 fn offers(store: &mut Store) -> [String; 2] {

@@ -1,7 +1,7 @@
 //! Scenarios that a reader writes and runs in the page.
 
 use crate::support::{act, open_any, seek, server};
-use sim::{ServerAct, Time};
+use sim::{ServerAction, Time};
 use std::rc::Rc;
 use view::Page;
 use view::choice::{Opening, Tool};
@@ -28,7 +28,7 @@ fn comments_survive_an_action_undo_a_reload_and_share() {
     store.dispatch(Msg::Seek(Time::ms(3_000)));
     assert_eq!(text(&store), own, "also beyond its end");
     let server = store.timeline().world().servers()[1].node().id();
-    store.dispatch(Msg::Act(ServerAct::Crash(server).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server).into()));
     let changed = "raft-scenario 1\n# Why three?\nservers 3\nseed 7\n\nat 900ms crash S1  # the leader\nat 3s crash S2\n";
     assert_eq!(text(&store), changed);
 
@@ -47,9 +47,9 @@ fn comments_survive_an_action_undo_a_reload_and_share() {
 #[test]
 fn a_comment_keeps_the_other_branches_and_a_change_says_that_it_leaves_them() {
     let mut store = open_any("servers=3&at=1s;text");
-    act(&mut store, ServerAct::Crash(server(1)));
+    act(&mut store, ServerAction::Crash(server(1)));
     seek(&mut store, 500);
-    act(&mut store, ServerAct::Crash(server(2)));
+    act(&mut store, ServerAction::Crash(server(2)));
 
     let commented = text(&store) + "# mine\n";
     store.dispatch(Msg::Scenario(ScenarioMsg::Write(commented.clone())));

@@ -158,7 +158,7 @@ fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
                 </thead>
                 <tbody>{ for pair.figures.iter().map(figure) }</tbody>
             </table>
-            { for pair.left_out.iter().map(left_out) }
+            { for pair.skipped_actions.iter().map(left_out) }
         </>
     }
 }

@@ -102,7 +102,7 @@ fn start(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
 }
 
 fn found(run: &FoundView, language: Language, dispatch: &Dispatch) -> Html {
-    let act = |(place, (time, says)): (usize, &(String, String))| {
+    let action = |(place, (time, says)): (usize, &(String, String))| {
         html! {
             <li key={format!("{place} {time} {says}")}>
                 <time>{ time }</time>
@@ -121,8 +121,8 @@ fn found(run: &FoundView, language: Language, dispatch: &Dispatch) -> Html {
                 { button("primary", say!(language, "find-open"), Msg::Find(FindMsg::OpenFound), dispatch) }
                 { button("", say!(language, "copy-link"), Msg::Find(FindMsg::CopyLink), dispatch) }
             </p>
-            if run.acts.is_empty() { <p>{ say!(language, "find-no-acts") }</p> }
-            <ol>{ for run.acts.iter().enumerate().map(act) }</ol>
+            if run.actions.is_empty() { <p>{ say!(language, "find-no-acts") }</p> }
+            <ol>{ for run.actions.iter().enumerate().map(action) }</ol>
         </section>
     }
 }
@@ -132,10 +132,10 @@ fn steps(steps: &StepsView, language: Language) -> Html {
     let (width, height) = StepsView::SIZE;
     let first = steps.counts.first();
     let last = steps.counts.last();
-    let acts = |count: Option<&(u32, u32, usize)>| count.map_or(0, |(_, _, acts)| *acts);
-    let says = say!(language, "find-acts", first = acts(first), last = acts(last));
-    let count = |(x, y, acts): &(u32, u32, usize)| {
-        html! { <text x={x.to_string()} y={y.to_string()}>{ *acts }</text> }
+    let actions = |count: Option<&(u32, u32, usize)>| count.map_or(0, |(_, _, actions)| *actions);
+    let says = say!(language, "find-acts", first = actions(first), last = actions(last));
+    let count = |(x, y, actions): &(u32, u32, usize)| {
+        html! { <text x={x.to_string()} y={y.to_string()}>{ *actions }</text> }
     };
     html! {
         <svg class="chain" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={says}>

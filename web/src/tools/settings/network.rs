@@ -5,7 +5,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
 use crate::panel::shape;
 use scenario::{say, say_amount};
-use sim::{Amount, LinkAct};
+use sim::{Amount, LinkAction};
 use view::drawing::icons;
 use view::msg::Msg;
 use view::panel::Mark;
@@ -20,7 +20,7 @@ const MAX_WITH_FIGURES: usize = 7;
 
 /// The matrix, the selected link, and the button that heals all.
 pub(crate) fn network(view: &NetworkView, language: Language, dispatch: &Dispatch) -> Html {
-    let heal = on_click(dispatch, Msg::Act(LinkAct::Heal().into()));
+    let heal = on_click(dispatch, Msg::Act(LinkAction::Heal().into()));
     let count = view.servers.len();
     let class = classes!("matrix", (MAX_WITH_FIGURES < count).then_some("is-small"));
     let heads = view.servers.iter().map(|id| html! { <th scope="col">{ id.to_string() }</th> });

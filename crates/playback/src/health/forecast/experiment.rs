@@ -8,8 +8,8 @@ use crate::health::request::is_doomed;
 use raft::{NodeId, NodeSet, RequestId, Term};
 use sim::story::{Sequel, WriteState};
 use sim::{
-    CallerAct, ClientAct, ClientId, ClientOperation, Command, Event, RequestLife, RequestStatus,
-    RoleKind, Settings, Span, Target, Time, World,
+    CallerAction, ClientAction, ClientId, ClientOperation, Command, Event, RequestLife,
+    RequestStatus, RoleKind, Settings, Span, Target, Time, World,
 };
 
 /// The number of probe writes.
@@ -203,7 +203,9 @@ impl Experiments {
         let mut future = Future::new(world);
         for probe in 0..PROBES {
             let put = Command::Put { key: PROBE_KEY.to_owned(), value: probe.to_string() };
-            future.world.step(CallerAct::As(client, ClientAct::ask(Target::Leader, put)));
+            future
+                .world
+                .step(CallerAction::As(client, ClientAction::from_operation(Target::Leader, put)));
             let next = future.time_of(probe + 1);
             self.play(&mut future, next).await?;
         }
@@ -234,7 +236,7 @@ impl Experiments {
                 future.has_random_loss |= future.world.connects(id.from, id.to);
             }
             future.world.wait_until(time);
-            let change = future.world.step(event).followed.change;
+            let change = future.world.step(event).consequences.change;
             if let Some(sequel) = &mut future.sequel {
                 sequel.observe(&future.world);
             }

@@ -4,8 +4,8 @@ use crate::health::clusters::founder;
 use crate::health::sites::failed_sites;
 use raft::{NodeId, NodeSet, Rule};
 use sim::{
-    Act, Amount, DiskState, Mutability, NetworkFault, Section, ServerFault, Setting, SettingAct,
-    Settings, Site, Span, SpanRange, World, set,
+    Action, Amount, DiskState, Mutability, NetworkFault, Section, ServerFault, Setting,
+    SettingAction, Settings, Site, Span, SpanRange, World, set,
 };
 
 /// The number of round trips between sites below which an election timeout is suspect, and the number that a
@@ -129,8 +129,8 @@ impl Fault {
     }
 
     /// The actions that end it, and nothing else. None if it cannot or must not be undone.
-    pub(super) fn repair(self, world: &World) -> Option<Vec<Act>> {
-        let act = match self {
+    pub(super) fn repair(self, world: &World) -> Option<Vec<Action>> {
+        let action = match self {
             Self::Network(fault) => return Some(fault.repair(world)),
             Self::Server(id, _) if is_abandoned(world, id) => return None,
             Self::Server(id, fault) => fault.repair(id)?,
@@ -155,7 +155,7 @@ impl Fault {
                 set("rules off", Amount::Rules(world.settings().raft.off.without(rule)))?
             }
             Self::Setting(setting, Amount::Switch(is_on)) => {
-                SettingAct::Set((setting, Amount::Switch(!is_on))).into()
+                SettingAction::Set((setting, Amount::Switch(!is_on))).into()
             }
             Self::Setting(setting, _) => {
                 let usual = setting.usual(world.settings());
@@ -165,10 +165,10 @@ impl Fault {
                 {
                     return None;
                 }
-                SettingAct::Set((setting, usual)).into()
+                SettingAction::Set((setting, usual)).into()
             }
         };
-        Some(vec![act])
+        Some(vec![action])
     }
 }
 

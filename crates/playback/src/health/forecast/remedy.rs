@@ -3,7 +3,7 @@
 use super::experiment::Experiments;
 use super::fault::Fault;
 use crate::health::survey::Survey;
-use sim::{Act, Amount, NetworkFault, Setting, World};
+use sim::{Action, Amount, NetworkFault, Setting, World};
 
 /// The number of faults up to which every subset is tried, the smallest first.
 const MAX_EXHAUSTIVE: usize = 6;
@@ -21,7 +21,7 @@ const EXTENSIONS: [&[&str]; 4] = [
 pub(crate) struct Remedy {
     /// The faults that end, or the extensions that were off.
     pub(crate) faults: Vec<Fault>,
-    pub(crate) acts: Vec<Act>,
+    pub(crate) actions: Vec<Action>,
 }
 
 /// The repair of the fewest faults. Of many faults, it is a set from which none can be left out.
@@ -112,32 +112,32 @@ async fn first_remedy(
         if experiments.is_spent() {
             return None;
         }
-        let Some((repaired, acts)) = repair(world, &faults) else { continue };
+        let Some((repaired, actions)) = repair(world, &faults) else { continue };
 
         // Counting is cheaper than playing, and rejects most attempts at a lost quorum.
         let has_majority = Survey::of(&repaired).has_connected_majority();
         if has_majority && experiments.works_safely(&repaired, world).await {
-            return Some(Remedy { faults, acts });
+            return Some(Remedy { faults, actions });
         }
     }
     None
 }
 
 /// A copy of the world in which these faults have ended, and the actions that did it. None if that is impossible.
-fn repair(world: &World, faults: &[Fault]) -> Option<(World, Vec<Act>)> {
+fn repair(world: &World, faults: &[Fault]) -> Option<(World, Vec<Action>)> {
     // A partition ends last, so that its repair does not restore links that the others reset.
     let partition = Fault::Network(NetworkFault::Partition);
     let others = faults.iter().filter(|fault| **fault != partition);
     let ordered = others.chain(faults.iter().find(|fault| **fault == partition));
 
     let mut repaired = world.clone();
-    let mut acts = Vec::new();
+    let mut actions = Vec::new();
     for fault in ordered {
-        for act in fault.repair(&repaired)? {
-            repaired.allows(&act).ok()?;
-            repaired.step(act.clone());
-            acts.push(act);
+        for action in fault.repair(&repaired)? {
+            repaired.allows(&action).ok()?;
+            repaired.step(action.clone());
+            actions.push(action);
         }
     }
-    Some((repaired, acts))
+    Some((repaired, actions))
 }

@@ -3,7 +3,9 @@
 use crate::failover::{Series, Study};
 use scenario::typography::colon;
 use scenario::{Language, Profile, say};
-use sim::{ALL_LOST_PPM, Act, DiskAct, DiskState, LinkAct, Script, SettingAct, Settings, Span};
+use sim::{
+    ALL_LOST_PPM, Action, DiskAction, DiskState, LinkAction, Script, SettingAction, Settings, Span,
+};
 
 /// A sentence for each limit that affects some variant. It has that variant's name, unless it is the original.
 pub(super) fn limits(study: &Study, names: &[String], language: Language) -> Vec<String> {
@@ -76,12 +78,12 @@ impl Exposure {
         exposure.add(&settings, DiskState::Fine);
 
         // A profile that is chosen during a run is several actions, which count only together.
-        for moment in script.acts.chunk_by(|one, next| one.at == next.at) {
+        for moment in script.actions.chunk_by(|one, next| one.at == next.at) {
             for timed in moment {
-                exposure.random_loss |= makes_link_lossy(&timed.act);
-                if let Act::Setting(SettingAct::Set((setting, amount))) = &timed.act {
+                exposure.random_loss |= makes_link_lossy(&timed.action);
+                if let Action::Setting(SettingAction::Set((setting, amount))) = &timed.action {
                     setting.set(&mut settings, *amount);
-                } else if let Act::Disk(DiskAct::Becomes(id, state)) = &timed.act {
+                } else if let Action::Disk(DiskAction::SetState(id, state)) = &timed.action {
                     disks.retain(|(other, _)| other != id);
                     disks.push((*id, *state));
                 }
@@ -111,8 +113,8 @@ fn is_lossy(settings: &Settings) -> bool {
     (1..ALL_LOST_PPM).contains(&settings.link.loss_ppm)
 }
 
-fn makes_link_lossy(act: &Act) -> bool {
-    let Act::Link(LinkAct::Turn(_, (setting, amount))) = act else { return false };
+fn makes_link_lossy(action: &Action) -> bool {
+    let Action::Link(LinkAction::Turn(_, (setting, amount))) = action else { return false };
     let mut settings = Settings::default();
     setting.set(&mut settings, *amount);
     is_lossy(&settings)

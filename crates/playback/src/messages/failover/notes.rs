@@ -6,7 +6,7 @@ use crate::failover::{IdleLine, Outcome, Plan, Series, Skip, Study};
 use raft::NodeSet;
 use scenario::typography::colon;
 use scenario::{Language, say};
-use sim::{Act, LinkAct, Property, Time};
+use sim::{Action, LinkAction, Property, Time};
 
 /// The number of lines without effect that get a note, in each series.
 const MAX_LINES_WITHOUT_EFFECT: usize = 4;
@@ -149,8 +149,8 @@ impl Subject<'_> {
         }
 
         let added = servers.without(original.script.settings.all());
-        for timed in &plan.script.acts {
-            let Act::Link(LinkAct::Partition(groups)) = &timed.act else {
+        for timed in &plan.script.actions {
+            let Action::Link(LinkAction::Partition(groups)) = &timed.action else {
                 continue;
             };
             let omitted = groups.iter().copied().fold(added, NodeSet::without);

@@ -81,8 +81,11 @@ fn stuck(series: &Series, language: Language) -> Option<String> {
 
 /// The sentence about a step that left no time for an election after this one, and so may share the blame.
 fn next_step(plan: &Plan, step: Time, language: Language) -> Option<String> {
-    let next =
-        plan.script.acts.iter().find(|timed| timed.at > step && timed.act.asks().is_none())?;
+    let next = plan
+        .script
+        .actions
+        .iter()
+        .find(|timed| timed.at > step && timed.action.client_request().is_none())?;
     if next.at.since(step) > plan.timeout() {
         return None;
     }
@@ -131,11 +134,11 @@ fn resumption(times: &Distribution, series: &Series, language: Language) -> Stri
 #[must_use]
 pub fn step_phrase(plan: &Plan, step: u64, language: Language) -> String {
     let time = Time(step);
-    let acts = plan.step_text(time, QUOTED_LINES);
+    let actions = plan.step_text(time, QUOTED_LINES);
     if plan.adds_fault && time == plan.last_step {
-        say!(language, "trials-step-added", acts = acts, time = time)
+        say!(language, "trials-step-added", acts = actions, time = time)
     } else {
-        say!(language, "trials-step", acts = acts, time = time)
+        say!(language, "trials-step", acts = actions, time = time)
     }
 }
 

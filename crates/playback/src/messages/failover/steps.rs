@@ -104,11 +104,11 @@ impl Group {
             return say!(language, "trials-row-no-step").to_owned();
         };
 
-        let acts = plan.step_text(time, QUOTED_LINES);
+        let actions = plan.step_text(time, QUOTED_LINES);
         if plan.adds_fault && time == plan.last_step {
-            say!(language, "trials-row-added", acts = acts, time = time)
+            say!(language, "trials-row-added", acts = actions, time = time)
         } else {
-            say!(language, "trials-row-step", acts = acts, time = time)
+            say!(language, "trials-row-step", acts = actions, time = time)
         }
     }
 }

@@ -11,7 +11,7 @@ use raft::{Index, NodeId, Term};
 use scenario::Language;
 use scenario::typography::join;
 use sim::story::{Event, EventKind, Step, Story, Subject};
-use sim::{Act, CausalChain, Property, ServerAct, Violation, WorldInput};
+use sim::{Action, CausalChain, Property, ServerAction, Violation, WorldInput};
 
 /// The most rows, apart from forced recoveries and edits. Beyond that the oldest are left out, but no essential one.
 const MAX_ROWS: usize = 8;
@@ -30,7 +30,7 @@ pub fn causes(playback: &Playback, steps: &[StepView], language: Language) -> Ve
         let is_action = step.told.is_none() && !is_timeout(step, chain);
         if step.is_essential || is_action || step.passes_on_wrongly() {
             let mut view = view.clone();
-            let is_repair = step.record.act().is_some_and(|act| !crate::is_harmful(act));
+            let is_repair = step.record.action().is_some_and(|action| !crate::is_harmful(action));
             if view.kind == StepKind::Fault && is_repair {
                 view.kind = StepKind::Rule;
             }
@@ -84,8 +84,8 @@ struct Cause {
 /// True for a timeout before the violation. The election that it starts has a row if it matters.
 fn is_timeout(step: &sim::Step, chain: &CausalChain) -> bool {
     let is_timeout = matches!(
-        step.record.act(),
-        Some(Act::Server(ServerAct::ElectionTimeout(_) | ServerAct::HeartbeatTimeout(_)))
+        step.record.action(),
+        Some(Action::Server(ServerAction::ElectionTimeout(_) | ServerAction::HeartbeatTimeout(_)))
     );
     is_timeout && step.record.number < chain.broke
 }

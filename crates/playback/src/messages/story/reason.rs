@@ -6,7 +6,7 @@ use raft::{Fired, RequestId, Rule};
 use scenario::say;
 use scenario::typography::join;
 use sim::story::{Entry, Event, EventKind, Loss, Overwrite, Row, Step, Subject};
-use sim::{Act, Amount, ClientOperation, Outcome, ReadBy, Record, SettingAct};
+use sim::{Action, Amount, ClientOperation, Outcome, ReadBy, Record, SettingAction};
 
 /// The maximum number of steps in a reason. Earlier ones are left out.
 const MAX_STEPS: usize = 60;
@@ -160,7 +160,8 @@ impl Narrator<'_> {
         let mut paragraphs = Vec::new();
         match &event.kind {
             EventKind::Action(action) => {
-                if let Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) = &action.act {
+                if let Action::Setting(SettingAction::Set((_, Amount::Rules(off)))) = &action.action
+                {
                     for rule in off.iter() {
                         let instead = language.part("off", rule.id(), 0);
                         paragraphs.push((
@@ -171,10 +172,10 @@ impl Narrator<'_> {
                 }
                 if let Some(record) = &action.record {
                     let sentence = scenario::headline(record, language);
-                    if record.followed.rules.is_empty() && sentence != self.action(action) {
+                    if record.consequences.rules.is_empty() && sentence != self.action(action) {
                         paragraphs.push((sentence, None));
                     }
-                    let rules = record.followed.rules.iter().take(MAX_STEPS);
+                    let rules = record.consequences.rules.iter().take(MAX_STEPS);
                     paragraphs.extend(rules.map(|fired| self.rule(record, fired)));
                 }
             }
@@ -208,7 +209,7 @@ impl Narrator<'_> {
                 return Some((say!(language, "story-why-backed-off").to_owned(), None));
             }
             Step::Stopped(record) => {
-                return Some((record.followed.fault.as_ref()?.says.clone(), None));
+                return Some((record.consequences.fault.as_ref()?.says.clone(), None));
             }
             Step::Overwrote(entry, overwrite) => {
                 return Some((self.why_overwritten(entry, overwrite), Some(Rule::DeletesConflict)));
@@ -281,7 +282,7 @@ impl Narrator<'_> {
     fn rule(&self, record: &Record, fired: &Fired) -> (String, Option<Rule>) {
         let explained = scenario::explain_in(record, fired, self.language);
         let mut text = format!("{} → {}", explained.reason, explained.consequence);
-        if let Some(server) = record.followed.server {
+        if let Some(server) = record.consequences.server {
             text = format!("{server}: {text}");
         }
         let rule = if let Fired::SkipsDisabledRule { rule } = fired { *rule } else { fired.rule() };

@@ -9,7 +9,9 @@ use raft::{NodeId, Term};
 use scenario::typography::join;
 use scenario::{did_in, key, say};
 use sim::story::{Entry, EventKind, Loss, MAX_EVENTS, Performed, Request, Row, Step};
-use sim::{Act, LinkAct, MessageAct, Outcome, Property, Response, ServerAct, Violation};
+use sim::{
+    Action, LinkAction, MessageAction, Outcome, Property, Response, ServerAction, Violation,
+};
 
 /// The most entries that a row of appends names.
 const MAX_NAMED_APPENDS: usize = 4;
@@ -90,9 +92,9 @@ impl Narrator<'_> {
             EventKind::Action(action) => {
                 self.line(row.event.record).unwrap_or_else(|| self.action(action))
             }
-            EventKind::Refused(act, refusal) => {
+            EventKind::Refused(action, refusal) => {
                 let why = scenario::why_not(refusal, language);
-                say!(language, "story-impossible", act = scenario::written(act), why = why)
+                say!(language, "story-impossible", act = scenario::written(action), why = why)
             }
             EventKind::Server(id, term, step) => {
                 let removal = self.failed_attempt(row).or_else(|| self.lost_promise(row.event));
@@ -142,23 +144,23 @@ impl Narrator<'_> {
             return scenario::explain_edit(past, language);
         }
 
-        let act = &action.act;
+        let act = &action.action;
         #[allow(clippy::wildcard_enum_match_arm, reason = "each verb has a sentence in its table")]
         match act {
-            Act::Server(ServerAct::Crash(id)) => say!(language, "story-crashed", server = id),
-            Act::Server(ServerAct::ElectionTimeout(id)) => {
+            Action::Server(ServerAction::Crash(id)) => say!(language, "story-crashed", server = id),
+            Action::Server(ServerAction::ElectionTimeout(id)) => {
                 say!(language, "story-timeout", server = id)
             }
-            Act::Server(ServerAct::Transfer(id)) => {
+            Action::Server(ServerAction::Transfer(id)) => {
                 say!(language, "story-transfer", server = id)
             }
-            Act::Message(MessageAct::Deliver(id)) => {
+            Action::Message(MessageAction::Deliver(id)) => {
                 say!(language, "story-delivered", from = id.from, to = id.to)
             }
-            Act::Link(LinkAct::Heal()) if action.resets_links => {
+            Action::Link(LinkAction::Heal()) if action.resets_links => {
                 say!(language, "story-healed-links").to_owned()
             }
-            Act::Member(_) => {
+            Action::Member(_) => {
                 say!(language, "story-asked-change", act = scenario::mark(act, language))
             }
             _ => match &action.record {

@@ -2,9 +2,9 @@
 
 use super::narrator::Narrator;
 use raft::NodeSet;
-use scenario::{describe_site_act, key, say, why_not};
+use scenario::{describe_site_action, key, say, why_not};
 use sim::story::{Event, EventKind, Row};
-use sim::{ServerVerb, SiteAct, SiteFold, Value, site_folds};
+use sim::{OperandValue, ServerVerb, SiteAction, SiteFold, site_folds};
 
 /// An action on a site, with the positions and the events of its parts.
 struct Group<'a> {
@@ -48,18 +48,18 @@ impl<'a> Narrator<'a> {
         let Group { fold, parts } = self.group_of(row)?;
         if let EventKind::Refused(_, refusal) = &row.event.kind {
             let why = why_not(refusal, language);
-            return Some(say!(language, "story-impossible", act = fold.act, why = why));
+            return Some(say!(language, "story-impossible", act = fold.action, why = why));
         }
 
-        let (line, site) = match &fold.act {
-            SiteAct::Servers(ServerVerb::Crash, site) => (key!("story-site-crashed"), site),
-            SiteAct::Servers(ServerVerb::Restart, site) => (key!("story-site-restarted"), site),
-            SiteAct::Servers(ServerVerb::Pause, site) => (key!("story-site-frozen"), site),
-            SiteAct::Servers(ServerVerb::Resume, site) => (key!("story-site-resumed"), site),
-            SiteAct::Cut(links) if !fold.is_whole => (key!("story-site-cut"), &links.from),
-            SiteAct::Mend(links) if !fold.is_whole => (key!("story-site-mended"), &links.from),
-            SiteAct::Cut(_) | SiteAct::Mend(_) | SiteAct::Partition(_) => {
-                return Some(describe_site_act(&fold.act, 2, language));
+        let (line, site) = match &fold.action {
+            SiteAction::Servers(ServerVerb::Crash, site) => (key!("story-site-crashed"), site),
+            SiteAction::Servers(ServerVerb::Restart, site) => (key!("story-site-restarted"), site),
+            SiteAction::Servers(ServerVerb::Pause, site) => (key!("story-site-frozen"), site),
+            SiteAction::Servers(ServerVerb::Resume, site) => (key!("story-site-resumed"), site),
+            SiteAction::Cut(links) if !fold.is_whole => (key!("story-site-cut"), &links.from),
+            SiteAction::Mend(links) if !fold.is_whole => (key!("story-site-mended"), &links.from),
+            SiteAction::Cut(_) | SiteAction::Mend(_) | SiteAction::Partition(_) => {
+                return Some(describe_site_action(&fold.action, 2, language));
             }
         };
 
@@ -95,7 +95,7 @@ impl<'a> Narrator<'a> {
         let events: Vec<_> =
             (start..).map_while(event_at).filter(|(_, event)| is_scripted(event)).collect();
 
-        let offset = script.acts.partition_point(|timed| timed.at < time);
+        let offset = script.actions.partition_point(|timed| timed.at < time);
         site_folds(script, offset..offset + events.len()).into_iter().find_map(|(first, fold)| {
             let parts = events.get(first - offset..first - offset + fold.count)?.to_vec();
             let has = |position| parts.iter().any(|(part, _)| *part == position);
@@ -118,7 +118,7 @@ fn affected_servers(parts: &[(usize, &Event)]) -> NodeSet {
     let mut servers = NodeSet::EMPTY;
     for (_, event) in parts {
         if let EventKind::Action(action) = &event.kind
-            && let [Value::Server(id)] = action.act.apart().1[..]
+            && let [OperandValue::Server(id)] = action.action.to_parts().1[..]
         {
             servers.insert(id);
         }

@@ -119,7 +119,7 @@ impl Reader {
 
         // After a button, an action without a first word lacks its `do` rather than a time.
         if !self.buttons.is_empty()
-            && crate::syntax::verb::act(words.text(), self.servers()).is_ok()
+            && crate::syntax::verb::parse_action(words.text(), self.servers()).is_ok()
         {
             return Err(words.corrected_line(error, &format!("do {}", words.text().trim())));
         }

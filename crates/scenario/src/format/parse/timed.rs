@@ -14,14 +14,14 @@ use crate::model::moment::Moment;
 use crate::model::{aim, expect};
 use crate::syntax::error::{Correction, ParseError, Severity};
 use crate::syntax::group::Names;
-use crate::syntax::limits::{MAX_ACTS, MAX_EXPECTS, MAX_NOTES};
+use crate::syntax::limits::{MAX_ACTIONS, MAX_EXPECTS, MAX_NOTES};
 use crate::syntax::time::read_time;
 use crate::syntax::words::Words;
 use crate::syntax::{value, verb};
 use alloc::format;
 use alloc::vec::Vec;
 use raft::NodeSet;
-use sim::{Act, STEP, Time, TimedAction, Value};
+use sim::{Action, OperandValue, STEP, Time, TimedAction};
 
 impl Reader {
     /// Reads an `at` line: a moment, which a note or an action may follow. In `at 1s after 2`, the first two
@@ -68,34 +68,34 @@ impl Reader {
 
     /// Adds the action of a line to the script. One on a site or on several servers expands into several.
     fn read_actions(&mut self, words: Words<'_>, moment: Moment) -> Result<(), ParseError> {
-        let acts = self.parse_actions(&words)?;
+        let actions = self.parse_actions(&words)?;
         if self.is_task() {
             let error = words.error(words.beginning().peek(), phrase!("wants-no-later-action"));
             return Err(error.with_hint(phrase!("hint-later-action")));
         }
-        if acts.iter().any(lacks_message_number) && !self.is_manual() {
+        if actions.iter().any(lacks_message_number) && !self.is_manual() {
             return Err(words.error(None, phrase!("wants-message")));
         }
-        if self.scenario.script.acts.len() + acts.len() > MAX_ACTS {
-            return Err(too_many_error(&words, phrase!("wants-acts", most = MAX_ACTS)));
+        if self.scenario.script.actions.len() + actions.len() > MAX_ACTIONS {
+            return Err(too_many_error(&words, phrase!("wants-acts", most = MAX_ACTIONS)));
         }
 
         let Moment { at, after } = moment;
-        for act in acts {
-            self.manual_override = act.switches_manual().or(self.manual_override);
-            self.joined = self.joined.union(act.joins().into_iter().collect());
-            self.scenario.script.acts.push(TimedAction { at, after, act });
+        for action in actions {
+            self.manual_override = action.switches_manual().or(self.manual_override);
+            self.joined = self.joined.union(action.joining_server().into_iter().collect());
+            self.scenario.script.actions.push(TimedAction { at, after, action });
         }
         Ok(())
     }
 
     /// The actions of the rest of a line. The site in `add S4 to c` is no part of the action, and goes to the sites.
-    fn parse_actions(&mut self, words: &Words<'_>) -> Result<Vec<Act>, ParseError> {
+    fn parse_actions(&mut self, words: &Words<'_>) -> Result<Vec<Action>, ParseError> {
         let servers = self.servers();
         let mut rest = words.clone();
         if words.clone().take("add")
             && let Ok(act) = verb::parse(&mut rest, servers)
-            && let Some(server) = act.joins()
+            && let Some(server) = act.joining_server()
         {
             let is_new = !servers.contains(server);
             if rest.take("to") {
@@ -202,13 +202,15 @@ impl Reader {
     }
 
     pub(super) fn read_button_action(&mut self, words: &Words<'_>) -> Result<(), ParseError> {
-        let acts = self.parse_actions(words);
-        self.joined = self.joined.union(acts.iter().flatten().filter_map(Act::joins).collect());
+        let actions = self.parse_actions(words);
+        self.joined = self
+            .joined
+            .union(actions.iter().flatten().filter_map(Action::joining_server).collect());
 
         if let Some((line, warning)) = self.buttons.take_merge_warning() {
             self.leniency_warnings.push((line, warning, Severity::Advisory));
         }
-        self.buttons.add_actions(words, acts)
+        self.buttons.add_actions(words, actions)
     }
 
     /// Reads an `if` line.
@@ -296,8 +298,8 @@ fn with_plausible_unit(error: ParseError, last: Time) -> ParseError {
 }
 
 /// True if the action is on the oldest message of a link.
-fn lacks_message_number(act: &Act) -> bool {
-    let Act::Message(_) = act else { return false };
-    let (_, operands) = act.apart();
-    operands.iter().any(|operand| matches!(operand, Value::Message(id) if id.number == 0))
+fn lacks_message_number(action: &Action) -> bool {
+    let Action::Message(_) = action else { return false };
+    let (_, operands) = action.to_parts();
+    operands.iter().any(|operand| matches!(operand, OperandValue::Message(id) if id.number == 0))
 }

@@ -16,7 +16,7 @@ use alloc::rc::Rc;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::NodeId;
-use sim::{Act, DiskState, RoleKind, Time, Violation, World};
+use sim::{Action, DiskState, RoleKind, Time, Violation, World};
 
 /// A level at its start, or at the end of a turn.
 #[derive(Clone, Debug)]
@@ -126,11 +126,11 @@ impl Game {
                 continue;
             };
             let is_skipped = !self.is_possible(played);
-            let acts = if is_skipped { Vec::new() } else { self.actions(played) };
+            let actions = if is_skipped { Vec::new() } else { self.actions(played) };
 
             let start = (self.world().now(), self.world().record().number);
             self.turns.push(Turn { played, start, is_skipped });
-            self.attempt.take_turn(position, acts);
+            self.attempt.take_turn(position, actions);
         }
     }
 
@@ -190,13 +190,13 @@ impl Game {
             Move::On(kind, server) => applies_to(kind, server, self.world()),
             Move::Button(_) => self.turns.iter().all(|turn| turn.played != next),
         };
-        applies && self.actions(next).iter().any(|act| self.world().allows(act).is_ok())
+        applies && self.actions(next).iter().any(|action| self.world().allows(action).is_ok())
     }
 
-    fn actions(&self, next: Move) -> Vec<Act> {
+    fn actions(&self, next: Move) -> Vec<Action> {
         let (kind, server) = match next {
             Move::On(kind, server) => (kind, server),
-            Move::Button(position) => return self.attempt.goal.buttons[position].acts.clone(),
+            Move::Button(position) => return self.attempt.goal.buttons[position].actions.clone(),
         };
 
         let lines = match kind {
@@ -211,7 +211,7 @@ impl Game {
             MoveKind::Unstall => format!("disk {server} fine"),
             MoveKind::Reboot => format!("crash {server}\nrestart {server}"),
         };
-        lines.lines().filter_map(|line| verb::act(line, self.world().all()).ok()).collect()
+        lines.lines().filter_map(|line| verb::parse_action(line, self.world().all()).ok()).collect()
     }
 
     /// The value of the next write. The first is 2, because a set-up usually writes 1.

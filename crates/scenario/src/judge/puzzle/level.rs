@@ -81,8 +81,12 @@ fn all_moves(start: &Attempt, written: &[MoveKind]) -> Vec<Move> {
         }
     }
 
-    let added =
-        start.goal.buttons.iter().flat_map(|button| &button.acts).filter_map(sim::Act::joins);
+    let added = start
+        .goal
+        .buttons
+        .iter()
+        .flat_map(|button| &button.actions)
+        .filter_map(sim::Action::joining_server);
     let servers = start.world().all().union(added.collect());
 
     let mut moves: Vec<Move> = (0..start.goal.buttons.len()).map(Move::Button).collect();

@@ -67,7 +67,7 @@ impl Lanes<'_> {
         let record = world.record();
         if self.is_paused
             && record.time == world.now()
-            && let Some((follower, check)) = record.followed.server.zip(Check::of(record))
+            && let Some((follower, check)) = record.consequences.server.zip(Check::of(record))
             && !marks.iter().any(|(id, mark)| *id == follower && matches!(mark, LaneMark::Check(_)))
         {
             marks.push((follower, LaneMark::Check(check)));

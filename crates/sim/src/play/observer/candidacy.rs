@@ -28,7 +28,7 @@ impl Candidacy {
             return Defeat::Down;
         }
 
-        let followed = &report.record.followed;
+        let followed = &report.record.consequences;
         let is_campaigning =
             matches!(server.standing(), RoleKind::Candidate | RoleKind::PreCandidate);
         let Some(message) = &followed.message else {

@@ -8,7 +8,7 @@ use raft::{Fired, Index, NodeId, Payload};
 
 /// Reports them among the entries that a leader has just committed.
 pub(super) fn report_all(leader: NodeId, mut entries: Vec<Entry>, report: &mut Report<'_>) {
-    for fired in &report.record.followed.rules {
+    for fired in &report.record.consequences.rules {
         // Of several attempts in one commit, the first is applied.
         if let Fired::RepeatsResponse { session, serial, .. }
         | Fired::UnknownSession { session, serial } = *fired

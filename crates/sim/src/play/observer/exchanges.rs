@@ -10,7 +10,7 @@ use raft::{Body, Fired, Message, Node, Rule};
 
 /// Adds what a server has done with the record's message.
 pub(super) fn report(previous: &Previous, node: &Node, record: &Record, exchanges: &mut Exchanges) {
-    let Some(message) = &record.followed.message else { return };
+    let Some(message) = &record.consequences.message else { return };
     if message.to != node.id() {
         return;
     }
@@ -57,7 +57,7 @@ fn report_response(
     let Some(peer) = peers(node).iter().find(|peer| peer.id == response.from) else { return };
     let leader = (node.id(), node.current_term());
 
-    if record.followed.rules.iter().any(|fired| fired.rule() == Rule::Backtracks) {
+    if record.consequences.rules.iter().any(|fired| fired.rule() == Rule::Backtracks) {
         let to = peer.next_index;
         let from = previous.next_index(peer.id).unwrap_or(to);
         let repair = Repair { leader, stage: RepairStage::Backtracked { from, to } };
@@ -81,10 +81,10 @@ fn ballot(voter: &Node, request: &Message, record: &Record) -> Option<Ballot> {
     };
 
     // A granted vote waits for the disk, but a denial is sent at once. A wiped server does not answer.
-    let rules = &record.followed.rules;
+    let rules = &record.consequences.rules;
     let is_granted =
         rules.iter().any(|it| matches!(it.rule(), Rule::GrantsVote | Rule::GrantsPreVote));
-    let mut sent = record.followed.sent.iter();
+    let mut sent = record.consequences.sent.iter();
     let is_denied =
         sent.any(|it| matches!(it.kind, MessageKind::VoteDenial | MessageKind::PreVoteDenial));
     if !is_granted && !is_denied {

@@ -4,7 +4,7 @@ use super::duplicates;
 use super::entries::{holders, identify, known};
 use super::previous::Previous;
 use super::report::Report;
-use crate::act::{Act, ServerAct};
+use crate::act::{Action, ServerAction};
 use crate::client::request::ClientOperation;
 use crate::records::story::event::{Content, Entry, Loss, Overwrite, Step, Subject};
 use crate::server::role_kind::RoleKind;
@@ -88,7 +88,7 @@ fn first_change(old: &Log, new: &Log, report: &Report<'_>) -> Index {
         let mut entries = old.iter_from(start);
         return entries.find(|(index, it)| new.entry(*index) != Some(it)).map_or(first, |it| it.0);
     }
-    for fired in &report.record.followed.rules {
+    for fired in &report.record.consequences.rules {
         if let Fired::DeletesConflict { index, .. }
         | Fired::ReplacesEntries { first: index, .. }
         | Fired::AdoptsEntries { first: index, .. } = fired
@@ -102,11 +102,11 @@ fn first_change(old: &Log, new: &Log, report: &Report<'_>) -> Index {
 /// Reports the entries that a server has dropped while it crashed or was down, and that no other has.
 fn report_lost(previous: &Previous, server: &Server, report: &mut Report<'_>) {
     let log = server.node().log();
-    let act = report.record.act().or(report.record.did.as_ref());
-    let loss = match act {
+    let action = report.record.action().or(report.record.injected_fault.as_ref());
+    let loss = match action {
         _ if previous.summary.standing != RoleKind::Down => Loss::Crash,
-        Some(Act::Server(ServerAct::Wipe(id))) if *id == previous.id => Loss::Wipe,
-        Some(Act::Recovery(recovery)) if recovery.server == previous.id => Loss::Recovery,
+        Some(Action::Server(ServerAction::Wipe(id))) if *id == previous.id => Loss::Wipe,
+        Some(Action::Recovery(recovery)) if recovery.server == previous.id => Loss::Recovery,
         Some(_) if report.edit().is_some() => Loss::Edit,
         Some(_) | None => return,
     };
@@ -191,7 +191,7 @@ fn overwriting_leader(server: &Server, report: &Report<'_>) -> Option<NodeId> {
     if server.standing() == RoleKind::Leader {
         return Some(server.node().id());
     }
-    report.record.followed.message.as_ref().map(|message| message.from)
+    report.record.consequences.message.as_ref().map(|message| message.from)
 }
 
 fn report_appended(server: &Server, first: Index, report: &mut Report<'_>) {
@@ -209,7 +209,7 @@ fn report_appended(server: &Server, first: Index, report: &mut Report<'_>) {
 
 /// The request for which a leader has just appended an entry.
 fn request_of(entry: &Entry, leader: NodeId, report: &Report<'_>) -> Option<RequestId> {
-    let received = report.record.followed.request;
+    let received = report.record.consequences.request;
     if matches!(entry.content, Content::Payload(Payload::Configuration(_))) {
         return received;
     }
@@ -244,7 +244,7 @@ fn commit_as_leader(previous: &Previous, server: &Server, report: &Report<'_>) -
     }
 
     // A leader can commit and step down in one record.
-    report.record.followed.rules.iter().rev().find_map(|fired| {
+    report.record.consequences.rules.iter().rev().find_map(|fired| {
         if let Fired::Commits { index, .. } = fired { Some(*index) } else { None }
     })
 }

@@ -55,10 +55,11 @@ impl Observer {
         report.decisions();
 
         // An event changes at most one server, and an action any number.
-        let is_action = matches!(record.input, WorldInput::Act(_)) || record.did.is_some();
+        let is_action =
+            matches!(record.input, WorldInput::Action(_)) || record.injected_fault.is_some();
         for (slot, server) in world.servers().iter().enumerate() {
             let id = server.node().id();
-            if !is_action && record.followed.server != Some(id) {
+            if !is_action && record.consequences.server != Some(id) {
                 continue;
             }
             match self.servers.get_mut(slot) {
@@ -73,7 +74,7 @@ impl Observer {
                     previous.report_election(server, &mut report);
                     recovery::report_writes(previous, server, &mut report);
                     log::report_changes(previous, server, &mut report);
-                    previous.follow(server, &record.followed);
+                    previous.follow(server, &record.consequences);
                 }
                 Some(_) | None => self.servers.insert(slot, Previous::of(server)),
             }

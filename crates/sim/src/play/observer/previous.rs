@@ -56,7 +56,7 @@ impl Previous {
     pub(super) fn report_election(&self, server: &Server, report: &mut Report<'_>) {
         let old = self.summary;
         let new = server.summary();
-        let followed = &report.record.followed;
+        let followed = &report.record.consequences;
         let is_new_term = new.term != old.term;
         let is_up = new.standing != RoleKind::Down;
 

@@ -1,7 +1,7 @@
 //! The events that a record states itself.
 
 use crate::act::action::WorldInput;
-use crate::act::{Act, CallerAct, ServerAct};
+use crate::act::{Action, CallerAction, ServerAction};
 use crate::client::request::{ClientOperation, Outcome, RequestLife};
 use crate::cluster::edit::{EditTarget, PastEdit};
 use crate::play::quorum::{Count, reached_by, servers_where};
@@ -74,18 +74,18 @@ impl Report<'_> {
 
     pub(super) fn action(&mut self, resets_links: bool) {
         let record = self.record;
-        if let (WorldInput::Act(act), Some(refusal)) = (&record.input, record.refused) {
-            return self.add(EventKind::Refused(Arc::new(act.clone()), refusal));
+        if let (WorldInput::Action(action), Some(refusal)) = (&record.input, record.refused) {
+            return self.add(EventKind::Refused(Arc::new(action.clone()), refusal));
         }
-        let Some(act) = record.act().or(record.did.as_ref()) else { return };
+        let Some(action) = record.action().or(record.injected_fault.as_ref()) else { return };
 
         let has_own_events = matches!(
-            act,
-            Act::Client(_)
-                | Act::Caller(CallerAct::As(..) | CallerAct::Retry(..))
-                | Act::Server(ServerAct::Compact(_))
+            action,
+            Action::Client(_)
+                | Action::Caller(CallerAction::As(..) | CallerAction::Retry(..))
+                | Action::Server(ServerAction::Compact(_))
         );
-        let is_implied = has_own_events || self.world.settings().manual && is_routine(act);
+        let is_implied = has_own_events || self.world.settings().manual && is_routine(action);
 
         let edit = self.edit();
         if let Some(past) = edit {
@@ -98,15 +98,15 @@ impl Report<'_> {
         self.add(EventKind::Action(Arc::new(Performed {
             edit,
             resets_links,
-            act: act.clone(),
-            is_random: record.did.is_some(),
+            action: action.clone(),
+            is_random: record.injected_fault.is_some(),
             is_implied,
             record: if is_implied { None } else { Some(Arc::new(record.clone())) },
         })));
     }
 
     pub(super) fn request(&mut self) {
-        let Some(id) = self.record.followed.request else { return };
+        let Some(id) = self.record.consequences.request else { return };
         let Some(request) = self.world.cluster.requests.find(id) else { return };
 
         // A membership change has the row of its action.
@@ -116,7 +116,7 @@ impl Report<'_> {
     }
 
     pub(super) fn decisions(&mut self) {
-        let followed = &self.record.followed;
+        let followed = &self.record.consequences;
         let Some(server) = followed.server else { return };
 
         if !followed.decisive.is_empty() {
@@ -151,7 +151,7 @@ impl Report<'_> {
 
     fn decision(&mut self, server: NodeId, fired: Fired) {
         // Each rejected request needs its reason, even if that is the same as the last one's.
-        let settled = &self.record.followed.settled;
+        let settled = &self.record.consequences.settled;
         let rejects = settled.iter().any(|(_, outcome)| *outcome == Outcome::Refused);
         if rejects || !self.story().is_recent_decision(server, &fired) {
             self.step(server, Step::Decided(fired, Arc::new(self.record.clone())));
@@ -160,7 +160,7 @@ impl Report<'_> {
 
     /// Adds the snapshots, and the decisions that follow from a commit.
     pub(super) fn after_commits(&mut self) {
-        let followed = &self.record.followed;
+        let followed = &self.record.consequences;
         let Some(server) = followed.server else { return };
 
         for fired in &followed.rules {
@@ -178,7 +178,7 @@ impl Report<'_> {
     }
 
     pub(super) fn answers(&mut self) {
-        let settled = &self.record.followed.settled;
+        let settled = &self.record.consequences.settled;
         if settled.is_empty() {
             return;
         }
@@ -195,7 +195,7 @@ impl Report<'_> {
 
     /// Adds the exception of a user server.
     pub(super) fn exception(&mut self) {
-        let followed = &self.record.followed;
+        let followed = &self.record.consequences;
         if let (Some(server), Some(_)) = (followed.server, &followed.fault) {
             self.step(server, Step::Stopped(Arc::new(self.record.clone())));
         }
@@ -214,7 +214,7 @@ impl Report<'_> {
     /// Adds the first response of a follower during a back-off, unless that ends with the next heartbeat.
     pub(super) fn back_off(&mut self) {
         let world = self.world;
-        let followed = &self.record.followed;
+        let followed = &self.record.consequences;
         if !world.settings().raft.variants.back_off {
             return;
         }

@@ -6,7 +6,7 @@
 
 use super::previous::Previous;
 use super::report::Report;
-use crate::act::Act;
+use crate::act::Action;
 use crate::cluster::edit::Field;
 use crate::records::transition::{Transition, Trigger, diagram_role};
 use crate::server::role_kind::RoleKind::{self, Candidate, Down, Follower, Leader, PreCandidate};
@@ -36,12 +36,12 @@ pub(super) fn report_all(previous: &Previous, server: &Server, report: &mut Repo
     let new_role = diagram_role(server.standing());
     let term = server.node().current_term();
 
-    let act = record.act().or(record.did.as_ref());
-    let by_action = act.and_then(|act| of_action(act, old_role, new_role));
-    let is_own_step = record.followed.server == Some(previous.id);
+    let action = record.action().or(record.injected_fault.as_ref());
+    let by_action = action.and_then(|action| of_action(action, old_role, new_role));
+    let is_own_step = record.consequences.server == Some(previous.id);
     // A faulty leader can vote without stepping down.
     let stays_leader = old_role == Leader && new_role == Leader;
-    let rules = if is_own_step && !stays_leader { &record.followed.rules[..] } else { &[] };
+    let rules = if is_own_step && !stays_leader { &record.consequences.rules[..] } else { &[] };
 
     let mut transition = Transition {
         record: record.number,
@@ -51,7 +51,7 @@ pub(super) fn report_all(previous: &Previous, server: &Server, report: &mut Repo
         to: old_role,
         term,
         trigger: Trigger::Unknown,
-        sender: record.followed.message.as_ref().map(|message| message.from),
+        sender: record.consequences.message.as_ref().map(|message| message.from),
     };
     for (to, trigger) in by_action.into_iter().chain(rules.iter().filter_map(of_rule)) {
         // Only a timeout has a loop. A follower that votes takes no arrow.
@@ -71,16 +71,20 @@ pub(super) fn report_all(previous: &Previous, server: &Server, report: &mut Repo
 }
 
 /// The transition by an action, unless that failed or was about another server.
-fn of_action(act: &Act, old_role: RoleKind, new_role: RoleKind) -> Option<(RoleKind, Trigger)> {
+fn of_action(
+    action: &Action,
+    old_role: RoleKind,
+    new_role: RoleKind,
+) -> Option<(RoleKind, Trigger)> {
     if old_role == new_role {
         return None;
     }
 
-    match (act, old_role, new_role) {
-        (Act::Recovery(_), Down, _) => Some((Follower, Trigger::Recovery)),
-        (Act::Server(_), Down, Follower) => Some((Follower, Trigger::Restart)),
-        (Act::Server(_), _, Down) => Some((Down, Trigger::Crash)),
-        (Act::Edit(edit), ..) if edit.field == Field::Role => Some((Leader, Trigger::Edit)),
+    match (action, old_role, new_role) {
+        (Action::Recovery(_), Down, _) => Some((Follower, Trigger::Recovery)),
+        (Action::Server(_), Down, Follower) => Some((Follower, Trigger::Restart)),
+        (Action::Server(_), _, Down) => Some((Down, Trigger::Crash)),
+        (Action::Edit(edit), ..) if edit.field == Field::Role => Some((Leader, Trigger::Edit)),
         _ => None,
     }
 }

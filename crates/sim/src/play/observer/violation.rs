@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use raft::NodeId;
 
 pub(super) fn report_all(report: &mut Report<'_>) {
-    for violation in &report.record.followed.violations {
+    for violation in &report.record.consequences.violations {
         let entries = entries(violation, report);
         report.add(EventKind::Violation(*violation, entries));
     }

@@ -1,7 +1,7 @@
 //! Changes to a timeline's script: actions, Undo, and the branches that they start.
 
-use super::{NotActed, Timeline, is_at_or_before};
-use crate::act::Act;
+use super::{ActionError, Timeline, is_at_or_before};
+use crate::act::Action;
 use crate::cluster::manual::STEP;
 use crate::play::branch::{Branch, BranchId};
 use crate::play::observer::Observer;
@@ -16,16 +16,16 @@ impl Timeline {
     ///
     /// # Errors
     /// The action is refused, or there are too many branches; then nothing changed.
-    pub fn act(&mut self, act: impl Into<Act>) -> Result<(), NotActed> {
-        let act = act.into();
-        self.world().allows(&act).map_err(NotActed::Refused)?;
-        self.act_unchecked(act)
+    pub fn act(&mut self, action: impl Into<Action>) -> Result<(), ActionError> {
+        let action = action.into();
+        self.world().allows(&action).map_err(ActionError::Refused)?;
+        self.act_unchecked(action)
     }
 
     /// Like [`Timeline::act`], but an impossible action enters the script too. It changes nothing.
-    pub(crate) fn act_unchecked(&mut self, act: Act) -> Result<(), NotActed> {
+    pub(crate) fn act_unchecked(&mut self, action: Action) -> Result<(), ActionError> {
         let step_time = if self.world().settings().manual { Some(self.now() + STEP) } else { None };
-        self.act_before(act, step_time, Vec::new())
+        self.act_before(action, step_time, Vec::new())
     }
 
     /// Performs an action now, and keeps the script's later actions. In the past it starts a branch, and
@@ -33,25 +33,25 @@ impl Timeline {
     ///
     /// # Errors
     /// The action is refused, or there are too many branches; then nothing changed.
-    pub fn change(&mut self, act: impl Into<Act>) -> Result<(), NotActed> {
-        let act = act.into();
-        self.world().allows(&act).map_err(NotActed::Refused)?;
-        self.act_before(act, None, self.future_acts().to_vec())
+    pub fn insert_action(&mut self, action: impl Into<Action>) -> Result<(), ActionError> {
+        let action = action.into();
+        self.world().allows(&action).map_err(ActionError::Refused)?;
+        self.act_before(action, None, self.future_actions().to_vec())
     }
 
     /// The actions of the script that have not been performed yet.
-    pub(crate) fn future_acts(&self) -> &[TimedAction] {
-        self.branch().script.acts.get(self.run.acts_done()..).unwrap_or_default()
+    pub(crate) fn future_actions(&self) -> &[TimedAction] {
+        self.branch().script.actions.get(self.run.actions_done()..).unwrap_or_default()
     }
 
     /// Replaces the rest of the script with `act` and then `later`, and plays `act`. That happens now,
     /// or at the time of a manual step.
     pub(crate) fn act_before(
         &mut self,
-        act: Act,
+        action: Action,
         step_time: Option<Time>,
         later: Vec<TimedAction>,
-    ) -> Result<(), NotActed> {
+    ) -> Result<(), ActionError> {
         let (at, after) = match step_time {
             Some(time) => (time, 0),
             None => self.run.moment(),
@@ -60,19 +60,19 @@ impl Timeline {
         // A new branch preserves whatever this action would overwrite.
         let branch = self.branch();
         let overwrites_history = self.record() < branch.last_record || self.now() < branch.end;
-        let drops_actions = later.is_empty() && !self.future_acts().is_empty();
+        let drops_actions = later.is_empty() && !self.future_actions().is_empty();
         if overwrites_history || drops_actions {
             self.branch_off()?;
         }
 
-        let done = self.run.acts_done();
-        let acts = &mut self.branches[self.current.0].script.acts;
-        acts.truncate(done);
-        acts.push(TimedAction { at, after, act });
-        acts.extend(later);
+        let done = self.run.actions_done();
+        let actions = &mut self.branches[self.current.0].script.actions;
+        actions.truncate(done);
+        actions.push(TimedAction { at, after, action });
+        actions.extend(later);
 
         // The last step's disk writes may come first.
-        while self.run.acts_done() == done && self.advance(at).is_some() {}
+        while self.run.actions_done() == done && self.advance(at).is_some() {}
         Ok(())
     }
 
@@ -88,12 +88,12 @@ impl Timeline {
         self.load_keyframe(|run| run.world().now() < at, true);
 
         loop {
-            let next_act = self.branch().script.acts.get(self.run.acts_done());
-            let is_act_due =
-                next_act.is_some_and(|next_act| (next_act.at, next_act.after) <= moment);
+            let next_action = self.branch().script.actions.get(self.run.actions_done());
+            let is_action_due = next_action
+                .is_some_and(|next_action| (next_action.at, next_action.after) <= moment);
             let is_event_due = self.run.moment() < moment
                 && self.run.world().next_at().is_some_and(|next| next <= at);
-            if !(is_act_due || is_event_due) || self.advance(at).is_none() {
+            if !(is_action_due || is_event_due) || self.advance(at).is_none() {
                 break;
             }
         }
@@ -108,10 +108,10 @@ impl Timeline {
     }
 
     /// The number of the record of the script's action at this position, if it has been performed.
-    pub(crate) fn record_of_act(&self, position: usize) -> Option<u64> {
+    pub(crate) fn record_of_action(&self, position: usize) -> Option<u64> {
         let script = &self.branch().script;
-        let mut run = self.run_at_keyframe_before(script.acts.get(position)?.at);
-        while run.acts_done() <= position {
+        let mut run = self.run_at_keyframe_before(script.actions.get(position)?.at);
+        while run.actions_done() <= position {
             run.step(script, self.now())?;
         }
         Some(run.world().record().number)
@@ -119,16 +119,16 @@ impl Timeline {
 
     /// The last action up to this moment, with its record and its time.
     #[must_use]
-    pub fn last_act(&self) -> Option<(&Act, u64, Time)> {
-        self.acts_newest_first().next()
+    pub fn last_action(&self) -> Option<(&Action, u64, Time)> {
+        self.actions_newest_first().next()
     }
 
     /// The actions up to this moment, from the last one back.
-    fn acts_newest_first(&self) -> impl Iterator<Item = (&Act, u64, Time)> {
+    fn actions_newest_first(&self) -> impl Iterator<Item = (&Action, u64, Time)> {
         let markers = self.branch().history().markers();
         let past = markers.partition_point(|marker| marker.record <= self.record());
         markers[..past].iter().rev().filter_map(|marker| match &marker.mark {
-            Mark::Act(act) => Some((act, marker.record, marker.time)),
+            Mark::Act(action) => Some((action, marker.record, marker.time)),
             Mark::Trouble(_) | Mark::Election(..) | Mark::Commit(_) | Mark::Violation(_) => None,
         })
     }
@@ -138,16 +138,16 @@ impl Timeline {
     ///
     /// # Errors
     /// There are too many branches already; then nothing changed.
-    pub fn take_back(&mut self, from: u64) -> Result<(), NotActed> {
+    pub fn undo_actions(&mut self, from: u64) -> Result<(), ActionError> {
         let undone: Vec<_> =
-            self.acts_newest_first().take_while(|(_, record, _)| *record >= from).collect();
+            self.actions_newest_first().take_while(|(_, record, _)| *record >= from).collect();
         let Some(&(_, first_record, mut time)) = undone.last() else { return Ok(()) };
         let previous_record = first_record - 1;
         let steps = &self.branch().history().steps;
         let is_step = steps.iter().any(|(_, record, ..)| *record == first_record);
 
-        let are_settings = undone.iter().all(|(act, ..)| matches!(act, Act::Setting(_)));
-        let later = if are_settings { self.future_acts().to_vec() } else { Vec::new() };
+        let are_settings = undone.iter().all(|(action, ..)| matches!(action, Action::Setting(_)));
+        let later = if are_settings { self.future_actions().to_vec() } else { Vec::new() };
 
         // If these actions started the branch, its parent is already the run without them.
         let fork = self.branch().parent.filter(|(_, fork_time, fork_record)| {
@@ -156,7 +156,7 @@ impl Timeline {
         if let Some((parent, ..)) = fork {
             self.current = parent;
         } else if self.branches.len() >= Self::MAX_BRANCHES {
-            return Err(NotActed::TooManyBranches);
+            return Err(ActionError::TooManyBranches);
         }
 
         if is_step {
@@ -168,21 +168,21 @@ impl Timeline {
     }
 
     /// Starts a branch now, on which these actions are to come.
-    pub(crate) fn branch_off_before(&mut self, later: Vec<TimedAction>) -> Result<(), NotActed> {
+    pub(crate) fn branch_off_before(&mut self, later: Vec<TimedAction>) -> Result<(), ActionError> {
         self.branch_off()?;
-        self.branches[self.current.0].script.acts.extend(later);
+        self.branches[self.current.0].script.actions.extend(later);
         Ok(())
     }
 
     /// True if more has happened after this moment, or the script has more actions.
     fn is_past(&self) -> bool {
         let branch = self.branch();
-        self.run.acts_done() < branch.script.acts.len()
+        self.run.actions_done() < branch.script.actions.len()
             || self.record() < branch.last_record
             || self.now() < branch.end
     }
 
-    fn branch_off(&mut self) -> Result<(), NotActed> {
+    fn branch_off(&mut self) -> Result<(), ActionError> {
         self.branch_to(self.script_so_far())
     }
 
@@ -190,7 +190,7 @@ impl Timeline {
     #[must_use]
     pub fn script_so_far(&self) -> Script {
         let mut script = self.branch().script.clone();
-        script.acts.truncate(self.run.acts_done());
+        script.actions.truncate(self.run.actions_done());
         script
     }
 
@@ -198,7 +198,7 @@ impl Timeline {
     ///
     /// # Errors
     /// There are too many branches; then nothing has changed.
-    pub fn branch_to(&mut self, script: Script) -> Result<(), NotActed> {
+    pub fn branch_to(&mut self, script: Script) -> Result<(), ActionError> {
         self.current = self.add(self.branch_from_here(script))?;
         Ok(())
     }
@@ -213,7 +213,7 @@ impl Timeline {
 
         Branch {
             parent: Some((self.current, now, record)),
-            shared: self.run.acts_done(),
+            shared: self.run.actions_done(),
             script,
             keyframes: past_keyframes.cloned().collect(),
             interval: old.interval,
@@ -228,9 +228,9 @@ impl Timeline {
         }
     }
 
-    pub(crate) fn add(&mut self, branch: Branch) -> Result<BranchId, NotActed> {
+    pub(crate) fn add(&mut self, branch: Branch) -> Result<BranchId, ActionError> {
         if self.branches.len() >= Self::MAX_BRANCHES {
-            return Err(NotActed::TooManyBranches);
+            return Err(ActionError::TooManyBranches);
         }
         self.branches.push(branch);
         Ok(BranchId(self.branches.len() - 1))

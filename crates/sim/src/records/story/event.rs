@@ -1,7 +1,7 @@
 //! The events of a story.
 
 use super::defeat::Defeat;
-use crate::act::Act;
+use crate::act::Action;
 use crate::check::violation::Violation;
 use crate::client::request::{ClientOperation, Outcome};
 use crate::cluster::edit::PastEdit;
@@ -32,7 +32,7 @@ pub enum EventKind {
     /// An action, or a random fault.
     Action(Arc<Performed>),
     /// An action of the script that was impossible.
-    Refused(Arc<Act>, Refusal),
+    Refused(Arc<Action>, Refusal),
     /// A step of a server in a term. That is 0 if an imported log does not state it.
     Server(NodeId, Term, Step),
     /// A violation, with the entries at its index that it is about.
@@ -43,7 +43,7 @@ pub enum EventKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Performed {
     /// The action.
-    pub act: Act,
+    pub action: Action,
     /// True for a random fault.
     pub is_random: bool,
     /// True if other events tell it: a request, a snapshot, or a delivery or timeout in manual mode.
@@ -293,9 +293,9 @@ impl Event {
     pub(crate) fn mark(&self) -> Option<Mark> {
         match &self.kind {
             EventKind::Action(action) if action.is_random => {
-                Some(Mark::Trouble(action.act.clone()))
+                Some(Mark::Trouble(action.action.clone()))
             }
-            EventKind::Action(action) => Some(Mark::Act(action.act.clone())),
+            EventKind::Action(action) => Some(Mark::Act(action.action.clone())),
             EventKind::Server(server, term, Step::Won(_)) => Some(Mark::Election(*server, *term)),
             EventKind::Server(server, _, Step::AdvancedCommit) => Some(Mark::Commit(*server)),
             EventKind::Violation(violation, _) => Some(Mark::Violation(violation.property)),

@@ -55,7 +55,7 @@ impl Servers {
 
     fn sends_second_vote(&mut self, world: &World) -> bool {
         // A copy that the network makes is no vote, and may have been edited.
-        let followed = &world.record().followed;
+        let followed = &world.record().consequences;
         let sent = world.messages().filter(|flight| {
             followed.server == Some(flight.id.from)
                 && followed.sent.iter().any(|it| it.id == flight.id)

@@ -27,7 +27,7 @@ fn a_key_makes_what_is_composed_if_that_can_be_made() {
     assert_eq!(message("Enter", &store), None);
 
     store.dispatch(Msg::SwitchSide(id(3)));
-    let crash = Msg::ActAll(vec![ServerAct::Crash(id(3)).into()]);
+    let crash = Msg::ActAll(vec![ServerAction::Crash(id(3)).into()]);
     assert_eq!(message("c", &store), Some(crash));
     assert_eq!(message("r", &store), None, "it is running already");
     assert_eq!(message("Enter", &after(&[])), None);
@@ -54,14 +54,14 @@ fn what_needs_a_selected_server_does_nothing_without_one() {
     assert_eq!(message("c", &store), None);
 
     let leader = store.timeline().world().leader().expect("a leader");
-    let act = |act: ServerAct| Some(Msg::Act(act.into()));
+    let action = |action: ServerAction| Some(Msg::Act(action.into()));
     store.dispatch(Msg::Select(leader));
-    assert_eq!(message("c", &store), act(ServerAct::Crash(leader)));
-    assert_eq!(message("t", &store), act(ServerAct::HeartbeatTimeout(leader)));
-    assert_eq!(message("z", &store), act(ServerAct::Pause(leader)));
+    assert_eq!(message("c", &store), action(ServerAction::Crash(leader)));
+    assert_eq!(message("t", &store), action(ServerAction::HeartbeatTimeout(leader)));
+    assert_eq!(message("z", &store), action(ServerAction::Pause(leader)));
 
-    store.dispatch(Msg::Act(ServerAct::Pause(leader).into()));
-    assert_eq!(message("z", &store), act(ServerAct::Resume(leader)));
+    store.dispatch(Msg::Act(ServerAction::Pause(leader).into()));
+    assert_eq!(message("z", &store), action(ServerAction::Resume(leader)));
 }
 
 #[test]

@@ -5,7 +5,7 @@ use crate::panel::explanation::{is_idle_timer, step_records};
 use crate::state::store::Store;
 use raft::NodeId;
 use sim::replay::{run_before, step_run, step_world};
-use sim::{Act, MessageAct, MessageId, Time, Timeline, World, WorldInput};
+use sim::{Action, MessageAction, MessageId, Time, Timeline, World, WorldInput};
 use sim_pseudocode::{Handler, Listing};
 use std::rc::Rc;
 
@@ -22,7 +22,7 @@ impl Store {
 
         if self.play.is_manual() {
             return match self.selected.message() {
-                Some(id) if timeline.world().allows(&MessageAct::Deliver(id).into()).is_ok() => {
+                Some(id) if timeline.world().allows(&MessageAction::Deliver(id).into()).is_ok() => {
                     Subject::Preview(id, current.number)
                 }
                 _ if server.is_some() => Subject::Latest(server, current.number),
@@ -48,8 +48,8 @@ impl Store {
     fn last_notable(&self) -> Option<u64> {
         let selected = self.selected.server();
         let record = self.timeline().recent().rfind(|record| {
-            !record.followed.rules.is_empty()
-                && (selected.is_none() || record.followed.server == selected)
+            !record.consequences.rules.is_empty()
+                && (selected.is_none() || record.consequences.server == selected)
         })?;
         Some(record.number)
     }
@@ -141,7 +141,7 @@ fn latest(timeline: &Timeline, server: Option<NodeId>, last: u64) -> Replayed {
 /// The delivery of a message in a copy of the world, and the disk writes that follow it at once.
 fn preview(mut world: World, id: MessageId) -> Replayed {
     let mut records = Vec::new();
-    let mut next = Some(WorldInput::Act(Act::from(MessageAct::Deliver(id))));
+    let mut next = Some(WorldInput::Action(Action::from(MessageAction::Deliver(id))));
     while let Some(input) = next {
         let steps = step_world(&mut world, input);
         records.push((world.record().clone(), Listing::of_record(&steps)));

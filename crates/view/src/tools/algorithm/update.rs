@@ -6,7 +6,7 @@ use crate::state::notice::Notice;
 use crate::state::store::Store;
 use playback::Destination;
 use raft::Rule;
-use sim::{Act, Amount, Record};
+use sim::{Action, Amount, Record};
 use sim_pseudocode::Handler;
 
 impl Store {
@@ -70,7 +70,7 @@ impl Store {
         self.go(Destination::Record(record.number - 1));
 
         if self.play.is_manual() {
-            if self.act_all(self.switching(rule).into_iter().chain(record.act().cloned())) {
+            if self.act_all(self.switching(rule).into_iter().chain(record.action().cloned())) {
                 return;
             }
         } else {
@@ -83,7 +83,7 @@ impl Store {
     }
 
     /// The action that disables a rule now, or enables it again.
-    fn switching(&self, rule: Rule) -> Option<Act> {
+    fn switching(&self, rule: Rule) -> Option<Action> {
         let off = self.timeline().world().settings().raft.off;
         let rules = if off.contains(rule) { off.without(rule) } else { off.with(rule) };
         sim::set("rules off", Amount::Rules(rules))

@@ -195,7 +195,7 @@ fn marks((position, line): (usize, LineId), steps: &[Step<'_>]) -> Option<Pointe
 fn notes(event: &Replayed, shown: &[Step<'_>], language: Language) -> Vec<Reason> {
     let mut notes = Vec::new();
     for (record, listings) in event {
-        let mut untold = record.followed.rules.clone();
+        let mut untold = record.consequences.rules.clone();
         let mut others = Vec::new();
         for listing in listings {
             untold.retain(|fired| !listing.told.contains(fired));

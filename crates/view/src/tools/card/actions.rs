@@ -6,8 +6,8 @@ use crate::panel::menu_items::Item;
 use raft::{NodeId, Timer};
 use scenario::say;
 use sim::{
-    Amount, LinkAct, LinkSelector, MessageAct, MessageId, RoleKind, Server, ServerAct, Setting,
-    Span,
+    Amount, LinkAction, LinkSelector, MessageAction, MessageId, RoleKind, Server, ServerAction,
+    Setting, Span,
 };
 
 impl MenuBuilder<'_> {
@@ -16,9 +16,9 @@ impl MenuBuilder<'_> {
         let id = server.node().id();
 
         let crash_or_restart = if server.standing() == RoleKind::Down {
-            self.row("r", ServerAct::Restart(id))
+            self.row("r", ServerAction::Restart(id))
         } else {
-            self.destructive_row("c", ServerAct::Crash(id))
+            self.destructive_row("c", ServerAction::Crash(id))
         };
         let (timer, label) = if server.standing() == RoleKind::Leader {
             (Timer::Heartbeat, say!(language, "card-heartbeat"))
@@ -26,10 +26,10 @@ impl MenuBuilder<'_> {
             (Timer::Election, say!(language, "card-time-out"))
         };
         let freeze_or_resume =
-            if server.is_paused() { ServerAct::Resume(id) } else { ServerAct::Pause(id) };
+            if server.is_paused() { ServerAction::Resume(id) } else { ServerAction::Pause(id) };
 
         let mut actions = crash_or_restart.items;
-        actions.push(self.item(label.to_owned(), "t", ServerAct::timeout(id, timer)));
+        actions.push(self.item(label.to_owned(), "t", ServerAction::timeout(id, timer)));
         actions.extend(self.isolate(id).items);
         actions.extend(self.row("z", freeze_or_resume).items);
         actions
@@ -37,10 +37,10 @@ impl MenuBuilder<'_> {
 
     pub(crate) fn main_message_actions(&self, id: MessageId) -> Vec<Item> {
         let delay = say!(self.store.language, "menu.delay").to_owned();
-        let mut actions = self.destructive_row("x", MessageAct::Drop(id)).items;
-        actions.extend(self.row("G", MessageAct::Deliver(id)).items);
-        actions.push(self.item(delay, "P", MessageAct::Delay(id, Span::ms(50))));
-        actions.extend(self.row("D", MessageAct::Duplicate(id)).items);
+        let mut actions = self.destructive_row("x", MessageAction::Drop(id)).items;
+        actions.extend(self.row("G", MessageAction::Deliver(id)).items);
+        actions.push(self.item(delay, "P", MessageAction::Delay(id, Span::ms(50))));
+        actions.extend(self.row("D", MessageAction::Duplicate(id)).items);
         actions
     }
 
@@ -49,26 +49,26 @@ impl MenuBuilder<'_> {
         let world = self.store.timeline().world();
         let both = LinkSelector::between(one, other);
         let mut actions = if world.is_cut(one, other) && world.is_cut(other, one) {
-            self.row("h", LinkAct::Mend(both)).items
+            self.row("h", LinkAction::Mend(both)).items
         } else {
-            self.destructive_row("B", LinkAct::Cut(both)).items
+            self.destructive_row("B", LinkAction::Cut(both)).items
         };
 
         for (from, to, key) in [(one, other, "("), (other, one, ")")] {
             let direction = LinkSelector::one(from, to);
-            let (label, act) = if world.is_cut(from, to) {
-                (say!(language, "card-restore-to", server = to), LinkAct::Mend(direction))
+            let (label, action) = if world.is_cut(from, to) {
+                (say!(language, "card-restore-to", server = to), LinkAction::Mend(direction))
             } else {
-                (say!(language, "card-cut-to", server = to), LinkAct::Cut(direction))
+                (say!(language, "card-cut-to", server = to), LinkAction::Cut(direction))
             };
-            actions.push(self.item(label, key, act));
+            actions.push(self.item(label, key, action));
         }
 
         if let Some(loss) = Setting::ALL.iter().find(|setting| setting.name == "network loss") {
             // A share is in millionths, so this is 50%.
-            let act = LinkAct::Turn(both, (loss, Amount::Share(500_000)));
+            let action = LinkAction::Turn(both, (loss, Amount::Share(500_000)));
 
-            actions.push(self.item(say!(language, "card-loss").to_owned(), "", act));
+            actions.push(self.item(say!(language, "card-loss").to_owned(), "", action));
         }
         actions
     }

@@ -5,7 +5,7 @@ use crate::state::store::Store;
 use playback::ServerState;
 use scenario::typography::join;
 use scenario::{Language, by_weight, did_in, explain_violation, say, why_not};
-use sim::{Act, EditTarget, Field, MessageAct, World};
+use sim::{Action, EditTarget, Field, MessageAction, World};
 
 /// A field that a click edits.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -117,32 +117,33 @@ pub(super) fn editing(store: &Store) -> Option<Editing> {
         is_fixed: only_other_value(&present).is_some(),
         old: present.value,
         new: store.edited_value.clone(),
-        preview: action(store, target, field).map(|act| preview(store, target, field, act)),
+        preview: action(store, target, field).map(|action| preview(store, target, field, action)),
     })
 }
 
 /// The action that the typed value makes, read as a scenario would read it.
-fn action(store: &Store, target: EditTarget, field: Field) -> Result<Act, String> {
+fn action(store: &Store, target: EditTarget, field: Field) -> Result<Action, String> {
     let world = store.timeline().world();
     let subject = match target {
         EditTarget::Server(id) => id.to_string(),
         EditTarget::Message(id) => id.to_string(),
     };
     let line = format!("edit {subject} {} {}", field.name(), store.edited_value);
-    let act = scenario::act(&line, world.all()).map_err(|error| error.say(store.language))?;
-    world.allows(&act).map_err(|refusal| why_not(&refusal, store.language))?;
-    Ok(act)
+    let action =
+        scenario::parse_action(&line, world.all()).map_err(|error| error.say(store.language))?;
+    world.allows(&action).map_err(|refusal| why_not(&refusal, store.language))?;
+    Ok(action)
 }
 
 /// The effect of an edit on its server, or on the receiver of its message.
-fn preview(store: &Store, target: EditTarget, field: Field, act: Act) -> String {
+fn preview(store: &Store, target: EditTarget, field: Field, action: Action) -> String {
     let language = store.language;
     let mut world = store.timeline().world().clone();
-    world.step(act);
+    world.step(action);
     let effect = match target {
         EditTarget::Message(id) => {
-            let record = world.step(Act::from(MessageAct::Deliver(id)));
-            match by_weight(&record.followed.rules).first() {
+            let record = world.step(Action::from(MessageAction::Deliver(id)));
+            match by_weight(&record.consequences.rules).first() {
                 Some(fired) => say!(
                     language,
                     "edit-delivered",
@@ -163,7 +164,7 @@ fn preview(store: &Store, target: EditTarget, field: Field, act: Act) -> String 
         EditTarget::Server(id) => say!(language, "edit-does-vote", server = id),
     };
 
-    match world.record().followed.violations.first() {
+    match world.record().consequences.violations.first() {
         Some(violation) => join([effect, format!("✗ {}", explain_violation(violation, language))]),
         None => effect,
     }

@@ -14,9 +14,9 @@ use playback::{ServerState, removed_servers};
 use raft::{Index, NodeId, Role, Timer};
 use scenario::{say, say_amount};
 use sim::{
-    Act, Amount, Clock, ClockAct, DiskAct, DiskState, InFlight, LinkAct, LinkSelector, MemberAct,
-    MessageAct, MessageKind, Recovery, RecoveryStyle, RoleKind, ServerAct, Setting, Several, Span,
-    SpanRange,
+    Action, Amount, Clock, ClockAction, DiskAction, DiskState, InFlight, LinkAction, LinkSelector,
+    MemberAction, MessageAction, MessageKind, Recovery, RecoveryStyle, RoleKind, ServerAction,
+    Setting, Several, Span, SpanRange,
 };
 
 impl MenuView {
@@ -69,28 +69,28 @@ impl MenuBuilder<'_> {
         self.store.language.part(group, id, part).to_owned()
     }
 
-    pub(super) fn item(&self, label: String, key: &'static str, act: impl Into<Act>) -> Item {
-        let act = act.into();
-        let refusal = self.store.timeline().world().allows(&act).err();
+    pub(super) fn item(&self, label: String, key: &'static str, action: impl Into<Action>) -> Item {
+        let action = action.into();
+        let refusal = self.store.timeline().world().allows(&action).err();
         let refusal = refusal.map(|why| scenario::why_not(&why, self.store.language));
-        let message = Msg::Act(act);
+        let message = Msg::Act(action);
         Item { label, key, message, refusal, is_harm: false, is_on: false }
     }
 
     /// A row with one action and its consequence.
-    pub(super) fn row(&self, key: &'static str, act: impl Into<Act>) -> Row {
-        let act = act.into();
-        let id = act.said().map(|(verb, _)| verb.id()).unwrap_or_default();
-        let label = scenario::verb(&act, self.store.language);
+    pub(super) fn row(&self, key: &'static str, action: impl Into<Action>) -> Row {
+        let action = action.into();
+        let id = action.verb_and_operands().map(|(verb, _)| verb.id()).unwrap_or_default();
+        let label = scenario::verb(&action, self.store.language);
         Row {
             name: String::new(),
             hint: self.part("act", &id, 3),
-            items: vec![self.item(label, key, act)],
+            items: vec![self.item(label, key, action)],
         }
     }
 
-    pub(super) fn destructive_row(&self, key: &'static str, act: impl Into<Act>) -> Row {
-        let mut row = self.row(key, act);
+    pub(super) fn destructive_row(&self, key: &'static str, action: impl Into<Action>) -> Row {
+        let mut row = self.row(key, action);
         for item in &mut row.items {
             item.is_harm = true;
         }
@@ -121,7 +121,8 @@ impl MenuBuilder<'_> {
             world.all().iter().map(|id| plain(id.to_string(), Msg::Menu(MenuOf::Server(id))));
         let mut servers = vec![self.choice("one-server", String::new(), menus.collect())];
         let down = world.servers().iter().filter(|it| it.standing() == RoleKind::Down);
-        let restarts: Vec<Act> = down.map(|it| ServerAct::Restart(it.node().id()).into()).collect();
+        let restarts: Vec<Action> =
+            down.map(|it| ServerAction::Restart(it.node().id()).into()).collect();
         if !restarts.is_empty() {
             let items = vec![plain(self.part("menu", "restart-all", 0), Msg::ActAll(restarts))];
             servers.push(Row { name: String::new(), hint: String::new(), items });
@@ -143,7 +144,7 @@ impl MenuBuilder<'_> {
             row
         });
         let network =
-            [partition, self.row("", LinkAct::Heal())].into_iter().chain(network).collect();
+            [partition, self.row("", LinkAction::Heal())].into_iter().chain(network).collect();
         let mut sections = vec![self.section("server", servers), self.section("network", network)];
         if self.store.code().is_none() {
             let change = compose(
@@ -173,20 +174,20 @@ impl MenuBuilder<'_> {
         let role = server.standing();
         let is_down = role == RoleKind::Down;
         let mut rows = if is_down {
-            vec![self.row("r", ServerAct::Restart(id))]
+            vec![self.row("r", ServerAction::Restart(id))]
         } else {
             vec![
-                self.destructive_row("c", ServerAct::Crash(id)),
-                self.destructive_row("C", ServerAct::CrashTorn(id)),
+                self.destructive_row("c", ServerAction::Crash(id)),
+                self.destructive_row("C", ServerAction::CrashTorn(id)),
             ]
         };
         rows.push(if server.is_paused() {
-            self.row("z", ServerAct::Resume(id))
+            self.row("z", ServerAction::Resume(id))
         } else {
-            self.row("z", ServerAct::Pause(id))
+            self.row("z", ServerAction::Pause(id))
         });
         rows.push(self.isolate(id));
-        rows.push(self.destructive_row("W", ServerAct::Wipe(id)));
+        rows.push(self.destructive_row("W", ServerAction::Wipe(id)));
         let hint = say!(language, "several-means").to_owned();
         rows.push(compose("g", say!(language, "several"), hint, Composed::Several));
         let state = ServerState::of(self.store.timeline().world(), server).name(language);
@@ -203,8 +204,8 @@ impl MenuBuilder<'_> {
                 self.section(
                     "raft",
                     vec![
-                        self.row("T", ServerAct::Transfer(id)),
-                        self.row("S", ServerAct::Compact(id)),
+                        self.row("T", ServerAction::Transfer(id)),
+                        self.row("S", ServerAction::Compact(id)),
                     ],
                 ),
                 self.section("members", self.members(id)),
@@ -212,7 +213,7 @@ impl MenuBuilder<'_> {
             ],
         };
         if self.store.code().is_some() {
-            let is_ours = |item: &Item| matches!(&item.message, Msg::Act(act) if lacks(act));
+            let is_ours = |item: &Item| matches!(&item.message, Msg::Act(action) if lacks(action));
             menu.sections.retain(|it| !it.rows.iter().flat_map(|row| &row.items).any(is_ours));
         }
         menu
@@ -225,8 +226,8 @@ impl MenuBuilder<'_> {
         let (configuration, _) = world.configuration();
         let votes = configuration.voters.contains(id);
         let listens = configuration.learners.contains(id);
-        let state = |is_on: bool, label: &str, key, act: MemberAct| {
-            let item = self.item(label.to_owned(), key, act);
+        let state = |is_on: bool, label: &str, key, action: MemberAction| {
+            let item = self.item(label.to_owned(), key, action);
             let refusal = if is_on { None } else { item.refusal };
             Item { is_on, refusal, key: if is_on { "" } else { key }, ..item }
         };
@@ -240,10 +241,11 @@ impl MenuBuilder<'_> {
         } else {
             ServerState::NotMember.name(language).to_owned()
         };
-        let out = Item { is_harm: true, ..state(!is_member, &label, "R", MemberAct::Remove(id)) };
+        let out =
+            Item { is_harm: true, ..state(!is_member, &label, "R", MemberAction::Remove(id)) };
         let now = vec![
-            state(votes, say!(language, "votes"), "V", MemberAct::Add(id)),
-            state(listens, say!(language, "listens"), "O", MemberAct::AddLearner(id)),
+            state(votes, say!(language, "votes"), "V", MemberAction::Add(id)),
+            state(listens, say!(language, "listens"), "O", MemberAction::AddLearner(id)),
             out,
         ];
         let hint = self.part("act", "members", 3);
@@ -258,11 +260,15 @@ impl MenuBuilder<'_> {
         let language = self.store.language;
         let next = self.store.timeline().world().next_server()?;
         let items = vec![
-            self.item(say!(language, "menu-add-voter", server = next), "*", MemberAct::Add(next)),
+            self.item(
+                say!(language, "menu-add-voter", server = next),
+                "*",
+                MemberAction::Add(next),
+            ),
             self.item(
                 say!(language, "menu-add-learner").to_owned(),
                 "",
-                MemberAct::AddLearner(next),
+                MemberAction::AddLearner(next),
             ),
         ];
         Some(self.choice("new-server", String::new(), items))
@@ -271,7 +277,7 @@ impl MenuBuilder<'_> {
     /// The row that opens the list of recoveries, which gives the reason for each one that is not possible.
     fn recovery(&self, server: NodeId) -> Row {
         let mut row = self
-            .destructive_row("", Act::Recovery(Recovery { server, style: RecoveryStyle::Etcd }));
+            .destructive_row("", Action::Recovery(Recovery { server, style: RecoveryStyle::Etcd }));
         for it in &mut row.items {
             it.refusal = None;
         }
@@ -282,10 +288,13 @@ impl MenuBuilder<'_> {
     pub(super) fn isolate(&self, id: NodeId) -> Row {
         let ways = LinkSelector::around(id);
         let world = self.store.timeline().world();
-        let cut = world.allows(&LinkAct::Cut(ways).into()).is_ok();
-        let (act, label) =
-            if cut { (LinkAct::Cut(ways), "isolate") } else { (LinkAct::Mend(ways), "rejoin") };
-        let item = self.item(self.part("menu", label, 0), "I", act);
+        let cut = world.allows(&LinkAction::Cut(ways).into()).is_ok();
+        let (action, label) = if cut {
+            (LinkAction::Cut(ways), "isolate")
+        } else {
+            (LinkAction::Mend(ways), "rejoin")
+        };
+        let item = self.item(self.part("menu", label, 0), "I", action);
         Row { name: String::new(), hint: self.part("menu", label, 1), items: vec![item] }
     }
 
@@ -293,7 +302,7 @@ impl MenuBuilder<'_> {
         let id = server.node().id();
         let leads = matches!(server.node().role(), Role::Leader(_));
         let timer = if leads { Timer::Heartbeat } else { Timer::Election };
-        let mut fire = self.row("t", ServerAct::timeout(id, timer));
+        let mut fire = self.row("t", ServerAction::timeout(id, timer));
         if let Some((_, ends)) = server.running().and_then(|running| running.runs(timer)) {
             let left = ends.since(self.store.timeline().now());
             fire.hint = say!(self.store.language, "menu-in", span = Span(left.0 / 1_000 * 1_000));
@@ -303,8 +312,8 @@ impl MenuBuilder<'_> {
 
     fn all_timers(&self) -> Row {
         let all = vec![
-            self.item(self.part("menu", "align", 0), "y", ClockAct::Align()),
-            self.item(self.part("menu", "spread", 0), "Y", ClockAct::Spread()),
+            self.item(self.part("menu", "align", 0), "y", ClockAction::Align()),
+            self.item(self.part("menu", "spread", 0), "Y", ClockAction::Spread()),
         ];
         self.choice("all-timers", String::new(), all)
     }
@@ -317,11 +326,11 @@ impl MenuBuilder<'_> {
             is_on: state == now,
             refusal: None,
             key: if state == next { "H" } else { "" },
-            ..self.item(self.part("choice", state.id(), 0), "", DiskAct::Becomes(id, state))
+            ..self.item(self.part("choice", state.id(), 0), "", DiskAction::SetState(id, state))
         };
         let states = DiskState::ALL.into_iter().map(state).collect();
         let last = server.disk().durable().log.last_index().max(Index(1));
-        let mut corrupt = self.destructive_row("X", DiskAct::Corrupt(id, last));
+        let mut corrupt = self.destructive_row("X", DiskAction::Corrupt(id, last));
         corrupt.hint = say!(self.store.language, "menu-index", index = last);
         vec![self.choice("state", String::new(), states), corrupt]
     }
@@ -333,15 +342,15 @@ impl MenuBuilder<'_> {
         let slower = RATES.iter().rev().find(|rate| **rate < now).copied().unwrap_or(now);
         let faster = RATES.iter().find(|rate| now < **rate).copied().unwrap_or(now);
         let rates = vec![
-            self.item(self.part("menu", "slower", 0), "[", ClockAct::Rate(id, slower)),
-            self.item(self.part("menu", "faster", 0), "]", ClockAct::Rate(id, faster)),
-            self.item(self.part("menu", "usual-rate", 0), "", ClockAct::Rate(id, Clock::USUAL)),
+            self.item(self.part("menu", "slower", 0), "[", ClockAction::Rate(id, slower)),
+            self.item(self.part("menu", "faster", 0), "]", ClockAction::Rate(id, faster)),
+            self.item(self.part("menu", "usual-rate", 0), "", ClockAction::Rate(id, Clock::USUAL)),
         ];
         let jumped = Span(clock.jumped().unsigned_abs());
         let sign = if clock.jumped() < 0 { "−" } else { "+" };
         let jumps = vec![
-            self.item(format!("−{JUMP}"), "J", ClockAct::JumpBack(id, JUMP)),
-            self.item(format!("+{JUMP}"), "j", ClockAct::Jump(id, JUMP)),
+            self.item(format!("−{JUMP}"), "J", ClockAction::JumpBack(id, JUMP)),
+            self.item(format!("+{JUMP}"), "j", ClockAction::Jump(id, JUMP)),
         ];
         let jumped = if jumped == Span::ZERO { String::new() } else { format!("{sign}{jumped}") };
         vec![
@@ -357,15 +366,15 @@ impl MenuBuilder<'_> {
 
     /// Everything that can be done to several messages at once.
     fn all(&self, several: Several) -> Vec<Item> {
-        let item = |id: &str, act: MessageAct| self.item(self.part("act", id, 0), "", act);
+        let item = |id: &str, action: MessageAction| self.item(self.part("act", id, 0), "", action);
         vec![
-            Item { is_harm: true, ..item("drop", MessageAct::DropAll(several)) },
-            item("duplicate", MessageAct::DuplicateAll(several)),
-            item("deliver", MessageAct::DeliverAll(several)),
+            Item { is_harm: true, ..item("drop", MessageAction::DropAll(several)) },
+            item("duplicate", MessageAction::DuplicateAll(several)),
+            item("deliver", MessageAction::DeliverAll(several)),
             self.item(
                 format!("+{}", Span::ms(50)),
                 "",
-                MessageAct::DelayAll(several, Span::ms(50)),
+                MessageAction::DelayAll(several, Span::ms(50)),
             ),
         ]
     }
@@ -379,7 +388,7 @@ impl MenuBuilder<'_> {
         fields.push(("arrives", clock(flight.arrives_at)));
         let delay = |(ms, key): (u64, &'static str)| {
             let by = Span::ms(ms);
-            self.item(format!("+{by}"), key, MessageAct::Delay(id, by))
+            self.item(format!("+{by}"), key, MessageAction::Delay(id, by))
         };
         MenuView {
             title: message.body.name().to_owned(),
@@ -390,10 +399,10 @@ impl MenuBuilder<'_> {
                 self.section(
                     "message",
                     vec![
-                        self.destructive_row("x", MessageAct::Drop(id)),
-                        self.row("D", MessageAct::Duplicate(id)),
+                        self.destructive_row("x", MessageAction::Drop(id)),
+                        self.row("D", MessageAction::Duplicate(id)),
                         self.choice("delay", String::new(), DELAYS.map(delay).into()),
-                        self.row("G", MessageAct::Deliver(id)),
+                        self.row("G", MessageAction::Deliver(id)),
                     ],
                 ),
                 self.section(
@@ -413,23 +422,23 @@ impl MenuBuilder<'_> {
                 is_on: !is_cut,
                 refusal: None,
                 key: if is_cut { key } else { "" },
-                ..self.item(self.part("menu", "open", 0), "", LinkAct::Mend(ways))
+                ..self.item(self.part("menu", "open", 0), "", LinkAction::Mend(ways))
             };
             let cut = Item {
                 is_on: is_cut,
                 is_harm: true,
                 refusal: None,
                 key: if is_cut { "" } else { key },
-                ..self.item(self.part("menu", "cut", 0), "", LinkAct::Cut(ways))
+                ..self.item(self.part("menu", "cut", 0), "", LinkAction::Cut(ways))
             };
             Row { name: format!("{from} → {to}"), hint: String::new(), items: vec![open, cut] }
         };
         let all = vec![
             Item {
                 is_harm: true,
-                ..self.item(self.part("menu", "cut", 0), "B", LinkAct::Cut(both))
+                ..self.item(self.part("menu", "cut", 0), "B", LinkAction::Cut(both))
             },
-            self.item(self.part("act", "mend", 0), "h", LinkAct::Mend(both)),
+            self.item(self.part("act", "mend", 0), "h", LinkAction::Mend(both)),
         ];
         let more = Item {
             label: format!("{}…", self.part("panel", "network", 0)),
@@ -475,7 +484,7 @@ impl MenuBuilder<'_> {
             let item = |(label, amount): (String, Amount)| Item {
                 is_on: there == amount && back == amount,
                 refusal: None,
-                ..self.item(label, "", LinkAct::Turn(both, (dial, amount)))
+                ..self.item(label, "", LinkAction::Turn(both, (dial, amount)))
             };
             Some(Row {
                 name: self.part("setting", &dial.id(), 0),

@@ -5,7 +5,7 @@ use crate::state::msg::Msg;
 use raft::NodeId;
 use scenario::typography::join;
 use scenario::{Language, explain_cost, say};
-use sim::{Act, CostError, Recovery, RecoveryStyle, ServerAct, World};
+use sim::{Action, CostError, Recovery, RecoveryStyle, ServerAction, World};
 
 /// The maximum number of writes in one list.
 const MAX_WRITES: usize = 6;
@@ -44,17 +44,17 @@ pub(super) fn menu(world: &World, selected: NodeId, language: Language) -> MenuV
 
 fn row(world: &World, recovery: Recovery, is_up: bool, language: Language) -> Row {
     let cost = recovery.cost(world);
-    let stop = is_up.then(|| ServerAct::Crash(recovery.server).into());
+    let stop = is_up.then(|| ServerAction::Crash(recovery.server).into());
     let (hint, refusal) = match &cost {
         Err(CostError::Refused(why)) => (String::new(), Some(scenario::why_not(why, language))),
         Ok(_) | Err(CostError::Diverged(_)) => (explain_cost(&cost, MAX_WRITES, language), None),
     };
     let stop = if refusal.is_none() { stop } else { None };
-    let acts = stop.into_iter().chain([Act::Recovery(recovery)]);
+    let actions = stop.into_iter().chain([Action::Recovery(recovery)]);
     let item = Item {
         label: recovery.style.id().to_owned(),
         key: "",
-        message: Msg::ActAll(acts.collect()),
+        message: Msg::ActAll(actions.collect()),
         refusal,
         is_harm: !cost.is_ok_and(|it| it.lost_entries.is_none()),
         is_on: false,

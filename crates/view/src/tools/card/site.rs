@@ -5,7 +5,7 @@ use crate::state::choice::Tool;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use scenario::say;
-use sim::{ServerVerb, Site, SiteAct, SiteLinks};
+use sim::{ServerVerb, Site, SiteAction, SiteLinks};
 
 pub(super) fn sites(store: &Store) -> Vec<Site> {
     let world = store.timeline().world();
@@ -21,19 +21,19 @@ pub(super) fn actions(store: &Store, position: usize) -> Vec<Item> {
     let around = SiteLinks { from: site, to: None, both: true };
 
     let mut items = Vec::new();
-    for (act, label) in [
-        (SiteAct::Servers(ServerVerb::Crash, site), say!(language, "site-crash")),
-        (SiteAct::Servers(ServerVerb::Restart, site), say!(language, "site-restart")),
-        (SiteAct::Cut(around), language.part("menu", "isolate", 0)),
-        (SiteAct::Mend(around), language.part("menu", "rejoin", 0)),
-        (SiteAct::Servers(ServerVerb::Pause, site), language.part("act", "pause", 0)),
-        (SiteAct::Servers(ServerVerb::Resume, site), language.part("act", "resume", 0)),
+    for (action, label) in [
+        (SiteAction::Servers(ServerVerb::Crash, site), say!(language, "site-crash")),
+        (SiteAction::Servers(ServerVerb::Restart, site), say!(language, "site-restart")),
+        (SiteAction::Cut(around), language.part("menu", "isolate", 0)),
+        (SiteAction::Mend(around), language.part("menu", "rejoin", 0)),
+        (SiteAction::Servers(ServerVerb::Pause, site), language.part("act", "pause", 0)),
+        (SiteAction::Servers(ServerVerb::Resume, site), language.part("act", "resume", 0)),
     ] {
-        let mut acts = act.acts(&sites);
-        acts.retain(|part| world.allows(part).is_ok());
-        if !acts.is_empty() {
-            let is_harm = matches!(act, SiteAct::Servers(ServerVerb::Crash, _));
-            items.push(Item { is_harm, ..button(label.to_owned(), Msg::ActAll(acts)) });
+        let mut actions = action.actions(&sites);
+        actions.retain(|part| world.allows(part).is_ok());
+        if !actions.is_empty() {
+            let is_harm = matches!(action, SiteAction::Servers(ServerVerb::Crash, _));
+            items.push(Item { is_harm, ..button(label.to_owned(), Msg::ActAll(actions)) });
         }
     }
     items

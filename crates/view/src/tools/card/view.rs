@@ -16,7 +16,9 @@ use crate::state::writes::NextWrite;
 use raft::{NodeId, Term};
 use scenario::typography::colon;
 use scenario::{Language, say, say_amount};
-use sim::{Act, Amount, ClockAct, Fate, Field, InFlight, LinkAct, MessageKind, RoleKind, Server};
+use sim::{
+    Action, Amount, ClockAction, Fate, Field, InFlight, LinkAction, MessageKind, RoleKind, Server,
+};
 
 /// The subject of a card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -190,9 +192,9 @@ impl CardView {
 
     /// The ring has one button for Heal and Partition. The card has the other one, if it is possible.
     fn of_cluster(store: &Store, menu: &MenuView) -> Self {
-        let can_heal = store.timeline().world().allows(&LinkAct::Heal().into()).is_ok();
+        let can_heal = store.timeline().world().allows(&LinkAction::Heal().into()).is_ok();
         let is_copy = |item: &Item| {
-            item.message == Msg::Act(LinkAct::Heal().into())
+            item.message == Msg::Act(LinkAction::Heal().into())
                 || item.message == Msg::Compose(Composed::Partition) && !can_heal
         };
         Self::of_menu(Subject::Cluster, menu, &|row| !row.items.iter().any(is_copy))
@@ -285,11 +287,12 @@ impl CardView {
 
 /// True for an action on all timers, on several servers or on a new one.
 fn is_of_cluster(item: &Item, store: &Store) -> bool {
-    let Msg::Act(act) = &item.message else {
+    let Msg::Act(action) = &item.message else {
         return item.message == Msg::Compose(Composed::Several);
     };
-    let adds_server = act.joins().is_some_and(|id| store.timeline().world().server(id).is_none());
-    adds_server || matches!(act, Act::Clock(ClockAct::Align() | ClockAct::Spread()))
+    let adds_server =
+        action.joining_server().is_some_and(|id| store.timeline().world().server(id).is_none());
+    adds_server || matches!(action, Action::Clock(ClockAction::Align() | ClockAction::Spread()))
 }
 
 /// The name of a section, which is also that of its part of the menu.
@@ -303,6 +306,6 @@ fn name(section: CardSection, language: Language) -> &'static str {
 }
 
 fn is_cut(item: &Item) -> bool {
-    let Msg::Act(act) = &item.message else { return false };
-    matches!(act, Act::Link(LinkAct::Cut(_)))
+    let Msg::Act(action) = &item.message else { return false };
+    matches!(action, Action::Link(LinkAction::Cut(_)))
 }

@@ -2,7 +2,7 @@
 
 use super::state::CompareState;
 use crate::panel::clock;
-use crate::panel::pair::{Names, not_done, renumbered, runs, skipped};
+use crate::panel::pair::{Names, renumbered, runs, skipped, skipped_action};
 use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::messages::{change_names, run_names};
@@ -54,7 +54,7 @@ pub struct PairView {
     /// Each figure with its value in both runs.
     pub figures: Vec<(&'static str, [String; 2])>,
     /// The actions that were impossible in one of the runs.
-    pub left_out: Vec<String>,
+    pub skipped_actions: Vec<String>,
 }
 
 /// The first difference.
@@ -113,7 +113,7 @@ impl ChoosingView {
         };
         let differs =
             if is_study { !open.change.amounts(settings).is_empty() } else { changed != *script };
-        let acts = script.acts.len();
+        let actions = script.actions.len();
         let value = match open.change {
             Change::Setting(setting, amount)
                 if !matches!(amount, Amount::Switch(_) | Amount::Rules(_)) =>
@@ -131,10 +131,10 @@ impl ChoosingView {
         let clock = clock::clock(play.timeline().now());
         Some(Self {
             title: say!(language, "compare-same", with = with.trim()),
-            told: match acts {
+            told: match actions {
                 _ if is_study => say!(language, "trials-same-seeds").to_owned(),
                 0 => say!(language, "compare-told-alone").to_owned(),
-                _ => say!(language, "compare-told", count = acts),
+                _ => say!(language, "compare-told", count = actions),
             },
             value,
             is_wrong: open.invalid.is_some(),
@@ -212,7 +212,8 @@ impl PairView {
         let language = store.language;
         let names = Names::of(play, language)?;
         let runs = runs(play)?;
-        let left_out = skipped(runs).map(|(side, it)| not_done(&names.whole(side), it, language));
+        let left_out =
+            skipped(runs).map(|(side, it)| skipped_action(&names.whole(side), it, language));
         let since = match pair.comparison.from {
             Some(time) => say!(language, "compare-since", clock = clock::clock(time)),
             None => say!(language, "compare-start").to_owned(),
@@ -258,7 +259,7 @@ impl PairView {
             since,
             first: found.map(|found| first(&found, language)),
             figures,
-            left_out: left_out.chain(renumbered(play, language)).chain(scaled).collect(),
+            skipped_actions: left_out.chain(renumbered(play, language)).chain(scaled).collect(),
             names,
         })
     }

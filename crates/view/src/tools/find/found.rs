@@ -4,7 +4,7 @@
 use raft::{Rule, RuleSet};
 use scenario::typography::join;
 use scenario::{Claim, Language, Moment, Scenario, Text, say};
-use sim::{Act, Amount, Property, Run, SettingAct, Time, WorldInput};
+use sim::{Action, Amount, Property, Run, SettingAction, Time, WorldInput};
 use sim_search::{Effect, effects};
 
 /// The run with its notes in this language. Its own expectation says what breaks; without one the
@@ -23,8 +23,8 @@ pub fn with_notes(mut scenario: Scenario, language: Language) -> Scenario {
     if !off.is_empty() {
         scenario.say(Moment::default(), language, &without(&off, language));
     }
-    let moments: Vec<Moment> = scenario.script.acts.iter().map(Moment::from).collect();
-    for ((moment, act), effect) in moments.into_iter().zip(&sentences.acts).zip(effects) {
+    let moments: Vec<Moment> = scenario.script.actions.iter().map(Moment::from).collect();
+    for ((moment, action), effect) in moments.into_iter().zip(&sentences.actions).zip(effects) {
         let note = match effect {
             Effect::LeadsTo { at, server, rules, directly } => {
                 let Some(fired) = scenario::by_weight(&rules).first().copied() else { continue };
@@ -32,12 +32,12 @@ pub fn with_notes(mut scenario: Scenario, language: Language) -> Scenario {
                 // Microseconds say nothing to a reader.
                 let time = Time(at.0 / 1_000 * 1_000);
                 if directly {
-                    say!(language, "found-leads-to", act = act, time = time, follows = follows)
+                    say!(language, "found-leads-to", act = action, time = time, follows = follows)
                 } else {
-                    say!(language, "found-allows", act = act, time = time, follows = follows)
+                    say!(language, "found-allows", act = action, time = time, follows = follows)
                 }
             }
-            Effect::Decides => say!(language, "found-decides", act = act),
+            Effect::Decides => say!(language, "found-decides", act = action),
             Effect::Nothing => continue,
         };
         scenario.say(moment, language, &note);
@@ -67,8 +67,8 @@ pub(crate) fn failure(property: Option<Property>, language: Language) -> String 
 
 /// The rules that are off from the beginning, or that an action switches off.
 fn off_in(scenario: &Scenario) -> RuleSet {
-    let switched = scenario.script.acts.iter().filter_map(|timed| {
-        let Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) = &timed.act else {
+    let switched = scenario.script.actions.iter().filter_map(|timed| {
+        let Action::Setting(SettingAction::Set((_, Amount::Rules(off)))) = &timed.action else {
             return None;
         };
         Some(*off)
@@ -95,7 +95,7 @@ fn without(off: &[Rule], language: Language) -> String {
 #[derive(Default)]
 struct Sentences {
     /// Each action.
-    acts: Vec<String>,
+    actions: Vec<String>,
     /// The property that breaks.
     broken: Option<String>,
 }
@@ -112,10 +112,10 @@ impl Sentences {
         while run.step(&scenario.script, until).is_some() {
             let world = run.world();
             let record = run.world().record();
-            if let WorldInput::Act(_) = record.input {
-                sentences.acts.push(scenario::headline(record, language));
+            if let WorldInput::Action(_) = record.input {
+                sentences.actions.push(scenario::headline(record, language));
             }
-            let mut broken = record.followed.violations.iter();
+            let mut broken = record.consequences.violations.iter();
             let broken = broken.find(|it| Some(it.property) == property && record.time == until);
             let broken =
                 broken.map(|it| scenario::explain_violation_in(world, record.number, it, language));

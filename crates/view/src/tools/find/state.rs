@@ -73,7 +73,7 @@ impl RandomSearch {
         let Some(found) = found else { return };
         let length = |it: &Scenario| sim_search::run_length(&it.script, it.end);
         if self.shortest.as_ref().is_none_or(|last| length(&found) < length(last)) {
-            self.steps.push((ms, found.script.acts.len()));
+            self.steps.push((ms, found.script.actions.len()));
             self.shortest = Some(found);
         }
     }

@@ -38,7 +38,7 @@ pub struct FoundView {
     /// `found after 0.8 s`.
     pub after: String,
     /// The actions with their times, as in a scenario.
-    pub acts: Vec<(String, String)>,
+    pub actions: Vec<(String, String)>,
     /// The steps in which it became shorter; none if it was as short from the beginning.
     pub steps: Option<StepsView>,
 }
@@ -66,23 +66,23 @@ impl StepsView {
         let across = |ms: f64| (ms * width / search.ms.max(Self::LEAST_MS)) as u32;
         // The first step has room for its number above it.
         let down =
-            |acts: usize| height - 2 - (acts * (height as usize - 16) / (*max).max(1)) as u32;
+            |actions: usize| height - 2 - (actions * (height as usize - 16) / (*max).max(1)) as u32;
         let mut line = String::new();
         let mut counts = Vec::new();
-        for (ms, acts) in &search.steps {
-            let (x, y) = (across(*ms), down(*acts));
+        for (ms, actions) in &search.steps {
+            let (x, y) = (across(*ms), down(*actions));
             let verb = if line.is_empty() { format!("M{x} {y}") } else { format!("H{x}V{y}") };
             line.push_str(&verb);
             // A run with fewer servers or an earlier end has as many actions.
-            if counts.last().is_some_and(|(_, _, last)| last == acts) {
+            if counts.last().is_some_and(|(_, _, last)| last == actions) {
                 continue;
             }
             let room = counts.last().is_none_or(|(last, _, _)| last + Self::COUNT <= x);
-            if !room && acts == least {
+            if !room && actions == least {
                 counts.pop();
             }
-            if room || acts == least {
-                counts.push((x, y - 4, *acts));
+            if room || actions == least {
+                counts.push((x, y - 4, *actions));
             }
         }
         line.push_str(&format!("H{}", across(search.ms)));
@@ -120,12 +120,13 @@ fn found(search: &RandomSearch, store: &Store) -> Option<FoundView> {
     let language = store.language;
     let (scenario, (ms, _)) = search.shortest.as_ref().zip(search.steps.last())?;
     let broken = crate::tools::find::found::broken(scenario).map(|(_, property)| property);
-    let act = |timed: &sim::TimedAction| (clock::brief(timed.at), scenario::written(&timed.act));
+    let action =
+        |timed: &sim::TimedAction| (clock::brief(timed.at), scenario::written(&timed.action));
     let tenths = (ms / 100.0) as u64;
     Some(FoundView {
         breaks: crate::tools::find::found::failure(broken, language),
         after: say!(language, "find-after", span = Time(tenths * 100_000)),
-        acts: scenario.script.acts.iter().map(act).collect(),
+        actions: scenario.script.actions.iter().map(action).collect(),
         steps: StepsView::of(search),
     })
 }

@@ -138,7 +138,7 @@ mod tests {
     use crate::state::choice::{Jump, Theme};
     use crate::state::msg::Msg;
     use crate::text::words::Language;
-    use sim::ServerAct;
+    use sim::ServerAction;
 
     const LOG: &str = "{'t':100,'node':1,'role':'leader','term':1}\n\
         {'t':300,'node':2,'role':'leader','term':2}\n\
@@ -180,7 +180,7 @@ mod tests {
         let mut store = open();
         let before = (store.timeline().now(), store.timeline().branch().script().clone());
         let server = raft::NodeId::new(1).expect("a server");
-        store.dispatch(Msg::Act(ServerAct::Crash(server).into()));
+        store.dispatch(Msg::Act(ServerAction::Crash(server).into()));
         store.dispatch(Msg::Seek(Time::ms(200)));
         store.dispatch(Msg::Undo);
         assert_eq!((store.timeline().now(), store.timeline().branch().script().clone()), before);

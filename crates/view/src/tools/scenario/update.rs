@@ -199,7 +199,7 @@ fn set_written(store: &mut Store, text: String) {
 
 /// Judges the expectations again if the run has changed and the tool is open.
 pub(super) fn judge(store: &mut Store) {
-    let of = (store.timeline().current(), store.timeline().branch().script().acts.len());
+    let of = (store.timeline().current(), store.timeline().branch().script().actions.len());
     if store.drawer.tool != Some(Tool::Text) {
         store.scenario.judged = None;
     } else if store.scenario.judged.as_ref().is_none_or(|judged| judged.of != of) {

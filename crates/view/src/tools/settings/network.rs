@@ -7,7 +7,7 @@ use crate::tools::settings::state::SettingsMsg;
 use raft::NodeId;
 use scenario::{say, say_amount};
 use sim::{
-    Amount, Faults, LinkAct, LinkSelector, RandomFaults, Section, Setting, Settings, Span,
+    Amount, Faults, LinkAction, LinkSelector, RandomFaults, Section, Setting, Settings, Span,
     TroubleAct,
 };
 
@@ -119,7 +119,7 @@ impl NetworkView {
         Self {
             chosen: chosen.map(|(from, to)| way(store, from, to)),
             tally: say!(language, "network-tally", differ = differ, cut = cut),
-            can_heal: world.allows(&LinkAct::Heal().into()).is_ok(),
+            can_heal: world.allows(&LinkAction::Heal().into()).is_ok(),
             trouble: trouble(store),
             servers,
             rows,
@@ -200,8 +200,8 @@ fn way(store: &Store, from: NodeId, to: NodeId) -> WayView {
     WayView {
         title: format!("{from} → {to}"),
         is_cut: world.is_cut(from, to),
-        open: Msg::Act(LinkAct::Mend(ways).into()),
-        cut: Msg::Act(LinkAct::Cut(ways).into()),
+        open: Msg::Act(LinkAction::Mend(ways).into()),
+        cut: Msg::Act(LinkAction::Cut(ways).into()),
         dials: dials().map(dial).collect(),
         same: same
             .map(|same| (scenario::shown(same, language), Msg::Settings(SettingsMsg::Same(same))))

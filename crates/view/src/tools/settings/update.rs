@@ -11,12 +11,12 @@ use playback::Opening;
 use raft::NodeId;
 use scenario::{Claim, say};
 use sim::{
-    Amount, InitialLogs, LinkAct, LinkSelector, Mutability, RandomFaults, Script, Setting,
-    SettingAct, Settings, Sites, Span, Time, TroubleAct,
+    Amount, InitialLogs, LinkAction, LinkSelector, Mutability, RandomFaults, Script, Setting,
+    SettingAction, Settings, Sites, Span, Time, TroubleAct,
 };
 
 /// The time before the first action at which a run is shown.
-const BEFORE_AN_ACT: Time = Time::ms(100);
+const BEFORE_AN_ACTION: Time = Time::ms(100);
 
 /// The script of the next run: the current settings with the planned changes.
 pub(super) fn next_run(store: &Store) -> Script {
@@ -30,7 +30,7 @@ pub(super) fn next_run(store: &Store) -> Script {
     }
 
     let seed = store.settings.seed.unwrap_or(store.timeline().branch().script().seed);
-    Script { settings, seed, acts: Vec::new() }
+    Script { settings, seed, actions: Vec::new() }
 }
 
 /// Replaces the sites, with the number of servers and the default latency that follow from them.
@@ -58,7 +58,7 @@ pub(super) fn set(store: &mut Store, setting: &'static Setting, amount: Amount) 
     let is_so = setting.get(store.timeline().world().settings()) == amount;
     match setting.change {
         Mutability::Live if is_so => {}
-        Mutability::Live => store.act(SettingAct::Set((setting, amount))),
+        Mutability::Live => store.act(SettingAction::Set((setting, amount))),
         Mutability::NewRun => {
             store.settings.planned.retain(|(other, _)| *other != setting);
             if !is_so {
@@ -82,7 +82,7 @@ pub(super) fn select_link(store: &mut Store, from: NodeId, to: NodeId) {
     if store.settings.link == Some((from, to)) {
         let ways = LinkSelector::one(from, to);
         let is_cut = store.timeline().world().is_cut(from, to);
-        store.act(if is_cut { LinkAct::Mend(ways) } else { LinkAct::Cut(ways) });
+        store.act(if is_cut { LinkAction::Mend(ways) } else { LinkAction::Cut(ways) });
     }
     store.settings.link = Some((from, to));
     store.drawer.tool = Some(Tool::Network);
@@ -95,10 +95,10 @@ pub(super) fn turn(store: &mut Store, ways: LinkSelector, dial: &'static Setting
     match read_amount(dial, &typed) {
         Some(amount) => {
             store.settings.invalid = None;
-            let act = LinkAct::Turn(ways, (dial, amount));
+            let action = LinkAction::Turn(ways, (dial, amount));
             // A value that is set already needs no action.
-            if store.timeline().world().allows(&act.clone().into()).is_ok() {
-                store.act(act);
+            if store.timeline().world().allows(&action.clone().into()).is_ok() {
+                store.act(action);
             }
         }
         None => store.settings.invalid = Some((Some(dial), typed)),
@@ -110,11 +110,11 @@ pub(super) fn copy_link_settings(store: &mut Store, ways: LinkSelector) {
     let Some((from, to)) = selected_link(store) else { return };
     let world = store.timeline().world();
     let settings = Settings { link: *world.link(from, to), ..*world.settings() };
-    let cut = if world.is_cut(from, to) { LinkAct::Cut } else { LinkAct::Mend };
-    let turns = dials().map(|dial| LinkAct::Turn(ways, (dial, dial.get(&settings))));
-    for act in turns.chain([cut(ways)]) {
-        if store.timeline().world().allows(&act.clone().into()).is_ok() {
-            store.act(act);
+    let cut = if world.is_cut(from, to) { LinkAction::Cut } else { LinkAction::Mend };
+    let turns = dials().map(|dial| LinkAction::Turn(ways, (dial, dial.get(&settings))));
+    for action in turns.chain([cut(ways)]) {
+        if store.timeline().world().allows(&action.clone().into()).is_ok() {
+            store.act(action);
         }
     }
 }
@@ -198,8 +198,8 @@ pub(super) fn show_run(store: &mut Store, text: Option<&str>) {
         Claim::Breaks(at, _) => Some(at.since(BEFORE_IT_BREAKS)),
         Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) | Claim::Always(_) => None,
     });
-    let acts = scenario.script.acts.first().map(|timed| timed.at.since(BEFORE_AN_ACT));
-    let begin = breaks.into_iter().chain(acts).min().unwrap_or_default();
+    let actions = scenario.script.actions.first().map(|timed| timed.at.since(BEFORE_AN_ACTION));
+    let begin = breaks.into_iter().chain(actions).min().unwrap_or_default();
     let rules = core::mem::take(&mut store.settings.rules);
     store.open_run(Opening::scenario(scenario));
     store.play.leap_to(Time::ZERO + begin);

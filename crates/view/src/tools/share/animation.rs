@@ -47,8 +47,8 @@ impl AnimationOptions {
         let lesson = if play.is_at_note() { play.lesson() } else { None };
         let begin = lesson.and_then(|lesson| {
             let noted = lesson.scenario.notes.get(lesson.place.checked_sub(1)?)?.moment.at;
-            let mut acts = lesson.scenario.script.acts.iter().map(|timed| timed.at);
-            Some(acts.find(|at| (noted..=play.now()).contains(at)).unwrap_or(noted))
+            let mut actions = lesson.scenario.script.actions.iter().map(|timed| timed.at);
+            Some(actions.find(|at| (noted..=play.now()).contains(at)).unwrap_or(noted))
         });
         let Some(begin) = begin else { return animation };
         let from = Time((begin.0 / Self::STEP).saturating_sub(2) * Self::STEP);

@@ -121,7 +121,7 @@ impl StoryRow {
             None
         };
         let is_harmful = match &event.kind {
-            EventKind::Action(action) => playback::is_harmful(&action.act),
+            EventKind::Action(action) => playback::is_harmful(&action.action),
             EventKind::Server(_, _, step) => matches!(step, Step::Stopped(_)),
             EventKind::Violation(..) => true,
             EventKind::Refused(..) => false,

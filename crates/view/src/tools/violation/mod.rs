@@ -81,7 +81,7 @@ fn replay(store: &mut Store) {
                 None => say!(language, "replay-same").to_owned(),
             }));
         }
-        Err(error) => store.notices.show(Notice::Run(Remark::NotActed(error))),
+        Err(error) => store.notices.show(Notice::Run(Remark::ActionFailed(error))),
     }
 }
 

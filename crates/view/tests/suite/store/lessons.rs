@@ -22,7 +22,7 @@ fn a_lesson_goes_on_at_the_readers_pace_and_can_be_left_and_taken_up() {
         assert_eq!(Page::of_one_run(&store).lesson.map(|lesson| lesson.place), Some(first.of - 1));
         let up = Page::of_one_run(&store).run.cluster.servers.clone().into_iter();
         let up = up.rev().find(|server| server.standing != RoleKind::Down).expect("a server is up");
-        store.dispatch(Msg::Act(ServerAct::Crash(up.id).into()));
+        store.dispatch(Msg::Act(ServerAction::Crash(up.id).into()));
         assert!(Page::of_one_run(&store).lesson.is_some_and(|lesson| lesson.is_left));
         store.dispatch(Msg::NextNote);
         let back = Page::of_one_run(&store).lesson.expect("the lesson");
@@ -34,7 +34,7 @@ fn a_lesson_goes_on_at_the_readers_pace_and_can_be_left_and_taken_up() {
 fn another_branch_ends_the_passage_of_a_lesson() {
     let mut store = open("#lesson/cut-off-leader");
     store.dispatch(Msg::Seek(Time::ms(300)));
-    store.dispatch(Msg::Act(ServerAct::Crash(server(5)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(5)).into()));
     let branches: Vec<_> =
         Page::of_one_run(&store).run.timeline.branches.iter().map(|one| one.id).collect();
     store.dispatch(Msg::PreviousNote);
@@ -134,7 +134,7 @@ fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
     assert!(Page::of_one_run(&closed).lesson.is_none());
     keeps(&closed, "play on");
     closed.dispatch(Msg::PlayOrPause);
-    closed.dispatch(Msg::Act(ServerAct::Crash(server(2)).into()));
+    closed.dispatch(Msg::Act(ServerAction::Crash(server(2)).into()));
     keeps(&closed, "an act");
     closed.dispatch(Msg::Open(Opening::Lessons));
     let Some(Dialog::Lessons(course)) = Page::of_one_run(&closed).dialog.map(Rc::unwrap_or_clone)
@@ -146,7 +146,7 @@ fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
     assert_eq!(Page::of_one_run(&closed).lesson.expect("it is back").note, "Last.");
     let mut acted = written();
     acted.dispatch(Msg::Seek(Time::ms(450)));
-    acted.dispatch(Msg::Act(ServerAct::Crash(server(2)).into()));
+    acted.dispatch(Msg::Act(ServerAction::Crash(server(2)).into()));
     keeps(&acted, "a branch");
     // A built-in lesson can be opened by its name, and leaves.
     let mut lesson = open("lesson/clean-election");

@@ -8,7 +8,7 @@ use view::tools::ShareView;
 fn a_link_opens_at_the_same_moment_of_the_same_run() {
     let mut store = led();
     let leader = leaders(&store)[0];
-    store.dispatch(Msg::Act(ServerAct::Crash(leader).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(leader).into()));
     store.dispatch(Msg::Seek(Time(912_345)));
     store.dispatch(Msg::Type("put colour blue".into()));
     store.dispatch(Msg::Target(Some(server(if leader == server(2) { 3 } else { 2 }))));
@@ -34,10 +34,10 @@ fn a_link_opens_at_the_same_moment_of_the_same_run() {
 fn a_reload_finds_every_branch_with_its_name_and_the_moment() {
     let mut store = led();
     let leader = leaders(&store)[0];
-    store.dispatch(Msg::Act(ServerAct::Crash(leader).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(leader).into()));
     store.dispatch(Msg::Seek(Time::ms(1_500)));
     store.dispatch(Msg::Seek(Time::ms(500)));
-    store.dispatch(Msg::Act(ServerAct::Crash(server(5)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(5)).into()));
     store.dispatch(Msg::Seek(Time(1_234_567)));
     let first = Page::of_one_run(&store).run.timeline.branches[0].id;
     store.dispatch(Msg::Rename(first, " what if S5 stays up ".into()));
@@ -77,7 +77,7 @@ fn a_lesson_survives_its_link_with_its_notes_and_what_the_reader_did() {
         Page::of_one_run(&store).chrome.header.engine
     );
 
-    store.dispatch(Msg::Act(ServerAct::Crash(server(4)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(4)).into()));
     store.dispatch(Msg::Seek(Time::ms(1_500)));
     let mut shared = open(&store.visit().fragment);
     assert!(Page::of_one_run(&shared).chrome.notice.is_none());
@@ -103,11 +103,11 @@ fn the_address_follows_what_is_done_and_where_the_run_stands() {
     assert_eq!(store.dispatch(Msg::Type("put y 2".into())), [Effect::Follow]);
     assert_eq!(store.dispatch(Msg::Send), [Effect::History(HistoryStep::Push)]);
     assert_eq!(
-        store.dispatch(Msg::Act(ServerAct::Crash(server(2)).into())),
+        store.dispatch(Msg::Act(ServerAction::Crash(server(2)).into())),
         [Effect::History(HistoryStep::Push)]
     );
     assert!(
-        store.dispatch(Msg::Act(ServerAct::Crash(server(2)).into())).is_empty(),
+        store.dispatch(Msg::Act(ServerAction::Crash(server(2)).into())).is_empty(),
         "it is down already"
     );
     assert_eq!(store.dispatch(Msg::StepBack), [Effect::Follow]);
@@ -147,7 +147,7 @@ fn a_broken_link_is_said_beside_a_working_cluster() {
 #[test]
 fn what_a_sentence_puts_behind_a_link_does_not_break_it() {
     let mut store = led();
-    store.dispatch(Msg::Act(ServerAct::Crash(server(2)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(2)).into()));
     let link = store.link().expect("a short run has a link");
     for around in [".", "%20", "%20).", ",", " "] {
         let opened = open(&format!("#{link}{around}"));
@@ -224,10 +224,10 @@ fn no_address_and_no_query_breaks_the_page() {
 #[test]
 fn what_was_done_can_be_undone_after_a_reload() {
     let mut store = led();
-    store.dispatch(Msg::Act(ServerAct::Crash(server(2)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(2)).into()));
     store.dispatch(Msg::ActAll(vec![
-        ServerAct::Crash(server(3)).into(),
-        ServerAct::Crash(server(4)).into(),
+        ServerAction::Crash(server(3)).into(),
+        ServerAction::Crash(server(4)).into(),
     ]));
     let mut again = open("");
     again.dispatch(Msg::Reload(Box::new(store.visit())));

@@ -19,7 +19,7 @@ fn a_command_that_cannot_be_read_is_said_and_not_sent() {
 fn what_cannot_be_done_is_said_and_changes_nothing() {
     let mut store = led();
     let before = Page::of_one_run(&store).chrome.header;
-    store.dispatch(Msg::Act(ServerAct::Restart(server(1)).into()));
+    store.dispatch(Msg::Act(ServerAction::Restart(server(1)).into()));
     let page = Page::of_one_run(&store);
     assert!(page.chrome.notice.is_some_and(|notice| notice.text.contains("S1")));
     assert_eq!(page.chrome.header, before);
@@ -39,12 +39,12 @@ fn a_partition_needs_a_server_on_each_side() {
     let page = Page::of_one_run(&store);
     assert_eq!(page.run.cluster.groups.len(), 2);
     assert_eq!(page.run.cluster.composing, None);
-    store.dispatch(Msg::Act(LinkAct::Heal().into()));
+    store.dispatch(Msg::Act(LinkAction::Heal().into()));
     assert!(Page::of_one_run(&store).run.cluster.groups.is_empty());
 }
 
 #[test]
-fn every_act_has_its_place_in_a_menu() {
+fn every_action_has_its_place_in_a_menu() {
     let mut store = open("");
     store.dispatch(Msg::SelectMessage(Motion::of(&store).messages[0].id));
     assert!(Page::of_one_run(&store).run.card.menu.is_none(), "one press shows what it holds");
@@ -57,8 +57,8 @@ fn every_act_has_its_place_in_a_menu() {
     let mut store = led();
     let leader = leaders(&store)[0];
     let other = server(if leader == server(1) { 2 } else { 1 });
-    for act in [None, Some(ServerAct::Pause(other)), Some(ServerAct::Crash(other))] {
-        act.into_iter().for_each(|act| drop(store.dispatch(Msg::Act(act.into()))));
+    for action in [None, Some(ServerAction::Pause(other)), Some(ServerAction::Crash(other))] {
+        action.into_iter().for_each(|action| drop(store.dispatch(Msg::Act(action.into()))));
         for id in [leader, other] {
             store.dispatch(Msg::Menu(MenuOf::Server(id)));
             all.extend(offered(&store).0);
@@ -68,9 +68,9 @@ fn every_act_has_its_place_in_a_menu() {
     // console.
     let others = ["members", "partition", "heal", "set", "trouble", "calm"];
     all.extend(others.map(str::to_owned));
-    all.extend(ClientAct::VERBS.iter().chain(CallerAct::VERBS).map(sim::Verb::id));
+    all.extend(ClientAction::VERBS.iter().chain(CallerAction::VERBS).map(sim::Verb::id));
     // The values of the card make the edits (`edits.rs`).
-    for verb in sim::Act::verbs().filter(|verb| verb.name != "edit") {
+    for verb in sim::Action::verbs().filter(|verb| verb.name != "edit") {
         assert!(all.contains(&verb.id()), "{} is in no menu", verb.id());
     }
 }
@@ -102,7 +102,7 @@ fn what_cannot_be_done_stays_in_its_menu_with_the_reason_and_a_key_says_it_again
 #[test]
 fn a_word_about_what_could_not_be_done_goes_after_a_while() {
     let mut store = led();
-    store.dispatch(Msg::Act(ServerAct::Restart(server(5)).into()));
+    store.dispatch(Msg::Act(ServerAction::Restart(server(5)).into()));
     assert!(Page::of_one_run(&store).chrome.notice.is_some());
     store.dispatch(Msg::PlayOrPause);
     play(&mut store, 4_000);
@@ -164,7 +164,7 @@ fn servers_are_put_into_any_number_of_groups() {
     let page = Page::of_one_run(&store);
     assert_eq!((page.run.cluster.groups.len(), page.run.cluster.composing.clone()), (3, None));
     // Without a partition, what is dragged begins one.
-    store.dispatch(Msg::Act(LinkAct::Heal().into()));
+    store.dispatch(Msg::Act(LinkAction::Heal().into()));
     store.dispatch(Msg::Drag(server(2), Some(server(1))));
     assert_eq!(groups(&store), ["S3 S4 S5", "S1 S2"]);
 }
@@ -194,7 +194,7 @@ fn who_is_isolated_can_rejoin_from_where_it_was_isolated() {
         card.actions.iter().find(|action| action.key == "I").expect("an action").label.clone()
     };
     assert_eq!(isolation(&store), "Isolate");
-    store.dispatch(Msg::Act(LinkAct::Cut(sim::LinkSelector::around(server(2))).into()));
+    store.dispatch(Msg::Act(LinkAction::Cut(sim::LinkSelector::around(server(2))).into()));
     assert_eq!(isolation(&store), "Reconnect");
 }
 
@@ -228,7 +228,7 @@ fn a_wiped_server_is_not_added_again_and_the_page_says_what_helps() {
         "raft-scenario 1\nservers 3\nseed 7\nat 700ms crash S3\nat 750ms wipe S3\nat 800ms restart S3\nat 1s remove S3\n",
     );
     store.dispatch(Msg::Seek(Time::ms(1_500)));
-    store.dispatch(Msg::Act(MemberAct::Add(server(3)).into()));
+    store.dispatch(Msg::Act(MemberAction::Add(server(3)).into()));
     assert!(Page::of_one_run(&store).chrome.notice.is_some_and(|it| it.text.contains("add S4")));
     assert!(!store.timeline().world().members().contains(server(3)));
 }

@@ -10,7 +10,8 @@ mod violations;
 use raft::{Index, NodeId};
 use scenario::Language;
 use sim::{
-    CallerAct, ClientAct, LinkAct, MemberAct, MessageAct, RoleKind, ServerAct, Setting, Time,
+    CallerAction, ClientAction, LinkAction, MemberAction, MessageAction, RoleKind, ServerAction,
+    Setting, Time,
 };
 use view::choice::{Composed, Jump, MenuOf, Opening, Theme, Tool};
 use view::embed::Embed;
@@ -75,8 +76,8 @@ fn offered(store: &Store) -> (Vec<String>, MenuView) {
     let menu = Page::of_one_run(store).run.card.menu.expect("a menu is open");
     let rows = menu.sections.iter().flat_map(|section| &section.rows);
     let verb = |item: &Item| {
-        let Msg::Act(act) = &item.message else { return None };
-        act.said().map(|(verb, _)| verb.id())
+        let Msg::Act(action) = &item.message else { return None };
+        action.verb_and_operands().map(|(verb, _)| verb.id())
     };
     (rows.flat_map(|row| &row.items).filter_map(verb).collect(), menu.clone())
 }

@@ -24,11 +24,11 @@ fn it_has_a_leader_within_two_seconds_of_real_time() {
 }
 
 #[test]
-fn acts_still_to_come_are_marks_before_they_happen() {
+fn actions_still_to_come_are_marks_before_they_happen() {
     let mut store = led();
-    store.dispatch(Msg::Act(ServerAct::Crash(server(5)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(5)).into()));
     store.dispatch(Msg::Seek(Time::ms(900)));
-    store.dispatch(Msg::Act(ServerAct::Restart(server(5)).into()));
+    store.dispatch(Msg::Act(ServerAction::Restart(server(5)).into()));
     store.dispatch(Msg::Seek(Time::ms(300)));
     let link = store.visit().fragment;
     let to_come = |store: &Store| {
@@ -37,10 +37,10 @@ fn acts_still_to_come_are_marks_before_they_happen() {
         coming.map(|marker| (marker.time, marker.label)).collect::<Vec<_>>()
     };
     let mut opened = open(&link);
-    let acts: Vec<_> =
+    let actions: Vec<_> =
         to_come(&opened).into_iter().filter(|(_, label)| label.contains("S5")).collect();
-    assert_eq!(acts.len(), 2, "{acts:?}");
-    assert_eq!(acts[0].0, Time::ms(600));
+    assert_eq!(actions.len(), 2, "{actions:?}");
+    assert_eq!(actions[0].0, Time::ms(600));
     opened.dispatch(Msg::Seek(Time::ms(950)));
     assert!(to_come(&opened).is_empty());
 }
@@ -132,7 +132,7 @@ fn a_jump_that_finds_nothing_says_so_and_leaves_the_run_as_it_is() {
     assert!(after.chrome.notice.is_some());
     assert_eq!(after.run.timeline.end, before.run.timeline.end);
     assert_eq!(after.run.timeline.record, before.run.timeline.record);
-    store.dispatch(Msg::Act(ServerAct::Crash(server(5)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(5)).into()));
     assert_eq!(Page::of_one_run(&store).run.timeline.branches.len(), 1);
     store.dispatch(Msg::Seek(Time::ZERO));
     store.dispatch(Msg::Jump(Jump::Fault, true));
@@ -159,7 +159,7 @@ fn a_message_that_has_arrived_is_not_inspected_any_more() {
     let card = Page::of_one_run(&store).run.card.view.expect("a card");
     let has_action = |label| card.actions.iter().any(|action| action.label == label);
     assert!(has_action("Drop") && has_action("Deliver now"), "{:?}", card.actions);
-    store.dispatch(Msg::Act(MessageAct::Drop(id).into()));
+    store.dispatch(Msg::Act(MessageAction::Drop(id).into()));
     assert!(Page::of_one_run(&store).run.card.inspector.is_none());
 }
 
@@ -179,7 +179,7 @@ fn a_hundred_thousand_records_later_everything_still_answers() {
 #[test]
 fn a_fresh_cluster_follows_from_its_seed() {
     let mut store = led();
-    store.dispatch(Msg::Act(ServerAct::Crash(server(1)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(1)).into()));
     let engine = |store: &mut Store, seed| {
         store.dispatch(Msg::Restart(seed));
         store.dispatch(Msg::Seek(Time::ms(600)));
@@ -196,7 +196,7 @@ fn a_message_dropped_early_on_its_way_is_drawn_as_far_as_it_came() {
     let mut store = open("");
     let moving = Motion::of(&store).messages[0].clone();
     assert!(moving.way < 0.3);
-    store.dispatch(Msg::Act(MessageAct::Drop(moving.id).into()));
+    store.dispatch(Msg::Act(MessageAction::Drop(moving.id).into()));
     let flights = Page::of_one_run(&store).run.timeline.flights.clone();
     let lost: Vec<f32> = flights.iter().filter(|line| line.lost).map(|line| line.way).collect();
     assert_eq!(lost, [moving.way]);
@@ -205,7 +205,7 @@ fn a_message_dropped_early_on_its_way_is_drawn_as_far_as_it_came() {
 /// A test walks all faults that last: each has its mark, its line in the trace and its sentence.
 #[test]
 fn every_fault_that_lasts_is_marked_told_and_explained() {
-    for (act, id) in [
+    for (action, id) in [
         ("disk S2 slow", "disk-slow"),
         ("disk S2 stalled", "disk-stalled"),
         ("disk S2 full", "disk-full"),
@@ -223,25 +223,25 @@ fn every_fault_that_lasts_is_marked_told_and_explained() {
         ("link S2->S3 network overtaken 20%", "link-shuffles"),
         ("link S2->S3 network bandwidth 9000", "link-narrow"),
     ] {
-        let text = format!("raft-scenario 1\nseed 7\nat 600ms {act}\nend 700ms\n");
-        let scenario = scenario::parse(&text).unwrap_or_else(|why| panic!("{act}: {why}"));
+        let text = format!("raft-scenario 1\nseed 7\nat 600ms {action}\nend 700ms\n");
+        let scenario = scenario::parse(&text).unwrap_or_else(|why| panic!("{action}: {why}"));
         let link = sim_link(&scenario);
         for language in Language::ALL.iter().copied() {
             let mut store = Store::open(ADDRESS, &link, language, Theme::System);
             store.dispatch(Msg::Seek(Time::ms(610)));
             let page = Page::of_one_run(&store);
             let marks: Vec<_> = page.run.cluster.marks().iter().map(|mark| mark.id()).collect();
-            assert!(marks.contains(&id), "{act}: {marks:?}");
+            assert!(marks.contains(&id), "{action}: {marks:?}");
             assert!(!language.part("mark", id, 0).is_empty());
             let said = |why: &view::panel::Why| why.time == "0.600" && !why.headline.is_empty();
             assert!(
                 page.run.why.records.iter().any(said),
-                "{act}: {:?}",
+                "{action}: {:?}",
                 page.run.why.records.first()
             );
         }
         let trace = scenario::trace(&scenario);
-        assert!(trace.contains(act), "{act} is not in the trace");
+        assert!(trace.contains(action), "{action} is not in the trace");
     }
 }
 
@@ -254,14 +254,14 @@ fn what_a_crashed_server_saved_stays_saved() {
     };
     let before = saved(&store);
     assert!(before.contains(&true));
-    store.dispatch(Msg::Act(ServerAct::Crash(server(3)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(3)).into()));
     assert_eq!(saved(&store), before);
 }
 
 #[test]
 fn a_removed_server_is_no_member_wherever_its_role_is_said() {
     let mut store = open("servers=3&seed=7&at=600ms");
-    store.dispatch(Msg::Act(MemberAct::Remove(server(3)).into()));
+    store.dispatch(Msg::Act(MemberAction::Remove(server(3)).into()));
     store.dispatch(Msg::Seek(Time::ms(1_500)));
     store.dispatch(Msg::Select(server(3)));
     store.dispatch(Msg::OpenTool(Tool::Status));
@@ -277,7 +277,7 @@ fn a_removed_server_is_no_member_wherever_its_role_is_said() {
 #[test]
 fn a_server_that_joins_has_a_band_from_then_on() {
     let mut store = led();
-    store.dispatch(Msg::Act(sim::MemberAct::Add(server(6)).into()));
+    store.dispatch(Msg::Act(sim::MemberAction::Add(server(6)).into()));
     store.dispatch(Msg::Seek(Time::ms(900)));
     let bands = Page::of_one_run(&store).run.timeline.bands.clone();
     let [.., fifth, sixth] = bands.as_slice() else { panic!("six bands") };

@@ -7,7 +7,7 @@ fn acting_in_the_past_starts_a_branch_and_keeps_the_old_one() {
     let mut store = led();
     let before = Page::of_one_run(&store).chrome.header.engine.clone();
     store.dispatch(Msg::Seek(Time::ms(300)));
-    store.dispatch(Msg::Act(ServerAct::Crash(server(1)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(1)).into()));
     let frame = Page::of_one_run(&store);
     assert_eq!(frame.run.timeline.branches.len(), 2);
     assert_eq!(Motion::of(&store).now, Time::ms(300));
@@ -21,15 +21,15 @@ fn acting_in_the_past_starts_a_branch_and_keeps_the_old_one() {
 
 /// Another action of the first run may stand at the moment where the branch begins.
 #[test]
-fn a_branch_has_the_name_of_its_own_act() {
+fn a_branch_has_the_name_of_its_own_action() {
     let mut store = led();
     store.dispatch(Msg::Seek(Time::ms(300)));
     for number in [1, 2] {
-        store.dispatch(Msg::Act(ServerAct::Crash(server(number)).into()));
+        store.dispatch(Msg::Act(ServerAction::Crash(server(number)).into()));
     }
     store.dispatch(Msg::Seek(Time::ms(600)));
     store.dispatch(Msg::Seek(Time::ms(300)));
-    store.dispatch(Msg::Act(ServerAct::Pause(server(3)).into()));
+    store.dispatch(Msg::Act(ServerAction::Pause(server(3)).into()));
     let labels =
         Page::of_one_run(&store).run.timeline.branches.clone().into_iter().map(|it| it.label);
     let labels: Vec<String> = labels.collect();
@@ -40,15 +40,15 @@ fn a_branch_has_the_name_of_its_own_act() {
 fn acting_at_the_end_of_a_run_starts_no_branch() {
     let mut store = led();
     let leader = leaders(&store)[0];
-    store.dispatch(Msg::Act(ServerAct::Crash(leader).into()));
-    store.dispatch(Msg::Act(ServerAct::Restart(leader).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(leader).into()));
+    store.dispatch(Msg::Act(ServerAction::Restart(leader).into()));
     assert_eq!(Page::of_one_run(&store).run.timeline.branches.len(), 1);
 }
 
 #[test]
 fn what_another_run_took_the_place_of_can_be_had_back() {
     let mut store = led();
-    store.dispatch(Msg::Act(ServerAct::Crash(server(5)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(5)).into()));
     let before = Page::of_one_run(&store);
     assert_eq!(before.chrome.header.undo.as_deref(), Some("Undo: S5 crashes"));
     store.dispatch(Msg::Restart(11));
@@ -72,24 +72,24 @@ fn what_back_left_can_be_had_back_once_something_else_is_done() {
     let mut store = led();
     let mut visits = vec![store.visit()];
     for number in [5, 4] {
-        store.dispatch(Msg::Act(ServerAct::Crash(server(number)).into()));
+        store.dispatch(Msg::Act(ServerAction::Crash(server(number)).into()));
         store.dispatch(Msg::Seek(Time::ms(700)));
         visits.push(store.visit());
     }
     store.dispatch(Msg::Seek(Time::ms(650)));
-    store.dispatch(Msg::Act(ServerAct::Crash(server(3)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(3)).into()));
     assert_eq!(Page::of_one_run(&store).run.timeline.branches.len(), 2);
     visits.push(store.visit());
     for visit in visits.iter().rev().chain(&visits) {
         store.dispatch(Msg::Return(Box::new(visit.clone())));
         assert!(store.visit().has_same_run(visit));
     }
-    store.dispatch(Msg::Act(ServerAct::Crash(server(2)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(2)).into()));
     let undo = Page::of_one_run(&store).chrome.header.undo.clone();
     assert_eq!(undo.as_deref(), Some("Undo: S2 crashes"), "nothing else is lost");
     store.dispatch(Msg::Return(Box::new(visits[1].clone())));
     store.dispatch(Msg::Return(Box::new(visits[0].clone())));
-    store.dispatch(Msg::Act(ServerAct::Crash(server(1)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(1)).into()));
     // The crash, and both steps back.
     (0..3).for_each(|_| _ = store.dispatch(Msg::Undo));
     let back = Page::of_one_run(&store);
@@ -145,7 +145,7 @@ fn undo_reverses_the_last_change_whatever_moment_is_shown() {
         let down = servers.iter().filter(|one| one.standing == RoleKind::Down);
         down.map(|one| one.id.number()).collect::<Vec<_>>()
     };
-    let crash = |id: u8| sim::Act::from(ServerAct::Crash(server(id)));
+    let crash = |id: u8| sim::Action::from(ServerAction::Crash(server(id)));
     let back_to = |store: &mut Store, down: &[u8]| {
         while downs(store) != down {
             store.dispatch(Msg::StepBack);
@@ -203,8 +203,8 @@ fn undo_leaves_no_branch() {
     let mut store = led();
     let before = Page::of_one_run(&store);
     assert_eq!(before.chrome.header.undo, None);
-    store.dispatch(Msg::Act(ServerAct::Pause(server(2)).into()));
-    store.dispatch(Msg::Act(ServerAct::Crash(server(3)).into()));
+    store.dispatch(Msg::Act(ServerAction::Pause(server(2)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(3)).into()));
     store.dispatch(Msg::Seek(Time::ms(900)));
     let undo = crate::support::meaning("u", &store).expect("u undoes");
     store.dispatch(undo.clone());
@@ -224,7 +224,7 @@ fn undo_leaves_no_branch() {
 fn work_that_is_undone_and_redone_after_a_reload_is_still_work() {
     let mut store = led();
     for id in [1, 2] {
-        store.dispatch(Msg::Act(ServerAct::Crash(server(id)).into()));
+        store.dispatch(Msg::Act(ServerAction::Crash(server(id)).into()));
     }
     let mut store = visited_again(&store);
     store.dispatch(Msg::Undo);

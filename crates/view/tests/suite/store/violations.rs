@@ -81,7 +81,7 @@ fn how_a_property_broke_stays_while_one_looks_at_its_steps() {
     store.dispatch(Msg::SeekRecord(last));
     assert_eq!(told(&store), Some(title.clone()));
     // An action goes on from there.
-    store.dispatch(Msg::Act(ServerAct::Crash(server(1)).into()));
+    store.dispatch(Msg::Act(ServerAction::Crash(server(1)).into()));
     assert_eq!(told(&store), None);
     store.dispatch(Msg::Undo);
     store.dispatch(Msg::SeekRecord(last));

@@ -18,7 +18,7 @@ pub(crate) fn truth(world: &World) -> Truth {
     let timeout_ms = (world.settings().election_timeout.most.0 / 1_000).max(300);
     let mut writes = Vec::new();
     for _ in 0..30 {
-        writes.push(world.step(put(Target::Leader, "truth")).followed.request);
+        writes.push(world.step(put(Target::Leader, "truth")).consequences.request);
         play(&mut world, timeout_ms * 10 / 3);
     }
     play(&mut world, 3 * timeout_ms);
@@ -89,8 +89,8 @@ pub(crate) fn random_cluster(seed: u64) -> String {
         for (letter, place) in [('A', one), ('B', other), ('N', servers)] {
             fault = fault.replace(letter, &format!("S{}", place + 1));
         }
-        for act in fault.split('+') {
-            lines += &format!("at {ms}ms {act}; ");
+        for action in fault.split('+') {
+            lines += &format!("at {ms}ms {action}; ");
         }
         ms += [20, 200, 700][rng.random_range(0..3)];
     }

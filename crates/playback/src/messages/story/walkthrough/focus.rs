@@ -3,7 +3,7 @@
 use super::priority::Ranked;
 use crate::messages::story::narrator::Narrator;
 use raft::{Index, NodeId, NodeSet, RequestId};
-use sim::Value;
+use sim::OperandValue;
 use sim::story::{Entry, Event, EventKind, Row, Step, Subject};
 
 /// The things that the picture of a step marks.
@@ -42,12 +42,14 @@ impl StepFocus {
         self.add_requests(row, narrator);
         match &row.event.kind {
             EventKind::Action(action) => {
-                if let [Value::Server(id), ..] = action.act.apart().1[..] {
+                if let [OperandValue::Server(id), ..] = action.action.to_parts().1[..] {
                     self.servers.insert(id);
                 }
                 self.servers = self.servers.union(narrator.site_servers(row));
             }
-            EventKind::Refused(act, _) => self.has_unsent_request |= act.asks().is_some(),
+            EventKind::Refused(action, _) => {
+                self.has_unsent_request |= action.client_request().is_some()
+            }
             EventKind::Server(server, _, step) => self.add_step(*server, step, row, narrator),
             EventKind::Violation(violation, _) if violation.property.is_of_time() => {}
             EventKind::Violation(violation, entries) => {

@@ -3,7 +3,7 @@
 use playback::messages::table::narrated;
 use raft::{Fired, NodeId, Rule};
 use scenario::{Circumstances, Claim, Expect, Language, Scenario, SourceLine, did_in};
-use sim::{Act, Record, Run, Script, Time, Timeline, Violation, WorldInput};
+use sim::{Action, Record, Run, Script, Time, Timeline, Violation, WorldInput};
 
 /// A run that continues a moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -24,7 +24,7 @@ pub(crate) struct Story {
 #[derive(Clone, Debug, PartialEq)]
 enum Turn {
     /// A fault, a repair or a request.
-    Act(Box<Record>),
+    Action(Box<Record>),
     Rule(Box<Record>, NodeId, Fired),
 }
 
@@ -34,7 +34,7 @@ impl Turn {
         const RULES: [Rule; 4] =
             [Rule::DeletesConflict, Rule::Commits, Rule::WinsElection, Rule::GrantsVote];
         if let Some((server, rule)) =
-            record.followed.server.zip(record.followed.decisive.iter().next())
+            record.consequences.server.zip(record.consequences.decisive.iter().next())
         {
             return Some(Self::Rule(
                 Box::new(record.clone()),
@@ -43,22 +43,25 @@ impl Turn {
             ));
         }
 
-        let fired = |rule: &Rule| record.followed.rules.iter().find(|it| it.rule() == *rule);
+        let fired = |rule: &Rule| record.consequences.rules.iter().find(|it| it.rule() == *rule);
         // A vote matters only as the cause of a violation.
-        let rules = &RULES[..RULES.len() - usize::from(record.followed.violations.is_empty())];
-        if let Some((server, fired)) = record.followed.server.zip(rules.iter().find_map(fired)) {
+        let rules = &RULES[..RULES.len() - usize::from(record.consequences.violations.is_empty())];
+        if let Some((server, fired)) = record.consequences.server.zip(rules.iter().find_map(fired))
+        {
             return Some(Self::Rule(Box::new(record.clone()), server, *fired));
         }
-        let WorldInput::Act(act) = &record.input else { return None };
-        let is_fault =
-            matches!(act, Act::Disk(_) | Act::Link(_) | Act::Server(sim::ServerAct::Crash(_)));
-        ((is_fault || !is_manual) && act.switches_manual().is_none())
-            .then(|| Self::Act(Box::new(record.clone())))
+        let WorldInput::Action(action) = &record.input else { return None };
+        let is_fault = matches!(
+            action,
+            Action::Disk(_) | Action::Link(_) | Action::Server(sim::ServerAction::Crash(_))
+        );
+        ((is_fault || !is_manual) && action.switches_manual().is_none())
+            .then(|| Self::Action(Box::new(record.clone())))
     }
 
     fn say(&self, language: Language) -> String {
         match self {
-            Self::Act(record) => scenario::headline(record, language),
+            Self::Action(record) => scenario::headline(record, language),
             Self::Rule(record, server, fired) => did_in(record, *server, fired, language),
         }
     }
@@ -67,7 +70,7 @@ impl Turn {
 impl Story {
     /// The story of a script that continues the current moment of a run.
     pub(crate) fn of(script: Script, end: Time, timeline: &Timeline) -> Self {
-        let known = timeline.acts_done();
+        let known = timeline.actions_done();
         let begins = timeline.now();
         let record = timeline.record();
         let mut run = Run::new(&script);
@@ -75,7 +78,7 @@ impl Story {
         let mut violation = None;
         while let Some(it) = run.step(&script, end) {
             if record < it.number {
-                let first = it.followed.violations.iter().find(|it| !it.property.is_of_time());
+                let first = it.consequences.violations.iter().find(|it| !it.property.is_of_time());
                 violation = violation.or(first.map(|first| (it.time, *first)));
                 let time = it.time;
                 let record = it.clone();
@@ -84,7 +87,8 @@ impl Story {
                 );
             }
         }
-        let steps = script.acts.iter().skip(known).filter(|it| it.act.switches_manual().is_none());
+        let steps =
+            script.actions.iter().skip(known).filter(|it| it.action.switches_manual().is_none());
         let circumstances = Circumstances::of(timeline.world(), u64::MAX);
         Self { steps: steps.count(), script, begins, end, turns, violation, circumstances }
     }

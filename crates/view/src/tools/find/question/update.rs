@@ -130,7 +130,7 @@ fn search_figure_8(store: &mut Store, is_later: bool) {
     let Some(mut script) = lessons::find(FIGURE_8).map(|it| it.scenario().script) else {
         return;
     };
-    script.acts.retain(|it| it.at <= MOMENTS[0]);
+    script.actions.retain(|it| it.at <= MOMENTS[0]);
     let language = store.language;
     let end = MOMENTS[usize::from(is_later)];
     let title = Text::default().with(language, figure_8_title(is_later, language));
