@@ -176,8 +176,9 @@ impl File {
     /// Appends a line, and returns its number in the whole text. `line` includes its line break, if it has one.
     pub(crate) fn push(&mut self, line: &str, source: Option<u32>, number_in_input: u32) -> u32 {
         let line_number = self.count;
-        let continues_span = self.spans.last().is_some_and(|span| {
-            span.source == source && span.number + (line_number - span.first) == number_in_input
+        let continues_span = self.spans.last().is_some_and(|duration| {
+            duration.source == source
+                && duration.number + (line_number - duration.first) == number_in_input
         });
         if !continues_span {
             self.spans.push(Span { first: line_number, source, number: number_in_input });
@@ -213,28 +214,28 @@ impl File {
 
     /// The path of a line's input if there are several, and the number of the line in it, from 1.
     pub(crate) fn origin(&self, line: u32) -> (Option<&str>, u32) {
-        let position = self.spans.partition_point(|span| span.first <= line).checked_sub(1);
-        let Some(span) = position.map(|position| self.spans[position]) else {
+        let position = self.spans.partition_point(|duration| duration.first <= line).checked_sub(1);
+        let Some(duration) = position.map(|position| self.spans[position]) else {
             return (None, line + 1);
         };
-        let input = span.source.map(|source| &self.inputs[self.sources[source as usize].input]);
+        let input = duration.source.map(|source| &self.inputs[self.sources[source as usize].input]);
         let inputs = self.original.map_or(self.inputs.len(), |original| original.inputs);
         let path = if inputs > 1 { input.map(|input| input.path.as_str()) } else { None };
-        (path, span.number + (line - span.first))
+        (path, duration.number + (line - duration.first))
     }
 
     /// The text in the order of its arrival, without the headings that were added between sources.
     pub(crate) fn passages(&self) -> impl Iterator<Item = Passage<'_>> {
         let mut rest = self.text.as_str();
-        self.spans.iter().enumerate().filter_map(move |(position, span)| {
+        self.spans.iter().enumerate().filter_map(move |(position, duration)| {
             let end = self.spans.get(position + 1).map_or(self.count, |next| next.first);
-            let lines = rest.split_inclusive('\n').take((end - span.first) as usize);
+            let lines = rest.split_inclusive('\n').take((end - duration.first) as usize);
             let (text, after) = rest.split_at(lines.map(str::len).sum());
             rest = after;
 
-            let source = span.source? as usize;
-            let follows_reset = self.sources[source].resets.contains(&span.first);
-            Some(Passage { source, number: span.number, text, follows_reset })
+            let source = duration.source? as usize;
+            let follows_reset = self.sources[source].resets.contains(&duration.first);
+            Some(Passage { source, number: duration.number, text, follows_reset })
         })
     }
 

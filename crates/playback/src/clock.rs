@@ -1,6 +1,6 @@
 //! Moments and spans as text.
 
-use sim::{Span, Time};
+use sim::{Duration, Time};
 
 /// A moment as the clock shows it: `0:01.690`, `1:02:03.004`.
 #[must_use]
@@ -23,8 +23,8 @@ pub fn brief(time: Time) -> String {
 
 /// A duration as text: `33 ms`, `1.2 s`, `8 h 5 min`.
 #[must_use]
-pub fn span(span: Span) -> String {
-    let ms = span.0 / 1_000;
+pub fn duration_text(duration: Duration) -> String {
+    let ms = duration.0 / 1_000;
     match ms {
         0..1_000 => format!("{ms} ms"),
         1_000..3_600_000 => format!("{}.{} s", ms / 1_000, ms % 1_000 / 100),
@@ -34,7 +34,7 @@ pub fn span(span: Span) -> String {
 
 /// A time, with as many digits as distinguish it from others `step` apart.
 #[must_use]
-pub fn moment_of(time: Time, step: Span) -> String {
+pub fn moment_of(time: Time, step: Duration) -> String {
     moment(time.0, step.0)
 }
 
@@ -72,8 +72,8 @@ mod tests {
         assert_eq!(clock(Time::ms(3_723_004)), "1:02:03.004");
         assert_eq!(brief(Time::ms(59_999)), "59.999");
         assert_eq!(brief(Time::ms(60_001)), "1:00.001");
-        assert_eq!(span(Span::ms(33)), "33 ms");
-        assert_eq!(span(Span::ms(1_250)), "1.2 s");
+        assert_eq!(duration_text(Duration::ms(33)), "33 ms");
+        assert_eq!(duration_text(Duration::ms(1_250)), "1.2 s");
     }
 
     #[test]

@@ -494,8 +494,9 @@ pub(crate) struct LanguageOption {
 }
 
 fn time(text: &str) -> Result<Time, String> {
-    let span = scenario::span(text.trim()).ok_or("expected a time such as 400ms or 1.5s")?;
-    Ok(Time(span.0))
+    let duration =
+        scenario::duration(text.trim()).ok_or("expected a time such as 400ms or 1.5s")?;
+    Ok(Time(duration.0))
 }
 
 fn time_or_end(text: &str) -> Result<Moment, String> {

@@ -66,7 +66,7 @@ impl Node {
         let bytes = state.len() as u64;
         self.is_snapshot_too_large = bytes > Snapshot::MAX_BYTES;
         if self.is_snapshot_too_large {
-            out.fired(Fired::SnapshotTooLarge { last, bytes, most: Snapshot::MAX_BYTES });
+            out.fired(Fired::SnapshotTooLarge { last, bytes, max: Snapshot::MAX_BYTES });
             return;
         }
 

@@ -6,7 +6,7 @@ use crate::parts::{Pace, Shown};
 use crate::shape::svg;
 use crate::stage::Look;
 use raft::{NodeId, Timer};
-use sim::{Fate, MessageId, MessageKind, RoleKind, Server, Span, Time, World};
+use sim::{Duration, Fate, MessageId, MessageKind, RoleKind, Server, Time, World};
 use view::drawing::{CROSSED_FROM, icons};
 use view::geometry::{Point, Round, along, path, translate};
 
@@ -253,7 +253,7 @@ impl Sprite<'_> {
 
             // A lost message is crossed out for the last part of its path.
             let length = item.arrives_at.since(item.sent_at).0 as f64 * f64::from(CROSSED_FROM);
-            let lost = (item.sent_at + Span(length as u64)).max(*begin);
+            let lost = (item.sent_at + Duration(length as u64)).max(*begin);
             if item.look.is_lost && lost < *end {
                 crossed.push((lost, Some(*end)));
             }

@@ -3,7 +3,7 @@
 //! Invariant: every animation begins with the picture and has its whole length, so they never drift
 //! apart.
 
-use sim::{Span, Time};
+use sim::{Duration, Time};
 use std::fmt;
 use view::geometry::Round;
 
@@ -26,7 +26,7 @@ pub(crate) struct Pace {
 impl Pace {
     /// From one moment to another, so many times slower than the run.
     pub(crate) fn new(from: Time, until: Time, slower: f64) -> Self {
-        let slower = slower / Span::ms(1_000).0 as f64;
+        let slower = slower / Duration::ms(1_000).0 as f64;
         Self { from, slower, length: until.since(from).0 as f64 * slower + PAUSE }
     }
 

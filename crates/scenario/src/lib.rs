@@ -122,7 +122,7 @@ pub use syntax::limits;
 pub use syntax::percent::{decoded, unescaped};
 pub use syntax::profile::{Figure, Profile, etcd_differences};
 pub use syntax::setting::{read as amount, say as say_amount};
-pub use syntax::value::span;
+pub use syntax::value::duration;
 pub use syntax::verb::{parse_action, written};
 pub use syntax::words::distance;
 pub use view_option::ViewOption;

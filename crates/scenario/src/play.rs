@@ -5,12 +5,12 @@ use sim::{Record, Run, Script, Time, World};
 pub(crate) struct Play<'a> {
     script: &'a Script,
     run: Run,
-    most: u64,
+    max: u64,
 }
 
 impl<'a> Play<'a> {
-    pub(crate) fn new(script: &'a Script, most: u64) -> Self {
-        Self { script, run: Run::new(script), most }
+    pub(crate) fn new(script: &'a Script, max: u64) -> Self {
+        Self { script, run: Run::new(script), max }
     }
 
     /// The next thing that happens up to `until`.
@@ -20,7 +20,7 @@ impl<'a> Play<'a> {
 
     /// True if the run was stopped because it has too many records.
     pub(crate) fn is_exhausted(&self) -> bool {
-        self.most <= self.world().record().number
+        self.max <= self.world().record().number
     }
 
     pub(crate) const fn world(&self) -> &World {

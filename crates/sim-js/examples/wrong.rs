@@ -46,7 +46,7 @@ fn main() {
             let text = code.lines().nth(it.line as usize - 1).unwrap_or_default();
             it.suspect.difference.rule.id() == rule && text.contains(&line)
         });
-        let most = finds.iter().map(|(clusters, _)| *clusters).max().unwrap_or(MAX_CLUSTERS);
-        println!("| {name} | {} | {} | {most} | {mean:.2} s |", finds.len(), blamed.count());
+        let max = finds.iter().map(|(clusters, _)| *clusters).max().unwrap_or(MAX_CLUSTERS);
+        println!("| {name} | {} | {} | {max} | {mean:.2} s |", finds.len(), blamed.count());
     }
 }

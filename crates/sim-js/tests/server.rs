@@ -162,7 +162,7 @@ fn one_own_server_works_among_ours() {
 #[test]
 fn a_right_server_passes_the_corpus() {
     let corpus = concat!(env!("CARGO_MANIFEST_DIR"), "/../scenario/corpus");
-    for (folder, least) in [("paper", 5), ("liveness", 6), ("implementations", 12)] {
+    for (folder, min) in [("paper", 5), ("liveness", 6), ("implementations", 12)] {
         let files = std::fs::read_dir(format!("{corpus}/{folder}")).unwrap();
         let passes = |file: &std::path::PathBuf| {
             let mut scenario = scenario::parse(&std::fs::read_to_string(file).unwrap()).unwrap();
@@ -171,7 +171,7 @@ fn a_right_server_passes_the_corpus() {
         };
         let (passed, failed): (Vec<_>, Vec<_>) =
             files.map(|it| it.unwrap().path()).partition(passes);
-        assert!(least <= passed.len(), "{folder}: {failed:?}");
+        assert!(min <= passed.len(), "{folder}: {failed:?}");
     }
 }
 

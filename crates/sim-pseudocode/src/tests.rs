@@ -9,7 +9,7 @@ use crate::walk::PLANTED;
 use common::{Dice, any, try_something};
 use raft::Rule;
 use sim::replay::{ServerStep, step_run};
-use sim::{Action, Run, Script, Settings, Span, Timeline};
+use sim::{Action, Duration, Run, Script, Settings, Timeline};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
@@ -24,8 +24,8 @@ fn settings(level: Level, seed: u64, dice: &mut Dice) -> Settings {
     let mut settings =
         Settings { servers: dice.one_of(&[1, 2, 3, 3, 3, 4, 5, 5]), ..Settings::default() };
     settings.link.loss_ppm = dice.one_of(&[0, 0, 100_000]);
-    settings.link.latency.most = Span::ms(dice.one_of(&[15, 60]));
-    settings.disk_sync.most = Span::ms(dice.one_of(&[5, 40]));
+    settings.link.latency.max = Duration::ms(dice.one_of(&[15, 60]));
+    settings.disk_sync.max = Duration::ms(dice.one_of(&[5, 40]));
     settings.raft.batch = dice.one_of(&[1, 2, 64]);
     settings.raft.fast_backtracking = dice.below(2) == 0;
     settings.raft.leader_noop = dice.below(4) > 0;
@@ -76,7 +76,7 @@ fn random_steps(level: Level, seed: u64) -> Vec<ServerStep> {
     let mut timeline =
         Timeline::new(Script { settings: settings(level, seed, dice), seed, actions: Vec::new() });
     for count in 0..120 {
-        timeline.seek(timeline.now() + Span::ms(dice.one_of(&[1, 5, 20, 150])));
+        timeline.seek(timeline.now() + Duration::ms(dice.one_of(&[1, 5, 20, 150])));
         let world = timeline.world();
         let action = if count % 3 == 0 {
             any(dice.one_of(&verbs), world, dice, count)

@@ -5,8 +5,8 @@ use crate::liveness::{Liveness, LivenessWatch};
 use crate::target::Target;
 use raft::RuleSet;
 use sim::{
-    Action, Amount, LinkAction, Property, Run, Script, ServerFault, SettingAction, Settings, Span,
-    Time, TimedAction, Violation, World,
+    Action, Amount, Duration, LinkAction, Property, Run, Script, ServerFault, SettingAction,
+    Settings, Time, TimedAction, Violation, World,
 };
 
 /// The subject of a search.
@@ -194,7 +194,7 @@ impl Played {
         }
 
         let script = with_rules(&found.script);
-        let end = found.at + Span::ms(100);
+        let end = found.at + Duration::ms(100);
         match found.failure {
             Failure::Broken(_) => self.first_violation(&script, None, end).is_none(),
             Failure::Stuck => {
@@ -223,7 +223,7 @@ impl Played {
 
     /// The number of other seeds under which a script fails as the found run does.
     fn count_failures(&mut self, script: &Script, found: &Found) -> usize {
-        let end = found.at + Span::ms(100);
+        let end = found.at + Duration::ms(100);
         let mut count = 0;
         for offset in 1..=CONTROL_SEEDS {
             let script = Script { seed: script.seed.wrapping_add(offset), ..script.clone() };
@@ -245,13 +245,13 @@ pub fn is_limit(fault: &sim::Fault) -> bool {
 
 /// The end of a run that shows a stall. The check itself plays on for much longer.
 pub(crate) fn stall_shown_at(script: &Script) -> Time {
-    script.actions.last().map_or(Time::ZERO, |timed| timed.at) + Span::ms(600)
+    script.actions.last().map_or(Time::ZERO, |timed| timed.at) + Duration::ms(600)
 }
 
 /// The time at which all servers must agree.
 pub(crate) fn quiet_end(script: &Script) -> Time {
     let last = script.actions.last().map_or(Time::ms(300), |timed| timed.at.max(Time::ms(300)));
-    last + Span(AGREEMENT_TIMEOUTS * script.settings.longest_timeout().0)
+    last + Duration(AGREEMENT_TIMEOUTS * script.settings.longest_timeout().0)
 }
 
 /// True if a cluster with this script must agree in the end. A server that was removed, or whose

@@ -7,8 +7,8 @@
 use alloc::vec::Vec;
 use raft::{Index, Node, Term, Timer};
 use sim::{
-    Action, DiskAction, LinkAction, Outcome, RoleKind, Script, Server, ServerAction, Span, Time,
-    World,
+    Action, DiskAction, Duration, LinkAction, Outcome, RoleKind, Script, Server, ServerAction,
+    Time, World,
 };
 
 /// The number of election timeouts within which a leader must be stable.
@@ -128,7 +128,7 @@ impl LivenessWatch {
 
         // Without a pending event, nothing can change any more.
         if world.next().is_some() {
-            if world.now() <= calm_from + Span(ELECTION_TIMEOUTS * timeout.0) {
+            if world.now() <= calm_from + Duration(ELECTION_TIMEOUTS * timeout.0) {
                 return None;
             }
             if !world.elects_reliably() {
@@ -136,7 +136,7 @@ impl LivenessWatch {
             }
         }
 
-        let had_leaders = self.led_at > calm_from + Span(ELECTION_TIMEOUTS / 2 * timeout.0);
+        let had_leaders = self.led_at > calm_from + Duration(ELECTION_TIMEOUTS / 2 * timeout.0);
         Some(Liveness::Stalled(if had_leaders { Stall::Unstable } else { Stall::NoLeader }))
     }
 
@@ -168,7 +168,7 @@ impl LivenessWatch {
         // A longer log takes longer to repair.
         let entries = leader.log().last_index().0;
         let pace = settings.heartbeat.max(world.broadcast_time());
-        let max_wait = Span((HEARTBEATS + HEARTBEATS_PER_ENTRY * entries) * pace.0);
+        let max_wait = Duration((HEARTBEATS + HEARTBEATS_PER_ENTRY * entries) * pace.0);
         let max_records =
             u64::from(settings.servers) * (RECORDS_PER_SERVER + 10 * entries * entries);
         let waited = now.since(calm_from.max(stable.since));

@@ -4,8 +4,8 @@
 
 use raft::{Index, LogPosition, Node, NodeId, Rule, RuleSet, Term};
 use sim::{
-    Action, ClientAction, DiskAction, DiskState, MessageAction, MessageId, Property, Run, Script,
-    ServerAction, Settings, SpanRange, Target, Time, Timeline, World,
+    Action, ClientAction, DiskAction, DiskState, DurationRange, MessageAction, MessageId, Property,
+    Run, Script, ServerAction, Settings, Target, Time, Timeline, World,
 };
 use sim_search::Bound::{Commands, Crashes, Duplicates, Heartbeats, Stalls, Terms, Timeouts};
 use sim_search::{
@@ -135,17 +135,17 @@ fn pictures(
     pictures_within(timeline, within, reductions, 3_000_000).unwrap()
 }
 
-/// The pictures and the number of states; none if there are more than `most` states.
+/// The pictures and the number of states; none if there are more than `max` states.
 fn pictures_within(
     timeline: &Timeline,
     within: Bounds,
     reductions: Reductions,
-    most: usize,
+    max: usize,
 ) -> Option<(BTreeSet<Picture>, usize)> {
     // No step violates this property, so the search does not end early.
     let goal = Goal::Violation(Some(Property::TermNeverFalls));
     let mut pass = Pass::new(Model::new(&Start::of(timeline).unwrap(), goal, within, reductions));
-    let mut all = (pass.advance(most) == Status::Exhausted).then(BTreeSet::new)?;
+    let mut all = (pass.advance(max) == Status::Exhausted).then(BTreeSet::new)?;
     pass.visit(&mut |model, state| _ = all.insert(picture(model.nodes(state))));
     Some((all, pass.states()))
 }
@@ -187,8 +187,8 @@ fn each_reduction_reaches_the_logs_and_commit_indexes_of_the_unreduced_search() 
         (moment(5, 160), bounds(&[(Terms, 1), (Crashes, 1)]), 3),
     ] {
         let all = cumulative(Reductions::sound(timeline.world().settings(), within));
-        let (expected, most) = pictures(&timeline, within, all[first]);
-        let mut fewest = most;
+        let (expected, max) = pictures(&timeline, within, all[first]);
+        let mut fewest = max;
         for reductions in &all[first + 1..] {
             let (reached, states) = pictures(&timeline, within, *reductions);
             assert_eq!(
@@ -198,8 +198,8 @@ fn each_reduction_reaches_the_logs_and_commit_indexes_of_the_unreduced_search() 
             );
             fewest = states;
         }
-        println!("{within:?}: {} pictures, {most} to {fewest} states", expected.len());
-        assert!(3 < expected.len() && fewest < most);
+        println!("{within:?}: {} pictures, {max} to {fewest} states", expected.len());
+        assert!(3 < expected.len() && fewest < max);
     }
 }
 
@@ -479,7 +479,7 @@ fn the_recovery_may_elect_a_server_or_change_its_present_log() {
     assert_eq!(found(report).script.actions.len(), 3);
 
     let mut settings = Settings { manual: false, ..without("") };
-    settings.batch_wait = sim::Span::ms(50);
+    settings.batch_wait = sim::Duration::ms(50);
     let mut timeline = new(settings);
     timeline.seek(Time::ms(600));
     let goal = Goal::Election(timeline.world().leader().unwrap());
@@ -495,8 +495,8 @@ fn the_recovery_may_elect_a_server_or_change_its_present_log() {
 
 /// A cluster whose leader S1 gets a command at 400 ms. The followers receive it at 410 ms, and a write takes 20 ms.
 fn writing(mut settings: Settings, faults: &[Action], ms: u64) -> Timeline {
-    (settings.manual, settings.disk_sync) = (false, SpanRange::ms(20, 20));
-    settings.link.latency = SpanRange::ms(10, 10);
+    (settings.manual, settings.disk_sync) = (false, DurationRange::ms(20, 20));
+    settings.link.latency = DurationRange::ms(10, 10);
     let mut timeline = new(settings);
     timeline.act(ServerAction::ElectionTimeout(id(1))).unwrap();
     timeline.seek(Time::ms(400));

@@ -5,8 +5,8 @@ use proptest::prelude::*;
 use proptest::test_runner::TestRunner;
 use raft::{Index, NodeId, RequestId};
 use sim::{
-    Action, CallerAction, ClientAction, ClientId, LinkAction, LinkSelector, ReadBy, Run, Script,
-    ServerAction, Span, Target, Time, TimedAction,
+    Action, CallerAction, ClientAction, ClientId, Duration, LinkAction, LinkSelector, ReadBy, Run,
+    Script, ServerAction, Target, Time, TimedAction,
 };
 use sim_search::history::{Answer, Effect, Operation, Verdict, judge, judge_all};
 use std::cell::Cell;
@@ -56,14 +56,14 @@ fn every_history_of_a_correct_cluster_is_linearizable() {
         let settings = &mut script.settings;
         (settings.servers, settings.raft.lease_reads, settings.raft.stickiness) = (3, true, true);
         (settings.clients.sessions, settings.clients.retries) = (sessions, retries);
-        settings.clients.timeout = Span::ms(150);
+        settings.clients.timeout = Duration::ms(150);
         let mut at = Time::ms(300);
         for (gap, action) in actions {
-            at = at + Span::ms(gap);
+            at = at + Duration::ms(gap);
             script.actions.push(TimedAction { at, after: 0, action });
         }
         let mut run = Run::new(&script);
-        while run.step(&script, at + Span::ms(500)).is_some() {}
+        while run.step(&script, at + Duration::ms(500)).is_some() {}
         acknowledged.set(acknowledged.get() + run.world().commands_acknowledged());
         prop_assert_eq!(judge_all(run.world(), STEPS), Verdict::Linearizable);
         Ok(())
@@ -103,7 +103,7 @@ fn reads_that_overlap_writes_need_no_search() {
                 let read = ClientAction::Read("x".into(), by, Target::Leader);
                 script.actions.push(TimedAction { at, after: 0, action: put.into() });
                 script.actions.push(TimedAction {
-                    at: at + Span::ms(2),
+                    at: at + Duration::ms(2),
                     after: 0,
                     action: read.into(),
                 });

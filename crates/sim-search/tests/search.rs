@@ -1,7 +1,9 @@
 //! Searches that end soon.
 
 use raft::{Rule, RuleSet};
-use sim::{Action, ClientAction, RoleKind, Run, Script, Settings, Span, Target, Time, TimedAction};
+use sim::{
+    Action, ClientAction, Duration, RoleKind, Run, Script, Settings, Target, Time, TimedAction,
+};
 use sim_search::{Fault, Found, Mix, Search, Share, Wanted};
 
 fn without(id: &str) -> Wanted {
@@ -29,7 +31,7 @@ fn shortest(wanted: Wanted, slices: u64, records: u64) -> Option<Found> {
 #[test]
 #[ignore = "slow"]
 fn a_rule_that_is_off_breaks_what_it_is_there_for() {
-    for (id, most) in [
+    for (id, max) in [
         ("commits", 1),
         ("counts-itself", 1),
         ("confirms-leadership", 4),
@@ -37,13 +39,13 @@ fn a_rule_that_is_off_breaks_what_it_is_there_for() {
         ("drops-log", 6),
     ] {
         let found = shortest(without(id), 20, 50_000).unwrap_or_else(|| panic!("{id}: nothing"));
-        assert!(found.script.actions.len() <= most, "{id}: {:?}", found.script.actions);
+        assert!(found.script.actions.len() <= max, "{id}: {:?}", found.script.actions);
         let property = found.failure.property().expect("a property breaks");
         let breaks = |off: RuleSet| {
             let mut script = found.script.clone();
             script.settings.raft.off = off;
             let mut run = Run::new(&script);
-            while run.step(&script, found.at + Span::ms(1)).is_some() {}
+            while run.step(&script, found.at + Duration::ms(1)).is_some() {}
             run.world().broken().iter().any(|(_, broken)| broken.property == property)
         };
         assert!(breaks(found.script.settings.raft.off), "{id}: it breaks again");

@@ -1,7 +1,7 @@
 //! Random draws by counter: each is a function of the seed, its purpose, its server or link, and a
 //! count. So an edit changes only what it touches.
 
-use crate::time::{Span, SpanRange};
+use crate::time::{Duration, DurationRange};
 
 /// The purpose of a random draw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -80,15 +80,15 @@ impl Draws {
 
     /// A length of time within `range`.
     #[must_use]
-    pub(crate) const fn within(
+    pub(crate) const fn duration_in(
         &self,
         purpose: Purpose,
         who: u64,
         count: u64,
-        range: SpanRange,
-    ) -> Span {
-        let width = range.most.0.saturating_sub(range.least.0).saturating_add(1);
-        Span(range.least.0 + share(self.word(purpose, who, count), width))
+        range: DurationRange,
+    ) -> Duration {
+        let width = range.max.0.saturating_sub(range.min.0).saturating_add(1);
+        Duration(range.min.0 + share(self.word(purpose, who, count), width))
     }
 
     /// True if an event happens that has a probability of `ppm` parts per million.
@@ -133,7 +133,10 @@ mod tests {
                 17_827_004_799_461_092_318,
             ]
         );
-        assert_eq!(draws.within(Purpose::Latency, 1, 1, SpanRange::ms(10, 20)), Span(10_558));
+        assert_eq!(
+            draws.duration_in(Purpose::Latency, 1, 1, DurationRange::ms(10, 20)),
+            Duration(10_558)
+        );
     }
 
     #[test]
@@ -152,10 +155,10 @@ mod tests {
 
     #[test]
     fn a_draw_reaches_both_ends_of_its_range_and_no_further() {
-        let range = SpanRange { least: Span(5), most: Span(8) };
+        let range = DurationRange { min: Duration(5), max: Duration(8) };
         let mut seen = [0_u32; 4];
         for count in 0..4_000 {
-            let Span(drawn) = Draws::new(1).within(Purpose::DiskSync, 1, count, range);
+            let Duration(drawn) = Draws::new(1).duration_in(Purpose::DiskSync, 1, count, range);
             seen[(drawn - 5) as usize] += 1;
         }
         assert!(seen.iter().all(|count| (900..1_100).contains(count)), "{seen:?}");

@@ -148,7 +148,7 @@ pub use settings::setting::{Amount, Bounds, Mutability, OutOfBounds, Section, Se
 pub use settings::sites::{Site, Sites};
 pub use settings::values::{ClientSettings, Settings};
 pub use sorted::{Sorted, ascend};
-pub use time::{Span, SpanRange, Time};
+pub use time::{Duration, DurationRange, Time};
 
 /// The exchanges in the lanes of the log table.
 pub mod lanes {

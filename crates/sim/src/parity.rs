@@ -21,7 +21,7 @@ use crate::settings::link::{Link, LinkSelector};
 use crate::settings::setting::{Amount, Bounds, Section, Setting};
 use crate::settings::sites::Sites;
 use crate::settings::values::{ClientSettings, Settings};
-use crate::time::{Span, SpanRange, Time};
+use crate::time::{Duration, DurationRange, Time};
 use alloc::string::ToString;
 use alloc::vec::Vec;
 use raft::{Config, Index, NodeId, NodeSet, RequestId, Rule, RuleSet};
@@ -55,14 +55,14 @@ const LONG_RUNNING: u64 = EARLIER + 12;
 const RUNS: u64 = LONG_RUNNING + 6;
 const REAL_MECHANISMS: [(&str, Amount); 5] = [
     ("disk tail", Amount::Share(100_000)),
-    ("disk tail-length", Amount::Span(Span::ms(120))),
+    ("disk tail-length", Amount::Duration(Duration::ms(120))),
     ("disk blocking", Amount::Switch(true)),
     ("raft polling", Amount::Switch(true)),
     ("raft fast-step-down", Amount::Switch(true)),
 ];
 const PROCEDURE_MECHANISMS: [(&str, Amount); 3] = [
     ("raft slow-start", Amount::Switch(true)),
-    ("raft transfer-delay", Amount::Span(Span::ms(60))),
+    ("raft transfer-delay", Amount::Duration(Duration::ms(60))),
     ("raft strict-reconfig", Amount::Switch(true)),
 ];
 const VARIANTS: [&str; 3] = ["raft early-step-down", "raft ignore-stale", "raft early-vote"];
@@ -150,31 +150,31 @@ fn settings(seed: u64) -> Settings {
     let nth = |choices: &[u64], every| choices[place(seed / every, choices.len())];
     Settings {
         servers: nth(&[3, 5, 7, 2, 9, 1, 4], 1) as u8,
-        election_timeout: SpanRange::ms(150, nth(&[300, 151, 600], 1)),
-        heartbeat: Span::ms(nth(&[50, 20], 2)),
+        election_timeout: DurationRange::ms(150, nth(&[300, 151, 600], 1)),
+        heartbeat: Duration::ms(nth(&[50, 20], 2)),
         link: Link {
             latency: if seed.is_multiple_of(5) {
-                SpanRange::always(Span(nth(&[0, 10_000], 5)))
+                DurationRange::fixed(Duration(nth(&[0, 10_000], 5)))
             } else {
-                SpanRange { least: Span(500), most: Span::ms(nth(&[20, 2, 60], 1)) }
+                DurationRange { min: Duration(500), max: Duration::ms(nth(&[20, 2, 60], 1)) }
             },
             loss_ppm: nth(&[0, 50_000, 200_000], 1) as u32,
             ..Link::default()
         },
-        disk_sync: SpanRange { least: Span::ZERO, most: Span::ms(nth(&[3, 0, 40], 2)) },
+        disk_sync: DurationRange { min: Duration::ZERO, max: Duration::ms(nth(&[3, 0, 40], 2)) },
         clients: ClientSettings::default(),
         disk_tail_ppm: 0,
-        disk_tail: Span::ms(200),
+        disk_tail: Duration::ms(200),
         disk_blocking: false,
-        group_wait: Span::ZERO,
-        batch_wait: Span::ZERO,
+        group_wait: Duration::ZERO,
+        batch_wait: Duration::ZERO,
         sites: Sites::default(),
         own: None,
         repairs_losses: false,
         revision: 0,
         manual: false,
         slow_start: false,
-        transfer_delay: Span::ZERO,
+        transfer_delay: Duration::ZERO,
         strict_reconfig: false,
         start: InitialLogs::default(),
         raft: Config {
@@ -305,12 +305,12 @@ fn any_settings(seed: u64) -> Settings {
 fn any_amount(bounds: Bounds, draw: u64) -> Amount {
     let short = 1 + draw % 40_000;
     match bounds {
-        Bounds::Number(least, max) => Amount::Number(least + (draw % 9) as u32 % (max - least)),
+        Bounds::Number(min, max) => Amount::Number(min + (draw % 9) as u32 % (max - min)),
         Bounds::Share => Amount::Share((draw % 200_000) as u32),
-        Bounds::Span(least, _) => Amount::Span(Span(least.0 + short)),
-        Bounds::Range(least, _) => {
-            let least = Span(least.0 + short);
-            Amount::Range(SpanRange { least, most: Span(least.0 + draw % 7 * 30_000) })
+        Bounds::Duration(min, _) => Amount::Duration(Duration(min.0 + short)),
+        Bounds::Range(min, _) => {
+            let min = Duration(min.0 + short);
+            Amount::Range(DurationRange { min, max: Duration(min.0 + draw % 7 * 30_000) })
         }
         Bounds::Switch => Amount::Switch(draw.is_multiple_of(2)),
         Bounds::Rules => {
@@ -379,9 +379,9 @@ fn any_action(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Ac
                     LinkSelector::around(server)
                 })
             }
-            OperandKind::Span => OperandValue::Span(Span(1 + draw(14) % 300_000)),
-            OperandKind::Share(least, max) => {
-                OperandValue::Share(least + (draw(15) % u64::from(max - least)) as u32)
+            OperandKind::Duration => OperandValue::Duration(Duration(1 + draw(14) % 300_000)),
+            OperandKind::Share(min, max) => {
+                OperandValue::Share(min + (draw(15) % u64::from(max - min)) as u32)
             }
             OperandKind::Index => OperandValue::Index(Index(1 + draw(16) % 9)),
             OperandKind::Choices(words) => {

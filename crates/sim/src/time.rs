@@ -9,15 +9,15 @@ pub struct Time(pub u64);
 
 /// A length of time, in microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Span(pub u64);
+pub struct Duration(pub u64);
 
 /// A range of durations, both ends included, from which one is drawn each time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct SpanRange {
+pub struct DurationRange {
     /// The shortest.
-    pub least: Span,
+    pub min: Duration,
     /// The longest.
-    pub most: Span,
+    pub max: Duration,
 }
 
 impl Time {
@@ -35,12 +35,12 @@ impl Time {
 
     /// The time since `earlier`; zero if that is later.
     #[must_use]
-    pub const fn since(self, earlier: Self) -> Span {
-        Span(self.0.saturating_sub(earlier.0))
+    pub const fn since(self, earlier: Self) -> Duration {
+        Duration(self.0.saturating_sub(earlier.0))
     }
 }
 
-impl Span {
+impl Duration {
     /// No time at all.
     pub const ZERO: Self = Self(0);
 
@@ -51,30 +51,30 @@ impl Span {
     }
 }
 
-impl SpanRange {
-    /// From `least` to `most` milliseconds.
+impl DurationRange {
+    /// From `min` to `max` milliseconds.
     #[must_use]
-    pub const fn ms(least: u64, max: u64) -> Self {
-        Self { least: Span::ms(least), most: Span::ms(max) }
+    pub const fn ms(min: u64, max: u64) -> Self {
+        Self { min: Duration::ms(min), max: Duration::ms(max) }
     }
 
     /// Always the same.
     #[must_use]
-    pub const fn always(span: Span) -> Self {
-        Self { least: span, most: span }
+    pub const fn fixed(duration: Duration) -> Self {
+        Self { min: duration, max: duration }
     }
 }
 
-impl Add<Span> for Time {
+impl Add<Duration> for Time {
     type Output = Self;
 
-    fn add(self, span: Span) -> Self {
-        Self(self.0.saturating_add(span.0))
+    fn add(self, duration: Duration) -> Self {
+        Self(self.0.saturating_add(duration.0))
     }
 }
 
 /// As the user writes it: `400ms`, `1.5s`, `250us`.
-impl fmt::Display for Span {
+impl fmt::Display for Duration {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (unit, name) = match self.0 {
             0..1_000 => (1, "us"),
@@ -98,18 +98,14 @@ impl fmt::Display for Span {
 
 impl fmt::Display for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        Span(self.0).fmt(f)
+        Duration(self.0).fmt(f)
     }
 }
 
 /// `10ms..20ms`, or `10ms` where both ends are the same.
-impl fmt::Display for SpanRange {
+impl fmt::Display for DurationRange {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.least == self.most {
-            self.least.fmt(f)
-        } else {
-            write!(f, "{}..{}", self.least, self.most)
-        }
+        if self.min == self.max { self.min.fmt(f) } else { write!(f, "{}..{}", self.min, self.max) }
     }
 }
 
@@ -120,7 +116,7 @@ mod tests {
 
     #[test]
     fn a_span_is_written_in_the_largest_unit_that_it_fills_and_loses_nothing() {
-        let written = |micros| Span(micros).to_string();
+        let written = |micros| Duration(micros).to_string();
         assert_eq!(written(0), "0us");
         assert_eq!(written(999), "999us");
         assert_eq!(written(1_000), "1ms");

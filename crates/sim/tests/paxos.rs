@@ -6,8 +6,8 @@ mod common;
 use common::{Dice, do_something, report};
 use raft::{Index, NodeId, NodeSet, Payload, Rule, Term};
 use sim::{
-    Action, Clock, ClockAction, DiskAction, DiskState, LinkAction, MemberAction, Refusal, RoleKind,
-    Run, Script, ServerAction, Settings, Span, SpanRange, Time, TimedAction, World,
+    Action, Clock, ClockAction, DiskAction, DiskState, Duration, DurationRange, LinkAction,
+    MemberAction, Refusal, RoleKind, Run, Script, ServerAction, Settings, Time, TimedAction, World,
 };
 
 /// The number of worlds among the tests.
@@ -17,7 +17,11 @@ const STORM: Time = Time::ms(4_000);
 fn settings(dice: &mut Dice) -> Settings {
     let mut settings = Settings {
         servers: dice.one_of(&[3, 5]),
-        disk_sync: dice.one_of(&[SpanRange::ms(1, 3), SpanRange::ms(0, 0), SpanRange::ms(5, 30)]),
+        disk_sync: dice.one_of(&[
+            DurationRange::ms(1, 3),
+            DurationRange::ms(0, 0),
+            DurationRange::ms(5, 30),
+        ]),
         ..Settings::default()
     };
     settings.link.loss_ppm = dice.one_of(&[0, 10_000, 100_000]);
@@ -154,7 +158,7 @@ fn storm(seed: u64, off: &[Rule]) -> Judged<(usize, u32)> {
     let pause = dice.one_of(&[10_000, 50_000, 300_000]);
     let mut value = 0;
     while storm.run.world().now() < STORM {
-        let time = storm.run.world().now() + Span(dice.below(pause));
+        let time = storm.run.world().now() + Duration(dice.below(pause));
         storm.go_on(time)?;
         value += 1;
         let action = do_something(storm.run.world(), dice, value);
@@ -170,7 +174,7 @@ fn storm(seed: u64, off: &[Rule]) -> Judged<(usize, u32)> {
         if 40 <= waits {
             return Err(storm.wrong(&"no agreement"));
         }
-        storm.go_on(start + Span::ms(waits * 150))?;
+        storm.go_on(start + Duration::ms(waits * 150))?;
     }
     let machine = storm.run.world().servers()[0].running().expect("it is up").machine().clone();
     for server in storm.run.world().servers() {

@@ -4,7 +4,7 @@ use crate::report::{Outcome, Report};
 use crate::trial::{play_to_end, printed, report, trial};
 use scenario::Scenario;
 use serde::{Deserialize, Serialize};
-use sim::{Script, Span};
+use sim::{Duration, Script};
 use sim_js::{Mistake, Session, first_failure};
 use sim_search::{Mix, Phase, Search, Wanted, is_at_limit, shrink};
 
@@ -43,7 +43,7 @@ pub enum News {
 /// The number of clusters in one message.
 const BATCH: usize = 20;
 /// The time for which the run of a cluster that has passed goes on after its last action.
-const AFTER_LAST_ACTION: Span = Span::ms(300);
+const AFTER_LAST_ACTION: Duration = Duration::ms(300);
 /// The maximum number of records for shrinking a run: a few seconds in a browser.
 const MAX_SHRINK_RECORDS: u64 = 60_000;
 

@@ -4,7 +4,7 @@ use crate::trial::with_server;
 use playback::{Destination, Playback};
 use raft::NodeId;
 use scenario::Scenario;
-use sim::{Span, Time, Violation};
+use sim::{Duration, Time, Violation};
 use sim_js::OwnServer;
 
 /// A run that plays to its stop.
@@ -96,7 +96,7 @@ impl Replay {
     fn time_after(&self, ms: f64) -> Time {
         let length = self.stop_time.since(self.from);
         let speed = (length.0 as f64 / Self::MIN_DURATION_MS).clamp(1.0, Self::MAX_SPEED);
-        let next = self.play.now() + Span((ms * speed) as u64);
+        let next = self.play.now() + Duration((ms * speed) as u64);
         next.max(self.from).min(self.stop_time)
     }
 

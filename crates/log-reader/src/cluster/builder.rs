@@ -19,7 +19,7 @@ use crate::line::report::{LineKind, Origin, Report};
 use crate::text::scan::Value;
 use alloc::vec::Vec;
 use raft::{Index, NodeId, Term};
-use sim::{RoleKind, Span, Time, Violation};
+use sim::{Duration, RoleKind, Time, Violation};
 
 /// The parts of a log that all clusters share.
 #[derive(Clone, Copy)]
@@ -173,7 +173,7 @@ impl Builder {
 
         let statement = statement(context.reader, report, server, time);
         if let Some(statement) = &statement {
-            add_late_symptom(&mut trace.outages, statement, Span::ms(report.took_ms.into()));
+            add_late_symptom(&mut trace.outages, statement, Duration::ms(report.took_ms.into()));
         }
 
         // A denied candidate knows the leader only from the voter, so it has not reached that leader.

@@ -9,7 +9,7 @@ use crate::cluster::trace::Trace;
 use crate::format::symptom::{Exit, Symptom};
 use alloc::vec::Vec;
 use raft::NodeId;
-use sim::{RoleKind, Span, Time};
+use sim::{Duration, RoleKind, Time};
 
 /// The servers whose state is unknown after their last line, each with the time from which it is.
 pub(super) fn gone(trace: &Trace, status: Status) -> Vec<(NodeId, Time)> {
@@ -84,7 +84,7 @@ fn stopped_at(trace: &Trace, last: &Moment) -> Option<Time> {
 
 /// True if a server shut down or found its log damaged, and has not been back since.
 pub(crate) fn ends_its_log(trace: &Trace, finding: &Finding) -> bool {
-    const SHUTDOWN: Span = Span::ms(10_000);
+    const SHUTDOWN: Duration = Duration::ms(10_000);
     let is_fatal = matches!(finding.symptom, Symptom::Stop | Symptom::Corrupt) && !finding.is_over;
     let last = finding.server.and_then(|id| trace.life(id).last());
 

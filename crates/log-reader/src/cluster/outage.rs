@@ -18,7 +18,7 @@ use crate::line::report::Report;
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet, Term};
-use sim::{RoleKind, Span, Time};
+use sim::{Duration, RoleKind, Time};
 
 /// A period without a leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -168,7 +168,7 @@ fn open_outage(outages: &mut [Outage]) -> Option<&mut Outage> {
 }
 
 /// Adds a slow operation to the ended periods during which it ran. A server logs it only once it has completed.
-pub(super) fn add_late_symptom(outages: &mut [Outage], statement: &Statement<'_>, took: Span) {
+pub(super) fn add_late_symptom(outages: &mut [Outage], statement: &Statement<'_>, took: Duration) {
     for outage in outages.iter_mut().rev() {
         let Some((end, _)) = outage.end else { continue };
         if end.time + took <= statement.quote.time {

@@ -344,9 +344,9 @@ impl Run {
     }
 
     /// The number of this run's servers with at least this evidence of a restart.
-    fn restarted(&self, ahead: &Lookahead, least: Restart) -> usize {
+    fn restarted(&self, ahead: &Lookahead, min: Restart) -> usize {
         let all = self.last.iter().filter_map(|(server, _)| ahead.restarts.get(server));
-        all.filter(|restart| **restart >= least).count()
+        all.filter(|restart| **restart >= min).count()
     }
 
     /// True if the evidence suffices to start a new run at this term reset.

@@ -20,7 +20,7 @@ use crate::cluster::trace::Trace;
 use crate::format::symptom::Symptom;
 use alloc::vec::Vec;
 use raft::NodeId;
-use sim::{RoleKind, Span, Time};
+use sim::{Duration, RoleKind, Time};
 
 /// The state of a cluster at the end of its log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,7 +103,7 @@ impl Trace {
     /// True if the candidate of a refusal has become a follower since, or the leader has reached it.
     pub(crate) fn has_returned(&self, refusal: &Finding) -> bool {
         /// The time for which a candidate's last requests may still arrive.
-        const IN_FLIGHT: Span = Span::ms(5_000);
+        const IN_FLIGHT: Duration = Duration::ms(5_000);
 
         if refusal.is_over {
             return true;

@@ -14,7 +14,7 @@ use crate::format::symptom::Symptom;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
 use raft::NodeId;
-use sim::{Span, Time};
+use sim::{Duration, Time};
 
 /// The kinds of causes, in the order in which a headline names them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -243,7 +243,7 @@ fn best_symptom<'a>(outage: &Outage, all: &[&'a Finding]) -> Option<OutageCause<
 
 /// True for a single line that is only a vote request, or long before the period.
 fn is_weak(finding: &Finding, outage: &Outage) -> bool {
-    const OLD: Span = Span::ms(30_000);
+    const OLD: Duration = Duration::ms(30_000);
     let is_old = finding.quote.time + OLD < outage.start.time;
     finding.count == 1 && (is_old || finding.symptom == Symptom::Asked)
 }

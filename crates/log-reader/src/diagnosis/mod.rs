@@ -17,7 +17,7 @@ use crate::cluster::opening::Opening;
 use crate::cluster::outage::Outage;
 use crate::cluster::trace::Trace;
 use alloc::vec::Vec;
-use sim::Span;
+use sim::Duration;
 
 /// The leaderless period that continues at the end of the log.
 #[must_use]
@@ -81,7 +81,7 @@ pub fn lost_contact(trace: &Trace, outage: &Outage) -> Option<Quote> {
 /// The losses of the leader in the last five minutes; empty unless there were three or more.
 #[must_use]
 pub fn repeated_losses(trace: &Trace) -> Vec<&Outage> {
-    const WINDOW: Span = Span::ms(300_000);
+    const WINDOW: Duration = Duration::ms(300_000);
     const MIN_LOSSES: usize = 3;
     let all = &trace.outages;
     let recent = &all[all.partition_point(|outage| outage.start.time + WINDOW < trace.end())..];

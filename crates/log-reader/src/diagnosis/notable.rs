@@ -6,12 +6,12 @@ use crate::cluster::outage::Outage;
 use crate::cluster::trace::Trace;
 use crate::format::symptom::Symptom;
 use alloc::vec::Vec;
-use sim::{Span, Time};
+use sim::{Duration, Time};
 
 /// The time before the end of the log in which a symptom is current.
-pub(super) const RECENT: Span = Span::ms(60_000);
+pub(super) const RECENT: Duration = Duration::ms(60_000);
 /// The time after an election in which its last requests still fail.
-const AFTERMATH: Span = Span::ms(2_000);
+const AFTERMATH: Duration = Duration::ms(2_000);
 
 /// The findings of a period that are worth a sentence.
 pub fn findings(outage: &Outage) -> impl Iterator<Item = &Finding> + Clone {
@@ -148,7 +148,7 @@ pub(super) fn current_findings(trace: &Trace) -> Vec<&Finding> {
     }
 
     let elected = trace.leaders.last().and_then(|leader| trace.moment(leader.record));
-    let aftermath = if trace.outages.is_empty() { Span::ms(0) } else { AFTERMATH };
+    let aftermath = if trace.outages.is_empty() { Duration::ms(0) } else { AFTERMATH };
     let since = elected.map_or(Time::ZERO, |moment| moment.time + aftermath);
 
     let mut current = Vec::new();

@@ -7,7 +7,7 @@ use crate::format::symptom::Symptom;
 use crate::text::field::Field;
 use alloc::vec::Vec;
 use raft::Term;
-use sim::{RoleKind, Span};
+use sim::{Duration, RoleKind};
 
 /// The most lines of a server among which its last timestamp is sought.
 const MAX_UNDATED: usize = 8;
@@ -56,7 +56,7 @@ pub fn servers(trace: &Trace) -> Vec<ServerRow<'_>> {
 /// True if the peer has logged the last of these vote requests. It then chose not to answer, as etcd's voters do
 /// while they have a leader.
 fn has_reached_peer(trace: &Trace, requests: &Finding) -> bool {
-    const CLOCK_SKEW: Span = Span::ms(500);
+    const CLOCK_SKEW: Duration = Duration::ms(500);
     requests.symptom == Symptom::Asked
         && trace.symptoms.iter().any(|refusal| {
             refusal.is_rejection_of(requests)

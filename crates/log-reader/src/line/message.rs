@@ -7,7 +7,7 @@ use crate::text::stamp::{Timestamp, Unit};
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use raft::{NodeId, Term};
-use sim::{Flight, MessageId, MessageKind, Sorted, Span, Time};
+use sim::{Duration, Flight, MessageId, MessageKind, Sorted, Time};
 
 /// A message that a line reports.
 #[derive(Clone, Debug)]
@@ -177,7 +177,7 @@ pub(crate) fn flights(
             term: message.term.unwrap_or_default(),
             kind: message.kind,
             sent_at: now,
-            arrives_at: ended_at + Span(remaining),
+            arrives_at: ended_at + Duration(remaining),
             ended_at,
             arrived,
             bytes: 0,

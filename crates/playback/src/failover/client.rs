@@ -5,12 +5,12 @@
 
 use raft::{NodeId, RequestId};
 use sim::{
-    Action, ClientAction, Digest, DiskState, Outcome, RequestLife, RequestStatus, Response, Server,
-    Span, Target, Time, World,
+    Action, ClientAction, Digest, DiskState, Duration, Outcome, RequestLife, RequestStatus,
+    Response, Server, Target, Time, World,
 };
 
 /// The pause after a successful routine write.
-const PAUSE: Span = Span::ms(1_000);
+const PAUSE: Duration = Duration::ms(1_000);
 /// The number of those writes above which the pause grows, so that a long run stays within its limit of actions.
 const MAX_ROUTINE_WRITES: u64 = 2_000;
 
@@ -67,7 +67,7 @@ pub(super) struct Client {
     heartbeat_at: Time,
     /// The state of the first election, until it has a winner.
     first_election: Option<FirstElection>,
-    pause: Span,
+    pause: Duration,
     /// The number of the world's ended requests that were read.
     seen: usize,
 }
@@ -84,7 +84,7 @@ impl Client {
             leader: None,
             heartbeat_at: Time::ZERO,
             first_election: None,
-            pause: PAUSE.max(Span(end.0 / MAX_ROUTINE_WRITES)),
+            pause: PAUSE.max(Duration(end.0 / MAX_ROUTINE_WRITES)),
             seen: 0,
         };
         client.follow_leader(world);
@@ -208,11 +208,11 @@ impl Client {
             return;
         }
 
-        let pause = if last.is_routine_success() { self.pause } else { Span(1) };
+        let pause = if last.is_routine_success() { self.pause } else { Duration(1) };
         let earliest = world.now().max(last.at + pause);
         let interval = world.settings().heartbeat.0.max(1);
         let beats = earliest.since(self.heartbeat_at).0.div_ceil(interval);
-        self.next = Some((self.heartbeat_at + Span(beats * interval), Trigger::Routine));
+        self.next = Some((self.heartbeat_at + Duration(beats * interval), Trigger::Routine));
     }
 }
 

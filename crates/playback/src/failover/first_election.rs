@@ -2,33 +2,34 @@
 
 use super::outages::CLIENT_TIMEOUT;
 use sim::quorum::{passes, servers_where};
-use sim::{Settings, Span, World};
+use sim::{Duration, Settings, World};
 
 /// The number of rounds of messages that an undisturbed election takes at most: the pre-vote and the vote.
 const ELECTION_ROUNDS: u64 = 2;
 
 /// The time after which an undisturbed election has ended. A delay that an action has added to the `initial`
 /// settings disturbs it if that alone would fail a write.
-pub(super) fn longest_election(world: &World, initial: &Settings) -> Span {
+pub(super) fn longest_election(world: &World, initial: &Settings) -> Duration {
     let timeout = world.settings().longest_timeout();
     let usual = initial.broadcast_time();
-    let is_timely = |round: &Span| *round < timeout && (*round < CLIENT_TIMEOUT || *round <= usual);
+    let is_timely =
+        |round: &Duration| *round < timeout && (*round < CLIENT_TIMEOUT || *round <= usual);
 
     let round = rounds(world).into_iter().filter(is_timely).max().unwrap_or(usual.min(timeout));
-    Span(ELECTION_ROUNDS * round.0 + 1)
+    Duration(ELECTION_ROUNDS * round.0 + 1)
 }
 
 /// The longest time from a request to its reply, for each link between running servers.
-fn rounds(world: &World) -> Vec<Span> {
+fn rounds(world: &World) -> Vec<Duration> {
     let usual = world.broadcast_time();
-    let usual_latency = world.settings().link.latency.most;
+    let usual_latency = world.settings().link.latency.max;
     let running = servers_where(world, |server| server.running().is_some());
 
     let mut rounds = Vec::new();
     for from in running.iter() {
         for to in running.iter().filter(|to| *to != from && passes(world, from, *to)) {
-            let extra = world.link(from, to).latency.most.0.saturating_sub(usual_latency.0);
-            rounds.push(Span(usual.0 + 2 * extra));
+            let extra = world.link(from, to).latency.max.0.saturating_sub(usual_latency.0);
+            rounds.push(Duration(usual.0 + 2 * extra));
         }
     }
     rounds

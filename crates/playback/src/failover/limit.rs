@@ -8,7 +8,7 @@ use raft::NodeId;
 use scenario::limits::MAX_RECORDS;
 use scenario::link::ShareLink;
 use scenario::{Claim, Fact, Profile, Scenario, default_end, link};
-use sim::{Run, Span, Time};
+use sim::{Duration, Run, Time};
 
 /// A way in which a trial fails the check, the mildest first.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,7 +31,7 @@ pub enum Failure {
     /// The leader's disk did not take a write, which only its followers stored.
     RejectedByDisk,
     /// An outage or a write took this long.
-    TooLong(Span),
+    TooLong(Duration),
     /// Writes did not resume.
     Stuck,
     /// A property was violated.
@@ -42,7 +42,7 @@ pub enum Failure {
 #[derive(Debug)]
 pub struct Check<'a> {
     /// The longest wait that passes.
-    pub limit: Span,
+    pub limit: Duration,
     scenario: &'a Scenario,
     /// True if the scenario has its default end, which depends on the seed.
     has_default_end: bool,
@@ -53,7 +53,7 @@ pub struct Check<'a> {
 impl<'a> Check<'a> {
     /// Prepares the check of this scenario's trials.
     #[must_use]
-    pub fn new(scenario: &'a Scenario, limit: Span) -> Self {
+    pub fn new(scenario: &'a Scenario, limit: Duration) -> Self {
         let has_default_end = scenario.end == default_end(scenario);
         Self { limit, scenario, has_default_end, expected_requests: expected_requests(scenario) }
     }

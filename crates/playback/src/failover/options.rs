@@ -3,7 +3,7 @@
 use raft::Rule;
 use scenario::limits::LATEST;
 use scenario::{Change, Profile};
-use sim::{Amount, Setting, Settings, Span, SpanRange, Time};
+use sim::{Amount, Duration, DurationRange, Setting, Settings, Time};
 
 /// The options of a study.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -154,8 +154,8 @@ fn write_change(change: Change) -> String {
     };
     let values = match amount {
         Amount::Number(value) | Amount::Share(value) => vec![u64::from(value)],
-        Amount::Span(span) => vec![span.0],
-        Amount::Range(range) => vec![range.least.0, range.most.0],
+        Amount::Duration(duration) => vec![duration.0],
+        Amount::Range(range) => vec![range.min.0, range.max.0],
         Amount::Switch(is_on) => vec![u64::from(is_on)],
         Amount::Rules(rules) => rules.iter().map(|rule| rule as u64).collect(),
     };
@@ -178,9 +178,9 @@ fn read_change(text: &str) -> Option<Change> {
     let amount = match (setting.default, values) {
         (Amount::Number(_), &[value]) => Amount::Number(value.try_into().ok()?),
         (Amount::Share(_), &[value]) => Amount::Share(value.try_into().ok()?),
-        (Amount::Span(_), &[value]) => Amount::Span(Span(value)),
-        (Amount::Range(_), &[least, most]) => {
-            Amount::Range(SpanRange { least: Span(least), most: Span(most) })
+        (Amount::Duration(_), &[value]) => Amount::Duration(Duration(value)),
+        (Amount::Range(_), &[min, max]) => {
+            Amount::Range(DurationRange { min: Duration(min), max: Duration(max) })
         }
         (Amount::Switch(_), &[value @ (0 | 1)]) => Amount::Switch(value == 1),
         (Amount::Rules(_), _) => {

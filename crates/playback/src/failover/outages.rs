@@ -2,10 +2,10 @@
 
 use super::client::{Acknowledgement, Trigger, Write};
 use super::trial::Period;
-use sim::{Span, Time};
+use sim::{Duration, Time};
 
 /// The time within which a write must be acknowledged, or else has failed.
-pub(crate) const CLIENT_TIMEOUT: Span = Span::ms(500);
+pub(crate) const CLIENT_TIMEOUT: Duration = Duration::ms(500);
 
 /// The time from a write to the first acknowledgement of that write or a later one.
 #[derive(Clone, Copy, Debug)]
@@ -19,7 +19,7 @@ impl Wait {
         self.ended_by.map_or(Time::NEVER, |acknowledgement| acknowledgement.at)
     }
 
-    fn length(&self) -> Span {
+    fn length(&self) -> Duration {
         self.end().since(self.from)
     }
 

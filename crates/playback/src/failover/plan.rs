@@ -6,8 +6,8 @@ use raft::{Configuration, NodeId};
 use scenario::limits::MAX_RECORDS;
 use scenario::{Change, Comparison};
 use sim::{
-    ALL_LOST_PPM, Action, Amount, LEADER, LinkAction, OperandValue, Run, Script, ServerAction,
-    Setting, SettingAction, Settings, Site, Span, Time, TimedAction, World,
+    ALL_LOST_PPM, Action, Amount, Duration, LEADER, LinkAction, OperandValue, Run, Script,
+    ServerAction, Setting, SettingAction, Settings, Site, Time, TimedAction, World,
 };
 
 /// The number of the longest election timeouts for which a trial waits for its last outage to end.
@@ -15,7 +15,7 @@ const TIMEOUTS_TO_WAIT: u64 = 10;
 /// The number of those before a fault that the plan adds, at least.
 const TIMEOUTS_TO_SETTLE: u64 = 2;
 /// The longest time before a fault at which a changed setting only prepares it.
-const SAME_STEP: Span = Span::ms(1);
+const SAME_STEP: Duration = Duration::ms(1);
 
 const FIRST_SERVER: NodeId = NodeId::new(1).unwrap();
 
@@ -102,7 +102,7 @@ impl Plan {
 
         let mut first_leader = None;
         if !starts_with_timeout(original) && !starts_with_leader(original) {
-            let deadline = last_action(original) + Span(TIMEOUTS_TO_WAIT * timeout.0);
+            let deadline = last_action(original) + Duration(TIMEOUTS_TO_WAIT * timeout.0);
             first_leader = Some(first_winner(original, deadline).unwrap_or(FIRST_SERVER));
         }
         Self {
@@ -135,7 +135,7 @@ impl Plan {
 
     /// The longest election timeout.
     #[must_use]
-    pub fn timeout(&self) -> Span {
+    pub fn timeout(&self) -> Duration {
         longest_timeout(&self.script, self.last_step)
     }
 
@@ -146,9 +146,9 @@ impl Plan {
 
     /// The time after that at which a trial with an open outage is stuck.
     #[must_use]
-    pub(crate) fn longest_wait(&self) -> Span {
+    pub(crate) fn longest_wait(&self) -> Duration {
         let back_off = if self.settings().raft.variants.back_off { MAX_BACK_OFF.0 } else { 0 };
-        Span(TIMEOUTS_TO_WAIT * self.timeout().0 + back_off)
+        Duration(TIMEOUTS_TO_WAIT * self.timeout().0 + back_off)
     }
 
     /// True if an action is part of a step. Those that prepare a site's crash or another step are not.
@@ -273,7 +273,7 @@ pub(super) const fn timed(at: Time, action: Action) -> TimedAction {
 fn starts_with_timeout(script: &Script) -> bool {
     let Some(first) = script.actions.first() else { return false };
     let mut simultaneous = script.actions.iter().take_while(|timed| timed.at == first.at);
-    first.at.0 < script.settings.election_timeout.least.0
+    first.at.0 < script.settings.election_timeout.min.0
         && simultaneous
             .any(|timed| matches!(timed.action, Action::Server(ServerAction::ElectionTimeout(_))))
 }
@@ -283,7 +283,7 @@ pub(super) fn starts_with_leader(script: &Script) -> bool {
 }
 
 /// The longer of the election timeouts at this time and at the end of the script.
-fn longest_timeout(script: &Script, time: Time) -> Span {
+fn longest_timeout(script: &Script, time: Time) -> Duration {
     let last = script.settings_at(Time::NEVER).longest_timeout();
     script.settings_at(time).longest_timeout().max(last)
 }

@@ -10,7 +10,9 @@ use super::progress::Progress;
 use super::trial::{Outage, Outcome, Skip, Trial};
 use scenario::limits::{LATEST, MAX_ACTIONS, MAX_RECORDS};
 use scenario::link::{self, ShareLink};
-use sim::{Action, Amount, Property, Refusal, Run, Script, ServerAction, Span, Time, TimedAction};
+use sim::{
+    Action, Amount, Duration, Property, Refusal, Run, Script, ServerAction, Time, TimedAction,
+};
 
 impl Plan {
     /// Plays the trial at this position.
@@ -79,13 +81,13 @@ fn postpone_leases(script: &mut Script) -> Option<Action> {
 
 /// The delay of a trial's actions. A fault just after a heartbeat is noticed later than one just before it, so
 /// consecutive seeds spread evenly over that interval: 619 is coprime to 1,000, and near its golden section.
-const fn phase(heartbeat: Span, seed: u64) -> Span {
-    Span(heartbeat.0 * (seed % 1_000 * 619 % 1_000) / 1_000)
+const fn phase(heartbeat: Duration, seed: u64) -> Duration {
+    Duration(heartbeat.0 * (seed % 1_000 * 619 % 1_000) / 1_000)
 }
 
 struct Runner<'a> {
     plan: &'a Plan,
-    phase: Span,
+    phase: Duration,
     /// The actions so far. Impossible ones are left out, because no link can name a server that a variant lacks.
     script: Script,
     run: Run,
@@ -330,7 +332,7 @@ impl<'a> Runner<'a> {
     }
 
     /// The planned time of the last step that came at most `within` before this time.
-    fn step_before(&self, time: Time, within: Span) -> Option<u64> {
+    fn step_before(&self, time: Time, within: Duration) -> Option<u64> {
         let performed_at = |step: Time| if step == Time::ZERO { step } else { step + self.phase };
         let steps = &self.progress.steps;
         let step = *steps[..steps.partition_point(|step| performed_at(*step) <= time)].last()?;

@@ -3,8 +3,8 @@
 use super::plan::{Plan, SiteCrash, timed};
 use raft::{Configuration, NodeSet, Term};
 use sim::{
-    Action, InitialLogs, LinkAction, LinkSelector, MemberAction, Run, Script, ServerVerb, Settings,
-    Site, Sites, Span, Time, TimedAction,
+    Action, Duration, InitialLogs, LinkAction, LinkSelector, MemberAction, Run, Script, ServerVerb,
+    Settings, Site, Sites, Time, TimedAction,
 };
 
 impl Plan {
@@ -37,7 +37,7 @@ impl Plan {
 
         let mut actions = self.initial_link_settings(settings.all());
         actions.extend(establish(members, settings));
-        let at = Time(2 * settings.election_timeout.most.0);
+        let at = Time(2 * settings.election_timeout.max.0);
         actions.extend(
             ServerVerb::Crash.actions(site.servers()).into_iter().map(|action| timed(at, action)),
         );
@@ -125,13 +125,13 @@ fn establish(members: Configuration, settings: &Settings) -> Vec<TimedAction> {
         return Vec::new();
     }
 
-    let at = Time(settings.election_timeout.most.0);
+    let at = Time(settings.election_timeout.max.0);
     let mut groups = vec![members.voters, members.learners];
     groups.retain(|group| !group.is_empty());
     let mut actions = vec![timed(at, MemberAction::SetMembers(groups).into())];
 
     // Removed servers stop before they can start an election.
-    let stop_at = at + Span(settings.election_timeout.least.0 / 2);
+    let stop_at = at + Duration(settings.election_timeout.min.0 / 2);
     let crashes = ServerVerb::Crash.actions(settings.all().without(members.members()));
     actions.extend(crashes.into_iter().map(|action| timed(stop_at, action)));
     actions

@@ -2,7 +2,7 @@
 
 use super::options::Measure;
 use serde::{Deserialize, Serialize};
-use sim::{Span, Time};
+use sim::{Duration, Time};
 
 /// The result of one trial.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -117,8 +117,8 @@ impl Period {
 
     /// The length.
     #[must_use]
-    pub const fn length(self) -> Span {
-        Span(self.to.saturating_sub(self.from))
+    pub const fn length(self) -> Duration {
+        Duration(self.to.saturating_sub(self.from))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use raft::{NodeId, NodeSet, Term};
 use sim::quorum::Count;
-use sim::{Property, Site, Span};
+use sim::{Duration, Property, Site};
 
 /// One fact about a cluster. A frozen server counts as down.
 #[derive(Clone, Debug, PartialEq)]
@@ -56,7 +56,7 @@ pub enum Condition {
     /// The leader's own site has a majority.
     LocalMajority(Site),
     /// The leader's nearest majority needs one of these sites, which are this round trip away.
-    RemoteMajority(Vec<Site>, Span),
+    RemoteMajority(Vec<Site>, Duration),
 }
 
 impl Condition {

@@ -2,7 +2,7 @@
 
 use raft::{Configuration, NodeId, NodeSet};
 use sim::quorum::Count;
-use sim::{NetworkFault, ServerFault, Site, Span, World};
+use sim::{Duration, NetworkFault, ServerFault, Site, World};
 
 /// The sites whose servers are all down, or all frozen.
 #[must_use]
@@ -30,7 +30,7 @@ pub(super) fn awaited_sites(
     configuration: &Configuration,
     leader: NodeId,
     able: NodeSet,
-) -> Option<(Vec<Site>, Span)> {
+) -> Option<(Vec<Site>, Duration)> {
     let sites = &world.settings().sites;
     let home = *sites.of(leader)?;
     let has_slow_disk = able.iter().any(|id| has_fault(world, id, ServerFault::SlowDisk));

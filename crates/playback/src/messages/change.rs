@@ -50,7 +50,7 @@ fn setting_names(setting: &Setting, mut schedules: [Schedule; 2], language: Lang
         Amount::Switch(false) => say!(language, "is-off").to_owned(),
         Amount::Number(_)
         | Amount::Share(_)
-        | Amount::Span(_)
+        | Amount::Duration(_)
         | Amount::Range(_)
         | Amount::Rules(_) => say_amount(*amount),
     };

@@ -3,12 +3,12 @@
 use super::findings::{opening, quoted, select};
 use super::quote::{Nouns, Quoted, range, when};
 use super::status::{missing, status};
-use crate::clock::span;
+use crate::clock::duration_text;
 use log_reader::diagnosis::{findings, lost_contact, symptoms};
 use log_reader::{Exit, Finding, Opening, Outage, Status, Symptom, Trace};
 use scenario::typography::{comma, parenthesized};
 use scenario::{Language, lessons, say};
-use sim::Span;
+use sim::Duration;
 
 /// The diagnosis of one cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -47,7 +47,7 @@ const SECOND: u64 = 1_000_000;
 const MAX_PERIODS: usize = 4;
 const MAX_FINDINGS: usize = 8;
 /// The longest first election that needs no mention.
-const MAX_FIRST_ELECTION: Span = Span::ms(20_000);
+const MAX_FIRST_ELECTION: Duration = Duration::ms(20_000);
 /// The most recent periods that are compared. The page does this for every frame.
 const MAX_COMPARED: usize = 2_000;
 
@@ -116,7 +116,7 @@ impl Diagnosis {
 }
 
 /// The length of a period that has ended.
-fn length(outage: &Outage) -> Option<Span> {
+fn length(outage: &Outage) -> Option<Duration> {
     outage.end.map(|(end, _)| end.time.since(outage.start.time))
 }
 
@@ -142,7 +142,7 @@ fn had_leader(outage: &Outage) -> bool {
 /// True if another server began a period, and the old leader confirmed it only later, as after a restart.
 fn is_confirmed_late(outage: &Outage) -> bool {
     let has_shut_down = findings(outage).any(|it| it.symptom == Symptom::Stop);
-    outage.shown_by.time > outage.start.time + Span::ms(500) && !has_shut_down
+    outage.shown_by.time > outage.start.time + Duration::ms(500) && !has_shut_down
 }
 
 /// True if a period starts at a reboot marker, which has no time.
@@ -157,7 +157,7 @@ fn are_alike(one: &Outage, other: &Outage) -> bool {
             findings(other).any(|other| (it.symptom, &it.peer) == (other.symptom, &other.peer))
         })
     };
-    let scale = |it: &Outage| length(it).map(|span| (span.0 / 1_000_000).max(1).ilog10());
+    let scale = |it: &Outage| length(it).map(|duration| (duration.0 / 1_000_000).max(1).ilog10());
     let kind = |it: &Outage| (scale(it), it.is_partial, it.has_gap, 1 < it.elections);
     kind(one) == kind(other) && covers(one, other) && covers(other, one)
 }
@@ -244,9 +244,9 @@ fn title(trace: &Trace, outage: &Outage, nouns: &Nouns<'_>) -> String {
         if !began_earlier {
             lines.push(duration(length, is_rough, language));
         } else if !is_rough {
-            lines.push(say!(language, "outage-at-least", time = span(length)));
+            lines.push(say!(language, "outage-at-least", time = duration_text(length)));
         } else if length.0 >= 2 * SECOND {
-            let time = whole_seconds(Span(length.0 - SECOND));
+            let time = whole_seconds(Duration(length.0 - SECOND));
             lines.push(say!(language, "outage-at-least", time = time));
         }
     }
@@ -275,18 +275,18 @@ fn title(trace: &Trace, outage: &Outage, nouns: &Nouns<'_>) -> String {
 }
 
 /// A duration. It is rough if a timestamp has only whole seconds, and may then be wrong by almost one.
-fn duration(length: Span, is_rough: bool, language: Language) -> String {
+fn duration(length: Duration, is_rough: bool, language: Language) -> String {
     if !is_rough {
-        return span(length);
+        return duration_text(length);
     }
-    let rounded = Span((length.0 + SECOND / 2).max(SECOND));
+    let rounded = Duration((length.0 + SECOND / 2).max(SECOND));
     say!(language, "outage-about", time = whole_seconds(rounded))
 }
 
 /// A duration without its fraction of a second.
-fn whole_seconds(length: Span) -> String {
+fn whole_seconds(length: Duration) -> String {
     let seconds = length.0 / SECOND;
-    if seconds < 3_600 { format!("{seconds} s") } else { span(length) }
+    if seconds < 3_600 { format!("{seconds} s") } else { duration_text(length) }
 }
 
 /// The name of the lesson that shows the same situation, if one does.

@@ -7,8 +7,8 @@ use raft::{NodeId, NodeSet};
 use scenario::typography::comma;
 use scenario::{Language, say, say_amount};
 use sim::{
-    Amount, DiskState, LinkAction, LinkFault, LinkSelector, NetworkFault, ServerFault, Setting,
-    Site, Sites, Span, World,
+    Amount, DiskState, Duration, LinkAction, LinkFault, LinkSelector, NetworkFault, ServerFault,
+    Setting, Site, Sites, World,
 };
 
 /// The maximum number of faults that a sentence names.
@@ -33,7 +33,7 @@ pub fn fault_label(fault: ServerFault, language: Language) -> Option<String> {
             say!(language, "clock-rate", rate = say_amount(Amount::Share(rate)))
         }
         ServerFault::ClockJump(by) => {
-            say!(language, "clock-jump", sign = sign(by), by = Span(by.unsigned_abs()))
+            say!(language, "clock-jump", sign = sign(by), by = Duration(by.unsigned_abs()))
         }
     })
 }
@@ -187,7 +187,13 @@ fn server_phrase(id: NodeId, fault: ServerFault, language: Language) -> String {
             say!(language, "fault-clock", server = id, rate = say_amount(Amount::Share(rate)))
         }
         ServerFault::ClockJump(by) => {
-            say!(language, "fault-jump", server = id, sign = sign(by), by = Span(by.unsigned_abs()))
+            say!(
+                language,
+                "fault-jump",
+                server = id,
+                sign = sign(by),
+                by = Duration(by.unsigned_abs())
+            )
         }
     }
 }

@@ -9,7 +9,7 @@ use raft::{NodeSet, RequestId};
 use scenario::typography::join;
 use scenario::{Circumstances, Language, say};
 use sim::quorum::servers_where;
-use sim::{NetworkFault, ServerFault, Span, World};
+use sim::{Duration, NetworkFault, ServerFault, World};
 
 /// The number of the oldest, and of the newest, pending requests that get a fate.
 const MAX_FATES: usize = 24;
@@ -129,7 +129,7 @@ impl Wording<'_> {
         }
 
         // A bound in whole seconds does not count down while it is read.
-        let bound = Span(seen.recovery.0.max(1).next_multiple_of(SECOND));
+        let bound = Duration(seen.recovery.0.max(1).next_multiple_of(SECOND));
         let figures = say!(language, "forecast-recovers", time = self.seconds(bound));
         if can_commit {
             (say!(language, "forecast-interrupted"), figures)
@@ -375,8 +375,8 @@ impl Wording<'_> {
     }
 
     /// A time in seconds, rounded up to a tenth.
-    fn seconds(&self, span: Span) -> String {
-        let tenths = span.0.div_ceil(100_000).max(1);
+    fn seconds(&self, duration: Duration) -> String {
+        let tenths = duration.0.div_ceil(100_000).max(1);
         let number = match tenths % 10 {
             0 => (tenths / 10).to_string(),
             rest => format!("{}.{rest}", tenths / 10),

@@ -2,12 +2,12 @@
 
 use super::health::with_or;
 use super::quote::{Nouns, Quoted, named, sentence, when};
-use crate::clock::span;
+use crate::clock::duration_text;
 use log_reader::{Broken, DateDoubt, DateOrder, Fact, Limit, Note, Quote, Skipped, Suspect, Trace};
 use raft::NodeId;
 use scenario::typography::comma;
 use scenario::{Language, say};
-use sim::{Property, Span};
+use sim::{Duration, Property};
 
 /// The properties that a log can show.
 pub const PROPERTIES: [Property; 8] = [
@@ -162,7 +162,7 @@ pub fn guesses(trace: &Trace, language: Language) -> Vec<String> {
     }
     for (id, ahead) in trace.ahead() {
         let server = named(trace, *id, language);
-        let time = span(Span(ahead.unsigned_abs()));
+        let time = duration_text(Duration(ahead.unsigned_abs()));
         notes.push(if 0 < *ahead {
             say!(language, "log-ahead", server = server, time = time)
         } else {

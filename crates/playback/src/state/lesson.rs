@@ -3,7 +3,7 @@
 use scenario::link::{Reached, Reading};
 use scenario::{Answer, Choice, Goal, Moment, Question, Scenario};
 use serde::{Deserialize, Serialize};
-use sim::{BranchId, Kept, Script, Settings, Sorted, Span, Time, Timeline};
+use sim::{BranchId, Duration, Kept, Script, Settings, Sorted, Time, Timeline};
 
 /// An open lesson.
 #[derive(Clone, Debug)]
@@ -253,5 +253,5 @@ pub struct Passage {
     /// The end.
     pub until: Time,
     /// The length.
-    pub length: Span,
+    pub length: Duration,
 }

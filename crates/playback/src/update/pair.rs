@@ -122,7 +122,7 @@ impl Playback {
         const MAX_RECORDS: usize = 200_000;
         self.keep_pair();
         let mut search = self.pair.as_ref()?.parting.clone();
-        search.go_on(&self.timeline, self.timeline.now() + sim::Span::ms(10_000), MAX_RECORDS);
+        search.go_on(&self.timeline, self.timeline.now() + sim::Duration::ms(10_000), MAX_RECORDS);
         search.found().map(|it| it.at)
     }
 

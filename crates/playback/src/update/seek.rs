@@ -6,7 +6,7 @@ use crate::remark::Remark;
 use crate::state::seek_target::SeekTarget;
 use scenario::limits::MAX_RECORDS;
 use scenario::link::{Replay, ShareLink};
-use sim::{MarkKind, Span, Time};
+use sim::{Duration, MarkKind, Time};
 
 /// A moment to go to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,7 +24,7 @@ pub enum Destination {
 }
 
 /// The time for which the next event is searched.
-const HORIZON: Span = Span::ms(10_000);
+const HORIZON: Duration = Duration::ms(10_000);
 
 impl Playback {
     /// The most records that are passed at once when a moment is asked for: a fifth of a second.

@@ -4,7 +4,7 @@ use crate::parallel::Workers;
 use playback::failover::{Bracket, BracketKind, Check, Failure, Outcome, Series, Study, Trial};
 use playback::messages::failover::{exact_time, grouped, skip_reason, step_phrase};
 use scenario::Language;
-use sim::{Property, Span};
+use sim::{Duration, Property};
 use std::process::ExitCode;
 
 /// The failures of each trial, variant after variant.
@@ -19,7 +19,12 @@ pub(super) fn failures(study: &Study, check: &Check<'_>, workers: &Workers) -> V
 }
 
 /// Reports the worst of those trials on standard error.
-pub(super) fn report(study: &Study, trials: &[Vec<Failure>], limit: Span, home: &str) -> ExitCode {
+pub(super) fn report(
+    study: &Study,
+    trials: &[Vec<Failure>],
+    limit: Duration,
+    home: &str,
+) -> ExitCode {
     let mut failures = Vec::new();
     for (series, trials) in study.variants().iter().zip(trials.chunks(study.options.seeds as usize))
     {

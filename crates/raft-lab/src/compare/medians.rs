@@ -7,7 +7,7 @@ use crate::records::seek_within_limit;
 use crate::table::aligned;
 use playback::failover::{Options, percentile_rank};
 use scenario::{Comparison, Scenario};
-use sim::{Action, Baseline, Figures, LEADER, Mark, Refusal, Script, Span, Time, Timeline};
+use sim::{Action, Baseline, Duration, Figures, LEADER, Mark, Refusal, Script, Time, Timeline};
 use std::sync::OnceLock;
 
 /// A row of the table.
@@ -163,7 +163,7 @@ impl Figure {
 
         let [median, p95] = [50, 95].map(|percent| values[percentile_rank(values.len(), percent)]);
         if self.is_time {
-            format!("{} ({})", Span(median), Span(p95))
+            format!("{} ({})", Duration(median), Duration(p95))
         } else {
             format!("{median} ({p95})")
         }

@@ -63,8 +63,8 @@ pub(crate) fn compare(args: &Compare) -> Result<ExitCode> {
 fn options(args: &Compare, source: &Source, scenario: &Scenario) -> Result<Options> {
     let (mut options, _) = Options::from_words(&source.open()?.shown);
     if args.with.len() > Options::MAX_CHANGES {
-        let most = Options::MAX_CHANGES;
-        return Err(format!("--with: expected at most {most}, found {}", args.with.len()));
+        let max = Options::MAX_CHANGES;
+        return Err(format!("--with: expected at most {max}, found {}", args.with.len()));
     }
 
     if !args.with.is_empty() {

@@ -12,7 +12,7 @@ use playback::messages::failover::{
 };
 use scenario::typography::join;
 use scenario::{Language, Scenario};
-use sim::Span;
+use sim::Duration;
 use std::io::{self, Write};
 use std::process::ExitCode;
 use view::choice::Theme;
@@ -32,7 +32,7 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> R
     let seeds = options.seeds as usize;
     let (_, trial_count) = study.progress();
     let replay_count = if args.is_text() { seeds } else { 0 };
-    let check = args.max_outage.map(|limit| Check::new(scenario, Span(limit.0)));
+    let check = args.max_outage.map(|limit| Check::new(scenario, Duration(limit.0)));
     let check_count = if check.is_some() { study.variants().len() * seeds } else { 0 };
     let workers =
         Workers::new(jobs(args, scenario), trial_count + replay_count + check_count).logging();
@@ -83,7 +83,8 @@ fn as_written(
     let timeout =
         study.variants().iter().map(|series| series.plan.timeout()).max().unwrap_or_default();
     let last_action = scenario.script.actions.last().map(|timed| timed.at).unwrap_or_default();
-    let end = study.options.until.unwrap_or(scenario.end).max(last_action + Span(2 * timeout.0));
+    let end =
+        study.options.until.unwrap_or(scenario.end).max(last_action + Duration(2 * timeout.0));
 
     let replays = match Replays::play(scenario, &study.options, end, workers) {
         Ok(replays) => replays,

@@ -27,7 +27,7 @@ pub(super) fn rows(timeline: &Timeline, world: &World) -> String {
         } else {
             format!("{from} to {}", clock::brief(period.to))
         };
-        let mut line = format!("{when} ({})", clock::span(period.length()));
+        let mut line = format!("{when} ({})", clock::duration_text(period.length()));
 
         let actions = scenario_lines(&beginning(period, timeline), world);
         if let Some(server) = blocked_server(period, timeline) {

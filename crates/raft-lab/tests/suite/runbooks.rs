@@ -196,7 +196,7 @@ fn a_limit_below_the_client_timeout_applies_to_every_write() {
     let run = checked.run();
     let is_slow = |request: &sim::RequestLife| match request.life {
         RequestStatus::Settled { at, outcome: Outcome::Acknowledged { .. } } => {
-            at.since(request.asked_at) > sim::Span::ms(200)
+            at.since(request.asked_at) > sim::Duration::ms(200)
         }
         RequestStatus::Pending | RequestStatus::Watching(_) | RequestStatus::Settled { .. } => {
             false

@@ -3,7 +3,7 @@
 use crate::faults::rows;
 use crate::verdicts::on;
 use scenario::Scenario;
-use sim::{Run, Span};
+use sim::{Duration, Run};
 
 const THREE_SITES: &str = "profile etcd-real\nsite virginia S1 S2\nsite ohio S3 S4\nsite 오리건 S5\n\
     rtt virginia ohio 12ms\nrtt virginia 오리건 70ms\nrtt all 50ms\nat 0us timeout S1\n";
@@ -18,7 +18,7 @@ fn story(lines: &str) -> Vec<String> {
 }
 
 /// The durations of the requests, in order.
-fn latencies(lines: &str) -> Vec<Span> {
+fn latencies(lines: &str) -> Vec<Duration> {
     let Scenario { script, end, .. } = parse(lines);
     let mut run = Run::new(&script);
     while run.step(&script, end).is_some() {}
@@ -41,7 +41,7 @@ fn a_write_takes_the_round_trip_to_a_majority_also_after_a_heal() {
         ("at 1s link virginia<->ohio network latency 6ms", 12 + 10),
     ] {
         let lines = format!("{exact}{THREE_SITES}{actions}\nat 2.05s put stock 15 to S1\nend 3s");
-        assert_eq!(latencies(&lines), [Span::ms(round_trip + 2 + 2)], "{actions}");
+        assert_eq!(latencies(&lines), [Duration::ms(round_trip + 2 + 2)], "{actions}");
     }
 }
 

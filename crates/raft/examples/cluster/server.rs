@@ -133,10 +133,10 @@ impl Server {
 
     /// The heartbeat interval, or a new random election timeout between T and 2T (§5.2).
     fn duration(&self, timer: Timer) -> Duration {
-        let least = self.node.config().election_timeout.0;
+        let min = self.node.config().election_timeout.0;
         match timer {
             Timer::Heartbeat => HEARTBEAT,
-            Timer::Election => Duration::from_micros(least + random() % least),
+            Timer::Election => Duration::from_micros(min + random() % min),
         }
     }
 

@@ -23,7 +23,7 @@ const MAX_ROUNDS: usize = 64;
 fn is_full(waiting: usize, out: &mut impl Out) -> bool {
     let is_full = waiting >= MAX_WAITING_READS as usize;
     if is_full {
-        out.fired(Fired::TooManyReads { most: MAX_WAITING_READS });
+        out.fired(Fired::TooManyReads { max: MAX_WAITING_READS });
     }
     is_full
 }

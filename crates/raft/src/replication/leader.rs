@@ -30,7 +30,7 @@ impl Node {
         let entry = Entry { term, payload: Payload::Command(request.command) };
         let limit = self.config.uncommitted_bytes;
         if let Some(bytes) = proposals.would_exceed(entry.bytes(), limit) {
-            out.fired(Fired::TooMuchUncommitted { bytes, most: limit });
+            out.fired(Fired::TooMuchUncommitted { bytes, max: limit });
             out.effect(Effect::Reply(request.id, Answer::Refused));
             return;
         }

@@ -243,7 +243,7 @@ rules! {
     "Once a server completes writing a snapshot, it may delete all log entries up through the last included index, as well as any prior snapshot."
 
     /// The state is longer than a follower accepts, so it does not replace the log.
-    SnapshotTooLarge = 85 { last: LogPosition, bytes: u64, most: u64 } "snapshot-too-long" "§7, our limit"
+    SnapshotTooLarge = 85 { last: LogPosition, bytes: u64, max: u64 } "snapshot-too-long" "§7, our limit"
     "A state that is too long to be sent as a snapshot does not replace the log."
 
     /// The leader no longer has the entries that the follower lacks.
@@ -308,7 +308,7 @@ rules! {
     "“If a server has applied a log entry at a given index to its state machine, no other server will ever apply a different log entry for the same index.”"
 
     /// Too many reads wait for a majority, so one more is refused.
-    TooManyReads = 88 { most: u32 } "too-many-reads" "thesis §6.4, our limit"
+    TooManyReads = 88 { max: u32 } "too-many-reads" "thesis §6.4, our limit"
     "A bounded number of reads wait for a majority; one more is refused."
 
     /// A server with a replaced disk takes part in nothing: it may have voted and acknowledged
@@ -318,7 +318,7 @@ rules! {
 
     /// The leader holds too many uncommitted bytes, so it refuses a request. Without a majority
     /// they would grow without limit.
-    TooMuchUncommitted = 86 { bytes: u64, most: u32 } "too-much-uncommitted" "§8, our limit"
+    TooMuchUncommitted = 86 { bytes: u64, max: u32 } "too-much-uncommitted" "§8, our limit"
     "A leader refuses requests while too many bytes wait to be committed."
 
     /// A client registered, and the state machine keeps a session for it.
@@ -326,7 +326,7 @@ rules! {
     "Apply the command in log order, allocating a session for the new client."
 
     /// The state machine keeps as many sessions as it may, so the one used longest ago expires.
-    ExpiresSession = 90 { session: Index, most: u32 } "expires-session" "thesis §6.3"
+    ExpiresSession = 90 { session: Index, max: u32 } "expires-session" "thesis §6.3"
     "“One option is to set an upper bound on the number of sessions and remove entries using an LRU (least recently used) policy.”"
 
     /// A request arrived again, and its client gets the first response.

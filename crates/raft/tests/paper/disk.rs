@@ -96,8 +96,8 @@ fn an_old_snapshot_is_acknowledged() {
 #[test]
 fn a_snapshot_that_is_too_long_is_not_taken() {
     let mut s2 = Server::new(S2, 3).in_term(3);
-    let most = vec![0; Snapshot::MAX_BYTES as usize];
-    let sent = s2.receive(chunk(S1, 3, at(7, 2), (0, &most, false)));
+    let max = vec![0; Snapshot::MAX_BYTES as usize];
+    let sent = s2.receive(chunk(S1, 3, at(7, 2), (0, &max, false)));
     assert_eq!(sent, [wants(S2, 3, at(7, 2), Snapshot::MAX_BYTES).to(S1)]);
     let sent = s2.receive(chunk(S1, 3, at(7, 2), (Snapshot::MAX_BYTES, &[0], true)));
     assert!(s2.fired(Rule::RejectsChunk) && s2.node.snapshot().is_none());

@@ -412,14 +412,14 @@ fn storm(seed: u64) -> (BTreeMap<&'static str, u64>, u64, usize) {
 #[test]
 fn whatever_happens_at_once_every_promise_is_kept() {
     let seeds = test_scale::count(1_000);
-    let (mut reached, mut longest, mut most) = (BTreeMap::<_, u64>::new(), 0, 0);
+    let (mut reached, mut longest, mut max) = (BTreeMap::<_, u64>::new(), 0, 0);
     for seed in 0..seeds {
         let (here, took, flying) = storm(seed);
         here.into_iter().for_each(|(name, count)| *reached.entry(name).or_default() += count);
-        (longest, most) = (longest.max(took), most.max(flying));
+        (longest, max) = (longest.max(took), max.max(flying));
     }
     println!("{seeds} seeds, {reached:?}");
-    println!("agreed after at most {} ms; at most {most} messages at once", longest / MS);
+    println!("agreed after at most {} ms; at most {max} messages at once", longest / MS);
     if test_scale::is_full() {
         for (_, name) in RARE {
             assert!(0 < reached.get(name).copied().unwrap_or(0), "nowhere: {name}");

@@ -70,9 +70,9 @@ fn caption(pen: &mut Pen, staged: &Staged, room: Room) {
         size = SMALLEST.max(size - 1.0);
     }
     let mut rows = wrapped(size);
-    let most = (height / (LINE * size)) as usize;
-    if most < rows.len() {
-        rows.truncate(most);
+    let max = (height / (LINE * size)) as usize;
+    if max < rows.len() {
+        rows.truncate(max);
         if let Some(last) = rows.last_mut() {
             *last += " …";
         }

@@ -37,13 +37,13 @@ pub(super) fn parse(head: &str, text: Text) -> Outcome<Directive> {
 
 /// Reads the words after `step`: `old-entry 3 from 500ms to 1s`, of which only the number is required.
 fn step(mut words: &[&str], caption: Text) -> Outcome<Kind> {
-    let mut span = Span::default();
+    let mut duration = Span::default();
     if let [rest @ .., "to", time] = words {
-        span.to = Some(moment(time)?);
+        duration.to = Some(moment(time)?);
         words = rest;
     }
     if let [rest @ .., "from", time] = words {
-        span.from = Some(moment(time)?);
+        duration.from = Some(moment(time)?);
         words = rest;
     }
 
@@ -55,7 +55,7 @@ fn step(mut words: &[&str], caption: Text) -> Outcome<Kind> {
             return Err(format!("expected {expected}, found {:?}", words.join(" ")));
         }
     };
-    Ok(Kind::Step { lesson, number: number(step)?, span, caption })
+    Ok(Kind::Step { lesson, number: number(step)?, span: duration, caption })
 }
 
 fn handler(name: &str) -> Outcome<Handler> {

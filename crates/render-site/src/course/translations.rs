@@ -32,8 +32,8 @@ fn outline(article: &Article) -> Vec<(String, usize)> {
             Kind::Heading(it) if it.has_written_id => format!("{} #{}", it.level, it.id),
             Kind::Heading(it) => it.level.to_string(),
             Kind::Prose(text) => format!("text with {}", shape(text)),
-            Kind::Step { lesson, number, span, caption } => {
-                format!("step {lesson:?} {number} {span:?} with {}", shape(caption))
+            Kind::Step { lesson, number, span: duration, caption } => {
+                format!("step {lesson:?} {number} {duration:?} with {}", shape(caption))
             }
             Kind::Run { options, scenario, caption } => {
                 format!("raft {options} {scenario} with {}", shape(caption))

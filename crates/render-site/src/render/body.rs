@@ -67,12 +67,12 @@ impl Renderer<'_> {
         match kind {
             Kind::Heading(heading) => self.heading(heading),
             Kind::Prose(text) => markup(text, context),
-            Kind::Step { lesson: None, number, span, caption } => {
-                self.own_step(*number, *span, self.caption(caption)?).map_err(located)
+            Kind::Step { lesson: None, number, span: duration, caption } => {
+                self.own_step(*number, *duration, self.caption(caption)?).map_err(located)
             }
-            Kind::Step { lesson: Some(name), number, span, caption } => {
-                self.borrowed_step(name, *number, *span, self.caption(caption)?).map_err(located)
-            }
+            Kind::Step { lesson: Some(name), number, span: duration, caption } => self
+                .borrowed_step(name, *number, *duration, self.caption(caption)?)
+                .map_err(located),
             Kind::Anchor(number) => Ok(html! { div.step id={ "step-" (number) } {} }),
             Kind::Question(number) => self.question(*number).map_err(located),
             Kind::Run { options, scenario, caption } => Ok(html! {
@@ -103,9 +103,15 @@ impl Renderer<'_> {
         if text.0.is_empty() { Ok(None) } else { markup(text, self.context).map(Some) }
     }
 
-    fn own_step(&mut self, number: usize, span: Span, caption: Option<Markup>) -> Outcome<Markup> {
+    fn own_step(
+        &mut self,
+        number: usize,
+        duration: Span,
+        caption: Option<Markup>,
+    ) -> Outcome<Markup> {
         let lesson = self.context.lesson.ok_or("expected the name of a lesson")?;
-        let figure = figure::step(lesson, number, self.last_figure, span, caption, self.context)?;
+        let figure =
+            figure::step(lesson, number, self.last_figure, duration, caption, self.context)?;
         self.last_figure = lesson.scenario.notes[number - 1].moment.at;
         Ok(html! { div.step id={ "step-" (number) } { (figure) } })
     }
@@ -115,13 +121,13 @@ impl Renderer<'_> {
         &self,
         name: &str,
         number: usize,
-        span: Span,
+        duration: Span,
         caption: Option<Markup>,
     ) -> Outcome<Markup> {
         let lesson = Lesson::built_in(name)?;
         let previous = number.checked_sub(2).and_then(|place| lesson.scenario.notes.get(place));
         let from = previous.map_or(Time::ZERO, |note| note.moment.at);
-        figure::step(&lesson, number, from, span, caption, self.context)
+        figure::step(&lesson, number, from, duration, caption, self.context)
     }
 
     /// A question whose answers unfold, each with the start of the next note.

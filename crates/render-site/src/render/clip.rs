@@ -7,12 +7,17 @@ use sim::{Script, Time};
 use std::ops::Range;
 
 /// The time for which the cluster is shown before something happens to it.
-const LEAD_IN: sim::Span = sim::Span::ms(20);
+const LEAD_IN: sim::Duration = sim::Duration::ms(20);
 
 /// The author's span, completed by the way from the previous figure to the step. It is empty if no time passes.
-pub(super) fn of(script: &Script, step: &Step, previous: Time, span: Span) -> Outcome<Range<Time>> {
-    let from = span.from.unwrap_or_else(|| start(script, step, previous));
-    let to = span.to.unwrap_or(step.time);
+pub(super) fn of(
+    script: &Script,
+    step: &Step,
+    previous: Time,
+    duration: Span,
+) -> Outcome<Range<Time>> {
+    let from = duration.from.unwrap_or_else(|| start(script, step, previous));
+    let to = duration.to.unwrap_or(step.time);
 
     if from > step.time || to < step.time {
         return Err(format!(

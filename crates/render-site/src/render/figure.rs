@@ -25,7 +25,7 @@ pub(super) fn step(
     lesson: &Lesson,
     number: usize,
     previous: Time,
-    span: Span,
+    duration: Span,
     caption: Option<Markup>,
     context: Context<'_>,
 ) -> Outcome<Markup> {
@@ -42,7 +42,7 @@ pub(super) fn step(
         });
     }
 
-    let clip = clip::of(&lesson.scenario.script, &step, previous, span)?;
+    let clip = clip::of(&lesson.scenario.script, &step, previous, duration)?;
     let scene = step.scene.as_ref();
     let (first, rest) = first_sentence(&step.note);
     let address = context.playground(&lesson.step_address(number));

@@ -279,7 +279,7 @@ fn describe_action(
             }
             OperandValue::Several(several) => values.add("several", messages(*several, language)),
             OperandValue::Ways(ways) => values.add("ways", shown(*ways, language)),
-            OperandValue::Span(span) => values.add("span", span),
+            OperandValue::Duration(duration) => values.add("span", duration),
             OperandValue::Share(ppm) => values.add("share", AmountText(Amount::Share(*ppm))),
             OperandValue::Index(index) => {
                 values.add(if values.has("index") { "last" } else { "index" }, index);
@@ -394,7 +394,7 @@ pub fn why_not(refusal: &Refusal, language: Language) -> String {
         | Refusal::NoneOnTheirWay
         | Refusal::NoSuchRate
         | Refusal::TooFewTimers
-        | Refusal::NoSuchSpan
+        | Refusal::InvalidDuration
         | Refusal::SameTrouble
         | Refusal::NoTrouble
         | Refusal::ManyKeys
@@ -409,10 +409,10 @@ pub fn why_not(refusal: &Refusal, language: Language) -> String {
 pub fn bounds(bounds: Bounds, in_full: bool, language: Language) -> String {
     let values = Values::default();
     let (id, values) = match bounds {
-        Bounds::Number(least, max) => ("number", values.with("least", least).with("most", max)),
+        Bounds::Number(min, max) => ("number", values.with("least", min).with("most", max)),
         Bounds::Share => ("share", values),
-        Bounds::Span(least, max) => ("span", values.with("least", least).with("most", max)),
-        Bounds::Range(least, max) => ("range", values.with("least", least).with("most", max)),
+        Bounds::Duration(min, max) => ("span", values.with("least", min).with("most", max)),
+        Bounds::Range(min, max) => ("range", values.with("least", min).with("most", max)),
         Bounds::Switch => ("switch", values),
         Bounds::Rules => ("rules", values),
     };

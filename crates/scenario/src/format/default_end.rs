@@ -3,7 +3,7 @@
 use crate::model::scenario::Scenario;
 use crate::play::Play;
 use crate::syntax::limits::LATEST;
-use sim::{Action, LinkAction, Script, SettingAction, Settings, Span, Time, WorkingLeader};
+use sim::{Action, Duration, LinkAction, Script, SettingAction, Settings, Time, WorkingLeader};
 
 /// The number of election timeouts for which a leader is awaited.
 const AWAITED_TIMEOUTS: u64 = 10;
@@ -79,8 +79,8 @@ fn latest_election(script: &Script, end: Time) -> Option<Time> {
     if elected > end { Some(elected) } else { None }
 }
 
-const fn awaited(settings: &Settings) -> Span {
-    Span(AWAITED_TIMEOUTS * settings.longest_timeout().0)
+const fn awaited(settings: &Settings) -> Duration {
+    Duration(AWAITED_TIMEOUTS * settings.longest_timeout().0)
 }
 
 fn changes_timing(action: &Action) -> bool {

@@ -58,11 +58,11 @@ struct GivenLine {
 
 impl GivenLine {
     /// The error of this line if its index is outside `least..=most`.
-    fn range_error(&self, index: u8, least: usize, most: usize) -> Option<ParseError> {
-        if (least..=most).contains(&index.into()) {
+    fn range_error(&self, index: u8, min: usize, max: usize) -> Option<ParseError> {
+        if (min..=max).contains(&index.into()) {
             return None;
         }
-        let expected = phrase!("wants-log-index-within", least = least, most = most);
+        let expected = phrase!("wants-log-index-within", least = min, most = max);
         Some(self.at_value.clone().with_expected(expected))
     }
 }
@@ -181,8 +181,8 @@ impl InitialReader {
     }
 }
 
-fn expected_term(least: u8) -> Phrase {
-    phrase!("wants-term", least = least, most = u8::MAX)
+fn expected_term(min: u8) -> Phrase {
+    phrase!("wants-term", least = min, most = u8::MAX)
 }
 
 /// Reads the rest of a `log` line into a server's row.

@@ -166,7 +166,7 @@ fn mismatch_error(parameter: &str, expected: Phrase, found: Phrase) -> Parameter
 #[cfg(test)]
 mod tests {
     use super::*;
-    use sim::Span;
+    use sim::Duration;
 
     fn of(text: &str) -> Fresh {
         parameters(text).unwrap_or_else(|error| panic!("{text}: {error:?}"))
@@ -198,9 +198,9 @@ mod tests {
     fn what_is_said_beside_a_profile_wins_wherever_it_stands() {
         let heartbeat = |text: &str| of(text).script.settings.heartbeat;
         let profile = heartbeat("profile=etcd");
-        assert_ne!(profile, Span::ms(40));
-        assert_eq!(heartbeat("heartbeat=40ms&profile=etcd"), Span::ms(40));
-        assert_eq!(heartbeat("profile=etcd&heartbeat=40ms"), Span::ms(40));
+        assert_ne!(profile, Duration::ms(40));
+        assert_eq!(heartbeat("heartbeat=40ms&profile=etcd"), Duration::ms(40));
+        assert_eq!(heartbeat("profile=etcd&heartbeat=40ms"), Duration::ms(40));
     }
 
     #[test]

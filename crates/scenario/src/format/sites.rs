@@ -10,7 +10,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 use raft::{NodeId, NodeSet};
-use sim::{Setting, Site, Sites, Span, SpanRange};
+use sim::{Duration, DurationRange, Setting, Site, Sites};
 
 /// The `site` and `rtt` lines that were read so far. They may come in any order.
 #[derive(Clone, Default)]
@@ -35,7 +35,7 @@ struct SiteLine {
 struct RoundTripLine {
     /// The names, each with an error at its place; `all` has none.
     ends: Vec<(String, ParseError)>,
-    span: Span,
+    duration: Duration,
     line_error: ParseError,
 }
 
@@ -122,7 +122,7 @@ impl SiteReader {
             ends.push((name.to_string(), error));
         }
 
-        let span = match read_span(words.clone(), &ends) {
+        let duration = match read_duration(words.clone(), &ends) {
             Err(error) if !error.has_hint() => {
                 return Err(error.with_hint(self.round_trip_hint()));
             }
@@ -139,7 +139,7 @@ impl SiteReader {
             return Err(duplicate_error(&words, "rtt"));
         }
 
-        self.round_trips.push(RoundTripLine { ends, span, line_error });
+        self.round_trips.push(RoundTripLine { ends, duration, line_error });
         Ok(())
     }
 
@@ -158,7 +158,7 @@ impl SiteReader {
             return Some(line);
         }
         match (self.line_to_all(one), self.line_to_all(other)) {
-            (Some(first), Some(second)) if first.span != second.span => None,
+            (Some(first), Some(second)) if first.duration != second.duration => None,
             (first, second) => first.or(second).or(self.default_line()),
         }
     }
@@ -248,7 +248,7 @@ impl SiteReader {
         self.check_servers(servers, last)?;
         self.check_names()?;
 
-        let mut round_trips = [[Span::ZERO; Sites::MAX]; Sites::MAX];
+        let mut round_trips = [[Duration::ZERO; Sites::MAX]; Sites::MAX];
         for (one, other) in Sites::pairs(self.sites.len()) {
             let first = &self.sites[one].name;
             let second = &self.sites[other].name;
@@ -260,13 +260,13 @@ impl SiteReader {
                     &format!("rtt {first} {second} 20ms"),
                 ));
             };
-            round_trips[one][other] = line.span;
+            round_trips[one][other] = line.duration;
         }
 
         self.build(|one, other| round_trips[one][other]).ok_or_else(|| last.line_error.clone())
     }
 
-    fn build(&self, round_trip: impl Fn(usize, usize) -> Span) -> Option<Sites> {
+    fn build(&self, round_trip: impl Fn(usize, usize) -> Duration) -> Option<Sites> {
         let initial: Vec<_> = self.sites.iter().map(|site| (&*site.name, site.servers)).collect();
         let mut sites = Sites::new(&initial, round_trip)?;
         for (position, site) in self.sites.iter().enumerate() {
@@ -347,20 +347,25 @@ fn corrected_site(name: &str, mut rest: Words<'_>) -> String {
 }
 
 /// Reads the time at the end of the `rtt` line about these sites.
-fn read_span(mut words: Words<'_>, ends: &[(String, ParseError)]) -> Result<Span, ParseError> {
+fn read_duration(
+    mut words: Words<'_>,
+    ends: &[(String, ParseError)],
+) -> Result<Duration, ParseError> {
     words.take("=");
-    let range = words.peek().and_then(|word| value::span_range(word.text));
+    let range = words.peek().and_then(|word| value::duration_range(word.text));
 
-    let expected = phrase!("wants-time-within", least = Span::ZERO, most = Sites::MAX_ROUND_TRIP);
-    let span = words
-        .value(&expected, |word| value::span(word).filter(|span| *span <= Sites::MAX_ROUND_TRIP));
+    let expected =
+        phrase!("wants-time-within", least = Duration::ZERO, most = Sites::MAX_ROUND_TRIP);
+    let span = words.value(&expected, |word| {
+        value::duration(word).filter(|duration| *duration <= Sites::MAX_ROUND_TRIP)
+    });
     match (span, range) {
-        (Ok(span), _) => words.end().map(|()| span),
-        (Err(error), Some(SpanRange { least, most })) if least < most => {
+        (Ok(duration), _) => words.end().map(|()| duration),
+        (Err(error), Some(DurationRange { min, max })) if min < max => {
             let names: Vec<&str> =
                 ends.iter().map(|(name, _)| &**name).chain(["all"]).take(2).collect();
-            let latency = SpanRange { least: Span::ZERO, most: Span((most.0 - least.0) / 2) };
-            let lines = format!("rtt {} {least}; network latency {latency}", names.join(" "));
+            let latency = DurationRange { min: Duration::ZERO, max: Duration((max.0 - min.0) / 2) };
+            let lines = format!("rtt {} {min}; network latency {latency}", names.join(" "));
             Err(error.with_hint(phrase!("hint-jitter", lines = lines)))
         }
         (Err(error), _) => Err(error),

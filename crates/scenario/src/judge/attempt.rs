@@ -21,7 +21,7 @@ use crate::model::scenario::Scenario;
 use crate::model::teaching::Goal;
 use crate::syntax::limits::MAX_RECORDS;
 use alloc::vec::Vec;
-use sim::{Action, Refusal, Run, Script, Span, Time, TimedAction, World};
+use sim::{Action, Duration, Refusal, Run, Script, Time, TimedAction, World};
 
 /// The number of records at which a turn is cut short, so that a click cannot freeze the page.
 pub(crate) const MAX_TURN_RECORDS: u64 = 20_000;
@@ -45,7 +45,7 @@ pub struct Attempt {
     /// True if a turn reached the limit of records.
     pub(crate) is_cut_short: bool,
     pub(crate) script: Script,
-    turn: Span,
+    turn: Duration,
     run: Run,
 }
 

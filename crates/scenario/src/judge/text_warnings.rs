@@ -13,7 +13,7 @@ use crate::{Marked, say};
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use sim::{ClientOperation, Command, InitialRow, Span, SpanRange};
+use sim::{ClientOperation, Command, Duration, DurationRange, InitialRow};
 
 /// A line of a text, from 1, and the doubt about it without a full stop.
 pub type LineWarning = (u32, String);
@@ -93,11 +93,11 @@ fn graded_line_warnings(text: &str, language: Language) -> Vec<(LineWarning, Sev
 /// number from a configuration file.
 fn about_timeouts(text: &str, scenario: &Scenario, language: Language) -> Option<LineWarning> {
     let settings = &scenario.script.settings;
-    let SpanRange { least, most } = settings.election_timeout;
+    let DurationRange { min, max } = settings.election_timeout;
     let has_sites = !settings.sites.is_empty();
 
-    let (word, why) = if least == most && (has_sites || least >= Span::ms(1_000)) {
-        let range = SpanRange { least, most: Span(2 * least.0) };
+    let (word, why) = if min == max && (has_sites || min >= Duration::ms(1_000)) {
+        let range = DurationRange { min, max: Duration(2 * min.0) };
         ("election", say!(language, "warn-fixed-timeout", range = range))
     } else if has_sites {
         ("profile", Profile::scaled_in(settings)?.objection(language)?)

@@ -11,16 +11,16 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Index, NodeId, NodeSet, RequestId};
 use sim::{
-    Action, Amount, ClientId, Command, LikelyServer, LinkSelector, MessageId, MessageKind,
-    Mutability, OperandKind, OperandValue, Prior, Section, Setting, Several, Span, StateAfter,
-    Target, Time, TimedAction, Verb, roles,
+    Action, Amount, ClientId, Command, Duration, LikelyServer, LinkSelector, MessageId,
+    MessageKind, Mutability, OperandKind, OperandValue, Prior, Section, Setting, Several,
+    StateAfter, Target, Time, TimedAction, Verb, roles,
 };
 
 /// The number of bits of a verb's number.
 const VERB_BITS: u32 = 6;
 
 /// The longest time that an action may name, an hour.
-const MAX_SPAN: Span = Span(3_600_000_000);
+const MAX_DURATION: Duration = Duration(3_600_000_000);
 
 /// A value that is a number below this, without a leading zero, is written as one.
 const NUMBERS_END: i64 = 1_000_000_000_000_000_000;
@@ -89,7 +89,7 @@ impl<'a> ActionCoder<'a> {
             is_partitioned: false,
             verb: [false, true]
                 .map(|down| [false, true].map(|is_partitioned| verb_model(down, is_partitioned))),
-            time_delta: Number::of_spans(),
+            time_delta: Number::for_durations(),
             after: small.clone(),
             likely: Bit::weighing(1, 15),
             group_count: small.clone(),
@@ -219,9 +219,9 @@ impl<'a> ActionCoder<'a> {
             }
             OperandKind::Several => OperandValue::Several(self.several(known!(Several, known))?),
             OperandKind::Ways => OperandValue::Ways(self.link_selector(known!(Ways, known))?),
-            OperandKind::Span => OperandValue::Span(self.span(as_number(known))?),
-            OperandKind::Share(least, max) => {
-                OperandValue::Share(self.share(least, max, as_number(known))?)
+            OperandKind::Duration => OperandValue::Duration(self.duration(as_number(known))?),
+            OperandKind::Share(min, max) => {
+                OperandValue::Share(self.share(min, max, as_number(known))?)
             }
             OperandKind::Index => {
                 let index = Index(self.amount.code(self.coder, as_number(known))?);
@@ -279,17 +279,17 @@ impl<'a> ActionCoder<'a> {
         Ok(OperandValue::Operation(number, operands))
     }
 
-    fn span(&mut self, known: u64) -> Result<Span, LinkError> {
-        let span = Span(self.amount.code(self.coder, known)?);
-        if span == Span::ZERO || span > MAX_SPAN {
+    fn duration(&mut self, known: u64) -> Result<Duration, LinkError> {
+        let duration = Duration(self.amount.code(self.coder, known)?);
+        if duration == Duration::ZERO || duration > MAX_DURATION {
             return Err(bad("a duration that is zero or too long"));
         }
-        Ok(span)
+        Ok(duration)
     }
 
-    fn share(&mut self, least: u32, max: u32, known: u64) -> Result<u32, LinkError> {
+    fn share(&mut self, min: u32, max: u32, known: u64) -> Result<u32, LinkError> {
         let share = u32::try_from(self.amount.code(self.coder, known)?).ok();
-        let share = share.filter(|share| (least..=max).contains(share));
+        let share = share.filter(|share| (min..=max).contains(share));
         share.ok_or(bad("a percentage that is out of range"))
     }
 
@@ -492,7 +492,7 @@ impl<'a> ActionCoder<'a> {
 /// The number in a numeric value; otherwise 0.
 const fn as_number(known: Option<&OperandValue>) -> u64 {
     if let Some(
-        OperandValue::Span(Span(number))
+        OperandValue::Duration(Duration(number))
         | OperandValue::Index(Index(number))
         | OperandValue::Request(RequestId(number)),
     ) = known

@@ -3,7 +3,7 @@
 use super::coder::{Coder, Number};
 use super::error::LinkError;
 use raft::{Rule, RuleSet};
-use sim::{Amount, OutOfBounds, Setting, Span, SpanRange};
+use sim::{Amount, Duration, DurationRange, OutOfBounds, Setting};
 
 /// A value of this setting. Its kind is known from the setting.
 pub(super) fn amount(
@@ -26,11 +26,11 @@ pub(super) fn amount(
             let value = number.code(coder, u64::from(known))?;
             Amount::Share(u32::try_from(value).map_err(|_| out_of_bounds)?)
         }
-        Amount::Span(known) => Amount::Span(Span(number.code(coder, known.0)?)),
+        Amount::Duration(known) => Amount::Duration(Duration(number.code(coder, known.0)?)),
         Amount::Range(known) => {
-            let least = Span(number.code(coder, known.least.0)?);
-            let most = Span(number.code(coder, known.most.0)?);
-            Amount::Range(SpanRange { least, most })
+            let min = Duration(number.code(coder, known.min.0)?);
+            let max = Duration(number.code(coder, known.max.0)?);
+            Amount::Range(DurationRange { min, max })
         }
         Amount::Switch(known) => Amount::Switch(coder.even_bit(known)?),
         Amount::Rules(known) => {

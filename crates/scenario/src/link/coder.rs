@@ -93,11 +93,11 @@ impl Writer {
     /// Ends the stream, and returns its bytes. Trailing zeros are left out, because a reader adds them.
     pub(super) fn finish(mut self) -> Vec<u8> {
         let last = u64::from(self.low) + u64::from(self.range) - 1;
-        let least = u64::from(self.low);
+        let min = u64::from(self.low);
 
         // Any value in the range decodes alike. The one with the most trailing zeros needs the fewest bytes.
         let mut rounded = (0..=32_u32).rev().map(|bits| last >> bits << bits);
-        let value = rounded.find(|value| *value >= least).unwrap_or(least);
+        let value = rounded.find(|value| *value >= min).unwrap_or(min);
         if value > u64::from(u32::MAX) {
             self.carry();
         }
@@ -268,7 +268,7 @@ impl Number {
     }
 
     /// Times between the user's actions: whole milliseconds, or a second in microseconds.
-    pub(super) fn of_spans() -> Self {
+    pub(super) fn for_durations() -> Self {
         Self::of_lengths(|length| match length {
             17..=22 => 64,
             7..=12 => 32,

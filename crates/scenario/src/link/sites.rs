@@ -6,7 +6,7 @@ use crate::link::strings::Letters;
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::NodeSet;
-use sim::{Setting, Site, Sites, Span};
+use sim::{Duration, Setting, Site, Sites};
 
 /// The field. It follows all settings, so the number of servers is known before it.
 pub(super) const FIELD: u64 = 60;
@@ -38,9 +38,9 @@ pub(super) fn sites(
     }
 
     let mut number = Number::any();
-    let mut round_trips = [[Span::ZERO; 1 << POSITION_BITS]; 1 << POSITION_BITS];
+    let mut round_trips = [[Duration::ZERO; 1 << POSITION_BITS]; 1 << POSITION_BITS];
     for (one, other) in Sites::pairs(count) {
-        round_trips[one][other] = Span(number.code(coder, known.round_trip(one, other).0)?);
+        round_trips[one][other] = Duration(number.code(coder, known.round_trip(one, other).0)?);
     }
 
     let groups: Vec<(&str, NodeSet)> =

@@ -7,7 +7,7 @@ use crate::model::moment::Moment;
 use crate::model::teaching::Teaching;
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::{Script, Span, Time};
+use sim::{Duration, Script, Time};
 
 /// A script with a title, notes and expectations.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -39,7 +39,7 @@ pub struct Note {
 
 impl Scenario {
     /// The time after the last named moment at which a scenario without an end stops.
-    pub const AFTERMATH: Span = Span::ms(1_000);
+    pub const AFTERMATH: Duration = Duration::ms(1_000);
 
     /// The end of a run that has none of its own. A text's is later if an election is due then.
     #[must_use]

@@ -8,8 +8,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use sim::{InitialLogs, InitialRow};
 
-fn term(line: &Line<'_>, word: &str, least: u8) -> Result<u8, NoTable> {
-    let term = word.trim_start_matches(['T', 't']).parse().ok().filter(|it| least <= *it);
+fn term(line: &Line<'_>, word: &str, min: u8) -> Result<u8, NoTable> {
+    let term = word.trim_start_matches(['T', 't']).parse().ok().filter(|it| min <= *it);
     term.ok_or_else(|| NoTable::Word(line.number, word.into()))
 }
 

@@ -26,17 +26,17 @@ impl Spacing {
             line,
             column: before.chars().count(),
             padding: before.len() - before.trim_end_matches(' ').len(),
-            gaps: widths.fold((usize::MAX, 0), |(least, max), it| (least.min(it), max.max(it))),
+            gaps: widths.fold((usize::MAX, 0), |(min, max), it| (min.min(it), max.max(it))),
         })
     }
 }
 
 /// The first line with room for another term, between its terms or before them.
 pub(super) fn first_gap(lines: &[Spacing]) -> Option<usize> {
-    let least = |of: fn(&Spacing) -> usize| lines.iter().map(of).min().unwrap_or(0);
-    let gap = least(|it| it.gaps.0);
-    let column = least(|it| it.column);
-    let padding = least(|it| it.padding);
+    let min = |of: fn(&Spacing) -> usize| lines.iter().map(of).min().unwrap_or(0);
+    let gap = min(|it| it.gaps.0);
+    let column = min(|it| it.column);
+    let padding = min(|it| it.padding);
     let has_room = |it: &&Spacing| {
         gap.saturating_mul(2) < it.gaps.1 || gap < (it.column - column).min(it.padding - padding)
     };

@@ -94,7 +94,7 @@ pub(crate) fn advise(error: ParseError, line: &str) -> ParseError {
     // An error about a number, such as a limit or a server that does not exist, says enough by itself.
     let is_about_number = found.parse::<u64>().is_ok()
         || value::server(&found).is_some()
-        || value::span_range(&found).is_some();
+        || value::duration_range(&found).is_some();
     if !is_known && (error.has_hint() || is_about_number || quoted.is_none() && error.column == 1) {
         return error;
     }

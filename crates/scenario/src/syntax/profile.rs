@@ -243,16 +243,20 @@ mod tests {
             for (figure, (_, amount)) in profile.figures().zip(profile.amounts()) {
                 let Some(real) = number(figure.real) else { continue };
                 match amount {
-                    Amount::Span(span) => {
-                        assert_eq!(span.0 * u64::from(profile.slower), real * 1_000, "{figure:?}");
+                    Amount::Duration(duration) => {
+                        assert_eq!(
+                            duration.0 * u64::from(profile.slower),
+                            real * 1_000,
+                            "{figure:?}"
+                        );
                     }
                     Amount::Range(range) => {
-                        let least = range.least.0 * u64::from(profile.slower);
-                        assert_eq!(least, real * 1_000, "{figure:?}");
+                        let min = range.min.0 * u64::from(profile.slower);
+                        assert_eq!(min, real * 1_000, "{figure:?}");
                         let max = figure.real.split("..").nth(1).and_then(number);
                         let max = max.map(|max| max * 1_000);
                         assert_eq!(
-                            Some(range.most.0 * u64::from(profile.slower)),
+                            Some(range.max.0 * u64::from(profile.slower)),
                             max,
                             "{figure:?}"
                         );

@@ -8,7 +8,7 @@ use crate::syntax::words::{comment, half_width};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use sim::{ClientAction, Setting, Span, SpanRange};
+use sim::{ClientAction, Duration, DurationRange, Setting};
 
 /// Another spelling of a line.
 #[derive(Clone, Debug)]
@@ -290,17 +290,17 @@ fn configured_timer(line: &str) -> Option<String> {
     let number: u32 = value::number(rest.trim_matches([' ', '\t', ':', '=', '"', ',']))?;
     let name = name.replace(['-', '_', '"'], "").to_ascii_lowercase();
 
-    let least = match name.strip_prefix("etcd").unwrap_or(&name) {
+    let min = match name.strip_prefix("etcd").unwrap_or(&name) {
         "heartbeatinterval" | "heartbeatintervalms" | "heartbeatintervalmillis" => {
             return Some(format!("heartbeat {number}ms"));
         }
         "electiontimeout" | "electiontimeoutms" | "electiontimeoutmillis" => {
-            Span::ms(number.into())
+            Duration::ms(number.into())
         }
-        "raftmultiplier" | "performancemultiplier" => Span::ms(1_000 * u64::from(number)),
+        "raftmultiplier" | "performancemultiplier" => Duration::ms(1_000 * u64::from(number)),
         _ => return None,
     };
-    Some(format!("election timeout {}", SpanRange { least, most: Span(2 * least.0) }))
+    Some(format!("election timeout {}", DurationRange { min, max: Duration(2 * min.0) }))
 }
 
 /// `partition {S1, S2} {S3}`, with any brackets.
@@ -337,7 +337,7 @@ pub(crate) fn has_ambiguous_groups(line: &str) -> bool {
 /// `set x 1`, unless the key or the value looks like that of a setting.
 fn put(words: &[&str]) -> Option<Replacement> {
     let [verb, key, .., last] = words else { return None };
-    let is_amount = value::span_range(last).is_some()
+    let is_amount = value::duration_range(last).is_some()
         || value::share(last).is_some()
         || ["on", "off"].contains(last);
     let is_setting = Setting::ALL.iter().any(|it| it.name.split(' ').any(|word| word == *key));

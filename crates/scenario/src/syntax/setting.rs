@@ -9,7 +9,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 use raft::{Rule, RuleSet};
-use sim::{Amount, Bounds, Setting, Span, SpanRange};
+use sim::{Amount, Bounds, Duration, DurationRange, Setting};
 
 /// The first word of each setting's line, once.
 pub(crate) fn heads() -> impl Iterator<Item = &'static str> {
@@ -79,13 +79,13 @@ pub(crate) fn amount(words: &mut Words<'_>, setting: &Setting) -> Result<Amount,
 }
 
 /// The range that `1s 1500ms` may mean. `first` is its first time, and `whole` the value of both.
-fn range_read_as_sum(first: Amount, whole: Amount) -> Option<SpanRange> {
+fn range_read_as_sum(first: Amount, whole: Amount) -> Option<DurationRange> {
     let (Amount::Range(first), Amount::Range(sum)) = (first, whole) else { return None };
-    let second = Span(sum.least.0.saturating_sub(first.least.0));
-    if sum.least != sum.most || second <= first.least {
+    let second = Duration(sum.min.0.saturating_sub(first.min.0));
+    if sum.min != sum.max || second <= first.min {
         return None;
     }
-    Some(SpanRange { least: first.least, most: second })
+    Some(DurationRange { min: first.min, max: second })
 }
 
 /// All that is left of the line as one word, with `..` for "to".
@@ -104,9 +104,11 @@ fn single(bounds: Bounds) -> (Phrase, fn(&str) -> Option<Amount>) {
             (phrase!("wants-number"), |word| value::number(word).map(Amount::Number))
         }
         Bounds::Share => (phrase!("wants-share"), |word| value::share(word).map(Amount::Share)),
-        Bounds::Span(..) => (phrase!("wants-time"), |word| value::span(word).map(Amount::Span)),
+        Bounds::Duration(..) => {
+            (phrase!("wants-time"), |word| value::duration(word).map(Amount::Duration))
+        }
         Bounds::Range(..) => {
-            (phrase!("wants-range"), |word| value::span_range(word).map(Amount::Range))
+            (phrase!("wants-range"), |word| value::duration_range(word).map(Amount::Range))
         }
         Bounds::Switch | Bounds::Rules => (phrase!("wants-switch"), |word| {
             let is = |name: &str| word.eq_ignore_ascii_case(name);
@@ -118,10 +120,10 @@ fn single(bounds: Bounds) -> (Phrase, fn(&str) -> Option<Amount>) {
 /// The limits of a setting, as the expectation in an error.
 fn within(bounds: Bounds) -> Phrase {
     match bounds {
-        Bounds::Number(least, max) => phrase!("wants-number-within", least = least, most = max),
+        Bounds::Number(min, max) => phrase!("wants-number-within", least = min, most = max),
         Bounds::Share => phrase!("wants-share-within", least = "0%", most = "100%"),
-        Bounds::Span(least, max) => phrase!("wants-time-within", least = least, most = max),
-        Bounds::Range(least, max) => phrase!("wants-range-within", least = least, most = max),
+        Bounds::Duration(min, max) => phrase!("wants-time-within", least = min, most = max),
+        Bounds::Range(min, max) => phrase!("wants-range-within", least = min, most = max),
         Bounds::Switch | Bounds::Rules => phrase!("wants-switch"),
     }
 }
@@ -176,7 +178,7 @@ impl fmt::Display for AmountText {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0 {
             Amount::Number(number) => number.fmt(f),
-            Amount::Span(span) => span.fmt(f),
+            Amount::Duration(duration) => duration.fmt(f),
             Amount::Range(range) => range.fmt(f),
             Amount::Switch(on) => f.write_str(if on { "on" } else { "off" }),
             Amount::Share(ppm) => Percent(ppm).fmt(f),

@@ -35,6 +35,6 @@ pub(crate) fn read_time(words: &mut Words<'_>) -> Result<Time, ParseError> {
 /// The time that one word states, unless it is later than a run may last.
 fn parse_part(word: &str) -> Option<Time> {
     let bare = word.trim_start_matches(LEADING).trim_end_matches(TRAILING);
-    let time = Time(value::span(bare)?.0);
+    let time = Time(value::duration(bare)?.0);
     if time <= LATEST { Some(time) } else { None }
 }

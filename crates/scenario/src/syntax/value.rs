@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use core::fmt;
 use raft::{NodeId, NodeSet};
-use sim::{ClientId, FOLLOWER, LEADER, LinkSelector, MessageId, Span, SpanRange};
+use sim::{ClientId, Duration, DurationRange, FOLLOWER, LEADER, LinkSelector, MessageId};
 
 /// The units of time and how many microseconds each has, the longest first.
 const UNITS: [(&str, u64); 5] = [
@@ -17,7 +17,7 @@ const UNITS: [(&str, u64); 5] = [
 
 /// `400ms`, `1.5s`, `250us`, also `1s500ms`, `.5s` and `2MIN`: nothing finer than a microsecond.
 #[must_use]
-pub fn span(word: &str) -> Option<Span> {
+pub fn duration(word: &str) -> Option<Duration> {
     let mut rest = word;
     let mut total = 0_u64;
     let mut last = u64::MAX;
@@ -34,7 +34,7 @@ pub fn span(word: &str) -> Option<Span> {
         rest = after;
         last = *unit;
     }
-    (!word.is_empty()).then_some(Span(total))
+    (!word.is_empty()).then_some(Duration(total))
 }
 
 const fn is_of_number(sign: char) -> bool {
@@ -42,25 +42,25 @@ const fn is_of_number(sign: char) -> bool {
 }
 
 /// `10ms..20ms`, or `10ms` for always the same. In `10-20ms` the unit belongs to both.
-pub(crate) fn span_range(word: &str) -> Option<SpanRange> {
-    let Some((least, max)) = range_ends(word) else {
-        return span(word).map(SpanRange::always);
+pub(crate) fn duration_range(word: &str) -> Option<DurationRange> {
+    let Some((min, max)) = range_ends(word) else {
+        return duration(word).map(DurationRange::fixed);
     };
     let unit = max.trim_start_matches(is_of_number);
-    let least = span(least).or_else(|| span(&format!("{least}{unit}")))?;
-    Some(SpanRange { least, most: span(max)? })
+    let min = duration(min).or_else(|| duration(&format!("{min}{unit}")))?;
+    Some(DurationRange { min, max: duration(max)? })
 }
 
 fn range_ends(word: &str) -> Option<(&str, &str)> {
     ["..", "-", "–", "~"].iter().find_map(|separator| word.split_once(separator))
 }
 
-/// True if [`span_range`] may read a range otherwise than it is meant: `1..2s500ms` begins at 1.5 s, and `0.1...5s`
+/// True if [`duration_range`] may read a range otherwise than it is meant: `1..2s500ms` begins at 1.5 s, and `0.1...5s`
 /// ends at 0.5 s. Stored scenarios must keep these readings.
 pub(crate) fn is_doubtful_range(word: &str) -> bool {
-    let Some((least, max)) = range_ends(word) else { return false };
+    let Some((min, max)) = range_ends(word) else { return false };
     let unit = max.trim_start_matches(is_of_number);
-    let borrows_a_number = span(least).is_none() && unit.contains(is_of_number);
+    let borrows_a_number = duration(min).is_none() && unit.contains(is_of_number);
     borrows_a_number || word.contains("...")
 }
 
@@ -215,10 +215,10 @@ mod tests {
 
     #[test]
     fn a_time_is_exact_or_it_is_none() {
-        assert_eq!(span("1.9s"), Some(Span(1_900_000)));
-        assert_eq!(span("0us"), Some(Span(0)));
-        assert_eq!(span("1.050ms"), Some(Span(1_050)));
-        assert_eq!(span("61.000001s"), Some(Span(61_000_001)));
+        assert_eq!(duration("1.9s"), Some(Duration(1_900_000)));
+        assert_eq!(duration("0us"), Some(Duration(0)));
+        assert_eq!(duration("1.050ms"), Some(Duration(1_050)));
+        assert_eq!(duration("61.000001s"), Some(Duration(61_000_001)));
         for (text, micros) in [
             (".5s", 500_000),
             ("500MS", 500_000),
@@ -228,7 +228,7 @@ mod tests {
             ("1h", 3_600_000_000),
             ("30µs", 30),
         ] {
-            assert_eq!(span(text), Some(Span(micros)), "{text}");
+            assert_eq!(duration(text), Some(Duration(micros)), "{text}");
         }
         for bad in [
             "",
@@ -244,18 +244,18 @@ mod tests {
             "1s2s",
             ".",
         ] {
-            assert_eq!(span(bad), None, "{bad}");
+            assert_eq!(duration(bad), None, "{bad}");
         }
     }
 
     #[test]
     fn a_range_names_its_ends_or_is_always_the_same() {
-        assert_eq!(span_range("10ms..20ms"), Some(SpanRange::ms(10, 20)));
-        assert_eq!(span_range("10ms"), Some(SpanRange::ms(10, 10)));
+        assert_eq!(duration_range("10ms..20ms"), Some(DurationRange::ms(10, 20)));
+        assert_eq!(duration_range("10ms"), Some(DurationRange::ms(10, 10)));
         for text in ["10..20ms", "10-20ms", "10ms-20ms", "10~20ms"] {
-            assert_eq!(span_range(text), Some(SpanRange::ms(10, 20)), "{text}");
+            assert_eq!(duration_range(text), Some(DurationRange::ms(10, 20)), "{text}");
         }
-        assert_eq!(span_range("10..20"), None);
+        assert_eq!(duration_range("10..20"), None);
     }
 
     #[test]

@@ -12,9 +12,9 @@ use alloc::vec::Vec;
 use core::fmt;
 use raft::{Index, NodeId, NodeSet, RequestId};
 use sim::{
-    Action, Amount, ClientId, Command, Edit, EditTarget, Field, LEADER, LikelyServer, LinkSelector,
-    MessageId, MessageKind, Mutability, OperandKind, OperandValue, Section, Setting, Several, Span,
-    Target, Verb, roles,
+    Action, Amount, ClientId, Command, Duration, Edit, EditTarget, Field, LEADER, LikelyServer,
+    LinkSelector, MessageId, MessageKind, Mutability, OperandKind, OperandValue, Section, Setting,
+    Several, Target, Verb, roles,
 };
 
 /// Reads an action as in a scenario after the time: `crash S1`.
@@ -145,14 +145,16 @@ fn read(
         }
         OperandKind::Several => OperandValue::Several(several(words, servers)?),
         OperandKind::Ways => OperandValue::Ways(ways(words, servers)?),
-        OperandKind::Span => {
-            let fits = |span: &Span| (1..=3_600_000_000).contains(&span.0);
+        OperandKind::Duration => {
+            let fits = |duration: &Duration| (1..=3_600_000_000).contains(&duration.0);
             let expected = phrase!("wants-span");
-            OperandValue::Span(words.value(&expected, |word| value::span(word).filter(fits))?)
+            OperandValue::Duration(
+                words.value(&expected, |word| value::duration(word).filter(fits))?,
+            )
         }
-        OperandKind::Share(least, max) => {
-            let expected = phrase!("wants-share-within", least = share(least), most = share(max));
-            let fits = |ppm: &u32| (least..=max).contains(ppm);
+        OperandKind::Share(min, max) => {
+            let expected = phrase!("wants-share-within", least = share(min), most = share(max));
+            let fits = |ppm: &u32| (min..=max).contains(ppm);
             OperandValue::Share(words.value(&expected, |word| value::share(word).filter(fits))?)
         }
         OperandKind::Index => {
@@ -242,7 +244,7 @@ fn direction(words: &mut Words<'_>, servers: NodeSet) -> Result<(NodeId, NodeId)
 /// `S1->S3 #12`.
 fn message(words: &mut Words<'_>, servers: NodeSet) -> Result<MessageId, ParseError> {
     let way = direction(words, servers)?;
-    if words.peek().is_none_or(|word| value::span(word.text).is_some()) {
+    if words.peek().is_none_or(|word| value::duration(word.text).is_some()) {
         return Ok(MessageId { from: way.0, to: way.1, number: 0 });
     }
     words.value(&phrase!("wants-message"), |word| value::message(way, word))
@@ -410,7 +412,7 @@ fn write(f: &mut fmt::Formatter<'_>, value: &OperandValue) -> fmt::Result {
             write!(f, " {from}->{to} {}", kind.id())
         }
         OperandValue::Ways(ways) => write!(f, " {ways}"),
-        OperandValue::Span(span) => write!(f, " {span}"),
+        OperandValue::Duration(duration) => write!(f, " {duration}"),
         OperandValue::Share(ppm) => write!(f, " {}", share(*ppm)),
         OperandValue::Index(index) => write!(f, " {index}"),
         OperandValue::Choice(word) => write!(f, " {word}"),

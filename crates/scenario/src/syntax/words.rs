@@ -360,7 +360,8 @@ fn respell(word: &str, reads: &dyn Fn(&str) -> bool) -> Option<String> {
         word.replace(',', ""),
     ];
     spellings.into_iter().find(|spelling| {
-        let is_reversed = value::span_range(spelling).is_some_and(|range| range.least > range.most);
+        let is_reversed =
+            value::duration_range(spelling).is_some_and(|range| range.min > range.max);
         spelling != word && !is_reversed && reads(spelling)
     })
 }

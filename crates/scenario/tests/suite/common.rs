@@ -8,10 +8,10 @@ use scenario::{
     Metric, Moment, Profile, Question, RequestFate, Scenario, SourceLine, Teaching, Text,
 };
 use sim::{
-    Action, Amount, Bounds, ClientAction, ClientId, LikelyServer, LinkAction, LinkSelector,
-    MessageAction, MessageId, MessageKind, Mutability, OperandKind, OperandValue, Property,
-    RoleKind, Script, Section, ServerAction, Setting, Settings, Several, Span, SpanRange, Target,
-    Time, TimedAction,
+    Action, Amount, Bounds, ClientAction, ClientId, Duration, DurationRange, LikelyServer,
+    LinkAction, LinkSelector, MessageAction, MessageId, MessageKind, Mutability, OperandKind,
+    OperandValue, Property, RoleKind, Script, Section, ServerAction, Setting, Settings, Several,
+    Target, Time, TimedAction,
 };
 
 /// SplitMix64: the same numbers on every machine.
@@ -29,8 +29,8 @@ impl Chance {
         self.next() % end
     }
 
-    pub(crate) fn within(&mut self, least: u64, most: u64) -> u64 {
-        least + self.below(most - least + 1)
+    pub(crate) fn within(&mut self, min: u64, max: u64) -> u64 {
+        min + self.below(max - min + 1)
     }
 
     pub(crate) fn one_in(&mut self, count: u64) -> bool {
@@ -48,18 +48,20 @@ impl Chance {
 
 /// A value within these bounds.
 fn amount(chance: &mut Chance, bounds: Bounds) -> Amount {
-    let number = |chance: &mut Chance, least: u32, most: u32| {
-        let least = u64::from(least);
-        chance.within(least, u64::from(most)) as u32
+    let number = |chance: &mut Chance, min: u32, max: u32| {
+        let min = u64::from(min);
+        chance.within(min, u64::from(max)) as u32
     };
     match bounds {
-        Bounds::Number(least, most) => Amount::Number(number(chance, least, most)),
+        Bounds::Number(min, max) => Amount::Number(number(chance, min, max)),
         Bounds::Share => Amount::Share(chance.of(&[1, 10, 1_200, 10_000, 123_456, 1_000_000])),
-        Bounds::Span(least, most) => Amount::Span(Span(chance.within(least.0, most.0.min(99_999)))),
-        Bounds::Range(least, _) => {
-            let least = chance.within(least.0, 400_000);
-            let most = Span(least + chance.of(&[0, 1, 1_000, 12_345]));
-            Amount::Range(SpanRange { least: Span(least), most })
+        Bounds::Duration(min, max) => {
+            Amount::Duration(Duration(chance.within(min.0, max.0.min(99_999))))
+        }
+        Bounds::Range(min, _) => {
+            let min = chance.within(min.0, 400_000);
+            let max = Duration(min + chance.of(&[0, 1, 1_000, 12_345]));
+            Amount::Range(DurationRange { min: Duration(min), max })
         }
         Bounds::Switch => Amount::Switch(chance.one_in(2)),
         Bounds::Rules => {
@@ -187,9 +189,9 @@ pub(crate) fn act(chance: &mut Chance, servers: u8) -> Action {
             let ways = LinkSelector { from: end(chance), to: end(chance), both: chance.one_in(2) };
             OperandValue::Ways(if ways.is_proper() { ways } else { LinkSelector::ALL })
         }
-        OperandKind::Span => OperandValue::Span(Span(chance.within(1, 9_999_999))),
-        OperandKind::Share(least, most) => {
-            OperandValue::Share(chance.within(u64::from(*least), u64::from(*most)) as u32)
+        OperandKind::Duration => OperandValue::Duration(Duration(chance.within(1, 9_999_999))),
+        OperandKind::Share(min, max) => {
+            OperandValue::Share(chance.within(u64::from(*min), u64::from(*max)) as u32)
         }
         OperandKind::Index => OperandValue::Index(Index(chance.within(1, 9_999))),
         OperandKind::Choices(words) => {

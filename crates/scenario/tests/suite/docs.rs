@@ -4,8 +4,8 @@
 use raft::{Index, NodeId, NodeSet, Rule};
 use scenario::{Fact, Language, Profile, setting, written};
 use sim::{
-    Action, Amount, Bounds, MessageId, MessageKind, Mutability, OperandKind, Property, Setting,
-    Several, Span,
+    Action, Amount, Bounds, Duration, MessageId, MessageKind, Mutability, OperandKind, Property,
+    Setting, Several,
 };
 use sim::{LinkSelector, OperandValue, Target, Verb};
 use std::fs;
@@ -33,9 +33,8 @@ fn example(setting: &Setting) -> Amount {
     match setting.default {
         Amount::Share(_) => Amount::Share(10_000),
         Amount::Rules(rules) => Amount::Rules(rules.with(Rule::KeepsVote)),
-        usual @ (Amount::Number(_) | Amount::Span(_) | Amount::Range(_) | Amount::Switch(_)) => {
-            usual
-        }
+        usual
+        @ (Amount::Number(_) | Amount::Duration(_) | Amount::Range(_) | Amount::Switch(_)) => usual,
     }
 }
 
@@ -123,7 +122,7 @@ fn act(verb: &Verb) -> Action {
         }
         OperandKind::Several => OperandValue::Several(Several::Kind(MessageKind::Heartbeat)),
         OperandKind::Ways => OperandValue::Ways(LinkSelector::one(server, NodeId::new(3).unwrap())),
-        OperandKind::Span => OperandValue::Span(Span::ms(50)),
+        OperandKind::Duration => OperandValue::Duration(Duration::ms(50)),
         OperandKind::Share(..) => OperandValue::Share(1_200_000),
         OperandKind::Index => OperandValue::Index(Index(5)),
         OperandKind::Choices(words) => OperandValue::Choices(0b101, words),
@@ -173,7 +172,7 @@ fn fields() -> String {
         let value = match row.bounds {
             Bounds::Number(..) => "H",
             Bounds::Share => "H, in millionths",
-            Bounds::Span(..) => "H, in µs",
+            Bounds::Duration(..) => "H, in µs",
             Bounds::Range(..) => "H, H: shortest and longest in µs",
             Bounds::Switch => "even(1)",
             Bounds::Rules => "H for the count, then H for each [rule number](rules.md)",
@@ -211,7 +210,7 @@ fn weights() -> String {
                 OperandKind::Dial => "network setting",
                 OperandKind::Several => "messages",
                 OperandKind::Ways => "links",
-                OperandKind::Span => "H, in µs",
+                OperandKind::Duration => "H, in µs",
                 OperandKind::Share(..) => "H, in millionths",
                 OperandKind::Index => "H",
                 OperandKind::Choice(_) => "choice",

@@ -5,8 +5,8 @@ use crate::common::Chance;
 use scenario::link::{self, LINK_VERSION, LinkError, Reached, Reading, Replay, ShareLink};
 use scenario::{lessons, limits, parse};
 use sim::{
-    Action, Amount, ClientAction, ENGINE_VERSION, LinkAction, MemberAction, Run, Script,
-    ServerAction, Setting, SettingAction, Settings, SpanRange, Target, Time, TimedAction,
+    Action, Amount, ClientAction, DurationRange, ENGINE_VERSION, LinkAction, MemberAction, Run,
+    Script, ServerAction, Setting, SettingAction, Settings, Target, Time, TimedAction,
 };
 
 /// `https://`, a host of thirty characters, `/#`.
@@ -236,8 +236,8 @@ fn hostile_texts_give_links_or_errors() {
 #[test]
 fn the_largest_link_is_read_and_a_larger_one_is_not_made() {
     let action = |at| TimedAction { at: Time(at), after: 0, action: LinkAction::Heal().into() };
-    let most = (0..limits::MAX_ACTIONS as u64).map(action).collect();
-    let mut link = link_of(Script { actions: most, ..Script::default() });
+    let max = (0..limits::MAX_ACTIONS as u64).map(action).collect();
+    let mut link = link_of(Script { actions: max, ..Script::default() });
     assert_eq!(link::decode(&link::encode(&link).unwrap()).as_ref(), Ok(&link));
     link.script.actions.push(action(1 << 30));
     assert_eq!(link::encode(&link), Err(LinkError::TooLong));
@@ -301,7 +301,7 @@ fn what_no_link_can_hold_is_not_made_into_one() {
         (with(Settings { servers: 26, ..Settings::default() }), "sets servers to a value outside"),
         (
             with(Settings {
-                link: sim::Link { latency: SpanRange::ms(2, 1), ..sim::Link::default() },
+                link: sim::Link { latency: DurationRange::ms(2, 1), ..sim::Link::default() },
                 ..Settings::default()
             }),
             "sets network latency to a value outside a range",

@@ -3,7 +3,7 @@
 
 use raft::{Fired, Rule};
 use scenario::{Explained, Fact, Language, explain, headline};
-use sim::{Action, Property, Record, Run, Script, Setting, SpanRange, Time, WorldInput};
+use sim::{Action, DurationRange, Property, Record, Run, Script, Setting, Time, WorldInput};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
@@ -13,7 +13,7 @@ fn records(mut take: impl FnMut(&Record)) {
         let mut script: Script = crate::common::session(seed, 60, 1);
         script.actions.iter_mut().for_each(|action| action.at = Time(action.at.0 / 8));
         script.settings.link.loss_ppm = 20_000;
-        script.settings.link.latency = SpanRange::ms(1, 60);
+        script.settings.link.latency = DurationRange::ms(1, 60);
         let mut run = Run::new(&script);
         while let Some(record) = run.step(&script, Time::ms(12_000)) {
             take(record);

@@ -6,7 +6,7 @@ use raft::{Index, NodeId, Term};
 use scenario::{
     Choice, Claim, Fact, Language, Moment, RequestFate, Scenario, Teaching, limits, parse, print,
 };
-use sim::{Action, OperandValue, Property, Setting, Settings, Several, Span, Target, Time};
+use sim::{Action, Duration, OperandValue, Property, Setting, Settings, Several, Target, Time};
 use std::collections::BTreeMap;
 
 /// The parts of the format that a scenario uses, by name.
@@ -32,7 +32,7 @@ fn used(scenario: &Scenario) -> Vec<String> {
             OperandValue::Server(_)
             | OperandValue::Text(_)
             | OperandValue::Setting(_)
-            | OperandValue::Span(_)
+            | OperandValue::Duration(_)
             | OperandValue::Share(_)
             | OperandValue::Index(_)
             | OperandValue::Choice(_)
@@ -476,7 +476,7 @@ fn no_text_makes_the_parser_panic() {
 #[test]
 fn a_fate_and_a_moment_are_written_as_they_are_read() {
     assert_eq!(RequestFate::Unknown.to_string(), "unknown");
-    assert_eq!(Moment { at: Time::ZERO + Span::ms(2), after: 3 }.to_string(), "2ms after 3");
+    assert_eq!(Moment { at: Time::ZERO + Duration::ms(2), after: 3 }.to_string(), "2ms after 3");
     assert_eq!(NodeId::new(3).unwrap().to_string(), "S3");
 }
 

@@ -8,11 +8,11 @@ use crate::host::session::Session;
 use crate::js::mistake::Mistake;
 use crate::js::source::normalized;
 use raft::NodeId;
-use sim::{Action, Fault, Property, Run, Script, ServerAction, Span, Time, Violation};
+use sim::{Action, Duration, Fault, Property, Run, Script, ServerAction, Time, Violation};
 use sim_search::{Liveness, LivenessWatch, Stall, is_limit};
 
 /// The time for which a run continues after a second vote, because two leaders show the consequence better.
-const AFTER_SECOND_VOTE: Span = Span::ms(60);
+const AFTER_SECOND_VOTE: Duration = Duration::ms(60);
 
 /// The result of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,8 +7,8 @@ use alloc::vec::Vec;
 use raft::{NodeId, NodeSet, RequestId};
 use sim::{
     Action, Amount, CallerAction, ClientAction, ClientId, ClockAction, DiskAction, DiskState,
-    LinkAction, LinkSelector, MemberAction, MessageAction, MessageKind, ReadBy, RoleKind,
-    ServerAction, Setting, Several, Span, SpanRange, Target, World,
+    Duration, DurationRange, LinkAction, LinkSelector, MemberAction, MessageAction, MessageKind,
+    ReadBy, RoleKind, ServerAction, Setting, Several, Target, World,
 };
 
 /// A kind of action.
@@ -107,7 +107,7 @@ impl ActionKind {
             }
             Self::SlowLink => {
                 let latency = Setting::ALL.iter().find(|row| row.name == "network latency")?;
-                let slow = Amount::Range(SpanRange::ms(500, 500));
+                let slow = Amount::Range(DurationRange::ms(500, 500));
                 LinkAction::Turn(LinkSelector::around(rng.choose(&up)?), (latency, slow)).into()
             }
         })
@@ -151,7 +151,7 @@ fn members(world: &World, all: &[NodeId], rng: &mut Rng) -> Option<Action> {
 
 /// An action on a message in flight, or on all of a kind.
 fn message(world: &World, rng: &mut Rng) -> Option<Action> {
-    let delay = Span::ms(rng.choose(&[50, 100, 200, 500])?);
+    let delay = Duration::ms(rng.choose(&[50, 100, 200, 500])?);
     let all_of_kind = Several::Kind(rng.choose(&MessageKind::ALL)?);
     let flights = world.messages().count();
     let flight = world.messages().nth(rng.below(flights));

@@ -7,12 +7,12 @@ use crate::judge::{
 use crate::target::Target;
 use raft::{Rule, RuleSet};
 use sim::{
-    Action, Amount, Property, Run, Script, Setting, SettingAction, Span, Time, TimedAction,
+    Action, Amount, Duration, Property, Run, Script, Setting, SettingAction, Time, TimedAction,
     Violation,
 };
 
 /// The length of a random run.
-pub(crate) const LENGTH: Span = Span::ms(1_700);
+pub(crate) const LENGTH: Duration = Duration::ms(1_700);
 
 /// A run whose actions are decided while it plays.
 #[derive(Clone, Debug)]

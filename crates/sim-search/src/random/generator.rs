@@ -13,7 +13,7 @@ use crate::random::theme::{self, Theme};
 use crate::shrink::Past;
 use alloc::vec::Vec;
 use raft::{NodeSet, Term};
-use sim::{Action, LinkAction, Property, Script, ServerAction, Span, Time};
+use sim::{Action, Duration, LinkAction, Property, Script, ServerAction, Time};
 
 /// The maximum number of moments to resume from.
 const MAX_MOMENTS: usize = 64;
@@ -228,7 +228,7 @@ impl Generator {
 
         for count in 0..max_actions {
             let now = attempt.run.world().now();
-            let until = now + Span(self.rng.word() % (2 * mean_gap));
+            let until = now + Duration(self.rng.word() % (2 * mean_gap));
             // Whole milliseconds keep the scenario readable.
             let until = Time(until.0 / 1_000 * 1_000).max(now);
             if until >= attempt.end {

@@ -8,8 +8,8 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::NodeId;
 use sim::{
-    ClientAction, ClockAction, LinkAction, LinkSelector, MessageAction, MessageKind, ReadBy,
-    RoleKind, ServerAction, Several, Span, Target, Time, World,
+    ClientAction, ClockAction, Duration, LinkAction, LinkSelector, MessageAction, MessageKind,
+    ReadBy, RoleKind, ServerAction, Several, Target, Time, World,
 };
 
 /// A run that is being prepared.
@@ -49,9 +49,9 @@ impl Recipe<'_> {
                 // answers clients again.
                 self.attempt.perform(ServerAction::Transfer(self.rng.choose(&others)?));
                 let late = Several::Kind(MessageKind::TimeoutNow);
-                self.attempt.perform(MessageAction::DelayAll(late, Span::ms(500)));
+                self.attempt.perform(MessageAction::DelayAll(late, Duration::ms(500)));
                 let now = self.attempt.run.world().now();
-                self.attempt.play(now + Span::ms(400 + 10 * (self.rng.word() % 10)));
+                self.attempt.play(now + Duration::ms(400 + 10 * (self.rng.word() % 10)));
             }
         }
 
@@ -70,7 +70,7 @@ impl Recipe<'_> {
             self.attempt.perform(ServerAction::ElectionTimeout(self.rng.choose(&others)?));
         }
 
-        self.play_until(Span::ms(10), |world| world.leader() != Some(leader));
+        self.play_until(Duration::ms(10), |world| world.leader() != Some(leader));
         self.write(Target::Leader);
         self.wait(60);
         let by = if by_lease { ReadBy::Lease } else { ReadBy::ReadIndex };
@@ -92,7 +92,7 @@ impl Recipe<'_> {
             self.write(Target::Leader);
             self.wait(60);
             let late = Several::Kind(MessageKind::Acknowledgement);
-            self.attempt.perform(MessageAction::DelayAll(late, Span::ms(500)));
+            self.attempt.perform(MessageAction::DelayAll(late, Duration::ms(500)));
         }
 
         self.attempt.perform(LinkAction::Cut(LinkSelector::around(leader)));
@@ -100,7 +100,7 @@ impl Recipe<'_> {
             self.write(Target::Server(leader));
         }
 
-        self.play_until(Span::ms(10), |world| world.leader() != Some(leader));
+        self.play_until(Duration::ms(10), |world| world.leader() != Some(leader));
         for _ in 0..self.rng.below(4) {
             self.write(Target::Leader);
         }
@@ -136,18 +136,18 @@ impl Recipe<'_> {
         let to_candidate = LinkSelector { from: Some(early), to: Some(late), both: false };
         self.attempt.perform(LinkAction::Cut(to_candidate));
         self.attempt.perform(ServerAction::ElectionTimeout(late));
-        self.play_until(Span::ms(5), |world| has_role(world, late, RoleKind::Candidate));
+        self.play_until(Duration::ms(5), |world| has_role(world, late, RoleKind::Candidate));
 
         let requests = self.attempt.run.world().messages();
         let requests = requests.filter(|flight| flight.id.from == late);
         let requests: Vec<_> = requests.map(|flight| flight.id).collect();
         for request in &requests {
-            self.attempt.perform(MessageAction::Delay(*request, Span::ms(1_000)));
+            self.attempt.perform(MessageAction::Delay(*request, Duration::ms(1_000)));
         }
 
         // The former leader wins that term before the requests arrive.
         self.attempt.perform(ServerAction::ElectionTimeout(early));
-        self.play_until(Span::ms(5), |world| world.leader() == Some(early));
+        self.play_until(Duration::ms(5), |world| world.leader() == Some(early));
         let voters: Vec<NodeId> = others.into_iter().filter(|id| *id != late).collect();
 
         // With pre-vote, a timeout keeps the term. The leader's next request then makes each voter a follower again,
@@ -155,7 +155,7 @@ impl Recipe<'_> {
         for voter in &voters {
             self.attempt.perform(ServerAction::ElectionTimeout(*voter));
         }
-        self.play_until(Span::ms(1), |world| {
+        self.play_until(Duration::ms(1), |world| {
             voters.iter().all(|voter| has_role(world, *voter, RoleKind::Follower))
         });
 
@@ -211,7 +211,7 @@ impl Recipe<'_> {
     }
 
     /// Plays in steps of this length until the condition holds, at most forty times.
-    fn play_until(&mut self, step: Span, holds: impl Fn(&World) -> bool) {
+    fn play_until(&mut self, step: Duration, holds: impl Fn(&World) -> bool) {
         for _ in 0..40 {
             if holds(self.attempt.run.world()) {
                 return;

@@ -10,8 +10,8 @@ use alloc::string::ToString;
 use alloc::vec::Vec;
 use raft::{Index, NodeId, Term};
 use sim::{
-    ClientAction, LinkAction, LinkSelector, MessageAction, MessageId, MessageKind, RoleKind,
-    Server, ServerAction, Settings, Several, Span, SpanRange, Target, Time, World,
+    ClientAction, Duration, DurationRange, LinkAction, LinkSelector, MessageAction, MessageId,
+    MessageKind, RoleKind, Server, ServerAction, Settings, Several, Target, Time, World,
 };
 
 /// The delay of a held message, in round trips: longer than a schedule.
@@ -31,8 +31,8 @@ pub(crate) struct Schedule<'a> {
 /// Chooses a network so fast that the schedule's terms are over before most timers fire.
 pub(crate) fn configure(settings: &mut Settings, rng: &mut Rng) {
     settings.servers = rng.choose(&[3, 3, 4, 5, 5, 5]).unwrap_or(5);
-    settings.link.latency = SpanRange::ms(1, 1);
-    settings.disk_sync = SpanRange::ms(1, 1);
+    settings.link.latency = DurationRange::ms(1, 1);
+    settings.disk_sync = DurationRange::ms(1, 1);
 }
 
 impl<'a> Schedule<'a> {
@@ -199,7 +199,7 @@ impl<'a> Schedule<'a> {
         let count = if self.rng.once_in(2) { 1 } else { world.all().len() };
         let chosen: Vec<MessageId> = arriving(world, kind, since).take(count).collect();
 
-        let delay = Span(HOLD_ROUND_TRIPS * world.broadcast_time().0);
+        let delay = Duration(HOLD_ROUND_TRIPS * world.broadcast_time().0);
         let is_duplicated = self.rng.once_in(if kind == MessageKind::Vote { 2 } else { 4 });
         for id in chosen {
             let messages = Several::Way(id.from, id.to, kind);
@@ -260,7 +260,7 @@ impl<'a> Schedule<'a> {
     /// Plays until `is_done`, but at most for a round trip and a half. True if it is done.
     fn wait_until(&mut self, is_done: impl Fn(&World) -> bool) -> bool {
         let world = self.attempt.run.world();
-        let until = world.now() + Span(world.broadcast_time().0 * 3 / 2);
+        let until = world.now() + Duration(world.broadcast_time().0 * 3 / 2);
         while !is_done(self.attempt.run.world()) {
             if self.attempt.step(until).is_none() {
                 return false;

@@ -4,7 +4,7 @@ use crate::faults::{Fault, Mix, Share};
 use crate::random::action::ActionKind;
 use crate::random::rng::Rng;
 use raft::{Rule, RuleSet};
-use sim::{Settings, Span, SpanRange};
+use sim::{Duration, DurationRange, Settings};
 
 /// A group of rules that matter under the same circumstances.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -205,8 +205,8 @@ impl Theme {
     pub(crate) fn configure(self, settings: &mut Settings, rng: &mut Rng) {
         settings.servers = rng.choose(&[2, 3, 3, 3, 4, 5, 5]).unwrap_or(3);
         match rng.below(4) {
-            0 => settings.link.latency = SpanRange::ms(1, 5),
-            1 => settings.link.latency = SpanRange::ms(5, 60),
+            0 => settings.link.latency = DurationRange::ms(1, 5),
+            1 => settings.link.latency = DurationRange::ms(5, 60),
             _ => {}
         }
 
@@ -215,18 +215,18 @@ impl Theme {
                 settings.raft.pre_vote |= rng.once_in(2);
                 if rng.once_in(2) {
                     // A candidate stays one for long, and may get votes late.
-                    settings.election_timeout = SpanRange::ms(300, 2_000);
+                    settings.election_timeout = DurationRange::ms(300, 2_000);
                 }
             }
             Self::Disks => {
-                settings.disk_sync = SpanRange::ms(20, 60);
+                settings.disk_sync = DurationRange::ms(20, 60);
                 settings.raft.parallel_disk = rng.once_in(2);
             }
             Self::Log => {
                 settings.link.in_order = !rng.once_in(2);
                 settings.raft.eager_commit = rng.once_in(3);
                 if rng.once_in(3) {
-                    settings.disk_sync = SpanRange::ms(10, 40);
+                    settings.disk_sync = DurationRange::ms(10, 40);
                 }
                 if rng.once_in(2) {
                     settings.raft.batch = 1;
@@ -258,7 +258,7 @@ impl Theme {
                 if settings.raft.off.is_empty() || rng.once_in(2) {
                     settings.raft.clock_drift_ppm = 1_000_000;
                 }
-                settings.link.latency = SpanRange::ms(1, 5);
+                settings.link.latency = DurationRange::ms(1, 5);
             }
             Self::Members => {
                 settings.raft.eager_commit = rng.once_in(3);
@@ -285,8 +285,8 @@ pub(crate) fn enable_extensions(settings: &mut Settings, rng: &mut Rng) {
 
 /// Short timeouts, so that a missing leader is noticed within seconds.
 pub(crate) fn shorten_timeouts(settings: &mut Settings) {
-    settings.election_timeout = SpanRange::ms(50, 100);
-    settings.heartbeat = Span::ms(20);
-    settings.link.latency = SpanRange::ms(1, 3);
-    settings.disk_sync = SpanRange { least: Span::ZERO, most: Span::ms(1) };
+    settings.election_timeout = DurationRange::ms(50, 100);
+    settings.heartbeat = Duration::ms(20);
+    settings.link.latency = DurationRange::ms(1, 3);
+    settings.disk_sync = DurationRange { min: Duration::ZERO, max: Duration::ms(1) };
 }

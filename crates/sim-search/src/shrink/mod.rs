@@ -5,7 +5,7 @@ pub(crate) mod influence;
 
 use crate::judge::{Found, Played};
 use alloc::vec::Vec;
-use sim::{Amount, Script, Setting, Span, Time, TimedAction};
+use sim::{Amount, Duration, Script, Setting, Time, TimedAction};
 
 /// The passes that simplify a run, in the order in which they are tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -104,7 +104,7 @@ impl Shrinker {
         let Some(candidate) = self.candidate() else { return self.next_pass() };
 
         // A run that breaks later than this is no simpler.
-        let end = self.best.at + Span::ms(400);
+        let end = self.best.at + Duration::ms(400);
         let Some((failure, at)) = played.fails_like(&candidate, &self.best.failure, end) else {
             self.rejected += 1;
             return true;

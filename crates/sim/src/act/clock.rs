@@ -9,7 +9,7 @@ use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::server::clock::Clock;
 use crate::server::state::Server;
-use crate::time::{Span, Time};
+use crate::time::{Duration, Time};
 use alloc::vec::Vec;
 use raft::{NodeId, StableHash, Timer};
 
@@ -20,10 +20,10 @@ verbs! {
         Rate(server: NodeId as OperandKind::Server(LikelyServer::Up), rate: u32 as OperandKind::Share(Clock::RATES.0, Clock::RATES.1))
             = 28 "clock", Prior::LATER;
         /// Moves a server's clock forward, so its timers expire earlier.
-        Jump(server: NodeId as OperandKind::Server(LikelyServer::Up), by: Span as OperandKind::Span)
+        Jump(server: NodeId as OperandKind::Server(LikelyServer::Up), by: Duration as OperandKind::Duration)
             = 29 "jump", Prior::LATER;
         /// Moves a server's clock back, so its timers expire later.
-        JumpBack(server: NodeId as OperandKind::Server(LikelyServer::Up), by: Span as OperandKind::Span)
+        JumpBack(server: NodeId as OperandKind::Server(LikelyServer::Up), by: Duration as OperandKind::Duration)
             = 30 "jump".."back", Prior::LATER;
         /// Every election timer runs out at the moment of the one that is next: the votes split.
         Align() = 31 "align", Prior::LATER;
@@ -37,9 +37,9 @@ impl ClockAction {
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
         match self {
             Self::Rate(id, rate) => {
-                let (least, max) = Clock::RATES;
+                let (min, max) = Clock::RATES;
                 let is_so = server(cluster, *id)?.clock.rate_ppm() == *rate;
-                if !(least..=max).contains(rate) {
+                if !(min..=max).contains(rate) {
                     Err(Refusal::NoSuchRate)
                 } else if is_so {
                     Err(Refusal::SameRate(*id))
@@ -78,10 +78,10 @@ impl ClockAction {
             Self::Spread() => {
                 let all = waiting(cluster);
                 let range = cluster.settings.election_timeout;
-                let width = range.most.0 - range.least.0;
+                let width = range.max.0 - range.min.0;
                 let steps = all.len().saturating_sub(1).max(1) as u64;
                 for ((_, id), step) in all.iter().zip(0..) {
-                    let ends_at = now + Span(range.least.0 + width * step / steps);
+                    let ends_at = now + Duration(range.min.0 + width * step / steps);
                     cluster.set_timer_deadline(*id, Timer::Election, ends_at);
                 }
             }
@@ -117,7 +117,7 @@ fn change(cluster: &mut Cluster, id: NodeId, how: impl FnOnce(&mut Clock)) {
         let Some((_, ends_at)) = countdown else { continue };
         let left = before.shows(ends_at).0.saturating_sub(before.shows(now).0);
         let left = left.saturating_add_signed(jumped.saturating_neg());
-        cluster.set_timer_deadline(id, timer, now + clock.until(Span(left)));
+        cluster.set_timer_deadline(id, timer, now + clock.until(Duration(left)));
     }
 }
 

@@ -6,7 +6,7 @@ use crate::cluster::refusal::Refusal;
 use crate::cluster::state::{Cluster, can_reach};
 use crate::network::message::{Fate, InFlight, MessageId};
 use crate::server::state::Server;
-use crate::time::Span;
+use crate::time::Duration;
 use alloc::vec::Vec;
 use raft::StableHash;
 
@@ -18,7 +18,7 @@ verbs! {
         /// A copy of it arrives too, somewhat later.
         Duplicate(message: MessageId as OperandKind::Message) = 14 "duplicate", Prior::LATER;
         /// Delays the message. Later ones may overtake it.
-        Delay(message: MessageId as OperandKind::Message, by: Span as OperandKind::Span)
+        Delay(message: MessageId as OperandKind::Message, by: Duration as OperandKind::Duration)
             = 15 "delay", Prior::LATER;
         /// Delivers the message now, even if it would have been lost.
         Deliver(message: MessageId as OperandKind::Message) = 16 "deliver", Prior::LATER;
@@ -27,7 +27,7 @@ verbs! {
         /// A copy of each of them arrives too.
         DuplicateAll(messages: Several as OperandKind::Several) = 18 "duplicate-all", Prior::LATER;
         /// Delays each of these messages.
-        DelayAll(messages: Several as OperandKind::Several, by: Span as OperandKind::Span)
+        DelayAll(messages: Several as OperandKind::Several, by: Duration as OperandKind::Duration)
             = 19 "delay-all", Prior::LATER;
         /// Each of them arrives now, in the order in which they would have.
         DeliverAll(messages: Several as OperandKind::Several) = 20 "deliver-all", Prior::LATER;
@@ -35,12 +35,12 @@ verbs! {
 }
 
 /// The longest time by which something can be put off.
-const LONGEST: Span = Span(3_600_000_000);
+const LONGEST: Duration = Duration(3_600_000_000);
 
 /// A time that an action may name.
-pub(super) fn check_delay(span: Span) -> Result<(), Refusal> {
-    let is_sensible = Span::ZERO < span && span <= LONGEST;
-    if is_sensible { Ok(()) } else { Err(Refusal::NoSuchSpan) }
+pub(super) fn check_delay(duration: Duration) -> Result<(), Refusal> {
+    let is_sensible = Duration::ZERO < duration && duration <= LONGEST;
+    if is_sensible { Ok(()) } else { Err(Refusal::InvalidDuration) }
 }
 
 impl MessageAction {
@@ -175,7 +175,12 @@ fn require_any(cluster: &Cluster, is_one: &dyn Fn(&InFlight) -> bool) -> Result<
     if is_any { Ok(()) } else { Err(Refusal::NoneOnTheirWay) }
 }
 
-fn delay(cluster: &mut Cluster, mut flight: InFlight, by: Span, consequences: &mut Consequences) {
+fn delay(
+    cluster: &mut Cluster,
+    mut flight: InFlight,
+    by: Duration,
+    consequences: &mut Consequences,
+) {
     flight.arrives_at = flight.arrives_at + by;
     // A message that will be lost halfway is not halfway yet, because it now takes longer.
     let id = flight.id;

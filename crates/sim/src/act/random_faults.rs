@@ -13,7 +13,7 @@ use crate::server::clock::Clock;
 use crate::server::disk::DiskState;
 use crate::server::state::{Server, Status};
 use crate::settings::link::LinkSelector;
-use crate::time::{Span, SpanRange};
+use crate::time::{Duration, DurationRange};
 use alloc::vec::Vec;
 use raft::{NodeId, StableHash};
 
@@ -21,7 +21,7 @@ verbs! {
     /// Faults at random.
     TroubleAct {
         /// From now on such faults happen, so far apart on the average, and are mended after a while.
-        Make(every: Span as OperandKind::Span, faults: Faults as OperandKind::Choices(Faults::IDS))
+        Make(every: Duration as OperandKind::Duration, faults: Faults as OperandKind::Choices(Faults::IDS))
             = 33 "trouble", Prior::LATER;
         /// Stops random faults. Existing ones stay.
         Calm() = 34 "calm", Prior::LATER;
@@ -68,13 +68,13 @@ impl TroubleAct {
 
 /// Some time later there is more of it.
 fn schedule_next(cluster: &mut Cluster) {
-    let Some(RandomFaults { every: Span(every), .. }) = cluster.random_faults else {
+    let Some(RandomFaults { every: Duration(every), .. }) = cluster.random_faults else {
         return cluster.queue.cancel_random_fault();
     };
-    let range = SpanRange { least: Span(every / 2), most: Span(every + every / 2) };
-    let Span(wait) =
-        cluster.draws.within(Purpose::TroubleWait, 0, cluster.random_fault_count, range);
-    cluster.queue.set_random_fault(cluster.now + Span(wait.max(1)));
+    let range = DurationRange { min: Duration(every / 2), max: Duration(every + every / 2) };
+    let Duration(wait) =
+        cluster.draws.duration_in(Purpose::TroubleWait, 0, cluster.random_fault_count, range);
+    cluster.queue.set_random_fault(cluster.now + Duration(wait.max(1)));
 }
 
 /// The number of attempts to find a fault that is possible now.
@@ -114,7 +114,7 @@ impl Picker<'_> {
         let servers = self.cluster.all();
         let id = nth(servers.iter(), draw(1))?;
         let breaks = draw(2).is_multiple_of(2);
-        let time = Span::ms(10 + draw(3) % 190);
+        let time = Duration::ms(10 + draw(3) % 190);
         Some(match kind {
             0 if breaks => ServerAction::Crash(self.spared(id)?).into(),
             0 => ServerAction::Restart(id).into(),
@@ -157,7 +157,7 @@ impl Picker<'_> {
     }
 }
 
-fn message(flight: &InFlight, time: Span, draw: u64) -> MessageAction {
+fn message(flight: &InFlight, time: Duration, draw: u64) -> MessageAction {
     match draw % 3 {
         0 => MessageAction::Drop(flight.id),
         1 => MessageAction::Duplicate(flight.id),

@@ -6,7 +6,7 @@ use crate::network::flight::MessageKind;
 use crate::network::message::{InFlight, MessageId};
 use crate::settings::link::LinkSelector;
 use crate::settings::setting::{Amount, Setting};
-use crate::time::Span;
+use crate::time::Duration;
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::{Index, NodeId, NodeSet, RequestId, StableHash};
@@ -66,7 +66,7 @@ pub enum OperandKind {
     /// Several links.
     Ways,
     /// A time.
-    Span,
+    Duration,
     /// A share, from the first to the second, in millionths.
     Share(u32, u32),
     /// The index of an entry.
@@ -140,8 +140,8 @@ pub enum OperandValue {
     Several(Several),
     /// See [`Kind::Ways`].
     Ways(LinkSelector),
-    /// See [`Kind::Span`].
-    Span(Span),
+    /// See [`Kind::Duration`].
+    Duration(Duration),
     /// See [`Kind::Share`].
     Share(u32),
     /// See [`Kind::Index`].
@@ -170,7 +170,7 @@ impl OperandValue {
             | Self::Setting(_)
             | Self::Several(_)
             | Self::Ways(_)
-            | Self::Span(_)
+            | Self::Duration(_)
             | Self::Share(_)
             | Self::Index(_)
             | Self::Choice(_)
@@ -202,7 +202,7 @@ impl StableHash for OperandValue {
                 ((3_u8, *kind as u64), (*from, *to)).words(sink);
             }
             Self::Ways(LinkSelector { from, to, both }) => (*both, (*from, *to)).words(sink),
-            Self::Span(span) => span.0.words(sink),
+            Self::Duration(duration) => duration.0.words(sink),
             Self::Share(ppm) => ppm.words(sink),
             Self::Index(index) => index.words(sink),
             Self::Client(client) => client.number().words(sink),
@@ -312,7 +312,7 @@ macro_rules! operands {
 
 operands! {
     NodeId: Server, MessageId: Message, Vec<NodeSet>: Groups, String: Text, Target: Target,
-    (&'static Setting, Amount): Setting, Several: Several, LinkSelector: Ways, Span: Span, u32: Share,
+    (&'static Setting, Amount): Setting, Several: Several, LinkSelector: Ways, Duration: Duration, u32: Share,
     Index: Index, &'static str: Choice, ClientId: Client,
     RequestId: Request,
 }

@@ -4,7 +4,7 @@
 
 use crate::check::liveness::ClusterView;
 use crate::server::state::Server;
-use crate::time::{Span, Time};
+use crate::time::{Duration, Time};
 use alloc::vec::Vec;
 use raft::simulation::back_off;
 use raft::{Index, NodeId, Role};
@@ -59,9 +59,9 @@ impl AgreementWatch {
         leader: &Server,
         quiet_since: Time,
     ) -> Option<(NodeId, Index)> {
-        let Span(longest_timeout) = cluster.settings.longest_timeout();
+        let Duration(longest_timeout) = cluster.settings.longest_timeout();
         let timeouts = MAX_STALLED_TIMEOUTS * cluster.settings.liveness_factor();
-        let limit = Span(longest_timeout.saturating_mul(timeouts));
+        let limit = Duration(longest_timeout.saturating_mul(timeouts));
         if cluster.now.since(quiet_since) <= limit
             || !cluster.settings.is_timely()
             || !leader.is_healthy()

@@ -9,7 +9,7 @@ use crate::server::fault::ServerFault;
 use crate::server::role_kind::RoleKind;
 use crate::server::state::Server;
 use crate::settings::values::Settings;
-use crate::time::{Span, Time};
+use crate::time::{Duration, Time};
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet, Rule, VoteResult};
 
@@ -65,7 +65,7 @@ impl LeaderWatch {
     /// Checks for a leader. Called at each expired election timer, which happens repeatedly without
     /// a leader.
     pub(crate) fn check(&mut self, cluster: &ClusterView<'_>) -> Option<Property> {
-        let Span(longest_timeout) = cluster.settings.longest_timeout();
+        let Duration(longest_timeout) = cluster.settings.longest_timeout();
         let timeouts = MAX_LEADERLESS_TIMEOUTS * cluster.settings.liveness_factor();
         let is_overdue = cluster.now.since(self.since).0 > longest_timeout.saturating_mul(timeouts);
         if !is_overdue || self.is_reported || !cluster.settings.is_timely() {
@@ -138,23 +138,23 @@ fn is_quorum(healthy: &[&Server]) -> bool {
 mod tests {
     use super::*;
     use crate::settings::link::Link;
-    use crate::time::SpanRange;
+    use crate::time::DurationRange;
     use raft::Config;
 
     /// A network with a round trip of at most 20 ms, and disks that write within 2 ms.
     fn settings() -> Settings {
-        let link = Link { latency: SpanRange::ms(3, 10), ..Link::default() };
+        let link = Link { latency: DurationRange::ms(3, 10), ..Link::default() };
         Settings {
             link,
-            disk_sync: SpanRange::ms(0, 1),
-            election_timeout: SpanRange::ms(150, 300),
-            heartbeat: Span::ms(50),
+            disk_sync: DurationRange::ms(0, 1),
+            election_timeout: DurationRange::ms(150, 300),
+            heartbeat: Duration::ms(50),
             ..Settings::default()
         }
     }
 
-    const fn range(least: u64, max: u64) -> SpanRange {
-        SpanRange { least: Span(least), most: Span(max) }
+    const fn range(min: u64, max: u64) -> DurationRange {
+        DurationRange { min: Duration(min), max: Duration(max) }
     }
 
     fn timely(change: &fn(&mut Settings)) -> bool {
@@ -168,13 +168,13 @@ mod tests {
     fn broadcast_time_must_be_much_less_than_the_election_timeout() {
         let met: [fn(&mut Settings); 4] = [
             |it| it.election_timeout = range(150_000, 172_000),
-            |it| it.heartbeat = Span(127_999),
+            |it| it.heartbeat = Duration(127_999),
             |it| it.link.latency = range(0, 36_499),
             |it| it.disk_sync = range(0, 27_499),
         ];
         let missed: [fn(&mut Settings); 4] = [
             |it| it.election_timeout = range(150_001, 172_000),
-            |it| it.heartbeat = Span(128_000),
+            |it| it.heartbeat = Duration(128_000),
             |it| it.link.latency = range(0, 36_500),
             |it| it.disk_sync = range(0, 27_500),
         ];

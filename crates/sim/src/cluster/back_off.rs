@@ -4,7 +4,7 @@
 
 use crate::cluster::state::Cluster;
 use crate::server::state::{Server, peers};
-use crate::time::Span;
+use crate::time::Duration;
 use raft::simulation::{back_off, report_refused_connections};
 use raft::{NodeId, NodeSet};
 
@@ -23,12 +23,12 @@ impl Cluster {
     pub(crate) fn sleeps<'a>(
         &self,
         leader: &'a Server,
-    ) -> impl Iterator<Item = (NodeId, Span)> + use<'a> {
+    ) -> impl Iterator<Item = (NodeId, Duration)> + use<'a> {
         let now = leader.clock.shows(self.now);
         let sleeping = peers(&leader.node).iter().filter(|peer| back_off(peer).is_sleeping());
         sleeping.map(move |peer| {
             let left = back_off(peer).sleep_left(now);
-            (peer.id, leader.clock.until(Span(left.0)))
+            (peer.id, leader.clock.until(Duration(left.0)))
         })
     }
 }

@@ -6,7 +6,7 @@ use crate::check::liveness::ClusterView;
 use crate::cluster::queue::Alarm;
 use crate::cluster::state::Cluster;
 use crate::server::state::Server;
-use crate::time::Span;
+use crate::time::Duration;
 use raft::Timer;
 
 impl Cluster {
@@ -42,7 +42,7 @@ impl Cluster {
 
     /// True if the server's disk sync ends later than one that began now could.
     fn has_late_sync(&self, server: &Server) -> bool {
-        let limit = self.now + self.settings.group_wait + self.settings.disk_sync.most;
+        let limit = self.now + self.settings.group_wait + self.settings.disk_sync.max;
         self.queue.deadline(server.node.id(), Alarm::Sync).is_some_and(|end| end > limit)
     }
 
@@ -54,7 +54,7 @@ impl Cluster {
 
         let Self { settings, servers, partition, links, .. } = self;
         let cluster = ClusterView { now: self.now, settings, servers, partition, links };
-        let one_way = Span(settings.longest_round_trip().0.div_ceil(2));
+        let one_way = Duration(settings.longest_round_trip().0.div_ceil(2));
         self.traffic.links_busy_after(self.now + one_way).any(|(sender, receiver)| {
             cluster.is_timely_link(servers[sender].node.id(), servers[receiver].node.id())
         })

@@ -9,7 +9,7 @@ use crate::cluster::state::Cluster;
 use crate::draw::Purpose;
 use crate::server::disk::DiskState;
 use crate::server::state::Summary;
-use crate::time::Span;
+use crate::time::Duration;
 use raft::{Input, NodeId, Write, WriteId};
 
 /// The offset of the keys that decide which syncs are long. It lies above all servers' numbers.
@@ -63,8 +63,8 @@ impl Cluster {
         let server_key = u64::from(id.number());
         let count = server.disk.syncs();
 
-        let Span(mut duration) =
-            draws.within(Purpose::DiskSync, server_key, count, settings.disk_sync);
+        let Duration(mut duration) =
+            draws.duration_in(Purpose::DiskSync, server_key, count, settings.disk_sync);
         if server.disk.state() == DiskState::Slow {
             duration *= DiskState::SLOWER;
         }
@@ -74,7 +74,7 @@ impl Cluster {
         server.is_sync_long = duration > settings.heartbeat.0;
 
         let start = self.now.max(server.disk.batch_deadline());
-        self.queue.set(id, Alarm::Sync, start + Span(duration));
+        self.queue.set(id, Alarm::Sync, start + Duration(duration));
     }
 
     /// Changes the condition of a disk. A sync that was stalled starts again.

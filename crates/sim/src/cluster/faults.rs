@@ -1,6 +1,6 @@
 //! Random faults: their kinds and their rate.
 
-use crate::time::Span;
+use crate::time::Duration;
 
 /// Kinds of faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,7 +35,7 @@ impl Faults {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RandomFaults {
     /// The average time between two faults.
-    pub every: Span,
+    pub every: Duration,
     /// The kinds.
     pub faults: Faults,
 }

@@ -5,11 +5,11 @@
 
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
-use crate::time::Span;
+use crate::time::Duration;
 use raft::NodeId;
 
 /// etcd's `HealthInterval`.
-const HEALTH_INTERVAL: Span = Span::ms(5_000);
+const HEALTH_INTERVAL: Duration = Duration::ms(5_000);
 
 impl Cluster {
     /// Notes the servers that are disconnected until now. Only an action reconnects one, so this precedes each.

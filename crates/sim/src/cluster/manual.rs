@@ -6,12 +6,12 @@
 use crate::cluster::state::{Cluster, Manual};
 use crate::network::message::{Fate, InFlight, MessageId};
 use crate::server::state::Countdown;
-use crate::time::{Span, Time};
+use crate::time::{Duration, Time};
 use alloc::vec::Vec;
 use raft::Timer;
 
 /// The time between two steps. Steps have distinct times, so that notes and links can address them.
-pub const STEP: Span = Span::ms(1);
+pub const STEP: Duration = Duration::ms(1);
 
 impl Cluster {
     /// Resolves an `id` without a number to the oldest eligible message on its link, for manual mode and for edits.

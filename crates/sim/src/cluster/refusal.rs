@@ -78,7 +78,7 @@ pub enum Refusal {
     /// Random faults are off.
     NoTrouble,
     /// The duration is zero, or longer than an action may name.
-    NoSuchSpan,
+    InvalidDuration,
     /// No server that is up believes that it leads.
     NoLeader,
     /// Paxos mode has no membership changes, snapshots or forced recoveries.
@@ -177,7 +177,7 @@ impl Refusal {
             Self::SameRate(_) => "same-rate",
             Self::NoSuchRate => "no-such-rate",
             Self::TooFewTimers => "too-few-timers",
-            Self::NoSuchSpan => "no-such-span",
+            Self::InvalidDuration => "no-such-span",
             Self::SameTrouble => "same-trouble",
             Self::NoTrouble => "no-trouble",
             Self::NoLeader => "no-leader",

@@ -14,7 +14,7 @@ use crate::cluster::state::Cluster;
 use crate::machine::command::Command as StoreCommand;
 use crate::machine::response::Response;
 use crate::machine::state::Asked;
-use crate::time::Span;
+use crate::time::Duration;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::{Command, Index, Input, LogPosition, NodeId, Payload, ReadMode, Request, RequestId};
@@ -118,7 +118,7 @@ impl Cluster {
 
     fn start_client_timeout(&mut self, id: RequestId, retries: u32) {
         let timeout = self.settings.clients.timeout;
-        if timeout > Span::ZERO {
+        if timeout > Duration::ZERO {
             self.sessions.set_timeout(self.now + timeout, id, ClientTimeout { retries });
             self.schedule_client_timeout();
         }
@@ -232,7 +232,7 @@ impl Cluster {
         consequences: &mut Consequences,
     ) {
         let wait = self.settings.batch_wait;
-        if wait == Span::ZERO && consequences.server.is_none_or(|server| server == id) {
+        if wait == Duration::ZERO && consequences.server.is_none_or(|server| server == id) {
             let proposal = Request { id: request, command: Arc::clone(&command) };
             self.step_server_with(id, Input::Client(proposal), results, consequences);
             return self.record_log_position(id, request, &command, 1);

@@ -7,7 +7,7 @@ use crate::network::flight::{Flight, MessageKind, bytes_of};
 use crate::network::message::{Fate, InFlight, MessageId};
 use crate::program::Note;
 use crate::settings::link::Link;
-use crate::time::{Span, Time};
+use crate::time::{Duration, Time};
 use raft::Message;
 
 impl Cluster {
@@ -64,9 +64,9 @@ impl Cluster {
     ) -> Time {
         let key = link_key(id);
         let count = u64::from(id.number);
-        let mut latency = self.draws.within(Purpose::Latency, key, count, link.latency);
+        let mut latency = self.draws.duration_in(Purpose::Latency, key, count, link.latency);
         if !self.settings.sites.is_empty() {
-            latency = Span(latency.0 + self.settings.sites.distance(id.from, id.to).0);
+            latency = Duration(latency.0 + self.settings.sites.distance(id.from, id.to).0);
         }
         let has_tail_latency = self.happens_by_chance(Purpose::Tail, id, link.tail_ppm);
 
@@ -85,7 +85,7 @@ impl Cluster {
         // A reordered message is delayed, and later ones do not wait for it.
         if self.draws.happens(Purpose::Overtaken, key, count, link.overtaken_ppm) {
             return earliest
-                + self.draws.within(Purpose::HeldBack, key, count, link.reorder_delay());
+                + self.draws.duration_in(Purpose::HeldBack, key, count, link.reorder_delay());
         }
 
         // From revision 1 on, a message that is no longer in flight does not hold this one up.
@@ -113,9 +113,9 @@ impl Cluster {
 
         let count = u64::from(traffic.copies);
         let range = self.links.of(from, to, &self.settings).latency;
-        let Span(delay) = self.draws.within(Purpose::Copy, link_key(id), count, range);
+        let Duration(delay) = self.draws.duration_in(Purpose::Copy, link_key(id), count, range);
         let arrives_at = match flight.fate {
-            Fate::Arrives | Fate::LostHalfway => flight.arrives_at + Span(delay.max(1)),
+            Fate::Arrives | Fate::LostHalfway => flight.arrives_at + Duration(delay.max(1)),
             Fate::Waits => flight.arrives_at,
         };
 

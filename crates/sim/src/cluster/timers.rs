@@ -8,7 +8,7 @@ use crate::cluster::state::Cluster;
 use crate::draw::{Draws, Purpose};
 use crate::server::state::{Countdown, Status};
 use crate::settings::values::Settings;
-use crate::time::{Span, SpanRange, Time};
+use crate::time::{Duration, DurationRange, Time};
 use raft::simulation::Inspect;
 use raft::{Input, Node, NodeId, Role, Timer};
 
@@ -27,13 +27,13 @@ impl Cluster {
         }
 
         let range = self.settings.election_timeout;
-        let timeout = self.draws.within(
+        let timeout = self.draws.duration_in(
             Purpose::SlowStart,
             id.number().into(),
             server.elections_drawn,
             range,
         );
-        let length = server.clock.until(Span(SLOW_START_FACTOR * timeout.0));
+        let length = server.clock.until(Duration(SLOW_START_FACTOR * timeout.0));
         server.slow_until = Some(self.now + length);
     }
 
@@ -60,14 +60,15 @@ impl Cluster {
             && self.now < slow_until
         {
             // At the end of a slow start, the follower checks for silence at once, with its usual timeout.
-            let shortest = server.clock.until(self.settings.election_timeout.least);
+            let shortest = server.clock.until(self.settings.election_timeout.min);
             if self.now + shortest <= slow_until {
-                let slow = server.clock.until(Span(SLOW_START_FACTOR * duration.0));
+                let slow = server.clock.until(Duration(SLOW_START_FACTOR * duration.0));
                 ends_at = slow_until.min(self.now + slow);
             } else {
                 let count = server.elections_drawn;
                 let range = self.settings.election_timeout;
-                let poll = self.draws.within(Purpose::SlowStart, id.number().into(), count, range);
+                let poll =
+                    self.draws.duration_in(Purpose::SlowStart, id.number().into(), count, range);
                 ends_at = slow_until + server.clock.until(poll);
             }
         }
@@ -107,22 +108,22 @@ impl Cluster {
 }
 
 /// The duration of a server's election timer, which is reset for the `count`th time.
-fn election_timeout(node: &Node, count: u64, settings: &Settings, draws: &Draws) -> Span {
+fn election_timeout(node: &Node, count: u64, settings: &Settings, draws: &Draws) -> Duration {
     let server_key = u64::from(node.id().number());
     let range = settings.election_timeout;
 
     if let Some(timeout) = settings.step_down_timeout()
         && matches!(node.role(), Role::Leader(_))
     {
-        return Span(timeout.0.saturating_sub(Inspect(node).quorum_age().0));
+        return Duration(timeout.0.saturating_sub(Inspect(node).quorum_age().0));
     }
     if settings.raft.variants.polling
         && matches!(node.role(), Role::Follower(it) if it.leader().is_some())
     {
         let own_draws = Draws::new(draws.word(Purpose::ElectionTimeout, server_key, count));
-        return Span(range.least.0 + time_to_next_poll(range, &own_draws).0);
+        return Duration(range.min.0 + time_to_next_poll(range, &own_draws).0);
     }
-    draws.within(Purpose::ElectionTimeout, server_key, count, range)
+    draws.duration_in(Purpose::ElectionTimeout, server_key, count, range)
 }
 
 /// The rest of a polling interval that is already running. A follower notices silence at its first poll after the
@@ -130,12 +131,12 @@ fn election_timeout(node: &Node, count: u64, settings: &Settings, draws: &Draws)
 ///
 /// That moment falls more often into a long interval than into a short one, which rejection sampling reproduces.
 /// At least half of the attempts succeed.
-fn time_to_next_poll(intervals: SpanRange, draws: &Draws) -> Span {
-    let any_rest = SpanRange { least: Span::ZERO, ..intervals };
+fn time_to_next_poll(intervals: DurationRange, draws: &Draws) -> Duration {
+    let any_rest = DurationRange { min: Duration::ZERO, ..intervals };
     let mut attempt = 0;
     loop {
-        let rest = draws.within(Purpose::ElectionTimeout, 0, attempt, any_rest);
-        if rest <= draws.within(Purpose::ElectionTimeout, 1, attempt, intervals) {
+        let rest = draws.duration_in(Purpose::ElectionTimeout, 0, attempt, any_rest);
+        if rest <= draws.duration_in(Purpose::ElectionTimeout, 1, attempt, intervals) {
             return rest;
         }
         attempt += 1;

@@ -120,7 +120,7 @@ impl StateMachine {
             Asked::Session(max) => {
                 fired.push(Fired::OpensSession { session: index });
                 for session in self.sessions.open(index, *max) {
-                    fired.push(Fired::ExpiresSession { session, most: *max });
+                    fired.push(Fired::ExpiresSession { session, max: *max });
                 }
                 Applied { response: Response::Done, executed: true }
             }

@@ -1,7 +1,7 @@
 //! The history of a message.
 
 use crate::network::message::MessageId;
-use crate::time::{Span, Time};
+use crate::time::{Duration, Time};
 use raft::{AppendResult, Body, StableHash, Term};
 
 /// The kinds of messages.
@@ -144,7 +144,7 @@ impl Flight {
     }
 
     /// The time in flight, also of a lost message.
-    pub(crate) fn length(&self) -> Span {
+    pub(crate) fn length(&self) -> Duration {
         self.arrives_at.max(self.ended_at).since(self.sent_at)
     }
 }

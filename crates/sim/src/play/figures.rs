@@ -6,7 +6,7 @@ use crate::play::world::World;
 use crate::records::history::History;
 use crate::records::story::event::{Step, Subject};
 use crate::server::role_kind::RoleKind;
-use crate::time::{Span, Time};
+use crate::time::{Duration, Time};
 use alloc::vec::Vec;
 use raft::NodeSet;
 
@@ -25,7 +25,7 @@ pub struct Baseline {
 pub struct Figures {
     /// The time without a leader that is awake and connected to a majority. The first election is left out, but a
     /// run that has not elected anyone counts whole.
-    pub leaderless: Span,
+    pub leaderless: Duration,
     /// The number of times that a server started an election.
     pub elections: usize,
     /// The messages that servers sent.
@@ -89,13 +89,13 @@ impl Figures {
 
 /// The time without a working leader between two moments. The first election is left out, unless it has not ended.
 #[must_use]
-pub fn leaderless(branch: &Branch, from: Time, to: Time) -> Span {
+pub fn leaderless(branch: &Branch, from: Time, to: Time) -> Duration {
     let history = branch.history();
     if history.leads().first().is_none_or(|lead| lead.time > to) {
         return to.since(from);
     }
     let periods = LeaderlessPeriod::all(history, to, u64::MAX);
-    Span(periods.iter().map(|period| period.to.since(period.from.max(from)).0).sum())
+    Duration(periods.iter().map(|period| period.to.since(period.from.max(from)).0).sum())
 }
 
 /// A time without a working leader, after the first election.
@@ -136,7 +136,7 @@ impl LeaderlessPeriod {
 
     /// The length.
     #[must_use]
-    pub const fn length(&self) -> Span {
+    pub const fn length(&self) -> Duration {
         self.to.since(self.from)
     }
 }

@@ -9,7 +9,7 @@ use crate::cluster::recovery::PastRecovery;
 use crate::play::departures::PastDepartures;
 use crate::program::{Fault, Note};
 use crate::server::state::Server;
-use crate::time::{Span, Time};
+use crate::time::{Duration, Time};
 
 impl World {
     /// The recent console output of user servers, oldest first.
@@ -36,20 +36,20 @@ impl World {
     pub fn back_offs<'a>(
         &self,
         leader: &'a Server,
-    ) -> impl Iterator<Item = (raft::NodeId, Span)> + use<'a> {
+    ) -> impl Iterator<Item = (raft::NodeId, Duration)> + use<'a> {
         self.cluster.sleeps(leader)
     }
 
     /// The time until the last of all present back-offs ends.
     #[must_use]
-    pub fn back_off_left(&self) -> Span {
+    pub fn back_off_left(&self) -> Duration {
         let sleeps = self.servers().iter().flat_map(|server| self.cluster.sleeps(server));
         sleeps.map(|(_, left)| left).max().unwrap_or_default()
     }
 
     /// The longest time from a request to its reply, with a disk write on each side (§5.6).
     #[must_use]
-    pub fn broadcast_time(&self) -> Span {
+    pub fn broadcast_time(&self) -> Duration {
         self.settings().broadcast_time()
     }
 

@@ -17,7 +17,7 @@ use crate::records::story::rows::Story;
 use crate::records::transition::{Transition, Transitions};
 use crate::server::role_kind::{Edge, RoleChange, RoleKind};
 use crate::server::state::Server;
-use crate::time::{Span, Time};
+use crate::time::{Duration, Time};
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use raft::{NodeId, Term};
@@ -68,7 +68,7 @@ pub struct History {
     notable: Vec<u32>,
     flights: VecDeque<Flight>,
     /// The longest time of a message in flight.
-    longest: Span,
+    longest: Duration,
     /// The completed disk syncs, with their records.
     syncs: VecDeque<(Time, u64)>,
     skipped_actions: Vec<SkippedAction>,
@@ -258,7 +258,7 @@ impl History {
         if let Some(flight) = self.flights.iter_mut().rev().find(|flight| flight.id == id) {
             if flight.is_held() && !arrives {
                 // A lost message gets halfway.
-                flight.arrives_at = ends_at + Span(ends_at.since(flight.sent_at).0.max(1));
+                flight.arrives_at = ends_at + Duration(ends_at.since(flight.sent_at).0.max(1));
             }
             flight.ended_at = ends_at;
             flight.arrived = arrives;
@@ -403,7 +403,7 @@ impl History {
 
     /// The longest time of a message in flight.
     #[must_use]
-    pub const fn longest(&self) -> Span {
+    pub const fn longest(&self) -> Duration {
         self.longest
     }
 

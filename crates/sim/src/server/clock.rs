@@ -1,6 +1,6 @@
 //! A server's clock, which may run faster or slower than the world's, and jump.
 
-use crate::time::{Span, Time};
+use crate::time::{Duration, Time};
 use raft::LocalTime;
 
 /// One server's clock.
@@ -55,12 +55,12 @@ impl Clock {
     /// The time until the clock has advanced by `span`: at least a microsecond, unless `span` is
     /// zero.
     #[must_use]
-    pub const fn until(&self, span: Span) -> Span {
+    pub const fn until(&self, duration: Duration) -> Duration {
         if self.rate_ppm == Self::USUAL {
-            return span;
+            return duration;
         }
-        let (whole, is_more) = times(span.0, Self::USUAL, self.rate_ppm);
-        Span(whole + is_more as u64)
+        let (whole, is_more) = times(duration.0, Self::USUAL, self.rate_ppm);
+        Duration(whole + is_more as u64)
     }
 
     /// Changes the rate from `now` on, without a jump.
@@ -98,7 +98,7 @@ mod tests {
             let (went, is_more) = times(span, rate, Clock::USUAL);
             assert_eq!(u128::from(went), wide / 1_000_000);
             assert_eq!(is_more, wide % 1_000_000 != 0);
-            let until = Clock { rate_ppm: rate, ..Clock::default() }.until(Span(span));
+            let until = Clock { rate_ppm: rate, ..Clock::default() }.until(Duration(span));
             let parts = u128::from(span) * 1_000_000;
             assert_eq!(u128::from(until.0), parts.div_ceil(u128::from(rate)));
         }

@@ -3,7 +3,7 @@
 use crate::network::flight::MessageKind;
 use crate::server::role_kind::Edge;
 use crate::sorted::Sorted;
-use crate::time::{Span, Time};
+use crate::time::{Duration, Time};
 use alloc::collections::VecDeque;
 use raft::{Index, NodeId};
 
@@ -40,7 +40,7 @@ impl Tally {
     }
 
     /// Counts a sent message that arrived after this time in flight.
-    pub(crate) fn count_arrived(&mut self, after: Span) {
+    pub(crate) fn count_arrived(&mut self, after: Duration) {
         self.outward = (self.outward.0 + after.0, self.outward.1 + 1);
     }
 
@@ -48,7 +48,7 @@ impl Tally {
         &mut self,
         kind: MessageKind,
         from: NodeId,
-        after: Span,
+        after: Duration,
         now: Time,
     ) {
         self.received[kind as usize] += 1;
@@ -94,9 +94,9 @@ impl Tally {
 
     /// The average round-trip time. None unless messages arrived in both directions.
     #[must_use]
-    pub fn mean_round_trip(&self) -> Option<Span> {
+    pub fn mean_round_trip(&self) -> Option<Duration> {
         let mean = |(all, count): (u64, u32)| all.checked_div(u64::from(count));
-        Some(Span(mean(self.outward)? + mean(self.inward)?))
+        Some(Duration(mean(self.outward)? + mean(self.inward)?))
     }
 
     /// The time at which it last heard from this server.

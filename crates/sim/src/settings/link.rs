@@ -1,6 +1,6 @@
 //! The links between servers: their properties, and the notation for several of them.
 
-use crate::time::{Span, SpanRange};
+use crate::time::{Duration, DurationRange};
 use core::fmt;
 use raft::{NodeId, NodeSet};
 
@@ -12,11 +12,11 @@ pub const ALL_LOST_PPM: u32 = 1_000_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Link {
     /// The latency.
-    pub latency: SpanRange,
+    pub latency: DurationRange,
     /// The share of messages with an extra latency of [`Link::tail`], in parts per million.
     pub tail_ppm: u32,
     /// The extra latency.
-    pub tail: Span,
+    pub tail: Duration,
     /// The share of lost messages, in parts per million.
     pub loss_ppm: u32,
     /// The share of duplicated messages, in parts per million.
@@ -32,9 +32,9 @@ pub struct Link {
 impl Default for Link {
     fn default() -> Self {
         Self {
-            latency: SpanRange::ms(10, 20),
+            latency: DurationRange::ms(10, 20),
             tail_ppm: 0,
-            tail: Span::ms(200),
+            tail: Duration::ms(200),
             loss_ppm: 0,
             twice_ppm: 0,
             in_order: true,
@@ -46,15 +46,15 @@ impl Default for Link {
 
 impl Link {
     /// The time that a message of this size occupies the link.
-    pub(crate) fn transmission_time(&self, bytes: u32) -> Span {
+    pub(crate) fn transmission_time(&self, bytes: u32) -> Duration {
         let us = (u64::from(bytes) * 1_000_000).checked_div(u64::from(self.bandwidth));
-        Span(us.unwrap_or(0))
+        Duration(us.unwrap_or(0))
     }
 
     /// The extra latency of a reordered message.
-    pub(crate) const fn reorder_delay(&self) -> SpanRange {
-        let Span(max) = self.latency.most;
-        SpanRange { least: Span(max), most: Span(3 * max) }
+    pub(crate) const fn reorder_delay(&self) -> DurationRange {
+        let Duration(max) = self.latency.max;
+        DurationRange { min: Duration(max), max: Duration(3 * max) }
     }
 }
 

@@ -3,7 +3,7 @@
 
 use crate::settings::sites::Sites;
 use crate::settings::values::Settings;
-use crate::time::{Span, SpanRange};
+use crate::time::{Duration, DurationRange};
 use alloc::string::String;
 use core::fmt;
 use raft::{NodeId, NodeSet, RuleSet, StableHash};
@@ -84,9 +84,9 @@ pub enum Bounds {
     /// A share, from none to all.
     Share,
     /// A time from the first to the second.
-    Span(Span, Span),
+    Duration(Duration, Duration),
     /// A time drawn from a range, its least from the first on, its most up to the second.
-    Range(Span, Span),
+    Range(Duration, Duration),
     /// On or off.
     Switch,
     /// Rules that can be off.
@@ -100,10 +100,10 @@ pub enum Amount {
     Number(u32),
     /// See [`Bounds::Share`]; in millionths.
     Share(u32),
-    /// See [`Bounds::Span`].
-    Span(Span),
+    /// See [`Bounds::Duration`].
+    Duration(Duration),
     /// See [`Bounds::Range`].
-    Range(SpanRange),
+    Range(DurationRange),
     /// See [`Bounds::Switch`].
     Switch(bool),
     /// See [`Bounds::Rules`].
@@ -120,9 +120,9 @@ pub struct OutOfBounds {
 }
 
 /// The longest time that a setting may name: an hour.
-const LONGEST: Span = Span(3_600_000_000);
+const LONGEST: Duration = Duration(3_600_000_000);
 /// A heartbeat or an election timeout of nothing would stop the world's clock.
-const SHORTEST: Span = Span(100);
+const SHORTEST: Duration = Duration(100);
 /// The most entries that a message or the window may hold.
 const MAX_ENTRIES: u32 = 65_536;
 const MAX_BYTES: u32 = 1 << 30;
@@ -180,31 +180,31 @@ impl Setting {
     )]
     pub const ALL: &'static [Self] = settings! {
         1 "servers" Cluster NewRun Number(1, Self::MAX_SERVERS as u32) = 5 => servers;
-        2 "election timeout" Timing Live Range(SHORTEST, LONGEST) = SpanRange::ms(150, 300)
+        2 "election timeout" Timing Live Range(SHORTEST, LONGEST) = DurationRange::ms(150, 300)
             => election_timeout;
-        3 "heartbeat" Timing Live Span(SHORTEST, LONGEST) = Span::ms(50) => heartbeat;
+        3 "heartbeat" Timing Live Duration(SHORTEST, LONGEST) = Duration::ms(50) => heartbeat;
         39 "manual" Timing Live Switch = false => manual;
-        4 "network latency" Network Live Range(Span::ZERO, LONGEST) = SpanRange::ms(10, 20)
+        4 "network latency" Network Live Range(Duration::ZERO, LONGEST) = DurationRange::ms(10, 20)
             => link.latency;
         18 "network tail" Network Live Share = 0 => link.tail_ppm;
-        19 "network tail-length" Network Live Span(Span::ZERO, LONGEST) = Span::ms(200)
+        19 "network tail-length" Network Live Duration(Duration::ZERO, LONGEST) = Duration::ms(200)
             => link.tail;
         5 "network loss" Network Live Share = 0 => link.loss_ppm;
         20 "network twice" Network Live Share = 0 => link.twice_ppm;
         15 "network in-order" Network Live Switch = true => link.in_order;
         21 "network overtaken" Network Live Share = 0 => link.overtaken_ppm;
         22 "network bandwidth" Network Live Number(0, MAX_BYTES) = 0 => link.bandwidth;
-        6 "disk sync" Disk Live Range(Span::ZERO, LONGEST) = SpanRange::ms(1, 3) => disk_sync;
+        6 "disk sync" Disk Live Range(Duration::ZERO, LONGEST) = DurationRange::ms(1, 3) => disk_sync;
         44 "disk tail" Disk Live Share = 0 => disk_tail_ppm;
-        45 "disk tail-length" Disk Live Span(Span::ZERO, LONGEST) = Span::ms(200) => disk_tail;
+        45 "disk tail-length" Disk Live Duration(Duration::ZERO, LONGEST) = Duration::ms(200) => disk_tail;
         46 "disk blocking" Disk Live Switch = false => disk_blocking;
-        33 "disk group-wait" Disk Live Span(Span::ZERO, LONGEST) = Span::ZERO => group_wait;
+        33 "disk group-wait" Disk Live Duration(Duration::ZERO, LONGEST) = Duration::ZERO => group_wait;
         7 "raft fast-backtracking" Log Live Switch = true => raft.fast_backtracking;
         40 "raft leader-noop" Log Live Switch = true => raft.leader_noop;
         8 "raft eager-commit" Log Live Switch = false => raft.eager_commit;
         9 "raft batch" Log Live Number(1, MAX_ENTRIES) = 64 => raft.batch;
         16 "raft batch-bytes" Log Live Number(1, MAX_BYTES) = 1 << 20 => raft.batch_bytes;
-        34 "raft batch-wait" Log Live Span(Span::ZERO, LONGEST) = Span::ZERO => batch_wait;
+        34 "raft batch-wait" Log Live Duration(Duration::ZERO, LONGEST) = Duration::ZERO => batch_wait;
         35 "raft parallel-disk" Log Live Switch = true => raft.parallel_disk;
         10 "raft window" Log Live Number(1, MAX_ENTRIES) = 256 => raft.window;
         17 "raft uncommitted-bytes" Log Live Number(1, MAX_BYTES) = 1 << 26
@@ -219,7 +219,7 @@ impl Setting {
         48 "raft fast-step-down" Mechanisms Live Switch = false => raft.variants.fast_step_down;
         49 "raft back-off" Mechanisms Live Switch = false => raft.variants.back_off;
         50 "raft slow-start" Mechanisms Live Switch = false => slow_start;
-        51 "raft transfer-delay" Mechanisms Live Span(Span::ZERO, LONGEST) = Span::ZERO
+        51 "raft transfer-delay" Mechanisms Live Duration(Duration::ZERO, LONGEST) = Duration::ZERO
             => transfer_delay;
         52 "raft strict-reconfig" Mechanisms Live Switch = false => strict_reconfig;
         26 "raft lease-reads" Mechanisms Live Switch = false => raft.lease_reads;
@@ -229,7 +229,7 @@ impl Setting {
         42 "raft ignore-stale" Mechanisms Live Switch = false => raft.variants.ignore_stale;
         43 "raft early-vote" Mechanisms Live Switch = false => raft.variants.early_vote;
         29 "client sessions" Clients Live Number(0, 1_000) = 0 => clients.sessions;
-        30 "client timeout" Clients Live Span(Span::ZERO, LONGEST) = Span::ZERO => clients.timeout;
+        30 "client timeout" Clients Live Duration(Duration::ZERO, LONGEST) = Duration::ZERO => clients.timeout;
         32 "client retries" Clients Live Number(0, 1_000) = 0 => clients.retries;
         37 "raft repair-losses" Mechanisms NewRun Switch = false => repairs_losses;
         36 "raft paxos" Mechanisms NewRun Switch = false => raft.paxos;
@@ -281,7 +281,7 @@ impl Setting {
     #[must_use]
     pub fn is_worse(&self, amount: Amount) -> bool {
         if let (Amount::Range(range), Amount::Range(usual)) = (amount, self.default) {
-            return range.most > usual.most;
+            return range.max > usual.max;
         }
         amount != self.default
     }
@@ -318,18 +318,20 @@ impl Eq for Setting {}
 impl Bounds {
     fn hold(self, amount: Amount) -> bool {
         match (self, amount) {
-            (Self::Number(least, max), Amount::Number(number)) => (least..=max).contains(&number),
+            (Self::Number(min, max), Amount::Number(number)) => (min..=max).contains(&number),
             (Self::Share, Amount::Share(ppm)) => ppm <= 1_000_000,
-            (Self::Span(least, max), Amount::Span(span)) => (least..=max).contains(&span),
-            (Self::Range(least, max), Amount::Range(range)) => {
-                least <= range.least && range.least <= range.most && range.most <= max
+            (Self::Duration(min, max), Amount::Duration(duration)) => {
+                (min..=max).contains(&duration)
+            }
+            (Self::Range(min, max), Amount::Range(range)) => {
+                min <= range.min && range.min <= range.max && range.max <= max
             }
             (Self::Switch, Amount::Switch(_)) => true,
             (Self::Rules, Amount::Rules(rules)) => rules.iter().all(raft::Rule::can_be_off),
             (
                 Self::Number(..)
                 | Self::Share
-                | Self::Span(..)
+                | Self::Duration(..)
                 | Self::Range(..)
                 | Self::Switch
                 | Self::Rules,
@@ -343,12 +345,14 @@ impl Bounds {
 impl fmt::Display for Bounds {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Number(least, max) => write!(f, "a number from {least} to {max}"),
+            Self::Number(min, max) => write!(f, "a number from {min} to {max}"),
             Self::Share => f.write_str("a percentage from 0% to 100%"),
-            Self::Span(least, max) => write!(f, "a time from {least} to {max}"),
-            Self::Range(Span::ZERO, max) => write!(f, "a range of at most {max}, shortest first"),
-            Self::Range(least, max) => {
-                write!(f, "a range from {least} to {max}, shortest first")
+            Self::Duration(min, max) => write!(f, "a time from {min} to {max}"),
+            Self::Range(Duration::ZERO, max) => {
+                write!(f, "a range of at most {max}, shortest first")
+            }
+            Self::Range(min, max) => {
+                write!(f, "a range from {min} to {max}, shortest first")
             }
             Self::Switch => f.write_str("on or off"),
             Self::Rules => f.write_str("rules that can be disabled"),
@@ -369,8 +373,8 @@ impl StableHash for Amount {
         match self {
             Self::Number(number) => (0_u8, *number).words(sink),
             Self::Share(ppm) => (1_u8, *ppm).words(sink),
-            Self::Span(span) => (2_u8, span.0).words(sink),
-            Self::Range(range) => (3_u8, (range.least.0, range.most.0)).words(sink),
+            Self::Duration(duration) => (2_u8, duration.0).words(sink),
+            Self::Range(range) => (3_u8, (range.min.0, range.max.0)).words(sink),
             Self::Switch(on) => (4_u8, *on).words(sink),
             Self::Rules(rules) => {
                 5_u8.words(sink);
@@ -470,9 +474,9 @@ mod tests {
                 Amount::Number(_) if setting.name == "revision" => Amount::Number(0),
                 Amount::Number(number) => Amount::Number(number + 1),
                 Amount::Share(ppm) => Amount::Share(ppm + 1),
-                Amount::Span(span) => Amount::Span(Span(span.0 + 1)),
+                Amount::Duration(duration) => Amount::Duration(Duration(duration.0 + 1)),
                 Amount::Range(range) => {
-                    Amount::Range(SpanRange { most: Span(range.most.0 + 1), ..range })
+                    Amount::Range(DurationRange { max: Duration(range.max.0 + 1), ..range })
                 }
                 Amount::Switch(on) => Amount::Switch(!on),
                 Amount::Rules(rules) => Amount::Rules(rules.with(raft::Rule::KeepsVote)),
@@ -502,13 +506,13 @@ mod tests {
         let describe =
             |settings: &Settings| settings.check().map_err(|why| alloc::format!("{why}"));
         assert_eq!(describe(&settings), Err("servers: expected a number from 1 to 25".into()));
-        settings = Settings { heartbeat: Span(99), ..Settings::default() };
+        settings = Settings { heartbeat: Duration(99), ..Settings::default() };
         assert_eq!(
             describe(&settings),
             Err("heartbeat: expected a time from 100us to 3600s".into())
         );
         settings = Settings::default();
-        settings.link.latency = SpanRange::ms(2, 1);
+        settings.link.latency = DurationRange::ms(2, 1);
         let expected = "network latency: expected a range of at most 3600s, shortest first";
         assert_eq!(describe(&settings), Err(expected.into()));
     }

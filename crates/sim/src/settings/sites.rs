@@ -12,7 +12,7 @@
 //!
 //! Invariant: distance is no fault. It adds to every link's latency, and no action changes it.
 
-use crate::time::{Span, SpanRange};
+use crate::time::{Duration, DurationRange};
 use alloc::vec::Vec;
 use core::fmt;
 use raft::{NodeId, NodeSet};
@@ -90,9 +90,10 @@ impl Sites {
     /// The maximum number of sites.
     pub const MAX: usize = MAX_SITES;
     /// The longest round trip.
-    pub const MAX_ROUND_TRIP: Span = Span::ms(60_000);
+    pub const MAX_ROUND_TRIP: Duration = Duration::ms(60_000);
     /// The default latency of a cluster with sites, which is that within a site.
-    pub const LOCAL_LATENCY: SpanRange = SpanRange { least: Span(100), most: Span(400) };
+    pub const LOCAL_LATENCY: DurationRange =
+        DurationRange { min: Duration(100), max: Duration(400) };
 
     /// Two or more sites, each with its name and its servers. `round_trip` gets the positions of two sites, the
     /// lower first.
@@ -102,7 +103,7 @@ impl Sites {
     #[must_use]
     pub fn new(
         groups: &[(&str, NodeSet)],
-        round_trip: impl Fn(usize, usize) -> Span,
+        round_trip: impl Fn(usize, usize) -> Duration,
     ) -> Option<Self> {
         let mut sites = Self::default();
         for (name, servers) in groups {
@@ -114,12 +115,12 @@ impl Sites {
         }
 
         for (one, other) in Self::pairs(groups.len()) {
-            let span = round_trip(one, other);
-            if span > Self::MAX_ROUND_TRIP {
+            let duration = round_trip(one, other);
+            if duration > Self::MAX_ROUND_TRIP {
                 return None;
             }
-            sites.round_trips[one][other] = span.0 as u32;
-            sites.round_trips[other][one] = span.0 as u32;
+            sites.round_trips[one][other] = duration.0 as u32;
+            sites.round_trips[other][one] = duration.0 as u32;
         }
         Some(sites)
     }
@@ -207,14 +208,14 @@ impl Sites {
 
     /// The round trip between two sites, by their positions.
     #[must_use]
-    pub fn round_trip(&self, one: usize, other: usize) -> Span {
+    pub fn round_trip(&self, one: usize, other: usize) -> Duration {
         let micros = self.round_trips.get(one).and_then(|row| row.get(other));
-        Span(micros.map_or(0, |micros| u64::from(*micros)))
+        Duration(micros.map_or(0, |micros| u64::from(*micros)))
     }
 
     /// The longest round trip; zero without sites.
     #[must_use]
-    pub fn longest_round_trip(&self) -> Span {
+    pub fn longest_round_trip(&self) -> Duration {
         Self::pairs(self.len())
             .map(|(one, other)| self.round_trip(one, other))
             .max()
@@ -223,9 +224,9 @@ impl Sites {
 
     /// The time that distance adds to a message. Both directions add up to the round trip.
     #[must_use]
-    pub fn distance(&self, from: NodeId, to: NodeId) -> Span {
-        let (Some(one), Some(other)) = (self.of(from), self.of(to)) else { return Span::ZERO };
-        let Span(round_trip) = self.round_trip(one.position(), other.position());
-        Span(if from < to { round_trip / 2 } else { round_trip.div_ceil(2) })
+    pub fn distance(&self, from: NodeId, to: NodeId) -> Duration {
+        let (Some(one), Some(other)) = (self.of(from), self.of(to)) else { return Duration::ZERO };
+        let Duration(round_trip) = self.round_trip(one.position(), other.position());
+        Duration(if from < to { round_trip / 2 } else { round_trip.div_ceil(2) })
     }
 }

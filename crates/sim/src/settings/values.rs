@@ -5,7 +5,7 @@ use crate::program::Own;
 use crate::settings::initial::InitialLogs;
 use crate::settings::link::Link;
 use crate::settings::sites::Sites;
-use crate::time::{Span, SpanRange};
+use crate::time::{Duration, DurationRange};
 use alloc::vec::Vec;
 use raft::{Config, LocalSpan, Node, NodeId, NodeSet, Persistent, Variants};
 
@@ -15,23 +15,23 @@ pub struct Settings {
     /// The number of servers: S1, S2, …
     pub servers: u8,
     /// From which an election timeout is drawn at each reset (§5.2, §9.3).
-    pub election_timeout: SpanRange,
+    pub election_timeout: DurationRange,
     /// The interval between a leader's heartbeats.
-    pub heartbeat: Span,
+    pub heartbeat: Duration,
     /// The properties of links that have none of their own.
     pub link: Link,
     /// The duration of a disk sync.
-    pub disk_sync: SpanRange,
+    pub disk_sync: DurationRange,
     /// The share of syncs that take longer, in millionths.
     pub disk_tail_ppm: u32,
     /// The additional duration of those.
-    pub disk_tail: Span,
+    pub disk_tail: Duration,
     /// True if a sync that is stalled, or longer than a heartbeat interval, freezes its server, as in etcd.
     pub disk_blocking: bool,
     /// The time for which a disk waits for more writes before a sync (group commit).
-    pub group_wait: Span,
+    pub group_wait: Duration,
     /// The time for which a server gathers clients' requests into one batch.
-    pub batch_wait: Span,
+    pub batch_wait: Duration,
     /// The behaviour of clients.
     pub clients: ClientSettings,
     /// The settings of each server. Its voters, its minimum election timeout, and the variants `transfer_delay` and
@@ -48,7 +48,7 @@ pub struct Settings {
     /// True if a server that is restarted or added has tripled election timeouts at first.
     pub slow_start: bool,
     /// The time for which a leader refuses writes before it transfers its leadership.
-    pub transfer_delay: Span,
+    pub transfer_delay: Duration,
     /// True if a new member is refused unless the leader has been connected to every voter for five seconds.
     pub strict_reconfig: bool,
     /// The logs and terms with which the servers start.
@@ -65,7 +65,7 @@ pub struct ClientSettings {
     /// The maximum number of sessions in the state machine (thesis §6.3); 0 turns sessions off.
     pub sessions: u32,
     /// The client timeout, after which a client retries or gives up; zero for none.
-    pub timeout: Span,
+    pub timeout: Duration,
     /// The maximum number of retries.
     pub retries: u32,
 }
@@ -75,22 +75,22 @@ impl Default for Settings {
     fn default() -> Self {
         Self {
             servers: 5,
-            election_timeout: SpanRange::ms(150, 300),
-            heartbeat: Span::ms(50),
+            election_timeout: DurationRange::ms(150, 300),
+            heartbeat: Duration::ms(50),
             link: Link::default(),
-            disk_sync: SpanRange::ms(1, 3),
+            disk_sync: DurationRange::ms(1, 3),
             disk_tail_ppm: 0,
-            disk_tail: Span::ms(200),
+            disk_tail: Duration::ms(200),
             disk_blocking: false,
-            group_wait: Span::ZERO,
-            batch_wait: Span::ZERO,
+            group_wait: Duration::ZERO,
+            batch_wait: Duration::ZERO,
             clients: ClientSettings::default(),
             raft: Config::new(NodeSet::EMPTY),
             repairs_losses: false,
             revision: Self::REVISION,
             manual: false,
             slow_start: false,
-            transfer_delay: Span::ZERO,
+            transfer_delay: Duration::ZERO,
             strict_reconfig: false,
             start: InitialLogs::default(),
             sites: Sites::default(),
@@ -111,21 +111,21 @@ impl Settings {
 
     /// The longest round trip on links without faults, with the distance between sites.
     #[must_use]
-    pub fn longest_round_trip(&self) -> Span {
-        Span(2 * self.link.latency.most.0 + self.sites.longest_round_trip().0)
+    pub fn longest_round_trip(&self) -> Duration {
+        Duration(2 * self.link.latency.max.0 + self.sites.longest_round_trip().0)
     }
 
     /// The longest time for which an election timer can run.
     #[must_use]
-    pub const fn longest_timeout(&self) -> Span {
-        let SpanRange { least, most } = self.election_timeout;
-        if self.raft.variants.polling { Span(least.0 + most.0) } else { most }
+    pub const fn longest_timeout(&self) -> Duration {
+        let DurationRange { min, max } = self.election_timeout;
+        if self.raft.variants.polling { Duration(min.0 + max.0) } else { max }
     }
 
     /// The time without a majority after which a leader steps down, if that is not an election timeout.
-    pub(crate) const fn step_down_timeout(&self) -> Option<Span> {
+    pub(crate) const fn step_down_timeout(&self) -> Option<Duration> {
         if self.raft.variants.fast_step_down && self.raft.check_quorum {
-            Some(Span(self.election_timeout.least.0 / 2))
+            Some(Duration(self.election_timeout.min.0 / 2))
         } else {
             None
         }
@@ -133,11 +133,11 @@ impl Settings {
 
     /// The longest time from a request to its reply, with a disk write on each side (§5.6).
     #[must_use]
-    pub fn broadcast_time(&self) -> Span {
-        let write = self.group_wait.0 + self.disk_sync.most.0;
+    pub fn broadcast_time(&self) -> Duration {
+        let write = self.group_wait.0 + self.disk_sync.max.0;
         let reordering =
-            if self.link.overtaken_ppm > 0 { self.link.reorder_delay().most.0 } else { 0 };
-        Span(self.longest_round_trip().0 + 2 * (write + reordering))
+            if self.link.overtaken_ppm > 0 { self.link.reorder_delay().max.0 } else { 0 };
+        Duration(self.longest_round_trip().0 + 2 * (write + reordering))
     }
 
     /// True if election timeouts are spread widely enough that a long series of split votes is no accident.
@@ -145,19 +145,20 @@ impl Settings {
         /// The largest cluster in which split votes are rare enough to rule out bad luck.
         const MAX_SERVERS: usize = 9;
 
-        let SpanRange { least: Span(shortest), most: Span(longest) } = self.election_timeout;
+        let DurationRange { min: Duration(shortest), max: Duration(longest) } =
+            self.election_timeout;
         server_count <= MAX_SERVERS && longest > shortest + 3 * self.broadcast_time().0
     }
 
-    /// True if only rare bad luck lets the election of a new leader take longer than `span`.
+    /// True if only rare bad luck lets the election of a new leader take longer than `duration`.
     #[must_use]
-    pub fn elects_within(&self, span: Span) -> bool {
+    pub fn elects_within(&self, duration: Duration) -> bool {
         /// The number of election timeouts: one to notice the failure, and two for split votes.
         const TIMEOUTS: u64 = 3;
 
         self.is_timely()
             && self.elects_reliably(self.servers.into())
-            && TIMEOUTS * self.longest_timeout().0 <= span.0
+            && TIMEOUTS * self.longest_timeout().0 <= duration.0
     }
 
     /// True if "broadcastTime ≪ electionTimeout" (§5.6) and no message is lost or delayed by chance.
@@ -196,12 +197,12 @@ impl Settings {
 
         let is_reliable =
             link.loss_ppm == 0 && link.tail_ppm == 0 && link.bandwidth == 0 && *disk_tail_ppm == 0;
-        let Span(broadcast) = self.broadcast_time();
+        let Duration(broadcast) = self.broadcast_time();
 
-        let SpanRange { least: Span(shortest), most: Span(longest) } = *election_timeout;
+        let DurationRange { min: Duration(shortest), max: Duration(longest) } = *election_timeout;
         let can_avoid_split_votes = shortest < longest && shortest + broadcast <= longest;
         let can_finish_election = 2 * broadcast < shortest;
-        let Span(tolerated_silence) = self.step_down_timeout().unwrap_or(Span(shortest));
+        let Duration(tolerated_silence) = self.step_down_timeout().unwrap_or(Duration(shortest));
         let can_keep_leader = heartbeat.0 + broadcast < tolerated_silence;
         is_reliable && can_avoid_split_votes && can_finish_election && can_keep_leader
     }
@@ -214,7 +215,7 @@ impl Settings {
     /// The settings of each server.
     #[must_use]
     pub(crate) fn config(&self) -> Config {
-        let election_timeout = LocalSpan(self.election_timeout.least.0);
+        let election_timeout = LocalSpan(self.election_timeout.min.0);
         let variants = Variants {
             // Hardly any time passes in manual mode.
             transfer_delay: LocalSpan(if self.manual { 0 } else { self.transfer_delay.0 }),

@@ -142,8 +142,8 @@ impl Table {
         {
             return Err(Flaw::TermBelowLog(id));
         }
-        let has_majority = |least: &u64| {
-            servers.majority() <= servers.iter().filter(|id| *least <= self.term(*id)).count()
+        let has_majority = |min: &u64| {
+            servers.majority() <= servers.iter().filter(|id| *min <= self.term(*id)).count()
         };
         let reached = self.terms.iter().copied().filter(has_majority).max().unwrap_or(0);
         if reached < highest {

@@ -6,9 +6,10 @@ pub(crate) mod histories;
 
 use raft::{NodeId, NodeSet};
 use sim::{
-    Action, Amount, ClientAction, Command, Edit, EditTarget, Field, LikelyServer, LinkAction,
-    LinkSelector, MessageAction, MessageId, OperandKind, OperandValue, Run, Script, ServerAction,
-    Setting, Settings, Several, Span, SpanRange, Target, Time, TimedAction, Timeline, Verb, World,
+    Action, Amount, ClientAction, Command, Duration, DurationRange, Edit, EditTarget, Field,
+    LikelyServer, LinkAction, LinkSelector, MessageAction, MessageId, OperandKind, OperandValue,
+    Run, Script, ServerAction, Setting, Settings, Several, Target, Time, TimedAction, Timeline,
+    Verb, World,
 };
 use std::fmt::Write;
 
@@ -81,10 +82,10 @@ pub(crate) fn act(ms: u64, action: impl Into<Action>) -> TimedAction {
 pub(crate) fn all_at_once(servers: u8) -> Settings {
     Settings {
         servers,
-        election_timeout: SpanRange::ms(150, 152),
-        heartbeat: Span::ms(10),
-        link: sim::Link { latency: SpanRange::always(Span::ms(5)), ..sim::Link::default() },
-        disk_sync: SpanRange::always(Span::ZERO),
+        election_timeout: DurationRange::ms(150, 152),
+        heartbeat: Duration::ms(10),
+        link: sim::Link { latency: DurationRange::fixed(Duration::ms(5)), ..sim::Link::default() },
+        disk_sync: DurationRange::fixed(Duration::ZERO),
         ..Settings::default()
     }
 }
@@ -171,8 +172,8 @@ pub(crate) fn any(verb: &Verb, world: &World, dice: &mut Dice, number: u64) -> A
         OperandKind::Message => OperandValue::Message(some_message(world, dice)),
         OperandKind::Groups => OperandValue::Groups(random_groups(servers, dice)),
         OperandKind::Members => {
-            let (groups, most) = (random_groups(servers, dice), 1 + dice.below(2) as usize);
-            OperandValue::Groups(groups.into_iter().take(most).collect())
+            let (groups, max) = (random_groups(servers, dice), 1 + dice.below(2) as usize);
+            OperandValue::Groups(groups.into_iter().take(max).collect())
         }
         OperandKind::Key => OperandValue::Text(dice.one_of(&["x", "y", "*"]).to_owned()),
         OperandKind::Content => OperandValue::Text(number.to_string()),
@@ -192,7 +193,7 @@ pub(crate) fn any(verb: &Verb, world: &World, dice: &mut Dice, number: u64) -> A
         OperandKind::Ways => {
             OperandValue::Ways(dice.one_of(&[LinkSelector::around(one), LinkSelector::ALL]))
         }
-        OperandKind::Span => OperandValue::Span(Span(dice.one_of(&[0, 900, 50_000]))),
+        OperandKind::Duration => OperandValue::Duration(Duration(dice.one_of(&[0, 900, 50_000]))),
         OperandKind::Share(..) => {
             OperandValue::Share(dice.one_of(&[900_000, 1_000_000, 1_100_000, 1]))
         }
@@ -225,7 +226,7 @@ fn some_setting(settings: &Settings, dice: &mut Dice) -> (&'static Setting, Amou
         }
         same @ (Amount::Number(_)
         | Amount::Share(_)
-        | Amount::Span(_)
+        | Amount::Duration(_)
         | Amount::Range(_)
         | Amount::Switch(_)
         | Amount::Rules(_)) => (setting, same),
@@ -318,7 +319,7 @@ pub(crate) fn any_sites(servers: u8, dice: &mut Dice) -> sim::Sites {
         groups[position % count].1.insert(id);
     }
     let round_trips = [(); 6].map(|()| [(); 6].map(|()| dice.one_of(&[0, 2, 20, 70, 140, 400])));
-    let round_trip = |one: usize, other: usize| Span::ms(round_trips[one][other]);
+    let round_trip = |one: usize, other: usize| Duration::ms(round_trips[one][other]);
     sim::Sites::new(&groups[..count], round_trip).unwrap_or_default()
 }
 
@@ -332,10 +333,10 @@ pub(crate) fn with_real_mechanisms(mut settings: Settings, seed: u64) -> Setting
     settings.raft.variants.fast_step_down = dice.below(3) > 0;
     settings.disk_blocking = dice.below(3) > 0;
     settings.disk_tail_ppm = dice.one_of(&[0, 20_000, 100_000]);
-    settings.disk_tail = Span::ms(dice.one_of(&[30, 80, 400]));
+    settings.disk_tail = Duration::ms(dice.one_of(&[30, 80, 400]));
     settings.raft.variants.back_off = dice.below(3) > 0;
     settings.slow_start = dice.below(3) == 0;
-    settings.transfer_delay = Span::ms(dice.one_of(&[0, 0, 40, 500]));
+    settings.transfer_delay = Duration::ms(dice.one_of(&[0, 0, 40, 500]));
     settings.strict_reconfig = dice.below(4) == 0;
     settings
 }

@@ -3,8 +3,8 @@
 use crate::common::{does, on};
 use raft::{NodeId, Rule};
 use sim::{
-    Action, CausalChain, ClientAction, Command, LinkAction, LinkSelector, Property, Script,
-    ServerAction, Settings, Span, SpanRange, Step, Target, Time, Timeline,
+    Action, CausalChain, ClientAction, Command, Duration, DurationRange, LinkAction, LinkSelector,
+    Property, Script, ServerAction, Settings, Step, Target, Time, Timeline,
 };
 
 /// The server, what was done to it or else the most telling of its rules, and which rule was missed.
@@ -37,7 +37,7 @@ fn account_of(timeline: &Timeline, property: Property) -> CausalChain {
 
 /// The followers say that they have what their slow disks do not have yet, and one of them crashes.
 fn lost() -> Timeline {
-    let disk_sync = SpanRange::ms(60, 90);
+    let disk_sync = DurationRange::ms(60, 90);
     let mut settings = Settings { servers: 3, disk_sync, ..Settings::default() };
     settings.raft.off = [Rule::EntriesOnDisk].into_iter().collect();
     let mut timeline = Timeline::new(Script { settings, seed: 7, actions: vec![] });
@@ -96,7 +96,7 @@ fn that_a_committed_entry_is_on_too_few_disks_is_told_from_its_making_on() {
 /// A voter's disk does not have its vote yet when it crashes, so it votes a second time.
 #[test]
 fn that_a_term_has_two_leaders_is_told_by_who_voted_for_whom() {
-    let disk_sync = SpanRange::ms(30, 30);
+    let disk_sync = DurationRange::ms(30, 30);
     let mut settings = Settings { servers: 3, disk_sync, ..Settings::default() };
     settings.raft.off = [Rule::VoteOnDisk].into_iter().collect();
     let mut timeline = Timeline::new(Script { settings, seed: 3, actions: vec![] });
@@ -206,11 +206,11 @@ fn whatever_breaks_has_an_account_that_can_be_read() {
     let off: Vec<Rule> = Rule::ALL.iter().copied().filter(|rule| rule.can_be_off()).collect();
     let mut accounts = 0;
     for (seed, rule) in (0..).zip(off.iter().cycle().take(400)) {
-        let disk_sync = SpanRange::ms(1, 60);
+        let disk_sync = DurationRange::ms(1, 60);
         let mut settings = Settings { servers: 3, disk_sync, ..Settings::default() };
         settings.raft.off = [*rule].into_iter().collect();
         let mut timeline = Timeline::new(Script { settings, seed, actions: vec![] });
-        does(&mut timeline, sim::TroubleAct::Make(Span::ms(80), sim::Faults::USUAL));
+        does(&mut timeline, sim::TroubleAct::Make(Duration::ms(80), sim::Faults::USUAL));
         for value in 0..40 {
             let command = Command::Put { key: "x".into(), value: value.to_string() };
             if timeline.world().leader().is_some() {

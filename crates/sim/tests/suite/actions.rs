@@ -6,8 +6,8 @@ use sim::{
     Action, Amount, Command, Edge, Event, Fate, LinkAction, MessageAction, MessageId, MessageKind,
     Outcome, Property, Record, RequestStatus, Setting, SettingAction, WorldInput,
 };
+use sim::{Duration, DurationRange, RoleKind, Settings, Target, Time, World};
 use sim::{Refusal, Run, Script, ServerAction};
-use sim::{RoleKind, Settings, Span, SpanRange, Target, Time, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 const LEADER: Target = Target::Leader;
@@ -322,7 +322,7 @@ fn an_action_is_refused_where_the_world_does_not_allow_it_and_then_changes_nothi
 
 #[test]
 fn a_crash_loses_exactly_what_was_not_synced() {
-    let disk_sync = SpanRange::ms(10, 40);
+    let disk_sync = DurationRange::ms(10, 40);
     let settings = Settings { servers: 3, disk_sync, ..Settings::default() };
     let mut lost = 0;
     for seed in 1..=20 {
@@ -380,7 +380,7 @@ fn the_clients_of_a_server_that_crashes_learn_that_nobody_knows() {
 #[test]
 fn a_way_keeps_the_order_of_its_messages_and_every_message_ends_once() {
     for seed in 1..=10 {
-        let latency = SpanRange::ms(1, 80);
+        let latency = DurationRange::ms(1, 80);
         let settings = Settings {
             link: sim::Link { latency, loss_ppm: 100_000, ..sim::Link::default() },
             ..Settings::default()
@@ -448,7 +448,7 @@ fn a_way_keeps_the_order_of_its_messages_and_every_message_ends_once() {
 /// another: a lone server's first entry follows its vote and is durable one sync later.
 #[test]
 fn no_write_is_durable_before_its_sync_is_over() {
-    let disk_sync = SpanRange::always(Span::ms(10));
+    let disk_sync = DurationRange::fixed(Duration::ms(10));
     let settings = Settings { servers: 1, disk_sync, ..Settings::default() };
     let script = Script { settings, seed: 1, actions: vec![] };
     let mut run = Run::new(&script);
@@ -460,7 +460,7 @@ fn no_write_is_durable_before_its_sync_is_over() {
         }
     }
     let elected = elected.expect("it leads before it commits");
-    assert_eq!(run.world().now(), elected + Span::ms(10));
+    assert_eq!(run.world().now(), elected + Duration::ms(10));
 }
 
 #[test]
@@ -670,7 +670,7 @@ fn a_tally_is_the_sum_of_the_records() {
 #[test]
 fn messages_overtake_each_other_only_where_no_order_is_kept() {
     for in_order in [true, false] {
-        let latency = SpanRange::ms(1, 120);
+        let latency = DurationRange::ms(1, 120);
         let settings = Settings {
             link: sim::Link { latency, in_order, ..sim::Link::default() },
             ..Settings::default()

@@ -69,7 +69,7 @@ fn the_first_difference_is_what_a_server_decided_and_both_runs_go_on() {
 #[test]
 fn a_slower_network_alone_is_no_difference_until_a_server_decides_otherwise() {
     let mut timeline = Timeline::new(Script { seed: 7, ..Script::default() });
-    let slower = Amount::Range(sim::SpanRange::ms(12, 22));
+    let slower = Amount::Range(sim::DurationRange::ms(12, 22));
     timeline.compare(&[(setting("network latency"), slower)], true).unwrap();
     timeline.seek(Time::ms(1_000));
     timeline.advance_compared(usize::MAX);
@@ -125,7 +125,7 @@ fn what_takes_a_new_run_is_compared_from_the_beginning_only() {
 fn an_action_between_two_events_happens_between_them_in_both_runs() {
     let pre_vote = [(setting("raft pre-vote"), Amount::Switch(true))];
     // Everything happens on whole milliseconds, so much of it at once.
-    let even = |name, ms| (setting(name), Amount::Range(sim::SpanRange::ms(ms, ms)));
+    let even = |name, ms| (setting(name), Amount::Range(sim::DurationRange::ms(ms, ms)));
     let mut script = Script { seed: 7, ..Script::default() };
     for (setting, amount) in [even("network latency", 5), even("disk sync", 1)] {
         setting.set(&mut script.settings, amount);
@@ -165,7 +165,7 @@ fn undone_is_what_was_done_in_both() {
     for server in [5, 1] {
         timeline.act(ServerAction::Crash(id(server))).unwrap();
         timeline.repeat_in_compared().unwrap();
-        timeline.seek(timeline.now() + sim::Span::ms(100));
+        timeline.seek(timeline.now() + sim::Duration::ms(100));
         timeline.advance_compared(usize::MAX);
     }
     for left in [1, 0] {

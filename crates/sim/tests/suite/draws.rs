@@ -6,10 +6,10 @@
 use crate::common::{Dice, act, ask, do_something, lived, put, report, server};
 use raft::{NodeId, Timer};
 use sim::{
-    Action, Draws, Flight, LinkAction, MessageId, Purpose, Record, Run, Script, ServerAction,
-    Settings, Span, TimedAction,
+    Action, Draws, Duration, Flight, LinkAction, MessageId, Purpose, Record, Run, Script,
+    ServerAction, Settings, TimedAction,
 };
-use sim::{RoleKind, SpanRange, Target, Time};
+use sim::{DurationRange, RoleKind, Target, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 const END: Time = Time::ms(2_000);
@@ -25,7 +25,7 @@ fn records(script: &Script) -> Vec<Record> {
 
 /// The latency and the fate of each message, on links without order, where no message waits for
 /// another.
-fn fates(records: &[Record]) -> BTreeMap<MessageId, (Span, bool)> {
+fn fates(records: &[Record]) -> BTreeMap<MessageId, (Duration, bool)> {
     let told =
         |flight: &Flight| (flight.id, (flight.ended_at.since(flight.sent_at), flight.arrived));
     records.iter().flat_map(|record| record.consequences.sent.iter().map(told)).collect()
@@ -63,7 +63,7 @@ fn an_added_action_changes_nothing_before_it() {
 fn an_added_action_draws_nothing_anew() {
     // Messages are sent at least one heartbeat apart, and none takes longer: no message waits for
     // the one before it, so what is seen is what was drawn.
-    let latency = SpanRange { least: Span::ZERO, most: Span(90) };
+    let latency = DurationRange { min: Duration::ZERO, max: Duration(90) };
     let settings = Settings {
         link: sim::Link { latency, loss_ppm: 200_000, ..sim::Link::default() },
         ..Settings::default()
@@ -97,13 +97,13 @@ fn an_added_action_draws_nothing_anew() {
 #[test]
 fn messages_of_one_number_take_different_times_on_different_ways() {
     let settings = Settings {
-        link: sim::Link { latency: SpanRange::ms(0, 1_000), ..sim::Link::default() },
+        link: sim::Link { latency: DurationRange::ms(0, 1_000), ..sim::Link::default() },
         ..Settings::default()
     };
     let records = records(&Script { settings, seed: 5, actions: vec![] });
     let first = fates(&records).into_iter().filter(|(id, _)| id.number == 1);
-    let took: Vec<Span> = first.map(|(_, (took, _))| took).collect();
-    let different: BTreeSet<u64> = took.iter().map(|Span(took)| *took).collect();
+    let took: Vec<Duration> = first.map(|(_, (took, _))| took).collect();
+    let different: BTreeSet<u64> = took.iter().map(|Duration(took)| *took).collect();
     assert!(8 <= took.len(), "{took:?}");
     assert_eq!(different.len(), took.len(), "{took:?}");
 }
@@ -152,7 +152,7 @@ fn every_election_timeout_of_the_interval_occurs() {
                 run.step(&script, Time::NEVER).expect("there are timers");
             }
             let (set_at, ends_at) = runs(&run);
-            let Span(wait) = ends_at.since(set_at);
+            let Duration(wait) = ends_at.since(set_at);
             assert!((150_000..=300_000).contains(&wait), "{wait}");
             seen[(wait as usize / 1_000 - 150).min(149)] += 1;
         }
@@ -186,10 +186,10 @@ fn five_servers_seldom_time_out_in_the_same_tick() {
 /// 1 - (29/30)⁵ ≈ 0.16: how much a quicker network is worth (§5.6).
 #[test]
 fn the_first_timeout_is_seldom_followed_at_once() {
-    let within = |span| share_of_rounds(|first, second| second.since(first) <= span);
-    assert!((0.37..0.45).contains(&within(Span::ms(15))));
-    assert!((0.13..0.19).contains(&within(Span::ms(5))));
-    assert!(within(Span::ms(1)) < 0.05);
+    let within = |duration| share_of_rounds(|first, second| second.since(first) <= duration);
+    assert!((0.37..0.45).contains(&within(Duration::ms(15))));
+    assert!((0.13..0.19).contains(&within(Duration::ms(5))));
+    assert!(within(Duration::ms(1)) < 0.05);
 }
 
 /// In which share of the rounds the first two timeouts of five stand so to each other.

@@ -4,9 +4,10 @@ use crate::common::{does, message, on, server};
 use raft::{Index, NodeId};
 use sim::{
     Action, ActionError, Amount, ClientAction, Clock, ClockAction, Command, DiskAction, DiskState,
-    Edge, Fate, Faults, Flight, InFlight, Link, LinkAction, LinkSelector, Mark, MessageAction,
-    MessageId, MessageKind, OperandKind, OperandValue, Property, RoleKind, Script, ServerAction,
-    Setting, Settings, Several, Span, SpanRange, Status, Target, Time, Timeline, TroubleAct, Verb,
+    Duration, DurationRange, Edge, Fate, Faults, Flight, InFlight, Link, LinkAction, LinkSelector,
+    Mark, MessageAction, MessageId, MessageKind, OperandKind, OperandValue, Property, RoleKind,
+    Script, ServerAction, Setting, Settings, Several, Status, Target, Time, Timeline, TroubleAct,
+    Verb,
 };
 use std::fmt::Write as _;
 
@@ -92,7 +93,7 @@ fn act(verb: &Verb, timeline: &Timeline, id: NodeId) -> Option<Action> {
             ),
             OperandKind::Several => OperandValue::Several(Several::To(id)),
             OperandKind::Ways => OperandValue::Ways(LinkSelector::one(from, id)),
-            OperandKind::Span => OperandValue::Span(Span::ms(50)),
+            OperandKind::Duration => OperandValue::Duration(Duration::ms(50)),
             OperandKind::Share(..) => OperandValue::Share(1_200_000),
             OperandKind::Index => OperandValue::Index(Index(1)),
             OperandKind::Choice(words) => OperandValue::Choice(words.get(1).unwrap_or(&words[0])),
@@ -189,12 +190,12 @@ fn a_message_that_is_delayed_is_overtaken_by_what_was_sent_after_it() {
     let mut timeline = timeline(Settings::default(), 1_000);
     put(&mut timeline, 1);
     let first = on_its_way(&timeline, |one| MessageKind::Entries == (&one.message.body).into());
-    does(&mut timeline, MessageAction::Delay(first.id, Span::ms(200)));
+    does(&mut timeline, MessageAction::Delay(first.id, Duration::ms(200)));
     assert_eq!(
         on_its_way(&timeline, |one| one.id == first.id).arrives_at,
-        first.arrives_at + Span::ms(200)
+        first.arrives_at + Duration::ms(200)
     );
-    assert_eq!(flight(&timeline, first.id).ended_at, first.arrives_at + Span::ms(200));
+    assert_eq!(flight(&timeline, first.id).ended_at, first.arrives_at + Duration::ms(200));
     on(&mut timeline, 100);
     let MessageId { from, to, number } = first.id;
     assert!(flight(&timeline, MessageId { from, to, number: number + 1 }).arrived);
@@ -228,7 +229,7 @@ fn what_is_delivered_to_a_frozen_server_waits_and_cannot_be_moved_any_more() {
     does(&mut timeline, MessageAction::Deliver(id));
     assert_eq!(on_its_way(&timeline, |flight| flight.id == id).fate, Fate::Waits);
     assert_eq!(refused(&timeline, MessageAction::Deliver(id)), "waits");
-    assert_eq!(refused(&timeline, MessageAction::Delay(id, Span::ms(1))), "waits");
+    assert_eq!(refused(&timeline, MessageAction::Delay(id, Duration::ms(1))), "waits");
     does(&mut timeline, MessageAction::Drop(id));
 }
 
@@ -244,7 +245,7 @@ fn all_messages_of_a_kind_or_to_a_server_are_dropped_delayed_copied_or_delivered
     does(&mut copied, MessageAction::DuplicateAll(entries));
     assert_eq!(copied.world().messages().filter(is_entries).count(), 8);
     let mut late = timeline.clone();
-    does(&mut late, MessageAction::DelayAll(entries, Span::ms(100)));
+    does(&mut late, MessageAction::DelayAll(entries, Duration::ms(100)));
     on(&mut late, 90);
     assert_eq!(
         late.world()
@@ -316,7 +317,7 @@ fn a_dial_turns_some_ways_and_stays_when_all_are_set() {
     assert_eq!(refused(&timeline, LinkAction::Turn(way, (loss, all))), "same-dial");
     let servers = (Setting::numbered(1).expect("servers"), Amount::Number(3));
     assert_eq!(refused(&timeline, LinkAction::Turn(way, servers)), "not-a-dial");
-    let range = SpanRange::ms(30, 40);
+    let range = DurationRange::ms(30, 40);
     does(&mut timeline, sim::SettingAction::Set((latency, Amount::Range(range))));
     let world = timeline.world();
     assert_eq!(world.dials(server(1), server(3)), [(loss, all)]);
@@ -334,17 +335,17 @@ fn sent_over(link: Link) -> Vec<Flight> {
     timeline.branch().history().flights().copied().collect()
 }
 
-fn took(flight: &Flight) -> Span {
+fn took(flight: &Flight) -> Duration {
     flight.arrives_at.since(flight.sent_at)
 }
 
 #[test]
 fn a_tail_makes_so_many_messages_late_by_its_length() {
-    let flat = Link { latency: SpanRange::ms(10, 10), in_order: false, ..Link::default() };
-    let flights = sent_over(Link { tail_ppm: 100_000, tail: Span::ms(20), ..flat });
-    let late = flights.iter().filter(|flight| took(flight) == Span::ms(30)).count();
+    let flat = Link { latency: DurationRange::ms(10, 10), in_order: false, ..Link::default() };
+    let flights = sent_over(Link { tail_ppm: 100_000, tail: Duration::ms(20), ..flat });
+    let late = flights.iter().filter(|flight| took(flight) == Duration::ms(30)).count();
     assert_eq!(
-        flights.iter().filter(|flight| took(flight) == Span::ms(10)).count() + late,
+        flights.iter().filter(|flight| took(flight) == Duration::ms(10)).count() + late,
         flights.len()
     );
     assert!((flights.len() / 14..flights.len() / 7).contains(&late), "{late} of {}", flights.len());
@@ -376,11 +377,11 @@ fn so_many_messages_are_overtaken_by_later_ones() {
 
 #[test]
 fn what_a_way_carries_waits_until_its_bytes_have_room() {
-    let slow = Link { bandwidth: 1_500, latency: SpanRange::ms(10, 10), ..Link::default() };
+    let slow = Link { bandwidth: 1_500, latency: DurationRange::ms(10, 10), ..Link::default() };
     let flights = sent_over(slow);
     assert!(100 < flights.len());
     for flight in &flights {
-        let alone = Span(u64::from(flight.bytes) * 1_000_000 / 1_500 + 10_000);
+        let alone = Duration(u64::from(flight.bytes) * 1_000_000 / 1_500 + 10_000);
         assert!(alone <= took(flight), "{flight:?} is faster than its way");
     }
     assert!(
@@ -526,15 +527,15 @@ fn the_timers_of_a_server_run_by_its_clock() {
     does(&mut fast, ClockAction::Rate(follower, Clock::USUAL));
     assert!(ends_at(&fast).0.abs_diff(before.0) <= 1);
     let mut ahead = timeline.clone();
-    does(&mut ahead, ClockAction::Jump(follower, Span::ms(20)));
+    does(&mut ahead, ClockAction::Jump(follower, Duration::ms(20)));
     assert_eq!(ends_at(&ahead), Time(before.0 - 20_000));
-    does(&mut ahead, ClockAction::JumpBack(follower, Span::ms(30)));
+    does(&mut ahead, ClockAction::JumpBack(follower, Duration::ms(30)));
     assert_eq!(ends_at(&ahead), Time(before.0 + 10_000));
     let server = ahead.world().server(follower).expect("it");
     assert_eq!(server.clock().jumped(), -10_000);
     assert_eq!(server.clock().shows(ahead.now()).0, ahead.now().0 - 10_000);
     // Far ahead it runs out at once, and its server stands.
-    does(&mut timeline, ClockAction::Jump(follower, Span::ms(900)));
+    does(&mut timeline, ClockAction::Jump(follower, Duration::ms(900)));
     assert_eq!(ends_at(&timeline), now);
     timeline.step_forward();
     assert_eq!(timeline.world().server(follower).expect("it").standing(), RoleKind::Candidate);
@@ -551,8 +552,8 @@ fn a_clock_that_is_ten_times_slow_makes_a_leader_too_rare_a_voice() {
 
 #[test]
 fn timers_that_are_aligned_split_the_vote_and_timers_that_are_spread_do_not() {
-    let same = with(Link { latency: SpanRange::ms(15, 15), ..Link::default() });
-    let mut timeline = timeline(Settings { disk_sync: SpanRange::ms(2, 2), ..same }, 10);
+    let same = with(Link { latency: DurationRange::ms(15, 15), ..Link::default() });
+    let mut timeline = timeline(Settings { disk_sync: DurationRange::ms(2, 2), ..same }, 10);
     let mut spread = timeline.clone();
     does(&mut timeline, ClockAction::Align());
     does(&mut spread, ClockAction::Spread());
@@ -580,8 +581,8 @@ fn trouble_comes_as_often_as_wished_spares_most_servers_and_stops_when_told() {
         let mut timeline = timeline(Settings::default(), 1_000);
         assert_eq!(refused(&timeline, TroubleAct::Calm()), "no-trouble");
         let faults = Faults(1 << place);
-        does(&mut timeline, TroubleAct::Make(Span::ms(100), faults));
-        assert_eq!(refused(&timeline, TroubleAct::Make(Span::ms(100), faults)), "same-trouble");
+        does(&mut timeline, TroubleAct::Make(Duration::ms(100), faults));
+        assert_eq!(refused(&timeline, TroubleAct::Make(Duration::ms(100), faults)), "same-trouble");
         let mut most_ill = 0;
         for _ in 0..100 {
             on(&mut timeline, 100);
@@ -608,10 +609,10 @@ fn trouble_comes_as_often_as_wished_spares_most_servers_and_stops_when_told() {
 fn trouble_with_clocks_shifts_no_draw_of_the_network() {
     let mut calm = timeline(Settings::default(), 1_000);
     let mut wild = calm.clone();
-    does(&mut wild, TroubleAct::Make(Span::ms(20), Faults(0b100_000)));
+    does(&mut wild, TroubleAct::Make(Duration::ms(20), Faults(0b100_000)));
     on(&mut calm, 2_000);
     on(&mut wild, 2_000);
-    let flights = |timeline: &Timeline| -> Vec<(MessageId, Span)> {
+    let flights = |timeline: &Timeline| -> Vec<(MessageId, Duration)> {
         let flights = timeline.branch().history().flights();
         flights.map(|one| (one.id, one.arrives_at.since(one.sent_at))).collect()
     };
@@ -674,7 +675,7 @@ fn an_entry_that_is_corrupt_is_not_kept() {
 /// Switched off is the rule that lets a commit wait for the disk.
 #[test]
 fn an_acknowledgement_of_what_is_not_on_the_disk_yet_breaks_that_committed_entries_are_kept() {
-    let mut settings = Settings { disk_sync: SpanRange::ms(60, 90), ..Settings::default() };
+    let mut settings = Settings { disk_sync: DurationRange::ms(60, 90), ..Settings::default() };
     let mut right = timeline(settings, 1_500);
     settings.raft.off = [raft::Rule::EntriesOnDisk, raft::Rule::CountsItself].into_iter().collect();
     let mut wrong = timeline(settings, 1_500);

@@ -4,8 +4,8 @@
 use crate::common::{does, on};
 use raft::{Index, NodeId};
 use sim::{
-    ClientAction, MessageKind, Outcome, RequestStatus, Script, ServerAction, Settings, Span,
-    SpanRange, Target, Timeline,
+    ClientAction, Duration, DurationRange, MessageKind, Outcome, RequestStatus, Script,
+    ServerAction, Settings, Target, Timeline,
 };
 
 fn start(set: impl FnOnce(&mut Settings)) -> (Timeline, NodeId) {
@@ -32,7 +32,7 @@ fn entries_sent(timeline: &Timeline, id: NodeId) -> u32 {
 
 #[test]
 fn what_clients_ask_for_is_gathered_and_taken_in_together() {
-    let (mut timeline, leader) = start(|settings| settings.batch_wait = Span::ms(10));
+    let (mut timeline, leader) = start(|settings| settings.batch_wait = Duration::ms(10));
     let (before, sent) = (last(&timeline, leader), entries_sent(&timeline, leader));
     for value in 0..5 {
         put(&mut timeline, value);
@@ -56,7 +56,7 @@ fn what_clients_ask_for_is_gathered_and_taken_in_together() {
 
 #[test]
 fn what_was_gathered_when_the_server_crashes_was_never_taken_in() {
-    let (mut timeline, leader) = start(|settings| settings.batch_wait = Span::ms(10));
+    let (mut timeline, leader) = start(|settings| settings.batch_wait = Duration::ms(10));
     put(&mut timeline, 1);
     does(&mut timeline, ServerAction::Crash(leader));
     on(&mut timeline, 1_500);
@@ -77,7 +77,7 @@ fn what_was_gathered_when_the_server_crashes_was_never_taken_in() {
 /// A server that is frozen as its batch falls due takes it in when it wakes.
 #[test]
 fn a_frozen_server_takes_its_batch_in_when_it_wakes() {
-    let (mut timeline, leader) = start(|settings| settings.batch_wait = Span::ms(10));
+    let (mut timeline, leader) = start(|settings| settings.batch_wait = Duration::ms(10));
     let before = last(&timeline, leader);
     put(&mut timeline, 1);
     does(&mut timeline, ServerAction::Pause(leader));
@@ -104,9 +104,9 @@ fn a_disk_that_waits_for_more_writes_it_all_at_once() {
         let all = timeline.world().ended_from(0).count();
         (count(&timeline) - before, durable, all)
     };
-    let (alone, early, all) = syncs(Span::ZERO);
+    let (alone, early, all) = syncs(Duration::ZERO);
     assert_eq!((alone, all), (6, 6));
-    let (together, late, all) = syncs(Span::ms(50));
+    let (together, late, all) = syncs(Duration::ms(50));
     assert_eq!((together, all), (1, 6), "one write of all six");
     assert!(late < early);
 }
@@ -116,7 +116,7 @@ fn a_disk_that_waits_for_more_writes_it_all_at_once() {
 fn a_leader_whose_disk_comes_first_sends_nothing_that_is_not_on_it() {
     for (parallel, expected) in [(true, true), (false, false)] {
         let (mut timeline, leader) = start(|settings| {
-            settings.disk_sync = SpanRange::ms(20, 20);
+            settings.disk_sync = DurationRange::ms(20, 20);
             settings.raft.parallel_disk = parallel;
         });
         let sent = entries_sent(&timeline, leader);

@@ -4,7 +4,7 @@ use crate::common::{act, server};
 use crate::story::random_run;
 use raft::{NodeId, NodeSet, Role};
 use sim::{
-    Baseline, Figures, Run, Script, ServerAction, Settings, SpanRange, Time, Timeline, World,
+    Baseline, DurationRange, Figures, Run, Script, ServerAction, Settings, Time, Timeline, World,
 };
 
 fn leaderless(timeline: &Timeline) -> u64 {
@@ -83,11 +83,11 @@ fn the_time_without_a_leader_is_that_in_which_no_leader_reaches_a_majority() {
 fn elections_take_as_long_as_in_the_thesis() {
     const SEEDS: u64 = 2_000;
     let mut settings = Settings {
-        election_timeout: SpanRange::ms(300, 600),
-        disk_sync: SpanRange::ms(0, 0),
+        election_timeout: DurationRange::ms(300, 600),
+        disk_sync: DurationRange::ms(0, 0),
         ..Settings::default()
     };
-    settings.link.latency = SpanRange::ms(30, 40);
+    settings.link.latency = DurationRange::ms(30, 40);
 
     for (down, thesis_ms) in [(1, 475), (2, 650)] {
         let actions: Vec<_> =

@@ -5,13 +5,13 @@
 use crate::common::{Dice, any, ask, put, report, server};
 use raft::Rule;
 use sim::{
-    Action, Amount, DiskAction, DiskState, LinkAction, Property, RoleKind, Run, Script,
-    ServerAction, Settings, Span, SpanRange, Target, TimedAction, Violation, World, set,
+    Action, Amount, DiskAction, DiskState, Duration, DurationRange, LinkAction, Property, RoleKind,
+    Run, Script, ServerAction, Settings, Target, TimedAction, Violation, World, set,
 };
 use std::collections::BTreeMap;
 
 /// Longer than any delay in these runs, plus three times the checks' time limit.
-const WAIT: Span = Span::ms(40_000);
+const WAIT: Duration = Duration::ms(40_000);
 
 /// A run whose script grows while it plays.
 struct Trial {
@@ -38,7 +38,7 @@ impl Trial {
     }
 
     fn act_after(&mut self, ms: u64, action: impl Into<Action>) {
-        let at = self.world().now() + Span::ms(ms);
+        let at = self.world().now() + Duration::ms(ms);
         self.script.actions.push(TimedAction { at, after: 0, action: action.into() });
         while self.run.step(&self.script, at).is_some() {}
     }
@@ -101,12 +101,16 @@ impl Trial {
 /// Settings whose delays can outlast them, each with a slow value and its default.
 fn timing_settings() -> [(&'static str, Amount, Amount); 5] {
     let usual = Settings::default();
-    let slow = Amount::Range(SpanRange::ms(8_000, 9_000));
+    let slow = Amount::Range(DurationRange::ms(8_000, 9_000));
     [
         ("election timeout", slow, Amount::Range(usual.election_timeout)),
-        ("heartbeat", Amount::Span(Span::ms(9_000)), Amount::Span(usual.heartbeat)),
+        ("heartbeat", Amount::Duration(Duration::ms(9_000)), Amount::Duration(usual.heartbeat)),
         ("disk sync", slow, Amount::Range(usual.disk_sync)),
-        ("disk group-wait", Amount::Span(Span::ms(9_000)), Amount::Span(usual.group_wait)),
+        (
+            "disk group-wait",
+            Amount::Duration(Duration::ms(9_000)),
+            Amount::Duration(usual.group_wait),
+        ),
         ("network latency", slow, Amount::Range(usual.link.latency)),
     ]
 }

@@ -4,8 +4,8 @@ use crate::common::{Dice, ask, does, on, put, server, set};
 use raft::{Index, NodeId};
 use sim::{
     Action, AffectedWrite, ClientOperation, ClientSettings, Command, CostError, DiskAction,
-    LinkAction, MemberAction, Outcome, Property, Recovery, RecoveryStyle, Refusal, RequestStatus,
-    Script, ServerAction, Settings, Span, Target, Timeline, World,
+    Duration, LinkAction, MemberAction, Outcome, Property, Recovery, RecoveryStyle, Refusal,
+    RequestStatus, Script, ServerAction, Settings, Target, Timeline, World,
 };
 use std::collections::BTreeSet;
 
@@ -37,10 +37,10 @@ fn after_faults(seed: u64) -> Timeline {
     let mut dice = Dice(seed);
     let mut settings = Settings { servers: dice.one_of(&[3, 4, 5]), ..Settings::default() };
     settings.raft.snapshot_every = dice.one_of(&[0, 0, 3]);
-    settings.batch_wait = Span::ms(dice.one_of(&[0, 0, 4]));
+    settings.batch_wait = Duration::ms(dice.one_of(&[0, 0, 4]));
     settings.clients = ClientSettings {
         sessions: dice.one_of(&[0, 4]),
-        timeout: Span::ms(dice.one_of(&[0, 45, 250])),
+        timeout: Duration::ms(dice.one_of(&[0, 45, 250])),
         retries: 3,
     };
     let mut timeline = start(settings, seed);
@@ -100,7 +100,7 @@ fn the_predicted_cost_equals_the_actual_one_in_both_styles() {
             let (kept, forced) = (stored(after.world(), id), keys(&cost.forced));
             // Without sessions a retry is a write of its own, which shares its key with the first attempt.
             let clients = world.settings().clients;
-            if 0 < clients.sessions || clients.timeout == Span::ZERO {
+            if 0 < clients.sessions || clients.timeout == Duration::ZERO {
                 assert_eq!(keys(&cost.lost), &acknowledged - &kept, "{case:?}");
                 let committed = |it: &&sim::RequestLife| world.committed(it).is_some();
                 let requests = || world.ended_from(0).chain(world.pending());

@@ -4,15 +4,16 @@ use crate::common::Dice;
 use raft::NodeId;
 use sim::story::{Step, WriteState};
 use sim::{
-    Action, ClientAction, ClientOperation, ClockAction, Command, DiskAction, DiskState, LinkAction,
-    MemberAction, Outcome, RequestStatus, Script, ServerAction, Settings, Span, Target, Timeline,
+    Action, ClientAction, ClientOperation, ClockAction, Command, DiskAction, DiskState, Duration,
+    LinkAction, MemberAction, Outcome, RequestStatus, Script, ServerAction, Settings, Target,
+    Timeline,
 };
 
 /// A run in which each write appends one letter to a key of its own, among faults under which Raft is safe.
 fn random_run(seed: u64) -> Timeline {
     let dice = &mut Dice(seed);
     let mut settings = Settings { servers: dice.one_of(&[3, 5]), ..Settings::default() };
-    settings.clients.timeout = Span::ms(dice.one_of(&[25, 100, 300]));
+    settings.clients.timeout = Duration::ms(dice.one_of(&[25, 100, 300]));
     settings.clients.retries = 4;
     settings.clients.sessions = dice.one_of(&[0, 5]);
     settings.link.loss_ppm = dice.one_of(&[0, 100_000]);
@@ -22,7 +23,7 @@ fn random_run(seed: u64) -> Timeline {
     let mut timeline = Timeline::new(Script { settings, seed, actions: Vec::new() });
     let servers: Vec<NodeId> = timeline.world().all().iter().collect();
     for count in 0..80 {
-        timeline.seek(timeline.now() + Span::ms(dice.one_of(&[1, 15, 25, 200])));
+        timeline.seek(timeline.now() + Duration::ms(dice.one_of(&[1, 15, 25, 200])));
         let any = dice.one_of(&servers);
         let leader = timeline.world().leader().unwrap_or(any);
         let write = Command::Append { key: format!("k{count}"), value: "a".into() };
@@ -47,15 +48,15 @@ fn random_run(seed: u64) -> Timeline {
         timeline.act(ServerAction::Resume(id)).ok();
         timeline.act(DiskAction::SetState(id, DiskState::Fine)).ok();
     }
-    timeline.seek(timeline.now() + Span::ms(3_000));
+    timeline.seek(timeline.now() + Duration::ms(3_000));
     timeline
 }
 
 fn rare_fault(leader: NodeId, any: NodeId, dice: &mut Dice) -> Action {
     match dice.below(10) {
         0 => DiskAction::SetState(any, dice.one_of(&DiskState::ALL)).into(),
-        1 => ClockAction::Jump(any, Span::ms(200)).into(),
-        2 => ClockAction::JumpBack(any, Span::ms(200)).into(),
+        1 => ClockAction::Jump(any, Duration::ms(200)).into(),
+        2 => ClockAction::JumpBack(any, Duration::ms(200)).into(),
         3 => MemberAction::Remove(any).into(),
         4 | 5 => MemberAction::Add(any).into(),
         6 => ServerAction::Transfer(any).into(),

@@ -4,8 +4,8 @@ use crate::common::{Dice, any, any_edit, ask, put, report, server, try_something
 use crate::oracle::Oracle;
 use raft::Rule;
 use sim::{
-    Action, InitialLogs, InitialRow, LinkAction, Property, Recovery, RecoveryStyle, Run, Script,
-    ServerAction, Settings, Span, SpanRange, Target, Time, TimedAction, World,
+    Action, Duration, DurationRange, InitialLogs, InitialRow, LinkAction, Property, Recovery,
+    RecoveryStyle, Run, Script, ServerAction, Settings, Target, Time, TimedAction, World,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +15,7 @@ fn settings(dice: &mut Dice) -> Settings {
     let mut settings = Settings { servers: dice.one_of(&[2, 3, 3, 3, 5]), ..Settings::default() };
     settings.revision = dice.below(3) as u32;
     settings.raft.leader_noop = dice.below(4) > 0;
-    settings.disk_sync = dice.one_of(&[SpanRange::ms(1, 3), SpanRange::ms(20, 60)]);
+    settings.disk_sync = dice.one_of(&[DurationRange::ms(1, 3), DurationRange::ms(20, 60)]);
     settings.clients.sessions = dice.one_of(&[0, 0, 4]);
     settings.raft.variants.early_step_down = dice.below(8) == 0;
     settings.raft.paxos = dice.below(6) == 0;
@@ -140,11 +140,15 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
     for value in 0..ACTIONS {
         let act = if has_edits && dice.below(4) == 0 {
             // The message that is chosen must still be in flight.
-            now = now + Span(1);
+            now = now + Duration(1);
             any_edit(run.world(), dice)
         } else {
             now = now
-                + Span::ms(dice.one_of(if loses_writes { &[60, 350] } else { &[1, 15, 60, 350] }));
+                + Duration::ms(dice.one_of(if loses_writes {
+                    &[60, 350]
+                } else {
+                    &[1, 15, 60, 350]
+                }));
             match run.world().leader() {
                 Some(leader) if has_edits && dice.below(5) == 0 => {
                     ServerAction::Compact(leader).into()
@@ -169,7 +173,7 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
             );
 
             // A snapshot is in flight too briefly for the other edits to meet it.
-            let at = world.now() + Span(1);
+            let at = world.now() + Duration(1);
             let is_snapshot =
                 |it: &sim::InFlight| sim::Field::Data.of_message(&it.message).is_some();
             let has_room = at < now && run.actions_done() + 1 == script.actions.len();

@@ -5,8 +5,9 @@ use crate::common::{does, on, server};
 use raft::{Index, NodeId, RequestId, Rule, RuleSet};
 use sim::{
     ActionError, Applied, Asked, CallerAction, ClientAction, ClientId, ClientOperation,
-    ClientSettings, Command, LinkAction, Outcome, Property, Refusal, RequestLife, RequestStatus,
-    Response, Script, Serial, ServerAction, Settings, Span, StateMachine, Target, Timeline,
+    ClientSettings, Command, Duration, LinkAction, Outcome, Property, Refusal, RequestLife,
+    RequestStatus, Response, Script, Serial, ServerAction, Settings, StateMachine, Target,
+    Timeline,
 };
 
 fn cluster(sessions: u32) -> Timeline {
@@ -293,7 +294,7 @@ fn without_the_rule_the_property_says_that_it_was_done_twice() {
 
 #[test]
 fn a_client_that_loses_its_patience_asks_whoever_leads_then() {
-    let patience = ClientSettings { sessions: 4, timeout: Span::ms(900), retries: 3 };
+    let patience = ClientSettings { sessions: 4, timeout: Duration::ms(900), retries: 3 };
     let mut timeline = start(Settings { servers: 3, clients: patience, ..Settings::default() });
     let old = leader(&timeline);
     does(&mut timeline, append("0"));
@@ -319,7 +320,7 @@ fn a_client_that_loses_its_patience_asks_whoever_leads_then() {
 
 #[test]
 fn a_client_asks_again_as_often_as_is_said_and_no_more() {
-    let patience = ClientSettings { sessions: 0, timeout: Span::ms(100), retries: 3 };
+    let patience = ClientSettings { sessions: 0, timeout: Duration::ms(100), retries: 3 };
     let mut timeline = start(Settings { servers: 3, clients: patience, ..Settings::default() });
     let all: Vec<_> = (1..=3).map(|number| [server(number)].into_iter().collect()).collect();
     does(&mut timeline, LinkAction::Partition(all));
@@ -336,7 +337,7 @@ fn a_client_asks_again_as_often_as_is_said_and_no_more() {
 /// A client that was told to retry does not retry again when the first attempt times out.
 #[test]
 fn a_client_that_was_made_to_ask_again_waits_for_that() {
-    let patience = ClientSettings { sessions: 0, timeout: Span::ms(900), retries: 3 };
+    let patience = ClientSettings { sessions: 0, timeout: Duration::ms(900), retries: 3 };
     let mut timeline = start(Settings { servers: 3, clients: patience, ..Settings::default() });
     let old = leader(&timeline);
     does(&mut timeline, LinkAction::Partition(vec![[old].into_iter().collect()]));

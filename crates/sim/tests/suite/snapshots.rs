@@ -4,8 +4,8 @@
 use crate::common::{does, on};
 use raft::{Index, NodeId, RuleSet};
 use sim::{
-    ActionError, Asked, ClientAction, Command, Faults, Flight, LinkAction, LinkSelector,
-    MessageKind, Refusal, Script, Serial, ServerAction, Settings, Span, StateMachine, Target, Time,
+    ActionError, Asked, ClientAction, Command, Duration, Faults, Flight, LinkAction, LinkSelector,
+    MessageKind, Refusal, Script, Serial, ServerAction, Settings, StateMachine, Target, Time,
     Timeline, TroubleAct,
 };
 
@@ -110,10 +110,10 @@ fn a_follower_too_far_behind_gets_the_snapshot_in_chunks_and_then_the_entries() 
     };
     let state = timeline.world().server(leader).and_then(|server| server.node().snapshot());
     let bytes = state.map_or(0, |snapshot| snapshot.state.len());
-    let (sent, least) = (flights.filter(is_chunk).count(), bytes.div_ceil(8));
+    let (sent, min) = (flights.filter(is_chunk).count(), bytes.div_ceil(8));
     // With a heartbeat a chunk goes once more; it is taken once.
-    assert!(least <= sent && sent < 2 * least, "{sent} chunks for {bytes} bytes");
-    assert_eq!(timeline.world().fired(raft::Rule::AcceptsChunk) as usize, least);
+    assert!(min <= sent && sent < 2 * min, "{sent} chunks for {bytes} bytes");
+    assert_eq!(timeline.world().fired(raft::Rule::AcceptsChunk) as usize, min);
     assert!(timeline.world().broken().is_empty());
 }
 
@@ -163,7 +163,7 @@ fn with_snapshots_and_all_kinds_of_trouble_every_property_holds() {
         let mut settings = settings(1 + seed as u32 % 5, seed as u32 % 3, 4 + seed as u32 % 40);
         settings.servers = 3 + (seed % 2) as u8 * 2;
         let mut timeline = Timeline::new(Script { settings, seed, actions: vec![] });
-        does(&mut timeline, TroubleAct::Make(Span::ms(120), Faults::USUAL));
+        does(&mut timeline, TroubleAct::Make(Duration::ms(120), Faults::USUAL));
         for value in 0..60 {
             on(&mut timeline, 100);
             let command = Command::Put { key: format!("k{}", value % 7), value: value.to_string() };

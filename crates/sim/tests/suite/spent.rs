@@ -3,7 +3,7 @@
 use crate::common::{does, on};
 use raft::NodeId;
 use sim::{
-    ClientAction, ReadBy, RequestCost, RequestLife, Script, Settings, Span, Target, Timeline,
+    ClientAction, Duration, ReadBy, RequestCost, RequestLife, Script, Settings, Target, Timeline,
 };
 
 fn cluster(settings: Settings) -> Timeline {
@@ -45,7 +45,7 @@ fn a_command_costs_a_round_of_messages_and_a_majoritys_writes() {
 
 #[test]
 fn commands_that_were_gathered_share_their_messages_and_that_is_said() {
-    let mut timeline = cluster(Settings { batch_wait: Span::ms(10), ..Settings::default() });
+    let mut timeline = cluster(Settings { batch_wait: Duration::ms(10), ..Settings::default() });
     (0..10).for_each(|value| does(&mut timeline, put(value)));
     on(&mut timeline, 200);
     let spent = spent(&timeline).expect("it ended");

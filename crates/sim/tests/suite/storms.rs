@@ -8,7 +8,9 @@ use sim::{
     MessageKind, Outcome, ReadBy, Record, RequestStatus, Response, RoleKind, Run, Script,
     ServerAction, Setting, SettingAction, Settings, StateMachine, TimedAction, Told, Watched,
 };
-use sim::{Clock, ClockAction, DiskAction, DiskState, Span, SpanRange, Time, TroubleAct, World};
+use sim::{
+    Clock, ClockAction, DiskAction, DiskState, Duration, DurationRange, Time, TroubleAct, World,
+};
 use std::collections::BTreeSet;
 use std::ops::AddAssign;
 
@@ -101,7 +103,7 @@ struct Tally {
     told: u64,
     failed: u64,
     unknown: u64,
-    longest_to_converge: Span,
+    longest_to_converge: Duration,
 }
 
 impl AddAssign for Tally {
@@ -128,28 +130,32 @@ impl AddAssign for Tally {
 fn settings(dice: &mut Dice) -> Settings {
     let loss_ppm = dice.one_of(&[0, 10_000, 50_000, 200_000]);
     let fast_backtracking = dice.one_of(&[true, loss_ppm == 200_000]);
-    let least = if fast_backtracking && loss_ppm < 200_000 { 1 } else { 8 };
+    let min = if fast_backtracking && loss_ppm < 200_000 { 1 } else { 8 };
     // Clients that ask again while what they asked for waits in a narrow window, or for a leader that
     // goes back entry by entry, make it wait longer until all of them gave up: longer than the bound.
-    let window = dice.one_of(&[1, 4, 256]).max(least);
+    let window = dice.one_of(&[1, 4, 256]).max(min);
     let asks_once = window < 256 || !fast_backtracking;
-    let patience = [Span::ZERO, Span::ms(100), Span::ms(700)];
+    let patience = [Duration::ZERO, Duration::ms(100), Duration::ms(700)];
     Settings {
         servers: dice.one_of(&[3, 5, 7]),
         link: sim::Link {
             latency: dice.one_of(&[
-                SpanRange::ms(10, 20),
-                SpanRange::ms(0, 2),
-                SpanRange::ms(1, 30),
+                DurationRange::ms(10, 20),
+                DurationRange::ms(0, 2),
+                DurationRange::ms(1, 30),
             ]),
             loss_ppm,
             ..sim::Link::default()
         },
-        disk_sync: dice.one_of(&[SpanRange::ms(1, 3), SpanRange::ms(0, 0), SpanRange::ms(5, 30)]),
+        disk_sync: dice.one_of(&[
+            DurationRange::ms(1, 3),
+            DurationRange::ms(0, 0),
+            DurationRange::ms(5, 30),
+        ]),
         raft: Config {
             fast_backtracking,
             eager_commit: dice.one_of(&[true, false]),
-            batch: dice.one_of(&[1, 3, 64]).max(least),
+            batch: dice.one_of(&[1, 3, 64]).max(min),
             window,
             catch_up_rounds: dice.one_of(&[0, 1, 3]),
             parallel_disk: dice.one_of(&[true, true, false]),
@@ -159,11 +165,11 @@ fn settings(dice: &mut Dice) -> Settings {
             snapshot_chunk: dice.one_of(&[32, 16_384]),
             ..Settings::default().raft
         },
-        group_wait: dice.one_of(&[Span::ZERO, Span::ZERO, Span::ms(5)]),
-        batch_wait: dice.one_of(&[Span::ZERO, Span::ZERO, Span::ms(10)]),
+        group_wait: dice.one_of(&[Duration::ZERO, Duration::ZERO, Duration::ms(5)]),
+        batch_wait: dice.one_of(&[Duration::ZERO, Duration::ZERO, Duration::ms(10)]),
         clients: ClientSettings {
             sessions: dice.one_of(&[0, 2, 16]),
-            timeout: if asks_once { Span::ZERO } else { dice.one_of(&patience) },
+            timeout: if asks_once { Duration::ZERO } else { dice.one_of(&patience) },
             retries: dice.one_of(&[0, 1, 3]),
         },
         ..Settings::default()
@@ -188,7 +194,7 @@ fn storm(seed: u64) -> Tally {
     let pause = dice.one_of(&[10_000, 50_000, 300_000]);
     let mut value = 0;
     while storm.run.world().now() < STORM {
-        let time = storm.run.world().now() + Span(dice.below(pause));
+        let time = storm.run.world().now() + Duration(dice.below(pause));
         storm.go_on(time);
         value += 1;
         let action = do_something(storm.run.world(), dice, value);
@@ -299,10 +305,10 @@ impl Storm {
         let timeout = self.script.settings.longest_timeout();
         // The network is quiet once nobody asks again.
         let ClientSettings { timeout: patience, retries, .. } = self.script.settings.clients;
-        self.go_on(self.run.world().now() + Span(patience.0 * u64::from(retries)));
+        self.go_on(self.run.world().now() + Duration(patience.0 * u64::from(retries)));
         let start = self.run.world().now();
         for half_timeouts in 1..=2 * TIMEOUTS_TO_CONVERGE + 2 * self.catches_up() / timeout.0 {
-            self.go_on(start + Span(half_timeouts * timeout.0 / 2));
+            self.go_on(start + Duration(half_timeouts * timeout.0 / 2));
             if has_converged(self.run.world()) {
                 self.tally.longest_to_converge = self.run.world().now().since(start);
                 self.tally.committed += self.run.world().committed_through().0;
@@ -318,7 +324,7 @@ impl Storm {
     fn catches_up(&self) -> u64 {
         let (world, settings) = (self.run.world(), self.run.world().settings());
         let longest = world.servers().iter().map(|it| it.node().log().last_index().0).max();
-        let round = 2 * settings.link.latency.most.0 + 2 * settings.disk_sync.most.0;
+        let round = 2 * settings.link.latency.max.0 + 2 * settings.disk_sync.max.0;
         let all = longest.unwrap_or(0) * round;
         let back = if settings.raft.fast_backtracking { 0 } else { all };
         let window = if settings.link.in_order { settings.raft.window } else { 1 };

@@ -4,8 +4,8 @@ use crate::common::{Dice, act, any, ask, do_something, does, on, put, server, se
 use raft::{Index, NodeId, Payload, Role, Rule, RuleSet, Term};
 use sim::story::{Content, Entry, Event, Step, Story};
 use sim::{
-    Action, ClientOperation, LinkAction, Recovery, RecoveryStyle, Run, Script, Server,
-    ServerAction, Settings, Span, Target, Time, Timeline,
+    Action, ClientOperation, Duration, LinkAction, Recovery, RecoveryStyle, Run, Script, Server,
+    ServerAction, Settings, Target, Time, Timeline,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -140,7 +140,7 @@ pub(crate) fn random_run_with(seed: u64, adjust: impl Fn(&mut Settings)) -> Time
     let mut timeline = Timeline::new(Script { settings, seed, actions: Vec::new() });
     let verbs: Vec<_> = Action::verbs().collect();
     for count in 0..150 {
-        timeline.seek(timeline.now() + Span::ms(dice.one_of(&[0, 1, 10, 30, 150])));
+        timeline.seek(timeline.now() + Duration::ms(dice.one_of(&[0, 1, 10, 30, 150])));
         let world = timeline.world();
         let verb = dice.one_of(&verbs);
         let tries = dice.one_of(&[0, 20]);
@@ -149,7 +149,7 @@ pub(crate) fn random_run_with(seed: u64, adjust: impl Fn(&mut Settings)) -> Time
         let action = action.unwrap_or_else(|| do_something(world, dice, count));
         timeline.act(action).expect("the world allowed it");
     }
-    timeline.seek(timeline.now() + Span::ms(500));
+    timeline.seek(timeline.now() + Duration::ms(500));
     timeline
 }
 

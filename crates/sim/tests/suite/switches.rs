@@ -2,7 +2,7 @@
 
 use crate::common::{Dice, any, on, try_something, with_real_mechanisms};
 use raft::{Rule, RuleSet};
-use sim::{Action, Script, Settings, SpanRange, Timeline};
+use sim::{Action, DurationRange, Script, Settings, Timeline};
 
 /// More records than a healthy cluster has in such a run.
 const MAX_RECORDS: u64 = 200_000;
@@ -11,8 +11,8 @@ fn settings(seed: u64, dice: &mut Dice) -> Settings {
     let mut settings =
         Settings { servers: dice.one_of(&[1, 2, 3, 3, 3, 4, 5]), ..Settings::default() };
     settings.link.in_order = dice.below(2) == 0;
-    settings.link.latency = dice.one_of(&[SpanRange::ms(1, 5), SpanRange::ms(5, 90)]);
-    settings.disk_sync = dice.one_of(&[SpanRange::ms(1, 3), SpanRange::ms(20, 60)]);
+    settings.link.latency = dice.one_of(&[DurationRange::ms(1, 5), DurationRange::ms(5, 90)]);
+    settings.disk_sync = dice.one_of(&[DurationRange::ms(1, 3), DurationRange::ms(20, 60)]);
     settings.raft.leader_noop = dice.below(4) > 0;
     settings.repairs_losses = dice.below(4) == 0;
     settings.clients.sessions = dice.one_of(&[0, 4]);

@@ -3,9 +3,9 @@
 use crate::common::{Dice, act, all_at_once, do_something, lived, message, play, report, view};
 use raft::NodeId;
 use sim::{
-    Action, ActionError, Amount, BranchId, Digest, Event, Flight, LinkAction, Mark, MessageAction,
-    Refusal, RoleKind, Run, Script, ServerAction, Setting, SettingAction, Settings, Span,
-    SpanRange, Time, Timeline, WorldInput,
+    Action, ActionError, Amount, BranchId, Digest, Duration, DurationRange, Event, Flight,
+    LinkAction, Mark, MessageAction, Refusal, RoleKind, Run, Script, ServerAction, Setting,
+    SettingAction, Settings, Time, Timeline, WorldInput,
 };
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ const END: Time = Time::ms(2_500);
 /// Ordinary settings, and such that nearly everything happens together with something else.
 fn settings() -> Vec<Settings> {
     let nothing_takes_time = Settings {
-        link: sim::Link { latency: SpanRange::default(), ..sim::Link::default() },
+        link: sim::Link { latency: DurationRange::default(), ..sim::Link::default() },
         ..all_at_once(3)
     };
     let lossy = Settings {
@@ -190,7 +190,7 @@ fn a_branch_is_what_its_script_says() {
             match dice.below(5) {
                 0 => timeline.seek_record(dice.below(timeline.record() + 1)),
                 1 => timeline.switch(BranchId(dice.below(seen.len() as u64) as usize)),
-                2 => timeline.seek(timeline.now() + Span(dice.below(200_000))),
+                2 => timeline.seek(timeline.now() + Duration(dice.below(200_000))),
                 _ => {
                     (0..dice.below(5)).for_each(|_| {
                         timeline.step_forward();
@@ -235,7 +235,7 @@ fn a_branch_remembers_what_a_fresh_run_of_its_script_remembers() {
                 timeline.act(action).expect("the world allowed it");
                 timeline.step_forward();
             }
-            timeline.seek(timeline.now() + Span::ms(300));
+            timeline.seek(timeline.now() + Duration::ms(300));
         }
         assert_eq!(timeline.branches().len(), 13);
         for branch in timeline.branches() {
@@ -296,7 +296,7 @@ fn acting_in_the_past_starts_a_branch_and_keeps_the_old_one() {
 fn acting_at_the_end_goes_on_with_the_branch() {
     let mut timeline = lived(Settings::default(), 1, END, 10);
     let actions = timeline.branch().script().actions.len();
-    timeline.seek(timeline.now() + Span::ms(1));
+    timeline.seek(timeline.now() + Duration::ms(1));
     let action = do_something(timeline.world(), &mut Dice(1), 0);
     timeline.act(action.clone()).expect("the world allowed it");
     assert_eq!(timeline.branches().len(), 1);

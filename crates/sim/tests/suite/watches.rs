@@ -36,7 +36,7 @@ fn life(timeline: &Timeline, id: RequestId) -> RequestStatus {
 
 /// The changes that a watching client received within `ms` milliseconds.
 fn told_until(timeline: &mut Timeline, id: RequestId, ms: u64) -> Vec<(String, Option<String>)> {
-    let end = timeline.world().now() + sim::Span::ms(ms);
+    let end = timeline.world().now() + sim::Duration::ms(ms);
     let mut all = Vec::new();
     while timeline.world().now() < end {
         timeline.step_forward();
@@ -165,7 +165,7 @@ fn a_watch_ends_with_its_server_and_can_be_asked_for_again_and_be_ended() {
 #[test]
 fn a_watch_outlasts_its_clients_patience() {
     let mut settings = Settings::default();
-    settings.clients.timeout = sim::Span::ms(100);
+    settings.clients.timeout = sim::Duration::ms(100);
     settings.clients.retries = 3;
     let mut timeline = cluster(settings);
     let at = follower(&timeline);

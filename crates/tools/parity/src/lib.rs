@@ -6,7 +6,7 @@ mod travel;
 pub use travel::Travel;
 
 use sim::{
-    ClientAction, Command, Faults, Run, Script, ServerAction, Span, Target, Time, TimedAction,
+    ClientAction, Command, Duration, Faults, Run, Script, ServerAction, Target, Time, TimedAction,
     TroubleAct,
 };
 
@@ -36,7 +36,7 @@ impl Work {
         }
         if self == Self::Stormy {
             let all = Faults((1 << Faults::IDS.len()) - 1);
-            let action = TroubleAct::Make(Span::ms(50), all).into();
+            let action = TroubleAct::Make(Duration::ms(50), all).into();
             script.insert(TimedAction { at: Time::ms(500), after: 0, action });
         } else {
             script.settings.link.loss_ppm = 10_000;

@@ -6,7 +6,7 @@ use crate::geometry::{Anchor, Point, Scale, Size, path, ticks};
 use playback::failover::{Distribution, Measure, percentile_rank};
 use playback::messages::failover::{Plot, rounded_time};
 use raft::Term;
-use sim::{Span, Time};
+use sim::{Duration, Time};
 
 const FONT: Font = Font::SMALL;
 /// The room around the plotted area, for its labels.
@@ -138,7 +138,7 @@ impl<'a> PlotDrawing<'a> {
         if value == 0 || self.plot.measure == Measure::NeedlessElections {
             return value.to_string();
         }
-        let mut label = Span(value).to_string();
+        let mut label = Duration(value).to_string();
         label.insert(label.find(char::is_alphabetic).unwrap_or(0), ' ');
         label
     }

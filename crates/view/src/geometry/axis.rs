@@ -1,7 +1,7 @@
 //! The timeline: where a moment lies, which ticks are marked, which labels have room.
 
 use super::Point;
-use sim::{RoleKind, Span, Time};
+use sim::{Duration, RoleKind, Time};
 
 /// The horizontal axis of time.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -45,7 +45,7 @@ impl Scale {
     pub fn time(&self, x: f64) -> Time {
         let share = ((x - self.left) / self.width.max(1.0)).clamp(0.0, 1.0);
         let length = self.to.since(self.from).0 as f64;
-        self.from + Span((length * share).round() as u64)
+        self.from + Duration((length * share).round() as u64)
     }
 }
 

@@ -1,7 +1,7 @@
 //! The overview: where a moment of the whole run lies, and on which line a branch.
 
 use super::Size;
-use sim::{Span, Time};
+use sim::{Duration, Time};
 
 /// The positions of the branches' lines.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -38,7 +38,7 @@ impl Lanes {
     /// The moment at this share of the width.
     #[must_use]
     pub fn time(&self, share: f64) -> Time {
-        Time::ZERO + Span((share.clamp(0.0, 1.0) * self.length()) as u64)
+        Time::ZERO + Duration((share.clamp(0.0, 1.0) * self.length()) as u64)
     }
 
     /// True if there is room for names, or for an axis.

@@ -170,7 +170,7 @@ fn box_sizes(sites: &[Site], row: &[usize], cell: Cell, room: f64) -> Option<Vec
 mod tests {
     use crate::geometry::{Rect, Ring, Size};
     use raft::NodeSet;
-    use sim::{Sites, Span};
+    use sim::{Duration, Sites};
 
     fn sites(sizes: &[u8]) -> Sites {
         let names = ["eu-1", "서울", "ap-northeast-2a", "b", "法兰克福", "virginia"];
@@ -180,7 +180,7 @@ mod tests {
             groups.push((name, NodeSet::first(count + size).without(NodeSet::first(count))));
             count += size;
         }
-        Sites::new(&groups, |_, _| Span::ms(20)).expect("sites")
+        Sites::new(&groups, |_, _| Duration::ms(20)).expect("sites")
     }
 
     fn overlap(a: Rect, b: Rect) -> bool {

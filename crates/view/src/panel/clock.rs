@@ -1,14 +1,14 @@
 //! Moments and spans as the page writes them.
 
-pub(crate) use playback::clock::{brief, clock, moment_of, span};
-use sim::{Span, Time};
+pub(crate) use playback::clock::{brief, clock, duration_text, moment_of};
+use sim::{Duration, Time};
 
 /// The round times within the window, with as many digits as distinguish them.
 pub(crate) fn ticks(from: Time, to: Time, at_most: usize) -> Vec<(Time, String)> {
     let times = crate::geometry::ticks(from, to, at_most);
     let step = match times.as_slice() {
         [first, second, ..] => second.since(*first),
-        [_] | [] => Span(to.since(from).0),
+        [_] | [] => Duration(to.since(from).0),
     };
     times.into_iter().map(|time| (time, moment_of(time, step))).collect()
 }

@@ -6,7 +6,7 @@ use crate::state::store::Store;
 use playback::OpenLog;
 use raft::{NodeId, Term, Timer};
 use scenario::say;
-use sim::{Fate, InFlight, MessageId, MessageKind, Span, Time, World};
+use sim::{Duration, Fate, InFlight, MessageId, MessageKind, Time, World};
 
 /// The part that moves between two records: a component sets it by hand, without a redraw.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -109,7 +109,7 @@ fn of_manual(world: &World, since: Time) -> Motion {
 /// The messages of a log that are on their way. No log tells when a timer runs out.
 fn of_log(log: &OpenLog) -> Motion {
     let history = log.trace.history();
-    let sent = history.sent_before(log.now + Span(1));
+    let sent = history.sent_before(log.now + Duration(1));
     let now = log.now;
     let begins = Time(now.since(Time::ZERO + history.longest()).0);
     let flights = history.sent(history.sent_before(begins)..sent);

@@ -7,7 +7,7 @@ use crate::state::store::Store;
 use crate::state::window::Window;
 use playback::OpenLog;
 use raft::Term;
-use sim::{Branch, BranchId, History, Lead, Span, Time};
+use sim::{Branch, BranchId, Duration, History, Lead, Time};
 
 /// The whole run.
 #[derive(Clone, Debug, PartialEq)]
@@ -128,11 +128,11 @@ fn leads(history: &History, from: Time, end: Time) -> Vec<(Time, Time, Term)> {
     let mut pieces: Vec<(Time, Time, Term)> = Vec::new();
     let length = end.since(from).0 / MAX_PIECES as u64 + 1;
     for slot in 0..MAX_PIECES as u64 {
-        let at = from + Span(length * slot);
+        let at = from + Duration(length * slot);
         let before = all.partition_point(|lead| lead.time <= at);
         let lead = before.checked_sub(1).and_then(|last| all[last].leader);
         let Some((_, term)) = lead else { continue };
-        let to = (at + Span(length)).min(end);
+        let to = (at + Duration(length)).min(end);
         match pieces.last_mut() {
             Some(piece) if piece.2 == term && piece.1 == at => piece.1 = to,
             _ => pieces.push((at, to, term)),

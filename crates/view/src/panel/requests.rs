@@ -1,6 +1,6 @@
 //! The requests in the client's list.
 
-use super::clock::span;
+use super::clock::duration_text;
 use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::Wait;
@@ -11,8 +11,8 @@ use scenario::say;
 use sim::quorum::servers_where;
 use sim::story::{Attempts, WriteHistory, WriteState, holders};
 use sim::{
-    Action, CallerAction, ClientId, ClientOperation, Command, Outcome, ReadBy, RequestCost,
-    RequestLife, RequestStatus, Response, Span, Target, Told, Watched,
+    Action, CallerAction, ClientId, ClientOperation, Command, Duration, Outcome, ReadBy,
+    RequestCost, RequestLife, RequestStatus, Response, Target, Told, Watched,
 };
 use std::borrow::Cow;
 
@@ -86,7 +86,7 @@ pub(crate) fn view(store: &Store, request: &RequestLife) -> RequestView {
         RequestStatus::Pending => {
             // In steps, so that a request that waits is not drawn anew at every frame.
             let waited = store.timeline().now().since(request.asked_at).0;
-            let took = span(Span(waited / STEP * STEP));
+            let took = duration_text(Duration(waited / STEP * STEP));
             (RequestState::Pending, say!(language, "pending").to_owned(), took)
         }
         RequestStatus::Watching(watched) => {
@@ -104,7 +104,8 @@ pub(crate) fn view(store: &Store, request: &RequestLife) -> RequestView {
             }
             let (state, sentence) = ended(store, request, outcome, write.as_ref(), &attempts);
             let is_answered = matches!(state, RequestState::Acknowledged | RequestState::Stale);
-            let took = if is_answered { span(at.since(request.asked_at)) } else { String::new() };
+            let took =
+                if is_answered { duration_text(at.since(request.asked_at)) } else { String::new() };
             (state, sentence, took)
         }
     };

@@ -363,10 +363,10 @@ fn pinned_columns(store: &Store) -> Vec<(SideColumn, f64)> {
     for pin in store.play.pins() {
         let Pin::Variable(variable) = pin else { continue };
         let name = variable_name(store.timeline().world(), variable, store.language);
-        let least = if variable == Variable::Store { PINNED_STORE } else { MIN_PINNED };
+        let min = if variable == Variable::Store { PINNED_STORE } else { MIN_PINNED };
         columns.push((
             SideColumn::Pinned(columns.len(), variable),
-            least.max(code_width(&name, COMMAND_SIZE) + 2.0 * GAP),
+            min.max(code_width(&name, COMMAND_SIZE) + 2.0 * GAP),
         ));
     }
     columns

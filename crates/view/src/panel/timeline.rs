@@ -13,7 +13,7 @@ use crate::state::store::Store;
 use playback::failover::Period;
 use playback::messages::failover::bracket_label;
 use playback::{Observed, is_harmful};
-use sim::{History, Mark, Note, Span, Stamped, Time};
+use sim::{Duration, History, Mark, Note, Stamped, Time};
 
 /// The most lines of console output on the timeline.
 const MAX_CONSOLE_LINES: usize = 300;
@@ -178,7 +178,7 @@ fn is_repair(marker: &MarkerView, store: &Store, history: &History) -> bool {
     }
 
     let first = history.notable_before(marker.time);
-    let last = history.notable_before(marker.time + Span(1));
+    let last = history.notable_before(marker.time + Duration(1));
     !history.notable(first..last).any(|it| match &it.mark {
         Mark::Act(action) | Mark::Trouble(action) => is_harmful(action),
         Mark::Election(..) | Mark::Commit(_) | Mark::Violation(_) => false,

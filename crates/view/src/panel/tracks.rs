@@ -9,7 +9,7 @@ use crate::text::words::Language;
 use raft::{NodeId, Term};
 use scenario::say;
 use sim::{
-    Action, Flight, History, Mark, MarkKind, Marker, MessageKind, RoleKind, Span, Time,
+    Action, Duration, Flight, History, Mark, MarkKind, Marker, MessageKind, RoleKind, Time,
     TimedAction, is_routine,
 };
 
@@ -174,13 +174,14 @@ pub(super) fn band(id: NodeId, history: &History, window: Window, seen: Time) ->
 /// Equal parts of the time between two moments.
 fn slots(from: Time, to: Time, count: usize) -> impl Iterator<Item = (Time, Time)> {
     let length = to.since(from).0;
-    let at =
-        move |slot: usize| from + Span((u128::from(length) * slot as u128 / count as u128) as u64);
+    let at = move |slot: usize| {
+        from + Duration((u128::from(length) * slot as u128 / count as u128) as u64)
+    };
     (0..count).map(move |slot| (at(slot), at(slot + 1)))
 }
 
 /// From this length of the window on there are no message lines.
-const FAR: Span = Span::ms(12_000);
+const FAR: Duration = Duration::ms(12_000);
 
 /// The messages in the window, unless they are too many to be told apart.
 pub(super) fn flights(history: &History, window: Window, until: Time) -> Vec<FlightView> {

@@ -9,7 +9,7 @@ use crate::state::plan::Plan;
 use playback::Playback;
 use raft::{Index, NodeId, Term};
 use sim::quorum::votes_needed;
-use sim::{Edge, MessageKind, RoleKind, Span, Time, World};
+use sim::{Duration, Edge, MessageKind, RoleKind, Time, World};
 
 /// The picture at a moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -213,7 +213,7 @@ pub(crate) fn votes(seen: &playback::Seen) -> usize {
 
 /// The change of a role within the last moment.
 fn taken(play: &Playback) -> Option<Edge> {
-    const JUST_NOW: Span = Span::ms(60);
+    const JUST_NOW: Duration = Duration::ms(60);
     let record = play.record();
     let now = play.now();
     let changes = play.history().changes();

@@ -1,7 +1,7 @@
 //! The switch between the two runs of a lesson.
 
 use super::step::Step;
-use crate::panel::clock::span;
+use crate::panel::clock::duration_text;
 use crate::panel::{Names, pair};
 use crate::text::words::Language;
 use playback::{Lesson, Playback};
@@ -53,7 +53,7 @@ pub(super) fn tabs(
             say!(
                 language,
                 "stage-leaderless",
-                time = span(leaderless(branch, Time::ZERO, play.now()))
+                time = duration_text(leaderless(branch, Time::ZERO, play.now()))
             )
         };
         let is_violated = violation.is_some() && !is_later;

@@ -302,7 +302,7 @@ fn lease(world: &World, actor: &Actor, language: Language) -> Option<String> {
     let server = world.server(actor.id)?;
     server.running()?;
     let left = raft::simulation::lease_left(server.node(), server.clock().shows(world.now()))?;
-    Some(say!(language, "stage-lease", time = sim::Span::ms(left.0 / 1_000)))
+    Some(say!(language, "stage-lease", time = sim::Duration::ms(left.0 / 1_000)))
 }
 
 /// The most important fact about a running server that is no fault of its own, and that its lane omits.

@@ -12,8 +12,8 @@ use scenario::typography::join;
 use scenario::{Line, key};
 use sim::quorum::{Count, runs, servers_where};
 use sim::{
-    Action, ClientAction, Command, LinkAction, RoleKind, Script, ServerAction, Span, Target, Time,
-    World,
+    Action, ClientAction, Command, Duration, LinkAction, RoleKind, Script, ServerAction, Target,
+    Time, World,
 };
 
 /// The sentence, by what it is about.
@@ -91,7 +91,7 @@ impl Live {
     /// A twentieth of real time.
     const USUAL: f64 = 50.0;
     /// The time for which the future is looked at.
-    const AHEAD: Span = Span::ms(800);
+    const AHEAD: Duration = Duration::ms(800);
 
     /// A run at a time, in which x = 1 is saved.
     pub(super) fn new(script: Script, at: Time) -> Self {
@@ -130,7 +130,7 @@ impl Live {
         self.owed += ms * self.pace;
         let whole = self.owed.max(0.0) as u64;
         self.owed -= whole as f64;
-        let until = self.play.now() + Span(whole);
+        let until = self.play.now() + Duration(whole);
         while self.play.now() < until {
             let record = self.play.record();
             if !step(&mut self.play, until) {

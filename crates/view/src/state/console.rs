@@ -155,7 +155,7 @@ fn value<'a>(
         | OperandKind::Dial
         | OperandKind::Several
         | OperandKind::Ways
-        | OperandKind::Span
+        | OperandKind::Duration
         | OperandKind::Share(..)
         | OperandKind::Choices(_) => None,
     })

@@ -2,7 +2,7 @@
 
 use crate::geometry::{Round, Rounded};
 use playback::Passage;
-use sim::{Span, Time};
+use sim::{Duration, Time};
 
 /// The time before a violation at which its run is shown.
 pub(crate) const BEFORE_IT_BREAKS: sim::Time = sim::Time::ms(300);
@@ -124,8 +124,8 @@ impl Player {
     }
 
     /// Adapts the speed to a run's long timeout, or to the lack of one, unless the user has chosen another.
-    pub(crate) fn follow_timeout(&mut self, timeout: Option<Span>) {
-        let rate = |timeout: Span| timeout.0 as f64 / (1_000.0 * Self::LONG_TIMEOUT_MS);
+    pub(crate) fn follow_timeout(&mut self, timeout: Option<Duration>) {
+        let rate = |timeout: Duration| timeout.0 as f64 / (1_000.0 * Self::LONG_TIMEOUT_MS);
         let usual = timeout.map_or(Self::USUAL, |timeout| Self::nearest(rate(timeout)));
         if self.speed == self.usual {
             self.speed = usual;

@@ -42,7 +42,7 @@ use raft::NodeId;
 use scenario::link::LinkError;
 use scenario::{Moment, Scenario};
 use sim::table::{impossible_start, needs_unknown_logs};
-use sim::{Action, BranchId, MessageId, Script, Settings, Sites, Span, Time, Timeline};
+use sim::{Action, BranchId, Duration, MessageId, Script, Settings, Sites, Time, Timeline};
 use std::fmt::Debug;
 use std::rc::Rc;
 
@@ -55,7 +55,7 @@ pub struct Store {
     /// The things that each step marks, in the store of a walkthrough.
     pub(crate) step_focuses: Vec<StepFocus>,
     /// The long election timeout to which the speed and the window are adapted.
-    long_timeout: Option<Span>,
+    long_timeout: Option<Duration>,
     /// The health that is shown while the run plays; none while it shows the current one.
     pub(crate) held_health: Option<HeldHealth>,
     /// The number of times that actions were added to this run.
@@ -171,14 +171,14 @@ impl Toolbox {
 }
 
 /// The longest election timeout, if even the shortest is a second or more, as in real systems.
-fn long_timeout(play: &Playback) -> Option<Span> {
+fn long_timeout(play: &Playback) -> Option<Duration> {
     /// A timeout of more heartbeats only keeps elections from starting by themselves, as in a puzzle.
     const MAX_HEARTBEATS: u64 = 500;
 
     let settings = play.timeline().world().settings();
     let timeout = settings.election_timeout;
-    let sets_pace = timeout.least.0 <= MAX_HEARTBEATS * settings.heartbeat.0;
-    if timeout.least >= Span::ms(1_000) && sets_pace { Some(timeout.most) } else { None }
+    let sets_pace = timeout.min.0 <= MAX_HEARTBEATS * settings.heartbeat.0;
+    if timeout.min >= Duration::ms(1_000) && sets_pace { Some(timeout.max) } else { None }
 }
 
 impl Store {

@@ -1,27 +1,27 @@
 //! The part of the run that the timeline shows.
 
-use sim::{Span, Time};
+use sim::{Duration, Time};
 
 /// The part of the run that the timeline shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Window {
     pub(crate) from: Time,
-    pub(crate) length: Span,
+    pub(crate) length: Duration,
 }
 
 impl Window {
     /// The initial length.
-    pub(crate) const USUAL: Span = Span::ms(2_400);
+    pub(crate) const USUAL: Duration = Duration::ms(2_400);
     /// The initial length in manual mode.
-    pub(crate) const STEPS: Span = Span(16 * sim::STEP.0);
+    pub(crate) const STEPS: Duration = Duration(16 * sim::STEP.0);
     /// A microsecond is the world's smallest time.
-    pub(crate) const SHORTEST: Span = Span(1);
+    pub(crate) const SHORTEST: Duration = Duration(1);
     /// An hour. Only a fit to a longer run or log exceeds it.
-    pub(crate) const LONGEST: Span = Span(3_600_000_000);
+    pub(crate) const LONGEST: Duration = Duration(3_600_000_000);
 
     /// The initial length for a run with this long election timeout, or without one.
-    pub(crate) fn usual(timeout: Option<Span>) -> Span {
-        timeout.map_or(Self::USUAL, |timeout| Span(4 * timeout.0).min(Self::LONGEST))
+    pub(crate) fn usual(timeout: Option<Duration>) -> Duration {
+        timeout.map_or(Self::USUAL, |timeout| Duration(4 * timeout.0).min(Self::LONGEST))
     }
 
     /// The right edge.
@@ -31,9 +31,9 @@ impl Window {
 
     /// Turns the page when `now` would leave it.
     pub(crate) fn show(&mut self, now: Time) {
-        let margin = Span(self.length.0 / 10);
+        let margin = Duration(self.length.0 / 10);
         if now < self.from || self.to() < now + margin {
-            let third = Span(self.length.0 / 3);
+            let third = Duration(self.length.0 / 3);
             let step = (self.length.0 / 12).max(1);
             self.from = Time(now.since(Time::ZERO + third).0 / step * step);
         }
@@ -43,7 +43,7 @@ impl Window {
     pub(crate) fn fit(&mut self, end: Time) {
         let length = end.since(Time::ZERO).0;
         self.from = Time::ZERO;
-        self.length = Span(length + length / 8).max(Self::USUAL);
+        self.length = Duration(length + length / 8).max(Self::USUAL);
     }
 
     /// `factor` times as long; `at` stays where it is.
@@ -51,7 +51,7 @@ impl Window {
         let share = at.since(self.from).0 as f64 / self.length.0 as f64;
         let length = self.length.0 as f64 * factor.clamp(0.01, 100.0);
         let longest = Self::LONGEST.max(self.length);
-        self.length = Span(length.round() as u64).clamp(Self::SHORTEST, longest);
+        self.length = Duration(length.round() as u64).clamp(Self::SHORTEST, longest);
         self.from = Time(at.since(Time((self.length.0 as f64 * share) as u64)).0);
     }
 
@@ -82,21 +82,21 @@ mod tests {
         let mut window = Window { from: Time::ms(1_000), length: Window::USUAL };
         let at = Time::ms(1_600);
         window.zoom(0.5, at);
-        assert_eq!(window, Window { from: Time::ms(1_300), length: Span::ms(1_200) });
+        assert_eq!(window, Window { from: Time::ms(1_300), length: Duration::ms(1_200) });
         for _ in 0..60 {
             window.zoom(0.5, at);
             assert!(window.from <= at && at <= window.to());
         }
-        assert_eq!(window.length, Span(1));
+        assert_eq!(window.length, Duration(1));
         for _ in 0..60 {
             window.zoom(3.0, at);
         }
-        assert_eq!(window.length, Span(3_600_000_000));
+        assert_eq!(window.length, Duration(3_600_000_000));
     }
 
     #[test]
     fn it_pans_within_the_run() {
-        let mut window = Window { from: Time::ZERO, length: Span::ms(1_000) };
+        let mut window = Window { from: Time::ZERO, length: Duration::ms(1_000) };
         let end = Time::ms(5_000);
         window.pan(-1.0, end);
         assert_eq!(window.from, Time::ZERO);

@@ -8,7 +8,7 @@ use crate::state::store::{Store, Toolbox};
 use crate::state::window::Window;
 use crate::text::words::Language;
 use crate::tools::list::ToolSet;
-use sim::{Span, Time};
+use sim::{Duration, Time};
 
 impl Store {
     /// Opens a fragment in an embedded playground. `errors` are its invalid options.
@@ -241,7 +241,7 @@ impl Store {
         let embed = self.embed()?;
         let known = self.known_or_written_end().max(self.timeline().now());
         // A handle at the very edge of a line that goes on would be cut.
-        let to = embed.end.unwrap_or(known + Span(known.0 / Self::BEYOND));
+        let to = embed.end.unwrap_or(known + Duration(known.0 / Self::BEYOND));
         let length = to.since(Time::ZERO).max(Self::SHORTEST_REACH);
         Some(Window { from: Time::ZERO, length })
     }
@@ -255,7 +255,7 @@ impl Store {
     /// The divisor for the space after the known part.
     const BEYOND: u64 = 40;
     /// A frame shows no less than this.
-    const SHORTEST_REACH: Span = Span::ms(10);
+    const SHORTEST_REACH: Duration = Duration::ms(10);
 
     pub(crate) fn play_or_pause(&mut self) {
         // Between two turns, only a button goes on.

@@ -7,7 +7,7 @@ use crate::state::msg::Msg;
 use crate::state::player::Speed;
 use crate::state::store::Store;
 use scenario::Attempt;
-use sim::Span;
+use sim::Duration;
 
 /// The number of election timeouts that play after a reader's action: enough for an election with split votes.
 const TIMEOUTS_AFTER_ACTION: u64 = 4;
@@ -104,7 +104,7 @@ impl Store {
             return;
         }
 
-        embed.end = Some(now + Span(TIMEOUTS_AFTER_ACTION * timeout.0));
+        embed.end = Some(now + Duration(TIMEOUTS_AFTER_ACTION * timeout.0));
         embed.speed = Some(Speed::Fit);
         *fitted = None;
         self.player.choose_speed(Speed::Fit);

@@ -20,7 +20,7 @@ use playback::{Playback, SavedView, Visit};
 use raft::NodeId;
 use scenario::Pin;
 use scenario::limits::MAX_BYTES;
-use sim::{BranchId, Settings, Span, Time};
+use sim::{BranchId, Duration, Settings, Time};
 
 /// The maximum size of the changes that survive a reload. Browsers limit the size of a history entry.
 const MAX_SAVED_BYTES: usize = 50_000;
@@ -380,7 +380,7 @@ impl Store {
         if view.speed != self.player.speed() {
             self.player.set_speed(view.speed);
         }
-        self.window = Window { from: Time(view.window.0), length: Span(view.window.1.max(1)) };
+        self.window = Window { from: Time(view.window.0), length: Duration(view.window.1.max(1)) };
         self.console.type_in(view.input.clone());
         if let Some(name) = &view.algorithm {
             self.choose_in_algorithm(name.clone());

@@ -2,14 +2,14 @@
 
 use crate::state::player::Speed;
 use crate::state::store::Store;
-use sim::{Span, Time, Timeline};
+use sim::{Duration, Time, Timeline};
 
 /// The factor by which manual steps play slower: two per second at the initial speed.
 pub(super) const MANUAL_SLOWER: f64 = 25.0;
 /// The factor by which `speed=auto` plays a quiet stretch faster.
 pub(super) const QUIET_FASTER: usize = 10;
 /// The time without a notable event after which a stretch is quiet: most of a second at the usual speed.
-const QUIET_AFTER: Span = Span::ms(40);
+const QUIET_AFTER: Duration = Duration::ms(40);
 /// The number of moments at which a span is inspected, and the maximum number of records on the way to each.
 const SAMPLES: u64 = 250;
 const MAX_RECORDS_PER_SAMPLE: usize = 1_000;
@@ -62,7 +62,7 @@ fn weighted_length(mut timeline: Timeline, from: Time, until: Time) -> f64 {
     let length = until.since(from).0;
     let mut weights = 0.0;
     for sample in 0..SAMPLES {
-        let time = from + Span(length * sample / SAMPLES);
+        let time = from + Duration(length * sample / SAMPLES);
         timeline.seek_within(time, u64::MAX, MAX_RECORDS_PER_SAMPLE);
 
         if timeline.world().settings().manual {

@@ -9,7 +9,7 @@ use crate::state::store::Store;
 use crate::state::window::Window;
 use crate::tools::algorithm::state::AlgorithmMsg;
 use playback::{Destination, Passage, Remark};
-use sim::{Span, Time};
+use sim::{Duration, Time};
 
 impl Store {
     /// The factor by which a picture of this span plays slower than usual: a second per step in manual mode.
@@ -66,7 +66,7 @@ impl Store {
         let ms = if self.play.is_manual() { ms / MANUAL_SLOWER } else { ms };
         let passage = passage.map(|it| {
             if self.play.is_manual() {
-                Passage { length: Span(it.length.0 * MANUAL_SLOWER as u64), ..it }
+                Passage { length: Duration(it.length.0 * MANUAL_SLOWER as u64), ..it }
             } else {
                 it
             }
@@ -90,7 +90,7 @@ impl Store {
         if within.count() < SEVERAL {
             passage
         } else {
-            Passage { length: Span(passage.length.0 / 15 * 8), ..passage }
+            Passage { length: Duration(passage.length.0 / 15 * 8), ..passage }
         }
     }
 
@@ -131,7 +131,7 @@ impl Store {
             && self.layout.shows_steps
         {
             let steps = self.play.known_end().since(from).0;
-            self.window = Window { from, length: Span(steps + steps / 8).max(Window::STEPS) };
+            self.window = Window { from, length: Duration(steps + steps / 8).max(Window::STEPS) };
         }
     }
 
@@ -140,7 +140,7 @@ impl Store {
         let now = self.play.now();
         let window = self.window;
         let is_in_sight = window.from <= now && now <= window.to();
-        let middle = window.from + Span(window.length.0 / 2);
+        let middle = window.from + Duration(window.length.0 / 2);
         self.window.zoom(factor, if is_in_sight { now } else { middle });
     }
 

@@ -8,7 +8,7 @@ use crate::state::window::Window;
 use crate::tools::compare::trials::state::TrialsMsg;
 use playback::failover::Bracket;
 use scenario::ViewOption;
-use sim::{Span, Time};
+use sim::{Duration, Time};
 
 impl Store {
     /// Opens the Compare tool with many runs, if some of these words of an address are its options.
@@ -53,9 +53,9 @@ impl Store {
     pub(crate) fn show_bracket(&mut self, bracket: Bracket) {
         self.compare.trials.bracket = Some(bracket);
 
-        let Span(length) = bracket.period.length();
+        let Duration(length) = bracket.period.length();
         let from = bracket.period.from.saturating_sub(length + length / 2);
-        let length = Span((bracket.period.to - from) * 5 / 4);
+        let length = Duration((bracket.period.to - from) * 5 / 4);
         self.window =
             Window { from: Time(from), length: length.clamp(Window::SHORTEST, Window::LONGEST) };
     }

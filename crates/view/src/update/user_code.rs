@@ -8,7 +8,7 @@ use crate::text::words::Language;
 use crate::tools::list::ToolSet;
 use playback::Playback;
 use scenario::Scenario;
-use sim::{Action, Span};
+use sim::{Action, Duration};
 
 impl Store {
     /// Shows a run of user code, standing at its moment.
@@ -37,7 +37,7 @@ impl Store {
         store.player.pause();
         store.dispatch(Msg::Fit);
         // Most failures come within the first election, which the usual window would squeeze.
-        let twice = Span(2 * store.play.now().0).max(Span::ms(300));
+        let twice = Duration(2 * store.play.now().0).max(Duration::ms(300));
         store.window.length = store.window.length.min(twice);
         store
     }

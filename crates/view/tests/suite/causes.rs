@@ -145,7 +145,7 @@ fn a_timeout_without_a_range_is_named_and_keeps_its_size() {
 
     store.dispatch(shown.repairs.remove(0).1);
     let timeout = store.timeline().world().settings().election_timeout;
-    assert_eq!(timeout, sim::SpanRange::ms(2_000, 4_000));
+    assert_eq!(timeout, sim::DurationRange::ms(2_000, 4_000));
 }
 
 #[test]

@@ -7,9 +7,9 @@ use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use raft::{NodeId, NodeSet, Rule};
 use sim::{
-    Action, Amount, DiskAction, DiskState, Edit, EditTarget, Field, LinkAction, LinkSelector,
-    MemberAction, Outcome, Recovery, RecoveryStyle, RequestStatus, RoleKind, Server, ServerAction,
-    Settings, Span, Target, Time, World, set,
+    Action, Amount, DiskAction, DiskState, Duration, Edit, EditTarget, Field, LinkAction,
+    LinkSelector, MemberAction, Outcome, Recovery, RecoveryStyle, RequestStatus, RoleKind, Server,
+    ServerAction, Settings, Target, Time, World, set,
 };
 use std::collections::BTreeSet;
 use view::Page;
@@ -119,7 +119,8 @@ fn is_changing(world: &World) -> bool {
         *configuration != world.configuration().0 || it.node().commit_index() < index
     };
     let is_open_change = |it: &sim::RequestLife| {
-        let is_open = it.life == RequestStatus::Pending || world.now() < it.asked_at + Span::ms(50);
+        let is_open =
+            it.life == RequestStatus::Pending || world.now() < it.asked_at + Duration::ms(50);
         matches!(it.wish, sim::ClientOperation::Change(_)) && is_open
     };
     world.servers().iter().any(disagrees)

@@ -2,7 +2,7 @@
 
 use crate::support::{act, open, press, server};
 use proptest::prelude::*;
-use sim::{MessageAction, ServerAction, Several, Span, Time};
+use sim::{Duration, MessageAction, ServerAction, Several, Time};
 use view::Page;
 use view::msg::Msg;
 use view::panel::{Motion, Pending};
@@ -108,7 +108,7 @@ fn timers_keep_their_remaining_time() {
     assert_eq!(Motion::of(&store).timers, timers);
     press(&mut store, "k");
     assert_eq!(Motion::of(&store).timers, timers);
-    store.dispatch(Msg::Seek(store.timeline().now() + Span::ms(2_000)));
+    store.dispatch(Msg::Seek(store.timeline().now() + Duration::ms(2_000)));
     let world = store.timeline().world();
     assert_eq!(
         (world.server(server(1)).unwrap().node().current_term().0, world.broken()),
@@ -150,7 +150,7 @@ proptest! {
         let written = store.scenario();
         prop_assert_eq!(scenario::parse(&scenario::print(&written)).unwrap().script, written.script);
         act(&mut store, sim::Action::set_manual(false).unwrap());
-        store.dispatch(Msg::Seek(store.timeline().now() + Span::ms(8_000)));
+        store.dispatch(Msg::Seek(store.timeline().now() + Duration::ms(8_000)));
         prop_assert_eq!(store.timeline().world().broken(), []);
     }
 }

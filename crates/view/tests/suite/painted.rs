@@ -2,7 +2,7 @@
 //! is there. `UPDATE=1` writes it anew.
 
 use raft::{NodeId, Timer};
-use sim::{MessageKind, RoleKind, Span, Time, Timeline};
+use sim::{Duration, MessageKind, RoleKind, Time, Timeline};
 use view::choice::Theme;
 use view::shapes::shape_id;
 use view::start::{PAINTED_MS, Start};
@@ -40,7 +40,7 @@ fn watch(mut timeline: Timeline) -> (NodeId, Vec<(NodeId, Waits)>) {
     let is_follower = |it: &&sim::Server| it.standing() == RoleKind::Follower;
     let followers = timeline.world().servers().iter().filter(is_follower);
     let mut all: Vec<_> = followers.map(|it| (it.node().id(), Waits::default())).collect();
-    let end = from + Span(PAINTED_MS as u64 * PACE as u64);
+    let end = from + Duration(PAINTED_MS as u64 * PACE as u64);
     while timeline.now() < end {
         for (id, waits) in &mut all {
             let server = timeline.world().server(*id).expect("it is there");

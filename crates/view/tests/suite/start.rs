@@ -84,17 +84,17 @@ fn a_value_travels_to_three_servers_before_it_is_saved_and_waits_while_nobody_le
     let mut start = start();
     start.update(Msg::Write);
     assert_eq!(View::of(&start).value, Some((2, false)));
-    let mut least = 5;
+    let mut min = 5;
     for _ in 0..2_000 {
         let view = View::of(&start);
         if view.value == Some((2, true)) {
             let has = |it: &&view::stage::Actor| it.log.iter().any(|entry| entry.text == "x = 2");
-            least = least.min(view.stage.servers.iter().filter(has).count());
+            min = min.min(view.stage.servers.iter().filter(has).count());
             break;
         }
         start.update(Msg::Tick(16.0));
     }
-    assert!((3..5 + 1).contains(&least));
+    assert!((3..5 + 1).contains(&min));
     assert_eq!(View::of(&start).sentence[0], "x is 2 now.");
 
     start.update(Msg::Act);
@@ -117,9 +117,9 @@ fn named(text: &str) -> Option<NodeId> {
 fn every_sentence_about_a_random_run_is_true() {
     let runs = test_scale::count(100);
     let (mut dice, mut sentences) = (7_u64, 0);
-    let mut below = |most: u64| {
+    let mut below = |max: u64| {
         dice = dice.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        (dice >> 33) % most
+        (dice >> 33) % max
     };
     for run in 0..runs {
         let mut start = start();

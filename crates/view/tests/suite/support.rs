@@ -3,7 +3,7 @@
 pub(crate) mod clusters;
 
 use raft::NodeId;
-use sim::{Action, ClientAction, Command, Span, Target, Time, World};
+use sim::{Action, ClientAction, Command, Duration, Target, Time, World};
 use std::rc::Rc;
 use view::choice::{Opening, Theme};
 use view::msg::Msg;
@@ -52,7 +52,7 @@ pub(crate) fn press(store: &mut Store, key: &str) -> Vec<Effect> {
 }
 
 pub(crate) fn play(world: &mut World, ms: u64) {
-    let until = world.now() + Span::ms(ms);
+    let until = world.now() + Duration::ms(ms);
     while let Some((_, event)) = world.next().filter(|(at, _)| *at <= until) {
         world.wait_until(world.next().map_or(until, |(at, _)| at));
         world.step(event);

@@ -7,7 +7,7 @@ use playback::messages::BrokenView;
 use playback::{Destination, Playback};
 use raft::{Body, Index, Log, LogPosition, Node, NodeId, Rule, RuleSet, Term};
 use scenario::{Language, corpus, explain_in, explain_violation};
-use sim::{MessageKind, RoleKind, Run, Script, Settings, Span, Time, World};
+use sim::{Duration, MessageKind, RoleKind, Run, Script, Settings, Time, World};
 use sim_search::{Mix, Search, Wanted};
 use std::collections::BTreeSet;
 
@@ -317,7 +317,7 @@ fn the_explanation_of_a_violation_agrees_with_the_run() {
             runs.extend(search.shortest().map(|it| (it.script.clone(), it.at)));
         }
         for (script, end) in runs {
-            let [confirmed, unchecked] = check(&script, end + Span::ms(500));
+            let [confirmed, unchecked] = check(&script, end + Duration::ms(500));
             counts = [counts[0] + confirmed, counts[1] + unchecked];
         }
     }

@@ -153,7 +153,7 @@ fn control(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
                 </>
             }
         }
-        (Some(_), Amount::Share(_) | Amount::Span(_) | Amount::Range(_) | Amount::Rules(_)) => {
+        (Some(_), Amount::Share(_) | Amount::Duration(_) | Amount::Range(_) | Amount::Rules(_)) => {
             field(row, dispatch)
         }
     }

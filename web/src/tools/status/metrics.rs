@@ -3,7 +3,7 @@
 use crate::dispatch::Dispatch;
 use crate::panel::term_class;
 use scenario::say;
-use sim::Span;
+use sim::Duration;
 use view::geometry::plot::HEIGHT;
 use view::geometry::{Round, plot};
 use view::msg::Msg;
@@ -21,7 +21,7 @@ pub(crate) fn metrics(view: &MetricsView, language: Language, dispatch: &Dispatc
         let drawn: Element = event.target_unchecked_into();
         let drawn = drawn.get_bounding_client_rect();
         let share = (f64::from(event.client_x()) - drawn.left()) / drawn.width().max(1.0);
-        Msg::Seek(first + Span((length as f64 * share.clamp(0.0, 1.0)) as u64))
+        Msg::Seek(first + Duration((length as f64 * share.clamp(0.0, 1.0)) as u64))
     });
     let in_bars = |micros: u64| micros as f64 / view.bar.0 as f64;
     let drawn = Drawn { width: in_bars(length), now: in_bars(view.now.since(view.from).0), seek };

@@ -8,8 +8,8 @@ use crate::health::request::is_doomed;
 use raft::{NodeId, NodeSet, RequestId, Term};
 use sim::story::{Sequel, WriteState};
 use sim::{
-    CallerAction, ClientAction, ClientId, ClientOperation, Command, Event, RequestLife,
-    RequestStatus, RoleKind, Settings, Span, Target, Time, World,
+    CallerAction, ClientAction, ClientId, ClientOperation, Command, Duration, Event, RequestLife,
+    RequestStatus, RoleKind, Settings, Target, Time, World,
 };
 
 /// The number of probe writes.
@@ -33,21 +33,21 @@ const MAX_EVENTS: u32 = 80_000;
 const SLICE_EVENTS: u32 = 250;
 
 /// The longest election timeout, and at least the default one: a shorter one leaves the network as slow.
-pub(super) fn time_unit(settings: &Settings) -> Span {
-    settings.longest_timeout().max(Span::ms(300))
+pub(super) fn time_unit(settings: &Settings) -> Duration {
+    settings.longest_timeout().max(Duration::ms(300))
 }
 
 /// The time that the last probes get after the horizon. A slow link delays a write without failing it.
-fn grace(world: &World) -> Span {
+fn grace(world: &World) -> Duration {
     let unit = time_unit(world.settings()).0;
     let mut latency = 0;
     for from in world.all().iter() {
         for to in world.all().iter() {
             let distance = world.settings().sites.distance(from, to);
-            latency = latency.max(world.link(from, to).latency.most.0 + distance.0);
+            latency = latency.max(world.link(from, to).latency.max.0 + distance.0);
         }
     }
-    Span((2 * latency + unit).clamp(MIN_GRACE * unit, MAX_GRACE * unit))
+    Duration((2 * latency + unit).clamp(MIN_GRACE * unit, MAX_GRACE * unit))
 }
 
 /// The state of writes within the horizon.
@@ -77,15 +77,15 @@ pub(crate) enum Fate {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Observation {
     pub(crate) outcome: Outcome,
-    pub(crate) horizon: Span,
+    pub(crate) horizon: Duration,
     /// The time for which the idle copy was played.
-    pub(crate) idle_horizon: Span,
+    pub(crate) idle_horizon: Duration,
     /// The number of probes that were not acknowledged.
     pub(crate) failed: usize,
     /// The time at which the last of those was sent, and the record that it followed.
     pub(crate) last_failure: Option<(Time, u64)>,
     /// The time after which there is a leader, and the probe after that failure is acknowledged.
-    pub(crate) recovery: Span,
+    pub(crate) recovery: Duration,
     /// The number of won elections, in the copy that has more.
     pub(crate) leaders: usize,
     /// The servers that keep starting elections, and win none.
@@ -103,7 +103,7 @@ pub(super) struct Experiments {
 struct Future {
     world: World,
     start: Time,
-    horizon: Span,
+    horizon: Duration,
     events: u32,
     /// The server of each election that was started.
     campaigns: Vec<NodeId>,
@@ -185,7 +185,7 @@ impl Experiments {
         }
 
         if idle.has_random_loss {
-            let end = idle.start + Span(LOSSY_HORIZONS * idle.horizon.0);
+            let end = idle.start + Duration(LOSSY_HORIZONS * idle.horizon.0);
             self.play(idle, end).await?;
         }
         Some(idle.leadership() == leadership)
@@ -256,11 +256,11 @@ impl Experiments {
 impl Future {
     fn new(world: &World) -> Self {
         // Whole seconds do not count down while they are read.
-        let back_off = Span(world.back_off_left().0.next_multiple_of(Span::ms(1_000).0));
+        let back_off = Duration(world.back_off_left().0.next_multiple_of(Duration::ms(1_000).0));
         Self {
             world: world.clone(),
             start: world.now(),
-            horizon: Span(HORIZON * time_unit(world.settings()).0 + back_off.0),
+            horizon: Duration(HORIZON * time_unit(world.settings()).0 + back_off.0),
             events: 0,
             campaigns: Vec::new(),
             wins: Vec::new(),
@@ -273,7 +273,7 @@ impl Future {
 
     /// The time at which a probe is sent.
     fn time_of(&self, probe: usize) -> Time {
-        self.start + Span(self.horizon.0 * probe as u64 / PROBES as u64)
+        self.start + Duration(self.horizon.0 * probe as u64 / PROBES as u64)
     }
 
     /// Reads the results of the probes. A retry has another request number, so the value names its probe.

@@ -4,8 +4,8 @@ use crate::health::clusters::founder;
 use crate::health::sites::failed_sites;
 use raft::{NodeId, NodeSet, Rule};
 use sim::{
-    Action, Amount, DiskState, Mutability, NetworkFault, Section, ServerFault, Setting,
-    SettingAction, Settings, Site, Span, SpanRange, World, set,
+    Action, Amount, DiskState, Duration, DurationRange, Mutability, NetworkFault, Section,
+    ServerFault, Setting, SettingAction, Settings, Site, World, set,
 };
 
 /// The number of round trips between sites below which an election timeout is suspect, and the number that a
@@ -21,9 +21,9 @@ pub(crate) enum Fault {
     /// A crash or a freeze of every server of a site.
     Site(Site, ServerFault),
     /// An election timeout that is too short for this round trip between sites (§5.6).
-    ShortTimeout(Span),
+    ShortTimeout(Duration),
     /// An election timeout without a range, with which split votes can repeat forever (§5.2).
-    FixedTimeout(Span),
+    FixedTimeout(Duration),
     Rule(Rule),
     /// A setting, with its current value.
     Setting(&'static Setting, Amount),
@@ -39,11 +39,11 @@ impl Fault {
         faults.extend(Self::of_servers(world));
 
         let timeout = settings.election_timeout;
-        if timeout.least == timeout.most {
-            faults.push(Self::FixedTimeout(timeout.least));
+        if timeout.min == timeout.max {
+            faults.push(Self::FixedTimeout(timeout.min));
         }
         let round_trip = settings.sites.longest_round_trip();
-        if timeout.least.0 < MIN_ROUND_TRIPS * round_trip.0 {
+        if timeout.min.0 < MIN_ROUND_TRIPS * round_trip.0 {
             faults.push(Self::ShortTimeout(round_trip));
         }
 
@@ -141,14 +141,14 @@ impl Fault {
                 return site.servers().iter().map(|id| fault.repair(id)).collect();
             }
             Self::ShortTimeout(round_trip) => {
-                let least = Span(SAFE_ROUND_TRIPS * round_trip.0);
+                let min = Duration(SAFE_ROUND_TRIPS * round_trip.0);
                 set(
                     "election timeout",
-                    Amount::Range(SpanRange { least, most: Span(2 * least.0) }),
+                    Amount::Range(DurationRange { min, max: Duration(2 * min.0) }),
                 )?
             }
-            Self::FixedTimeout(least) => {
-                let range = SpanRange { least, most: Span(2 * least.0) };
+            Self::FixedTimeout(min) => {
+                let range = DurationRange { min, max: Duration(2 * min.0) };
                 set("election timeout", Amount::Range(range))?
             }
             Self::Rule(rule) => {
@@ -161,7 +161,7 @@ impl Fault {
                 let usual = setting.usual(world.settings());
                 let round_trip = world.settings().sites.longest_round_trip();
                 if let ("election timeout", Amount::Range(range)) = (setting.name, usual)
-                    && range.least.0 < MIN_ROUND_TRIPS * round_trip.0
+                    && range.min.0 < MIN_ROUND_TRIPS * round_trip.0
                 {
                     return None;
                 }

@@ -3,7 +3,7 @@
 use super::numbers::rounded_time;
 use crate::failover::{Series, Study};
 use scenario::{Language, Profile, say};
-use sim::{Span, SpanRange};
+use sim::{Duration, DurationRange};
 
 /// The conditions under which the numbers hold.
 pub(super) fn conditions(study: &Study, language: Language) -> Vec<String> {
@@ -59,11 +59,11 @@ fn unrealistic_settings(series: &Series, language: Language) -> Vec<String> {
     }
 
     let timeout = settings.election_timeout;
-    if timeout.least == timeout.most {
-        let range = SpanRange { most: Span(2 * timeout.least.0), ..timeout };
+    if timeout.min == timeout.max {
+        let range = DurationRange { max: Duration(2 * timeout.min.0), ..timeout };
         texts.push(say!(language, "trials-fixed-timeout", timeout = timeout, range = range));
     }
-    if 2 * settings.heartbeat.0 > timeout.least.0 {
+    if 2 * settings.heartbeat.0 > timeout.min.0 {
         texts.push(say!(
             language,
             "trials-slow-heartbeat",

@@ -4,7 +4,8 @@ use crate::failover::{Series, Study};
 use scenario::typography::colon;
 use scenario::{Language, Profile, say};
 use sim::{
-    ALL_LOST_PPM, Action, DiskAction, DiskState, LinkAction, Script, SettingAction, Settings, Span,
+    ALL_LOST_PPM, Action, DiskAction, DiskState, Duration, LinkAction, Script, SettingAction,
+    Settings,
 };
 
 /// A sentence for each limit that affects some variant. It has that variant's name, unless it is the original.
@@ -104,7 +105,7 @@ impl Exposure {
         if settings.disk_blocking {
             self.blocking_sync |= sync > settings.heartbeat;
         } else {
-            self.long_sync_without_blocking |= sync > settings.election_timeout.least;
+            self.long_sync_without_blocking |= sync > settings.election_timeout.min;
         }
     }
 }
@@ -120,12 +121,12 @@ fn makes_link_lossy(action: &Action) -> bool {
     is_lossy(&settings)
 }
 
-const fn longest_sync(settings: &Settings, disk: DiskState) -> Span {
-    let usual = settings.disk_sync.most.0;
+const fn longest_sync(settings: &Settings, disk: DiskState) -> Duration {
+    let usual = settings.disk_sync.max.0;
     let tail = if settings.disk_tail_ppm > 0 { settings.disk_tail.0 } else { 0 };
     match disk {
-        DiskState::Fine | DiskState::Full => Span(usual + tail),
-        DiskState::Slow => Span(usual * DiskState::SLOWER + tail),
-        DiskState::Stalled => Span(u64::MAX),
+        DiskState::Fine | DiskState::Full => Duration(usual + tail),
+        DiskState::Slow => Duration(usual * DiskState::SLOWER + tail),
+        DiskState::Stalled => Duration(u64::MAX),
     }
 }

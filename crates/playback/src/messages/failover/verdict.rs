@@ -5,13 +5,13 @@ use crate::failover::Failure;
 use core::mem::discriminant;
 use scenario::typography::join;
 use scenario::{Language, say};
-use sim::Span;
+use sim::Duration;
 
 /// A sentence for each way in which trials fail, the worst first; none if all pass. Each trial has a list of failures.
 #[must_use]
 pub fn failure_headline(
     trials: &[Vec<Failure>],
-    limit: Span,
+    limit: Duration,
     language: Language,
 ) -> Option<String> {
     let mut failures: Vec<&Failure> = trials.iter().flatten().collect();

@@ -184,7 +184,7 @@ impl Narrator<'_> {
                     "story-backed-off",
                     server = self.server(id),
                     follower = self.server(*follower),
-                    time = clock::span(*left)
+                    time = clock::duration_text(*left)
                 );
             }
             Step::Skipped(_) => key!("story-skipped"),

@@ -286,7 +286,7 @@ impl Reader {
 /// before `last`.
 fn with_plausible_unit(error: ParseError, last: Time) -> ParseError {
     let Some(correction) = error.correction() else { return error };
-    let is_early = value::span(&correction.with).is_some_and(|span| span.0 < last.0);
+    let is_early = value::duration(&correction.with).is_some_and(|duration| duration.0 < last.0);
     if !is_early {
         return error;
     }

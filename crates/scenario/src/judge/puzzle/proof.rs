@@ -44,7 +44,7 @@ impl Proof {
     pub fn of(scenario: &Scenario, max_moves: usize) -> Result<Self, Flaw> {
         Self::check(scenario, max_moves).map_err(|mut flaw| {
             let turn = scenario.end.since(scenario.last_named());
-            if scenario.script.settings.election_timeout.least.0 < IDLE_TURNS as u64 * turn.0 {
+            if scenario.script.settings.election_timeout.min.0 < IDLE_TURNS as u64 * turn.0 {
                 flaw.found += "; servers also time out by themselves here, unless you write election timeout 60s..120s";
             }
             flaw

@@ -10,7 +10,7 @@ use crate::machine::command::Command;
 use crate::machine::state::Asked;
 use crate::records::mark::Mark;
 use crate::records::record::Record;
-use crate::time::{Span, Time};
+use crate::time::{Duration, Time};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::{Configuration, Fired, Index, NodeId, NodeSet, Payload, RequestId, Term};
@@ -106,7 +106,7 @@ pub enum Step {
     /// Decided by a rule that changes the course of a run, and that no other step shows.
     Decided(Fired, Arc<Record>),
     /// Heard from this follower again, but sends it no entries for so long.
-    BackedOff(NodeId, Span),
+    BackedOff(NodeId, Duration),
     /// Blocked on a long sync.
     Blocked,
     /// Stopped, because its program threw an exception in this record.

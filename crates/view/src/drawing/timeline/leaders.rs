@@ -5,7 +5,7 @@ use crate::drawing::paint::{Colour, Font};
 use crate::drawing::shape::Shape;
 use crate::geometry::{Point, Rect, Round, Scale};
 use crate::panel::leadership::Leadership;
-use playback::clock::span;
+use playback::clock::duration_text;
 use raft::Term;
 use scenario::{Language, say};
 use sim::Sorted;
@@ -88,7 +88,7 @@ impl Band {
             return vec![say!(language, "band-no-leader").to_owned()];
         }
 
-        let length = span(period.to.since(period.from));
+        let length = duration_text(period.to.since(period.from));
         vec![say!(language, "band-no-leader-for", time = length), length]
     }
 }

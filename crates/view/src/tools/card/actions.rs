@@ -6,8 +6,8 @@ use crate::panel::menu_items::Item;
 use raft::{NodeId, Timer};
 use scenario::say;
 use sim::{
-    Amount, LinkAction, LinkSelector, MessageAction, MessageId, RoleKind, Server, ServerAction,
-    Setting, Span,
+    Amount, Duration, LinkAction, LinkSelector, MessageAction, MessageId, RoleKind, Server,
+    ServerAction, Setting,
 };
 
 impl MenuBuilder<'_> {
@@ -39,7 +39,7 @@ impl MenuBuilder<'_> {
         let delay = say!(self.store.language, "menu.delay").to_owned();
         let mut actions = self.destructive_row("x", MessageAction::Drop(id)).items;
         actions.extend(self.row("G", MessageAction::Deliver(id)).items);
-        actions.push(self.item(delay, "P", MessageAction::Delay(id, Span::ms(50))));
+        actions.push(self.item(delay, "P", MessageAction::Delay(id, Duration::ms(50))));
         actions.extend(self.row("D", MessageAction::Duplicate(id)).items);
         actions
     }

@@ -14,9 +14,9 @@ use playback::{ServerState, removed_servers};
 use raft::{Index, NodeId, Role, Timer};
 use scenario::{say, say_amount};
 use sim::{
-    Action, Amount, Clock, ClockAction, DiskAction, DiskState, InFlight, LinkAction, LinkSelector,
-    MemberAction, MessageAction, MessageKind, Recovery, RecoveryStyle, RoleKind, ServerAction,
-    Setting, Several, Span, SpanRange,
+    Action, Amount, Clock, ClockAction, DiskAction, DiskState, Duration, DurationRange, InFlight,
+    LinkAction, LinkSelector, MemberAction, MessageAction, MessageKind, Recovery, RecoveryStyle,
+    RoleKind, ServerAction, Setting, Several,
 };
 
 impl MenuView {
@@ -40,7 +40,7 @@ impl MenuView {
 }
 
 /// The distance by which a clock can be made to jump.
-const JUMP: Span = Span::ms(100);
+const JUMP: Duration = Duration::ms(100);
 /// The steps of a clock's rate, in millionths.
 const RATES: [u32; 8] =
     [100_000, 500_000, 800_000, Clock::USUAL, 1_200_000, 1_500_000, 2_000_000, 10_000_000];
@@ -305,7 +305,8 @@ impl MenuBuilder<'_> {
         let mut fire = self.row("t", ServerAction::timeout(id, timer));
         if let Some((_, ends)) = server.running().and_then(|running| running.runs(timer)) {
             let left = ends.since(self.store.timeline().now());
-            fire.hint = say!(self.store.language, "menu-in", span = Span(left.0 / 1_000 * 1_000));
+            fire.hint =
+                say!(self.store.language, "menu-in", span = Duration(left.0 / 1_000 * 1_000));
         }
         vec![fire, self.all_timers()]
     }
@@ -346,13 +347,14 @@ impl MenuBuilder<'_> {
             self.item(self.part("menu", "faster", 0), "]", ClockAction::Rate(id, faster)),
             self.item(self.part("menu", "usual-rate", 0), "", ClockAction::Rate(id, Clock::USUAL)),
         ];
-        let jumped = Span(clock.jumped().unsigned_abs());
+        let jumped = Duration(clock.jumped().unsigned_abs());
         let sign = if clock.jumped() < 0 { "−" } else { "+" };
         let jumps = vec![
             self.item(format!("−{JUMP}"), "J", ClockAction::JumpBack(id, JUMP)),
             self.item(format!("+{JUMP}"), "j", ClockAction::Jump(id, JUMP)),
         ];
-        let jumped = if jumped == Span::ZERO { String::new() } else { format!("{sign}{jumped}") };
+        let jumped =
+            if jumped == Duration::ZERO { String::new() } else { format!("{sign}{jumped}") };
         vec![
             self.choice("rate", say_amount(Amount::Share(now)), rates),
             self.choice("jump", jumped, jumps),
@@ -372,9 +374,9 @@ impl MenuBuilder<'_> {
             item("duplicate", MessageAction::DuplicateAll(several)),
             item("deliver", MessageAction::DeliverAll(several)),
             self.item(
-                format!("+{}", Span::ms(50)),
+                format!("+{}", Duration::ms(50)),
                 "",
-                MessageAction::DelayAll(several, Span::ms(50)),
+                MessageAction::DelayAll(several, Duration::ms(50)),
             ),
         ]
     }
@@ -387,7 +389,7 @@ impl MenuBuilder<'_> {
         fields.push(("sent", clock(flight.sent_at)));
         fields.push(("arrives", clock(flight.arrives_at)));
         let delay = |(ms, key): (u64, &'static str)| {
-            let by = Span::ms(ms);
+            let by = Duration::ms(ms);
             self.item(format!("+{by}"), key, MessageAction::Delay(id, by))
         };
         MenuView {
@@ -497,8 +499,8 @@ impl MenuBuilder<'_> {
             (say_amount(amount), amount)
         });
         let slower = SLOWER.map(|times| {
-            let SpanRange { least: Span(least), most: Span(max) } = usual;
-            let range = SpanRange { least: Span(least * times), most: Span(max * times) };
+            let DurationRange { min: Duration(min), max: Duration(max) } = usual;
+            let range = DurationRange { min: Duration(min * times), max: Duration(max * times) };
             (say_amount(Amount::Range(range)), Amount::Range(range))
         });
         let rows = [

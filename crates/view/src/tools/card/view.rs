@@ -5,7 +5,7 @@ use super::groups::CardRow;
 use super::inspector::{Inspector, PeerView};
 use super::menu::MenuBuilder;
 use super::{edit, inspector, site};
-use crate::panel::clock::span;
+use crate::panel::clock::duration_text;
 use crate::panel::entries::{CarriedEntry, carried};
 use crate::panel::menu_items::{Item, MenuView, Row};
 use crate::state::choice::Composed;
@@ -232,7 +232,7 @@ impl CardView {
         let mut kind =
             language.part("message", MessageKind::from(&flight.message.body).id(), 1).to_owned();
         if flight.fate == Fate::Arrives && !store.play.is_manual() {
-            let left = span(flight.arrives_at.since(world.now()));
+            let left = duration_text(flight.arrives_at.since(world.now()));
             kind = format!("{kind} · {}", say!(language, "card-arrives", span = left));
         }
 

@@ -9,7 +9,7 @@ use playback::messages::{change_names, run_names};
 use playback::{Pair, Playback};
 use raft::{Fired, Rule};
 use scenario::{Change, Profile, by_weight, explain_difference, say, say_amount};
-use sim::{Amount, Bounds, Difference, Disruptions, Figures, Section, Setting, Settings, Span};
+use sim::{Amount, Bounds, Difference, Disruptions, Duration, Figures, Section, Setting, Settings};
 
 /// The compare tool.
 #[derive(Clone, Debug, PartialEq)]
@@ -71,13 +71,13 @@ pub struct FirstView {
 /// The difference that is proposed for a setting: its other value, or one that is far from it.
 pub(crate) fn other_value(setting: &'static Setting, settings: &Settings) -> Change {
     let now = setting.get(settings);
-    let twice = |span: Span| Span(span.0.saturating_mul(2).max(1_000));
+    let twice = |duration: Duration| Duration(duration.0.saturating_mul(2).max(1_000));
     let other = match now {
         Amount::Switch(on) => Amount::Switch(!on),
         Amount::Number(number) => Amount::Number(number.saturating_add(2)),
-        Amount::Span(span) => Amount::Span(twice(span)),
+        Amount::Duration(duration) => Amount::Duration(twice(duration)),
         Amount::Range(range) => {
-            Amount::Range(sim::SpanRange { least: twice(range.least), most: twice(range.most) })
+            Amount::Range(sim::DurationRange { min: twice(range.min), max: twice(range.max) })
         }
         Amount::Share(_) | Amount::Rules(_) => setting.default,
     };
@@ -226,7 +226,7 @@ impl PairView {
             let (branch, world) = runs[side];
             let has_led = branch.history().leads().first().is_some_and(|it| it.time <= world.now());
             if has_led {
-                clock::span(costs[side].leaderless)
+                clock::duration_text(costs[side].leaderless)
             } else {
                 say!(language, "figure-no-leader-yet").to_owned()
             }

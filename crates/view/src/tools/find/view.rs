@@ -61,7 +61,7 @@ impl StepsView {
     const COUNT: u32 = 18;
 
     fn of(search: &RandomSearch) -> Option<Self> {
-        let ((_, max), (_, least)) = (search.steps.first()?, search.steps.last()?);
+        let ((_, max), (_, min)) = (search.steps.first()?, search.steps.last()?);
         let (width, height) = (f64::from(Self::SIZE.0 - Self::COUNT), Self::SIZE.1);
         let across = |ms: f64| (ms * width / search.ms.max(Self::LEAST_MS)) as u32;
         // The first step has room for its number above it.
@@ -78,15 +78,15 @@ impl StepsView {
                 continue;
             }
             let room = counts.last().is_none_or(|(last, _, _)| last + Self::COUNT <= x);
-            if !room && actions == least {
+            if !room && actions == min {
                 counts.pop();
             }
-            if room || actions == least {
+            if room || actions == min {
                 counts.push((x, y - 4, *actions));
             }
         }
         line.push_str(&format!("H{}", across(search.ms)));
-        (least < max).then_some(Self { line, counts })
+        (min < max).then_some(Self { line, counts })
     }
 }
 

@@ -7,7 +7,7 @@ use crate::state::store::Store;
 use crate::tools::import::state::Load;
 use log_reader::{DateOrder, Limit, Note, Options, Unit};
 use playback::{Chunk, OpenLog, Position, Reading};
-use sim::{Span, Time};
+use sim::{Duration, Time};
 
 /// Shows a log in the place of the run, which comes back when the log is closed.
 pub(super) fn open_file(store: &mut Store, name: String, bytes: Vec<u8>) {
@@ -115,7 +115,7 @@ fn fit_log(store: &mut Store) {
     let end = store.play.known_end();
     store.window.fit(end);
     if MAX_INITIAL_WINDOW < end.since(Time::ZERO) {
-        let half = Span(MAX_INITIAL_WINDOW.0 / 2);
+        let half = Duration(MAX_INITIAL_WINDOW.0 / 2);
         store.window.length = MAX_INITIAL_WINDOW;
         store.window.from = Time(now.since(Time::ZERO + half).0);
     }
@@ -126,7 +126,7 @@ pub(super) fn save_log(store: &Store) -> Option<Effect> {
 }
 
 /// The longest part of a log that the timeline shows at first.
-const MAX_INITIAL_WINDOW: Span = Span::ms(6_000);
+const MAX_INITIAL_WINDOW: Duration = Duration::ms(6_000);
 
 #[cfg(test)]
 mod tests {

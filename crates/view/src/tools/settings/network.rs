@@ -7,7 +7,7 @@ use crate::tools::settings::state::SettingsMsg;
 use raft::NodeId;
 use scenario::{say, say_amount};
 use sim::{
-    Amount, Faults, LinkAction, LinkSelector, RandomFaults, Section, Setting, Settings, Span,
+    Amount, Duration, Faults, LinkAction, LinkSelector, RandomFaults, Section, Setting, Settings,
     TroubleAct,
 };
 
@@ -154,10 +154,10 @@ fn cell(store: &Store, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)
     let own = world.dials(from, to);
     let figure = own.first().map(|(_, amount)| match amount {
         // The table has no room for both ends.
-        Amount::Range(range) => say_amount(Amount::Span(range.most)),
+        Amount::Range(range) => say_amount(Amount::Duration(range.max)),
         Amount::Number(_)
         | Amount::Share(_)
-        | Amount::Span(_)
+        | Amount::Duration(_)
         | Amount::Switch(_)
         | Amount::Rules(_) => say_amount(*amount),
     });
@@ -219,7 +219,7 @@ pub(super) fn selected_link(store: &Store) -> Option<(NodeId, NodeId)> {
 
 /// The faults that happen by themselves, or would.
 pub(super) fn random_faults(store: &Store) -> RandomFaults {
-    let usual = RandomFaults { every: Span::ms(500), faults: Faults::USUAL };
+    let usual = RandomFaults { every: Duration::ms(500), faults: Faults::USUAL };
     let (made, _) = store.timeline().world().trouble();
     made.or(store.settings.faults).unwrap_or(usual)
 }

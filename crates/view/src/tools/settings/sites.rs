@@ -5,7 +5,7 @@ use crate::state::store::Store;
 use raft::NodeSet;
 
 use scenario::{Language, Line, Profile, key, say};
-use sim::{Setting, Site, Sites, Span};
+use sim::{Duration, Setting, Site, Sites};
 
 /// A deployment to start from.
 #[derive(Clone, Copy, Debug)]
@@ -39,21 +39,21 @@ pub const LAYOUTS: [Layout; 4] = [
 ];
 
 /// The round trip to a site that was just added.
-const NEW_ROUND_TRIP: Span = Span::ms(20);
+const NEW_ROUND_TRIP: Duration = Duration::ms(20);
 
 impl Layout {
     fn sites(&self) -> Sites {
         let pairs: Vec<_> = Sites::pairs(self.sites.len()).collect();
         let round_trip = |one, other| {
             let position = pairs.iter().position(|pair| *pair == (one, other));
-            position.map_or(Span::ZERO, |position| Span::ms(self.round_trips[position]))
+            position.map_or(Duration::ZERO, |position| Duration::ms(self.round_trips[position]))
         };
         numbered(self.sites, round_trip).unwrap_or_default()
     }
 }
 
 /// Sites of these sizes, whose servers are numbered in order. None if there would be too many.
-fn numbered(sizes: &[(&str, u8)], round_trip: impl Fn(usize, usize) -> Span) -> Option<Sites> {
+fn numbered(sizes: &[(&str, u8)], round_trip: impl Fn(usize, usize) -> Duration) -> Option<Sites> {
     let mut count: u8 = 0;
     let mut groups = Vec::new();
     for (name, size) in sizes {
@@ -130,9 +130,10 @@ fn with_value(sites: &Sites, field: SiteField, text: &str) -> Option<Sites> {
         }
         SiteField::RoundTrip(first, second) => {
             let text: String = text.split_whitespace().collect();
-            let span = scenario::span(&text).or_else(|| scenario::span(&format!("{text}ms")))?;
+            let duration =
+                scenario::duration(&text).or_else(|| scenario::duration(&format!("{text}ms")))?;
             Sites::new(&groups, |one, other| {
-                if (one, other) == (first, second) { span } else { unchanged(one, other) }
+                if (one, other) == (first, second) { duration } else { unchanged(one, other) }
             })
         }
     }
@@ -228,6 +229,6 @@ fn warning(store: &Store, sites: &Sites) -> Option<String> {
     }
 
     let round_trip = sites.longest_round_trip();
-    let is_short = settings.election_timeout.least.0 < 5 * round_trip.0;
+    let is_short = settings.election_timeout.min.0 < 5 * round_trip.0;
     is_short.then(|| say!(store.language, "site-short-timeout", time = round_trip))
 }

@@ -14,7 +14,7 @@ fn with_unit(setting: &Setting, typed: &str) -> String {
     let typed = typed.trim();
     match setting.bounds {
         Bounds::Share => format!("{typed}%"),
-        Bounds::Span(..) => format!("{typed}ms"),
+        Bounds::Duration(..) => format!("{typed}ms"),
         Bounds::Range(..) => {
             let typed = typed.replace(" to ", "..").replace(['-', '–', '~'], "..").replace(' ', "");
             let unit = typed.trim_start_matches(|sign: char| sign.is_ascii_digit() || sign == '.');

@@ -11,8 +11,8 @@ use playback::Opening;
 use raft::NodeId;
 use scenario::{Claim, say};
 use sim::{
-    Amount, InitialLogs, LinkAction, LinkSelector, Mutability, RandomFaults, Script, Setting,
-    SettingAction, Settings, Sites, Span, Time, TroubleAct,
+    Amount, Duration, InitialLogs, LinkAction, LinkSelector, Mutability, RandomFaults, Script,
+    Setting, SettingAction, Settings, Sites, Time, TroubleAct,
 };
 
 /// The time before the first action at which a run is shown.
@@ -128,9 +128,9 @@ pub(super) fn set_random_faults(store: &mut Store, faults: RandomFaults) {
 
 /// Changes the time between random faults. An invalid text gets a notice.
 pub(super) fn type_fault_interval(store: &mut Store, typed: &str) {
-    let every =
-        scenario::span(typed.trim()).or_else(|| scenario::span(&format!("{}ms", typed.trim())));
-    let Some(every) = every.filter(|every| *every > Span::ZERO) else {
+    let every = scenario::duration(typed.trim())
+        .or_else(|| scenario::duration(&format!("{}ms", typed.trim())));
+    let Some(every) = every.filter(|every| *every > Duration::ZERO) else {
         let why = say!(store.language, "interval-invalid", text = typed);
         return store.notices.show(Notice::Refused(why));
     };

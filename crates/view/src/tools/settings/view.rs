@@ -5,7 +5,7 @@ use crate::state::user_code::is_ours;
 use crate::tools::compare::view::{ChoosingView, other_value};
 use crate::tools::settings::update::next_run;
 use scenario::{Change, Profile, say, say_amount};
-use sim::{Amount, Bounds, Mutability, Section, Setting, Settings, Span, SpanRange};
+use sim::{Amount, Bounds, Duration, DurationRange, Mutability, Section, Setting, Settings};
 
 /// The settings.
 #[derive(Clone, Debug, PartialEq)]
@@ -191,21 +191,21 @@ fn hint(store: &Store, setting: &Setting, settings: &Settings) -> Option<String>
             let failures = (servers - 1) / 2;
             Some(say!(language, "hint-even", servers = servers, fewer = fewer, failures = failures))
         }
-        "election timeout" if settings.election_timeout.least <= settings.heartbeat => {
+        "election timeout" if settings.election_timeout.min <= settings.heartbeat => {
             Some(say!(language, "hint-heartbeat").to_owned())
         }
-        "election timeout" if settings.election_timeout.least == settings.election_timeout.most => {
-            let least = settings.election_timeout.least;
+        "election timeout" if settings.election_timeout.min == settings.election_timeout.max => {
+            let min = settings.election_timeout.min;
             Some(say!(
                 language,
                 "hint-fixed-timeout",
-                range = SpanRange { least, most: Span(2 * least.0) }
+                range = DurationRange { min, max: Duration(2 * min.0) }
             ))
         }
         // §5.6: broadcastTime ≪ electionTimeout. A vote takes a way there, a sync, and a way back.
         "election timeout" => {
-            let round = Span(settings.longest_round_trip().0 + 2 * settings.disk_sync.most.0);
-            let is_near = settings.election_timeout.least.0 < 2 * round.0;
+            let round = Duration(settings.longest_round_trip().0 + 2 * settings.disk_sync.max.0);
+            let is_near = settings.election_timeout.min.0 < 2 * round.0;
             is_near.then(|| say!(language, "hint-broadcast", round = round))
         }
         _ => None,

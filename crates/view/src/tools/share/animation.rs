@@ -2,7 +2,7 @@
 
 use crate::state::choice::{Panel, Tab, Theme};
 use playback::Playback;
-use sim::{Span, Time};
+use sim::{Duration, Time};
 
 /// The choices for a moving picture of a part of the run.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,7 +28,7 @@ impl AnimationOptions {
     /// The step of its ends, in microseconds.
     pub const STEP: u64 = 10_000;
     /// The length of the run in a new one.
-    const LENGTH: Span = Span::ms(500);
+    const LENGTH: Duration = Duration::ms(500);
 
     /// The moments before this one, or the first of the run.
     #[must_use]
@@ -58,7 +58,7 @@ impl AnimationOptions {
     /// The same with these ends. One that passes the other takes it along.
     #[must_use]
     pub fn with_ends(mut self, from: Time, until: Time) -> Self {
-        const LEAST: Span = Span::ms(20);
+        const LEAST: Duration = Duration::ms(20);
         let is_from = from != self.from;
         (self.from, self.until) = match until <= from + LEAST {
             true if is_from => (from, from + LEAST),

@@ -1,13 +1,13 @@
 //! The cluster over time, in small plots: as much of it as the timeline shows, up to now.
 
 use crate::geometry::shapes::TERM_COLOURS;
-use crate::panel::clock::{moment_of, span};
+use crate::panel::clock::{duration_text, moment_of};
 use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::failover::percentile_rank;
 use raft::Term;
 use scenario::say;
-use sim::{Edge, Flight, MessageKind, Outcome, RequestStatus, RoleKind, Span, Time};
+use sim::{Duration, Edge, Flight, MessageKind, Outcome, RequestStatus, RoleKind, Time};
 use std::collections::BinaryHeap;
 
 /// All plots. They have the same bars, and end at the same moment.
@@ -20,7 +20,7 @@ pub struct MetricsView {
     /// The moment where they end.
     pub now: Time,
     /// The duration of one bar.
-    pub bar: Span,
+    pub bar: Duration,
     /// The duration of a bar and the two edges, as text.
     pub labels: [String; 3],
     /// The plots.
@@ -128,7 +128,7 @@ impl Series {
 #[derive(Clone, Copy)]
 struct Bars {
     from: Time,
-    bar: Span,
+    bar: Duration,
     count: usize,
 }
 
@@ -142,7 +142,7 @@ impl Bars {
         let bar = round_up(to.since(from).0 / Self::MAX);
         let from = Time(from.0 / bar * bar);
         let count = (now.since(from).0 / bar) as usize + 1;
-        Self { from, bar: Span(bar), count: count.min(Self::MAX as usize + 1) }
+        Self { from, bar: Duration(bar), count: count.min(Self::MAX as usize + 1) }
     }
 
     fn place(&self, time: Time) -> Option<usize> {
@@ -180,7 +180,7 @@ impl MetricsView {
         let now = store.timeline().now();
         let (from, to) = (store.window.from, store.window.to());
         let bars = Bars::of(from, to, now);
-        let end = bars.from + Span(bars.bar.0.saturating_mul(Bars::MAX + 1));
+        let end = bars.from + Duration(bars.bar.0.saturating_mul(Bars::MAX + 1));
         let to = to.max(bars.from + bars.bar).min(end);
         Self {
             from: bars.from,
@@ -334,7 +334,7 @@ fn latency(store: &Store, bars: &Bars) -> Plot {
         Layer { series, values }
     };
     let layers = vec![line(Series::Tail, 99), line(Series::Median, 50)];
-    let describe = |micros: u64| span(Span(micros));
+    let describe = |micros: u64| duration_text(Duration(micros));
     let total = |of_hundred| Some(percentile(&every, of_hundred)? / 1_000);
     let total = match (total(50), total(99)) {
         (Some(median), Some(tail)) => format!("{median}/{tail} ms"),
@@ -345,8 +345,8 @@ fn latency(store: &Store, bars: &Bars) -> Plot {
 
 fn throughput(store: &Store, bars: &Bars) -> Plot {
     let values = bars.count(acknowledged(store, bars.from).map(|(at, _)| (at, 1)));
-    let rate = |count: u64, span: Span| {
-        let tenths = (u128::from(count) * 10_000_000 / u128::from(span.0.max(1))) as u64;
+    let rate = |count: u64, duration: Duration| {
+        let tenths = (u128::from(count) * 10_000_000 / u128::from(duration.0.max(1))) as u64;
         format!("{}.{}/s", tenths / 10, tenths % 10)
     };
     let total = rate(all(&values), store.timeline().now().since(bars.from));

@@ -1,6 +1,6 @@
 //! A server's full status.
 
-use crate::panel::clock::span;
+use crate::panel::clock::duration_text;
 use crate::panel::servers::waiting_for;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
@@ -154,7 +154,7 @@ fn fault(world: &World, server: &Server, language: Language) -> Option<String> {
 /// majority, within one election timeout.
 fn symptom(world: &World, server: &Server, language: Language) -> Option<String> {
     let node = server.node();
-    let within = world.settings().election_timeout.least;
+    let within = world.settings().election_timeout.min;
     let heard = servers_where(world, |other| {
         let id = other.node().id();
         id == node.id()
@@ -242,7 +242,10 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
         ),
         (say!(language, "status-won"), taken(&[Edge::WinsElection]).to_string()),
         (say!(language, "status-syncs"), server.disk().syncs().to_string()),
-        (say!(language, "status-round"), tally.mean_round_trip().map_or(NONE.to_owned(), span)),
+        (
+            say!(language, "status-round"),
+            tally.mean_round_trip().map_or(NONE.to_owned(), duration_text),
+        ),
         (
             say!(language, "status-reach"),
             say!(language, "note-of", place = reachable, of = world.servers().len() - 1),
@@ -262,7 +265,7 @@ fn messages(store: &Store, server: &Server) -> Vec<(&'static str, u32, u32)> {
 /// The time since something was heard, as text.
 fn ago(store: &Store, heard: Option<Time>) -> String {
     let now = store.timeline().now();
-    let text = |at| say!(store.language, "ago", span = span(now.since(at)));
+    let text = |at| say!(store.language, "ago", span = duration_text(now.since(at)));
     heard.map_or(NONE.to_owned(), text)
 }
 

@@ -15,7 +15,7 @@ pub(crate) enum Truth {
 /// Sends 30 writes in 100 election timeouts. The cluster works if one leader commits the last ten.
 pub(crate) fn truth(world: &World) -> Truth {
     let mut world = world.clone();
-    let timeout_ms = (world.settings().election_timeout.most.0 / 1_000).max(300);
+    let timeout_ms = (world.settings().election_timeout.max.0 / 1_000).max(300);
     let mut writes = Vec::new();
     for _ in 0..30 {
         writes.push(world.step(put(Target::Leader, "truth")).consequences.request);

@@ -88,7 +88,7 @@ fn a_bar_keeps_what_is_in_it_while_the_window_moves() {
         let of = |layer: &Layer| layer.values.clone();
         let layers: Vec<_> = view.plots[1].layers.iter().map(of).collect();
         let bar = |bar: usize| layers.iter().filter_map(|values| values[bar]).sum();
-        let at = |bar: usize| view.from + Span(view.bar.0 * bar as u64);
+        let at = |bar: usize| view.from + Duration(view.bar.0 * bar as u64);
         (0..layers[0].len()).map(|place| (at(place), bar(place))).collect()
     };
     let before = shown(&store);
