@@ -10,7 +10,7 @@ use web_sys::{Event, KeyboardEvent};
 use yew::Callback;
 
 /// The most real time that passes between two frames: a tab that was hidden does not catch up.
-const LONGEST_MS: f64 = 100.0;
+const MAX_FRAME_MS: f64 = 100.0;
 
 /// The screen that the address asks for, as far as that shows without reading its run.
 pub(crate) fn route() -> Route {
@@ -80,7 +80,7 @@ impl Shell {
     pub(crate) fn elapsed(&mut self, now: f64) -> f64 {
         self.handle = None;
         let last = self.last.replace(now).unwrap_or(now);
-        (now - last).clamp(0.0, LONGEST_MS)
+        (now - last).clamp(0.0, MAX_FRAME_MS)
     }
 }
 

@@ -36,7 +36,7 @@ pub(crate) struct Sandbox {
     /// The engine's script and module, as `thread.js` takes them.
     pub(crate) engine: JsValue,
     /// The longest time for the whole task, in milliseconds.
-    pub(crate) longest_ms: u32,
+    pub(crate) timeout_ms: u32,
 }
 
 /// Running workers. They end when the pool is dropped.
@@ -81,7 +81,7 @@ impl Pool {
         let on_event = Closure::<dyn FnMut(Event)>::new(move |event| receiver.receive(&event));
         thread.worker.set_onmessage(Some(on_event.as_ref().unchecked_ref()));
         thread.worker.set_onerror(Some(on_event.as_ref().unchecked_ref()));
-        let watchdog = sandbox.as_ref().map(|it| Rc::clone(&thread).watch(it.longest_ms));
+        let watchdog = sandbox.as_ref().map(|it| Rc::clone(&thread).watch(it.timeout_ms));
         thread.handlers.replace(Some((on_event, watchdog)));
         let message = Object::new();
         let code = if sandbox.is_some() { "exercises" } else { "tools" };

@@ -159,7 +159,7 @@ pub enum Limit {
 impl Limit {
     /// The greatest number that is allowed.
     #[must_use]
-    pub const fn most(self) -> usize {
+    pub const fn max(self) -> usize {
         match self {
             Self::Bytes => 256 << 20,
             Self::Events => 4_000_000,

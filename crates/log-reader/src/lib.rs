@@ -101,7 +101,7 @@ pub use format::pattern::{NoPattern, Pattern};
 pub use format::symptom::{ConnectionError, Exit, Symptom};
 pub use format::{Format, lines as pattern_lines};
 pub use line::Unread;
-pub use log::{Log, most};
+pub use log::{Log, most_notable};
 pub use text::calendar::{DateDoubt, DateOrder};
 pub use text::field::Field;
 pub use text::path::{is_log, oldest_first};

@@ -163,7 +163,7 @@ impl Log {
     /// Reads more text of an input. Only its very last line may lack a line break.
     pub fn push(&mut self, input: usize, text: &str) {
         let size = self.file.text.len() + text.len();
-        if !self.options.discards_others && size > Limit::Bytes.most() {
+        if !self.options.discards_others && size > Limit::Bytes.max() {
             self.file().limit = Some(Limit::Bytes);
         }
 
@@ -182,7 +182,7 @@ impl Log {
 
     /// Reads the output of `grep` as the files that it came from.
     fn push_excerpts(&mut self, input: usize, excerpts: &[Excerpt]) {
-        if self.file.sources.len() + excerpts.len() > Limit::Clusters.most() {
+        if self.file.sources.len() + excerpts.len() > Limit::Clusters.max() {
             self.file().limit = Some(Limit::Clusters);
             return;
         }
@@ -213,7 +213,7 @@ impl Log {
     fn push_with_headings(&mut self, input: usize, text: &str) {
         let headings = file_headings(text);
         let paths: Vec<&str> = headings.iter().map(|(_, path)| *path).collect();
-        if paths.len() > Limit::Clusters.most() {
+        if paths.len() > Limit::Clusters.max() {
             self.file().limit = Some(Limit::Clusters);
             return;
         }
@@ -429,11 +429,11 @@ fn may_need_pattern(line: &str, why: Unread) -> bool {
 
 fn exceeded_limit(reader: &Reader, file: &File) -> Option<Limit> {
     let events = reader.reports.len() + reader.changes + reader.messages.len();
-    if events.max(reader.names.len()) > Limit::Events.most() {
+    if events.max(reader.names.len()) > Limit::Events.max() {
         Some(Limit::Events)
-    } else if reader.parts.clusters().len() > Limit::Clusters.most() {
+    } else if reader.parts.clusters().len() > Limit::Clusters.max() {
         Some(Limit::Clusters)
-    } else if file.text.len() > Limit::Bytes.most() + MAX_ADDED_BYTES {
+    } else if file.text.len() > Limit::Bytes.max() + MAX_ADDED_BYTES {
         Some(Limit::Bytes)
     } else {
         None
@@ -448,7 +448,7 @@ impl Trace {
     #[must_use]
     pub fn read(text: String, patterns: &[Pattern], unit: Option<Unit>) -> Self {
         let mut traces = Self::read_all("", text, patterns, unit);
-        let best = Self::most(&traces);
+        let best = Self::most_notable(&traces);
         traces.swap_remove(best)
     }
 
@@ -471,13 +471,13 @@ impl Trace {
 
     /// The position of the most notable cluster: one with a violation, then with a leader, then the longest.
     #[must_use]
-    pub(crate) fn most(all: &[Self]) -> usize {
-        most(all.iter())
+    pub(crate) fn most_notable(all: &[Self]) -> usize {
+        most_notable(all.iter())
     }
 }
 
-/// Returns the position of the most notable cluster, like [`Trace::most`].
-pub fn most<'a>(all: impl Iterator<Item = &'a Trace>) -> usize {
+/// Returns the position of the most notable cluster, like [`Trace::most_notable`].
+pub fn most_notable<'a>(all: impl Iterator<Item = &'a Trace>) -> usize {
     let rank = |(position, trace): &(usize, &Trace)| {
         (
             !trace.broken.is_empty(),

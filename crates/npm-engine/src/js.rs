@@ -238,8 +238,8 @@ impl JsPlayground {
                     return Ok(self.holds(fact)?);
                 }
                 // The batch has ended before any condition held.
-                Reached::Most if batch < remaining => remaining -= batch,
-                Reached::Most => {
+                Reached::RecordLimit if batch < remaining => remaining -= batch,
+                Reached::RecordLimit => {
                     let max = Playground::MAX_RECORDS;
                     return Err(js_error(format!("given up after {max} records")).into());
                 }

@@ -63,7 +63,7 @@ pub enum Reached {
     /// The last record violated a property.
     Broken,
     /// The limit of records was reached before any other condition.
-    Most,
+    RecordLimit,
 }
 
 impl Playground {
@@ -210,7 +210,7 @@ impl Playground {
                 return Ok(Reached::Broken);
             }
         }
-        Ok(Reached::Most)
+        Ok(Reached::RecordLimit)
     }
 
     /// Goes to a time, in milliseconds, backwards or forwards.

@@ -1,6 +1,6 @@
 //! Times as JavaScript counts them: in milliseconds.
 
-use scenario::limits::LATEST;
+use scenario::limits::MAX_TIME;
 use sim::Time;
 
 pub(crate) use scenario::described::ms;
@@ -11,7 +11,7 @@ pub(crate) use scenario::described::ms;
 /// The number is negative, not finite, or later than a run can last.
 #[allow(clippy::float_arithmetic, reason = "JavaScript counts in milliseconds, with fractions")]
 pub(crate) fn time(ms: f64) -> Result<Time, String> {
-    let max = self::ms(LATEST);
+    let max = self::ms(MAX_TIME);
     if (0.0..=max).contains(&ms) {
         Ok(Time((ms * 1_000.0).round() as u64))
     } else {

@@ -246,7 +246,7 @@ impl Playback {
             }
             Some(_) | None => {
                 let mut scenario = Scenario { script, ..Scenario::default() };
-                scenario.end = scenario.usual_end().max(self.timeline.now());
+                scenario.end = scenario.default_end().max(self.timeline.now());
                 scenario
             }
         }
@@ -264,7 +264,7 @@ impl Playback {
 
         let mut scenario =
             Scenario { script: self.timeline.branch().script().clone(), ..Scenario::default() };
-        scenario.end = scenario.usual_end().max(self.timeline.now());
+        scenario.end = scenario.default_end().max(self.timeline.now());
         scenario
     }
 

@@ -6,7 +6,7 @@ use raft::NodeId;
 use render_picture::Moment;
 use scenario::Language;
 use sim::Time;
-use sim_search::{Bound, Fault, Share};
+use sim_search::{Bound, Fault, Frequency};
 use std::path::PathBuf;
 
 const COMPARE_HELP: &str = "\
@@ -291,7 +291,7 @@ pub(crate) struct Find {
     /// Set fault frequencies, such as crashes=often,clocks=never. Kinds: crashes, links, messages,
     /// clocks, members. Frequencies: never, seldom, usual, often.
     #[arg(long, value_name = "KIND=FREQUENCY", value_delimiter = ',', value_parser = fault)]
-    pub(crate) faults: Vec<(Fault, Share)>,
+    pub(crate) faults: Vec<(Fault, Frequency)>,
     /// Time limit in seconds. The first failing run is reported at once, then each shorter one.
     #[arg(long, value_name = "N", default_value_t = 5)]
     pub(crate) seconds: u64,
@@ -507,16 +507,17 @@ fn time_or_end(text: &str) -> Result<Moment, String> {
 }
 
 /// Parses a fault's frequency, such as `crashes=often`.
-fn fault(text: &str) -> Result<(Fault, Share), String> {
+fn fault(text: &str) -> Result<(Fault, Frequency), String> {
     let (kind, share) = text.split_once('=').unwrap_or((text, ""));
     let fault = Fault::ALL.into_iter().find(|fault| fault.id().eq_ignore_ascii_case(kind.trim()));
-    let share = Share::ALL.into_iter().find(|known| known.id().eq_ignore_ascii_case(share.trim()));
+    let share =
+        Frequency::ALL.into_iter().find(|known| known.id().eq_ignore_ascii_case(share.trim()));
     if let (Some(fault), Some(share)) = (fault, share) {
         return Ok((fault, share));
     }
 
     let kinds = Fault::ALL.map(Fault::id).join(", ");
-    let shares = Share::ALL.map(Share::id).join(", ");
+    let shares = Frequency::ALL.map(Frequency::id).join(", ");
     Err(format!("expected one of {kinds}, then = and one of {shares}, such as crashes=often"))
 }
 

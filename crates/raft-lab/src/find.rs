@@ -14,7 +14,7 @@ use finding::Finding;
 use raft::{Rule, RuleSet};
 use scenario::Language;
 use sim::{Action, Property, Settings};
-use sim_search::{Mix, Wanted};
+use sim_search::{FaultMix, Wanted};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
@@ -219,7 +219,7 @@ fn search_target(args: &Find, given: Option<Settings>) -> Result<Wanted> {
         None => None,
     };
 
-    let mut mix = Mix::default();
+    let mut mix = FaultMix::default();
     for (fault, frequency) in &args.faults {
         mix = mix.with(*fault, *frequency);
     }

@@ -110,7 +110,7 @@ fn print_json(scenario: &Scenario, args: &Trace, line: Option<LineId>) -> Result
         version: json_types::VERSION,
         protocol: if scenario.script.settings.raft.paxos { "paxos" } else { "raft" },
         title: scenario.title.read(language).to_owned(),
-        servers: scenario.script.settings.all().iter().map(|id| id.to_string()).collect(),
+        servers: scenario.script.settings.all_servers().iter().map(|id| id.to_string()).collect(),
         seed: scenario.script.seed,
         scenario: scenario::print(scenario),
     };

@@ -332,6 +332,7 @@ fn passage(run: &str, store: &Store, embed: &Embed) -> Result<(Store, Passage), 
         until.ok_or(format!("{MOVING}: expected an end after {from}, such as end={example}"))?;
 
     let store = render_picture::open(run, Some(from), store.language())?;
-    let slower = if embed.has_fixed_speed() { embed.slower() } else { store.usual_slower(from) };
-    Ok((store, Passage { from, until, slower }))
+    let slowdown =
+        if embed.has_fixed_speed() { embed.slowdown() } else { store.default_slowdown(from) };
+    Ok((store, Passage { from, until, slowdown }))
 }

@@ -50,7 +50,7 @@ struct Arguments {
     #[arg(long, value_name = "1.3s|end", value_parser = moment_or_end)]
     to: Option<Moment>,
     /// Playback speed of the animation: 1/20 by default, and faster with long timeouts.
-    #[arg(long, value_parser = slower)]
+    #[arg(long, value_parser = slowdown)]
     speed: Option<f64>,
     /// Write this time span as a Mermaid sequence diagram instead.
     #[arg(long, value_name = "0s..1s", value_parser = span)]
@@ -263,8 +263,8 @@ fn moving(
     if until <= from {
         return Err(format!("--to: expected a moment after {from}, found {until}"));
     }
-    let slower = args.speed.unwrap_or_else(|| store.usual_slower(from));
-    let passage = Passage { from, until, slower };
+    let slowdown = args.speed.unwrap_or_else(|| store.default_slowdown(from));
+    let passage = Passage { from, until, slowdown };
     picture
         .play_on(store, passage, stage(args, store))
         .map(String::into_bytes)
@@ -287,9 +287,9 @@ fn scale(value: &str) -> Result<f32, String> {
 }
 
 /// The factor by which a picture of this speed plays slower than the run.
-fn slower(value: &str) -> Result<f64, String> {
-    let slower = rate(value).map(|rate| 1.0 / rate).filter(|it| (0.1..=1_000.0).contains(it));
-    slower.ok_or(format!("expected a speed such as 1/20, from 1/1000 to 10, found {value}"))
+fn slowdown(value: &str) -> Result<f64, String> {
+    let slowdown = rate(value).map(|rate| 1.0 / rate).filter(|it| (0.1..=1_000.0).contains(it));
+    slowdown.ok_or(format!("expected a speed such as 1/20, from 1/1000 to 10, found {value}"))
 }
 
 fn moment(value: &str) -> Result<Time, String> {

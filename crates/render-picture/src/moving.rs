@@ -38,7 +38,7 @@ pub struct Passage {
     /// The last moment.
     pub until: Time,
     /// The factor by which it plays slower than the run.
-    pub slower: f64,
+    pub slowdown: f64,
 }
 
 /// The reason why there is no moving picture.
@@ -118,8 +118,8 @@ impl Picture {
             return Err(NoMotion::Panel(NoPicture(Panel::Timeline)));
         }
         let palette = Palette::of(self.theme);
-        let Passage { from, until, slower } = passage;
-        let pace = Pace::new(from, until, slower * store.slower_between(from, until));
+        let Passage { from, until, slowdown } = passage;
+        let pace = Pace::new(from, until, slowdown * store.slowdown_between(from, until));
         let mut scenes = Scenes::new(self, store, passage, stage);
         let mut header = Chrome::of(&scenes.store).header;
         let first = scenes.run_view();
@@ -201,10 +201,10 @@ impl Scenes {
         go(&mut store, until);
         let table = Table::of_picture(&store, width - 2.0 * Picture::MARGIN);
         go(&mut store, from);
-        let slower = passage.slower * store.slower_between(from, until);
+        let slowdown = passage.slowdown * store.slowdown_between(from, until);
         Self {
             picture: Picture { panels, theme: picture.theme, width },
-            speed: ScreenSpeed::at_rate(&store, 1.0 / slower),
+            speed: ScreenSpeed::at_rate(&store, 1.0 / slowdown),
             store,
             table,
             stage,

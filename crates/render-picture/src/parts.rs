@@ -18,21 +18,21 @@ pub(crate) type Shown = (Time, Option<Time>);
 pub(crate) struct Pace {
     from: Time,
     /// The seconds of the picture for a microsecond of the run.
-    slower: f64,
+    slowdown: f64,
     /// The length in seconds, with the pause at the end.
     length: f64,
 }
 
 impl Pace {
     /// From one moment to another, so many times slower than the run.
-    pub(crate) fn new(from: Time, until: Time, slower: f64) -> Self {
-        let slower = slower / Duration::ms(1_000).0 as f64;
-        Self { from, slower, length: until.since(from).0 as f64 * slower + PAUSE }
+    pub(crate) fn new(from: Time, until: Time, slowdown: f64) -> Self {
+        let slowdown = slowdown / Duration::ms(1_000).0 as f64;
+        Self { from, slowdown, length: until.since(from).0 as f64 * slowdown + PAUSE }
     }
 
     /// The place of this moment: 0 is the beginning, and 1 the end.
     pub(crate) fn place(self, at: Time) -> Place {
-        let passed = at.since(self.from).0 as f64 * self.slower;
+        let passed = at.since(self.from).0 as f64 * self.slowdown;
         Place((passed / self.length * 100_000.0).round() as u32)
     }
 

@@ -120,7 +120,7 @@ pub use syntax::error::{Correction, ParseError, Severity};
 pub use syntax::group::actions;
 pub use syntax::limits;
 pub use syntax::percent::{decoded, unescaped};
-pub use syntax::profile::{Figure, Profile, etcd_differences};
+pub use syntax::profile::{KnownSetting, Profile, etcd_differences};
 pub use syntax::setting::{read as amount, say as say_amount};
 pub use syntax::value::duration;
 pub use syntax::verb::{parse_action, written};

@@ -4,7 +4,7 @@
 
 use sim::{Settings, Time};
 use sim_search::history::{Effect, Operation, Verdict, judge};
-use sim_search::{Mix, Search, Wanted};
+use sim_search::{FaultMix, Search, Wanted};
 use std::time::Instant;
 
 /// The number of measurements, of which the median is printed.
@@ -22,7 +22,7 @@ fn main() {
         seed += 1;
         let settings = Settings::default();
         let wanted =
-            Wanted { settings, property: None, varies_settings: true, mix: Mix::default() };
+            Wanted { settings, property: None, varies_settings: true, mix: FaultMix::default() };
         let (mut search, begin) = (Search::new(wanted, seed), Instant::now());
         let progress = search.advance(2_000_000);
         u128::from(progress.worlds) * 1_000_000 / begin.elapsed().as_micros().max(1)

@@ -7,7 +7,7 @@ use crate::exhaustive::goal::Goal;
 use crate::exhaustive::replay::Example;
 use crate::exhaustive::search::{Answer, Exhaustive, Plan, Report};
 use crate::exhaustive::start::{Obstacle, meaningless_question, obstacle};
-use crate::faults::{Fault, Mix, Share};
+use crate::faults::{Fault, FaultMix, Frequency};
 use crate::judge::{MAX_RECORDS, Played, Wanted};
 use crate::random::attempt::Attempt;
 use crate::random::generator::Generator;
@@ -50,17 +50,17 @@ pub fn refusal(timeline: &Timeline, goal: Goal) -> Option<Obstacle> {
 
 /// The faults of the random runs. Clocks and members change only where a disabled rule is about them, so that both
 /// searches answer the same question.
-fn mix(timeline: &Timeline) -> Mix {
+fn mix(timeline: &Timeline) -> FaultMix {
     let off = timeline.world().settings().raft.off;
     let share = |theme| {
         if off.iter().any(|rule| Theme::of_rule(rule) == Some(theme)) {
-            Share::Usual
+            Frequency::Default
         } else {
-            Share::Never
+            Frequency::Never
         }
     };
 
-    Mix::default()
+    FaultMix::default()
         .with(Fault::Clocks, share(Theme::Leases))
         .with(Fault::Members, share(Theme::Members))
 }

@@ -35,21 +35,21 @@ impl Fault {
 
 /// The frequency of a kind of fault.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Share {
+pub enum Frequency {
     /// Not at all.
     Never,
     /// A quarter as often as usual.
     Seldom,
     /// The default frequency, which depends on the disabled rules.
     #[default]
-    Usual,
+    Default,
     /// Three times as often as usual, and also where no rule calls for it.
     Often,
 }
 
-impl Share {
+impl Frequency {
     /// All of them, from the least to the most.
-    pub const ALL: [Self; 4] = [Self::Never, Self::Seldom, Self::Usual, Self::Often];
+    pub const ALL: [Self; 4] = [Self::Never, Self::Seldom, Self::Default, Self::Often];
 
     /// The name in commands and messages.
     #[must_use]
@@ -57,7 +57,7 @@ impl Share {
         match self {
             Self::Never => "never",
             Self::Seldom => "seldom",
-            Self::Usual => "usual",
+            Self::Default => "usual",
             Self::Often => "often",
         }
     }
@@ -68,7 +68,7 @@ impl Share {
         match self {
             Self::Never => 0,
             Self::Seldom => usual.div_ceil(4),
-            Self::Usual => usual,
+            Self::Default => usual,
             Self::Often => 3 * usual,
         }
     }
@@ -76,24 +76,24 @@ impl Share {
 
 /// The share of each kind of fault.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Mix([Share; Fault::ALL.len()]);
+pub struct FaultMix([Frequency; Fault::ALL.len()]);
 
-impl Mix {
+impl FaultMix {
     /// The frequency of this kind.
     #[must_use]
-    pub const fn share(self, fault: Fault) -> Share {
+    pub const fn frequency(self, fault: Fault) -> Frequency {
         self.0[fault as usize]
     }
 
     /// Returns the mix with this frequency for one kind.
     #[must_use]
-    pub const fn with(mut self, fault: Fault, share: Share) -> Self {
+    pub const fn with(mut self, fault: Fault, share: Frequency) -> Self {
         self.0[fault as usize] = share;
         self
     }
 
     /// True if this kind happens at all.
     pub(crate) fn has(self, fault: Fault) -> bool {
-        self.share(fault) != Share::Never
+        self.frequency(fault) != Frequency::Never
     }
 }

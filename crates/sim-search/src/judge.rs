@@ -1,11 +1,11 @@
 //! Decides whether a run fails, and whether the disabled rules are the cause.
 
-use crate::faults::Mix;
+use crate::faults::FaultMix;
 use crate::liveness::{Liveness, LivenessWatch};
 use crate::target::Target;
 use raft::RuleSet;
 use sim::{
-    Action, Amount, Duration, LinkAction, Property, Run, Script, ServerFault, SettingAction,
+    Action, Duration, LinkAction, Property, Run, Script, ServerFault, SettingAction, SettingValue,
     Settings, Time, TimedAction, Violation, World,
 };
 
@@ -19,7 +19,7 @@ pub struct Wanted {
     /// True if other settings may be tried too. The rules that are off stay off.
     pub varies_settings: bool,
     /// The faults that may happen, and how often.
-    pub mix: Mix,
+    pub mix: FaultMix,
 }
 
 /// A run that fails.
@@ -326,7 +326,7 @@ fn keeps_all_rules(script: &Script) -> bool {
 
 /// The rules that are off after this action, if it switches any.
 const fn disabled_rules(action: &Action) -> Option<RuleSet> {
-    let Action::Setting(SettingAction::Set((_, Amount::Rules(off)))) = action else {
+    let Action::Setting(SettingAction::Set((_, SettingValue::Rules(off)))) = action else {
         return None;
     };
     Some(*off)

@@ -85,7 +85,7 @@ pub use exhaustive::reductions::Reductions;
 pub use exhaustive::replay::Example;
 pub use exhaustive::search::{Answer, Exhaustive, Halt, Plan, Report};
 pub use exhaustive::start::{Obstacle, Start, obstacle};
-pub use faults::{Fault, Mix, Share};
+pub use faults::{Fault, FaultMix, Frequency};
 pub use judge::{Failure, Found, MAX_RECORDS, Wanted, is_limit};
 pub use liveness::{Liveness, LivenessWatch, Stall};
 pub use random::coverage::Reached;

@@ -231,7 +231,7 @@ fn is_calm(script: &Script, world: &World) -> bool {
     world.settings().is_timely()
         && !world.settings().manual
         && world.allows(&LinkAction::Heal().into()).is_err()
-        && running(world).count() >= world.all().majority()
+        && running(world).count() >= world.all_servers().majority()
         && running(world).all(sim::Server::is_healthy)
         && !script.actions.iter().any(|timed| is_lasting(&timed.action))
 }

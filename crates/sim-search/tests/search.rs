@@ -4,7 +4,7 @@ use raft::{Rule, RuleSet};
 use sim::{
     Action, ClientAction, Duration, RoleKind, Run, Script, Settings, Target, Time, TimedAction,
 };
-use sim_search::{Fault, Found, Mix, Search, Share, Wanted};
+use sim_search::{Fault, FaultMix, Found, Frequency, Search, Wanted};
 
 fn without(id: &str) -> Wanted {
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == id).expect("a rule");
@@ -15,7 +15,7 @@ fn without(id: &str) -> Wanted {
 fn anything(off: RuleSet) -> Wanted {
     let mut settings = Settings::default();
     settings.raft.off = off;
-    Wanted { settings, property: None, varies_settings: true, mix: Mix::default() }
+    Wanted { settings, property: None, varies_settings: true, mix: FaultMix::default() }
 }
 
 /// The shortest run after this many slices of work.
@@ -188,7 +188,7 @@ fn only_what_may_go_wrong_does() {
         found.script.actions.iter().any(|cue| matches!(cue.action, Action::Link(_)))
     };
     for fault in Fault::ALL {
-        wanted.mix = wanted.mix.with(fault, Share::Never);
+        wanted.mix = wanted.mix.with(fault, Frequency::Never);
     }
     // Of the faults are left timeouts at the wrong moment.
     assert!(!cuts(&breaks(wanted)));

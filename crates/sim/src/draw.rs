@@ -88,7 +88,7 @@ impl Draws {
         range: DurationRange,
     ) -> Duration {
         let width = range.max.0.saturating_sub(range.min.0).saturating_add(1);
-        Duration(range.min.0 + share(self.word(purpose, who, count), width))
+        Duration(range.min.0 + scale(self.word(purpose, who, count), width))
     }
 
     /// True if an event happens that has a probability of `ppm` parts per million.
@@ -97,13 +97,13 @@ impl Draws {
         if ppm == 0 {
             return false;
         }
-        share(self.word(purpose, who, count), 1_000_000) < ppm as u64
+        scale(self.word(purpose, who, count), 1_000_000) < ppm as u64
     }
 }
 
 /// `whole · word / 2⁶⁴`. WebAssembly has no wider number than 64 bits: with `u128` each draw would
 /// call a function that multiplies two of them.
-const fn share(word: u64, whole: u64) -> u64 {
+const fn scale(word: u64, whole: u64) -> u64 {
     const LOW: u64 = 0xffff_ffff;
     let high = word >> 32;
     let low = word & LOW;
@@ -149,7 +149,7 @@ mod tests {
             edges.iter().flat_map(|one| edges.map(|other| (*one, other))).chain(drawn)
         {
             let wide = (u128::from(word) * u128::from(whole)) >> 64;
-            assert_eq!(u128::from(share(word, whole)), wide, "{word} of {whole}");
+            assert_eq!(u128::from(scale(word, whole)), wide, "{word} of {whole}");
         }
     }
 

@@ -144,7 +144,7 @@ pub use server::state::{Frozen, Running, Server, Status, Summary};
 pub use server::tally::Tally;
 pub use settings::initial::{InitialLogs, InitialRow};
 pub use settings::link::{ALL_LOST_PPM, Link, LinkSelector};
-pub use settings::setting::{Amount, Bounds, Mutability, OutOfBounds, Section, Setting};
+pub use settings::setting::{Bounds, Mutability, OutOfBounds, Section, Setting, SettingValue};
 pub use settings::sites::{Site, Sites};
 pub use settings::values::{ClientSettings, Settings};
 pub use sorted::{Sorted, ascend};

@@ -18,7 +18,7 @@ use crate::play::world::World;
 use crate::records::digest::Digest;
 use crate::settings::initial::InitialLogs;
 use crate::settings::link::{Link, LinkSelector};
-use crate::settings::setting::{Amount, Bounds, Section, Setting};
+use crate::settings::setting::{Bounds, Section, Setting, SettingValue};
 use crate::settings::sites::Sites;
 use crate::settings::values::{ClientSettings, Settings};
 use crate::time::{Duration, DurationRange, Time};
@@ -53,17 +53,17 @@ const EARLIER: u64 = STRICT + LATER_SWITCHES.len() as u64;
 /// The last run without [`PROCEDURE_MECHANISMS`]. Those after it start with all of them, and end with none.
 const LONG_RUNNING: u64 = EARLIER + 12;
 const RUNS: u64 = LONG_RUNNING + 6;
-const REAL_MECHANISMS: [(&str, Amount); 5] = [
-    ("disk tail", Amount::Share(100_000)),
-    ("disk tail-length", Amount::Duration(Duration::ms(120))),
-    ("disk blocking", Amount::Switch(true)),
-    ("raft polling", Amount::Switch(true)),
-    ("raft fast-step-down", Amount::Switch(true)),
+const REAL_MECHANISMS: [(&str, SettingValue); 5] = [
+    ("disk tail", SettingValue::Fraction(100_000)),
+    ("disk tail-length", SettingValue::Duration(Duration::ms(120))),
+    ("disk blocking", SettingValue::Switch(true)),
+    ("raft polling", SettingValue::Switch(true)),
+    ("raft fast-step-down", SettingValue::Switch(true)),
 ];
-const PROCEDURE_MECHANISMS: [(&str, Amount); 3] = [
-    ("raft slow-start", Amount::Switch(true)),
-    ("raft transfer-delay", Amount::Duration(Duration::ms(60))),
-    ("raft strict-reconfig", Amount::Switch(true)),
+const PROCEDURE_MECHANISMS: [(&str, SettingValue); 3] = [
+    ("raft slow-start", SettingValue::Switch(true)),
+    ("raft transfer-delay", SettingValue::Duration(Duration::ms(60))),
+    ("raft strict-reconfig", SettingValue::Switch(true)),
 ];
 const VARIANTS: [&str; 3] = ["raft early-step-down", "raft ignore-stale", "raft early-vote"];
 const ACTIONS: u64 = 100;
@@ -108,7 +108,7 @@ fn script(seed: u64) -> Script {
         } else if seed <= WRITTEN || seed > STRICT {
             Some(act(run.world(), count, draw))
         } else if seed > EAGER && count == 90 {
-            crate::set("raft back-off", Amount::Switch(false))
+            crate::set("raft back-off", SettingValue::Switch(false))
         } else if seed > IDEALIZED {
             match count
                 .checked_sub(80)
@@ -120,7 +120,7 @@ fn script(seed: u64) -> Script {
         } else if UNEDITED < seed && count % 2 == 0 {
             any_edit(run.world(), draw(0)).map(Action::Edit)
         } else if UNFORCED < seed && (count % 20 == 14 || count % 20 == 15) {
-            let server = run.world().all().iter().last().unwrap_or(FIRST);
+            let server = run.world().all_servers().iter().last().unwrap_or(FIRST);
             let recovery = Recovery { server, style: RecoveryStyle::ALL[place(seed, 2)] };
             Some(if count % 20 == 14 {
                 ServerAction::Crash(server).into()
@@ -130,9 +130,9 @@ fn script(seed: u64) -> Script {
         } else if AUTOMATIC < seed && count % 30 == 29 {
             Action::set_manual(!run.world().settings().manual)
         } else if AUTOMATIC < seed && count == 70 {
-            crate::set("raft leader-noop", Amount::Switch(true))
+            crate::set("raft leader-noop", SettingValue::Switch(true))
         } else if UNVARIED < seed && (71..74).contains(&count) {
-            crate::set(VARIANTS[count as usize - 71], Amount::Switch(false))
+            crate::set(VARIANTS[count as usize - 71], SettingValue::Switch(false))
         } else {
             any_action(run.world(), count, draw)
         };
@@ -190,7 +190,7 @@ fn settings(seed: u64) -> Settings {
 fn act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Action {
     let servers = world.settings().servers;
     let one_of = |all: NodeSet, which: u64| all.iter().nth(place(which, all.len()));
-    let server = one_of(world.settings().all(), draw(2)).unwrap_or(FIRST);
+    let server = one_of(world.settings().all_servers(), draw(2)).unwrap_or(FIRST);
     let target = if draw(3).is_multiple_of(3) { Target::Server(server) } else { Target::Leader };
     let key = (draw(4) % 5).to_string();
     match draw(5) % 16 {
@@ -238,9 +238,11 @@ fn drawn_settings() -> impl Iterator<Item = &'static Setting> + Clone {
     Setting::ALL.iter().filter(|setting| setting.number <= 35)
 }
 
-fn named(amounts: &[(&'static str, Amount)]) -> impl Iterator<Item = (&'static Setting, Amount)> {
-    amounts.iter().filter_map(|&(name, amount)| {
-        Some((Setting::ALL.iter().find(|setting| setting.name == name)?, amount))
+fn named(
+    values: &[(&'static str, SettingValue)],
+) -> impl Iterator<Item = (&'static Setting, SettingValue)> {
+    values.iter().filter_map(|&(name, value)| {
+        Some((Setting::ALL.iter().find(|setting| setting.name == name)?, value))
     })
 }
 
@@ -251,14 +253,14 @@ fn any_settings(seed: u64) -> Settings {
     for setting in drawn_settings() {
         let number = u64::from(setting.number);
         if draw(number).is_multiple_of(3) {
-            setting.set(&mut settings, any_amount(setting.bounds, draw(64 + number)));
+            setting.set(&mut settings, any_value(setting.bounds, draw(64 + number)));
         }
     }
     if seed > EARLIER {
         settings.revision = Settings::REVISION;
         if seed > LONG_RUNNING {
-            for (setting, amount) in named(&PROCEDURE_MECHANISMS) {
-                setting.set(&mut settings, amount);
+            for (setting, value) in named(&PROCEDURE_MECHANISMS) {
+                setting.set(&mut settings, value);
             }
         }
         return settings;
@@ -270,8 +272,8 @@ fn any_settings(seed: u64) -> Settings {
     if seed > IDEALIZED {
         settings.raft.check_quorum = true;
         settings.raft.variants.back_off = seed > EAGER;
-        for (setting, amount) in named(&REAL_MECHANISMS) {
-            setting.set(&mut settings, amount);
+        for (setting, value) in named(&REAL_MECHANISMS) {
+            setting.set(&mut settings, value);
         }
         return settings;
     }
@@ -286,7 +288,7 @@ fn any_settings(seed: u64) -> Settings {
         settings.raft.variants.early_vote,
     ] = [UNVARIED < seed; 3];
     if AUTOMATIC < seed {
-        for id in settings.all().iter() {
+        for id in settings.all_servers().iter() {
             _ = settings.start.set_log(id, &[1, 1, 2][..usize::from(id.number()).min(3)])
         }
     }
@@ -302,28 +304,28 @@ fn any_settings(seed: u64) -> Settings {
 }
 
 /// A value within these bounds that a cluster still runs with.
-fn any_amount(bounds: Bounds, draw: u64) -> Amount {
+fn any_value(bounds: Bounds, draw: u64) -> SettingValue {
     let short = 1 + draw % 40_000;
     match bounds {
-        Bounds::Number(min, max) => Amount::Number(min + (draw % 9) as u32 % (max - min)),
-        Bounds::Share => Amount::Share((draw % 200_000) as u32),
-        Bounds::Duration(min, _) => Amount::Duration(Duration(min.0 + short)),
+        Bounds::Number(min, max) => SettingValue::Number(min + (draw % 9) as u32 % (max - min)),
+        Bounds::Fraction => SettingValue::Fraction((draw % 200_000) as u32),
+        Bounds::Duration(min, _) => SettingValue::Duration(Duration(min.0 + short)),
         Bounds::Range(min, _) => {
             let min = Duration(min.0 + short);
-            Amount::Range(DurationRange { min, max: Duration(min.0 + draw % 7 * 30_000) })
+            SettingValue::Range(DurationRange { min, max: Duration(min.0 + draw % 7 * 30_000) })
         }
-        Bounds::Switch => Amount::Switch(draw.is_multiple_of(2)),
+        Bounds::Switch => SettingValue::Switch(draw.is_multiple_of(2)),
         Bounds::Rules => {
             let is_drawn = |rule: &Rule| rule.can_be_off() && !LATER_SWITCHES.contains(rule);
             let rules: Vec<Rule> = Rule::ALL.iter().copied().filter(is_drawn).collect();
-            Amount::Rules(RuleSet::NONE.with(rules[place(draw, rules.len())]))
+            SettingValue::Rules(RuleSet::NONE.with(rules[place(draw, rules.len())]))
         }
     }
 }
 
 /// A random action of any verb, with random operands.
 fn any_action(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Action> {
-    let servers = world.all();
+    let servers = world.all_servers();
     let server = servers.iter().nth(place(draw(2), servers.len()))?;
     let value = |kind: &OperandKind| {
         Some(match kind {
@@ -357,12 +359,12 @@ fn any_action(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Ac
             OperandKind::Setting => {
                 let rows = drawn_settings();
                 let setting = rows.clone().nth(place(draw(8), rows.count()))?;
-                OperandValue::Setting((setting, any_amount(setting.bounds, draw(9))))
+                OperandValue::Setting((setting, any_value(setting.bounds, draw(9))))
             }
             OperandKind::Dial => {
                 let dials = drawn_settings().filter(|row| row.section == Section::Network);
                 let dial = dials.clone().nth(place(draw(8), dials.count()))?;
-                OperandValue::Setting((dial, any_amount(dial.bounds, draw(9))))
+                OperandValue::Setting((dial, any_value(dial.bounds, draw(9))))
             }
             OperandKind::Several => OperandValue::Several(match draw(10) % 3 {
                 0 => Several::All,
@@ -373,15 +375,15 @@ fn any_action(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Ac
                 let to = servers.iter().nth(place(draw(12), servers.len()));
                 let links =
                     LinkSelector { from: Some(server), to, both: draw(13).is_multiple_of(2) };
-                OperandValue::Ways(if links.is_proper() {
+                OperandValue::Ways(if links.is_valid() {
                     links
                 } else {
                     LinkSelector::around(server)
                 })
             }
             OperandKind::Duration => OperandValue::Duration(Duration(1 + draw(14) % 300_000)),
-            OperandKind::Share(min, max) => {
-                OperandValue::Share(min + (draw(15) % u64::from(max - min)) as u32)
+            OperandKind::Fraction(min, max) => {
+                OperandValue::Fraction(min + (draw(15) % u64::from(max - min)) as u32)
             }
             OperandKind::Index => OperandValue::Index(Index(1 + draw(16) % 9)),
             OperandKind::Choices(words) => {
@@ -409,7 +411,7 @@ fn any_edit(world: &World, draw: u64) -> Option<Edit> {
     let target = if field.is_of_message() {
         EditTarget::Message(world.messages().find(|it| field.of_message(&it.message).is_some())?.id)
     } else {
-        EditTarget::Server(world.all().iter().nth(place(draw >> 8, world.servers().len()))?)
+        EditTarget::Server(world.all_servers().iter().nth(place(draw >> 8, world.servers().len()))?)
     };
     (0..=(draw >> 16) % 8).rev().find_map(|value| Edit::new(target, field, value))
 }

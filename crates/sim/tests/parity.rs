@@ -32,7 +32,7 @@ fn the_runs_reach_every_action_every_setting_and_both_targets() {
     for script in parity::scripts() {
         assert_eq!(script.settings.check(), Ok(()));
         assert!(10 <= script.actions.len(), "seed {} does next to nothing", script.seed);
-        let rows = Setting::ALL.iter().filter(|row| !row.is_usual(&script.settings));
+        let rows = Setting::ALL.iter().filter(|row| !row.is_default(&script.settings));
         unusual.extend(rows.map(|row| row.name));
         let mut run = Run::new(&script);
         while let Some(record) = run.step(&script, parity::END) {
@@ -53,7 +53,7 @@ fn the_runs_reach_every_action_every_setting_and_both_targets() {
     let targets =
         Action::verbs().filter(|verb| verb.operands.contains(&OperandKind::Target)).count();
     assert_eq!(reached.len(), events.len() + Action::verbs().count() + targets, "{reached:?}");
-    let live = Setting::ALL.iter().filter(|setting| setting.change == Mutability::Live);
+    let live = Setting::ALL.iter().filter(|setting| setting.mutability == Mutability::Live);
     assert_eq!((unusual.len(), set.len()), (Setting::ALL.len(), live.count()));
     assert!(events.iter().all(|event| reached.contains(*event)), "{reached:?}");
 }

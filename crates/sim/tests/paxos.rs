@@ -123,12 +123,12 @@ impl Storm {
         if self.run.world().allows(&heal).is_ok() {
             self.act(heal)?;
         }
-        for id in self.run.world().all().iter() {
+        for id in self.run.world().all_servers().iter() {
             let actions: [Action; 4] = [
                 ServerAction::Restart(id).into(),
                 ServerAction::Resume(id).into(),
                 DiskAction::SetState(id, DiskState::Fine).into(),
-                ClockAction::Rate(id, Clock::USUAL).into(),
+                ClockAction::Rate(id, Clock::NORMAL_RATE).into(),
             ];
             for action in actions {
                 if self.run.world().allows(&action).is_ok() {

@@ -6,7 +6,7 @@ use scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use sim::{Duration, Script};
 use sim_js::{Mistake, Session, first_failure};
-use sim_search::{Mix, Phase, Search, Wanted, is_at_limit, shrink};
+use sim_search::{FaultMix, Phase, Search, Wanted, is_at_limit, shrink};
 
 /// The task of one worker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -115,7 +115,8 @@ fn search(
     notify: &mut dyn FnMut(News) -> bool,
 ) -> Option<(Scenario, Vec<u32>)> {
     let settings = session.script(&Script::default()).settings;
-    let wanted = Wanted { settings, property: None, varies_settings: true, mix: Mix::default() };
+    let wanted =
+        Wanted { settings, property: None, varies_settings: true, mix: FaultMix::default() };
     let mut search = Search::new(wanted, u64::from(seed));
 
     let mut passed = Vec::new();

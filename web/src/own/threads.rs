@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use wasm_bindgen::{JsCast, JsValue};
 
 /// The longest time for one run, which the page then plays itself.
-const LONGEST_RUN_MS: u32 = 10_000;
+const MAX_RUN_MS: u32 = 10_000;
 
 #[wasm_bindgen]
 extern "C" {
@@ -60,8 +60,8 @@ impl Engine {
         self.pool.stop();
         for job in jobs {
             let longest_ms =
-                if matches!(job.work, Work::Search(_)) { u32::MAX } else { LONGEST_RUN_MS };
-            let sandbox = Sandbox { engine: self.scripts.engine(), longest_ms };
+                if matches!(job.work, Work::Search(_)) { u32::MAX } else { MAX_RUN_MS };
+            let sandbox = Sandbox { engine: self.scripts.engine(), timeout_ms: longest_ms };
             let job = serde_wasm_bindgen::to_value(job).unwrap_or_default();
             self.pool.start(job, Some(sandbox), Rc::clone(&self.on_event));
         }

@@ -256,7 +256,7 @@ impl Assembly {
             }
         }
 
-        if self.traces.len() > Limit::Clusters.most() { Err(Limit::Clusters) } else { Ok(()) }
+        if self.traces.len() > Limit::Clusters.max() { Err(Limit::Clusters) } else { Ok(()) }
     }
 
     /// The last leader of the last trace, with its term.

@@ -421,7 +421,7 @@ impl Attribution {
                 with_events.push(name);
             }
         }
-        let Some(room) = Limit::Servers.most().checked_sub(with_events.len()) else {
+        let Some(room) = Limit::Servers.max().checked_sub(with_events.len()) else {
             return Err(Limit::Servers);
         };
 

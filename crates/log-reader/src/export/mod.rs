@@ -113,7 +113,7 @@ impl Export {
                 match (kind, value.split('\t').collect::<Vec<_>>().as_slice()) {
                     ("original", counts) => log.set_original(read_counts(counts)?),
                     ("alias", [name, alias]) => log.reader.note_alias(name, alias),
-                    ("file", &[input, path, label]) if inputs.len() < Limit::Clusters.most() => {
+                    ("file", &[input, path, label]) if inputs.len() < Limit::Clusters.max() => {
                         let input = *inputs.entry(input, || log.add_input(input));
                         current = Some(log.select_part(input, path, label.into()));
                     }

@@ -1,9 +1,9 @@
 //! The options of a study, and their words in an address: `seeds.1000;with.2.500000.950000`.
 
 use raft::Rule;
-use scenario::limits::LATEST;
+use scenario::limits::MAX_TIME;
 use scenario::{Change, Profile};
-use sim::{Amount, Duration, DurationRange, Setting, Settings, Time};
+use sim::{Duration, DurationRange, Setting, SettingValue, Settings, Time};
 
 /// The options of a study.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -143,21 +143,21 @@ impl Options {
 }
 
 fn read_time(microseconds: &str) -> Option<Time> {
-    microseconds.parse().ok().map(Time).filter(|time| *time <= LATEST)
+    microseconds.parse().ok().map(Time).filter(|time| *time <= MAX_TIME)
 }
 
 /// The name of a profile, or the number and the values that a setting has in a link.
 fn write_change(change: Change) -> String {
-    let (setting, amount) = match change {
+    let (setting, value) = match change {
         Change::Profile(profile) => return profile.id.to_owned(),
-        Change::Setting(setting, amount) => (setting, amount),
+        Change::Setting(setting, value) => (setting, value),
     };
-    let values = match amount {
-        Amount::Number(value) | Amount::Share(value) => vec![u64::from(value)],
-        Amount::Duration(duration) => vec![duration.0],
-        Amount::Range(range) => vec![range.min.0, range.max.0],
-        Amount::Switch(is_on) => vec![u64::from(is_on)],
-        Amount::Rules(rules) => rules.iter().map(|rule| rule as u64).collect(),
+    let values = match value {
+        SettingValue::Number(value) | SettingValue::Fraction(value) => vec![u64::from(value)],
+        SettingValue::Duration(duration) => vec![duration.0],
+        SettingValue::Range(range) => vec![range.min.0, range.max.0],
+        SettingValue::Switch(is_on) => vec![u64::from(is_on)],
+        SettingValue::Rules(rules) => rules.iter().map(|rule| rule as u64).collect(),
     };
 
     let mut text = setting.number.to_string();
@@ -174,17 +174,17 @@ fn read_change(text: &str) -> Option<Change> {
 
     let numbers: Vec<u64> = text.split('.').map(|it| it.parse().ok()).collect::<Option<_>>()?;
     let (number, values) = numbers.split_first()?;
-    let setting = Setting::numbered(*number)?;
+    let setting = Setting::by_number(*number)?;
     let amount = match (setting.default, values) {
-        (Amount::Number(_), &[value]) => Amount::Number(value.try_into().ok()?),
-        (Amount::Share(_), &[value]) => Amount::Share(value.try_into().ok()?),
-        (Amount::Duration(_), &[value]) => Amount::Duration(Duration(value)),
-        (Amount::Range(_), &[min, max]) => {
-            Amount::Range(DurationRange { min: Duration(min), max: Duration(max) })
+        (SettingValue::Number(_), &[value]) => SettingValue::Number(value.try_into().ok()?),
+        (SettingValue::Fraction(_), &[value]) => SettingValue::Fraction(value.try_into().ok()?),
+        (SettingValue::Duration(_), &[value]) => SettingValue::Duration(Duration(value)),
+        (SettingValue::Range(_), &[min, max]) => {
+            SettingValue::Range(DurationRange { min: Duration(min), max: Duration(max) })
         }
-        (Amount::Switch(_), &[value @ (0 | 1)]) => Amount::Switch(value == 1),
-        (Amount::Rules(_), _) => {
-            Amount::Rules(values.iter().map(|it| optional_rule(*it)).collect::<Option<_>>()?)
+        (SettingValue::Switch(_), &[value @ (0 | 1)]) => SettingValue::Switch(value == 1),
+        (SettingValue::Rules(_), _) => {
+            SettingValue::Rules(values.iter().map(|it| optional_rule(*it)).collect::<Option<_>>()?)
         }
         _ => return None,
     };

@@ -6,8 +6,8 @@ use raft::{Configuration, NodeId};
 use scenario::limits::MAX_RECORDS;
 use scenario::{Change, Comparison};
 use sim::{
-    ALL_LOST_PPM, Action, Amount, Duration, LEADER, LinkAction, OperandValue, Run, Script,
-    ServerAction, Setting, SettingAction, Settings, Site, Time, TimedAction, World,
+    ALL_LOST_PPM, Action, Duration, LEADER, LinkAction, OperandValue, Run, Script, ServerAction,
+    Setting, SettingAction, SettingValue, Settings, Site, Time, TimedAction, World,
 };
 
 /// The number of the longest election timeouts for which a trial waits for its last outage to end.
@@ -162,9 +162,9 @@ impl Plan {
 
     /// True if an action sets a loss, or a delay of messages or disks, that alone can fail a write or an election.
     fn is_harmful_setting(&self, timed: &TimedAction) -> bool {
-        let Some((setting, amount)) = changed_setting(&timed.action) else { return false };
+        let Some((setting, value)) = changed_setting(&timed.action) else { return false };
         let mut changed = Settings::default();
-        setting.set(&mut changed, *amount);
+        setting.set(&mut changed, *value);
 
         let round = changed.broadcast_time();
         let limit = self.settings().longest_timeout().min(CLIENT_TIMEOUT);
@@ -209,7 +209,7 @@ impl Plan {
     pub(super) fn first_election(&self) -> Option<Action> {
         let leader = self.first_leader?;
         let leader =
-            if self.script.settings.all().contains(leader) { leader } else { FIRST_SERVER };
+            if self.script.settings.all_servers().contains(leader) { leader } else { FIRST_SERVER };
         Some(ServerAction::ElectionTimeout(leader).into())
     }
 }
@@ -222,7 +222,7 @@ pub(super) fn loses_most_round_trips(settings: &Settings) -> bool {
 }
 
 /// The setting that an action changes, for the cluster or for some links.
-fn changed_setting(action: &Action) -> Option<&(&'static Setting, Amount)> {
+fn changed_setting(action: &Action) -> Option<&(&'static Setting, SettingValue)> {
     if let Action::Link(LinkAction::Turn(_, change)) | Action::Setting(SettingAction::Set(change)) =
         action
     {
@@ -240,9 +240,9 @@ fn last_action(script: &Script) -> Time {
 /// settings of links. A loss of all messages from the start is a fault.
 fn is_set_up(timed: &TimedAction) -> bool {
     let is_initial = timed.at == Time::ZERO;
-    let loses_all = |(setting, amount): &(&'static Setting, Amount)| {
+    let loses_all = |(setting, value): &(&'static Setting, SettingValue)| {
         let mut settings = Settings::default();
-        setting.set(&mut settings, *amount);
+        setting.set(&mut settings, *value);
         settings.link.loss_ppm == ALL_LOST_PPM
     };
 

@@ -8,10 +8,10 @@ use super::outages::{Wait, Waits, writes_around};
 use super::plan::{Plan, loses_most_round_trips, starts_with_leader, timed};
 use super::progress::Progress;
 use super::trial::{Outage, Outcome, Skip, Trial};
-use scenario::limits::{LATEST, MAX_ACTIONS, MAX_RECORDS};
+use scenario::limits::{MAX_ACTIONS, MAX_RECORDS, MAX_TIME};
 use scenario::link::{self, ShareLink};
 use sim::{
-    Action, Amount, Duration, Property, Refusal, Run, Script, ServerAction, Time, TimedAction,
+    Action, Duration, Property, Refusal, Run, Script, ServerAction, SettingValue, Time, TimedAction,
 };
 
 impl Plan {
@@ -76,7 +76,7 @@ fn postpone_leases(script: &mut Script) -> Option<Action> {
         return None;
     }
     script.settings.raft.lease_reads = false;
-    sim::set("raft lease-reads", Amount::Switch(true))
+    sim::set("raft lease-reads", SettingValue::Switch(true))
 }
 
 /// The delay of a trial's actions. A fault just after a heartbeat is noticed later than one just before it, so
@@ -171,7 +171,7 @@ impl<'a> Runner<'a> {
     fn is_at_limit(&self) -> bool {
         self.run.world().record().number >= MAX_RECORDS
             || self.script.actions.len() >= MAX_ACTIONS
-            || self.now() > LATEST
+            || self.now() > MAX_TIME
     }
 
     /// Plays events and the client's writes up to and including `end`, or until `is_done`.

@@ -35,7 +35,7 @@ impl Plan {
         let own_voters = site.servers().intersection(members.voters);
         let leader = own_voters.iter().chain(members.voters.iter()).next()?;
 
-        let mut actions = self.initial_link_settings(settings.all());
+        let mut actions = self.initial_link_settings(settings.all_servers());
         actions.extend(establish(members, settings));
         let at = Time(2 * settings.election_timeout.max.0);
         actions.extend(
@@ -54,7 +54,7 @@ impl Plan {
 
     /// The `link` actions of time 0 for a cluster that starts with these servers.
     fn initial_link_settings(&self, servers: NodeSet) -> Vec<TimedAction> {
-        let initial = self.script.settings.all();
+        let initial = self.script.settings.all_servers();
         let mut actions = Vec::new();
         for action in self.script.actions.iter().take_while(|action| action.at == Time::ZERO) {
             let Action::Link(LinkAction::Turn(links, setting)) = &action.action else {
@@ -65,7 +65,7 @@ impl Plan {
                 continue;
             }
 
-            // In the user's run, `all` did not include the servers that were added later.
+            // In the user's run, `all_servers` did not include the servers that were added later.
             for from in initial.iter() {
                 for to in initial.iter().filter(|to| *to != from && links.covers(from, *to)) {
                     actions.push(timed(
@@ -86,7 +86,7 @@ impl Plan {
 
     /// All servers at the end of the first trial, and the last configuration that a leader committed in it.
     fn final_membership(&self) -> (NodeSet, Configuration) {
-        let servers = self.script.settings.all();
+        let servers = self.script.settings.all_servers();
         let mut members = Configuration::of(servers);
         let mut actions = self.script.actions.iter().map(|timed| &timed.action);
         if !actions.any(|action| matches!(action, Action::Member(_) | Action::Recovery(_))) {
@@ -111,7 +111,7 @@ impl Plan {
                 members = *configuration;
             }
         }
-        (run.world().all(), members)
+        (run.world().all_servers(), members)
     }
 }
 
@@ -121,7 +121,7 @@ fn sets_link(timed: &TimedAction) -> bool {
 
 /// The actions that turn a cluster of voters into one with these members.
 fn establish(members: Configuration, settings: &Settings) -> Vec<TimedAction> {
-    if members.voters == settings.all() {
+    if members.voters == settings.all_servers() {
         return Vec::new();
     }
 
@@ -132,7 +132,7 @@ fn establish(members: Configuration, settings: &Settings) -> Vec<TimedAction> {
 
     // Removed servers stop before they can start an election.
     let stop_at = at + Duration(settings.election_timeout.min.0 / 2);
-    let crashes = ServerVerb::Crash.actions(settings.all().without(members.members()));
+    let crashes = ServerVerb::Crash.actions(settings.all_servers().without(members.members()));
     actions.extend(crashes.into_iter().map(|action| timed(stop_at, action)));
     actions
 }

@@ -71,7 +71,7 @@ impl Plan {
                 has_effect |= !trial.without_effect.contains(&other);
             }
         }
-        has_effect && self.script.settings.all().without(servers).is_empty()
+        has_effect && self.script.settings.all_servers().without(servers).is_empty()
     }
 
     /// The step at this time, with at most so many of its lines: `crash S1; crash S2; …`.

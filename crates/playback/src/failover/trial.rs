@@ -219,7 +219,7 @@ impl Bracket {
         let (from, to) = times.split_once('.')?;
         let period = Period { from: from.parse().ok()?, to: to.parse().ok()? };
 
-        let is_valid = period.from <= period.to && period.to <= scenario::limits::LATEST.0;
+        let is_valid = period.from <= period.to && period.to <= scenario::limits::MAX_TIME.0;
         if is_valid { Some(Self { kind, period }) } else { None }
     }
 }

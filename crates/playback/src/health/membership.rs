@@ -82,7 +82,7 @@ pub fn removed_servers(world: &World) -> NodeSet {
         return NodeSet::EMPTY;
     }
 
-    let mut former = world.settings().all();
+    let mut former = world.settings().all_servers();
     for (_, configuration) in committed {
         former = former.union(configuration.members());
     }

@@ -39,7 +39,7 @@ impl Repair {
         let is_possible =
             |it: &Self| it.actions().iter().all(|action| world.allows(action).is_ok());
         let revive = || {
-            let mut sites = world.settings().sites.among(world.all());
+            let mut sites = world.settings().sites.among(world.all_servers());
             sites.retain(|site| site.servers().without(survey.absent()).is_empty());
             let servers =
                 survey.absent().iter().flat_map(|id| [Self::Unfreeze(id), Self::Restart(id)]);

@@ -8,7 +8,7 @@ use sim::{Duration, NetworkFault, ServerFault, Site, World};
 #[must_use]
 pub fn failed_sites(world: &World) -> Vec<(Site, ServerFault)> {
     let mut failed = Vec::new();
-    for site in world.settings().sites.among(world.all()) {
+    for site in world.settings().sites.among(world.all_servers()) {
         for fault in [ServerFault::Down, ServerFault::Frozen] {
             if site.servers().iter().all(|id| has_fault(world, id, fault)) {
                 failed.push((site, fault));
@@ -43,7 +43,7 @@ pub(super) fn awaited_sites(
         Count::of(world, configuration, servers.intersection(able)).is_majority()
     };
 
-    let mut remote = sites.among(world.all());
+    let mut remote = sites.among(world.all_servers());
     let own = remote.remove(home.position());
     if has_majority(own.servers()) {
         return Some((vec![own], round_trip(&own)));

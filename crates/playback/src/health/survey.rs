@@ -287,7 +287,7 @@ impl<'a> Survey<'a> {
         let frozen = servers_where(self.world, Server::is_frozen).intersection(self.absent());
         let down = self.absent().without(frozen);
 
-        let mut sites = self.world.settings().sites.among(self.world.all());
+        let mut sites = self.world.settings().sites.among(self.world.all_servers());
         sites.retain(|site| site.servers().without(down).is_empty());
         let blocked = frozen.without(servers_where(self.world, Server::is_paused));
         Condition::Absent { down, frozen, blocked, sites }

@@ -2,7 +2,7 @@
 
 use raft::Rule;
 use scenario::{Change, Comparison, Language, Profile, say, say_amount};
-use sim::{Amount, Schedule, Script, Setting, Settings, Time};
+use sim::{Schedule, Script, Setting, SettingValue, Settings, Time};
 
 /// The subject of a difference, and the names of the runs without and with it.
 type Names = (&'static str, [String; 2]);
@@ -43,16 +43,16 @@ fn setting_names(setting: &Setting, mut schedules: [Schedule; 2], language: Lang
     }
 
     let is_paxos = setting.name == "raft paxos";
-    let name = |(_, amount): &(Time, Amount)| match *amount {
-        Amount::Switch(true) if is_paxos => "Paxos".to_owned(),
-        Amount::Switch(false) if is_paxos => "Raft".to_owned(),
-        Amount::Switch(true) => say!(language, "is-on").to_owned(),
-        Amount::Switch(false) => say!(language, "is-off").to_owned(),
-        Amount::Number(_)
-        | Amount::Share(_)
-        | Amount::Duration(_)
-        | Amount::Range(_)
-        | Amount::Rules(_) => say_amount(*amount),
+    let name = |(_, value): &(Time, SettingValue)| match *value {
+        SettingValue::Switch(true) if is_paxos => "Paxos".to_owned(),
+        SettingValue::Switch(false) if is_paxos => "Raft".to_owned(),
+        SettingValue::Switch(true) => say!(language, "is-on").to_owned(),
+        SettingValue::Switch(false) => say!(language, "is-off").to_owned(),
+        SettingValue::Number(_)
+        | SettingValue::Fraction(_)
+        | SettingValue::Duration(_)
+        | SettingValue::Range(_)
+        | SettingValue::Rules(_) => say_amount(*value),
     };
     let names = schedules.map(|schedule| schedule.iter().map(name).collect::<Vec<_>>().join(" → "));
     (if is_paxos { "" } else { subject }, names)
@@ -61,11 +61,11 @@ fn setting_names(setting: &Setting, mut schedules: [Schedule; 2], language: Lang
 /// The times at which a rule is switched, from those of all disabled rules.
 fn rule_schedule(rule: Rule, disabled: &Schedule) -> Schedule {
     let mut schedule = Schedule::new();
-    for &(time, amount) in disabled {
-        let is_off = matches!(amount, Amount::Rules(off) if off.contains(rule));
-        schedule.push((time, Amount::Switch(!is_off)));
+    for &(time, value) in disabled {
+        let is_off = matches!(value, SettingValue::Rules(off) if off.contains(rule));
+        schedule.push((time, SettingValue::Switch(!is_off)));
     }
-    schedule.dedup_by_key(|(_, amount)| *amount);
+    schedule.dedup_by_key(|(_, value)| *value);
     schedule
 }
 
@@ -73,8 +73,8 @@ fn rule_schedule(rule: Rule, disabled: &Schedule) -> Schedule {
 #[must_use]
 pub fn change_names(change: Change, settings: &Settings, language: Language) -> Names {
     match change {
-        Change::Setting(setting, amount) => {
-            let schedules = [setting.get(settings), amount].map(|it| vec![(Time::ZERO, it)]);
+        Change::Setting(setting, value) => {
+            let schedules = [setting.get(settings), value].map(|it| vec![(Time::ZERO, it)]);
             setting_names(setting, schedules, language)
         }
         Change::Profile(profile) => {
@@ -84,7 +84,7 @@ pub fn change_names(change: Change, settings: &Settings, language: Language) -> 
                 "",
                 [
                     own.map_or_else(|| say!(language, "compare-own").to_owned(), name),
-                    name(profile.meant_in(settings)),
+                    name(profile.resolve_for(settings)),
                 ],
             )
         }
@@ -97,7 +97,7 @@ pub fn profile_name(profile: &Profile, language: Language) -> String {
     if profile.successor.is_none() {
         language.part("profile", profile.id, 0).to_owned()
     } else {
-        let timeout = profile.figures().find(|figure| figure.setting == "election timeout");
+        let timeout = profile.known_settings().find(|figure| figure.setting == "election timeout");
         say!(language, "profile-unnamed", range = timeout.map_or("", |figure| figure.value))
     }
 }

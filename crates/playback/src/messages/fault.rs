@@ -7,8 +7,8 @@ use raft::{NodeId, NodeSet};
 use scenario::typography::comma;
 use scenario::{Language, say, say_amount};
 use sim::{
-    Amount, DiskState, Duration, LinkAction, LinkFault, LinkSelector, NetworkFault, ServerFault,
-    Setting, Site, Sites, World,
+    DiskState, Duration, LinkAction, LinkFault, LinkSelector, NetworkFault, ServerFault, Setting,
+    SettingValue, Site, Sites, World,
 };
 
 /// The maximum number of faults that a sentence names.
@@ -30,7 +30,7 @@ pub fn fault_label(fault: ServerFault, language: Language) -> Option<String> {
         ServerFault::TornWrite => say!(language, "mark.disk-torn").to_owned(),
         ServerFault::WipedDisk => say!(language, "mark.disk-wiped").to_owned(),
         ServerFault::ClockRate(rate) => {
-            say!(language, "clock-rate", rate = say_amount(Amount::Share(rate)))
+            say!(language, "clock-rate", rate = say_amount(SettingValue::Fraction(rate)))
         }
         ServerFault::ClockJump(by) => {
             say!(language, "clock-jump", sign = sign(by), by = Duration(by.unsigned_abs()))
@@ -40,8 +40,8 @@ pub fn fault_label(fault: ServerFault, language: Language) -> Option<String> {
 
 /// A setting of the network with its value: `Loss 30%`.
 #[must_use]
-pub fn setting_label(setting: &Setting, amount: Amount, language: Language) -> String {
-    format!("{} {}", language.part("setting", &setting.id(), 0), say_amount(amount))
+pub fn setting_label(setting: &Setting, value: SettingValue, language: Language) -> String {
+    format!("{} {}", language.part("setting", &setting.id(), 0), say_amount(value))
 }
 
 /// Every fault of the network with its links, or only those that affect one server: `S1 ↔ S2 cut`.
@@ -56,7 +56,7 @@ pub fn network_labels(world: &World, server: Option<NodeId>, language: Language)
                 continue;
             }
             LinkFault::Cut => say!(language, "stage-link-cut").to_owned(),
-            LinkFault::Setting(setting, amount) => setting_label(setting, amount, language),
+            LinkFault::Setting(setting, value) => setting_label(setting, value, language),
         };
 
         let sites = sites_with(world, fault);
@@ -77,8 +77,8 @@ pub fn network_labels(world: &World, server: Option<NodeId>, language: Language)
         }
     }
 
-    for (setting, amount) in NetworkFault::shared(world) {
-        let label = setting_label(setting, amount, language);
+    for (setting, value) in NetworkFault::shared(world) {
+        let label = setting_label(setting, value, language);
         labels.push(say!(language, "network-shared", fault = label));
     }
     labels
@@ -86,7 +86,7 @@ pub fn network_labels(world: &World, server: Option<NodeId>, language: Language)
 
 /// The pairs of sites between which every link has this fault.
 fn sites_with(world: &World, fault: LinkFault) -> Vec<(Site, Site)> {
-    let sites = world.settings().sites.among(world.all());
+    let sites = world.settings().sites.among(world.all_servers());
     let has_fault = |from, to| LinkFault::of(world, from, to).contains(&fault);
     let mut pairs: Vec<_> =
         Sites::pairs(sites.len()).map(|(one, other)| (sites[one], sites[other])).collect();
@@ -105,7 +105,7 @@ fn is_between(world: &World, links: LinkSelector, sites: &[(Site, Site)]) -> boo
             .iter()
             .any(|(one, other)| one.servers().contains(from) && other.servers().contains(to))
     };
-    let all = world.all();
+    let all = world.all_servers();
     all.iter().all(|from| {
         all.iter()
             .all(|to| from == to || !links.covers(from, to) || joins(from, to) || joins(to, from))
@@ -119,7 +119,7 @@ pub(super) fn phrases(faults: &[Fault], world: &World, language: Language) -> St
 
     // In a long list, the crashes share one phrase.
     let down: NodeSet = world
-        .all()
+        .all_servers()
         .iter()
         .filter(|id| faults.contains(&Fault::Server(*id, ServerFault::Down)))
         .collect();
@@ -151,8 +151,8 @@ fn phrase(fault: Fault, world: &World, language: Language) -> String {
         Fault::ShortTimeout(round_trip) => say!(language, "fault-short-timeout", time = round_trip),
         Fault::FixedTimeout(timeout) => say!(language, "fault-fixed-timeout", timeout = timeout),
         Fault::Rule(rule) => format!("{} off", rule.id()),
-        Fault::Network(NetworkFault::Shared(setting, amount)) | Fault::Setting(setting, amount) => {
-            scenario::setting(setting, amount)
+        Fault::Network(NetworkFault::Shared(setting, value)) | Fault::Setting(setting, value) => {
+            scenario::setting(setting, value)
         }
     }
 }
@@ -161,8 +161,8 @@ fn phrase(fault: Fault, world: &World, language: Language) -> String {
 fn links_phrase(world: &World, language: Language) -> String {
     let mut settings = Vec::new();
     for fault in LinkFault::all(world) {
-        if let LinkFault::Setting(setting, amount) = fault {
-            settings.push(setting_label(setting, amount, language).to_ascii_lowercase());
+        if let LinkFault::Setting(setting, value) = fault {
+            settings.push(setting_label(setting, value, language).to_ascii_lowercase());
         }
     }
 
@@ -184,7 +184,12 @@ fn server_phrase(id: NodeId, fault: ServerFault, language: Language) -> String {
         ServerFault::TornWrite => say!(language, "fault-torn", server = id),
         ServerFault::WipedDisk => say!(language, "fault-wiped", server = id),
         ServerFault::ClockRate(rate) => {
-            say!(language, "fault-clock", server = id, rate = say_amount(Amount::Share(rate)))
+            say!(
+                language,
+                "fault-clock",
+                server = id,
+                rate = say_amount(SettingValue::Fraction(rate))
+            )
         }
         ServerFault::ClockJump(by) => {
             say!(
@@ -209,7 +214,7 @@ const fn sign(number: i64) -> &'static str {
 /// The label of a remedy's button.
 pub(super) fn remedy_label(remedy: &Remedy, language: Language) -> String {
     let enabled = remedy.faults.iter().map(|fault| {
-        let Fault::Setting(setting, Amount::Switch(false)) = fault else { return None };
+        let Fault::Setting(setting, SettingValue::Switch(false)) = fault else { return None };
         Some(setting_name(setting, language))
     });
     if let Some(names) = enabled.collect() {

@@ -152,7 +152,7 @@ pub fn assumptions(question: &Question<'_>, answer: &Occurrence, language: Langu
 /// The remark of a run whose unknown logs start empty.
 #[must_use]
 pub fn unknown_logs(settings: &Settings, language: Language) -> Option<String> {
-    let unknown = settings.start.unknown().intersection(settings.all());
+    let unknown = settings.start.unknown().intersection(settings.all_servers());
     (!unknown.is_empty()).then(|| say!(language, "table-unknown-badge", servers = names(unknown)))
 }
 
@@ -409,7 +409,7 @@ pub fn narrated(
     for (at, note) in [(begin, first)].into_iter().chain(notes).chain([(end, last)]) {
         scenario.say(Moment::new(at), language, note);
     }
-    scenario.end = scenario.usual_end();
+    scenario.end = scenario.default_end();
     scenario
 }
 
@@ -417,7 +417,7 @@ pub fn narrated(
 #[must_use]
 pub fn server_assumptions(world: &World, language: Language) -> Vec<String> {
     let down = world.stay_down();
-    let unknown = world.settings().start.unknown().intersection(world.all());
+    let unknown = world.settings().start.unknown().intersection(world.all_servers());
     let line = |(line, servers): (_, NodeSet)| {
         (!servers.is_empty()).then(|| language.say_of(line, &[("servers", &names(servers))]))
     };

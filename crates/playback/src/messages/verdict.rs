@@ -250,7 +250,7 @@ fn date_doubt(doubt: &DateDoubt, language: Language) -> String {
 /// The refusal of a log that exceeds a limit.
 #[must_use]
 pub fn log_refusal(limit: Limit, language: Language) -> String {
-    let max = limit.most();
+    let max = limit.max();
     match limit {
         Limit::Bytes => say!(language, "log-limit-bytes", most = max >> 20),
         Limit::Events => say!(language, "log-limit-events", most = max),

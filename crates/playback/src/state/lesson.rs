@@ -139,7 +139,7 @@ impl Lesson {
             || !scenario.notes.is_empty()
             || !scenario.expects.is_empty()
             || !scenario.teaching.is_empty()
-            || scenario.end != scenario.usual_end();
+            || scenario.end != scenario.default_end();
         has_text.then(|| Self::at(None, scenario, place))
     }
 
@@ -172,8 +172,8 @@ impl Lesson {
         scenario.teaching.questions.retain(|question| is_shared(question.moment));
         scenario.teaching.marks.retain(|(moment, _)| is_shared(*moment));
         scenario.teaching.goals.clear();
-        scenario.end = if self.scenario.end == self.scenario.usual_end() {
-            scenario.usual_end()
+        scenario.end = if self.scenario.end == self.scenario.default_end() {
+            scenario.default_end()
         } else {
             scenario.end.max(scenario.last_named())
         };

@@ -1,7 +1,8 @@
 //! The log of another cluster, at a moment.
 
 use log_reader::{
-    Assumption, Broken, DateOrder, Export, Log, NoPattern, Options, Pattern, Trace, Unit, most,
+    Assumption, Broken, DateOrder, Export, Log, NoPattern, Options, Pattern, Trace, Unit,
+    most_notable,
 };
 use sim::Time;
 use std::rc::Rc;
@@ -42,7 +43,7 @@ impl OpenLog {
             unit,
             date_order,
             assumed,
-            ..Self::of(name, all.into(), most(all.iter().map(Rc::as_ref)))
+            ..Self::of(name, all.into(), most_notable(all.iter().map(Rc::as_ref)))
         }
     }
 

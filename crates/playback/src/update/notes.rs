@@ -2,7 +2,7 @@
 
 use crate::playback::Playback;
 use crate::state::lesson::Lesson;
-use scenario::limits::{LONGEST_TEXT, MAX_NOTES};
+use scenario::limits::{MAX_NOTES, MAX_TEXT_BYTES};
 use scenario::{Language, Marked, Moment, Note, Pin, Scenario};
 use sim::{BranchId, Time};
 
@@ -110,12 +110,12 @@ impl Playback {
         let moment = self.note_here().map_or(Moment::new(self.timeline.now()), |it| it.moment);
         let mut scenario = self.scenario();
         let had_usual_end =
-            self.lesson.as_ref().is_none_or(|it| it.scenario.end == it.scenario.usual_end());
+            self.lesson.as_ref().is_none_or(|it| it.scenario.end == it.scenario.default_end());
         scenario.say(moment, language, "");
         let place = scenario.notes.partition_point(|it| it.moment < moment);
         let note = &mut scenario.notes[place];
         note.text = core::mem::take(&mut note.text).with(language, text);
-        if LONGEST_TEXT < note.text.read(language).len() || MAX_NOTES < scenario.notes.len() {
+        if MAX_TEXT_BYTES < note.text.read(language).len() || MAX_NOTES < scenario.notes.len() {
             return false;
         }
         let Scenario { notes, teaching, .. } = &mut scenario;
@@ -132,7 +132,7 @@ impl Playback {
             self.pins = None;
         }
         scenario.end = if had_usual_end {
-            scenario.usual_end()
+            scenario.default_end()
         } else {
             scenario.end.max(scenario.last_named())
         };

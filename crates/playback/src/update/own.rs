@@ -50,7 +50,7 @@ impl Playback {
             None => {
                 let teaching = Teaching { comparison, ..Teaching::default() };
                 let mut scenario = Scenario { teaching, ..Scenario::default() };
-                scenario.end = scenario.usual_end();
+                scenario.end = scenario.default_end();
                 Lesson::of(scenario, 0)?
             }
         };

@@ -2,7 +2,7 @@
 
 use crate::playback::Playback;
 use raft::RuleSet;
-use sim::{Action, ActionError, Amount, Difference, DivergenceSearch, Script, Setting, Time};
+use sim::{Action, ActionError, Difference, DivergenceSearch, Script, Setting, SettingValue, Time};
 
 /// The departures from Raft that a replay leaves out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,7 +23,8 @@ impl Correction {
             }
             Self::Rules(enabled) => {
                 let off = original.disabled_rules(None).iter().filter(|it| !enabled.contains(*it));
-                original.with_settings(&[(Setting::rules(), Amount::Rules(off.collect()))], None)
+                original
+                    .with_settings(&[(Setting::rules(), SettingValue::Rules(off.collect()))], None)
             }
         }
     }

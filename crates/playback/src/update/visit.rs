@@ -353,7 +353,7 @@ impl Playback {
             }
         }
         if let Some(pins) = &visit.pins {
-            let servers = playback.timeline.world().all();
+            let servers = playback.timeline.world().all_servers();
             playback.set_pins(pins.iter().filter_map(|it| Pin::of_option(it, servers)).collect());
         }
         Some(playback)
@@ -363,7 +363,7 @@ impl Playback {
     #[must_use]
     pub fn reloaded(visit: &Visit) -> Option<Self> {
         let mut playback = Self::returned(visit)?;
-        playback.undo_stack = Deeds::kept(&visit.own, playback.timeline.world().all());
+        playback.undo_stack = Deeds::kept(&visit.own, playback.timeline.world().all_servers());
         Some(playback)
     }
 

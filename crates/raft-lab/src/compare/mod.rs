@@ -22,7 +22,7 @@ pub(crate) fn compare(args: &Compare) -> Result<ExitCode> {
     // A profile that is named now has its present values, which a stored run's revision would take back.
     let stored = scenario.script.settings;
     let is_corrected =
-        |change: &Change| matches!(change, Change::Profile(it) if it.meant_in(&stored) != *it);
+        |change: &Change| matches!(change, Change::Profile(it) if it.resolve_for(&stored) != *it);
     if !args.with.is_empty() && options.changes.iter().any(is_corrected) {
         note!("note: both runs use the corrected simulator, which this profile needs");
         scenario.script.settings.revision = Settings::REVISION;
@@ -103,7 +103,8 @@ fn require_real_profiles(
     for change in &options.changes {
         if let Change::Profile(profile) = change
             && (is_check || !args.with.is_empty())
-            && let Some(objection) = profile.meant_in(&scenario.script.settings).objection(language)
+            && let Some(objection) =
+                profile.resolve_for(&scenario.script.settings).unreal_reason(language)
         {
             return Err(format!("--with: {objection}"));
         }
@@ -152,11 +153,11 @@ fn check_servers(change: Change, before: &Settings) -> Result<()> {
     }
 
     let mut after = *before;
-    for (setting, amount) in change.amounts(before) {
-        setting.set(&mut after, amount);
+    for (setting, value) in change.values(before) {
+        setting.set(&mut after, value);
     }
 
-    for id in before.all().without(after.all()).iter() {
+    for id in before.all_servers().without(after.all_servers()).iter() {
         if !before.start.log(id).is_empty() {
             note!("warning: with {change}, {id} and its initial log are left out");
         }
@@ -166,7 +167,7 @@ fn check_servers(change: Change, before: &Settings) -> Result<()> {
 
 /// Refuses a difference that a user server would not notice, and warns if it would notice only a part.
 fn check_for_user_server(change: Change, settings: &Settings) -> Result<()> {
-    let changed = change.amounts(settings);
+    let changed = change.values(settings);
     let mut ignored = Vec::new();
     for (setting, _) in &changed {
         let needs_built_in_raft = view::user_code::is_ours(setting);

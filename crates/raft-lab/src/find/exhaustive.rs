@@ -7,7 +7,7 @@ use crate::exhaustive::{Summary, advance_until_stopped};
 use crate::{FAILED, NO_VERDICT, Result, print};
 use playback::messages::search as sentences;
 use scenario::Language;
-use sim::{Action, Amount, Script, Settings, Timeline, World, set};
+use sim::{Action, Script, SettingValue, Settings, Timeline, World, set};
 use sim_search::{
     Answer, Bound, Bounds, Exhaustive, Failure, Found, Goal, Halt, Obstacle, Plan, Report, Wanted,
     small_cluster,
@@ -103,7 +103,7 @@ fn starting_timeline(args: &Find, settings: Settings, script: Option<Script>) ->
         off.iter().filter(|rule| args.off.iter().any(|id| rule.id().eq_ignore_ascii_case(id)));
     let already_off = timeline.world().settings().raft.off;
     let off = added.fold(already_off, raft::RuleSet::with);
-    if let Some(action) = set::<Action>("rules off", Amount::Rules(off))
+    if let Some(action) = set::<Action>("rules off", SettingValue::Rules(off))
         && off != already_off
     {
         timeline.act(action).map_err(|_| refusal(Obstacle::TooLong))?;

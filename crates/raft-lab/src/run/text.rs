@@ -13,7 +13,7 @@ pub(super) fn row(name: &str, value: impl Display) -> String {
 
 /// Actions as the lines of a scenario. Those on a whole site share one.
 pub(super) fn scenario_lines(actions: &[Action], world: &World) -> Vec<String> {
-    let sites = world.settings().sites.among(world.all());
+    let sites = world.settings().sites.among(world.all_servers());
     let actions: Vec<&Action> = actions.iter().collect();
     let mut rest = &actions[..];
     let mut lines = Vec::new();

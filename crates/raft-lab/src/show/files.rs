@@ -54,7 +54,7 @@ impl LogFiles {
         Self {
             chunks: Vec::new(),
             skipped: Vec::new(),
-            bytes_left: Limit::Bytes.most() as u64,
+            bytes_left: Limit::Bytes.max() as u64,
             language,
         }
     }

@@ -118,7 +118,7 @@ fn another_profile_replaces_all_of_vault_but_keeps_a_users_own_disk_setting() {
     for (line, resets) in [("profile vault-1.19", true), ("raft parallel-disk off", false)] {
         let settings =
             scenario::parse(&format!("raft-scenario 1\n{line}")).unwrap().script.settings;
-        let changed: Vec<_> = etcd.amounts(&settings).iter().map(|it| it.0.name).collect();
+        let changed: Vec<_> = etcd.values(&settings).iter().map(|it| it.0.name).collect();
         assert_eq!(changed.contains(&"raft parallel-disk"), resets, "{line}");
         assert_eq!(changed.contains(&"raft back-off"), resets, "{line}");
     }

@@ -84,7 +84,7 @@ pub fn mermaid(store: &Store, from: Time, until: Time, all: bool) -> Result<Stri
     }
 
     let (messages, world) = messages::replay(branch.script(), until);
-    let servers = world.all();
+    let servers = world.all_servers();
     let shown = select(&messages, from, all);
     let mut lines: Vec<Line> = shown.into_iter().map(|it| arrow(&messages[it], language)).collect();
     let history = branch.history();

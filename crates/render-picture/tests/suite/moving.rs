@@ -16,7 +16,7 @@ fn picture() -> Picture {
 }
 
 fn passage(from: u64, until: u64) -> Passage {
-    Passage { from: Time::ms(from), until: Time::ms(until), slower: 20.0 }
+    Passage { from: Time::ms(from), until: Time::ms(until), slowdown: 20.0 }
 }
 
 /// True if this element is visible at that share of the picture: by its own animation, or as the
@@ -129,7 +129,7 @@ fn the_picture_of_the_read_me_is_of_today() {
 fn a_note_is_no_caption_after_the_next_action() {
     let store =
         render_picture::open("lesson/real-systems", None, scenario::Language::ENGLISH).unwrap();
-    let passage = Passage { from: Time::ms(4_100), until: Time::ms(5_300), slower: 20.0 };
+    let passage = Passage { from: Time::ms(4_100), until: Time::ms(5_300), slowdown: 20.0 };
     let svg = Picture::default().play(&store, passage).unwrap();
     assert!(!svg.contains("is about to crash") && svg.contains("is the new leader"));
 }
@@ -144,7 +144,7 @@ fn the_stage_is_drawn_with_its_sentence_still_and_moving() {
     let still = picture.draw_on(&store, stage).unwrap();
     assert!(still.contains(">x = 9 is on S3, S4 and S5") && still.contains(">Candidate<"));
     assert_eq!(still.matches(">x = 9<").count(), 3);
-    let passage = Passage { from: Time::ms(700), until: at, slower: 20.0 };
+    let passage = Passage { from: Time::ms(700), until: at, slowdown: 20.0 };
     let moving = picture.play_on(&store, passage, stage).unwrap();
     assert!(moving.contains(">x = 9<") && moving.contains("<animateMotion"));
 }

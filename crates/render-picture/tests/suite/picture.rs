@@ -233,7 +233,7 @@ fn every_kind_of_picture_describes_the_state_and_not_the_last_record() {
     let store = open(run, Some(Time::ms(400)), Language::ENGLISH).unwrap();
     let state = view::panel::Headline::of(&store).sentence;
     let passage =
-        render_picture::Passage { from: Time::ms(400), until: Time::ms(450), slower: 10.0 };
+        render_picture::Passage { from: Time::ms(400), until: Time::ms(450), slowdown: 10.0 };
     let picture = Picture { panels: vec![Panel::Cluster], ..Picture::default() };
     let options = render_picture::Responsive {
         stage: None,

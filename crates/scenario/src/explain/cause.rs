@@ -183,7 +183,7 @@ pub fn modifications(world: &World, language: Language) -> Option<String> {
                 all.push(rule_off(rule));
             }
             PastDeparture::DisabledRule(rule) => ended.push(rule_off(rule)),
-            PastDeparture::Variant(setting) if setting.is_usual(settings) => {
+            PastDeparture::Variant(setting) if setting.is_default(settings) => {
                 ended.push(variant_on(setting));
             }
             PastDeparture::Variant(setting) => all.push(variant_on(setting)),

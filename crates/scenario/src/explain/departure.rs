@@ -1,11 +1,11 @@
 //! Differences of a run from the default.
 
-use crate::syntax::setting::AmountText;
+use crate::syntax::setting::ValueText;
 use alloc::string::String;
 use alloc::vec::Vec;
 use alloc::{format, vec};
 use raft::Rule;
-use sim::{Amount, HARMFUL_VARIANTS, Section, Setting, Settings};
+use sim::{HARMFUL_VARIANTS, Section, Setting, SettingValue, Settings};
 
 /// Something about a run that is not as usual, in the words of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,23 +21,25 @@ pub struct Departure {
 #[must_use]
 pub fn departures(settings: &Settings) -> Vec<Departure> {
     let rows = Setting::ALL.iter().filter(|row| row.section != Section::Cluster);
-    rows.filter(|row| !row.is_usual(settings)).flat_map(|row| of(row, row.get(settings))).collect()
+    rows.filter(|row| !row.is_default(settings))
+        .flat_map(|row| of(row, row.get(settings)))
+        .collect()
 }
 
 /// A setting and its value, as a line of a scenario says it.
 #[must_use]
-pub fn setting(setting: &Setting, amount: Amount) -> String {
-    format!("{} {}", setting.name, AmountText(amount))
+pub fn setting(setting: &Setting, value: SettingValue) -> String {
+    format!("{} {}", setting.name, ValueText(value))
 }
 
-fn of(setting: &Setting, amount: Amount) -> Vec<Departure> {
-    if let Amount::Rules(rules) = amount {
+fn of(setting: &Setting, value: SettingValue) -> Vec<Departure> {
+    if let SettingValue::Rules(rules) = value {
         let off = |rule: Rule| Departure { is_of_raft: true, what: format!("{} off", rule.id()) };
         return rules.iter().map(off).collect();
     }
     let name = setting.name.strip_prefix("raft ").unwrap_or(setting.name);
     let is_of_raft = HARMFUL_VARIANTS.contains(&setting.name);
-    vec![Departure { is_of_raft, what: format!("{name} {}", AmountText(amount)) }]
+    vec![Departure { is_of_raft, what: format!("{name} {}", ValueText(value)) }]
 }
 
 #[cfg(test)]

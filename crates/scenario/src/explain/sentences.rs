@@ -6,14 +6,14 @@ use super::values::Values;
 use crate::language::typography::{comma, join};
 use crate::language::{Language, fill, nth, row_text};
 use crate::link::{LINK_VERSION, LinkError};
-use crate::syntax::setting::AmountText;
+use crate::syntax::setting::ValueText;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Fired, Message, NodeId, Rule, Timer};
 use sim::{
-    Action, Amount, Bounds, ClientOperation, Consequences, Event, LinkSelector, MessageKind,
-    OperandKind, OperandValue, Outcome, ReadBy, Record, Refusal, Several, Target, Unsynced, Verb,
+    Action, Bounds, ClientOperation, Consequences, Event, LinkSelector, MessageKind, OperandKind,
+    OperandValue, Outcome, ReadBy, Record, Refusal, SettingValue, Several, Target, Unsynced, Verb,
     Violation, WorldInput,
 };
 
@@ -269,18 +269,20 @@ fn describe_action(
                 values.add(if is_key { "key" } else { name }, text);
             }
             OperandValue::Target(Target::Leader) => {}
-            OperandValue::Setting((setting, amount)) => {
-                if let Amount::Rules(off) = amount {
+            OperandValue::Setting((setting, value)) => {
+                if let SettingValue::Rules(off) = value {
                     id = if off.is_empty() { "rules-on" } else { "rules-off" }.to_string();
                     is_one = off.iter().count() == 1;
                 }
                 values.add("setting", setting.name);
-                values.add("amount", AmountText(*amount));
+                values.add("amount", ValueText(*value));
             }
             OperandValue::Several(several) => values.add("several", messages(*several, language)),
             OperandValue::Ways(ways) => values.add("ways", shown(*ways, language)),
             OperandValue::Duration(duration) => values.add("span", duration),
-            OperandValue::Share(ppm) => values.add("share", AmountText(Amount::Share(*ppm))),
+            OperandValue::Fraction(ppm) => {
+                values.add("share", ValueText(SettingValue::Fraction(*ppm)))
+            }
             OperandValue::Index(index) => {
                 values.add(if values.has("index") { "last" } else { "index" }, index);
             }
@@ -410,7 +412,7 @@ pub fn bounds(bounds: Bounds, in_full: bool, language: Language) -> String {
     let values = Values::default();
     let (id, values) = match bounds {
         Bounds::Number(min, max) => ("number", values.with("least", min).with("most", max)),
-        Bounds::Share => ("share", values),
+        Bounds::Fraction => ("share", values),
         Bounds::Duration(min, max) => ("span", values.with("least", min).with("most", max)),
         Bounds::Range(min, max) => ("range", values.with("least", min).with("most", max)),
         Bounds::Switch => ("switch", values),

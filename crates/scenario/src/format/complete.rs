@@ -85,7 +85,7 @@ fn verbs(language: Language) -> Vec<Completion> {
 fn settings(prefix: &[&str], only_live: bool, language: Language) -> Vec<Completion> {
     let mut completions: Vec<Completion> = Vec::new();
     for setting in
-        Setting::ALL.iter().filter(|setting| !only_live || setting.change == Mutability::Live)
+        Setting::ALL.iter().filter(|setting| !only_live || setting.mutability == Mutability::Live)
     {
         let mut words = setting.name.split(' ');
         let has_prefix = prefix.iter().all(|word| words.next() == Some(*word));

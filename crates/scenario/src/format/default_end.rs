@@ -2,7 +2,7 @@
 
 use crate::model::scenario::Scenario;
 use crate::play::Play;
-use crate::syntax::limits::LATEST;
+use crate::syntax::limits::MAX_TIME;
 use sim::{Action, Duration, LinkAction, Script, SettingAction, Settings, Time, WorkingLeader};
 
 /// The number of election timeouts for which a leader is awaited.
@@ -14,7 +14,7 @@ const MAX_EVENTS: u64 = 50_000;
 /// then. `expect finally no leader` would otherwise hold only because the run was too short.
 #[must_use]
 pub fn default_end(scenario: &Scenario) -> Time {
-    let end = scenario.usual_end();
+    let end = scenario.default_end();
 
     // The end of a task is that of each turn.
     let teaching = &scenario.teaching;
@@ -24,7 +24,9 @@ pub fn default_end(scenario: &Scenario) -> Time {
 
     let second = Scenario::AFTERMATH;
     match late_election(&scenario.script, end) {
-        Some(elected) => Time((elected + second).0.next_multiple_of(second.0)).min(LATEST).max(end),
+        Some(elected) => {
+            Time((elected + second).0.next_multiple_of(second.0)).min(MAX_TIME).max(end)
+        }
         None => end,
     }
 }
@@ -65,8 +67,8 @@ fn late_election(script: &Script, end: Time) -> Option<Time> {
 fn latest_election(script: &Script, end: Time) -> Option<Time> {
     let mut settings = script.settings;
     for timed in &script.actions {
-        if let Action::Setting(SettingAction::Set((setting, amount))) = &timed.action {
-            setting.set(&mut settings, *amount);
+        if let Action::Setting(SettingAction::Set((setting, value))) = &timed.action {
+            setting.set(&mut settings, *value);
         }
     }
     if settings.elects_within(Scenario::AFTERMATH) {

@@ -138,7 +138,7 @@ impl InitialReader {
 
     /// Sets the initial state, and returns the errors of lines that do not fit the others.
     pub(crate) fn finish(self, settings: &mut Settings) -> Vec<ParseError> {
-        let servers = settings.all();
+        let servers = settings.all_servers();
         let mut errors: Vec<ParseError> =
             self.given.iter().filter_map(|line| self.conflict(line, servers)).collect();
 
@@ -216,7 +216,7 @@ fn parse_entry(words: &Words<'_>, word: Word<'_>) -> Result<(u8, String), ParseE
 pub(crate) fn print(settings: &Settings, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let rows = settings.start.rows(settings.servers);
     for (head, kind) in HEADS {
-        for (id, row) in settings.all().iter().zip(&rows) {
+        for (id, row) in settings.all_servers().iter().zip(&rows) {
             if let Some(value) = printed_value(kind, row) {
                 writeln!(f, "{head} {id}{value}")?;
             }

@@ -6,7 +6,7 @@ use crate::format::parse::{TEXT_VERSION, parse};
 use crate::language::Language;
 use crate::language::phrase::{Mismatch, Phrase, phrase};
 use crate::syntax::error::ParseError;
-use crate::syntax::limits::LONGEST_LINK;
+use crate::syntax::limits::MAX_LINK_BYTES;
 use crate::syntax::percent::decoded;
 use crate::syntax::time::read_time;
 use crate::syntax::words::Words;
@@ -57,8 +57,8 @@ impl ParameterError {
 /// # Errors
 /// The text is too long, or a parameter lacks its `=`; otherwise as for [`fresh`].
 pub fn parameters(text: &str) -> Result<Fresh, ParameterError> {
-    if text.len() > LONGEST_LINK {
-        let expected = phrase!("wants-text", most = LONGEST_LINK);
+    if text.len() > MAX_LINK_BYTES {
+        let expected = phrase!("wants-text", most = MAX_LINK_BYTES);
         return Err(mismatch_error(text, expected, phrase!("found-bytes", count = text.len())));
     }
 

@@ -400,9 +400,9 @@ impl Reader {
     /// The servers that a line may name: the initial and the added ones, or any if a mistake hides their number.
     fn servers(&self) -> NodeSet {
         if self.progress.servers_unknown || self.sites.is_incomplete() {
-            return Settings { servers: Setting::MAX_SERVERS, ..Settings::default() }.all();
+            return Settings { servers: Setting::MAX_SERVERS, ..Settings::default() }.all_servers();
         }
-        self.scenario.script.settings.all().union(self.joined)
+        self.scenario.script.settings.all_servers().union(self.joined)
     }
 
     /// Checks the lines against each other, and returns the scenario or all its mistakes.

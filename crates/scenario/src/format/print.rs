@@ -10,7 +10,7 @@ use crate::model::moment::Moment;
 use crate::model::puzzle::Move;
 use crate::model::scenario::Scenario;
 use crate::model::teaching::{Choice, Goal, Question, Teaching};
-use crate::syntax::setting::AmountText;
+use crate::syntax::setting::ValueText;
 use crate::syntax::value;
 use crate::syntax::verb::Written;
 use alloc::format;
@@ -60,7 +60,7 @@ impl fmt::Display for Scenario {
             writeln!(f, "expect {}", expect.claim)?;
         }
 
-        if self.end < self.usual_end() || self.end != default_end(self) {
+        if self.end < self.default_end() || self.end != default_end(self) {
             writeln!(f, "\nend {}", self.end)?;
         }
         if !self.program.is_empty() {
@@ -89,8 +89,8 @@ fn write_settings(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Resul
     writeln!(f, "seed {}", scenario.script.seed)?;
 
     for setting in Setting::ALL {
-        if setting.name != "servers" && !setting.is_usual(settings) {
-            writeln!(f, "{} {}", setting.name, AmountText(setting.get(settings)))?;
+        if setting.name != "servers" && !setting.is_default(settings) {
+            writeln!(f, "{} {}", setting.name, ValueText(setting.get(settings)))?;
         }
     }
 

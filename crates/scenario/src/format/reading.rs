@@ -5,7 +5,7 @@ use crate::language::phrase::{Phrase, phrase};
 use crate::language::text::Text;
 use crate::model::scenario::Scenario;
 use crate::syntax::error::ParseError;
-use crate::syntax::limits::LONGEST_TEXT;
+use crate::syntax::limits::MAX_TEXT_BYTES;
 use crate::syntax::words::Words;
 use alloc::vec::Vec;
 
@@ -47,7 +47,7 @@ pub(crate) fn add_text(
     language: Language,
     words: &Words<'_>,
 ) -> Result<(), ParseError> {
-    let expected = phrase!("wants-text", most = LONGEST_TEXT);
+    let expected = phrase!("wants-text", most = MAX_TEXT_BYTES);
     let rest = words.clone().rest();
     if rest.is_empty() {
         return Err(words.error(words.peek(), expected));
@@ -55,7 +55,7 @@ pub(crate) fn add_text(
 
     // A space may join the line to the earlier ones.
     let length = rest.len() + text.get(language).map_or(0, |earlier| earlier.len() + 1);
-    if length > LONGEST_TEXT {
+    if length > MAX_TEXT_BYTES {
         let error = words.error(words.peek(), expected);
         return Err(error.with_found(phrase!("found-bytes", count = length)));
     }

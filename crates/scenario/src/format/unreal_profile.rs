@@ -54,7 +54,7 @@ impl UnrealProfile {
     /// The reason why the text is not measured, with the line to write.
     #[must_use]
     pub fn refusal(&self, language: Language) -> String {
-        let reason = self.profile.objection(language).unwrap_or_default();
+        let reason = self.profile.unreal_reason(language).unwrap_or_default();
         say!(language, "trials-not-real", reason = reason)
     }
 

@@ -220,7 +220,7 @@ fn broken(property: Option<Property>, world: &World) -> Option<String> {
 /// What is wrong with the text; it is line 1.
 pub fn holds(text: &str, world: &World) -> Result<bool, ParseError> {
     let mut words = Words::new(1, text);
-    let fact = crate::model::expect::fact_or_detail(&mut words, world.all())?;
+    let fact = crate::model::expect::fact_or_detail(&mut words, world.all_servers())?;
     words.end()?;
     Ok(against(&fact, world).is_ok())
 }

@@ -73,8 +73,8 @@ fn graded_line_warnings(text: &str, language: Language) -> Vec<(LineWarning, Sev
     }
 
     if let Some((line, profile)) = profile
-        && profile.slower == 1
-        && let Some(objection) = profile.objection(language)
+        && profile.time_scale == 1
+        && let Some(objection) = profile.unreal_reason(language)
     {
         all.push(((line, objection), Severity::Advisory));
     }
@@ -100,7 +100,7 @@ fn about_timeouts(text: &str, scenario: &Scenario, language: Language) -> Option
         let range = DurationRange { min, max: Duration(2 * min.0) };
         ("election", say!(language, "warn-fixed-timeout", range = range))
     } else if has_sites {
-        ("profile", Profile::scaled_in(settings)?.objection(language)?)
+        ("profile", Profile::scaled_in(settings)?.unreal_reason(language)?)
     } else {
         return None;
     };

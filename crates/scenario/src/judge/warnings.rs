@@ -86,7 +86,7 @@ fn rejected_change(record: &Record, language: Language) -> Option<String> {
 /// The positions of the actions that apply one verb to every server at one moment.
 fn actions_on_all(scenario: &Scenario) -> Vec<Range<usize>> {
     let actions = &scenario.script.actions;
-    let mut servers = scenario.script.settings.all();
+    let mut servers = scenario.script.settings.all_servers();
     let mut found = Vec::new();
     for (first, timed) in actions.iter().enumerate() {
         servers = servers.union(timed.action.joining_server().into_iter().collect());

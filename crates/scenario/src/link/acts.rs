@@ -1,18 +1,18 @@
 //! The actions of a link. Encoding and decoding share their code: `known` holds the value to write, and is
 //! empty for a reader. The result is checked in both directions, so every written link can be read.
 
-use super::amount::amount;
 use super::coder::{Bit, Coder, Number, Tree, unzigzag, zigzag};
 use super::error::{LinkError, bad};
+use super::setting_value::setting_value;
 use super::strings::{Letters, Strings};
-use crate::syntax::limits::LATEST;
+use crate::syntax::limits::MAX_TIME;
 use crate::syntax::value;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Index, NodeId, NodeSet, RequestId};
 use sim::{
-    Action, Amount, ClientId, Command, Duration, LikelyServer, LinkSelector, MessageId,
-    MessageKind, Mutability, OperandKind, OperandValue, Prior, Section, Setting, Several,
+    Action, ClientId, Command, Duration, LikelyServer, LinkSelector, MessageId, MessageKind,
+    Mutability, OperandKind, OperandValue, Prior, Section, Setting, SettingValue, Several,
     StateAfter, Target, Time, TimedAction, Verb, roles,
 };
 
@@ -58,7 +58,7 @@ pub(super) struct ActionCoder<'a> {
     values: Strings,
     letters: Letters,
     setting: Number,
-    amount: Number,
+    setting_value: Number,
     requests: Number,
 }
 
@@ -102,7 +102,7 @@ impl<'a> ActionCoder<'a> {
             values: Strings::new(),
             letters: Letters::new(),
             setting: small.clone(),
-            amount: Number::any(),
+            setting_value: Number::any(),
             requests: small,
         }
     }
@@ -117,7 +117,7 @@ impl<'a> ActionCoder<'a> {
         let units = known.map_or(0, |timed| timed.at.since(last_time).0 / self.unit);
         let units = self.time_delta.code(self.coder, units)?;
         let at = Time(last_time.0.saturating_add(units.saturating_mul(self.unit)));
-        if at > LATEST {
+        if at > MAX_TIME {
             return Err(bad("a time later than a day"));
         }
 
@@ -211,20 +211,20 @@ impl<'a> ActionCoder<'a> {
             OperandKind::Setting => OperandValue::Setting(self.setting(known!(Setting, known))?),
             OperandKind::Dial => {
                 let known = known!(Setting, known);
-                let (dial, amount) = self.setting(known)?;
+                let (dial, value) = self.setting(known)?;
                 if dial.section != Section::Network {
                     return Err(bad("a link setting without a link"));
                 }
-                OperandValue::Setting((dial, amount))
+                OperandValue::Setting((dial, value))
             }
             OperandKind::Several => OperandValue::Several(self.several(known!(Several, known))?),
             OperandKind::Ways => OperandValue::Ways(self.link_selector(known!(Ways, known))?),
             OperandKind::Duration => OperandValue::Duration(self.duration(as_number(known))?),
-            OperandKind::Share(min, max) => {
-                OperandValue::Share(self.share(min, max, as_number(known))?)
+            OperandKind::Fraction(min, max) => {
+                OperandValue::Fraction(self.fraction(min, max, as_number(known))?)
             }
             OperandKind::Index => {
-                let index = Index(self.amount.code(self.coder, as_number(known))?);
+                let index = Index(self.setting_value.code(self.coder, as_number(known))?);
                 if index == Index::ZERO {
                     return Err(bad("index 0"));
                 }
@@ -280,22 +280,22 @@ impl<'a> ActionCoder<'a> {
     }
 
     fn duration(&mut self, known: u64) -> Result<Duration, LinkError> {
-        let duration = Duration(self.amount.code(self.coder, known)?);
+        let duration = Duration(self.setting_value.code(self.coder, known)?);
         if duration == Duration::ZERO || duration > MAX_DURATION {
             return Err(bad("a duration that is zero or too long"));
         }
         Ok(duration)
     }
 
-    fn share(&mut self, min: u32, max: u32, known: u64) -> Result<u32, LinkError> {
-        let share = u32::try_from(self.amount.code(self.coder, known)?).ok();
+    fn fraction(&mut self, min: u32, max: u32, known: u64) -> Result<u32, LinkError> {
+        let share = u32::try_from(self.setting_value.code(self.coder, known)?).ok();
         let share = share.filter(|share| (min..=max).contains(share));
         share.ok_or(bad("a percentage that is out of range"))
     }
 
     /// A bit for each of these words.
     fn choices(&mut self, words: &[&str], known: u64) -> Result<u32, LinkError> {
-        let bits = u32::try_from(self.amount.code(self.coder, known)?).ok();
+        let bits = u32::try_from(self.setting_value.code(self.coder, known)?).ok();
         let bits = bits.filter(|bits| *bits != 0 && bits >> words.len() == 0);
         bits.ok_or(bad("unknown fault types"))
     }
@@ -412,7 +412,7 @@ impl<'a> ActionCoder<'a> {
         let both = self.coder.even_bit(known.both)?;
 
         let selector = LinkSelector { from, to, both };
-        if selector.is_proper() { Ok(selector) } else { Err(bad("an empty set of links")) }
+        if selector.is_valid() { Ok(selector) } else { Err(bad("an empty set of links")) }
     }
 
     /// A selection of messages: 0 for all, 1 for those to a server, then one number for each kind. The kinds
@@ -425,7 +425,7 @@ impl<'a> ActionCoder<'a> {
             Some(Several::Way(.., kind)) => ON_A_LINK + kind as u64,
         };
 
-        match self.amount.code(self.coder, number)? {
+        match self.setting_value.code(self.coder, number)? {
             0 => Ok(Several::All),
             1 => {
                 let known = if let Some(Several::To(id)) = known { Some(id) } else { None };
@@ -448,18 +448,18 @@ impl<'a> ActionCoder<'a> {
     /// The number of a setting, and its value.
     fn setting(
         &mut self,
-        known: Option<(&'static Setting, Amount)>,
-    ) -> Result<(&'static Setting, Amount), LinkError> {
+        known: Option<(&'static Setting, SettingValue)>,
+    ) -> Result<(&'static Setting, SettingValue), LinkError> {
         let number = known.map_or(0, |(setting, _)| u64::from(setting.number));
         let number = self.setting.code(self.coder, number)?;
         let setting =
-            Setting::numbered(number).ok_or(LinkError::Newer { what: "setting", number })?;
-        if setting.change == Mutability::NewRun {
+            Setting::by_number(number).ok_or(LinkError::Newer { what: "setting", number })?;
+        if setting.mutability == Mutability::NewRun {
             return Err(bad("a setting that cannot change while the cluster runs"));
         }
 
-        let known = known.map(|(_, amount)| amount);
-        Ok((setting, amount(self.coder, &mut self.amount, setting, known)?))
+        let known = known.map(|(_, value)| value);
+        Ok((setting, setting_value(self.coder, &mut self.setting_value, setting, known)?))
     }
 
     fn target(&mut self, known: Option<Target>) -> Result<Target, LinkError> {
@@ -498,7 +498,7 @@ const fn as_number(known: Option<&OperandValue>) -> u64 {
     ) = known
     {
         *number
-    } else if let Some(OperandValue::Share(number) | OperandValue::Choices(number, _)) = known {
+    } else if let Some(OperandValue::Fraction(number) | OperandValue::Choices(number, _)) = known {
         *number as u64
     } else {
         0

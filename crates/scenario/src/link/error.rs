@@ -11,7 +11,7 @@ pub const LINK_VERSION: u8 = 4;
 /// The reason why a text is no link, or why a link cannot be made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkError {
-    /// The run has more than [`MAX_RECORDS`] records, or the link more than [`LONGEST_LINK`]
+    /// The run has more than [`MAX_RECORDS`] records, or the link more than [`MAX_LINK_BYTES`]
     /// characters, [`MAX_ACTIONS`] actions or [`limits::MAX_LETTERS`](crate::limits::MAX_LETTERS)
     /// bytes of keys and values.
     TooLong,

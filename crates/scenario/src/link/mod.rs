@@ -5,19 +5,19 @@
 //! Invariant: reading takes no more memory than the limits allow, whatever the link claims.
 
 mod acts;
-mod amount;
 mod base64;
 mod checksum;
 mod coder;
 mod error;
 mod initial;
+mod setting_value;
 mod sites;
 mod strings;
 
 pub use error::{LINK_VERSION, LinkError};
 
 use crate::play::Play;
-use crate::syntax::limits::{LATEST, LONGEST_LINK, MAX_ACTIONS, MAX_RECORDS};
+use crate::syntax::limits::{MAX_ACTIONS, MAX_LINK_BYTES, MAX_RECORDS, MAX_TIME};
 use acts::ActionCoder;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -145,7 +145,7 @@ pub fn encode(link: &ShareLink) -> Result<String, LinkError> {
     let mut bytes = writer.finish();
     bytes.extend_from_slice(&checksum::of(&bytes).to_be_bytes());
     let text = base64::encode(&bytes);
-    if text.len() > LONGEST_LINK { Err(LinkError::TooLong) } else { Ok(text) }
+    if text.len() > MAX_LINK_BYTES { Err(LinkError::TooLong) } else { Ok(text) }
 }
 
 /// Decodes the fragment of a share link, without its `#` and its view options.
@@ -153,7 +153,7 @@ pub fn encode(link: &ShareLink) -> Result<String, LinkError> {
 /// # Errors
 /// The text is damaged or too long, has an invalid value, or is from a newer playground.
 pub fn decode(text: &str) -> Result<ShareLink, LinkError> {
-    if text.len() > LONGEST_LINK {
+    if text.len() > MAX_LINK_BYTES {
         return Err(LinkError::TooLong);
     }
 
@@ -189,7 +189,7 @@ fn code_body(
     let seed = number.code(coder, known.map_or(0, |link| link.script.seed))?;
 
     let actions = known.map(|link| link.script.actions.as_slice());
-    let servers = settings.all();
+    let servers = settings.all_servers();
     let servers = if version == WITH_ROLES { servers.union(roles()) } else { servers };
     let actions = code_actions(coder, &mut number, servers, actions)?;
 
@@ -229,7 +229,7 @@ fn code_moment(
     let time = Time(micros as u64);
     let record = number.code(coder, known.record)?;
 
-    if time > LATEST {
+    if time > MAX_TIME {
         return Err(bad("a moment later than a day"));
     }
     if record > MAX_RECORDS {
@@ -325,7 +325,7 @@ fn code_settings(
             0 => return Ok(settings),
             sites::WITH_ADDED | sites::FIELD if last < sites::WITH_ADDED => {
                 let known = known.map(|known| known.sites).unwrap_or_default();
-                settings.sites = sites::sites(coder, settings.all(), &known)?;
+                settings.sites = sites::sites(coder, settings.all_servers(), &known)?;
                 if field == sites::WITH_ADDED {
                     sites::added(coder, &mut settings.sites, &known)?;
                 }
@@ -336,13 +336,16 @@ fn code_settings(
             }
             _ => {
                 let newer = LinkError::Newer { what: "setting", number: field };
-                let setting = Setting::numbered(field).ok_or(newer)?;
+                let setting = Setting::by_number(field).ok_or(newer)?;
                 if field <= last {
                     return Err(bad("settings out of order"));
                 }
 
                 let known = known.map(|known| setting.get(known));
-                setting.set(&mut settings, amount::amount(coder, number, setting, known)?);
+                setting.set(
+                    &mut settings,
+                    setting_value::setting_value(coder, number, setting, known)?,
+                );
             }
         }
         last = field;

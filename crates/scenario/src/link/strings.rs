@@ -57,7 +57,7 @@ pub(super) fn text(coder: &mut dyn Coder, known: &str) -> Result<String, LinkErr
     Letters { longest: MAX_LETTERS, ..Letters::new() }.code(coder, known)
 }
 
-/// The bytes of new strings: one of [`Letters::USUAL`] by its place, or any other after
+/// The bytes of new strings: one of [`Letters::INITIAL`] by its place, or any other after
 /// [`Letters::OTHER`], up to [`Letters::END`].
 pub(super) struct Letters {
     letter: Tree<32>,
@@ -69,7 +69,7 @@ pub(super) struct Letters {
 }
 
 impl Letters {
-    const USUAL: &'static [u8; 30] = b"abcdefghijklmnopqrstuvwxyz-_01";
+    const INITIAL: &'static [u8; 30] = b"abcdefghijklmnopqrstuvwxyz-_01";
     const END: u64 = 30;
     const OTHER: u64 = 31;
 
@@ -78,7 +78,7 @@ impl Letters {
             letter: Tree::new(5, |letter| if letter == Self::END { 16 } else { 2 }),
             other: Tree::new(8, |_| 1),
             left: MAX_LETTERS,
-            longest: Command::LONGEST,
+            longest: Command::MAX_BYTES,
         }
     }
 
@@ -89,7 +89,7 @@ impl Letters {
             let byte = known.next();
             let letter = match byte {
                 Some(byte) => {
-                    let position = Self::USUAL.iter().position(|usual| *usual == byte);
+                    let position = Self::INITIAL.iter().position(|usual| *usual == byte);
                     position.map_or(Self::OTHER, |position| position as u64)
                 }
                 None => Self::END,
@@ -99,7 +99,7 @@ impl Letters {
                 break;
             }
 
-            bytes.push(match Self::USUAL.get(letter as usize) {
+            bytes.push(match Self::INITIAL.get(letter as usize) {
                 Some(usual) => *usual,
                 None => self.other.code(coder, u64::from(byte.unwrap_or(0)))? as u8,
             });

@@ -4,17 +4,19 @@ use crate::language::Language;
 use crate::language::phrase::phrase;
 use crate::syntax::error::ParseError;
 use crate::syntax::profile::Profile;
-use crate::syntax::setting::{self, AmountText};
+use crate::syntax::setting::{self, ValueText};
 use crate::syntax::time::read_time;
 use crate::syntax::words::Words;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
-use sim::{ActionError, Amount, Baseline, Mutability, Script, Setting, Settings, Time, Timeline};
+use sim::{
+    ActionError, Baseline, Mutability, Script, Setting, SettingValue, Settings, Time, Timeline,
+};
 
 /// The name of a run whose settings are those of no profile.
-const AS_IT_IS: &str = "as it is";
+const UNCHANGED: &str = "as it is";
 
 /// A second run with the same seed and actions, and one difference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,7 +31,7 @@ pub struct Comparison {
 #[derive(Clone, Copy, Debug)]
 pub enum Change {
     /// A setting has this value.
-    Setting(&'static Setting, Amount),
+    Setting(&'static Setting, SettingValue),
     /// The settings are those of a profile.
     Profile(&'static Profile),
 }
@@ -37,8 +39,8 @@ pub enum Change {
 impl PartialEq for Change {
     fn eq(&self, other: &Self) -> bool {
         match (self, other) {
-            (Self::Setting(setting, amount), Self::Setting(other, its)) => {
-                setting == other && amount == its
+            (Self::Setting(setting, value), Self::Setting(other, its)) => {
+                setting == other && value == its
             }
             (Self::Profile(profile), Self::Profile(other)) => profile.id == other.id,
             (Self::Setting(..), Self::Profile(_)) | (Self::Profile(_), Self::Setting(..)) => false,
@@ -51,22 +53,22 @@ impl Eq for Change {}
 impl Change {
     /// The settings that differ from these, with their other values.
     #[must_use]
-    pub fn amounts(&self, settings: &Settings) -> Vec<(&'static Setting, Amount)> {
+    pub fn values(&self, settings: &Settings) -> Vec<(&'static Setting, SettingValue)> {
         let all = match self {
-            Self::Setting(setting, amount) => [(*setting, *amount)].into(),
+            Self::Setting(setting, value) => [(*setting, *value)].into(),
             Self::Profile(profile) => {
-                profile.meant_in(settings).replacing(settings).collect::<Vec<_>>()
+                profile.resolve_for(settings).replacing(settings).collect::<Vec<_>>()
             }
         };
         if !self.is_possible(settings) {
             return Vec::new();
         }
-        all.into_iter().filter(|(setting, amount)| setting.get(settings) != *amount).collect()
+        all.into_iter().filter(|(setting, value)| setting.get(settings) != *value).collect()
     }
 
     /// The values that this change gives the settings of a script, including those that it has already.
     #[must_use]
-    pub fn values_for(&self, script: &Script) -> Vec<(&'static Setting, Amount)> {
+    pub fn values_for(&self, script: &Script) -> Vec<(&'static Setting, SettingValue)> {
         let mut settings = script.settings;
         if !self.is_possible(&settings) {
             return Vec::new();
@@ -75,8 +77,8 @@ impl Change {
         // An action may apply another profile, which this one replaces too.
         settings.raft.variants.back_off |= script.settings_at(Time::NEVER).raft.variants.back_off;
         match self {
-            Self::Setting(setting, amount) => [(*setting, *amount)].into(),
-            Self::Profile(profile) => profile.meant_in(&settings).replacing(&settings).collect(),
+            Self::Setting(setting, value) => [(*setting, *value)].into(),
+            Self::Profile(profile) => profile.resolve_for(&settings).replacing(&settings).collect(),
         }
     }
 
@@ -90,14 +92,14 @@ impl Change {
     #[must_use]
     pub fn scale_warnings(&self, settings: &Settings, language: Language) -> Vec<String> {
         let mut changed = *settings;
-        for (setting, amount) in self.amounts(settings) {
-            setting.set(&mut changed, amount);
+        for (setting, value) in self.values(settings) {
+            setting.set(&mut changed, value);
         }
 
         let mut profiles: Vec<&Profile> =
             [settings, &changed].into_iter().filter_map(Profile::scaled_in).collect();
         profiles.dedup();
-        profiles.iter().filter_map(|profile| profile.objection(language)).collect()
+        profiles.iter().filter_map(|profile| profile.unreal_reason(language)).collect()
     }
 
     /// The same words for the run that does not have it: `raft pre-vote off`.
@@ -107,7 +109,7 @@ impl Change {
             Self::Setting(setting, _) => Self::Setting(setting, setting.get(settings)).to_string(),
             Self::Profile(_) => {
                 let profile = Profile::of(settings).filter(|profile| profile.successor.is_none());
-                profile.map_or_else(|| AS_IT_IS.into(), |it| Self::Profile(it).to_string())
+                profile.map_or_else(|| UNCHANGED.into(), |it| Self::Profile(it).to_string())
             }
         }
     }
@@ -125,7 +127,7 @@ impl Change {
     #[must_use]
     pub fn is_live(&self) -> bool {
         match self {
-            Self::Setting(setting, _) => setting.change == Mutability::Live,
+            Self::Setting(setting, _) => setting.mutability == Mutability::Live,
             Self::Profile(_) => true,
         }
     }
@@ -145,7 +147,7 @@ impl Change {
             return Ok(Self::Profile(profile));
         }
         let setting = setting::name(words)?;
-        Ok(Self::Setting(setting, setting::amount(words, setting)?))
+        Ok(Self::Setting(setting, setting::parse_value(words, setting)?))
     }
 }
 
@@ -220,18 +222,18 @@ impl Comparison {
         let Change::Setting(setting, _) = self.change else {
             let mut original = self.change.unchanged(&scripts[0].settings_at(from));
             if self.varies_in(scripts[0]) {
-                original = AS_IT_IS.into();
+                original = UNCHANGED.into();
             }
             return [original, self.change.to_string()];
         };
 
         scripts.map(|script| {
             let mut name = String::new();
-            for (time, amount) in script.schedule(setting, from) {
+            for (time, value) in script.schedule(setting, from) {
                 name = if name.is_empty() {
-                    Change::Setting(setting, amount).to_string()
+                    Change::Setting(setting, value).to_string()
                 } else {
-                    format!("{name} until {time}, then {}", AmountText(amount))
+                    format!("{name} until {time}, then {}", ValueText(value))
                 };
             }
             name
@@ -243,7 +245,7 @@ impl Comparison {
 impl fmt::Display for Change {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Setting(setting, amount) => write!(f, "{} {}", setting.name, AmountText(*amount)),
+            Self::Setting(setting, value) => write!(f, "{} {}", setting.name, ValueText(*value)),
             Self::Profile(profile) => write!(f, "profile {}", profile.id),
         }
     }

@@ -3,7 +3,7 @@
 use crate::play::Play;
 use crate::syntax::error::ParseError;
 use crate::syntax::limits::MAX_RECORDS;
-use crate::syntax::setting::{self, AmountText};
+use crate::syntax::setting::{self, ValueText};
 use crate::syntax::value;
 use crate::syntax::words::Words;
 use alloc::format;
@@ -11,7 +11,9 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 use raft::Index;
-use sim::{Amount, ClientOperation, Outcome, RequestStatus, Script, Server, Setting, Time, World};
+use sim::{
+    ClientOperation, Outcome, RequestStatus, Script, Server, Setting, SettingValue, Time, World,
+};
 
 /// A measured quantity of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -93,7 +95,7 @@ pub struct Cost {
     /// The setting.
     pub setting: &'static Setting,
     /// The other value of the setting.
-    pub amount: Amount,
+    pub value: SettingValue,
 }
 
 impl Cost {
@@ -108,13 +110,13 @@ impl Cost {
         let metric = words.choice(&Metric::ALL.map(|metric| (metric.id(), metric)), None)?;
         words.choice(&[("with", ())], None)?;
         let setting = setting::name(words)?;
-        Ok(Self { tenths, metric, setting, amount: setting::amount(words, setting)? })
+        Ok(Self { tenths, metric, setting, value: setting::parse_value(words, setting)? })
     }
 
     /// The actual ratio, if it contradicts the claim. `world` is the script's own run at its end.
     pub(crate) fn against(&self, script: &Script, end: Time, world: &World) -> Option<String> {
         let mut script = script.clone();
-        self.setting.set(&mut script.settings, self.amount);
+        self.setting.set(&mut script.settings, self.value);
         let mut other = Play::new(&script, MAX_RECORDS);
         while other.step(end).is_some() {}
         if other.is_exhausted() {
@@ -144,14 +146,7 @@ impl fmt::Display for Factor {
 /// The text after `finally`.
 impl fmt::Display for Cost {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { tenths, metric, setting, amount } = self;
-        write!(
-            f,
-            "{} {} with {} {}",
-            Factor(*tenths),
-            metric.id(),
-            setting.name,
-            AmountText(*amount)
-        )
+        let Self { tenths, metric, setting, value } = self;
+        write!(f, "{} {} with {} {}", Factor(*tenths), metric.id(), setting.name, ValueText(*value))
     }
 }

@@ -43,7 +43,7 @@ impl Scenario {
 
     /// The end of a run that has none of its own. A text's is later if an election is due then.
     #[must_use]
-    pub fn usual_end(&self) -> Time {
+    pub fn default_end(&self) -> Time {
         self.last_named() + Self::AFTERMATH
     }
 

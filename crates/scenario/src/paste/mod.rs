@@ -110,7 +110,7 @@ fn of_scenario(text: &str) -> Option<Vec<InitialRow>> {
     let settings = headed("").or_else(|| headed(header))?.script.settings;
     let start = Some(settings.start).filter(|it| !it.is_empty())?;
 
-    let named = settings.all().iter().filter(|id| code.contains(&id.to_string()));
+    let named = settings.all_servers().iter().filter(|id| code.contains(&id.to_string()));
     let count = if is_whole || code.contains("RAFT-SCENARIO") {
         settings.servers
     } else {

@@ -46,7 +46,7 @@ pub struct Correction {
 
 impl ParseError {
     /// The longest word that is quoted in full, in characters.
-    const LONGEST_QUOTE: usize = 40;
+    const MAX_QUOTE: usize = 40;
 
     pub(crate) fn new(line: u32, column: u32, expected: Phrase, found: Phrase) -> Self {
         Self {
@@ -59,9 +59,9 @@ impl ParseError {
         }
     }
 
-    /// A word in quotation marks, cut after [`ParseError::LONGEST_QUOTE`] characters.
+    /// A word in quotation marks, cut after [`ParseError::MAX_QUOTE`] characters.
     pub(crate) fn quote(word: &str) -> Phrase {
-        match word.char_indices().nth(Self::LONGEST_QUOTE) {
+        match word.char_indices().nth(Self::MAX_QUOTE) {
             None => phrase!("found-word", word = word),
             Some((end, _)) => phrase!("found-word", word = format!("{}…", &word[..end])),
         }

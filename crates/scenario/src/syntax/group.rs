@@ -26,9 +26,9 @@ pub(crate) struct Names<'a> {
 /// # Errors
 /// What is wrong with it; it is line 1.
 pub fn actions(text: &str, world: &World) -> Result<Vec<Action>, ParseError> {
-    let sites = world.settings().sites.among(world.all());
+    let sites = world.settings().sites.among(world.all_servers());
     let sites: Vec<_> = sites.iter().map(|site| (site.name(), site.servers())).collect();
-    Names { servers: world.all(), sites: &sites }.parse(&Words::new(1, text))
+    Names { servers: world.all_servers(), sites: &sites }.parse(&Words::new(1, text))
 }
 
 impl Names<'_> {
@@ -118,7 +118,7 @@ impl Names<'_> {
             .with_hint(phrase!("hint-sites", sites = sites.join(", ")))
     }
 
-    /// `home S5` or `all`, up to the end of the line.
+    /// `home S5` or `all_servers`, up to the end of the line.
     fn list(self, words: &mut Words<'_>) -> Result<NodeSet, ParseError> {
         let servers = if words.take("all") { self.servers } else { self.group(words)? };
         words.end().map(|()| servers)
@@ -210,14 +210,14 @@ impl Names<'_> {
         if setting.section != Section::Network {
             return Err(words.error(word, phrase!("wants-network-setting")));
         }
-        let amount = setting::amount(&mut words, setting)?;
+        let value = setting::parse_value(&mut words, setting)?;
         Ok(links
             .into_iter()
-            .map(|links| LinkAction::Turn(links, (setting, amount)).into())
+            .map(|links| LinkAction::Turn(links, (setting, value)).into())
             .collect())
     }
 
-    /// The servers at both ends of `home->all`, and true for both directions. `all` is every other server.
+    /// The servers at both ends of `home->all`, and true for both directions. `all_servers` is every other server.
     fn ends(self, text: &str) -> Option<(NodeSet, NodeSet, bool)> {
         let text: String = text.replace('↔', "<->").replace('→', "->");
         let both = text.contains("<->");

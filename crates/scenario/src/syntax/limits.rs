@@ -17,11 +17,11 @@ pub(crate) const MAX_MINUTES: u32 = 600;
 /// The most expectations of a scenario.
 pub(crate) const MAX_EXPECTS: usize = 1_000;
 /// The longest title or note in one language, in bytes.
-pub const LONGEST_TEXT: usize = 2_000;
+pub const MAX_TEXT_BYTES: usize = 2_000;
 /// The latest moment that a scenario or a link may name: a day.
-pub const LATEST: Time = Time(86_400_000_000);
+pub const MAX_TIME: Time = Time(86_400_000_000);
 /// The longest link, in characters.
-pub const LONGEST_LINK: usize = 1 << 16;
+pub const MAX_LINK_BYTES: usize = 1 << 16;
 /// The most bytes that the keys and values of a link have together, each new one counted once.
 pub(crate) const MAX_LETTERS: usize = 1 << 16;
 /// The most records of one run: a script of few lines can ask for more than anyone waits for.

@@ -12,7 +12,7 @@ use crate::syntax::words::Words;
 use crate::{key, say};
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::{Amount, Section, Setting, Settings};
+use sim::{Section, Setting, SettingValue, Settings};
 
 /// A real system's settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,16 +20,16 @@ pub struct Profile {
     /// The name in scenarios and language files.
     pub id: &'static str,
     /// The factor by which the real times are longer.
-    pub slower: u32,
+    pub time_scale: u32,
     /// The name of the current profile of its system, if this one is scaled or superseded.
     pub successor: Option<&'static str>,
     /// The known settings of the real system, in groups that profiles share.
-    groups: &'static [&'static [Figure]],
+    groups: &'static [&'static [KnownSetting]],
 }
 
 /// One of its values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Figure {
+pub struct KnownSetting {
     /// The setting, by its name in scenarios.
     pub setting: &'static str,
     /// The value here.
@@ -73,13 +73,13 @@ impl Profile {
     /// The scaled profile of the same system, if it has one.
     #[must_use]
     pub fn scaled(&'static self) -> Option<&'static Self> {
-        Self::ALL.iter().find(|other| other.slower > 1 && other.real() == self.real())
+        Self::ALL.iter().find(|other| other.time_scale > 1 && other.real() == self.real())
     }
 
     /// The profile that this one's name means in a comparison with these settings. A stored run has an earlier revision,
     /// and its comparisons keep the values that the name had then.
     #[must_use]
-    pub fn meant_in(&'static self, settings: &Settings) -> &'static Self {
+    pub fn resolve_for(&'static self, settings: &Settings) -> &'static Self {
         if settings.revision == Settings::REVISION {
             return self;
         }
@@ -113,44 +113,45 @@ impl Profile {
         }
 
         Self::current().find(|profile| {
-            let mut telling = profile.amounts().filter(|(setting, amount)| {
+            let mut telling = profile.values().filter(|(setting, value)| {
                 setting.section != Section::Timing
-                    && !matches!(amount, Amount::Switch(_))
-                    && *amount != setting.default
+                    && !matches!(value, SettingValue::Switch(_))
+                    && *value != setting.default
             });
-            telling.any(|(setting, amount)| setting.get(settings) == amount)
+            telling.any(|(setting, value)| setting.get(settings) == value)
         })
     }
 
     /// The scaled profile whose timers and counts a cluster has.
     #[must_use]
     pub fn scaled_in(settings: &Settings) -> Option<&'static Self> {
-        Self::ALL.iter().filter(|profile| profile.slower > 1).find(|profile| {
-            let mut values = profile.amounts().filter(|(_, it)| !matches!(it, Amount::Switch(_)));
-            values.all(|(setting, amount)| setting.get(settings) == amount)
+        Self::ALL.iter().filter(|profile| profile.time_scale > 1).find(|profile| {
+            let mut values =
+                profile.values().filter(|(_, it)| !matches!(it, SettingValue::Switch(_)));
+            values.all(|(setting, value)| setting.get(settings) == value)
         })
     }
 
     /// The reason why its times are not those of a real system, with the line to write, and without a full stop. None
     /// for a current profile.
     #[must_use]
-    pub fn objection(&self, language: Language) -> Option<String> {
+    pub fn unreal_reason(&self, language: Language) -> Option<String> {
         let real = self.successor?;
-        Some(if self.slower > 1 {
-            say!(language, "warn-scaled", profile = self.id, slower = self.slower, real = real)
+        Some(if self.time_scale > 1 {
+            say!(language, "warn-scaled", profile = self.id, slower = self.time_scale, real = real)
         } else {
             say!(language, "warn-superseded", profile = self.id, real = real)
         })
     }
 
     /// The known settings of the real system.
-    pub fn figures(&self) -> impl Iterator<Item = &'static Figure> + use<> {
+    pub fn known_settings(&self) -> impl Iterator<Item = &'static KnownSetting> + use<> {
         self.groups.iter().copied().flatten()
     }
 
     /// The settings.
-    pub fn amounts(&self) -> impl Iterator<Item = (&'static Setting, Amount)> + use<> {
-        self.figures().filter_map(|figure| {
+    pub fn values(&self) -> impl Iterator<Item = (&'static Setting, SettingValue)> + use<> {
+        self.known_settings().filter_map(|figure| {
             let setting = Setting::ALL.iter().find(|setting| setting.name == figure.setting)?;
             Some((setting, setting::read(setting, figure.value).ok()?))
         })
@@ -158,7 +159,7 @@ impl Profile {
 
     /// All settings that any profile names. Those that this one does not name have their default, except for
     /// `raft parallel-disk`, which a user's cluster keeps.
-    pub(crate) fn in_full(&self) -> impl Iterator<Item = (&'static Setting, Amount)> + use<> {
+    pub(crate) fn in_full(&self) -> impl Iterator<Item = (&'static Setting, SettingValue)> + use<> {
         self.with_defaults(false)
     }
 
@@ -167,22 +168,22 @@ impl Profile {
     pub fn replacing(
         &self,
         settings: &Settings,
-    ) -> impl Iterator<Item = (&'static Setting, Amount)> + use<> {
+    ) -> impl Iterator<Item = (&'static Setting, SettingValue)> + use<> {
         self.with_defaults(settings.raft.variants.back_off)
     }
 
     fn with_defaults(
         &self,
         resets_disk: bool,
-    ) -> impl Iterator<Item = (&'static Setting, Amount)> + use<> {
+    ) -> impl Iterator<Item = (&'static Setting, SettingValue)> + use<> {
         let profile = *self;
         Setting::ALL.iter().filter_map(move |setting| {
-            let mut figures = Self::ALL.iter().flat_map(Self::figures);
+            let mut figures = Self::ALL.iter().flat_map(Self::known_settings);
             if !figures.any(|figure| figure.setting == setting.name) {
                 return None;
             }
 
-            let own = profile.amounts().find(|(other, _)| *other == setting);
+            let own = profile.values().find(|(other, _)| *other == setting);
             let is_reset = resets_disk || setting.name != "raft parallel-disk";
             own.or(is_reset.then_some((setting, setting.default)))
         })
@@ -191,7 +192,7 @@ impl Profile {
     /// True if a cluster has the settings of this profile.
     #[must_use]
     pub fn is_of(&self, settings: &Settings) -> bool {
-        self.in_full().all(|(setting, amount)| setting.get(settings) == amount)
+        self.in_full().all(|(setting, value)| setting.get(settings) == value)
     }
 }
 
@@ -217,8 +218,13 @@ mod tests {
     #[test]
     fn every_value_can_be_said_and_has_its_real_figure_and_its_source() {
         for profile in Profile::ALL {
-            assert_eq!(profile.amounts().count(), profile.figures().count(), "{}", profile.id);
-            for Figure { setting, real, source, .. } in profile.figures() {
+            assert_eq!(
+                profile.values().count(),
+                profile.known_settings().count(),
+                "{}",
+                profile.id
+            );
+            for KnownSetting { setting, real, source, .. } in profile.known_settings() {
                 let names_its_place = source.contains("§")
                     || source.contains(".go")
                     || source.contains(".rs")
@@ -240,40 +246,42 @@ mod tests {
     fn times_and_counts_keep_their_ratios() {
         for profile in Profile::ALL {
             let mut counts: Vec<u64> = Vec::new();
-            for (figure, (_, amount)) in profile.figures().zip(profile.amounts()) {
+            for (figure, (_, value)) in profile.known_settings().zip(profile.values()) {
                 let Some(real) = number(figure.real) else { continue };
-                match amount {
-                    Amount::Duration(duration) => {
+                match value {
+                    SettingValue::Duration(duration) => {
                         assert_eq!(
-                            duration.0 * u64::from(profile.slower),
+                            duration.0 * u64::from(profile.time_scale),
                             real * 1_000,
                             "{figure:?}"
                         );
                     }
-                    Amount::Range(range) => {
-                        let min = range.min.0 * u64::from(profile.slower);
+                    SettingValue::Range(range) => {
+                        let min = range.min.0 * u64::from(profile.time_scale);
                         assert_eq!(min, real * 1_000, "{figure:?}");
                         let max = figure.real.split("..").nth(1).and_then(number);
                         let max = max.map(|max| max * 1_000);
                         assert_eq!(
-                            Some(range.max.0 * u64::from(profile.slower)),
+                            Some(range.max.0 * u64::from(profile.time_scale)),
                             max,
                             "{figure:?}"
                         );
                     }
-                    Amount::Number(here) if figure.setting.contains("snapshot") => {
+                    SettingValue::Number(here) if figure.setting.contains("snapshot") => {
                         counts.push(real / u64::from(here));
                     }
-                    Amount::Number(_) | Amount::Share(_) | Amount::Switch(_) | Amount::Rules(_) => {
-                    }
+                    SettingValue::Number(_)
+                    | SettingValue::Fraction(_)
+                    | SettingValue::Switch(_)
+                    | SettingValue::Rules(_) => {}
                 }
             }
             assert!(counts.windows(2).all(|pair| pair[0] == pair[1]), "{}: {counts:?}", profile.id);
         }
         // TiKV's lease is nine tenths of its election timeout: that divided by one and the drift.
         let tikv = Profile::named("tikv").expect("it is there");
-        let drift = tikv.amounts().find(|(setting, _)| setting.name == "raft clock-drift");
-        assert_eq!(drift.map(|(_, amount)| amount), Some(Amount::Share(111_111)));
+        let drift = tikv.values().find(|(setting, _)| setting.name == "raft clock-drift");
+        assert_eq!(drift.map(|(_, value)| value), Some(SettingValue::Fraction(111_111)));
         assert_eq!(10_000_000_u64 * 1_000_000 / 1_111_111 / 1_000, 9_000);
     }
 
@@ -283,8 +291,8 @@ mod tests {
         assert!(Profile::ALL.iter().all(|profile| !profile.is_of(&usual)));
         for profile in Profile::ALL {
             let mut settings = usual;
-            for (setting, amount) in profile.in_full() {
-                assert!(setting.set(&mut settings, amount));
+            for (setting, value) in profile.in_full() {
+                assert!(setting.set(&mut settings, value));
             }
             if profile.id == "hashicorp-back-off" {
                 settings.revision = 0;

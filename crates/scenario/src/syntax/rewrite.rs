@@ -338,7 +338,7 @@ pub(crate) fn has_ambiguous_groups(line: &str) -> bool {
 fn put(words: &[&str]) -> Option<Replacement> {
     let [verb, key, .., last] = words else { return None };
     let is_amount = value::duration_range(last).is_some()
-        || value::share(last).is_some()
+        || value::fraction(last).is_some()
         || ["on", "off"].contains(last);
     let is_setting = Setting::ALL.iter().any(|it| it.name.split(' ').any(|word| word == *key));
     (verb.eq_ignore_ascii_case("set") && !is_amount && !is_setting).then(|| (1, "put".into()))

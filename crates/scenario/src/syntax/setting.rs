@@ -9,7 +9,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 use raft::{Rule, RuleSet};
-use sim::{Amount, Bounds, Duration, DurationRange, Setting};
+use sim::{Bounds, Duration, DurationRange, Setting, SettingValue};
 
 /// The first word of each setting's line, once.
 pub(crate) fn heads() -> impl Iterator<Item = &'static str> {
@@ -43,44 +43,49 @@ pub(crate) fn name(words: &mut Words<'_>) -> Result<&'static Setting, ParseError
 }
 
 /// The value of a setting at the end of a line. `=` may precede it.
-pub(crate) fn amount(words: &mut Words<'_>, setting: &Setting) -> Result<Amount, ParseError> {
+pub(crate) fn parse_value(
+    words: &mut Words<'_>,
+    setting: &Setting,
+) -> Result<SettingValue, ParseError> {
     words.take("=");
     let word = words.peek();
     let whole_value = joined_rest(words.clone());
 
-    let amount = if setting.bounds == Bounds::Rules {
-        Amount::Rules(rules(words)?)
+    let value = if setting.bounds == Bounds::Rules {
+        SettingValue::Rules(rules(words)?)
     } else {
         let (expected, read) = single(setting.bounds);
         let first = words.value(&expected, read)?;
         // `10 ms .. 20 ms` begins with a value of its own.
         let goes_on = matches!(setting.bounds, Bounds::Range(..)) && words.peek().is_some();
-        if goes_on && let Some(amount) = read(&whole_value) {
-            if let Some(range) = range_read_as_sum(first, amount) {
+        if goes_on && let Some(value) = read(&whole_value) {
+            if let Some(range) = range_read_as_sum(first, value) {
                 let line = format!("{} {range}", setting.name);
-                words.advise(phrase!("warn-sum", sum = say(amount), line = line));
+                words.advise(phrase!("warn-sum", sum = say(value), line = line));
             }
             words.skip_all();
-            amount
+            value
         } else {
             first
         }
     };
-    if setting.check(amount).is_err() {
+    if setting.check(value).is_err() {
         return Err(words.error(word, within(setting.bounds)));
     }
     words.end()?;
 
-    if matches!(amount, Amount::Range(_)) && value::is_doubtful_range(&whole_value) {
-        let reading = format!("{} {}", setting.name, say(amount));
+    if matches!(value, SettingValue::Range(_)) && value::is_doubtful_range(&whole_value) {
+        let reading = format!("{} {}", setting.name, say(value));
         words.warn(phrase!("warn-read-as", line = reading));
     }
-    Ok(amount)
+    Ok(value)
 }
 
 /// The range that `1s 1500ms` may mean. `first` is its first time, and `whole` the value of both.
-fn range_read_as_sum(first: Amount, whole: Amount) -> Option<DurationRange> {
-    let (Amount::Range(first), Amount::Range(sum)) = (first, whole) else { return None };
+fn range_read_as_sum(first: SettingValue, whole: SettingValue) -> Option<DurationRange> {
+    let (SettingValue::Range(first), SettingValue::Range(sum)) = (first, whole) else {
+        return None;
+    };
     let second = Duration(sum.min.0.saturating_sub(first.min.0));
     if sum.min != sum.max || second <= first.min {
         return None;
@@ -98,21 +103,23 @@ fn joined_rest(mut words: Words<'_>) -> String {
 }
 
 /// The expected form of a value of one word, and its parser.
-fn single(bounds: Bounds) -> (Phrase, fn(&str) -> Option<Amount>) {
+fn single(bounds: Bounds) -> (Phrase, fn(&str) -> Option<SettingValue>) {
     match bounds {
         Bounds::Number(..) => {
-            (phrase!("wants-number"), |word| value::number(word).map(Amount::Number))
+            (phrase!("wants-number"), |word| value::number(word).map(SettingValue::Number))
         }
-        Bounds::Share => (phrase!("wants-share"), |word| value::share(word).map(Amount::Share)),
+        Bounds::Fraction => {
+            (phrase!("wants-share"), |word| value::fraction(word).map(SettingValue::Fraction))
+        }
         Bounds::Duration(..) => {
-            (phrase!("wants-time"), |word| value::duration(word).map(Amount::Duration))
+            (phrase!("wants-time"), |word| value::duration(word).map(SettingValue::Duration))
         }
         Bounds::Range(..) => {
-            (phrase!("wants-range"), |word| value::duration_range(word).map(Amount::Range))
+            (phrase!("wants-range"), |word| value::duration_range(word).map(SettingValue::Range))
         }
         Bounds::Switch | Bounds::Rules => (phrase!("wants-switch"), |word| {
             let is = |name: &str| word.eq_ignore_ascii_case(name);
-            (is("on") || is("off")).then(|| Amount::Switch(is("on")))
+            (is("on") || is("off")).then(|| SettingValue::Switch(is("on")))
         }),
     }
 }
@@ -121,7 +128,7 @@ fn single(bounds: Bounds) -> (Phrase, fn(&str) -> Option<Amount>) {
 fn within(bounds: Bounds) -> Phrase {
     match bounds {
         Bounds::Number(min, max) => phrase!("wants-number-within", least = min, most = max),
-        Bounds::Share => phrase!("wants-share-within", least = "0%", most = "100%"),
+        Bounds::Fraction => phrase!("wants-share-within", least = "0%", most = "100%"),
         Bounds::Duration(min, max) => phrase!("wants-time-within", least = min, most = max),
         Bounds::Range(min, max) => phrase!("wants-range-within", least = min, most = max),
         Bounds::Switch | Bounds::Rules => phrase!("wants-switch"),
@@ -132,14 +139,14 @@ fn within(bounds: Bounds) -> Phrase {
 ///
 /// # Errors
 /// What is wrong with it.
-pub fn read(setting: &Setting, text: &str) -> Result<Amount, ParseError> {
-    amount(&mut Words::new(1, text), setting)
+pub fn read(setting: &Setting, text: &str) -> Result<SettingValue, ParseError> {
+    parse_value(&mut Words::new(1, text), setting)
 }
 
 /// A value as a scenario's line says it.
 #[must_use]
-pub fn say(amount: Amount) -> String {
-    AmountText(amount).to_string()
+pub fn say(value: SettingValue) -> String {
+    ValueText(value).to_string()
 }
 
 /// The names of rules that can be off, or `none`.
@@ -154,7 +161,9 @@ fn rules(words: &mut Words<'_>) -> Result<RuleSet, ParseError> {
         // Some mechanisms have a rule's name and a switch of their own.
         let name = words.peek().map(|it| alloc::format!("raft {}", it.text.to_ascii_lowercase()));
         let switch = name.filter(|name| {
-            Setting::ALL.iter().any(|it| it.name == name && matches!(it.default, Amount::Switch(_)))
+            Setting::ALL
+                .iter()
+                .any(|it| it.name == name && matches!(it.default, SettingValue::Switch(_)))
         });
         let rule =
             words.choice(&names, Some(phrase!("wants-rule"))).map_err(|error| match switch {
@@ -172,18 +181,18 @@ fn rules(words: &mut Words<'_>) -> Result<RuleSet, ParseError> {
 const NONE: &str = "none";
 
 /// A value as text: `50ms`, `10ms..20ms`, `1%`, `on`, `64`.
-pub(crate) struct AmountText(pub(crate) Amount);
+pub(crate) struct ValueText(pub(crate) SettingValue);
 
-impl fmt::Display for AmountText {
+impl fmt::Display for ValueText {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0 {
-            Amount::Number(number) => number.fmt(f),
-            Amount::Duration(duration) => duration.fmt(f),
-            Amount::Range(range) => range.fmt(f),
-            Amount::Switch(on) => f.write_str(if on { "on" } else { "off" }),
-            Amount::Share(ppm) => Percent(ppm).fmt(f),
-            Amount::Rules(rules) if rules.is_empty() => f.write_str(NONE),
-            Amount::Rules(rules) => {
+            SettingValue::Number(number) => number.fmt(f),
+            SettingValue::Duration(duration) => duration.fmt(f),
+            SettingValue::Range(range) => range.fmt(f),
+            SettingValue::Switch(on) => f.write_str(if on { "on" } else { "off" }),
+            SettingValue::Fraction(ppm) => Percent(ppm).fmt(f),
+            SettingValue::Rules(rules) if rules.is_empty() => f.write_str(NONE),
+            SettingValue::Rules(rules) => {
                 let names: Vec<&str> = rules.iter().map(Rule::id).collect();
                 f.write_str(&names.join(" "))
             }

@@ -2,7 +2,7 @@
 
 use crate::language::phrase::phrase;
 use crate::syntax::error::ParseError;
-use crate::syntax::limits::LATEST;
+use crate::syntax::limits::MAX_TIME;
 use crate::syntax::value;
 use crate::syntax::words::Words;
 use sim::Time;
@@ -36,5 +36,5 @@ pub(crate) fn read_time(words: &mut Words<'_>) -> Result<Time, ParseError> {
 fn parse_part(word: &str) -> Option<Time> {
     let bare = word.trim_start_matches(LEADING).trim_end_matches(TRAILING);
     let time = Time(value::duration(bare)?.0);
-    if time <= LATEST { Some(time) } else { None }
+    if time <= MAX_TIME { Some(time) } else { None }
 }

@@ -68,7 +68,7 @@ pub(crate) fn is_doubtful_range(word: &str) -> bool {
 pub(crate) const PPM_OF_PERCENT: u32 = 10_000;
 
 /// `1%`, `0.25%`, in millionths.
-pub(crate) fn share(word: &str) -> Option<u32> {
+pub(crate) fn fraction(word: &str) -> Option<u32> {
     let millionths = decimal(word.strip_suffix('%')?, u64::from(PPM_OF_PERCENT))?;
     u32::try_from(millionths).ok()
 }
@@ -163,7 +163,7 @@ pub(crate) fn ways(word: &str) -> Option<LinkSelector> {
     // In both directions `all<->S1` is `S1<->all`.
     let (from, to) = if both && from.is_none() { (to, from) } else { (from, to) };
     let ways = LinkSelector { from, to, both };
-    (ways.is_proper() && ways != LinkSelector::ALL).then_some(ways)
+    (ways.is_valid() && ways != LinkSelector::ALL).then_some(ways)
 }
 
 /// `#12` or `copy#3` on the link `S1->S3`.
@@ -265,7 +265,7 @@ mod tests {
         assert_eq!(message(way, "#0"), None);
         assert_eq!(super::way("S1->S1"), None);
         assert_eq!(server("S64"), None);
-        assert_eq!(share("0.0001%"), Some(1));
-        assert_eq!(share("100%"), Some(1_000_000));
+        assert_eq!(fraction("0.0001%"), Some(1));
+        assert_eq!(fraction("100%"), Some(1_000_000));
     }
 }

@@ -4,7 +4,7 @@
 use super::words::one_of;
 use crate::language::phrase::{Phrase, phrase};
 use crate::syntax::error::ParseError;
-use crate::syntax::setting::AmountText;
+use crate::syntax::setting::ValueText;
 use crate::syntax::words::Words;
 use crate::syntax::{setting, value};
 use alloc::string::{String, ToString};
@@ -12,9 +12,9 @@ use alloc::vec::Vec;
 use core::fmt;
 use raft::{Index, NodeId, NodeSet, RequestId};
 use sim::{
-    Action, Amount, ClientId, Command, Duration, Edit, EditTarget, Field, LEADER, LikelyServer,
+    Action, ClientId, Command, Duration, Edit, EditTarget, Field, LEADER, LikelyServer,
     LinkSelector, MessageId, MessageKind, Mutability, OperandKind, OperandValue, Section, Setting,
-    Several, Target, Verb, roles,
+    SettingValue, Several, Target, Verb, roles,
 };
 
 /// Reads an action as in a scenario after the time: `crash S1`.
@@ -129,11 +129,11 @@ fn read(
         OperandKind::Setting => {
             let word = words.peek();
             let setting = setting::name(words)?;
-            if setting.change == Mutability::NewRun {
+            if setting.mutability == Mutability::NewRun {
                 let error = words.error(word, phrase!("wants-live-setting"));
                 return Err(error.with_hint(phrase!("hint-before-at")));
             }
-            OperandValue::Setting((setting, setting::amount(words, setting)?))
+            OperandValue::Setting((setting, setting::parse_value(words, setting)?))
         }
         OperandKind::Dial => {
             let word = words.peek();
@@ -141,7 +141,7 @@ fn read(
             if dial.section != Section::Network {
                 return Err(words.error(word, phrase!("wants-network-setting")));
             }
-            OperandValue::Setting((dial, setting::amount(words, dial)?))
+            OperandValue::Setting((dial, setting::parse_value(words, dial)?))
         }
         OperandKind::Several => OperandValue::Several(several(words, servers)?),
         OperandKind::Ways => OperandValue::Ways(ways(words, servers)?),
@@ -152,10 +152,16 @@ fn read(
                 words.value(&expected, |word| value::duration(word).filter(fits))?,
             )
         }
-        OperandKind::Share(min, max) => {
-            let expected = phrase!("wants-share-within", least = share(min), most = share(max));
+        OperandKind::Fraction(min, max) => {
+            let expected = phrase!(
+                "wants-share-within",
+                least = fraction_text(min),
+                most = fraction_text(max)
+            );
             let fits = |ppm: &u32| (min..=max).contains(ppm);
-            OperandValue::Share(words.value(&expected, |word| value::share(word).filter(fits))?)
+            OperandValue::Fraction(
+                words.value(&expected, |word| value::fraction(word).filter(fits))?,
+            )
         }
         OperandKind::Index => {
             let number = |word: &str| value::number(word).filter(|index| 0 < *index);
@@ -220,11 +226,11 @@ fn ends(servers: NodeSet) -> (String, String) {
 }
 
 pub(crate) fn a_key() -> Phrase {
-    phrase!("wants-key", most = Command::LONGEST)
+    phrase!("wants-key", most = Command::MAX_BYTES)
 }
 
 pub(crate) fn a_value() -> Phrase {
-    phrase!("wants-value", most = Command::LONGEST)
+    phrase!("wants-value", most = Command::MAX_BYTES)
 }
 
 /// A key or a value.
@@ -367,8 +373,8 @@ fn write_verb(f: &mut fmt::Formatter<'_>, verb: &Verb, values: &[OperandValue]) 
     verb.suffix.map_or(Ok(()), |ending| write!(f, " {ending}"))
 }
 
-fn share(ppm: u32) -> AmountText {
-    AmountText(Amount::Share(ppm))
+fn fraction_text(ppm: u32) -> ValueText {
+    ValueText(SettingValue::Fraction(ppm))
 }
 
 /// A value with the space before it, if it takes a word.
@@ -402,8 +408,8 @@ fn write(f: &mut fmt::Formatter<'_>, value: &OperandValue) -> fmt::Result {
         OperandValue::Text(text) => write!(f, " {text}"),
         OperandValue::Target(Target::Leader) => Ok(()),
         OperandValue::Target(Target::Server(server)) => write!(f, " to {server}"),
-        OperandValue::Setting((setting, amount)) => {
-            write!(f, " {} {}", setting.name, AmountText(*amount))
+        OperandValue::Setting((setting, value)) => {
+            write!(f, " {} {}", setting.name, ValueText(*value))
         }
         OperandValue::Several(Several::All) => f.write_str(" all"),
         OperandValue::Several(Several::To(server)) => write!(f, " to {server}"),
@@ -413,7 +419,7 @@ fn write(f: &mut fmt::Formatter<'_>, value: &OperandValue) -> fmt::Result {
         }
         OperandValue::Ways(ways) => write!(f, " {ways}"),
         OperandValue::Duration(duration) => write!(f, " {duration}"),
-        OperandValue::Share(ppm) => write!(f, " {}", share(*ppm)),
+        OperandValue::Fraction(ppm) => write!(f, " {}", fraction_text(*ppm)),
         OperandValue::Index(index) => write!(f, " {index}"),
         OperandValue::Choice(word) => write!(f, " {word}"),
         OperandValue::Client(client) => write!(f, " {client}"),

@@ -197,7 +197,7 @@ impl<'a> Words<'a> {
         let error = self.error(Some(word), expected.clone());
         // 0.1 may be a fraction or a percentage.
         if let Some(ppm) =
-            value::share(&format!("{}%", word.text)).filter(|ppm| (1..10_000).contains(ppm))
+            value::fraction(&format!("{}%", word.text)).filter(|ppm| (1..10_000).contains(ppm))
             && read(&format!("{}%", word.text)).is_some()
         {
             let fraction = value::Percent(ppm * 100);

@@ -8,9 +8,9 @@ use scenario::{
     Metric, Moment, Profile, Question, RequestFate, Scenario, SourceLine, Teaching, Text,
 };
 use sim::{
-    Action, Amount, Bounds, ClientAction, ClientId, Duration, DurationRange, LikelyServer,
-    LinkAction, LinkSelector, MessageAction, MessageId, MessageKind, Mutability, OperandKind,
-    OperandValue, Property, RoleKind, Script, Section, ServerAction, Setting, Settings, Several,
+    Action, Bounds, ClientAction, ClientId, Duration, DurationRange, LikelyServer, LinkAction,
+    LinkSelector, MessageAction, MessageId, MessageKind, Mutability, OperandKind, OperandValue,
+    Property, RoleKind, Script, Section, ServerAction, Setting, SettingValue, Settings, Several,
     Target, Time, TimedAction,
 };
 
@@ -47,26 +47,28 @@ impl Chance {
 }
 
 /// A value within these bounds.
-fn amount(chance: &mut Chance, bounds: Bounds) -> Amount {
+fn amount(chance: &mut Chance, bounds: Bounds) -> SettingValue {
     let number = |chance: &mut Chance, min: u32, max: u32| {
         let min = u64::from(min);
         chance.within(min, u64::from(max)) as u32
     };
     match bounds {
-        Bounds::Number(min, max) => Amount::Number(number(chance, min, max)),
-        Bounds::Share => Amount::Share(chance.of(&[1, 10, 1_200, 10_000, 123_456, 1_000_000])),
+        Bounds::Number(min, max) => SettingValue::Number(number(chance, min, max)),
+        Bounds::Fraction => {
+            SettingValue::Fraction(chance.of(&[1, 10, 1_200, 10_000, 123_456, 1_000_000]))
+        }
         Bounds::Duration(min, max) => {
-            Amount::Duration(Duration(chance.within(min.0, max.0.min(99_999))))
+            SettingValue::Duration(Duration(chance.within(min.0, max.0.min(99_999))))
         }
         Bounds::Range(min, _) => {
             let min = chance.within(min.0, 400_000);
             let max = Duration(min + chance.of(&[0, 1, 1_000, 12_345]));
-            Amount::Range(DurationRange { min: Duration(min), max })
+            SettingValue::Range(DurationRange { min: Duration(min), max })
         }
-        Bounds::Switch => Amount::Switch(chance.one_in(2)),
+        Bounds::Switch => SettingValue::Switch(chance.one_in(2)),
         Bounds::Rules => {
             let off = Rule::ALL.iter().copied().filter(|rule| rule.can_be_off());
-            Amount::Rules(off.filter(|_| chance.one_in(8)).collect())
+            SettingValue::Rules(off.filter(|_| chance.one_in(8)).collect())
         }
     }
 }
@@ -164,7 +166,7 @@ pub(crate) fn act(chance: &mut Chance, servers: u8) -> Action {
         }
         OperandKind::Key | OperandKind::Content => OperandValue::Text(word(chance)),
         OperandKind::Setting => {
-            let live = Setting::ALL.iter().filter(|setting| setting.change == Mutability::Live);
+            let live = Setting::ALL.iter().filter(|setting| setting.mutability == Mutability::Live);
             let setting = chance.of(&live.collect::<Vec<_>>());
             OperandValue::Setting((setting, amount(chance, setting.bounds)))
         }
@@ -187,11 +189,11 @@ pub(crate) fn act(chance: &mut Chance, servers: u8) -> Action {
                 if chance.one_in(3) { None } else { Some(chance.server(servers)) }
             };
             let ways = LinkSelector { from: end(chance), to: end(chance), both: chance.one_in(2) };
-            OperandValue::Ways(if ways.is_proper() { ways } else { LinkSelector::ALL })
+            OperandValue::Ways(if ways.is_valid() { ways } else { LinkSelector::ALL })
         }
         OperandKind::Duration => OperandValue::Duration(Duration(chance.within(1, 9_999_999))),
-        OperandKind::Share(min, max) => {
-            OperandValue::Share(chance.within(u64::from(*min), u64::from(*max)) as u32)
+        OperandKind::Fraction(min, max) => {
+            OperandValue::Fraction(chance.within(u64::from(*min), u64::from(*max)) as u32)
         }
         OperandKind::Index => OperandValue::Index(Index(chance.within(1, 9_999))),
         OperandKind::Choices(words) => {
@@ -296,9 +298,9 @@ pub(crate) fn scenario(seed: u64) -> Scenario {
             5 => {
                 let setting = chance.of(&Setting::ALL.iter().collect::<Vec<_>>());
                 let tenths = chance.within(11, 999) as u32;
-                let (metric, amount) =
+                let (metric, value) =
                     (chance.of(&Metric::ALL), amount(&mut chance, setting.bounds));
-                Claim::Costs(Cost { tenths, metric, setting, amount })
+                Claim::Costs(Cost { tenths, metric, setting, value })
             }
             3 => {
                 let time = Time(chance.below(9_000_000));
@@ -308,7 +310,7 @@ pub(crate) fn scenario(seed: u64) -> Scenario {
         };
         scenario.expects.push(Expect { line: SourceLine(0), claim });
     }
-    scenario.end = scenario.usual_end();
+    scenario.end = scenario.default_end();
     if chance.one_in(3) {
         scenario.end = Time(scenario.last_named().0 + chance.below(5_000_000));
     }

@@ -4,8 +4,8 @@
 use raft::{Index, NodeId, NodeSet, Rule};
 use scenario::{Fact, Language, Profile, setting, written};
 use sim::{
-    Action, Amount, Bounds, Duration, MessageId, MessageKind, Mutability, OperandKind, Property,
-    Setting, Several,
+    Action, Bounds, Duration, MessageId, MessageKind, Mutability, OperandKind, Property, Setting,
+    SettingValue, Several,
 };
 use sim::{LinkSelector, OperandValue, Target, Verb};
 use std::fs;
@@ -29,17 +29,19 @@ fn code(text: &str) -> String {
 }
 
 /// A value that shows how this kind is written.
-fn example(setting: &Setting) -> Amount {
+fn example(setting: &Setting) -> SettingValue {
     match setting.default {
-        Amount::Share(_) => Amount::Share(10_000),
-        Amount::Rules(rules) => Amount::Rules(rules.with(Rule::KeepsVote)),
-        usual
-        @ (Amount::Number(_) | Amount::Duration(_) | Amount::Range(_) | Amount::Switch(_)) => usual,
+        SettingValue::Fraction(_) => SettingValue::Fraction(10_000),
+        SettingValue::Rules(rules) => SettingValue::Rules(rules.with(Rule::KeepsVote)),
+        usual @ (SettingValue::Number(_)
+        | SettingValue::Duration(_)
+        | SettingValue::Range(_)
+        | SettingValue::Switch(_)) => usual,
     }
 }
 
-fn said(amount: Amount, of: &Setting) -> String {
-    setting(of, amount).strip_prefix(of.name).unwrap().trim().to_owned()
+fn said(value: SettingValue, of: &Setting) -> String {
+    setting(of, value).strip_prefix(of.name).unwrap().trim().to_owned()
 }
 
 fn settings() -> String {
@@ -48,7 +50,7 @@ fn settings() -> String {
         let means = Language::ENGLISH.part("setting", &row.id(), 1).to_owned();
         let refers = Language::ENGLISH.part("setting", &row.id(), 2);
         let means = if refers.is_empty() { means } else { format!("{means} ({refers})") };
-        let live = if row.change == Mutability::Live { "yes" } else { "" };
+        let live = if row.mutability == Mutability::Live { "yes" } else { "" };
         let (line, default) = (setting(row, example(row)), said(row.default, row));
         vec![code(&line), default, row.bounds.to_string(), live.into(), means]
     });
@@ -59,10 +61,11 @@ fn settings() -> String {
 fn profiles() -> String {
     let mut rows = Vec::new();
     for profile in Profile::current() {
-        for figure in profile.figures() {
+        for figure in profile.known_settings() {
             let line = format!("{} {}", figure.setting, figure.value);
-            let scaled =
-                profile.scaled().map(|it| it.figures().find(|it| it.setting == figure.setting));
+            let scaled = profile
+                .scaled()
+                .map(|it| it.known_settings().find(|it| it.setting == figure.setting));
             let row = Setting::ALL.iter().find(|it| it.name == figure.setting).expect("a setting");
             let usual = code(&said(row.default, row));
             let (real, source) = (figure.real.to_owned(), figure.source.to_owned());
@@ -113,17 +116,17 @@ fn act(verb: &Verb) -> Action {
         OperandKind::Content => OperandValue::Text("1".into()),
         OperandKind::Target => OperandValue::Target(Target::Server(server)),
         OperandKind::Setting => {
-            let loss = Setting::numbered(5).unwrap();
+            let loss = Setting::by_number(5).unwrap();
             OperandValue::Setting((loss, example(loss)))
         }
         OperandKind::Dial => {
-            let latency = Setting::numbered(4).unwrap();
+            let latency = Setting::by_number(4).unwrap();
             OperandValue::Setting((latency, example(latency)))
         }
         OperandKind::Several => OperandValue::Several(Several::Kind(MessageKind::Heartbeat)),
         OperandKind::Ways => OperandValue::Ways(LinkSelector::one(server, NodeId::new(3).unwrap())),
         OperandKind::Duration => OperandValue::Duration(Duration::ms(50)),
-        OperandKind::Share(..) => OperandValue::Share(1_200_000),
+        OperandKind::Fraction(..) => OperandValue::Fraction(1_200_000),
         OperandKind::Index => OperandValue::Index(Index(5)),
         OperandKind::Choices(words) => OperandValue::Choices(0b101, words),
         OperandKind::Choice(words) => OperandValue::Choice(words[1]),
@@ -171,7 +174,7 @@ fn fields() -> String {
     let rows = rows.into_iter().map(|row| {
         let value = match row.bounds {
             Bounds::Number(..) => "H",
-            Bounds::Share => "H, in millionths",
+            Bounds::Fraction => "H, in millionths",
             Bounds::Duration(..) => "H, in µs",
             Bounds::Range(..) => "H, H: shortest and longest in µs",
             Bounds::Switch => "even(1)",
@@ -211,7 +214,7 @@ fn weights() -> String {
                 OperandKind::Several => "messages",
                 OperandKind::Ways => "links",
                 OperandKind::Duration => "H, in µs",
-                OperandKind::Share(..) => "H, in millionths",
+                OperandKind::Fraction(..) => "H, in millionths",
                 OperandKind::Index => "H",
                 OperandKind::Choice(_) => "choice",
                 OperandKind::Client => "client",

@@ -51,7 +51,7 @@ fn a_refused_edit_names_its_remedy_and_changes_nothing() {
         let state = |world: &sim::World| format!("{:?} {:?}", world.servers(), world.edits());
         let unedited = state(&world);
 
-        let action = scenario::parse_action(&format!("edit {edit}"), world.all()).unwrap();
+        let action = scenario::parse_action(&format!("edit {edit}"), world.all_servers()).unwrap();
         let refusal = world.step(action.clone()).refused.expect(edit);
         let reason = why_not(&refusal, Language::ENGLISH);
         assert!(reason.contains(remedy), "{edit}: {reason}");

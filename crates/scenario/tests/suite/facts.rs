@@ -209,7 +209,8 @@ fn moments(seed: u64) -> Vec<(World, BTreeSet<String>)> {
             .replace('V', &value.to_string())
             .replace('N', &format!("S{}", 1 + server % 4));
         // A refused action changes nothing.
-        let _ = timeline.act(scenario::parse_action(&line, timeline.world().all()).expect(&line));
+        let _ = timeline
+            .act(scenario::parse_action(&line, timeline.world().all_servers()).expect(&line));
         oracle.observe(timeline.world());
 
         let end = Time(timeline.now().0 + [5_000, 40_000, 400_000][wait % 3]);

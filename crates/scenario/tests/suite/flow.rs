@@ -23,7 +23,7 @@ fn each_run_costs_as_much_more_otherwise_as_it_says() {
         let [expect] = scenario.expects.as_slice() else { panic!("{name}: one expectation") };
         let Claim::Costs(cost) = &expect.claim else { panic!("{name}: {expect:?}") };
         assert!(cost.setting.id().ends_with(name), "{name}: {}", cost.setting.name);
-        cost.setting.set(&mut scenario.script.settings, cost.amount);
+        cost.setting.set(&mut scenario.script.settings, cost.value);
         assert_ne!(scenario::check(&scenario), [], "{name}: a run costs no more than itself");
     }
 }

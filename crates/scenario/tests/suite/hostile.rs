@@ -5,7 +5,7 @@
 
 use crate::common::Chance;
 use raft::Rule;
-use scenario::limits::LONGEST_LINK;
+use scenario::limits::MAX_LINK_BYTES;
 use scenario::{corpus, lessons, link, parameters, parse, print};
 use sim::{Run, Script, Time};
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -161,7 +161,7 @@ fn texts() -> Vec<Vec<u8>> {
 fn read_link(text: &str) -> Option<Script> {
     let read = link::decode(text).ok()?;
     if let Ok(written) = link::encode(&read) {
-        assert!(written.len() <= LONGEST_LINK);
+        assert!(written.len() <= MAX_LINK_BYTES);
         assert_eq!(link::decode(&written).as_ref(), Ok(&read));
     }
     Some(read.script)

@@ -5,8 +5,8 @@ use crate::common::Chance;
 use scenario::link::{self, LINK_VERSION, LinkError, Reached, Reading, Replay, ShareLink};
 use scenario::{lessons, limits, parse};
 use sim::{
-    Action, Amount, ClientAction, DurationRange, ENGINE_VERSION, LinkAction, MemberAction, Run,
-    Script, ServerAction, Setting, SettingAction, Settings, Target, Time, TimedAction,
+    Action, ClientAction, DurationRange, ENGINE_VERSION, LinkAction, MemberAction, Run, Script,
+    ServerAction, Setting, SettingAction, SettingValue, Settings, Target, Time, TimedAction,
 };
 
 /// `https://`, a host of thirty characters, `/#`.
@@ -201,7 +201,7 @@ fn hostile_texts_give_links_or_errors() {
         }
         seen.take(&text);
     }
-    seen.take(&"A".repeat(limits::LONGEST_LINK + 1));
+    seen.take(&"A".repeat(limits::MAX_LINK_BYTES + 1));
     println!("{seen:?}");
     let Seen {
         link,
@@ -251,9 +251,9 @@ fn what_no_link_can_hold_is_not_made_into_one() {
     let server = |number| raft::NodeId::new(number).unwrap();
     let at = |at, action: Action| TimedAction { at: Time(at), after: 0, action };
     let actions = |actions| Script { actions, ..Script::default() };
-    let set = |setting: &str, amount| {
+    let set = |setting: &str, value| {
         let setting = Setting::ALL.iter().find(|row| row.name == setting).unwrap();
-        Action::from(SettingAction::Set((setting, amount)))
+        Action::from(SettingAction::Set((setting, value)))
     };
     let with = |settings| Script { settings, ..Script::default() };
     let groups = |groups: &[&[u8]]| {
@@ -285,17 +285,17 @@ fn what_no_link_can_hold_is_not_made_into_one() {
         (actions(vec![at(1, groups(&[&[1, 2], &[2]]))]), "in two groups"),
         (actions(vec![at(1, groups(&[&[1], &[6]]))]), "in no cluster"),
         (actions(vec![at(1, groups(&[&[1, 2, 3, 4, 5]]))]), "divides nothing"),
-        (actions(vec![at(limits::LATEST.0 + 1, heal())]), "a time later than a day"),
+        (actions(vec![at(limits::MAX_TIME.0 + 1, heal())]), "a time later than a day"),
         (
             actions(vec![at(1, ClientAction::Get("a b".into(), Target::Leader).into())]),
             "not one word",
         ),
         (
-            actions(vec![at(1, set("network loss", Amount::Share(1_000_001)))]),
+            actions(vec![at(1, set("network loss", SettingValue::Fraction(1_000_001)))]),
             "sets network loss to a value outside a percentage from 0% to 100%",
         ),
         (
-            actions(vec![at(1, set("servers", Amount::Number(3)))]),
+            actions(vec![at(1, set("servers", SettingValue::Number(3)))]),
             "cannot change while the cluster runs",
         ),
         (with(Settings { servers: 26, ..Settings::default() }), "sets servers to a value outside"),

@@ -35,7 +35,7 @@ fn play(name: &str, pre_vote: bool, check_quorum: bool) -> Seen {
         let answers = |id: &NodeId| {
             *id == leader || world.connects(leader, *id) && world.connects(*id, leader)
         };
-        world.all().majority() <= world.all().iter().filter(answers).count()
+        world.all_servers().majority() <= world.all_servers().iter().filter(answers).count()
     });
     Seen { won, works }
 }

@@ -33,7 +33,7 @@ fn used(scenario: &Scenario) -> Vec<String> {
             | OperandValue::Text(_)
             | OperandValue::Setting(_)
             | OperandValue::Duration(_)
-            | OperandValue::Share(_)
+            | OperandValue::Fraction(_)
             | OperandValue::Index(_)
             | OperandValue::Choice(_)
             | OperandValue::Client(_)
@@ -68,7 +68,7 @@ fn used(scenario: &Scenario) -> Vec<String> {
         });
     }
     let lines = print(scenario);
-    let unusual = Setting::ALL.iter().filter(|row| !row.is_usual(&scenario.script.settings));
+    let unusual = Setting::ALL.iter().filter(|row| !row.is_default(&scenario.script.settings));
     used.extend(unusual.map(|row| row.name.to_owned()));
     let named = ["end", "note ko", "note en", "about", "minutes", "see", "ask", "right", "wrong"];
     let named = [&named[..], &["goal", "when", "then", "compare"]].concat();

@@ -25,8 +25,8 @@ pub fn unsupported(script: &Script) -> Option<&'static str> {
     let mut features = Vec::from_iter(Feature::of_settings(&settings));
 
     for timed in &script.actions {
-        if let Action::Setting(SettingAction::Set((setting, amount))) = &timed.action {
-            setting.set(&mut settings, *amount);
+        if let Action::Setting(SettingAction::Set((setting, value))) = &timed.action {
+            setting.set(&mut settings, *value);
             features.extend(Feature::of_settings(&settings));
         }
         features.extend(Feature::of_action(&timed.action));

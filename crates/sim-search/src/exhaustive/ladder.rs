@@ -81,7 +81,7 @@ const RULES: [(&str, Rungs, Option<Requirement>); 17] = [
 ];
 
 /// The rungs after the first term, if all rules are on.
-const USUAL: Rungs = &[Crashes, Terms, Commands, Terms, Heartbeats, Duplicates, Stalls];
+const DEFAULT_STEPS: Rungs = &[Crashes, Terms, Commands, Terms, Heartbeats, Duplicates, Stalls];
 
 /// The faults that are each tried alone, the cheapest first.
 const FAULTS: [Bound; 5] = [Crashes, Commands, Heartbeats, Duplicates, Stalls];
@@ -189,7 +189,7 @@ fn raised(bounds: Bounds, settings: &Settings) -> Bounds {
 
 /// The next rung for a disabled rule, or else the next usual one. After all of them, the lowest bound is next.
 fn bound_to_raise(bounds: Bounds, settings: &Settings) -> Bound {
-    for rungs in disabled(settings).chain([USUAL]) {
+    for rungs in disabled(settings).chain([DEFAULT_STEPS]) {
         let mut needed = Bounds::default().with(Terms, 1);
         for &bound in rungs {
             needed[bound] += 1;
@@ -199,7 +199,7 @@ fn bound_to_raise(bounds: Bounds, settings: &Settings) -> Bound {
         }
     }
 
-    USUAL.iter().copied().min_by_key(|bound| bounds[*bound]).unwrap_or(Terms)
+    DEFAULT_STEPS.iter().copied().min_by_key(|bound| bounds[*bound]).unwrap_or(Terms)
 }
 
 /// Allows a pre-vote or a quorum check for each term, and one for a second candidate. Without those settings, the

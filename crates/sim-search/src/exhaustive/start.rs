@@ -132,7 +132,7 @@ impl Start {
 /// The servers whose disks are slow or blocked, or have unfinished writes once they have handled what they have received.
 fn busy_disks(origin: &Origin) -> Option<NodeSet> {
     // With all disks stalled, every write of the recovery stays unfinished.
-    let all = origin.world.all();
+    let all = origin.world.all_servers();
     let mut driver = origin.clone().drive(all)?;
     driver.recover_except(all);
 

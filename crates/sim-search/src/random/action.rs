@@ -6,9 +6,9 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet, RequestId};
 use sim::{
-    Action, Amount, CallerAction, ClientAction, ClientId, ClockAction, DiskAction, DiskState,
-    Duration, DurationRange, LinkAction, LinkSelector, MemberAction, MessageAction, MessageKind,
-    ReadBy, RoleKind, ServerAction, Setting, Several, Target, World,
+    Action, CallerAction, ClientAction, ClientId, ClockAction, DiskAction, DiskState, Duration,
+    DurationRange, LinkAction, LinkSelector, MemberAction, MessageAction, MessageKind, ReadBy,
+    RoleKind, ServerAction, Setting, SettingValue, Several, Target, World,
 };
 
 /// A kind of action.
@@ -53,7 +53,7 @@ impl ActionKind {
         let running = world.servers().iter().filter(|server| server.standing() != RoleKind::Down);
         let up: Vec<NodeId> = running.map(|server| server.node().id()).collect();
         let down = restartable(world);
-        let all: Vec<NodeId> = world.all().iter().collect();
+        let all: Vec<NodeId> = world.all_servers().iter().collect();
         let key = || String::from("x");
         let target = if rng.once_in(4) { Target::Server(rng.choose(&up)?) } else { Target::Leader };
 
@@ -107,7 +107,7 @@ impl ActionKind {
             }
             Self::SlowLink => {
                 let latency = Setting::ALL.iter().find(|row| row.name == "network latency")?;
-                let slow = Amount::Range(DurationRange::ms(500, 500));
+                let slow = SettingValue::Range(DurationRange::ms(500, 500));
                 LinkAction::Turn(LinkSelector::around(rng.choose(&up)?), (latency, slow)).into()
             }
         })

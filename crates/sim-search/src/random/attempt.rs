@@ -7,8 +7,8 @@ use crate::judge::{
 use crate::target::Target;
 use raft::{Rule, RuleSet};
 use sim::{
-    Action, Amount, Duration, Property, Run, Script, Setting, SettingAction, Time, TimedAction,
-    Violation,
+    Action, Duration, Property, Run, Script, Setting, SettingAction, SettingValue, Time,
+    TimedAction, Violation,
 };
 
 /// The length of a random run.
@@ -69,11 +69,11 @@ impl Attempt {
         attempt.begin_at(at);
 
         let rules_setting =
-            Setting::ALL.iter().find(|row| matches!(row.default, Amount::Rules(_)))?;
+            Setting::ALL.iter().find(|row| matches!(row.default, SettingValue::Rules(_)))?;
         let off_before = attempt.run.world().settings().raft.off;
         let all_off = off_before.iter().chain(off.iter()).collect();
         if all_off != off_before {
-            attempt.perform(SettingAction::Set((rules_setting, Amount::Rules(all_off))));
+            attempt.perform(SettingAction::Set((rules_setting, SettingValue::Rules(all_off))));
         }
 
         if attempt.is_over() {

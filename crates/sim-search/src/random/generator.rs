@@ -1,6 +1,6 @@
 //! Random clusters, and the moments at which a rule that is off would have decided.
 
-use crate::faults::{Fault, Share};
+use crate::faults::{Fault, Frequency};
 use crate::judge::{Failure, Found, Played, Wanted};
 use crate::random::action::restartable;
 use crate::random::attempt::{Attempt, LENGTH};
@@ -109,7 +109,7 @@ impl Generator {
 
     /// Plays a schedule of short terms or random faults, and then checks progress.
     fn play_user_server(&mut self, played: &mut Played) -> Option<Found> {
-        self.wanted.mix = self.wanted.mix.with(Fault::Members, Share::Never);
+        self.wanted.mix = self.wanted.mix.with(Fault::Members, Frequency::Never);
         let Wanted { mut settings, property, varies_settings, mix } = self.wanted;
         let Opening { mut attempt, theme, awaits_agreement } = self.fresh();
         let records_before = attempt.records;
@@ -135,7 +135,7 @@ impl Generator {
         let is_timely = attempt.run.world().settings().is_timely();
         let checks_progress = is_timely && (property.is_none() || awaits_agreement);
         if checks_progress {
-            let running = self.survivors(attempt.run.world().all())?;
+            let running = self.survivors(attempt.run.world().all_servers())?;
             let is_thorough = self.rng.once_in(4);
             probe(&mut attempt, running, is_thorough);
         } else {

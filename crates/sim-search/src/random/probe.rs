@@ -15,7 +15,7 @@ pub(crate) fn probe(attempt: &mut Attempt, running: NodeSet, is_thorough: bool) 
 
     attempt.max_records += MAX_WAITING;
     attempt.perform(LinkAction::Heal());
-    for id in attempt.run.world().all().iter() {
+    for id in attempt.run.world().all_servers().iter() {
         attempt.perform(DiskAction::SetState(id, DiskState::Fine));
         let action =
             if running.contains(id) { ServerAction::Restart(id) } else { ServerAction::Crash(id) };

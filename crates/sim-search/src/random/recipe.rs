@@ -1,6 +1,6 @@
 //! Recipes: openings that random actions seldom produce. Random actions follow them.
 
-use crate::faults::{Fault, Mix};
+use crate::faults::{Fault, FaultMix};
 use crate::random::attempt::Attempt;
 use crate::random::rng::Rng;
 use crate::random::theme::Theme;
@@ -15,7 +15,7 @@ use sim::{
 /// A run that is being prepared.
 pub(crate) struct Recipe<'a> {
     pub(crate) attempt: &'a mut Attempt,
-    pub(crate) mix: Mix,
+    pub(crate) mix: FaultMix,
     pub(crate) rng: &'a mut Rng,
 }
 
@@ -192,7 +192,7 @@ impl Recipe<'_> {
     fn leader_and_others(&self) -> Option<(NodeId, Vec<NodeId>)> {
         let world = self.attempt.run.world();
         let leader = world.leader()?;
-        Some((leader, world.all().iter().filter(|id| *id != leader).collect()))
+        Some((leader, world.all_servers().iter().filter(|id| *id != leader).collect()))
     }
 
     /// Sends a write of a random value.

@@ -3,7 +3,7 @@
 //! Random faults seldom elect a server twice with another leader in between, or deliver a reply in a
 //! later term of the same leader. Here that is the normal case.
 
-use crate::faults::{Fault, Mix};
+use crate::faults::{Fault, FaultMix};
 use crate::random::attempt::Attempt;
 use crate::random::rng::Rng;
 use alloc::string::ToString;
@@ -20,7 +20,7 @@ const HOLD_ROUND_TRIPS: u64 = 100;
 /// A run under construction.
 pub(crate) struct Schedule<'a> {
     attempt: &'a mut Attempt,
-    mix: Mix,
+    mix: FaultMix,
     rng: &'a mut Rng,
     /// The leaders so far, in order.
     leaders: Vec<NodeId>,
@@ -37,7 +37,7 @@ pub(crate) fn configure(settings: &mut Settings, rng: &mut Rng) {
 
 impl<'a> Schedule<'a> {
     /// Plays four to six terms, then heals the network and delivers the held messages.
-    pub(crate) fn play(attempt: &'a mut Attempt, mix: Mix, rng: &'a mut Rng) {
+    pub(crate) fn play(attempt: &'a mut Attempt, mix: FaultMix, rng: &'a mut Rng) {
         let mut schedule = Self { attempt, mix, rng, leaders: Vec::new(), held: Vec::new() };
         for _ in 0..4 + schedule.rng.below(3) {
             if let Some(leader) = schedule.elect() {
@@ -64,7 +64,7 @@ impl<'a> Schedule<'a> {
         }
 
         // A candidate that is one vote short must lose to a rival, whatever replies it gets.
-        let all = self.attempt.run.world().all();
+        let all = self.attempt.run.world().all_servers();
         let lacks_one_vote = self.rng.once_in(10);
         if lacks_one_vote || self.rng.once_in(8) {
             let unreachable = if lacks_one_vote { all.len() - all.majority() + 1 } else { 1 };
@@ -117,7 +117,7 @@ impl<'a> Schedule<'a> {
 
     /// Lets a new leader replicate to some of the servers, for a few heartbeats.
     fn lead(&mut self, leader: NodeId) {
-        let all = self.attempt.run.world().all();
+        let all = self.attempt.run.world().all_servers();
         let is_returning = self.leaders.contains(&leader);
 
         // Mistakes show at the edge of a majority. A new leader mostly leaves uncommitted entries, and a returning one
@@ -161,7 +161,7 @@ impl<'a> Schedule<'a> {
     /// Cuts the links from a server to some others. Replies to it stay in flight.
     fn cut(&mut self, from: NodeId, count: usize) {
         let mut others: Vec<NodeId> =
-            self.attempt.run.world().all().iter().filter(|id| *id != from).collect();
+            self.attempt.run.world().all_servers().iter().filter(|id| *id != from).collect();
 
         // A former leader either keeps its conflicting entries, or has them overwritten.
         let prefers_former_leaders = self.rng.once_in(2);
@@ -196,7 +196,7 @@ impl<'a> Schedule<'a> {
         self.attempt.play(self.attempt.run.world().now());
 
         let world = self.attempt.run.world();
-        let count = if self.rng.once_in(2) { 1 } else { world.all().len() };
+        let count = if self.rng.once_in(2) { 1 } else { world.all_servers().len() };
         let chosen: Vec<MessageId> = arriving(world, kind, since).take(count).collect();
 
         let delay = Duration(HOLD_ROUND_TRIPS * world.broadcast_time().0);
@@ -248,7 +248,7 @@ impl<'a> Schedule<'a> {
     }
 
     fn random_server(&mut self) -> Option<NodeId> {
-        let all = self.attempt.run.world().all();
+        let all = self.attempt.run.world().all_servers();
         all.iter().nth(self.rng.below(all.len()))
     }
 
@@ -284,7 +284,7 @@ fn arriving(world: &World, kind: MessageKind, since: Time) -> impl Iterator<Item
 /// True if a server's log is at least as up to date as those of a majority (§5.4.1).
 fn can_win(candidate: &Server, world: &World) -> bool {
     let voters = world.servers().iter().filter(|voter| log_end(voter) <= log_end(candidate));
-    voters.count() >= world.all().majority()
+    voters.count() >= world.all_servers().majority()
 }
 
 /// The last term and index of a log, which order logs by how up to date they are.

@@ -1,6 +1,6 @@
 //! Themes: settings and actions that matter for a group of rules.
 
-use crate::faults::{Fault, Mix, Share};
+use crate::faults::{Fault, FaultMix, Frequency};
 use crate::random::action::ActionKind;
 use crate::random::rng::Rng;
 use raft::{Rule, RuleSet};
@@ -96,15 +96,16 @@ impl Theme {
     }
 
     /// Draws a kind of action by weight: one of this theme, or one that the mix wants often.
-    pub(crate) fn action_kind(self, mix: Mix, rng: &mut Rng) -> Option<ActionKind> {
+    pub(crate) fn action_kind(self, mix: FaultMix, rng: &mut Rng) -> Option<ActionKind> {
         let of_all_themes = Self::ALL.iter().flat_map(|theme| theme.action_kinds());
         let wanted_by_mix = of_all_themes.filter(|(kind, _)| {
-            kind.fault().is_some_and(|fault| mix.share(fault) == Share::Often && !self.has(fault))
+            kind.fault()
+                .is_some_and(|fault| mix.frequency(fault) == Frequency::Often && !self.has(fault))
         });
 
         let kinds = self.action_kinds().iter().chain(wanted_by_mix);
         let weighted = kinds.map(|&(kind, usual_weight)| match kind.fault() {
-            Some(fault) => (kind, mix.share(fault).of(usual_weight)),
+            Some(fault) => (kind, mix.frequency(fault).of(usual_weight)),
             None => (kind, usize::from(usual_weight)),
         });
 

@@ -5,7 +5,7 @@ pub(crate) mod influence;
 
 use crate::judge::{Found, Played};
 use alloc::vec::Vec;
-use sim::{Amount, Duration, Script, Setting, Time, TimedAction};
+use sim::{Duration, Script, Setting, SettingValue, Time, TimedAction};
 
 /// The passes that simplify a run, in the order in which they are tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -74,10 +74,10 @@ fn with_fewer_servers(script: &Script) -> Option<Script> {
 /// The script in which the changed setting at this position has its default.
 fn with_default_setting(script: &Script, position: usize) -> Option<Script> {
     let mut changed = Setting::ALL.iter().filter(|setting| {
-        let is_rules = matches!(setting.default, Amount::Rules(_));
+        let is_rules = matches!(setting.default, SettingValue::Rules(_));
         // Actions on clocks rely on the allowance for drift.
         let is_needed = ["servers", "raft clock-drift"].contains(&setting.name);
-        !is_rules && !is_needed && !setting.is_usual(&script.settings)
+        !is_rules && !is_needed && !setting.is_default(&script.settings)
     });
     let setting = changed.nth(position)?;
 

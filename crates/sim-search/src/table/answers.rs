@@ -123,7 +123,7 @@ impl<'a> Question<'a> {
         Ok(Self {
             timeline,
             logs: logs_of(world),
-            up: world.all().without(world.stay_down()),
+            up: world.all_servers().without(world.stay_down()),
             doubt: OnceCell::new(),
         })
     }

@@ -5,8 +5,8 @@ use alloc::vec::Vec;
 use raft::{Index, Log, NodeId, NodeSet};
 use sim::table::Leadership;
 use sim::{
-    Action, Amount, ClientAction, DiskAction, DiskState, LinkAction, MessageAction, MessageId,
-    RoleKind, STEP, Script, Server, ServerAction, ServerFault, Settings, Several, Target, Time,
+    Action, ClientAction, DiskAction, DiskState, LinkAction, MessageAction, MessageId, RoleKind,
+    STEP, Script, Server, ServerAction, ServerFault, SettingValue, Settings, Several, Target, Time,
     TimedAction, Timeline, World, set,
 };
 
@@ -105,7 +105,7 @@ impl Origin {
             driver.perform(TimedAction { at: begins, after, action });
         }
         if !is_manual {
-            let action = set("manual", Amount::Switch(true))?;
+            let action = set("manual", SettingValue::Switch(true))?;
             driver.perform(TimedAction { at: begins, after, action })?;
         }
 
@@ -170,12 +170,12 @@ impl Driver {
     pub fn recover_except(&mut self, stalled: NodeSet) {
         self.step(LinkAction::Heal());
         if self.world.settings().link.loss_ppm > 0
-            && let Some(action) = set::<Action>("network loss", Amount::Share(0))
+            && let Some(action) = set::<Action>("network loss", SettingValue::Fraction(0))
         {
             self.step(action);
         }
 
-        for id in self.world.all().without(self.world.stay_down()).iter() {
+        for id in self.world.all_servers().without(self.world.stay_down()).iter() {
             self.step(ServerAction::Restart(id));
             self.step(ServerAction::Resume(id));
             if !stalled.contains(id) && self.world.server(id).is_some_and(is_disk_blocked) {
@@ -187,7 +187,7 @@ impl Driver {
     /// Switches the leader's no-op off.
     pub(super) fn skip_noop(&mut self) -> Option<()> {
         self.witness.skips_noop = true;
-        self.step(set::<Action>("raft leader-noop", Amount::Switch(false))?)
+        self.step(set::<Action>("raft leader-noop", SettingValue::Switch(false))?)
     }
 
     /// Plays the work of these leaders, each in its term or else in the next unused one. None if the core does
@@ -208,7 +208,8 @@ impl Driver {
         // leader's no-op.
         let is_partial = copies.iter().any(|(_, copied)| *copied < length || *appends == 0);
         if is_partial {
-            let is_changed = self.step(set::<Action>("raft batch", Amount::Number(1))?).is_some();
+            let is_changed =
+                self.step(set::<Action>("raft batch", SettingValue::Number(1))?).is_some();
             self.witness.limits_batch |= is_changed;
         }
 
@@ -244,7 +245,7 @@ impl Driver {
 
     /// Elects a server in this term, or in the next unused one if that is later. Returns the term.
     fn elect(&mut self, id: NodeId, term: u64) -> Option<u64> {
-        let highest_term = self.world.all().iter().map(|server| self.term(server)).max()?;
+        let highest_term = self.world.all_servers().iter().map(|server| self.term(server)).max()?;
         let term = term.max(highest_term + 1);
         self.depose(id)?;
 
@@ -262,7 +263,7 @@ impl Driver {
         // Only the last election's requests arrive, and only at servers that may learn of this term.
         self.step(MessageAction::DropAll(Several::All));
         self.step(ServerAction::ElectionTimeout(id))?;
-        for (to, limit) in self.world.all().iter().zip(self.limits.clone()) {
+        for (to, limit) in self.world.all_servers().iter().zip(self.limits.clone()) {
             if term > limit {
                 self.step(MessageAction::Drop(oldest_message(id, to)))?;
             }

@@ -17,7 +17,7 @@ verbs! {
     /// Actions on clocks, and on the timers that run by them.
     ClockAction {
         /// From now on a server's clock goes so fast, and its timers with it.
-        Rate(server: NodeId as OperandKind::Server(LikelyServer::Up), rate: u32 as OperandKind::Share(Clock::RATES.0, Clock::RATES.1))
+        Rate(server: NodeId as OperandKind::Server(LikelyServer::Up), rate: u32 as OperandKind::Fraction(Clock::RATES.0, Clock::RATES.1))
             = 28 "clock", Prior::LATER;
         /// Moves a server's clock forward, so its timers expire earlier.
         Jump(server: NodeId as OperandKind::Server(LikelyServer::Up), by: Duration as OperandKind::Duration)

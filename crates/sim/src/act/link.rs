@@ -7,7 +7,7 @@ use crate::cluster::state::Cluster;
 use crate::network::links::Links;
 use crate::network::message::Partition;
 use crate::settings::link::LinkSelector;
-use crate::settings::setting::{Amount, Section, Setting};
+use crate::settings::setting::{Section, Setting, SettingValue};
 use crate::settings::values::Settings;
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet, StableHash};
@@ -26,7 +26,7 @@ verbs! {
         /// Restores these links.
         Mend(ways: LinkSelector as OperandKind::Ways) = 22 "mend", Prior::LATER;
         /// Changes a setting for these links only.
-        Turn(ways: LinkSelector as OperandKind::Ways, dial: (&'static Setting, Amount) as OperandKind::Dial)
+        Turn(ways: LinkSelector as OperandKind::Ways, dial: (&'static Setting, SettingValue) as OperandKind::Dial)
             = 23 "link", Prior::LATER;
     }
 }
@@ -37,7 +37,7 @@ impl LinkAction {
             Self::Partition(groups) if partition_of(cluster, groups)? == cluster.partition => {
                 Err(Refusal::SamePartition)
             }
-            Self::Heal() if cluster.partition.is_whole() && cluster.links.is_usual() => {
+            Self::Heal() if cluster.partition.is_whole() && cluster.links.is_healthy() => {
                 Err(Refusal::NotPartitioned)
             }
             Self::Partition(_) | Self::Heal() => Ok(()),
@@ -49,14 +49,14 @@ impl LinkAction {
                 let is_cut = |(from, to)| cluster.links.is_cut(from, to);
                 if any(cluster, *links, is_cut) { Ok(()) } else { Err(Refusal::NothingToMend) }
             }
-            Self::Turn(links, (dial, amount)) => {
+            Self::Turn(links, (dial, value)) => {
                 if dial.section != Section::Network {
                     return Err(Refusal::NotADial(dial));
                 }
-                dial.check(*amount).map_err(Refusal::OutOfBounds)?;
+                dial.check(*value).map_err(Refusal::OutOfBounds)?;
                 let differs = |(from, to)| {
                     let link = *cluster.links.of(from, to, &cluster.settings);
-                    dial.get(&Settings { link, ..cluster.settings }) != *amount
+                    dial.get(&Settings { link, ..cluster.settings }) != *value
                 };
                 if any(cluster, *links, differs) { Ok(()) } else { Err(Refusal::SameDial(dial)) }
             }
@@ -78,24 +78,24 @@ impl LinkAction {
                 cluster.links = Links::default();
             }
             Self::Cut(ways) => {
-                let all = ways.among(cluster.all());
+                let all = ways.among(cluster.all_servers());
                 for (from, to) in all {
                     cluster.links.cut(from, to);
                 }
                 cluster.drop_disconnected_messages(consequences);
             }
             Self::Mend(ways) => {
-                let all = ways.among(cluster.all());
+                let all = ways.among(cluster.all_servers());
                 for (from, to) in all {
                     cluster.links.restore(from, to);
                 }
             }
-            Self::Turn(ways, (dial, amount)) => {
-                let all = cluster.all();
+            Self::Turn(ways, (dial, value)) => {
+                let all = cluster.all_servers();
                 let Cluster { links, settings, .. } = cluster;
                 let all = ways.among(all);
                 for link in all {
-                    links.set_override(link, dial, *amount, settings);
+                    links.set_override(link, dial, *value, settings);
                 }
             }
         }
@@ -105,11 +105,11 @@ impl LinkAction {
 
 /// True if `is_so` holds for any of these links.
 fn any(cluster: &Cluster, links: LinkSelector, is_so: impl Fn((NodeId, NodeId)) -> bool) -> bool {
-    links.among(cluster.all()).any(is_so)
+    links.among(cluster.all_servers()).any(is_so)
 }
 
 fn partition_of(cluster: &Cluster, groups: &[NodeSet]) -> Result<Partition, Refusal> {
-    Partition::of(cluster.all(), groups).ok_or(Refusal::NotGroups)
+    Partition::of(cluster.all_servers(), groups).ok_or(Refusal::NotGroups)
 }
 
 impl StableHash for LinkAction {

@@ -10,7 +10,7 @@ impl Cluster {
     /// The event that follows the last step without an action, if there is one.
     #[inline(never)]
     pub(crate) fn next_in_manual(&self) -> Option<Event> {
-        let local = self.all().iter().find_map(|id| {
+        let local = self.all_servers().iter().find_map(|id| {
             let sync = self.queue.is_set(id, Alarm::Sync).then_some(Event::Sync(id));
             sync.or(self.queue.is_set(id, Alarm::Batch).then_some(Event::Batch(id)))
         });

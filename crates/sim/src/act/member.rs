@@ -39,7 +39,7 @@ impl MemberAction {
         let configuration = *server(cluster, leader)?.node.configuration().0;
         match self {
             Self::Add(id) | Self::AddLearner(id) => {
-                let next = Setting::next_server(cluster.all()).filter(|next| next == id);
+                let next = Setting::next_server(cluster.all_servers()).filter(|next| next == id);
                 next.or(cluster.server(*id).map(|_| *id)).ok_or(Refusal::NoSuchServer(*id))?;
                 let is_so = match self {
                     Self::Add(_) => configuration.voters.contains(*id),
@@ -63,7 +63,7 @@ impl MemberAction {
             Self::SetMembers(members) => {
                 let [voters, learners] = voters_and_learners(members).ok_or(Refusal::NotMembers)?;
                 let all = voters.union(learners);
-                let stranger = all.without(cluster.all()).iter().next();
+                let stranger = all.without(cluster.all_servers()).iter().next();
                 stranger.map_or(Ok(()), |id| Err(Refusal::NoSuchServer(id)))?;
                 let is_so = changes(&configuration, voters, learners).is_empty();
                 if is_so {
@@ -84,7 +84,7 @@ impl MemberAction {
     ) -> Result<(), Refusal> {
         let leader = cluster.leader().ok_or(Refusal::NoLeader)?;
         if let Self::Add(id) | Self::AddLearner(id) = self
-            && Setting::next_server(cluster.all()) == Some(*id)
+            && Setting::next_server(cluster.all_servers()) == Some(*id)
         {
             cluster.grow(*id);
             restart(cluster, *id, consequences);

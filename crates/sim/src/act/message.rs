@@ -35,11 +35,11 @@ verbs! {
 }
 
 /// The longest time by which something can be put off.
-const LONGEST: Duration = Duration(3_600_000_000);
+const MAX_DELAY: Duration = Duration(3_600_000_000);
 
 /// A time that an action may name.
 pub(super) fn check_delay(duration: Duration) -> Result<(), Refusal> {
-    let is_sensible = Duration::ZERO < duration && duration <= LONGEST;
+    let is_sensible = Duration::ZERO < duration && duration <= MAX_DELAY;
     if is_sensible { Ok(()) } else { Err(Refusal::InvalidDuration) }
 }
 

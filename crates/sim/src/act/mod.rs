@@ -40,7 +40,7 @@ use crate::cluster::edit::Edit;
 use crate::cluster::recovery::Recovery;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
-use crate::settings::setting::Amount;
+use crate::settings::setting::SettingValue;
 use alloc::vec::Vec;
 use raft::{NodeId, StableHash};
 
@@ -221,15 +221,15 @@ impl Action {
     /// The mode that an action switches to, if it does: true for manual.
     #[must_use]
     pub fn switches_manual(&self) -> Option<bool> {
-        let Self::Setting(SettingAction::Set((setting, amount))) = self else {
+        let Self::Setting(SettingAction::Set((setting, value))) = self else {
             return None;
         };
-        (setting.name == "manual").then_some(*amount == Amount::Switch(true))
+        (setting.name == "manual").then_some(*value == SettingValue::Switch(true))
     }
 
     /// The action that switches manual mode on or off.
     #[must_use]
     pub fn set_manual(is_on: bool) -> Option<Self> {
-        setting::set("manual", Amount::Switch(is_on))
+        setting::set("manual", SettingValue::Switch(is_on))
     }
 }

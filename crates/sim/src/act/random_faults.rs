@@ -45,7 +45,7 @@ impl TroubleAct {
             Self::Make(every, faults) => {
                 check_delay(*every)?;
                 let wished = RandomFaults { every: *every, faults: *faults };
-                let is_new = cluster.random_faults != Some(wished) && faults.is_proper();
+                let is_new = cluster.random_faults != Some(wished) && faults.is_valid();
                 if is_new { Ok(()) } else { Err(Refusal::SameTrouble) }
             }
             Self::Calm() => cluster.random_faults.map(|_| ()).ok_or(Refusal::NoTrouble),
@@ -111,7 +111,7 @@ impl Picker<'_> {
         };
         let kinds = (0..Faults::IDS.len()).filter(|position| self.trouble.faults.has(*position));
         let kind = nth(kinds, draw(0))?;
-        let servers = self.cluster.all();
+        let servers = self.cluster.all_servers();
         let id = nth(servers.iter(), draw(1))?;
         let breaks = draw(2).is_multiple_of(2);
         let time = Duration::ms(10 + draw(3) % 190);
@@ -143,7 +143,7 @@ impl Picker<'_> {
             _ if breaks => {
                 ClockAction::Rate(id, *nth([500_000, 2_000_000].iter(), draw(5))?).into()
             }
-            _ => ClockAction::Rate(id, Clock::USUAL).into(),
+            _ => ClockAction::Rate(id, Clock::NORMAL_RATE).into(),
         })
     }
 

@@ -4,7 +4,7 @@ use super::verb::{Operand, OperandKind, OperandValue, Prior, Verb, verbs};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
-use crate::settings::setting::{Amount, Mutability, Setting};
+use crate::settings::setting::{Mutability, Setting, SettingValue};
 use alloc::vec::Vec;
 use raft::simulation::use_variants;
 use raft::{Config, Input, StableHash, Variants};
@@ -13,18 +13,18 @@ verbs! {
     /// Changes of settings while the cluster runs.
     SettingAction {
         /// Changes a setting from now on.
-        Set(setting: (&'static Setting, Amount) as OperandKind::Setting) = 10 "set", Prior::LATER;
+        Set(setting: (&'static Setting, SettingValue) as OperandKind::Setting) = 10 "set", Prior::LATER;
     }
 }
 
 impl SettingAction {
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
-        let Self::Set((setting, amount)) = self;
-        if setting.change == Mutability::NewRun {
+        let Self::Set((setting, value)) = self;
+        if setting.mutability == Mutability::NewRun {
             return Err(Refusal::OnlyForANewRun(setting));
         }
-        setting.check(*amount).map_err(Refusal::OutOfBounds)?;
-        let is_same = setting.get(&cluster.settings) == *amount;
+        setting.check(*value).map_err(Refusal::OutOfBounds)?;
+        let is_same = setting.get(&cluster.settings) == *value;
         if is_same { Err(Refusal::SameSetting(setting)) } else { Ok(()) }
     }
 
@@ -33,10 +33,10 @@ impl SettingAction {
         cluster: &mut Cluster,
         consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
-        let Self::Set((setting, amount)) = self;
+        let Self::Set((setting, value)) = self;
         let before = cluster.settings.config();
         let was_manual = cluster.settings.manual;
-        setting.set(&mut cluster.settings, *amount);
+        setting.set(&mut cluster.settings, *value);
         if cluster.settings.manual != was_manual {
             cluster.switch_manual();
         }
@@ -51,7 +51,7 @@ impl SettingAction {
         cluster.links.read(&cluster.settings);
         // A server that is down reads its settings when it starts.
         if changed {
-            for server in cluster.all().iter() {
+            for server in cluster.all_servers().iter() {
                 cluster.step_server(server, Input::SetConfig(cluster.config(server)), consequences);
             }
             consequences.server = None;
@@ -62,14 +62,14 @@ impl SettingAction {
 
 /// The action that changes the setting of this name.
 #[must_use]
-pub fn set<A: From<SettingAction>>(name: &str, amount: Amount) -> Option<A> {
-    Some(SettingAction::Set((Setting::ALL.iter().find(|it| it.name == name)?, amount)).into())
+pub fn set<A: From<SettingAction>>(name: &str, value: SettingValue) -> Option<A> {
+    Some(SettingAction::Set((Setting::ALL.iter().find(|it| it.name == name)?, value)).into())
 }
 
 impl StableHash for SettingAction {
     fn words(&self, sink: &mut impl FnMut(u64)) {
-        let Self::Set((setting, amount)) = self;
+        let Self::Set((setting, value)) = self;
         (10_u8, setting.number).words(sink);
-        amount.words(sink);
+        value.words(sink);
     }
 }

@@ -5,7 +5,7 @@ use crate::client::request::{ClientId, Target};
 use crate::network::flight::MessageKind;
 use crate::network::message::{InFlight, MessageId};
 use crate::settings::link::LinkSelector;
-use crate::settings::setting::{Amount, Setting};
+use crate::settings::setting::{Setting, SettingValue};
 use crate::time::Duration;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -68,7 +68,7 @@ pub enum OperandKind {
     /// A time.
     Duration,
     /// A share, from the first to the second, in millionths.
-    Share(u32, u32),
+    Fraction(u32, u32),
     /// The index of an entry.
     Index,
     /// A client.
@@ -135,15 +135,15 @@ pub enum OperandValue {
     /// See [`Kind::Target`].
     Target(Target),
     /// See [`Kind::Setting`] and [`Kind::Dial`].
-    Setting((&'static Setting, Amount)),
+    Setting((&'static Setting, SettingValue)),
     /// See [`Kind::Several`].
     Several(Several),
     /// See [`Kind::Ways`].
     Ways(LinkSelector),
     /// See [`Kind::Duration`].
     Duration(Duration),
-    /// See [`Kind::Share`].
-    Share(u32),
+    /// See [`Kind::Fraction`].
+    Fraction(u32),
     /// See [`Kind::Index`].
     Index(Index),
     /// See [`Kind::Client`].
@@ -171,7 +171,7 @@ impl OperandValue {
             | Self::Several(_)
             | Self::Ways(_)
             | Self::Duration(_)
-            | Self::Share(_)
+            | Self::Fraction(_)
             | Self::Index(_)
             | Self::Choice(_)
             | Self::Choices(..)
@@ -191,9 +191,9 @@ impl StableHash for OperandValue {
             Self::Text(text) => text.as_bytes().words(sink),
             Self::Target(Target::Leader) => 0_u8.words(sink),
             Self::Target(Target::Server(server)) => (1_u8, *server).words(sink),
-            Self::Setting((setting, amount)) => {
+            Self::Setting((setting, value)) => {
                 setting.number.words(sink);
-                amount.words(sink);
+                value.words(sink);
             }
             Self::Several(Several::All) => 0_u8.words(sink),
             Self::Several(Several::To(server)) => (1_u8, *server).words(sink),
@@ -203,7 +203,7 @@ impl StableHash for OperandValue {
             }
             Self::Ways(LinkSelector { from, to, both }) => (*both, (*from, *to)).words(sink),
             Self::Duration(duration) => duration.0.words(sink),
-            Self::Share(ppm) => ppm.words(sink),
+            Self::Fraction(ppm) => ppm.words(sink),
             Self::Index(index) => index.words(sink),
             Self::Client(client) => client.number().words(sink),
             Self::Request(request) => request.words(sink),
@@ -312,7 +312,7 @@ macro_rules! operands {
 
 operands! {
     NodeId: Server, MessageId: Message, Vec<NodeSet>: Groups, String: Text, Target: Target,
-    (&'static Setting, Amount): Setting, Several: Several, LinkSelector: Ways, Duration: Duration, u32: Share,
+    (&'static Setting, SettingValue): Setting, Several: Several, LinkSelector: Ways, Duration: Duration, u32: Fraction,
     Index: Index, &'static str: Choice, ClientId: Client,
     RequestId: Request,
 }

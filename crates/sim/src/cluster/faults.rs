@@ -11,7 +11,7 @@ impl Faults {
     pub const IDS: &'static [&'static str] =
         &["crashes", "pauses", "links", "messages", "disks", "clocks"];
     /// The faults that a newcomer expects: servers that crash or pause, and links that are cut.
-    pub const USUAL: Self = Self(0b000_111);
+    pub const DEFAULT: Self = Self(0b000_111);
 
     /// True if the fault at this position of [`Self::IDS`] is in the set.
     #[must_use]
@@ -26,7 +26,7 @@ impl Faults {
     }
 
     /// True if the set names only existing faults, and at least one.
-    pub(crate) const fn is_proper(self) -> bool {
+    pub(crate) const fn is_valid(self) -> bool {
         self.0 != 0 && self.0 >> Self::IDS.len() == 0
     }
 }

@@ -16,9 +16,9 @@ impl Cluster {
     pub(crate) fn note_disconnections(&mut self) {
         let peers = match self.leader() {
             Some(leader) => [leader].into_iter().collect(),
-            None => self.all(),
+            None => self.all_servers(),
         };
-        for id in self.all().iter() {
+        for id in self.all_servers().iter() {
             if peers.iter().any(|peer| !self.passes_both_ways(peer, id)) {
                 let slot = self.slot(id);
                 self.servers[slot].disconnected_at = Some(self.now);

@@ -14,7 +14,7 @@ impl Cluster {
     /// Gives the servers their initial logs. The checks take these entries as written.
     #[inline(never)]
     pub(super) fn load_initial_logs(&mut self) {
-        let all = self.all();
+        let all = self.all_servers();
         let config = self.settings.config();
         for server in &mut self.servers {
             let id = server.node.id();
@@ -32,7 +32,7 @@ impl Cluster {
         let unrecorded = &mut Consequences::default();
         let probes_from_start = self.settings.revision >= PROBES_FROM_START;
 
-        for (slot, (id, row)) in self.all().iter().zip(&rows).enumerate() {
+        for (slot, (id, row)) in self.all_servers().iter().zip(&rows).enumerate() {
             let before = self.servers[slot].summary();
             self.change_node(
                 id,

@@ -65,7 +65,7 @@ impl Cluster {
     /// Delays each running timer by the time that it has spent in manual mode.
     fn postpone_timers(&mut self, manual_since: Time) {
         let now = self.now;
-        for id in self.all().iter() {
+        for id in self.all_servers().iter() {
             for timer in [Timer::Election, Timer::Heartbeat] {
                 let countdown =
                     self.running_mut(id).and_then(|running| running.timer(timer).as_mut());

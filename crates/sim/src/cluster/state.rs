@@ -82,7 +82,7 @@ impl Cluster {
     pub(crate) fn new(settings: Settings, seed: u64, consequences: &mut Consequences) -> Self {
         let config = settings.config();
         let servers = settings
-            .all()
+            .all_servers()
             .iter()
             .map(|id| Server::new(settings.node(id, config, Persistent::default())))
             .collect();
@@ -118,7 +118,7 @@ impl Cluster {
         if !settings.start.is_empty() {
             cluster.load_initial_logs();
         }
-        for id in settings.all().iter() {
+        for id in settings.all_servers().iter() {
             cluster.start(id, consequences);
         }
         // A user server cannot start as a leader.
@@ -129,7 +129,7 @@ impl Cluster {
     }
 
     /// All servers: the initial ones, and those that were added.
-    pub(crate) fn all(&self) -> NodeSet {
+    pub(crate) fn all_servers(&self) -> NodeSet {
         NodeSet::first(self.servers.len() as u8)
     }
 

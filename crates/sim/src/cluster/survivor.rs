@@ -76,7 +76,7 @@ impl Cluster {
 
         let record = self.record_number;
         let time = self.now;
-        let former = self.all();
+        let former = self.all_servers();
         self.recoveries.push(PastRecovery { record, time, recovery, former });
     }
 

@@ -88,13 +88,13 @@ pub enum Command {
 
 impl Command {
     /// The longest key, and the longest value, in bytes.
-    pub const LONGEST: usize = 64;
+    pub const MAX_BYTES: usize = 64;
 
     /// True if `text` can be a key, a value or a line: it is not empty, not longer than
-    /// [`Command::LONGEST`], and has no character that a scenario's line cannot hold.
+    /// [`Command::MAX_BYTES`], and has no character that a scenario's line cannot hold.
     #[must_use]
     pub fn fits(text: &str) -> bool {
-        text.len() <= Self::LONGEST
+        text.len() <= Self::MAX_BYTES
             && !text.is_empty()
             && !text.chars().any(|c| c.is_whitespace() || c.is_control() || c == '#')
     }

@@ -31,7 +31,7 @@ pub(crate) const fn is_write(command: &Command, response: &Response) -> bool {
 
 impl KeyValues {
     /// The longest value that can come of adding to one, in bytes: a snapshot counts them in one.
-    pub const LONGEST_VALUE: usize = u8::MAX as usize;
+    pub const MAX_VALUE_BYTES: usize = u8::MAX as usize;
 
     /// Applies a committed command.
     pub fn apply(&mut self, command: &Command) -> Response {
@@ -43,7 +43,7 @@ impl KeyValues {
             Command::Append { key, value } => {
                 let mut all = String::from(&*self.get(key).unwrap_or_default());
                 all.push_str(value);
-                if Self::LONGEST_VALUE < all.len() {
+                if Self::MAX_VALUE_BYTES < all.len() {
                     return Response::TooLong;
                 }
                 let value: Arc<str> = all.into();

@@ -2,7 +2,7 @@
 
 use crate::network::links::Links;
 use crate::network::message::Partition;
-use crate::settings::setting::{Amount, Setting};
+use crate::settings::setting::{Setting, SettingValue};
 use crate::settings::values::Settings;
 use alloc::vec::Vec;
 use raft::NodeId;
@@ -16,7 +16,7 @@ pub enum LinkFault {
     /// The link is cut.
     Cut,
     /// The link has a value of its own for a setting of the network.
-    Setting(&'static Setting, Amount),
+    Setting(&'static Setting, SettingValue),
 }
 
 impl LinkFault {
@@ -54,9 +54,9 @@ pub(crate) fn link_faults(
         faults.push(LinkFault::Cut);
     }
 
-    for &(setting, amount) in links.dials(from, to) {
-        if amount != setting.get(settings) {
-            faults.push(LinkFault::Setting(setting, amount));
+    for &(setting, value) in links.dials(from, to) {
+        if value != setting.get(settings) {
+            faults.push(LinkFault::Setting(setting, value));
         }
     }
     faults

@@ -1,7 +1,7 @@
 //! The links that are cut or differ from the default.
 
 use crate::settings::link::Link;
-use crate::settings::setting::{Amount, Setting};
+use crate::settings::setting::{Setting, SettingValue};
 use crate::settings::values::Settings;
 use crate::sorted::Sorted;
 use alloc::sync::Arc;
@@ -12,7 +12,7 @@ use raft::{NodeId, NodeSet};
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Overrides {
     /// The settings that were given for this link.
-    dials: Vec<(&'static Setting, Amount)>,
+    dials: Vec<(&'static Setting, SettingValue)>,
     /// All of it.
     link: Link,
 }
@@ -20,8 +20,8 @@ struct Overrides {
 impl Overrides {
     fn read(&mut self, settings: &Settings) {
         let mut of_it = *settings;
-        for (dial, amount) in &self.dials {
-            dial.set(&mut of_it, *amount);
+        for (dial, value) in &self.dials {
+            dial.set(&mut of_it, *value);
         }
         self.link = of_it.link;
     }
@@ -37,7 +37,7 @@ pub(crate) struct Links {
 
 impl Links {
     /// True if no link has a fault that `heal` would end.
-    pub(crate) fn is_usual(&self) -> bool {
+    pub(crate) fn is_healthy(&self) -> bool {
         let Self { cut, own } = self;
         cut.is_empty() && own.is_empty()
     }
@@ -74,7 +74,7 @@ impl Links {
     }
 
     /// The settings that were given for this link alone.
-    pub(crate) fn dials(&self, from: NodeId, to: NodeId) -> &[(&'static Setting, Amount)] {
+    pub(crate) fn dials(&self, from: NodeId, to: NodeId) -> &[(&'static Setting, SettingValue)] {
         self.own.get(&(from, to)).map_or(&[], |own| &own.dials)
     }
 
@@ -83,15 +83,15 @@ impl Links {
         &mut self,
         direction: (NodeId, NodeId),
         dial: &'static Setting,
-        amount: Amount,
+        value: SettingValue,
         settings: &Settings,
     ) {
         let all = Arc::make_mut(&mut self.own);
         let usual = Overrides { dials: Vec::new(), link: settings.link };
         let mut own = all.remove(&direction).unwrap_or(usual);
         own.dials.retain(|(other, _)| *other != dial);
-        if dial.get(settings) != amount {
-            own.dials.push((dial, amount));
+        if dial.get(settings) != value {
+            own.dials.push((dial, value));
             crate::sorted::ascend(&mut own.dials, |(dial, _)| dial.number);
         }
         own.read(settings);

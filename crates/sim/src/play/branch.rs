@@ -73,7 +73,7 @@ impl Branch {
             shared: 0,
             script,
             keyframes,
-            interval: Self::SHORTEST_INTERVAL,
+            interval: Self::MIN_INTERVAL,
             history,
             observer,
             end: Time::ZERO,
@@ -83,7 +83,7 @@ impl Branch {
 
     /// The most moments kept; when there are more, every other one goes.
     pub const MAX_KEYFRAMES: usize = 256;
-    const SHORTEST_INTERVAL: u64 = 256;
+    const MIN_INTERVAL: u64 = 256;
 
     /// Adds a keyframe if one is due.
     pub(super) fn save_keyframe_if_due(&mut self, run: &Run, recent: &VecDeque<Record>) {

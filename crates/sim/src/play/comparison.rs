@@ -9,7 +9,7 @@ use crate::play::branch::{Branch, BranchId, ComparedPosition};
 use crate::play::run::{Run, TimedAction};
 use crate::play::timeline::{ActionError, Timeline};
 use crate::play::world::World;
-use crate::settings::setting::{Amount, Mutability, Setting};
+use crate::settings::setting::{Mutability, Setting, SettingValue};
 use crate::time::Time;
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
@@ -24,10 +24,10 @@ impl Timeline {
     /// There are too many branches, or a setting cannot change while the cluster runs.
     pub fn compare(
         &mut self,
-        changes: &[(&'static Setting, Amount)],
+        changes: &[(&'static Setting, SettingValue)],
         from_start: bool,
     ) -> Result<(), ActionError> {
-        let fixed = changes.iter().find(|(setting, _)| setting.change == Mutability::NewRun);
+        let fixed = changes.iter().find(|(setting, _)| setting.mutability == Mutability::NewRun);
         let original = self.branch().script();
         let just_before = if from_start { None } else { self.now().0.checked_sub(1) };
         let (branch, beside) = match just_before {

@@ -11,7 +11,7 @@ use crate::server::clock::Clock;
 use crate::server::disk::DiskState;
 use crate::server::fault::ServerFault;
 use crate::settings::link::LinkSelector;
-use crate::settings::setting::{Amount, Section, Setting};
+use crate::settings::setting::{Section, Setting, SettingValue};
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet};
 
@@ -25,7 +25,7 @@ impl ServerFault {
             Self::SlowDisk | Self::StalledDisk | Self::FullDisk => {
                 Some(DiskAction::SetState(server, DiskState::Fine).into())
             }
-            Self::ClockRate(_) => Some(ClockAction::Rate(server, Clock::USUAL).into()),
+            Self::ClockRate(_) => Some(ClockAction::Rate(server, Clock::NORMAL_RATE).into()),
             Self::Blocked
             | Self::CorruptDisk(_)
             | Self::TornWrite
@@ -74,7 +74,7 @@ pub enum NetworkFault {
     /// Links with settings of their own.
     LinkSettings,
     /// A setting that makes all links worse than the default.
-    Shared(&'static Setting, Amount),
+    Shared(&'static Setting, SettingValue),
 }
 
 impl NetworkFault {
@@ -94,15 +94,15 @@ impl NetworkFault {
 
         let mut faults: Vec<Self> =
             [partition, cuts, link_settings].into_iter().flatten().collect();
-        faults.extend(Self::shared(world).map(|(setting, amount)| Self::Shared(setting, amount)));
+        faults.extend(Self::shared(world).map(|(setting, value)| Self::Shared(setting, value)));
         faults
     }
 
     /// The contents of each [`NetworkFault::Shared`]. A latency below the default is no fault.
-    pub fn shared(world: &World) -> impl Iterator<Item = (&'static Setting, Amount)> {
+    pub fn shared(world: &World) -> impl Iterator<Item = (&'static Setting, SettingValue)> {
         let settings = Setting::ALL.iter().filter(|setting| setting.section == Section::Network);
         let values = settings.map(|setting| (setting, setting.get(world.settings())));
-        values.filter(|(setting, amount)| setting.is_worse(*amount))
+        values.filter(|(setting, value)| setting.is_worse(*value))
     }
 
     /// The actions that end it, and leave the other faults of the network as they are.
@@ -119,7 +119,9 @@ impl NetworkFault {
             Self::Cuts(_) => Vec::from([LinkAction::Mend(LinkSelector::ALL).into()]),
             Self::LinkSettings => reset_links(world),
             Self::Shared(setting, _) => {
-                Vec::from([SettingAction::Set((setting, setting.usual(world.settings()))).into()])
+                Vec::from([
+                    SettingAction::Set((setting, setting.default_value(world.settings()))).into()
+                ])
             }
         }
     }
@@ -128,7 +130,8 @@ impl NetworkFault {
 /// The servers that are an end of every cut link.
 fn common_ends_of_cuts(world: &World) -> NodeSet {
     let cuts = all_links(world).filter(|(from, to)| world.is_cut(*from, *to));
-    cuts.map(|(from, to)| NodeSet::from_iter([from, to])).fold(world.all(), NodeSet::intersection)
+    cuts.map(|(from, to)| NodeSet::from_iter([from, to]))
+        .fold(world.all_servers(), NodeSet::intersection)
 }
 
 /// Only `heal` ends a partition. It resets all links too, so their cuts and settings follow it.
@@ -140,8 +143,8 @@ fn end_partition(world: &World) -> Vec<Action> {
             match fault {
                 LinkFault::Partition => {}
                 LinkFault::Cut => actions.push(LinkAction::Cut(links).into()),
-                LinkFault::Setting(setting, amount) => {
-                    settings.push(LinkAction::Turn(links, (setting, amount)).into())
+                LinkFault::Setting(setting, value) => {
+                    settings.push(LinkAction::Turn(links, (setting, value)).into())
                 }
             }
         }
@@ -165,7 +168,7 @@ fn reset_links(world: &World) -> Vec<Action> {
 }
 
 fn all_links(world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
-    LinkSelector::ALL.among(world.all())
+    LinkSelector::ALL.among(world.all_servers())
 }
 
 /// Few selectors that together cover exactly the chosen links. Each adds at least one link.
@@ -184,9 +187,9 @@ fn selectors(world: &World, is_chosen: &dyn Fn(NodeId, NodeId) -> bool) -> Vec<L
             LinkSelector { to: Some(to), ..LinkSelector::ALL },
             LinkSelector::between(from, to),
         ];
-        let widest = widest_first
-            .into_iter()
-            .find(|selector| selector.among(world.all()).all(|(from, to)| is_chosen(from, to)));
+        let widest = widest_first.into_iter().find(|selector| {
+            selector.among(world.all_servers()).all(|(from, to)| is_chosen(from, to))
+        });
         selectors.push(widest.unwrap_or(LinkSelector::one(from, to)));
     }
     selectors

@@ -73,7 +73,7 @@ impl World {
             .settings()
             .start
             .unknown()
-            .intersection(self.all())
+            .intersection(self.all_servers())
             .without(self.stay_down())
             .is_empty()
     }

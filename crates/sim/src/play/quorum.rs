@@ -41,7 +41,7 @@ impl Count {
             return if old.is_majority() { new } else { old };
         }
 
-        let all_vote = configuration.voters == world.all();
+        let all_vote = configuration.voters == world.all_servers();
         let group = if all_vote { Group::Servers } else { Group::Voters };
         Self::among(configuration.voters, group, servers)
     }

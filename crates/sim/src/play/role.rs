@@ -94,7 +94,7 @@ fn names_role(value: &OperandValue) -> bool {
         | OperandValue::Text(_)
         | OperandValue::Setting(_)
         | OperandValue::Duration(_)
-        | OperandValue::Share(_)
+        | OperandValue::Fraction(_)
         | OperandValue::Index(_)
         | OperandValue::Client(_)
         | OperandValue::Request(_)
@@ -133,7 +133,7 @@ fn named(value: &OperandValue, world: &World) -> OperandValue {
         | OperandValue::Text(_)
         | OperandValue::Setting(_)
         | OperandValue::Duration(_)
-        | OperandValue::Share(_)
+        | OperandValue::Fraction(_)
         | OperandValue::Index(_)
         | OperandValue::Client(_)
         | OperandValue::Request(_)
@@ -189,7 +189,7 @@ mod tests {
         let mut world = led();
         let leader = world.leader().expect("a leader");
         let alone: NodeSet = [LEADER].into_iter().collect();
-        world.step(LinkAction::Partition(alloc::vec![alone, world.all()]));
+        world.step(LinkAction::Partition(alloc::vec![alone, world.all_servers()]));
         let expected: NodeSet = [leader].into_iter().collect();
         assert!(world.groups().contains(&expected), "{:?}", world.groups());
     }

@@ -2,17 +2,17 @@
 
 use crate::act::{Action, SettingAction};
 use crate::play::run::{Script, TimedAction};
-use crate::settings::setting::{Amount, Setting};
+use crate::settings::setting::{Setting, SettingValue};
 use crate::settings::values::Settings;
 use crate::time::Time;
 use alloc::vec::Vec;
 use raft::RuleSet;
 
 /// The values of one setting, each with the time from which it applies. Neighbours differ.
-pub type Schedule = Vec<(Time, Amount)>;
+pub type Schedule = Vec<(Time, SettingValue)>;
 
 /// The setting that an action changes, with its new value.
-fn assignment(action: &Action) -> Option<(&'static Setting, Amount)> {
+fn assignment(action: &Action) -> Option<(&'static Setting, SettingValue)> {
     let Action::Setting(SettingAction::Set(assignment)) = action else { return None };
     Some(*assignment)
 }
@@ -21,12 +21,16 @@ fn assignment(action: &Action) -> Option<(&'static Setting, Amount)> {
 ///
 /// Rules are one setting, but a comparison is about those that it adds to `disabled` or drops from it. Any other rule
 /// stays off only while it was. A request for exactly `disabled` keeps them off all the time.
-fn replacement(old: Amount, requested: Amount, disabled: RuleSet) -> Amount {
-    let (Amount::Rules(old), Amount::Rules(rules)) = (old, requested) else { return requested };
+fn replacement(old: SettingValue, requested: SettingValue, disabled: RuleSet) -> SettingValue {
+    let (SettingValue::Rules(old), SettingValue::Rules(rules)) = (old, requested) else {
+        return requested;
+    };
     if rules == disabled {
         return requested;
     }
-    Amount::Rules(rules.iter().filter(|it| old.contains(*it) || !disabled.contains(*it)).collect())
+    SettingValue::Rules(
+        rules.iter().filter(|it| old.contains(*it) || !disabled.contains(*it)).collect(),
+    )
 }
 
 impl Script {
@@ -38,10 +42,9 @@ impl Script {
 
     fn settings_after(&self, count: usize) -> Settings {
         let mut settings = self.settings;
-        for (setting, amount) in
-            self.actions[..count].iter().filter_map(|it| assignment(&it.action))
+        for (setting, value) in self.actions[..count].iter().filter_map(|it| assignment(&it.action))
         {
-            setting.set(&mut settings, amount);
+            setting.set(&mut settings, value);
         }
         settings
     }
@@ -51,14 +54,14 @@ impl Script {
     pub fn schedule(&self, setting: &Setting, from: Time) -> Schedule {
         let mut schedule = alloc::vec![(from, setting.get(&self.settings_at(from)))];
         for timed in self.actions.iter().filter(|timed| timed.at > from) {
-            if let Some((changed, amount)) = assignment(&timed.action)
+            if let Some((changed, value)) = assignment(&timed.action)
                 && changed == setting
             {
                 schedule.pop_if(|(time, _)| *time == timed.at);
-                schedule.push((timed.at, amount));
+                schedule.push((timed.at, value));
             }
         }
-        schedule.dedup_by_key(|(_, amount)| *amount);
+        schedule.dedup_by_key(|(_, value)| *value);
         schedule
     }
 
@@ -73,7 +76,7 @@ impl Script {
         let first = self.actions_before(from);
         let mut disabled = self.settings_after(first).raft.off;
         for timed in &self.actions[first..] {
-            if let Some((_, Amount::Rules(off))) = assignment(&timed.action) {
+            if let Some((_, SettingValue::Rules(off))) = assignment(&timed.action) {
                 disabled = disabled.union(off);
             }
         }
@@ -83,7 +86,11 @@ impl Script {
     /// The same script with these values from the beginning of a microsecond, or else from the start. No later
     /// action undoes them.
     #[must_use]
-    pub fn with_settings(&self, values: &[(&'static Setting, Amount)], from: Option<Time>) -> Self {
+    pub fn with_settings(
+        &self,
+        values: &[(&'static Setting, SettingValue)],
+        from: Option<Time>,
+    ) -> Self {
         let disabled = self.disabled_rules(from);
         let first = self.actions_before(from);
         let mut settings = self.settings_after(first);

@@ -14,7 +14,7 @@ pub fn site_folds(script: &Script, positions: Range<usize>) -> Vec<(usize, SiteF
         return folds;
     }
 
-    let mut servers = script.settings.all();
+    let mut servers = script.settings.all_servers();
     let mut next = positions.start;
     let actions = &script.actions[..positions.end.min(script.actions.len())];
     for (position, timed) in actions.iter().enumerate() {

@@ -18,7 +18,7 @@ use crate::records::digest::Digest;
 use crate::records::record::Record;
 use crate::server::state::Server;
 use crate::settings::link::Link;
-use crate::settings::setting::{Amount, Setting};
+use crate::settings::setting::{Setting, SettingValue};
 use crate::settings::values::Settings;
 use crate::time::Time;
 use alloc::vec;
@@ -61,7 +61,7 @@ impl World {
 
         // The initial state's servers that are down stop without a record.
         if settings.own.is_none() {
-            for id in settings.start.down().intersection(settings.all()).iter() {
+            for id in settings.start.down().intersection(settings.all_servers()).iter() {
                 let crash = Action::from(crate::act::ServerAction::Crash(id));
                 let result = crash.perform(&mut cluster, &mut Consequences::default());
                 debug_assert!(result.is_ok(), "{id} has just started");
@@ -280,14 +280,14 @@ impl World {
 
     /// All servers: the initial ones, and those that were added.
     #[must_use]
-    pub fn all(&self) -> NodeSet {
-        self.cluster.all()
+    pub fn all_servers(&self) -> NodeSet {
+        self.cluster.all_servers()
     }
 
     /// The server that would join next; none if there are as many as can be.
     #[must_use]
     pub fn next_server(&self) -> Option<NodeId> {
-        Setting::next_server(self.all())
+        Setting::next_server(self.all_servers())
     }
 
     /// The leader's configuration, with the index of its entry. Without a leader, the latest
@@ -304,7 +304,7 @@ impl World {
         });
         let (configuration, index) = match source {
             Some(server) => server.node().configuration(),
-            None => return (Configuration::of(self.all()), Index::ZERO),
+            None => return (Configuration::of(self.all_servers()), Index::ZERO),
         };
         (*configuration, index)
     }
@@ -364,7 +364,7 @@ impl World {
 
     /// The settings that were given for this link alone.
     #[must_use]
-    pub fn dials(&self, from: NodeId, to: NodeId) -> &[(&'static Setting, Amount)] {
+    pub fn dials(&self, from: NodeId, to: NodeId) -> &[(&'static Setting, SettingValue)] {
         self.cluster.links.dials(from, to)
     }
 

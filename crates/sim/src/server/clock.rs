@@ -20,15 +20,15 @@ impl Default for Clock {
     fn default() -> Self {
         let since = Time::ZERO;
         let showed = LocalTime(0);
-        Self { since, showed, rate_ppm: Self::USUAL, jumped: 0 }
+        Self { since, showed, rate_ppm: Self::NORMAL_RATE, jumped: 0 }
     }
 }
 
 impl Clock {
     /// The rate of a clock that goes with the world's.
-    pub const USUAL: u32 = 1_000_000;
+    pub const NORMAL_RATE: u32 = 1_000_000;
     /// The slowest, and the fastest.
-    pub(crate) const RATES: (u32, u32) = (Self::USUAL / 10, Self::USUAL * 10);
+    pub(crate) const RATES: (u32, u32) = (Self::NORMAL_RATE / 10, Self::NORMAL_RATE * 10);
 
     /// The rate, in parts per million of the world's clock.
     #[must_use]
@@ -45,10 +45,10 @@ impl Clock {
     /// The reading at `now`.
     #[must_use]
     pub const fn shows(&self, now: Time) -> LocalTime {
-        if self.rate_ppm == Self::USUAL {
+        if self.rate_ppm == Self::NORMAL_RATE {
             return LocalTime(self.showed.0.saturating_add(now.since(self.since).0));
         }
-        let went = times(now.since(self.since).0, self.rate_ppm, Self::USUAL);
+        let went = times(now.since(self.since).0, self.rate_ppm, Self::NORMAL_RATE);
         LocalTime(self.showed.0.saturating_add(went.0))
     }
 
@@ -56,10 +56,10 @@ impl Clock {
     /// zero.
     #[must_use]
     pub const fn until(&self, duration: Duration) -> Duration {
-        if self.rate_ppm == Self::USUAL {
+        if self.rate_ppm == Self::NORMAL_RATE {
             return duration;
         }
-        let (whole, is_more) = times(duration.0, Self::USUAL, self.rate_ppm);
+        let (whole, is_more) = times(duration.0, Self::NORMAL_RATE, self.rate_ppm);
         Duration(whole + is_more as u64)
     }
 
@@ -95,7 +95,7 @@ mod tests {
         let rates = [100_000, 333_333, 999_999, 1_000_001, 7_654_321, 10_000_000];
         for (span, rate) in spans.iter().flat_map(|span| rates.map(|rate| (*span, rate))) {
             let wide = u128::from(span) * u128::from(rate);
-            let (went, is_more) = times(span, rate, Clock::USUAL);
+            let (went, is_more) = times(span, rate, Clock::NORMAL_RATE);
             assert_eq!(u128::from(went), wide / 1_000_000);
             assert_eq!(is_more, wide % 1_000_000 != 0);
             let until = Clock { rate_ppm: rate, ..Clock::default() }.until(Duration(span));

@@ -65,7 +65,7 @@ impl ServerFault {
         }
 
         let clock = server.clock();
-        if clock.rate_ppm() != Clock::USUAL {
+        if clock.rate_ppm() != Clock::NORMAL_RATE {
             faults.push(Self::ClockRate(clock.rate_ppm()));
         }
         if clock.jumped() != 0 {

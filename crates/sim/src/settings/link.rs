@@ -94,7 +94,7 @@ impl LinkSelector {
     /// True if the links are written in their shortest form, and none leads from a server to
     /// itself.
     #[must_use]
-    pub fn is_proper(&self) -> bool {
+    pub fn is_valid(&self) -> bool {
         let is_to_itself = self.from.is_some() && self.from == self.to;
         !is_to_itself && (self.from.is_some() || !self.both)
     }

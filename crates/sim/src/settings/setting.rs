@@ -19,14 +19,14 @@ pub struct Setting {
     /// The subject.
     pub section: Section,
     /// The time at which it can be changed.
-    pub change: Mutability,
+    pub mutability: Mutability,
     /// The allowed values.
     pub bounds: Bounds,
     /// The value in a scenario that does not name the setting. Links omit it too, so a change needs an exception in
     /// their codec.
-    pub default: Amount,
-    get: fn(&Settings) -> Amount,
-    set: fn(&mut Settings, Amount) -> bool,
+    pub default: SettingValue,
+    get: fn(&Settings) -> SettingValue,
+    set: fn(&mut Settings, SettingValue) -> bool,
 }
 
 /// A part of the world that settings are about.
@@ -82,7 +82,7 @@ pub enum Bounds {
     /// A number from the first to the second.
     Number(u32, u32),
     /// A share, from none to all.
-    Share,
+    Fraction,
     /// A time from the first to the second.
     Duration(Duration, Duration),
     /// A time drawn from a range, its least from the first on, its most up to the second.
@@ -95,11 +95,11 @@ pub enum Bounds {
 
 /// The value of a setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Amount {
+pub enum SettingValue {
     /// See [`Bounds::Number`].
     Number(u32),
-    /// See [`Bounds::Share`]; in millionths.
-    Share(u32),
+    /// See [`Bounds::Fraction`]; in millionths.
+    Fraction(u32),
     /// See [`Bounds::Duration`].
     Duration(Duration),
     /// See [`Bounds::Range`].
@@ -120,9 +120,9 @@ pub struct OutOfBounds {
 }
 
 /// The longest time that a setting may name: an hour.
-const LONGEST: Duration = Duration(3_600_000_000);
+const MAX_DURATION: Duration = Duration(3_600_000_000);
 /// A heartbeat or an election timeout of nothing would stop the world's clock.
-const SHORTEST: Duration = Duration(100);
+const MIN_DURATION: Duration = Duration(100);
 /// The most entries that a message or the window may hold.
 const MAX_ENTRIES: u32 = 65_536;
 const MAX_BYTES: u32 = 1 << 30;
@@ -135,12 +135,12 @@ macro_rules! settings {
             number: $number,
             name: $name,
             section: Section::$section,
-            change: Mutability::$change,
+            mutability: Mutability::$change,
             bounds: Bounds::$kind $(($($bound),+))?,
-            default: Amount::$kind($default),
-            get: |settings| Amount::$kind(settings.$($field).+.into()),
+            default: SettingValue::$kind($default),
+            get: |settings| SettingValue::$kind(settings.$($field).+.into()),
             set: |settings, amount| match amount {
-                Amount::$kind(value) => match value.try_into() {
+                SettingValue::$kind(value) => match value.try_into() {
                     Ok(value) => {
                         settings.$($field).+ = value;
                         true
@@ -180,31 +180,31 @@ impl Setting {
     )]
     pub const ALL: &'static [Self] = settings! {
         1 "servers" Cluster NewRun Number(1, Self::MAX_SERVERS as u32) = 5 => servers;
-        2 "election timeout" Timing Live Range(SHORTEST, LONGEST) = DurationRange::ms(150, 300)
+        2 "election timeout" Timing Live Range(MIN_DURATION, MAX_DURATION) = DurationRange::ms(150, 300)
             => election_timeout;
-        3 "heartbeat" Timing Live Duration(SHORTEST, LONGEST) = Duration::ms(50) => heartbeat;
+        3 "heartbeat" Timing Live Duration(MIN_DURATION, MAX_DURATION) = Duration::ms(50) => heartbeat;
         39 "manual" Timing Live Switch = false => manual;
-        4 "network latency" Network Live Range(Duration::ZERO, LONGEST) = DurationRange::ms(10, 20)
+        4 "network latency" Network Live Range(Duration::ZERO, MAX_DURATION) = DurationRange::ms(10, 20)
             => link.latency;
-        18 "network tail" Network Live Share = 0 => link.tail_ppm;
-        19 "network tail-length" Network Live Duration(Duration::ZERO, LONGEST) = Duration::ms(200)
+        18 "network tail" Network Live Fraction = 0 => link.tail_ppm;
+        19 "network tail-length" Network Live Duration(Duration::ZERO, MAX_DURATION) = Duration::ms(200)
             => link.tail;
-        5 "network loss" Network Live Share = 0 => link.loss_ppm;
-        20 "network twice" Network Live Share = 0 => link.twice_ppm;
+        5 "network loss" Network Live Fraction = 0 => link.loss_ppm;
+        20 "network twice" Network Live Fraction = 0 => link.twice_ppm;
         15 "network in-order" Network Live Switch = true => link.in_order;
-        21 "network overtaken" Network Live Share = 0 => link.overtaken_ppm;
+        21 "network overtaken" Network Live Fraction = 0 => link.overtaken_ppm;
         22 "network bandwidth" Network Live Number(0, MAX_BYTES) = 0 => link.bandwidth;
-        6 "disk sync" Disk Live Range(Duration::ZERO, LONGEST) = DurationRange::ms(1, 3) => disk_sync;
-        44 "disk tail" Disk Live Share = 0 => disk_tail_ppm;
-        45 "disk tail-length" Disk Live Duration(Duration::ZERO, LONGEST) = Duration::ms(200) => disk_tail;
+        6 "disk sync" Disk Live Range(Duration::ZERO, MAX_DURATION) = DurationRange::ms(1, 3) => disk_sync;
+        44 "disk tail" Disk Live Fraction = 0 => disk_tail_ppm;
+        45 "disk tail-length" Disk Live Duration(Duration::ZERO, MAX_DURATION) = Duration::ms(200) => disk_tail;
         46 "disk blocking" Disk Live Switch = false => disk_blocking;
-        33 "disk group-wait" Disk Live Duration(Duration::ZERO, LONGEST) = Duration::ZERO => group_wait;
+        33 "disk group-wait" Disk Live Duration(Duration::ZERO, MAX_DURATION) = Duration::ZERO => group_wait;
         7 "raft fast-backtracking" Log Live Switch = true => raft.fast_backtracking;
         40 "raft leader-noop" Log Live Switch = true => raft.leader_noop;
         8 "raft eager-commit" Log Live Switch = false => raft.eager_commit;
         9 "raft batch" Log Live Number(1, MAX_ENTRIES) = 64 => raft.batch;
         16 "raft batch-bytes" Log Live Number(1, MAX_BYTES) = 1 << 20 => raft.batch_bytes;
-        34 "raft batch-wait" Log Live Duration(Duration::ZERO, LONGEST) = Duration::ZERO => batch_wait;
+        34 "raft batch-wait" Log Live Duration(Duration::ZERO, MAX_DURATION) = Duration::ZERO => batch_wait;
         35 "raft parallel-disk" Log Live Switch = true => raft.parallel_disk;
         10 "raft window" Log Live Number(1, MAX_ENTRIES) = 256 => raft.window;
         17 "raft uncommitted-bytes" Log Live Number(1, MAX_BYTES) = 1 << 26
@@ -219,17 +219,17 @@ impl Setting {
         48 "raft fast-step-down" Mechanisms Live Switch = false => raft.variants.fast_step_down;
         49 "raft back-off" Mechanisms Live Switch = false => raft.variants.back_off;
         50 "raft slow-start" Mechanisms Live Switch = false => slow_start;
-        51 "raft transfer-delay" Mechanisms Live Duration(Duration::ZERO, LONGEST) = Duration::ZERO
+        51 "raft transfer-delay" Mechanisms Live Duration(Duration::ZERO, MAX_DURATION) = Duration::ZERO
             => transfer_delay;
         52 "raft strict-reconfig" Mechanisms Live Switch = false => strict_reconfig;
         26 "raft lease-reads" Mechanisms Live Switch = false => raft.lease_reads;
-        27 "raft clock-drift" Mechanisms Live Share = 10_000 => raft.clock_drift_ppm;
+        27 "raft clock-drift" Mechanisms Live Fraction = 10_000 => raft.clock_drift_ppm;
         28 "raft catch-up-rounds" Mechanisms Live Number(0, 1_000) = 0 => raft.catch_up_rounds;
         41 "raft early-step-down" Mechanisms Live Switch = false => raft.variants.early_step_down;
         42 "raft ignore-stale" Mechanisms Live Switch = false => raft.variants.ignore_stale;
         43 "raft early-vote" Mechanisms Live Switch = false => raft.variants.early_vote;
         29 "client sessions" Clients Live Number(0, 1_000) = 0 => clients.sessions;
-        30 "client timeout" Clients Live Duration(Duration::ZERO, LONGEST) = Duration::ZERO => clients.timeout;
+        30 "client timeout" Clients Live Duration(Duration::ZERO, MAX_DURATION) = Duration::ZERO => clients.timeout;
         32 "client retries" Clients Live Number(0, 1_000) = 0 => clients.retries;
         37 "raft repair-losses" Mechanisms NewRun Switch = false => repairs_losses;
         36 "raft paxos" Mechanisms NewRun Switch = false => raft.paxos;
@@ -246,53 +246,53 @@ impl Setting {
 
     /// The setting of this number.
     #[must_use]
-    pub fn numbered(number: u64) -> Option<&'static Self> {
+    pub fn by_number(number: u64) -> Option<&'static Self> {
         Self::ALL.iter().find(|setting| u64::from(setting.number) == number)
     }
 
     /// The value in `settings`.
     #[must_use]
-    pub fn get(&self, settings: &Settings) -> Amount {
+    pub fn get(&self, settings: &Settings) -> SettingValue {
         (self.get)(settings)
     }
 
     /// Changes the setting. False if the value, which then changes nothing, is of another type or too large for
     /// its field.
-    pub fn set(&self, settings: &mut Settings, amount: Amount) -> bool {
-        (self.set)(settings, amount)
+    pub fn set(&self, settings: &mut Settings, value: SettingValue) -> bool {
+        (self.set)(settings, value)
     }
 
     /// True if the value is that of a scenario that does not name the setting.
     #[must_use]
-    pub fn is_usual(&self, settings: &Settings) -> bool {
-        self.get(settings) == self.usual(settings)
+    pub fn is_default(&self, settings: &Settings) -> bool {
+        self.get(settings) == self.default_value(settings)
     }
 
     /// That value. With sites, the latency is that within a site.
     #[must_use]
-    pub fn usual(&self, settings: &Settings) -> Amount {
+    pub fn default_value(&self, settings: &Settings) -> SettingValue {
         if !settings.sites.is_empty() && self.name == "network latency" {
-            return Amount::Range(Sites::LOCAL_LATENCY);
+            return SettingValue::Range(Sites::LOCAL_LATENCY);
         }
         self.default
     }
 
     /// True if a value of a link or a disk differs from the default, other than by being faster.
     #[must_use]
-    pub fn is_worse(&self, amount: Amount) -> bool {
-        if let (Amount::Range(range), Amount::Range(usual)) = (amount, self.default) {
+    pub fn is_worse(&self, value: SettingValue) -> bool {
+        if let (SettingValue::Range(range), SettingValue::Range(usual)) = (value, self.default) {
             return range.max > usual.max;
         }
-        amount != self.default
+        value != self.default
     }
 
     /// Checks a value against the limits.
     ///
     /// # Errors
     /// What it may be, if not.
-    pub fn check(&self, amount: Amount) -> Result<(), OutOfBounds> {
+    pub fn check(&self, value: SettingValue) -> Result<(), OutOfBounds> {
         let Self { name, bounds, .. } = *self;
-        if bounds.hold(amount) { Ok(()) } else { Err(OutOfBounds { setting: name, bounds }) }
+        if bounds.contains(value) { Ok(()) } else { Err(OutOfBounds { setting: name, bounds }) }
     }
 }
 
@@ -316,21 +316,21 @@ impl PartialEq for Setting {
 impl Eq for Setting {}
 
 impl Bounds {
-    fn hold(self, amount: Amount) -> bool {
-        match (self, amount) {
-            (Self::Number(min, max), Amount::Number(number)) => (min..=max).contains(&number),
-            (Self::Share, Amount::Share(ppm)) => ppm <= 1_000_000,
-            (Self::Duration(min, max), Amount::Duration(duration)) => {
+    fn contains(self, value: SettingValue) -> bool {
+        match (self, value) {
+            (Self::Number(min, max), SettingValue::Number(number)) => (min..=max).contains(&number),
+            (Self::Fraction, SettingValue::Fraction(ppm)) => ppm <= 1_000_000,
+            (Self::Duration(min, max), SettingValue::Duration(duration)) => {
                 (min..=max).contains(&duration)
             }
-            (Self::Range(min, max), Amount::Range(range)) => {
+            (Self::Range(min, max), SettingValue::Range(range)) => {
                 min <= range.min && range.min <= range.max && range.max <= max
             }
-            (Self::Switch, Amount::Switch(_)) => true,
-            (Self::Rules, Amount::Rules(rules)) => rules.iter().all(raft::Rule::can_be_off),
+            (Self::Switch, SettingValue::Switch(_)) => true,
+            (Self::Rules, SettingValue::Rules(rules)) => rules.iter().all(raft::Rule::can_be_off),
             (
                 Self::Number(..)
-                | Self::Share
+                | Self::Fraction
                 | Self::Duration(..)
                 | Self::Range(..)
                 | Self::Switch
@@ -346,7 +346,7 @@ impl fmt::Display for Bounds {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Number(min, max) => write!(f, "a number from {min} to {max}"),
-            Self::Share => f.write_str("a percentage from 0% to 100%"),
+            Self::Fraction => f.write_str("a percentage from 0% to 100%"),
             Self::Duration(min, max) => write!(f, "a time from {min} to {max}"),
             Self::Range(Duration::ZERO, max) => {
                 write!(f, "a range of at most {max}, shortest first")
@@ -368,11 +368,11 @@ impl fmt::Display for OutOfBounds {
 
 impl core::error::Error for OutOfBounds {}
 
-impl StableHash for Amount {
+impl StableHash for SettingValue {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Number(number) => (0_u8, *number).words(sink),
-            Self::Share(ppm) => (1_u8, *ppm).words(sink),
+            Self::Fraction(ppm) => (1_u8, *ppm).words(sink),
             Self::Duration(duration) => (2_u8, duration.0).words(sink),
             Self::Range(range) => (3_u8, (range.min.0, range.max.0)).words(sink),
             Self::Switch(on) => (4_u8, *on).words(sink),
@@ -471,20 +471,24 @@ mod tests {
     fn each_row_changes_a_field_of_its_own_and_reads_back_what_it_wrote() {
         for setting in Setting::ALL {
             let other = match setting.default {
-                Amount::Number(_) if setting.name == "revision" => Amount::Number(0),
-                Amount::Number(number) => Amount::Number(number + 1),
-                Amount::Share(ppm) => Amount::Share(ppm + 1),
-                Amount::Duration(duration) => Amount::Duration(Duration(duration.0 + 1)),
-                Amount::Range(range) => {
-                    Amount::Range(DurationRange { max: Duration(range.max.0 + 1), ..range })
+                SettingValue::Number(_) if setting.name == "revision" => SettingValue::Number(0),
+                SettingValue::Number(number) => SettingValue::Number(number + 1),
+                SettingValue::Fraction(ppm) => SettingValue::Fraction(ppm + 1),
+                SettingValue::Duration(duration) => {
+                    SettingValue::Duration(Duration(duration.0 + 1))
                 }
-                Amount::Switch(on) => Amount::Switch(!on),
-                Amount::Rules(rules) => Amount::Rules(rules.with(raft::Rule::KeepsVote)),
+                SettingValue::Range(range) => {
+                    SettingValue::Range(DurationRange { max: Duration(range.max.0 + 1), ..range })
+                }
+                SettingValue::Switch(on) => SettingValue::Switch(!on),
+                SettingValue::Rules(rules) => {
+                    SettingValue::Rules(rules.with(raft::Rule::KeepsVote))
+                }
             };
             let mut settings = Settings::default();
             assert!(setting.set(&mut settings, other), "{}", setting.name);
             let changed: alloc::vec::Vec<_> =
-                Setting::ALL.iter().filter(|row| !row.is_usual(&settings)).collect();
+                Setting::ALL.iter().filter(|row| !row.is_default(&settings)).collect();
             assert_eq!(changed, [setting]);
             assert_eq!(setting.get(&settings), other);
             assert_eq!(settings.check(), Ok(()));

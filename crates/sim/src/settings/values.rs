@@ -105,7 +105,7 @@ impl Settings {
 
     /// All servers.
     #[must_use]
-    pub fn all(&self) -> NodeSet {
+    pub fn all_servers(&self) -> NodeSet {
         NodeSet::first(self.servers)
     }
 
@@ -222,7 +222,7 @@ impl Settings {
             orders_votes: self.revision == 0,
             ..self.raft.variants
         };
-        Config { voters: self.all(), election_timeout, variants, ..self.raft }
+        Config { voters: self.all_servers(), election_timeout, variants, ..self.raft }
     }
 
     /// A server that starts from this disk.
@@ -238,7 +238,7 @@ impl Settings {
     #[must_use]
     pub fn initial_commands(&self) -> Vec<(raft::LogPosition, Command)> {
         let mut all = Vec::new();
-        for id in self.all().iter() {
+        for id in self.all_servers().iter() {
             for (index, term) in (1..).zip(self.start.log(id)) {
                 let Some(command) = self.start.command(id, index) else { continue };
                 let term = raft::Term((*term).into());

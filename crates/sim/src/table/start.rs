@@ -43,7 +43,7 @@ impl Table {
     #[must_use]
     pub fn initial(settings: &Settings) -> Self {
         let start = &settings.start;
-        let all = settings.all();
+        let all = settings.all_servers();
         let log = |id| start.log(id).iter().copied().map(u64::from).collect();
         let pairs =
             all.iter().flat_map(|a| all.iter().filter(move |b| a < *b).map(move |b| [a, b]));
@@ -230,7 +230,7 @@ pub fn impossible_start(settings: &Settings) -> Option<(Logs, Flaw)> {
         return None;
     }
     let table = Table::initial(settings)
-        .with_unknown(settings.start.unknown().intersection(settings.all()));
+        .with_unknown(settings.start.unknown().intersection(settings.all_servers()));
     let flaw = flaw(&table, settings)?;
     Some((table.logs, flaw))
 }
@@ -253,7 +253,7 @@ fn paxos_flaw(table: &Table, settings: &Settings) -> Option<Flaw> {
     if let Some((pair, index)) = table.conflict {
         return Some(Flaw::Commands(pair, index));
     }
-    let all = settings.all();
+    let all = settings.all_servers();
     let logs: Vec<Log> = all.iter().map(|id| settings.start.disk(id, all).log).collect();
     for (id, &commit_index) in all.iter().zip(&table.commit_indexes) {
         for (index, entry) in logs[row(id)].iter_from(Index(1)).take(commit_index) {

@@ -6,9 +6,9 @@ pub(crate) mod histories;
 
 use raft::{NodeId, NodeSet};
 use sim::{
-    Action, Amount, ClientAction, Command, Duration, DurationRange, Edit, EditTarget, Field,
-    LikelyServer, LinkAction, LinkSelector, MessageAction, MessageId, OperandKind, OperandValue,
-    Run, Script, ServerAction, Setting, Settings, Several, Target, Time, TimedAction, Timeline,
+    Action, ClientAction, Command, Duration, DurationRange, Edit, EditTarget, Field, LikelyServer,
+    LinkAction, LinkSelector, MessageAction, MessageId, OperandKind, OperandValue, Run, Script,
+    ServerAction, Setting, SettingValue, Settings, Several, Target, Time, TimedAction, Timeline,
     Verb, World,
 };
 use std::fmt::Write;
@@ -70,7 +70,7 @@ pub(crate) fn on(timeline: &mut Timeline, ms: u64) {
 /// The leader, and the first of the others.
 pub(crate) fn both(timeline: &Timeline) -> (NodeId, NodeId) {
     let leader = timeline.world().leader().expect("somebody leads by now");
-    let other = timeline.world().settings().all().iter().find(|id| *id != leader);
+    let other = timeline.world().settings().all_servers().iter().find(|id| *id != leader);
     (leader, other.expect("there are others"))
 }
 
@@ -182,10 +182,10 @@ pub(crate) fn any(verb: &Verb, world: &World, dice: &mut Dice, number: u64) -> A
         }
         OperandKind::Setting => OperandValue::Setting(some_setting(world.settings(), dice)),
         OperandKind::Dial => {
-            let loss = Setting::numbered(5).expect("loss");
-            let servers = Setting::numbered(1).expect("servers");
-            let loss = (loss, Amount::Share(dice.one_of(&[0, 50_000, 1_000_001])));
-            OperandValue::Setting(dice.one_of(&[loss, loss, (servers, Amount::Number(3))]))
+            let loss = Setting::by_number(5).expect("loss");
+            let servers = Setting::by_number(1).expect("servers");
+            let loss = (loss, SettingValue::Fraction(dice.one_of(&[0, 50_000, 1_000_001])));
+            OperandValue::Setting(dice.one_of(&[loss, loss, (servers, SettingValue::Number(3))]))
         }
         OperandKind::Several => {
             OperandValue::Several(dice.one_of(&[Several::To(one), Several::All]))
@@ -194,8 +194,8 @@ pub(crate) fn any(verb: &Verb, world: &World, dice: &mut Dice, number: u64) -> A
             OperandValue::Ways(dice.one_of(&[LinkSelector::around(one), LinkSelector::ALL]))
         }
         OperandKind::Duration => OperandValue::Duration(Duration(dice.one_of(&[0, 900, 50_000]))),
-        OperandKind::Share(..) => {
-            OperandValue::Share(dice.one_of(&[900_000, 1_000_000, 1_100_000, 1]))
+        OperandKind::Fraction(..) => {
+            OperandValue::Fraction(dice.one_of(&[900_000, 1_000_000, 1_100_000, 1]))
         }
         OperandKind::Index => OperandValue::Index(raft::Index(1 + dice.below(20))),
         OperandKind::Choices(words) => {
@@ -216,20 +216,20 @@ pub(crate) fn any(verb: &Verb, world: &World, dice: &mut Dice, number: u64) -> A
 }
 
 /// One that changes how servers decide and not how fast, so that what a storm promises stays true.
-fn some_setting(settings: &Settings, dice: &mut Dice) -> (&'static Setting, Amount) {
+fn some_setting(settings: &Settings, dice: &mut Dice) -> (&'static Setting, SettingValue) {
     // Tests name storms by their seeds, so a later row must not shift the draw.
     let rows = Setting::ALL.iter().filter(|row| row.number <= 36);
     let setting = dice.one_of(&rows.collect::<Vec<_>>());
     match setting.get(settings) {
-        Amount::Switch(on) if setting.name != "raft fast-backtracking" => {
-            (setting, Amount::Switch(!on))
+        SettingValue::Switch(on) if setting.name != "raft fast-backtracking" => {
+            (setting, SettingValue::Switch(!on))
         }
-        same @ (Amount::Number(_)
-        | Amount::Share(_)
-        | Amount::Duration(_)
-        | Amount::Range(_)
-        | Amount::Switch(_)
-        | Amount::Rules(_)) => (setting, same),
+        same @ (SettingValue::Number(_)
+        | SettingValue::Fraction(_)
+        | SettingValue::Duration(_)
+        | SettingValue::Range(_)
+        | SettingValue::Switch(_)
+        | SettingValue::Rules(_)) => (setting, same),
     }
 }
 

@@ -42,7 +42,7 @@ fn lost() -> Timeline {
     settings.raft.off = [Rule::EntriesOnDisk].into_iter().collect();
     let mut timeline = Timeline::new(Script { settings, seed: 7, actions: vec![] });
     timeline.seek(Time::ms(1_500));
-    let servers = timeline.world().settings().all();
+    let servers = timeline.world().settings().all_servers();
     let mut ids = servers.iter();
     let [leader, forgets, other] = [(); 3].map(|()| ids.next().expect("there are three"));
     assert_eq!(timeline.world().leader(), Some(leader));
@@ -100,7 +100,7 @@ fn that_a_term_has_two_leaders_is_told_by_who_voted_for_whom() {
     let mut settings = Settings { servers: 3, disk_sync, ..Settings::default() };
     settings.raft.off = [Rule::VoteOnDisk].into_iter().collect();
     let mut timeline = Timeline::new(Script { settings, seed: 3, actions: vec![] });
-    let servers = timeline.world().settings().all();
+    let servers = timeline.world().settings().all_servers();
     let mut ids = servers.iter();
     let [one, voter, other] = [(); 3].map(|()| ids.next().expect("there are three"));
     does(&mut timeline, LinkAction::Cut(LinkSelector::between(one, other)));
@@ -138,7 +138,7 @@ fn of_servers_that_a_property_does_not_name_what_they_said_and_committed_is_told
     let command = Command::Put { key: "x".into(), value: "7".into() };
     does(&mut timeline, ClientAction::from_operation(Target::Leader, command));
     on(&mut timeline, 200);
-    for id in timeline.world().settings().all().iter().skip(1) {
+    for id in timeline.world().settings().all_servers().iter().skip(1) {
         does(&mut timeline, ServerAction::Crash(id));
         does(&mut timeline, ServerAction::Wipe(id));
     }
@@ -210,7 +210,7 @@ fn whatever_breaks_has_an_account_that_can_be_read() {
         let mut settings = Settings { servers: 3, disk_sync, ..Settings::default() };
         settings.raft.off = [*rule].into_iter().collect();
         let mut timeline = Timeline::new(Script { settings, seed, actions: vec![] });
-        does(&mut timeline, sim::TroubleAct::Make(Duration::ms(80), sim::Faults::USUAL));
+        does(&mut timeline, sim::TroubleAct::Make(Duration::ms(80), sim::Faults::DEFAULT));
         for value in 0..40 {
             let command = Command::Put { key: "x".into(), value: value.to_string() };
             if timeline.world().leader().is_some() {
@@ -218,7 +218,7 @@ fn whatever_breaks_has_an_account_that_can_be_read() {
             }
             on(&mut timeline, 100);
         }
-        let known: Vec<NodeId> = timeline.world().settings().all().iter().collect();
+        let known: Vec<NodeId> = timeline.world().settings().all_servers().iter().collect();
         for (record, violation) in timeline.world().broken() {
             let account = timeline.account(*record).expect("it broke there");
             let numbers: Vec<u64> = account.steps.iter().map(|it| it.record.number).collect();

@@ -3,8 +3,8 @@
 use crate::common::{Dice, act, ask, message, play, put, server, set, try_something, view};
 use raft::{Fired, Index, NodeId, NodeSet, Rule, Timer};
 use sim::{
-    Action, Amount, Command, Edge, Event, Fate, LinkAction, MessageAction, MessageId, MessageKind,
-    Outcome, Property, Record, RequestStatus, Setting, SettingAction, WorldInput,
+    Action, Command, Edge, Event, Fate, LinkAction, MessageAction, MessageId, MessageKind, Outcome,
+    Property, Record, RequestStatus, Setting, SettingAction, SettingValue, WorldInput,
 };
 use sim::{Duration, DurationRange, RoleKind, Settings, Target, Time, World};
 use sim::{Refusal, Run, Script, ServerAction};
@@ -32,7 +32,7 @@ struct Stage {
 fn stage() -> Stage {
     let mut script = Script { seed: 7, ..Script::default() };
     let leader = play(&script, Time::ms(500)).world().leader().expect("half a second is enough");
-    let mut others = script.settings.all().iter().filter(|id| *id != leader);
+    let mut others = script.settings.all_servers().iter().filter(|id| *id != leader);
     let mut other = || others.next().expect("there are five");
     let (follower, candidate, down) = (other(), other(), other());
     let alone = LinkAction::Partition(vec![[candidate].into_iter().collect()]);
@@ -236,9 +236,10 @@ fn there_are_no_other_servers_than_those_of_the_cluster() {
 fn anything(world: &World, dice: &mut Dice, value: u64) -> WorldInput {
     let one = server(1 + dice.below(7) as u8);
     match dice.below(12) {
-        10 => SettingAction::Set((&Setting::ALL[0], Amount::Number(3))).into(),
+        10 => SettingAction::Set((&Setting::ALL[0], SettingValue::Number(3))).into(),
         11 => {
-            let too_much = dice.one_of(&[Amount::Share(1_000_001), Amount::Switch(true)]);
+            let too_much =
+                dice.one_of(&[SettingValue::Fraction(1_000_001), SettingValue::Switch(true)]);
             SettingAction::Set((&Setting::ALL[4], too_much)).into()
         }
         0 => Event::Sync(one).into(),
@@ -495,12 +496,12 @@ fn a_message_that_finds_a_server_down_has_no_effect() {
 fn a_setting_is_in_force_once_it_is_set() {
     let Stage { world, leader, down, .. } = stage();
     let named = |name| Setting::ALL.iter().find(|row| row.name == name).expect("a setting");
-    let lossy = SettingAction::Set((named("network loss"), Amount::Share(1_000_000)));
+    let lossy = SettingAction::Set((named("network loss"), SettingValue::Fraction(1_000_000)));
     let mut world = tried(&world, lossy.clone());
     assert_eq!(world.allows(&lossy.into()), Err(Refusal::SameSetting(named("network loss"))));
     let sent = &world.step(ServerAction::HeartbeatTimeout(leader)).consequences.sent;
     assert!(!sent.is_empty() && sent.iter().all(|flight| !flight.arrived));
-    let watched = SettingAction::Set((named("raft check-quorum"), Amount::Switch(true)));
+    let watched = SettingAction::Set((named("raft check-quorum"), SettingValue::Switch(true)));
     let record = world.step(watched);
     assert_eq!((record.consequences.server, record.is_notable()), (None, true));
     let server = |world: &World, id| world.server(id).expect("a server").clone();
@@ -516,7 +517,8 @@ fn a_setting_is_in_force_once_it_is_set() {
 fn a_server_that_wakes_reads_what_waits_before_its_timers_run_out() {
     let mut script = Script { seed: 7, ..Script::default() };
     let leader = play(&script, Time::ms(500)).world().leader().expect("a leader");
-    let frozen = script.settings.all().iter().find(|id| *id != leader).expect("there are five");
+    let frozen =
+        script.settings.all_servers().iter().find(|id| *id != leader).expect("there are five");
     // Longer than any election timeout, while the leader is heard all the time.
     script.actions =
         vec![act(500, ServerAction::Pause(frozen)), act(1_500, ServerAction::Resume(frozen))];
@@ -578,7 +580,8 @@ fn a_leader_that_wakes_is_deposed_by_what_it_reads() {
 fn a_frozen_server_that_crashes_loses_what_waits_and_keeps_what_its_disk_wrote() {
     let mut script = Script { seed: 7, ..Script::default() };
     let leader = play(&script, Time::ms(500)).world().leader().expect("a leader");
-    let frozen = script.settings.all().iter().find(|id| *id != leader).expect("there are five");
+    let frozen =
+        script.settings.all_servers().iter().find(|id| *id != leader).expect("there are five");
     script.actions = vec![
         act(500, ask(LEADER, put("x", 1))),
         act(520, ServerAction::Pause(frozen)),
@@ -650,7 +653,7 @@ fn a_tally_is_the_sum_of_the_records() {
             assert_eq!(tally.messages(kind), (of(&sent), of(&received)), "{id} {kind:?}");
             counted += of(&received);
         }
-        for other in run.world().settings().all().iter() {
+        for other in run.world().settings().all_servers().iter() {
             assert_eq!(tally.heard(other), heard.get(&(id, other)).copied());
         }
         assert_eq!(tally.taken(Edge::WinsElection), won.get(&id).copied().unwrap_or(0));

@@ -2,8 +2,8 @@
 
 use raft::{NodeId, Rule};
 use sim::{
-    Action, ActionError, Amount, ClientAction, DivergenceSearch, LinkAction, LinkSelector, Refusal,
-    Run, Script, ServerAction, Setting, Target, Time, TimedAction, Timeline,
+    Action, ActionError, ClientAction, DivergenceSearch, LinkAction, LinkSelector, Refusal, Run,
+    Script, ServerAction, Setting, SettingValue, Target, Time, TimedAction, Timeline,
 };
 
 fn setting(name: &str) -> &'static Setting {
@@ -38,7 +38,7 @@ fn assert_is_its_script(timeline: &Timeline) {
 fn the_first_difference_is_what_a_server_decided_and_both_runs_go_on() {
     let mut timeline = Timeline::new(script());
     timeline.seek(Time::ms(300));
-    timeline.compare(&[(setting("raft pre-vote"), Amount::Switch(true))], false).unwrap();
+    timeline.compare(&[(setting("raft pre-vote"), SettingValue::Switch(true))], false).unwrap();
     let (other, _) = timeline.beside().unwrap();
     let mut parting = DivergenceSearch::new(&timeline, [timeline.current(), other]).unwrap();
     for ms in 301..1_500 {
@@ -69,8 +69,8 @@ fn the_first_difference_is_what_a_server_decided_and_both_runs_go_on() {
 #[test]
 fn a_slower_network_alone_is_no_difference_until_a_server_decides_otherwise() {
     let mut timeline = Timeline::new(Script { seed: 7, ..Script::default() });
-    let slower = Amount::Range(sim::DurationRange::ms(12, 22));
-    timeline.compare(&[(setting("network latency"), slower)], true).unwrap();
+    let slowdown = SettingValue::Range(sim::DurationRange::ms(12, 22));
+    timeline.compare(&[(setting("network latency"), slowdown)], true).unwrap();
     timeline.seek(Time::ms(1_000));
     timeline.advance_compared(usize::MAX);
     let (other, world) = timeline.beside().unwrap();
@@ -83,7 +83,7 @@ fn a_slower_network_alone_is_no_difference_until_a_server_decides_otherwise() {
 #[test]
 fn an_action_is_done_in_both_and_left_out_where_it_is_impossible() {
     let mut timeline = Timeline::new(Script { seed: 7, ..Script::default() });
-    timeline.compare(&[(setting("servers"), Amount::Number(3))], true).unwrap();
+    timeline.compare(&[(setting("servers"), SettingValue::Number(3))], true).unwrap();
     timeline.seek(Time::ms(500));
     timeline.advance_compared(usize::MAX);
     let crash = ServerAction::Crash(id(5));
@@ -109,11 +109,11 @@ fn what_takes_a_new_run_is_compared_from_the_beginning_only() {
     timeline.seek(Time::ms(300));
     let servers = setting("servers");
     assert_eq!(
-        timeline.compare(&[(servers, Amount::Number(3))], false),
+        timeline.compare(&[(servers, SettingValue::Number(3))], false),
         Err(ActionError::Refused(Refusal::OnlyForANewRun(servers)))
     );
     assert!(timeline.beside().is_none());
-    timeline.compare(&[(servers, Amount::Number(3))], true).unwrap();
+    timeline.compare(&[(servers, SettingValue::Number(3))], true).unwrap();
     assert_eq!(timeline.beside().unwrap().1.servers().len(), 3);
     assert_eq!(timeline.branches().len(), 2);
     timeline.end_comparison();
@@ -123,12 +123,12 @@ fn what_takes_a_new_run_is_compared_from_the_beginning_only() {
 /// The same actions in both, from a moment between two events too, so that a link brings both back.
 #[test]
 fn an_action_between_two_events_happens_between_them_in_both_runs() {
-    let pre_vote = [(setting("raft pre-vote"), Amount::Switch(true))];
+    let pre_vote = [(setting("raft pre-vote"), SettingValue::Switch(true))];
     // Everything happens on whole milliseconds, so much of it at once.
-    let even = |name, ms| (setting(name), Amount::Range(sim::DurationRange::ms(ms, ms)));
+    let even = |name, ms| (setting(name), SettingValue::Range(sim::DurationRange::ms(ms, ms)));
     let mut script = Script { seed: 7, ..Script::default() };
-    for (setting, amount) in [even("network latency", 5), even("disk sync", 1)] {
-        setting.set(&mut script.settings, amount);
+    for (setting, value) in [even("network latency", 5), even("disk sync", 1)] {
+        setting.set(&mut script.settings, value);
     }
     for steps in 0..40 {
         let mut timeline = Timeline::new(script.clone());
@@ -160,7 +160,7 @@ fn an_action_between_two_events_happens_between_them_in_both_runs() {
 #[test]
 fn undone_is_what_was_done_in_both() {
     let mut timeline = Timeline::new(Script { seed: 7, ..Script::default() });
-    timeline.compare(&[(setting("servers"), Amount::Number(3))], true).unwrap();
+    timeline.compare(&[(setting("servers"), SettingValue::Number(3))], true).unwrap();
     timeline.seek(Time::ms(400));
     for server in [5, 1] {
         timeline.act(ServerAction::Crash(id(server))).unwrap();

@@ -53,15 +53,15 @@ fn a_value_is_set_only_if_it_is_the_expected_one() {
 #[test]
 fn a_value_grows_as_far_as_a_snapshot_can_hold_it() {
     let mut store = KeyValues::default();
-    let max = Command::LONGEST;
+    let max = Command::MAX_BYTES;
     let added = |store: &mut KeyValues, count| store.apply(&append("x", &"v".repeat(count)));
-    while store.get("x").map_or(0, |value| value.len()) + max <= KeyValues::LONGEST_VALUE {
+    while store.get("x").map_or(0, |value| value.len()) + max <= KeyValues::MAX_VALUE_BYTES {
         assert!(matches!(added(&mut store, max), Response::Value(Some(_))));
     }
     let before = store.clone();
     assert_eq!(added(&mut store, max), Response::TooLong);
     assert_eq!(store, before, "what does not fit changes nothing");
-    let left = KeyValues::LONGEST_VALUE - store.get("x").map_or(0, |value| value.len());
+    let left = KeyValues::MAX_VALUE_BYTES - store.get("x").map_or(0, |value| value.len());
     assert!(matches!(added(&mut store, left), Response::Value(Some(_))));
 }
 

@@ -70,7 +70,7 @@ fn an_added_action_draws_nothing_anew() {
     };
     let plain = Script { settings, seed: 11, actions: vec![] };
     let leader = crate::common::play(&plain, Time::ms(900)).world().leader();
-    let mut followers = plain.settings.all().iter().filter(|id| Some(*id) != leader);
+    let mut followers = plain.settings.all_servers().iter().filter(|id| Some(*id) != leader);
     let follower = followers.next().expect("one leads, four follow");
     for fault in [
         ServerAction::Crash(follower).into(),

@@ -3,11 +3,11 @@
 use crate::common::{does, message, on, server};
 use raft::{Index, NodeId};
 use sim::{
-    Action, ActionError, Amount, ClientAction, Clock, ClockAction, Command, DiskAction, DiskState,
+    Action, ActionError, ClientAction, Clock, ClockAction, Command, DiskAction, DiskState,
     Duration, DurationRange, Edge, Fate, Faults, Flight, InFlight, Link, LinkAction, LinkSelector,
     Mark, MessageAction, MessageId, MessageKind, OperandKind, OperandValue, Property, RoleKind,
-    Script, ServerAction, Setting, Settings, Several, Status, Target, Time, Timeline, TroubleAct,
-    Verb,
+    Script, ServerAction, Setting, SettingValue, Settings, Several, Status, Target, Time, Timeline,
+    TroubleAct, Verb,
 };
 use std::fmt::Write as _;
 
@@ -28,7 +28,7 @@ fn leader(timeline: &Timeline) -> NodeId {
 /// Some follower, and the leader.
 fn both(timeline: &Timeline) -> (NodeId, NodeId) {
     let leader = leader(timeline);
-    let other = timeline.world().settings().all().iter().find(|id| *id != leader);
+    let other = timeline.world().settings().all_servers().iter().find(|id| *id != leader);
     (other.expect("there are others"), leader)
 }
 
@@ -82,7 +82,7 @@ fn states() -> Vec<(&'static str, Timeline, NodeId)> {
 /// An action of this verb to that server; of a message or a way, to one from the leader to it.
 fn act(verb: &Verb, timeline: &Timeline, id: NodeId) -> Option<Action> {
     let world = timeline.world();
-    let others = world.all().iter().filter(|other| *other != id);
+    let others = world.all_servers().iter().filter(|other| *other != id);
     let from = others.clone().find(|it| Some(*it) == world.leader()).or(others.clone().next())?;
     let to_it = |flight: &&InFlight| flight.id.to == id;
     let value = |kind: &OperandKind| {
@@ -94,11 +94,11 @@ fn act(verb: &Verb, timeline: &Timeline, id: NodeId) -> Option<Action> {
             OperandKind::Several => OperandValue::Several(Several::To(id)),
             OperandKind::Ways => OperandValue::Ways(LinkSelector::one(from, id)),
             OperandKind::Duration => OperandValue::Duration(Duration::ms(50)),
-            OperandKind::Share(..) => OperandValue::Share(1_200_000),
+            OperandKind::Fraction(..) => OperandValue::Fraction(1_200_000),
             OperandKind::Index => OperandValue::Index(Index(1)),
             OperandKind::Choice(words) => OperandValue::Choice(words.get(1).unwrap_or(&words[0])),
             OperandKind::Dial => {
-                OperandValue::Setting((Setting::numbered(5)?, Amount::Share(200_000)))
+                OperandValue::Setting((Setting::by_number(5)?, SettingValue::Fraction(200_000)))
             }
             OperandKind::Target => OperandValue::Target(Target::Server(id)),
             OperandKind::Key | OperandKind::Content => OperandValue::Text("x".into()),
@@ -295,11 +295,14 @@ fn a_way_that_is_cut_passes_nothing_and_the_way_back_passes_all() {
 #[test]
 fn healing_undoes_partitions_cuts_and_whatever_single_ways_were_set_to() {
     let mut timeline = timeline(Settings::default(), 1_000);
-    let loss = Setting::numbered(5).expect("loss");
+    let loss = Setting::by_number(5).expect("loss");
     does(&mut timeline, LinkAction::Cut(LinkSelector::around(server(2))));
     does(
         &mut timeline,
-        LinkAction::Turn(LinkSelector::one(server(1), server(3)), (loss, Amount::Share(9))),
+        LinkAction::Turn(
+            LinkSelector::one(server(1), server(3)),
+            (loss, SettingValue::Fraction(9)),
+        ),
     );
     does(&mut timeline, LinkAction::Heal());
     assert_eq!(refused(&timeline, LinkAction::Heal()), "not-partitioned");
@@ -309,23 +312,23 @@ fn healing_undoes_partitions_cuts_and_whatever_single_ways_were_set_to() {
 #[test]
 fn a_dial_turns_some_ways_and_stays_when_all_are_set() {
     let mut timeline = timeline(Settings::default(), 1_000);
-    let (loss, latency) = (Setting::numbered(5), Setting::numbered(4));
+    let (loss, latency) = (Setting::by_number(5), Setting::by_number(4));
     let (loss, latency) = (loss.expect("loss"), latency.expect("latency"));
-    let all = Amount::Share(1_000_000);
+    let all = SettingValue::Fraction(1_000_000);
     let way = LinkSelector { from: Some(server(1)), to: None, both: false };
     does(&mut timeline, LinkAction::Turn(way, (loss, all)));
     assert_eq!(refused(&timeline, LinkAction::Turn(way, (loss, all))), "same-dial");
-    let servers = (Setting::numbered(1).expect("servers"), Amount::Number(3));
+    let servers = (Setting::by_number(1).expect("servers"), SettingValue::Number(3));
     assert_eq!(refused(&timeline, LinkAction::Turn(way, servers)), "not-a-dial");
     let range = DurationRange::ms(30, 40);
-    does(&mut timeline, sim::SettingAction::Set((latency, Amount::Range(range))));
+    does(&mut timeline, sim::SettingAction::Set((latency, SettingValue::Range(range))));
     let world = timeline.world();
     assert_eq!(world.dials(server(1), server(3)), [(loss, all)]);
     let link = Link { loss_ppm: 1_000_000, latency: range, ..Link::default() };
     assert_eq!(world.link(server(1), server(3)), &link);
     assert_eq!(world.link(server(3), server(1)), &Link { latency: range, ..Link::default() });
     // A value that all links have is no link's own.
-    does(&mut timeline, LinkAction::Turn(way, (loss, Amount::Share(0))));
+    does(&mut timeline, LinkAction::Turn(way, (loss, SettingValue::Fraction(0))));
     assert_eq!(timeline.world().dials(server(1), server(3)), []);
 }
 
@@ -524,7 +527,7 @@ fn the_timers_of_a_server_run_by_its_clock() {
     assert_eq!(ends_at(&fast).since(now).0, left.div_ceil(2));
     assert_eq!(refused(&fast, ClockAction::Rate(follower, 2_000_000)), "same-rate");
     assert_eq!(refused(&fast, ClockAction::Rate(follower, 20_000_000)), "no-such-rate");
-    does(&mut fast, ClockAction::Rate(follower, Clock::USUAL));
+    does(&mut fast, ClockAction::Rate(follower, Clock::NORMAL_RATE));
     assert!(ends_at(&fast).0.abs_diff(before.0) <= 1);
     let mut ahead = timeline.clone();
     does(&mut ahead, ClockAction::Jump(follower, Duration::ms(20)));
@@ -633,8 +636,11 @@ fn a_committed_entry_that_too_few_disks_keep_is_said_once() {
     let mut timeline = timeline(Settings::default(), 1_000);
     put(&mut timeline, 1);
     on(&mut timeline, 300);
-    let followers =
-        timeline.world().settings().all().without([leader(&timeline)].into_iter().collect());
+    let followers = timeline
+        .world()
+        .settings()
+        .all_servers()
+        .without([leader(&timeline)].into_iter().collect());
     let mut followers = followers.iter();
     let mut lose = |timeline: &mut Timeline| {
         let id = followers.next().expect("there are four");
@@ -695,7 +701,7 @@ fn a_member_that_the_leader_reaches_catches_up_or_it_is_said() {
         settings.raft.off = off;
         let mut timeline = timeline(settings, 1_000);
         let leader = leader(&timeline);
-        let other = settings.all().iter().find(|id| *id != leader).unwrap();
+        let other = settings.all_servers().iter().find(|id| *id != leader).unwrap();
         does(&mut timeline, LinkAction::Cut(LinkSelector::around(other)));
         put(&mut timeline, 1);
         put(&mut timeline, 2);
@@ -736,7 +742,7 @@ fn a_majority_that_is_left_alone_has_a_leader_in_time_or_it_is_said() {
 
 /// Nobody may lead any more: all have lost what told them who they are.
 fn wipe_all(timeline: &mut Timeline) {
-    for id in timeline.world().settings().all().iter() {
+    for id in timeline.world().settings().all_servers().iter() {
         does(timeline, ServerAction::Crash(id));
         does(timeline, ServerAction::Wipe(id));
         does(timeline, ServerAction::Restart(id));

@@ -128,8 +128,13 @@ fn a_leader_whose_disk_comes_first_sends_nothing_that_is_not_on_it() {
         on(&mut timeline, 300);
         assert_eq!(timeline.world().ended_from(0).count(), 1);
         // Entries that are sent again are not sent early either.
-        let behind =
-            timeline.world().settings().all().iter().find(|id| *id != leader).expect("two follow");
+        let behind = timeline
+            .world()
+            .settings()
+            .all_servers()
+            .iter()
+            .find(|id| *id != leader)
+            .expect("two follow");
         does(&mut timeline, ServerAction::Crash(behind));
         (0..20).for_each(|value| put(&mut timeline, value));
         does(&mut timeline, ServerAction::Restart(behind));

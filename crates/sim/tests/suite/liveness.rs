@@ -5,8 +5,8 @@
 use crate::common::{Dice, any, ask, put, report, server};
 use raft::Rule;
 use sim::{
-    Action, Amount, DiskAction, DiskState, Duration, DurationRange, LinkAction, Property, RoleKind,
-    Run, Script, ServerAction, Settings, Target, TimedAction, Violation, World, set,
+    Action, DiskAction, DiskState, Duration, DurationRange, LinkAction, Property, RoleKind, Run,
+    Script, ServerAction, SettingValue, Settings, Target, TimedAction, Violation, World, set,
 };
 use std::collections::BTreeMap;
 
@@ -70,12 +70,15 @@ impl Trial {
     fn repair(&mut self) {
         self.act_after(1, sim::TroubleAct::Calm());
         self.act_after(1, LinkAction::Heal());
-        self.act_after(0, set::<Action>("disk tail", Amount::Share(0)).expect("a setting"));
         self.act_after(
             0,
-            set::<Action>("raft fast-step-down", Amount::Switch(false)).expect("a setting"),
+            set::<Action>("disk tail", SettingValue::Fraction(0)).expect("a setting"),
         );
-        for id in self.world().all().iter() {
+        self.act_after(
+            0,
+            set::<Action>("raft fast-step-down", SettingValue::Switch(false)).expect("a setting"),
+        );
+        for id in self.world().all_servers().iter() {
             self.act_after(1, DiskAction::SetState(id, DiskState::Fine));
             self.act_after(1, ServerAction::Resume(id));
             self.act_after(1, ServerAction::Restart(id));
@@ -99,19 +102,23 @@ impl Trial {
 }
 
 /// Settings whose delays can outlast them, each with a slow value and its default.
-fn timing_settings() -> [(&'static str, Amount, Amount); 5] {
+fn timing_settings() -> [(&'static str, SettingValue, SettingValue); 5] {
     let usual = Settings::default();
-    let slow = Amount::Range(DurationRange::ms(8_000, 9_000));
+    let slow = SettingValue::Range(DurationRange::ms(8_000, 9_000));
     [
-        ("election timeout", slow, Amount::Range(usual.election_timeout)),
-        ("heartbeat", Amount::Duration(Duration::ms(9_000)), Amount::Duration(usual.heartbeat)),
-        ("disk sync", slow, Amount::Range(usual.disk_sync)),
+        ("election timeout", slow, SettingValue::Range(usual.election_timeout)),
+        (
+            "heartbeat",
+            SettingValue::Duration(Duration::ms(9_000)),
+            SettingValue::Duration(usual.heartbeat),
+        ),
+        ("disk sync", slow, SettingValue::Range(usual.disk_sync)),
         (
             "disk group-wait",
-            Amount::Duration(Duration::ms(9_000)),
-            Amount::Duration(usual.group_wait),
+            SettingValue::Duration(Duration::ms(9_000)),
+            SettingValue::Duration(usual.group_wait),
         ),
-        ("network latency", slow, Amount::Range(usual.link.latency)),
+        ("network latency", slow, SettingValue::Range(usual.link.latency)),
     ]
 }
 
@@ -127,7 +134,7 @@ fn is_whole(world: &World) -> bool {
     world.servers().iter().all(|server| {
         server.running().is_some()
             && server.clock().rate_ppm() == 1_000_000
-            && server.node().configuration().0.voters == world.all()
+            && server.node().configuration().0.voters == world.all_servers()
     })
 }
 

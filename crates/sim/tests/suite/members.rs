@@ -74,7 +74,8 @@ fn a_learner_gets_the_log_and_is_not_counted() {
     let (leader, _) = both(&timeline);
     assert_eq!(standing(&timeline, 4), RoleKind::Learner);
     // With one voter and the learner a leader of three commits nothing.
-    let others = timeline.world().all().iter().filter(|id| *id != leader && *id != server(4));
+    let others =
+        timeline.world().all_servers().iter().filter(|id| *id != leader && *id != server(4));
     others.for_each(|id| does(&mut timeline, ServerAction::Crash(id)));
     let committed = timeline.world().committed_through();
     put(&mut timeline, 1);
@@ -147,7 +148,8 @@ fn what_a_new_server_is_survives_its_crash_and_not_its_disk() {
 fn a_server_that_joins_a_divided_network_is_where_the_leader_is() {
     let mut timeline = timeline(5, 0);
     let (leader, other) = both(&timeline);
-    let third = timeline.world().all().iter().find(|id| *id != leader && *id != other).unwrap();
+    let third =
+        timeline.world().all_servers().iter().find(|id| *id != leader && *id != other).unwrap();
     does(&mut timeline, LinkAction::Partition(vec![[other, third].into_iter().collect()]));
     does(&mut timeline, MemberAction::Add(server(6)));
     assert!(timeline.world().connects(leader, server(6)));

@@ -88,14 +88,16 @@ fn the_predicted_cost_equals_the_actual_one_in_both_styles() {
         let before = after_faults(seed);
         let world = before.world();
         let acknowledged = acknowledged(world);
-        for (id, style) in world.all().iter().flat_map(|id| RecoveryStyle::ALL.map(|it| (id, it))) {
+        for (id, style) in
+            world.all_servers().iter().flat_map(|id| RecoveryStyle::ALL.map(|it| (id, it)))
+        {
             let (recovery, case) = (Recovery { server: id, style }, (seed, id, style));
             let cost = match recovery.cost(world) {
                 Err(CostError::Refused(Refusal::NotOnDisk(..))) => continue,
                 other => other.expect("a cost"),
             };
             let mut after = before.clone();
-            world.all().iter().for_each(|id| _ = after.act(ServerAction::Crash(id)));
+            world.all_servers().iter().for_each(|id| _ = after.act(ServerAction::Crash(id)));
             does(&mut after, Action::Recovery(recovery));
             let (kept, forced) = (stored(after.world(), id), keys(&cost.forced));
             // Without sessions a retry is a write of its own, which shares its key with the first attempt.
@@ -135,7 +137,7 @@ fn the_predicted_cost_equals_the_actual_one_in_both_styles() {
             (0..3).for_each(|it| seen[style as usize][it] += usize::from(counts[it]));
 
             // The old members return, which must not stop the simulator.
-            world.all().iter().for_each(|id| _ = after.act(ServerAction::Restart(id)));
+            world.all_servers().iter().for_each(|id| _ = after.act(ServerAction::Restart(id)));
             _ = after.act(LinkAction::Heal());
             on(&mut after, 800);
         }

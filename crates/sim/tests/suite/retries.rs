@@ -21,7 +21,7 @@ fn random_run(seed: u64) -> Timeline {
     settings.raft.check_quorum = seed % 3 == 1;
 
     let mut timeline = Timeline::new(Script { settings, seed, actions: Vec::new() });
-    let servers: Vec<NodeId> = timeline.world().all().iter().collect();
+    let servers: Vec<NodeId> = timeline.world().all_servers().iter().collect();
     for count in 0..80 {
         timeline.seek(timeline.now() + Duration::ms(dice.one_of(&[1, 15, 25, 200])));
         let any = dice.one_of(&servers);

@@ -426,7 +426,8 @@ fn a_server_that_starts_again_finds_the_sessions_in_its_log() {
 fn what_waited_at_two_servers_is_told_of_each_by_its_own_record() {
     let mut timeline = cluster(4);
     let leads = leader(&timeline);
-    let follower = timeline.world().all().iter().find(|id| *id != leads).expect("there are three");
+    let follower =
+        timeline.world().all_servers().iter().find(|id| *id != leads).expect("there are three");
     does(&mut timeline, append("1"));
     does(&mut timeline, ClientAction::Append("x".into(), "2".into(), Target::Server(follower)));
     let mut refused_by = Vec::new();

@@ -34,7 +34,13 @@ fn leader(timeline: &Timeline) -> NodeId {
 
 fn follower(timeline: &Timeline) -> NodeId {
     let leader = leader(timeline);
-    timeline.world().settings().all().iter().find(|id| *id != leader).expect("there are two")
+    timeline
+        .world()
+        .settings()
+        .all_servers()
+        .iter()
+        .find(|id| *id != leader)
+        .expect("there are two")
 }
 
 fn of(timeline: &Timeline, id: NodeId) -> (Index, Index, Vec<(String, String)>) {
@@ -53,7 +59,7 @@ fn each_server_takes_snapshots_independently_of_the_committed_entries_in_its_log
     let mut timeline = timeline(settings(4, 0, 100));
     (1..=6).for_each(|value| put(&mut timeline, "x", value));
     on(&mut timeline, 200);
-    for id in timeline.world().settings().all().iter() {
+    for id in timeline.world().settings().all_servers().iter() {
         let (compacted, last, store) = of(&timeline, id);
         assert_eq!((compacted, last), (Index(4), Index(7)), "{id}");
         assert_eq!(store, [("x".into(), "6".into())], "the state is as it was");
@@ -96,7 +102,7 @@ fn a_follower_too_far_behind_gets_the_snapshot_in_chunks_and_then_the_entries() 
     for value in 1..=6 {
         put(&mut timeline, &format!("key-{value}"), value);
     }
-    for other in timeline.world().settings().all().iter().filter(|other| *other != id) {
+    for other in timeline.world().settings().all_servers().iter().filter(|other| *other != id) {
         does(&mut timeline, ServerAction::Compact(other));
     }
     does(&mut timeline, LinkAction::Mend(LinkSelector::around(id)));
@@ -163,7 +169,7 @@ fn with_snapshots_and_all_kinds_of_trouble_every_property_holds() {
         let mut settings = settings(1 + seed as u32 % 5, seed as u32 % 3, 4 + seed as u32 % 40);
         settings.servers = 3 + (seed % 2) as u8 * 2;
         let mut timeline = Timeline::new(Script { settings, seed, actions: vec![] });
-        does(&mut timeline, TroubleAct::Make(Duration::ms(120), Faults::USUAL));
+        does(&mut timeline, TroubleAct::Make(Duration::ms(120), Faults::DEFAULT));
         for value in 0..60 {
             on(&mut timeline, 100);
             let command = Command::Put { key: format!("k{}", value % 7), value: value.to_string() };

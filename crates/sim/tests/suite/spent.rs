@@ -20,7 +20,7 @@ fn spent(timeline: &Timeline) -> Option<RequestCost> {
 
 fn follower(timeline: &Timeline) -> NodeId {
     let leads = timeline.world().leader().expect("somebody leads");
-    timeline.world().all().iter().find(|id| *id != leads).expect("there are three")
+    timeline.world().all_servers().iter().find(|id| *id != leads).expect("there are three")
 }
 
 fn put(value: u32) -> ClientAction {

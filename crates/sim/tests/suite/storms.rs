@@ -4,9 +4,9 @@
 use crate::common::{Dice, do_something, report, with_real_mechanisms};
 use raft::{Config, Entry, Fired, Index, Log, NodeSet, Rule, VoteResult};
 use sim::{
-    Action, Amount, Applied, Asked, ClientOperation, ClientSettings, Command, LinkAction,
-    MessageKind, Outcome, ReadBy, Record, RequestStatus, Response, RoleKind, Run, Script,
-    ServerAction, Setting, SettingAction, Settings, StateMachine, TimedAction, Told, Watched,
+    Action, Applied, Asked, ClientOperation, ClientSettings, Command, LinkAction, MessageKind,
+    Outcome, ReadBy, Record, RequestStatus, Response, RoleKind, Run, Script, ServerAction, Setting,
+    SettingAction, SettingValue, Settings, StateMachine, TimedAction, Told, Watched,
 };
 use sim::{
     Clock, ClockAction, DiskAction, DiskState, Duration, DurationRange, Time, TroubleAct, World,
@@ -270,11 +270,11 @@ impl Storm {
         // A removed server that does not know it disturbs the others, unless they cling to their
         // leader.
         let clings = Setting::ALL.iter().find(|it| it.name == "raft stickiness");
-        let clings = (clings.expect("stickiness"), Amount::Switch(true));
-        let usual_syncs = sim::set("disk tail", Amount::Share(0)).expect("a setting");
+        let clings = (clings.expect("stickiness"), SettingValue::Switch(true));
+        let usual_syncs = sim::set("disk tail", SettingValue::Fraction(0)).expect("a setting");
         // Half a timeout is too short for the losses that remain.
         let usual_step_down =
-            sim::set("raft fast-step-down", Amount::Switch(false)).expect("a setting");
+            sim::set("raft fast-step-down", SettingValue::Switch(false)).expect("a setting");
         for action in [
             TroubleAct::Calm().into(),
             LinkAction::Heal().into(),
@@ -286,12 +286,12 @@ impl Storm {
                 self.act(action);
             }
         }
-        for id in self.run.world().all().iter() {
+        for id in self.run.world().all_servers().iter() {
             let actions: [Action; 4] = [
                 ServerAction::Restart(id).into(),
                 ServerAction::Resume(id).into(),
                 DiskAction::SetState(id, DiskState::Fine).into(),
-                ClockAction::Rate(id, Clock::USUAL).into(),
+                ClockAction::Rate(id, Clock::NORMAL_RATE).into(),
             ];
             for action in actions {
                 if self.run.world().allows(&action).is_ok() {

@@ -3,9 +3,9 @@
 use crate::common::{Dice, act, all_at_once, do_something, lived, message, play, report, view};
 use raft::NodeId;
 use sim::{
-    Action, ActionError, Amount, BranchId, Digest, Duration, DurationRange, Event, Flight,
-    LinkAction, Mark, MessageAction, Refusal, RoleKind, Run, Script, ServerAction, Setting,
-    SettingAction, Settings, Time, Timeline, WorldInput,
+    Action, ActionError, BranchId, Digest, Duration, DurationRange, Event, Flight, LinkAction,
+    Mark, MessageAction, Refusal, RoleKind, Run, Script, ServerAction, Setting, SettingAction,
+    SettingValue, Settings, Time, Timeline, WorldInput,
 };
 use std::collections::BTreeMap;
 
@@ -249,7 +249,7 @@ fn a_branch_remembers_what_a_fresh_run_of_its_script_remembers() {
 #[test]
 fn a_branch_remembers_that_what_a_frozen_server_holds_has_arrived() {
     let mut script = Script { seed: 7, ..Script::default() };
-    let frozen = script.settings.all().iter().last().expect("there are five");
+    let frozen = script.settings.all_servers().iter().last().expect("there are five");
     script.actions = vec![act(500, ServerAction::Pause(frozen))];
     let mut timeline = Timeline::new(script);
     timeline.seek(Time::ms(900));
@@ -333,7 +333,7 @@ fn an_action_that_is_not_taken_changes_nothing() {
 fn time_goes_on_when_nothing_happens_any_more() {
     let mut timeline = Timeline::new(Script { seed: 1, ..Script::default() });
     timeline.seek(Time::ms(100));
-    for id in timeline.world().settings().all().iter() {
+    for id in timeline.world().settings().all_servers().iter() {
         timeline.act(ServerAction::Crash(id)).expect("it is up");
     }
     timeline.seek(Time::ms(5_000));
@@ -345,7 +345,7 @@ fn time_goes_on_when_nothing_happens_any_more() {
     timeline.step_back();
     assert_eq!((timeline.record(), timeline.now()), (last - 1, Time::ms(100)));
     timeline.seek(Time::ms(3_000));
-    for id in timeline.world().settings().all().iter() {
+    for id in timeline.world().settings().all_servers().iter() {
         timeline.act(ServerAction::Restart(id)).expect("it is down");
     }
     assert_eq!(timeline.branches().len(), 2, "five seconds were known");
@@ -527,7 +527,7 @@ fn what_is_remembered_is_found_as_if_all_of_it_were_walked() {
         for _ in 0..50 {
             let time = Time(dice.below(end.0 + 1));
             let record = dice.below(timeline.record() + 1);
-            for server in timeline.world().settings().all().iter() {
+            for server in timeline.world().settings().all_servers().iter() {
                 let walked: Vec<_> =
                     history.changes().iter().filter(|it| it.server == server).collect();
                 let before = walked.iter().filter(|it| it.time <= time).count();
@@ -636,7 +636,7 @@ fn a_setting_that_changes_in_the_past_keeps_what_was_done_later() {
     let old = timeline.branch().script().clone();
     timeline.seek(Time::ms(300));
     let setting = |name: &str| Setting::ALL.iter().find(|it| it.name == name).unwrap();
-    let on = |name| SettingAction::Set((setting(name), Amount::Switch(true)));
+    let on = |name| SettingAction::Set((setting(name), SettingValue::Switch(true)));
     timeline.insert_action(on("raft pre-vote")).unwrap();
     // A second one needs no second branch.
     timeline.insert_action(on("raft check-quorum")).unwrap();

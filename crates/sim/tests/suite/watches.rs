@@ -16,7 +16,7 @@ fn cluster(settings: Settings) -> Timeline {
 
 fn follower(timeline: &Timeline) -> NodeId {
     let leads = timeline.world().leader().expect("somebody leads");
-    timeline.world().all().iter().find(|id| *id != leads).expect("there are three")
+    timeline.world().all_servers().iter().find(|id| *id != leads).expect("there are three")
 }
 
 fn watch(timeline: &mut Timeline, key: &str, server: NodeId) -> RequestId {
@@ -121,7 +121,7 @@ fn after_a_snapshot_a_watch_tells_what_is_otherwise_and_not_each_change() {
     }
     does(&mut timeline, ClientAction::Delete("old".into(), Target::Leader));
     on(&mut timeline, 1_000);
-    for other in timeline.world().all().iter().filter(|other| *other != at) {
+    for other in timeline.world().all_servers().iter().filter(|other| *other != at) {
         does(&mut timeline, ServerAction::Compact(other));
     }
     does(&mut timeline, sim::LinkAction::Heal());

@@ -58,7 +58,7 @@ impl RolesDrawing {
         let layout = RoleLayout::new(room, has_pre_vote);
 
         // An unusual arrow lies behind the labels of the others.
-        let mut pairs = layout.usual_arrows();
+        let mut pairs = layout.standard_arrows();
         for pair in taken.map(RolePair::of) {
             if !pairs.contains(&pair) {
                 pairs.insert(0, pair);

@@ -9,7 +9,7 @@ use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::text::decimal::decimal;
 use json_types::ServerSummary;
-use scenario::limits::LATEST;
+use scenario::limits::MAX_TIME;
 use scenario::{described, say};
 use serde::{Deserialize, Serialize};
 use sim::Time;
@@ -102,7 +102,7 @@ impl Asked {
     }
 
     fn time(&self, store: &Store) -> Result<Time, String> {
-        let micros = decimal(&self.with, 3).filter(|micros| *micros <= LATEST.0);
+        let micros = decimal(&self.with, 3).filter(|micros| *micros <= MAX_TIME.0);
         let found = self.with.as_str();
         let wrong = || say!(store.language, "mistake", expected = "0 … 86400000", found = found);
         micros.map(Time).ok_or_else(wrong)

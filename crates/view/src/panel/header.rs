@@ -93,7 +93,7 @@ pub(crate) fn other_settings(settings: &Settings, language: Language) -> Vec<Str
         && profile.id != "paper"
     {
         parts.push(profile_name(profile, language));
-        for (setting, _) in profile.amounts() {
+        for (setting, _) in profile.values() {
             setting.set(&mut others, setting.default);
         }
     }
@@ -130,7 +130,7 @@ fn marks(store: &Store, actions: &[Action]) -> String {
     let language = store.language;
     let world = store.timeline().world();
     let parts: Vec<&Action> = actions.iter().collect();
-    if let Some(fold) = SiteAction::fold(&parts, &world.settings().sites.among(world.all()))
+    if let Some(fold) = SiteAction::fold(&parts, &world.settings().sites.among(world.all_servers()))
         && fold.count == actions.len()
     {
         return site_mark(&fold.action, language);

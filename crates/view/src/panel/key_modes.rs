@@ -53,7 +53,7 @@ pub(super) fn next_link(Keystroke { store, .. }: Keystroke<'_>) -> Option<Msg> {
         return None;
     }
 
-    let servers = store.timeline().world().all();
+    let servers = store.timeline().world().all_servers();
     let mut links = Vec::new();
     for one in servers.iter() {
         links.extend(servers.iter().filter(|other| *other > one).map(|other| (one, other)));

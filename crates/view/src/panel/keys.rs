@@ -1,6 +1,6 @@
 //! The keyboard shortcuts: one table, which also provides the help.
 
-use self::Meaning::{InMode, Usual};
+use self::Meaning::{InLab, InMode};
 use super::composer::Composer;
 use super::key_modes::{self, Keystroke};
 use super::question::QuestionView;
@@ -27,7 +27,7 @@ pub struct Row {
 /// The meaning of a row's keys; none if they do nothing now.
 enum Meaning {
     /// The meaning in the lab.
-    Usual(fn(Keystroke<'_>) -> Option<Msg>),
+    InLab(fn(Keystroke<'_>) -> Option<Msg>),
     /// A meaning that depends on a mode, and comes before the usual one.
     InMode(fn(Keystroke<'_>) -> Option<Msg>),
 }
@@ -38,13 +38,13 @@ pub const TABLE: &[Row] = &[
         shown: "space",
         means: line("key-play"),
         keys: &[" "],
-        meaning: Usual(|_| Some(Msg::PlayOrPause)),
+        meaning: InLab(|_| Some(Msg::PlayOrPause)),
     },
     Row {
         shown: "← →",
         means: line("key-step"),
         keys: &["ArrowLeft", "ArrowRight"],
-        meaning: Usual(|Keystroke { key, .. }| {
+        meaning: InLab(|Keystroke { key, .. }| {
             Some(if key == "ArrowLeft" { Msg::StepBack } else { Msg::StepForward })
         }),
     },
@@ -52,7 +52,7 @@ pub const TABLE: &[Row] = &[
         shown: "Home End",
         means: line("key-start"),
         keys: &["Home", "End"],
-        meaning: Usual(|Keystroke { key, .. }| {
+        meaning: InLab(|Keystroke { key, .. }| {
             Some(if key == "Home" { Msg::ToStart } else { Msg::ToEnd })
         }),
     },
@@ -60,7 +60,7 @@ pub const TABLE: &[Row] = &[
         shown: "PageUp PageDown",
         means: line("key-leap"),
         keys: &["PageUp", "PageDown"],
-        meaning: Usual(|Keystroke { key, .. }| {
+        meaning: InLab(|Keystroke { key, .. }| {
             Some(Msg::Leap(if key == "PageUp" { -LEAP } else { LEAP }))
         }),
     },
@@ -68,16 +68,16 @@ pub const TABLE: &[Row] = &[
         shown: "Shift ← →",
         means: line("key-pan"),
         keys: &["Shift+ArrowLeft", "Shift+ArrowRight"],
-        meaning: Usual(|Keystroke { key, .. }| {
+        meaning: InLab(|Keystroke { key, .. }| {
             Some(Msg::Pan(if key.ends_with("Left") { -LEAP } else { LEAP }))
         }),
     },
-    Row { shown: "1 … 25", means: line("key-select"), keys: &["#"], meaning: Usual(number) },
+    Row { shown: "1 … 25", means: line("key-select"), keys: &["#"], meaning: InLab(number) },
     Row {
         shown: "c",
         means: line("key-crash"),
         keys: &["c"],
-        meaning: Usual(|now| {
+        meaning: InLab(|now| {
             Some(Msg::Act(ServerAction::Crash(selected_server(now.store)?.node().id()).into()))
         }),
     },
@@ -85,7 +85,7 @@ pub const TABLE: &[Row] = &[
         shown: "r",
         means: line("key-restart"),
         keys: &["r"],
-        meaning: Usual(|now| {
+        meaning: InLab(|now| {
             Some(Msg::Act(ServerAction::Restart(selected_server(now.store)?.node().id()).into()))
         }),
     },
@@ -93,7 +93,7 @@ pub const TABLE: &[Row] = &[
         shown: "z",
         means: line("key-freeze"),
         keys: &["z"],
-        meaning: Usual(|now| {
+        meaning: InLab(|now| {
             let server = selected_server(now.store)?;
             let id = server.node().id();
             let action =
@@ -105,7 +105,7 @@ pub const TABLE: &[Row] = &[
         shown: "t",
         means: line("key-timeout"),
         keys: &["t"],
-        meaning: Usual(|now| {
+        meaning: InLab(|now| {
             let server = selected_server(now.store)?;
             let id = server.node().id();
             let role = server.standing();
@@ -136,7 +136,7 @@ pub const TABLE: &[Row] = &[
         shown: "x",
         means: line("key-drop"),
         keys: &["x"],
-        meaning: Usual(|now| {
+        meaning: InLab(|now| {
             Some(Msg::Act(MessageAction::Drop(now.store.selected.message()?).into()))
         }),
     },
@@ -144,51 +144,51 @@ pub const TABLE: &[Row] = &[
         shown: "p",
         means: line("key-partition"),
         keys: &["p"],
-        meaning: Usual(|now| Some(composed(now.store, Composed::Partition))),
+        meaning: InLab(|now| Some(composed(now.store, Composed::Partition))),
     },
     Row {
         shown: "a",
         means: line("key-members"),
         keys: &["a"],
-        meaning: Usual(|now| Some(composed(now.store, Composed::Members))),
+        meaning: InLab(|now| Some(composed(now.store, Composed::Members))),
     },
-    Row { shown: "p, 1 … 25", means: line("key-sides"), keys: &[], meaning: Usual(|_| None) },
-    Row { shown: "p, Enter", means: line("key-cut"), keys: &[], meaning: Usual(|_| None) },
+    Row { shown: "p, 1 … 25", means: line("key-sides"), keys: &[], meaning: InLab(|_| None) },
+    Row { shown: "p, Enter", means: line("key-cut"), keys: &[], meaning: InLab(|_| None) },
     Row {
         shown: "g",
         means: line("key-several"),
         keys: &["g"],
-        meaning: Usual(|now| Some(composed(now.store, Composed::Several))),
+        meaning: InLab(|now| Some(composed(now.store, Composed::Several))),
     },
     Row {
         shown: "h",
         means: line("key-heal"),
         keys: &["h"],
-        meaning: Usual(|_| Some(Msg::Act(LinkAction::Heal().into()))),
+        meaning: InLab(|_| Some(Msg::Act(LinkAction::Heal().into()))),
     },
     Row {
         shown: "e E",
         means: line("key-election"),
         keys: &["e", "E"],
-        meaning: Usual(|Keystroke { key, .. }| Some(Msg::Jump(Jump::Election, key == "e"))),
+        meaning: InLab(|Keystroke { key, .. }| Some(Msg::Jump(Jump::Election, key == "e"))),
     },
     Row {
         shown: "m M",
         means: line("key-commit"),
         keys: &["m", "M"],
-        meaning: Usual(|Keystroke { key, .. }| Some(Msg::Jump(Jump::Commit, key == "m"))),
+        meaning: InLab(|Keystroke { key, .. }| Some(Msg::Jump(Jump::Commit, key == "m"))),
     },
     Row {
         shown: "f F",
         means: line("key-fault"),
         keys: &["f", "F"],
-        meaning: Usual(|Keystroke { key, .. }| Some(Msg::Jump(Jump::Fault, key == "f"))),
+        meaning: InLab(|Keystroke { key, .. }| Some(Msg::Jump(Jump::Fault, key == "f"))),
     },
     Row {
         shown: ", .",
         means: line("key-speed"),
         keys: &[",", "<", ".", ">"],
-        meaning: Usual(|Keystroke { key, store, .. }| {
+        meaning: InLab(|Keystroke { key, store, .. }| {
             let place = match key {
                 "." | ">" => store.player.speed().saturating_add(1).min(FASTEST),
                 _ => store.player.speed().saturating_sub(1),
@@ -200,7 +200,7 @@ pub const TABLE: &[Row] = &[
         shown: "+ − 0",
         means: line("key-zoom"),
         keys: &["+", "=", "-", "_", "0"],
-        meaning: Usual(|Keystroke { key, .. }| {
+        meaning: InLab(|Keystroke { key, .. }| {
             Some(match key {
                 "0" => Msg::Fit,
                 "+" | "=" => Msg::Zoom(1.0 / ZOOM),
@@ -212,25 +212,25 @@ pub const TABLE: &[Row] = &[
         shown: "/ i",
         means: line("key-console"),
         keys: &["/", "i"],
-        meaning: Usual(|_| Some(Msg::FocusConsole)),
+        meaning: InLab(|_| Some(Msg::FocusConsole)),
     },
     Row {
         shown: "s",
         means: line("key-share"),
         keys: &["s"],
-        meaning: Usual(|_| Some(Msg::Open(Opening::Share))),
+        meaning: InLab(|_| Some(Msg::Open(Opening::Share))),
     },
     Row {
         shown: "l",
         means: line("key-lessons"),
         keys: &["l"],
-        meaning: Usual(|_| Some(Msg::Open(Opening::Lessons))),
+        meaning: InLab(|_| Some(Msg::Open(Opening::Lessons))),
     },
     Row {
         shown: "n N",
         means: line("key-note"),
         keys: &["n", "N"],
-        meaning: Usual(|Keystroke { key, .. }| {
+        meaning: InLab(|Keystroke { key, .. }| {
             Some(if key == "n" { Msg::NextNote } else { Msg::PreviousNote })
         }),
     },
@@ -238,19 +238,19 @@ pub const TABLE: &[Row] = &[
         shown: "b",
         means: line("key-branches"),
         keys: &["b"],
-        meaning: Usual(|_| Some(Msg::Open(Opening::Branches))),
+        meaning: InLab(|_| Some(Msg::Open(Opening::Branches))),
     },
     Row {
         shown: "v",
         means: line("key-turn"),
         keys: &["v"],
-        meaning: Usual(|_| Some(Msg::TurnPair)),
+        meaning: InLab(|_| Some(Msg::TurnPair)),
     },
     Row {
         shown: "d",
         means: line("key-difference"),
         keys: &["d"],
-        meaning: Usual(|_| Some(Msg::ToDifference)),
+        meaning: InLab(|_| Some(Msg::ToDifference)),
     },
     Row {
         shown: "k",
@@ -283,20 +283,20 @@ pub const TABLE: &[Row] = &[
         keys: &["w", "Escape", "PageUp", "PageDown", "ArrowLeft", "ArrowRight", " "],
         meaning: InMode(key_modes::present),
     },
-    Row { shown: "u", means: line("key-undo"), keys: &["u"], meaning: Usual(|_| Some(Msg::Undo)) },
+    Row { shown: "u", means: line("key-undo"), keys: &["u"], meaning: InLab(|_| Some(Msg::Undo)) },
     Row {
         shown: "?",
         means: line("key-help"),
         keys: &["?"],
-        meaning: Usual(|_| Some(Msg::Open(Opening::Help))),
+        meaning: InLab(|_| Some(Msg::Open(Opening::Help))),
     },
     Row {
         shown: "o",
         means: line("key-settings"),
         keys: &["o"],
-        meaning: Usual(|_| Some(Msg::OpenTool(Tool::Settings))),
+        meaning: InLab(|_| Some(Msg::OpenTool(Tool::Settings))),
     },
-    Row { shown: "Esc", means: line("key-close"), keys: &["Escape"], meaning: Usual(escape) },
+    Row { shown: "Esc", means: line("key-close"), keys: &["Escape"], meaning: InLab(escape) },
 ];
 
 /// The factor by which one press changes the length of the timeline.
@@ -316,7 +316,7 @@ impl Keystroke<'_> {
     /// The meaning of the key on its page.
     #[must_use]
     pub fn msg(self) -> Option<Msg> {
-        self.msg_in_mode().or_else(|| self.usual_msg())
+        self.msg_in_mode().or_else(|| self.lab_msg())
     }
 
     fn msg_in_mode(self) -> Option<Msg> {
@@ -337,12 +337,12 @@ impl Keystroke<'_> {
         }
         rows(key).find_map(|row| match row.meaning {
             InMode(meaning) => meaning(self),
-            Usual(_) => None,
+            InLab(_) => None,
         })
     }
 
     /// The meaning in the lab. A dialog keeps all keys except Escape.
-    fn usual_msg(self) -> Option<Msg> {
+    fn lab_msg(self) -> Option<Msg> {
         let Self { key, store, menu, .. } = self;
         if store.dialogs.open.is_some() && key != "Escape" {
             return None;
@@ -357,7 +357,7 @@ impl Keystroke<'_> {
         let is_number = matches!(key.as_bytes(), [b'1'..=b'9'] | [b'1'..=b'9', b'0'..=b'9']);
         let name = if is_number { "#" } else { key };
         rows(name).find_map(|row| match row.meaning {
-            Usual(meaning) => meaning(self),
+            InLab(meaning) => meaning(self),
             InMode(_) => None,
         })
     }

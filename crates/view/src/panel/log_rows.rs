@@ -180,7 +180,8 @@ fn row(
 /// True for an entry of the initial logs that has no command. It is no leader's no-op.
 pub(super) fn is_initial(world: &World, index: Index, entry: &Entry) -> bool {
     let start = &world.settings().start;
-    let mut terms = world.all().iter().filter_map(|id| start.log(id).get(index.0 as usize - 1));
+    let mut terms =
+        world.all_servers().iter().filter_map(|id| start.log(id).get(index.0 as usize - 1));
     entry.payload == Payload::Noop && terms.any(|term| u64::from(*term) == entry.term.0)
 }
 

@@ -109,7 +109,7 @@ impl ServerMarks {
             ServerFault::FullDisk => (&mut self.disk, Mark::DiskFull),
             ServerFault::TornWrite => (&mut self.disk, Mark::DiskTorn),
             ServerFault::WipedDisk => (&mut self.disk, Mark::DiskWiped),
-            ServerFault::ClockRate(rate) if rate > Clock::USUAL => {
+            ServerFault::ClockRate(rate) if rate > Clock::NORMAL_RATE => {
                 (&mut self.clock, Mark::ClockFast)
             }
             ServerFault::ClockRate(_) => (&mut self.clock, Mark::ClockSlow),
@@ -135,7 +135,7 @@ pub struct LinkView {
 /// The links that are not as most are.
 pub(crate) fn links(store: &Store) -> Vec<LinkView> {
     let world = store.timeline().world();
-    let servers = world.all();
+    let servers = world.all_servers();
     let pairs = servers.iter().flat_map(|one| {
         servers.iter().filter(move |other| one < *other).map(move |other| (one, other))
     });
@@ -184,8 +184,8 @@ impl Direction {
             match fault {
                 LinkFault::Partition => direction.is_partitioned = true,
                 LinkFault::Cut => direction.is_cut = true,
-                LinkFault::Setting(setting, amount) => {
-                    direction.settings.push(setting_label(setting, amount, language));
+                LinkFault::Setting(setting, value) => {
+                    direction.settings.push(setting_label(setting, value, language));
                 }
             }
         }
@@ -220,7 +220,7 @@ pub(crate) fn kind(link: &Link, settings: &Settings) -> Option<Mark> {
 
 /// The servers whose links are all cut, in both directions.
 pub(crate) fn isolated(world: &World) -> NodeSet {
-    let all = world.all();
+    let all = world.all_servers();
     if all.len() == 1 {
         return NodeSet::EMPTY;
     }
@@ -234,9 +234,9 @@ pub(crate) fn isolated(world: &World) -> NodeSet {
 pub(crate) fn network_faults(world: &World, language: Language) -> Option<(Mark, Vec<String>)> {
     let mut healthy = *world.settings();
     let mut labels = Vec::new();
-    for (setting, amount) in NetworkFault::shared(world) {
-        setting.set(&mut healthy, setting.usual(world.settings()));
-        labels.push(setting_label(setting, amount, language));
+    for (setting, value) in NetworkFault::shared(world) {
+        setting.set(&mut healthy, setting.default_value(world.settings()));
+        labels.push(setting_label(setting, value, language));
     }
     Some((kind(&world.settings().link, &healthy)?, labels))
 }

@@ -5,7 +5,7 @@ use crate::state::embed::OptionError;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::text::words::Language;
-use scenario::limits::{LONGEST_TEXT, MAX_NOTES};
+use scenario::limits::{MAX_NOTES, MAX_TEXT_BYTES};
 use scenario::say;
 use scenario::typography::{colon, join};
 use sim::InitialLogs;
@@ -44,7 +44,7 @@ impl NoticeView {
             Notice::BadWord(word) => (true, say!(language, "bad-word", word = word)),
             Notice::BadOptions(errors) => (true, bad_options(errors, language)),
             Notice::NoteTooLong => {
-                (true, say!(language, "note-too-long", most = LONGEST_TEXT, notes = MAX_NOTES))
+                (true, say!(language, "note-too-long", most = MAX_TEXT_BYTES, notes = MAX_NOTES))
             }
             Notice::NotCopied => (
                 false,

@@ -106,7 +106,7 @@ fn of_log(store: &Store, log: &OpenLog) -> Overview {
 
 /// The right edge: beyond `end`, and rarely changing while the run continues.
 fn edge(end: Time) -> Time {
-    let mut length = Window::USUAL.0;
+    let mut length = Window::DEFAULT_LENGTH.0;
     while length < end.0 {
         length += length / 4;
     }

@@ -64,7 +64,7 @@ pub(crate) fn oldest_first(world: &World) -> Vec<&InFlight> {
 
 /// The server whose messages are listed. Before it has joined, all are.
 fn filter(store: &Store) -> Option<NodeId> {
-    store.layout.pending_filter.filter(|id| store.timeline().world().all().contains(*id))
+    store.layout.pending_filter.filter(|id| store.timeline().world().all_servers().contains(*id))
 }
 
 /// The messages that pass the list's filter, the oldest first.
@@ -123,8 +123,10 @@ impl Pending {
             is_deliverable: it.fate != Fate::Waits,
         };
 
-        let timers =
-            world.all().iter().flat_map(|id| [(id, Timer::Election), (id, Timer::Heartbeat)]);
+        let timers = world
+            .all_servers()
+            .iter()
+            .flat_map(|id| [(id, Timer::Election), (id, Timer::Heartbeat)]);
         let is_allowed = |action: &Action| world.allows(action).is_ok();
         let preview = previewed(store).and_then(|(_, records)| {
             let why = step_why(store, &records)?;
@@ -150,7 +152,7 @@ impl Pending {
         Self {
             messages: all[more..].iter().map(message).collect(),
             more,
-            servers: world.all(),
+            servers: world.all_servers(),
             filter,
             deliver_all: for_all(MessageAction::Deliver, MessageAction::DeliverAll),
             drop_all: for_all(MessageAction::Drop, MessageAction::DropAll),

@@ -66,7 +66,7 @@ impl Pinned {
         let world = store.timeline().world();
         let language = store.language;
         let after = previewed(store).map(|(world, _)| world);
-        let mut pinned = Self { servers: world.all().iter().collect(), ..Self::default() };
+        let mut pinned = Self { servers: world.all_servers().iter().collect(), ..Self::default() };
         for pin in &pins {
             if let Pin::Variable(variable) = *pin {
                 let values = pinned.servers.iter().map(|id| {

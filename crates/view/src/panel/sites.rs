@@ -26,7 +26,7 @@ impl SiteDetails {
     pub(crate) fn of(store: &Store) -> Self {
         let world = store.timeline().world();
         let settings = world.settings().sites;
-        let sites = settings.among(world.all());
+        let sites = settings.among(world.all_servers());
         let is_separated = |(one, other): &(usize, usize)| {
             let is_linked = |a, b| world.connects(a, b) || world.connects(b, a);
             !sites[*one]

@@ -91,7 +91,7 @@ impl TimelinePanel {
         let past = Past { history, record: shown.record, language: store.language };
         let servers = match store.play.log() {
             Some(log) => log.trace.servers().iter().map(|(id, _)| *id).collect(),
-            None => store.timeline().world().all(),
+            None => store.timeline().world().all_servers(),
         };
         let is_run = shown.world.is_some();
         let known_until = |id| {
@@ -145,7 +145,7 @@ impl TimelinePanel {
     #[must_use]
     pub fn speeds(&self) -> Vec<(u8, String)> {
         let current = self.speed;
-        let mut speeds: Vec<_> = Player::usual_speeds().filter(|it| it.0 != current).collect();
+        let mut speeds: Vec<_> = Player::offered_speeds().filter(|it| it.0 != current).collect();
         let place = speeds.partition_point(|it| it.0 < current);
         speeds.insert(place, (current, self.speed_label.clone()));
         speeds

@@ -110,7 +110,7 @@ impl BesideView {
         let branch = store.timeline().branches().get(id.0)?;
         let window = store.window;
         let seen = branch.end().min(window.to());
-        let servers = world.all();
+        let servers = world.all_servers();
         Some(Self {
             names: Names::of(&store.play, store.language)?,
             bands: servers.iter().map(|id| band(id, branch.history(), window, seen)).collect(),

@@ -170,7 +170,7 @@ fn after(start: &Game, moves: &[Move]) -> Option<Game> {
 /// Every end of the level's solution, the shortest first, as it is and with any two of its servers exchanged.
 fn endings(game: &Game) -> Vec<Vec<Move>> {
     let solution = &game.level.lines.solution;
-    let servers = game.world().all();
+    let servers = game.world().all_servers();
 
     let mut endings = Vec::new();
     for start in (0..solution.len()).rev() {

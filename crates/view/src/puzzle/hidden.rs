@@ -8,7 +8,7 @@ use sim::{DiskState, Server, World};
 pub(super) fn hidden_state(world: &World, language: Language) -> Vec<String> {
     let servers = world.servers();
     let has_changed_members =
-        servers.iter().any(|server| server.node().configuration().0.voters != world.all());
+        servers.iter().any(|server| server.node().configuration().0.voters != world.all_servers());
 
     let mut sentences = Vec::new();
     for server in servers.iter().filter(|server| server.running().is_some()) {

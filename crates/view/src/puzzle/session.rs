@@ -15,7 +15,7 @@ use sim::Time;
 use std::rc::Rc;
 
 /// The factor by which a turn plays faster than in a figure, because a puzzle takes many.
-const HASTE: f64 = 2.0;
+const SPEED_FACTOR: f64 = 2.0;
 
 /// An input of the puzzle screen.
 #[derive(Clone, Debug, PartialEq)]
@@ -272,7 +272,7 @@ impl Session {
             return self.adviser.work();
         }
 
-        self.store.tick(ms * HASTE);
+        self.store.tick(ms * SPEED_FACTOR);
         if !self.store.is_moving() {
             self.rest();
         }

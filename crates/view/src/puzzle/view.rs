@@ -91,7 +91,7 @@ impl PuzzleView {
 
         let offered = game.offered();
         let mut servers = Vec::new();
-        for id in store.timeline().world().all().iter() {
+        for id in store.timeline().world().all_servers().iter() {
             servers.push((id, buttons::of_server(id, game, &offered, language)));
         }
 

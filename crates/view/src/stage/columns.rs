@@ -17,8 +17,11 @@ impl Order {
     /// The servers from left to right, and the borders, each by the number of columns left of it.
     pub(super) fn arrange(self, world: &World) -> (Vec<NodeId>, Vec<usize>) {
         let groups = groups(world);
-        if self == Self::ByNumber || groups.len() < 2 || world.all().len() > Plan::MAX_COLUMNS {
-            return (world.all().iter().collect(), cuts(world).unwrap_or_default());
+        if self == Self::ByNumber
+            || groups.len() < 2
+            || world.all_servers().len() > Plan::MAX_COLUMNS
+        {
+            return (world.all_servers().iter().collect(), cuts(world).unwrap_or_default());
         }
 
         let mut servers = Vec::new();
@@ -36,7 +39,7 @@ impl Order {
 /// The sets of servers between which no message passes, in the order of their first servers.
 fn groups(world: &World) -> Vec<NodeSet> {
     let mut groups = Vec::new();
-    let mut rest = world.all();
+    let mut rest = world.all_servers();
     while let Some(first) = rest.iter().next() {
         let mut group = NodeSet::from_iter([first]);
         while let Some(next) = rest.without(group).iter().find(|id| is_linked(world, *id, group)) {

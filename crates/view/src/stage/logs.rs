@@ -128,7 +128,7 @@ fn text(
         let term = world.settings().start.log(id).get(index.0 as usize - 1);
         term.is_some_and(|term| Term((*term).into()) == entry.term)
     };
-    if matches!(entry.payload, Payload::Noop) && world.all().iter().any(is_initial_in) {
+    if matches!(entry.payload, Payload::Noop) && world.all_servers().iter().any(is_initial_in) {
         return String::new();
     }
     let others = world

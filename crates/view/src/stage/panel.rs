@@ -47,7 +47,7 @@ fn stage_modifications(store: &Store) -> Option<String> {
 fn note_lines(store: &Store) -> Option<usize> {
     const LETTERS_PER_LINE: usize = 32;
     /// The picture of a walkthrough or a whole lesson gives way to its few long steps instead.
-    const USUAL_LINES: usize = 6;
+    const DEFAULT_LINES: usize = 6;
 
     let lesson = store.play.lesson()?;
     let scenario = &lesson.scenario;
@@ -62,7 +62,7 @@ fn note_lines(store: &Store) -> Option<usize> {
         return None;
     }
     if is_walkthrough || !scenario.teaching.is_empty() {
-        return Some(USUAL_LINES);
+        return Some(DEFAULT_LINES);
     }
 
     let lengths = scenario.notes.iter().map(|note| reading_length(note.text.read(store.language)));

@@ -314,7 +314,7 @@ fn remark(
 ) -> Option<&'static str> {
     let id = actor.id;
     let state = ServerState::of(world, world.server(id)?);
-    let is_alone = !world.all().iter().any(|to| to != id && passes(world, id, to));
+    let is_alone = !world.all_servers().iter().any(|to| to != id && passes(world, id, to));
 
     if actor.lane == Lane::Down {
         None

@@ -89,7 +89,7 @@ pub(super) struct Live {
 
 impl Live {
     /// A twentieth of real time.
-    const USUAL: f64 = 50.0;
+    const DEFAULT_RATE: f64 = 50.0;
     /// The time for which the future is looked at.
     const AHEAD: Duration = Duration::ms(800);
 
@@ -110,7 +110,7 @@ impl Live {
             entries: Vec::new(),
             is_saved: true,
             faults: 0,
-            pace: Self::USUAL,
+            pace: Self::DEFAULT_RATE,
             owed: 0.0,
         }
     }
@@ -322,7 +322,7 @@ impl Live {
             ahead.follow();
         }
         let until = ahead.play.now().since(begin).0 as f64;
-        self.pace = (until / reading_time(&self.sentence(language))).min(Self::USUAL);
+        self.pace = (until / reading_time(&self.sentence(language))).min(Self::DEFAULT_RATE);
     }
 
     /// The thing to do now; none while an election runs.

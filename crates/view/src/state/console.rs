@@ -156,7 +156,7 @@ fn value<'a>(
         | OperandKind::Several
         | OperandKind::Ways
         | OperandKind::Duration
-        | OperandKind::Share(..)
+        | OperandKind::Fraction(..)
         | OperandKind::Choices(_) => None,
     })
 }

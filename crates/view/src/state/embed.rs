@@ -253,7 +253,7 @@ impl Embed {
 
     /// The factor by which it plays slower than the run.
     #[must_use]
-    pub fn slower(&self) -> f64 {
+    pub fn slowdown(&self) -> f64 {
         let mut player = Player::default();
         player.choose_speed(self.speed.unwrap_or(Speed::Auto));
         1.0 / player.rate()

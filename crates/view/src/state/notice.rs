@@ -59,7 +59,7 @@ pub(crate) struct Notices {
 
 impl Notices {
     /// The playing time after which a notice about an impossible action disappears, in milliseconds.
-    const LONGEST_MS: f64 = 5_000.0;
+    const MAX_DURATION_MS: f64 = 5_000.0;
 
     pub(crate) fn show(&mut self, notice: Notice) {
         self.shown = Some(notice);
@@ -80,7 +80,7 @@ impl Notices {
     /// The run has played on: an action that was impossible may be possible by now.
     pub(crate) fn tick(&mut self, ms: f64) {
         self.for_ms += ms;
-        if Self::LONGEST_MS < self.for_ms
+        if Self::MAX_DURATION_MS < self.for_ms
             && matches!(self.shown, Some(Notice::Run(Remark::ActionFailed(_))))
         {
             self.dismiss();

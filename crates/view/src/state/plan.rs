@@ -21,7 +21,7 @@ pub struct Plan {
 impl Plan {
     /// The most servers.
     pub const MAX_COLUMNS: usize = 9;
-    const FEWEST_ROWS: usize = 3;
+    const MIN_ROWS: usize = 3;
     const MAX_ROWS: usize = 8;
     /// A run that starts from given logs is about those, so they get more room: enough for Figure 7.
     const MAX_INITIAL_ROWS: usize = 12;
@@ -31,7 +31,7 @@ impl Plan {
     /// The smallest stage for so many servers.
     #[must_use]
     pub const fn small(columns: usize) -> Self {
-        Self { columns, rows: Self::FEWEST_ROWS, has_indexes: false, has_joint: false }
+        Self { columns, rows: Self::MIN_ROWS, has_indexes: false, has_joint: false }
     }
 
     /// The same with rows up to this index, if that is possible.
@@ -125,8 +125,9 @@ impl Outlook {
         }
 
         let initial = |id| script.settings.start.log(id).len();
-        let longest_initial = run.world().all().iter().map(initial).max().unwrap_or_default();
-        let rows = longest.clamp(Plan::FEWEST_ROWS, Plan::MAX_ROWS);
+        let longest_initial =
+            run.world().all_servers().iter().map(initial).max().unwrap_or_default();
+        let rows = longest.clamp(Plan::MIN_ROWS, Plan::MAX_ROWS);
         let rows = rows.max(longest_initial.min(Plan::MAX_INITIAL_ROWS));
         let plan = Plan { columns, rows, has_indexes, has_joint };
         Some(Self { plan, shows_all, has_candidate_lane })
@@ -158,13 +159,13 @@ fn is_of_clocks(action: &Action) -> bool {
 
 /// True if the stage shows every fault of this world.
 pub(crate) fn shows(world: &World) -> bool {
-    world.all().len() <= Plan::MAX_COLUMNS && !world.servers().iter().any(Server::is_frozen)
+    world.all_servers().len() <= Plan::MAX_COLUMNS && !world.servers().iter().any(Server::is_frozen)
 }
 
 /// The borders of the network, each by the number of columns left of it. None if the groups of running servers
 /// are not neighbours, or if a link between those is cut in one direction.
 pub(crate) fn cuts(world: &World) -> Option<Vec<usize>> {
-    let mut ids: Vec<NodeId> = world.all().iter().collect();
+    let mut ids: Vec<NodeId> = world.all_servers().iter().collect();
     if let Some(cuts) = cuts_among(world, &ids) {
         return Some(cuts);
     }

@@ -25,7 +25,7 @@ pub(crate) struct Player {
     /// From 0 to [`Player::FASTEST`], ten steps a decade.
     speed: u8,
     /// The speed that suits the run's timeouts.
-    usual: u8,
+    default_speed: u8,
     /// True if quiet stretches pass faster.
     is_auto: bool,
     /// The remainder below a microsecond.
@@ -40,8 +40,8 @@ impl Default for Player {
     fn default() -> Self {
         Self {
             is_playing: true,
-            speed: Self::USUAL,
-            usual: Self::USUAL,
+            speed: Self::DEFAULT,
+            default_speed: Self::DEFAULT,
             is_auto: false,
             owed: 0.0,
             is_interrupted: false,
@@ -54,14 +54,14 @@ impl Player {
     /// The last position: 10×.
     pub(crate) const FASTEST: u8 = 40;
     /// The initial position: 1/20×.
-    const USUAL: u8 = 17;
+    const DEFAULT: u8 = 17;
     /// The position of real time.
     const REAL: i32 = 30;
     /// The maximum number of records per frame of the screen. Beyond it the page plays slower than
     /// asked, instead of freezing.
     pub(crate) const MAX_PER_TICK: usize = 4_000;
     /// The most real time that one step makes up for.
-    const LONGEST_MS: f64 = 5_000.0;
+    const MAX_DURATION_MS: f64 = 5_000.0;
     /// The real time in which a long election timeout passes, in milliseconds.
     const LONG_TIMEOUT_MS: f64 = 2_000.0;
     /// The longest that a passage of a lesson takes to play, in milliseconds.
@@ -104,7 +104,7 @@ impl Player {
     pub(crate) fn choose_speed(&mut self, speed: Speed) {
         match speed {
             Speed::Auto | Speed::Fit => {
-                self.speed = self.usual;
+                self.speed = self.default_speed;
                 self.is_auto = true;
             }
             Speed::Fixed(place) => self.set_speed(place),
@@ -126,21 +126,22 @@ impl Player {
     /// Adapts the speed to a run's long timeout, or to the lack of one, unless the user has chosen another.
     pub(crate) fn follow_timeout(&mut self, timeout: Option<Duration>) {
         let rate = |timeout: Duration| timeout.0 as f64 / (1_000.0 * Self::LONG_TIMEOUT_MS);
-        let usual = timeout.map_or(Self::USUAL, |timeout| Self::nearest(rate(timeout)));
-        if self.speed == self.usual {
+        let usual = timeout.map_or(Self::DEFAULT, |timeout| Self::nearest(rate(timeout)));
+        if self.speed == self.default_speed {
             self.speed = usual;
         }
-        self.usual = usual;
+        self.default_speed = usual;
     }
 
     /// The factor by which the run's usual speed is slower than real time.
-    pub(crate) fn usual_slower(&self) -> f64 {
+    pub(crate) fn default_slowdown(&self) -> f64 {
         // The position only approximates 1/20.
-        20.0 * Self::default().rate() / Self { speed: self.usual, ..Self::default() }.rate()
+        20.0 * Self::default().rate() / Self { speed: self.default_speed, ..Self::default() }.rate()
     }
 
     pub(crate) fn take_speed_of(&mut self, other: &Self) {
-        self.speed = if other.speed == other.usual { self.usual } else { other.speed };
+        self.speed =
+            if other.speed == other.default_speed { self.default_speed } else { other.speed };
         self.is_auto = other.is_auto;
     }
 
@@ -183,7 +184,7 @@ impl Player {
     }
 
     /// The positions that the speed menu offers, with their labels: 1, 2 and 5 in each decade.
-    pub(crate) fn usual_speeds() -> impl Iterator<Item = (u8, String)> {
+    pub(crate) fn offered_speeds() -> impl Iterator<Item = (u8, String)> {
         let usual = (0..=Self::FASTEST).filter(|speed| matches!(speed % 10, 0 | 3 | 7));
         usual.map(|speed| (speed, Self { speed, is_auto: false, ..Self::default() }.speed_label()))
     }
@@ -194,7 +195,7 @@ impl Player {
         if !self.is_playing {
             return None;
         }
-        let ms = ms.clamp(0.0, Self::LONGEST_MS);
+        let ms = ms.clamp(0.0, Self::MAX_DURATION_MS);
         let mut micros = ms * 1_000.0 * self.rate();
         if let Some(passage) = passage {
             micros = micros.max(ms / Self::PASSAGE_MS * passage.length.0 as f64);

@@ -206,7 +206,7 @@ impl Store {
             action_count: 0,
             forecasts: Forecasts::default(),
             table_answers: None,
-            window: Window { from: Time::ZERO, length: Window::usual(long_timeout) },
+            window: Window { from: Time::ZERO, length: Window::default_length(long_timeout) },
             selected: Selected::default(),
             edited_value: String::new(),
             composing: None,
@@ -344,7 +344,7 @@ impl Store {
             Settings { start, servers, manual: true, ..*self.timeline().world().settings() };
         settings.revision = Settings::REVISION;
         settings.raft.paxos = false;
-        if settings.sites.servers() != settings.all() {
+        if settings.sites.servers() != settings.all_servers() {
             // A preset or a pasted table is another cluster.
             settings.sites = Sites::default();
         }
@@ -375,8 +375,8 @@ impl Store {
     /// Adapts the speed and the window to a change of the election timeout, unless the user has chosen others.
     pub(crate) fn follow_timeout(&mut self) {
         let timeout = long_timeout(&self.play);
-        if self.window.length == Window::usual(self.long_timeout) {
-            self.window.length = Window::usual(timeout);
+        if self.window.length == Window::default_length(self.long_timeout) {
+            self.window.length = Window::default_length(timeout);
         }
         self.player.follow_timeout(timeout);
         self.long_timeout = timeout;
@@ -393,7 +393,7 @@ impl Store {
             self.window = if shows_steps {
                 Window { from: since, length: Window::STEPS }
             } else {
-                Window { from: Time::ZERO, length: Window::usual(self.long_timeout) }
+                Window { from: Time::ZERO, length: Window::default_length(self.long_timeout) }
             };
         }
         match self.reach() {

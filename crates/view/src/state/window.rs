@@ -11,17 +11,18 @@ pub(crate) struct Window {
 
 impl Window {
     /// The initial length.
-    pub(crate) const USUAL: Duration = Duration::ms(2_400);
+    pub(crate) const DEFAULT_LENGTH: Duration = Duration::ms(2_400);
     /// The initial length in manual mode.
     pub(crate) const STEPS: Duration = Duration(16 * sim::STEP.0);
     /// A microsecond is the world's smallest time.
-    pub(crate) const SHORTEST: Duration = Duration(1);
+    pub(crate) const MIN_LENGTH: Duration = Duration(1);
     /// An hour. Only a fit to a longer run or log exceeds it.
-    pub(crate) const LONGEST: Duration = Duration(3_600_000_000);
+    pub(crate) const MAX_LENGTH: Duration = Duration(3_600_000_000);
 
     /// The initial length for a run with this long election timeout, or without one.
-    pub(crate) fn usual(timeout: Option<Duration>) -> Duration {
-        timeout.map_or(Self::USUAL, |timeout| Duration(4 * timeout.0).min(Self::LONGEST))
+    pub(crate) fn default_length(timeout: Option<Duration>) -> Duration {
+        timeout
+            .map_or(Self::DEFAULT_LENGTH, |timeout| Duration(4 * timeout.0).min(Self::MAX_LENGTH))
     }
 
     /// The right edge.
@@ -43,15 +44,15 @@ impl Window {
     pub(crate) fn fit(&mut self, end: Time) {
         let length = end.since(Time::ZERO).0;
         self.from = Time::ZERO;
-        self.length = Duration(length + length / 8).max(Self::USUAL);
+        self.length = Duration(length + length / 8).max(Self::DEFAULT_LENGTH);
     }
 
     /// `factor` times as long; `at` stays where it is.
     pub(crate) fn zoom(&mut self, factor: f64, at: Time) {
         let share = at.since(self.from).0 as f64 / self.length.0 as f64;
         let length = self.length.0 as f64 * factor.clamp(0.01, 100.0);
-        let longest = Self::LONGEST.max(self.length);
-        self.length = Duration(length.round() as u64).clamp(Self::SHORTEST, longest);
+        let longest = Self::MAX_LENGTH.max(self.length);
+        self.length = Duration(length.round() as u64).clamp(Self::MIN_LENGTH, longest);
         self.from = Time(at.since(Time((self.length.0 as f64 * share) as u64)).0);
     }
 
@@ -79,7 +80,7 @@ mod tests {
 
     #[test]
     fn it_zooms_from_a_microsecond_to_an_hour_about_the_moment_that_is_pointed_at() {
-        let mut window = Window { from: Time::ms(1_000), length: Window::USUAL };
+        let mut window = Window { from: Time::ms(1_000), length: Window::DEFAULT_LENGTH };
         let at = Time::ms(1_600);
         window.zoom(0.5, at);
         assert_eq!(window, Window { from: Time::ms(1_300), length: Duration::ms(1_200) });

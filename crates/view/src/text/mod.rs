@@ -19,7 +19,7 @@ pub fn file_name(scenario: &Scenario, language: Language) -> String {
 
 /// The milliseconds for which a sentence stays on the screen at least.
 pub(crate) fn reading_time(sentence: &str) -> f64 {
-    const LEAST: f64 = 2_600.0;
+    const MIN_MS: f64 = 2_600.0;
     const PER_LETTER: f64 = 40.0;
-    (scenario::typography::reading_length(sentence) as f64 * PER_LETTER).max(LEAST)
+    (scenario::typography::reading_length(sentence) as f64 * PER_LETTER).max(MIN_MS)
 }

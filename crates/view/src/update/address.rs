@@ -195,7 +195,7 @@ impl Store {
     /// Applies one option, or adds it to the pins. None if the word is no option, or names what the run lacks.
     fn show_option(&mut self, word: &str, pins: &mut Option<Vec<Pin>>) -> Option<()> {
         let (option, value) = ViewOption::of(word)?;
-        let servers = self.timeline().world().all();
+        let servers = self.timeline().world().all_servers();
         let is_embedded = self.embedded.is_some();
 
         match option {

@@ -12,13 +12,13 @@ impl Store {
     pub(crate) fn compose(&mut self, composed: Composed) {
         let world = self.timeline().world();
         self.composing = Some(match composed {
-            Composed::Partition => Composing::Partition(Groups::of(world.all())),
+            Composed::Partition => Composing::Partition(Groups::of(world.all_servers())),
             Composed::Members => {
-                Composing::Members(Seats::of_members(world.all(), &world.configuration().0))
+                Composing::Members(Seats::of_members(world.all_servers(), &world.configuration().0))
             }
             Composed::Several => {
                 let chosen = self.selected.server().into_iter().collect();
-                Composing::Several(Seats::of_chosen(world.all(), chosen))
+                Composing::Several(Seats::of_chosen(world.all_servers(), chosen))
             }
         });
         self.player.interrupt();

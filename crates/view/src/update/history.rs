@@ -329,7 +329,7 @@ impl Store {
         if visit.is_playing {
             self.player.play();
         }
-        let servers = self.timeline().world().all();
+        let servers = self.timeline().world().all_servers();
         let change = |(actions, visit): &(Vec<String>, Visit)| {
             let actions: Vec<_> =
                 actions.iter().filter_map(|it| scenario::parse_action(it, servers).ok()).collect();
@@ -390,7 +390,7 @@ impl Store {
         self.compare.trials.origin.clone_from(&view.trial_origin);
         self.compare.trials.bracket = view.bracket.as_deref().and_then(Bracket::from_word);
         if let Some(word) = &view.selection {
-            self.selected.what = match Pin::of_option(word, self.timeline().world().all()) {
+            self.selected.what = match Pin::of_option(word, self.timeline().world().all_servers()) {
                 Some(Pin::Message(id)) => Some(Selection::Message(id)),
                 Some(_) | None => self.named(word),
             };

@@ -14,7 +14,7 @@ use sim::{Duration, Time};
 impl Store {
     /// The factor by which a picture of this span plays slower than usual: a second per step in manual mode.
     #[must_use]
-    pub fn slower_between(&self, from: Time, until: Time) -> f64 {
+    pub fn slowdown_between(&self, from: Time, until: Time) -> f64 {
         if self.play.is_manual_at(from) && self.play.is_manual_at(until) {
             2.0 * MANUAL_SLOWER
         } else {
@@ -24,11 +24,11 @@ impl Store {
 
     /// The factor by which an animation from this time plays slower than the run, unless its author chooses one.
     #[must_use]
-    pub fn usual_slower(&self, from: Time) -> f64 {
+    pub fn default_slowdown(&self, from: Time) -> f64 {
         if self.play.is_manual_at(from) {
-            Player::default().usual_slower()
+            Player::default().default_slowdown()
         } else {
-            self.player.usual_slower()
+            self.player.default_slowdown()
         }
     }
 

@@ -172,10 +172,10 @@ impl Store {
     }
 
     pub(crate) fn rename(&mut self, id: BranchId, name: &str) {
-        self.play.rename(id, name.chars().take(Self::LONGEST_NAME).collect());
+        self.play.rename(id, name.chars().take(Self::MAX_NAME).collect());
         self.past.revision += 1;
     }
 
     /// The most letters that the name of a branch has.
-    const LONGEST_NAME: usize = 40;
+    const MAX_NAME: usize = 40;
 }

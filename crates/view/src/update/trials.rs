@@ -56,7 +56,9 @@ impl Store {
         let Duration(length) = bracket.period.length();
         let from = bracket.period.from.saturating_sub(length + length / 2);
         let length = Duration((bracket.period.to - from) * 5 / 4);
-        self.window =
-            Window { from: Time(from), length: length.clamp(Window::SHORTEST, Window::LONGEST) };
+        self.window = Window {
+            from: Time(from),
+            length: length.clamp(Window::MIN_LENGTH, Window::MAX_LENGTH),
+        };
     }
 }

@@ -52,7 +52,7 @@ fn each_action_of_a_menu_is_in_the_card() {
     for &language in Language::ALL {
         let store = faulty_cluster(language);
         let world = store.timeline().world();
-        let mut selections: Vec<Msg> = world.all().iter().map(Msg::Select).collect();
+        let mut selections: Vec<Msg> = world.all_servers().iter().map(Msg::Select).collect();
         selections.push(Msg::SelectMessage(world.messages().next().unwrap().id));
         selections.push(Msg::Menu(MenuOf::Link(NodeId::new(1).unwrap(), NodeId::new(5).unwrap())));
         assert_eq!(selections.len(), 8);

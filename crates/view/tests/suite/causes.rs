@@ -79,7 +79,10 @@ fn writes_commit_once_the_named_faults_alone_are_repaired() {
 }
 
 fn links(world: &World) -> Vec<(bool, Link)> {
-    let pairs = world.all().iter().flat_map(|from| world.all().iter().map(move |to| (from, to)));
+    let pairs = world
+        .all_servers()
+        .iter()
+        .flat_map(|from| world.all_servers().iter().map(move |to| (from, to)));
     pairs.map(|(from, to)| (world.is_cut(from, to), *world.link(from, to))).collect()
 }
 

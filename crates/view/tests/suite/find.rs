@@ -5,7 +5,7 @@ use crate::support::open_any;
 use raft::Rule;
 use sim::{Property, Time};
 use view::choice::Tool;
-use view::finder::{Fault, Finder, Mix, News, SearchOptions, Share, Task};
+use view::finder::{Fault, FaultMix, Finder, Frequency, News, SearchOptions, Task};
 use view::msg::Msg;
 use view::panel::Content;
 use view::store::Store;
@@ -121,7 +121,7 @@ fn the_choices_of_a_search_begin_it_again_and_it_goes_on_from_the_shown_moment()
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "up-to-date-log");
     let first = asked(store.dispatch(Msg::Find(FindMsg::Start(rule)))).flatten().expect("a task");
     store.dispatch(Msg::Seek(Time::ms(500)));
-    let mix = Mix::default().with(Fault::Crashes, Share::Never);
+    let mix = FaultMix::default().with(Fault::Crashes, Frequency::Never);
     let quest =
         SearchOptions { mix, property: Some(Property::LeaderCompleteness), is_from_now: true };
     let task =

@@ -7,9 +7,9 @@ use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use raft::{NodeId, NodeSet, Rule};
 use sim::{
-    Action, Amount, DiskAction, DiskState, Duration, Edit, EditTarget, Field, LinkAction,
-    LinkSelector, MemberAction, Outcome, Recovery, RecoveryStyle, RequestStatus, RoleKind, Server,
-    ServerAction, Settings, Target, Time, World, set,
+    Action, DiskAction, DiskState, Duration, Edit, EditTarget, Field, LinkAction, LinkSelector,
+    MemberAction, Outcome, Recovery, RecoveryStyle, RequestStatus, RoleKind, Server, ServerAction,
+    SettingValue, Settings, Target, Time, World, set,
 };
 use std::collections::BTreeSet;
 use view::Page;
@@ -25,7 +25,7 @@ const DISABLED: [Rule; 4] =
     [Rule::VotedForAnother, Rule::LogNotUpToDate, Rule::OldTermNotCounted, Rule::DiskReplaced];
 
 fn random_action(world: &World, rng: &mut TestRng) -> Option<Action> {
-    let servers: Vec<NodeId> = world.all().iter().collect();
+    let servers: Vec<NodeId> = world.all_servers().iter().collect();
     let one = servers[rng.random_range(0..servers.len())];
     let other = servers[rng.random_range(0..servers.len())];
     let side: NodeSet = servers.iter().copied().filter(|_| rng.random_bool(0.5)).collect();
@@ -48,7 +48,7 @@ fn random_action(world: &World, rng: &mut TestRng) -> Option<Action> {
         35 => MemberAction::AddLearner(one).into(),
         24 => Action::Recovery(Recovery { server: one, style: RecoveryStyle::Etcd }),
         25 => Action::set_manual(!world.settings().manual)?,
-        26 => set("pre-vote", Amount::Switch(true))?,
+        26 => set("pre-vote", SettingValue::Switch(true))?,
         27 => {
             LinkAction::Cut(LinkSelector { from: None, ..LinkSelector::one(one, world.leader()?) })
                 .into()
@@ -131,7 +131,7 @@ fn is_changing(world: &World) -> bool {
 fn is_true_distance(sentence: &str, world: &World) -> bool {
     let leader = world.servers().iter().filter(|it| leads(it));
     let leader = leader.max_by_key(|it| it.node().current_term()).expect("a leader").node();
-    let sites = world.settings().sites.among(world.all());
+    let sites = world.settings().sites.among(world.all_servers());
     let is_named =
         |site: &&sim::Site| sentence.split([' ', ',']).take(8).any(|it| it == site.name());
     let named =
@@ -169,7 +169,7 @@ fn judge(sentence: &str, world: &World) -> &'static str {
     };
     let term_is = |server: &Server, term: usize| server.node().current_term().0 == term as u64;
     let is_changing = is_changing(world);
-    let is_stuck = || is_changing || !commits(world, world.all());
+    let is_stuck = || is_changing || !commits(world, world.all_servers());
     let is_leaderless = !world.servers().iter().any(leads);
 
     let (kind, is_true) = if has("is violated") {
@@ -238,7 +238,7 @@ fn judge(sentence: &str, world: &World) -> &'static str {
     } else if has("so writes wait for no other") || has("Every write waits for") {
         ("distance", is_true_distance(sentence, world))
     } else if sentence.starts_with("Site") {
-        let sites = world.settings().sites.among(world.all());
+        let sites = world.settings().sites.among(world.all_servers());
         let (names, _) = sentence.split_once(" down.").expect("a fault");
         let mut named =
             sites.iter().filter(|site| names.split([' ', ',']).any(|it| it == site.name()));

@@ -136,7 +136,7 @@ proptest! {
                 (8, _) => Msg::Act(ServerAction::Resume(id).into()),
                 (9, _) => Msg::Act(sim::Action::set_manual(!world.settings().manual).unwrap()),
                 (10, _) => [Msg::StepBack, Msg::StepForward, Msg::Undo][place % 3].clone(),
-                (11, _) => Msg::Act(scenario::parse_action("put x 1", world.all()).unwrap()),
+                (11, _) => Msg::Act(scenario::parse_action("put x 1", world.all_servers()).unwrap()),
                 _ => Msg::Act(ServerAction::ElectionTimeout(id).into()),
             };
             store.dispatch(msg);

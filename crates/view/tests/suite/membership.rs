@@ -86,7 +86,7 @@ fn nobody_is_removed_without_a_committed_removal_and_each_server_has_one_name() 
         // The sentence and the picture agree about the site that has a majority.
         let sites = run_view(&store).cluster.sites.clone();
         if let Some(position) = sites.majority {
-            let servers = sites.settings.among(world.all())[position].servers();
+            let servers = sites.settings.among(world.all_servers())[position].servers();
             let is_majority =
                 |voters: NodeSet| 2 * voters.intersection(servers).len() > voters.len();
             let mut voters = world.servers().iter().map(|it| it.node().configuration().0.voters);

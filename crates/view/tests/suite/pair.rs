@@ -4,7 +4,7 @@
 use crate::support::open_any;
 use raft::{NodeId, Rule};
 use scenario::Change;
-use sim::{Amount, ServerAction, Setting, Time};
+use sim::{ServerAction, Setting, SettingValue, Time};
 use view::Page;
 use view::choice::Tool;
 use view::msg::Msg;
@@ -64,7 +64,7 @@ fn setting(name: &str) -> &'static Setting {
 }
 
 fn pre_vote() -> Change {
-    Change::Setting(setting("raft pre-vote"), Amount::Switch(true))
+    Change::Setting(setting("raft pre-vote"), SettingValue::Switch(true))
 }
 
 /// Both runs from 300 ms on, at `ms`.
@@ -231,7 +231,7 @@ fn a_setting_that_is_changed_in_the_past_keeps_what_people_did_later() {
     let actions = store.timeline().branch().script().actions.len();
     tell(&mut store, [Msg::Seek(Time::ms(1_200)), Msg::Seek(Time::ms(300))]);
     let pre_vote = setting("raft pre-vote");
-    tell(&mut store, [Msg::Settings(SettingsMsg::Set(pre_vote, Amount::Switch(true)))]);
+    tell(&mut store, [Msg::Settings(SettingsMsg::Set(pre_vote, SettingValue::Switch(true)))]);
     assert_eq!(store.timeline().branches().len(), 2);
     assert_eq!(store.timeline().branch().script().actions.len(), actions + 1);
     tell(&mut store, [Msg::Undo]);
@@ -278,7 +278,7 @@ fn an_action_that_only_one_run_takes_is_announced_until_that_is_dismissed() {
 #[test]
 fn choosing_another_rule_keeps_the_form_open() {
     let without = |rule| {
-        let off = Amount::Rules(raft::RuleSet::NONE.with(rule));
+        let off = SettingValue::Rules(raft::RuleSet::NONE.with(rule));
         Msg::Compare(CompareMsg::Differ(Change::Setting(setting("rules off"), off)))
     };
     let mut store = open_paused("servers=3&at=1s;compare");
@@ -335,7 +335,7 @@ fn other_script(store: &Store) -> &sim::Script {
 fn a_setting_that_the_run_changes_differs_throughout_and_the_names_say_so() {
     let lines =
         "seed 7; at 500ms set raft pre-vote on; at 600ms isolate S2; at 1.6s heal; end 2.5s";
-    let off = Change::Setting(setting("raft pre-vote"), Amount::Switch(false));
+    let off = Change::Setting(setting("raft pre-vote"), SettingValue::Switch(false));
     let store = compared_from_start(lines, |_| off);
 
     assert_eq!(pair(&store).names.sides, ["off → on", "off"]);
@@ -373,7 +373,7 @@ fn changing_the_compared_setting_ends_the_comparison_in_the_shown_run() {
 
     tell(
         &mut store,
-        [Msg::Settings(SettingsMsg::Set(setting("raft pre-vote"), Amount::Switch(false)))],
+        [Msg::Settings(SettingsMsg::Set(setting("raft pre-vote"), SettingValue::Switch(false)))],
     );
     assert!(Page::of_one_run(&store).run.pair.is_none());
     assert!(store.timeline().current() >= shown);

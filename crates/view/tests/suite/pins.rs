@@ -109,7 +109,7 @@ fn a_pinned_message_keeps_its_fields_after_delivery() {
         ("delivered", true),
     ];
     assert_eq!(states, expected.map(|(state, has)| (state.to_owned(), has)));
-    let servers = store.timeline().world().all();
+    let servers = store.timeline().world().all_servers();
     for option in ["S2-S1.3", "S2-S1.copy1", "reply", "reply.2", "matchIndex"] {
         assert_eq!(Pin::of_option(option, servers).map(Pin::option).as_deref(), Some(option));
     }

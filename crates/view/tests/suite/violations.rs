@@ -8,7 +8,7 @@ use playback::{Destination, Playback};
 use raft::{Body, Index, Log, LogPosition, Node, NodeId, Rule, RuleSet, Term};
 use scenario::{Language, corpus, explain_in, explain_violation};
 use sim::{Duration, MessageKind, RoleKind, Run, Script, Settings, Time, World};
-use sim_search::{Mix, Search, Wanted};
+use sim_search::{FaultMix, Search, Wanted};
 use std::collections::BTreeSet;
 
 /// The numbers in a sentence if it fits a template, in which `#` stands for a number.
@@ -310,8 +310,12 @@ fn the_explanation_of_a_violation_agrees_with_the_run() {
         for seed in 0..test_scale::count(4) {
             let mut settings = Settings::default();
             settings.raft.off = RuleSet::NONE.with(rule);
-            let wanted =
-                Wanted { settings, property: None, varies_settings: true, mix: Mix::default() };
+            let wanted = Wanted {
+                settings,
+                property: None,
+                varies_settings: true,
+                mix: FaultMix::default(),
+            };
             let mut search = Search::new(wanted, seed);
             (0..40).any(|_| search.advance(1_000).is_shorter);
             runs.extend(search.shortest().map(|it| (it.script.clone(), it.at)));

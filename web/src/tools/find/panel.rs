@@ -7,7 +7,7 @@ use crate::panel::select::select;
 use scenario::say;
 use scenario::typography::colon;
 use sim::Property;
-use view::finder::{Fault, SearchOptions, Share};
+use view::finder::{Fault, Frequency, SearchOptions};
 use view::msg::Msg;
 use view::tools::{Answers, FindMsg, FindView, FoundView, StepsView};
 use view::words::Language;
@@ -148,12 +148,12 @@ fn steps(steps: &StepsView, language: Language) -> Html {
 /// The choices for a search: what may go wrong and how often, which property, and from where.
 fn quest(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
     let (quest, asks) = (view.quest, |quest| Msg::Find(FindMsg::SetOptions(quest)));
-    let shares = Share::ALL.map(|one| (one, language.part("find-share", one.id(), 0).into()));
+    let shares = Frequency::ALL.map(|one| (one, language.part("find-share", one.id(), 0).into()));
     let share = |fault: Fault| {
         let choose =
             move |share| asks(SearchOptions { mix: quest.mix.with(fault, share), ..quest });
         let says = language.part("choice", fault.id(), 0);
-        select(says, &shares, quest.mix.share(fault), choose, dispatch)
+        select(says, &shares, quest.mix.frequency(fault), choose, dispatch)
     };
     let name =
         |property: &Property| (Some(*property), language.part("property", property.id(), 0).into());

@@ -76,7 +76,7 @@ async fn show(sources: Vec<Source>, dispatch: Dispatch, follows: bool) {
     let mut sources = Source::expand(sources, &mut listed).await;
     let mut chunks = Vec::new();
     let mut skipped = listed.clone();
-    let mut spare = Limit::Bytes.most();
+    let mut spare = Limit::Bytes.max();
     for source in &mut sources {
         match source.read(&mut spare, &mut skipped).await {
             Ok(chunk) => chunks.push(Chunk { is_last: true, ..chunk }),
@@ -148,7 +148,7 @@ async fn follow(lives: Rc<Cell<bool>>, dispatch: Dispatch) {
 impl Files {
     async fn read(&mut self, failures: &mut usize) -> Load {
         let mut chunks = Vec::new();
-        let mut spare = Limit::Bytes.most();
+        let mut spare = Limit::Bytes.max();
         let before = *failures;
         *failures = 0;
         for source in &mut self.sources {

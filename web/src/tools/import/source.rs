@@ -134,7 +134,7 @@ impl Source {
         for _ in 0..ATTEMPTS {
             let file = self.snapshot().await;
             let size = get(&file, "size").as_f64().ok_or(Failure::Unreadable)?;
-            if (spare.min(Limit::Bytes.most()) + COMPARED) as f64 + offset < size {
+            if (spare.min(Limit::Bytes.max()) + COMPARED) as f64 + offset < size {
                 return Err(Failure::TooLong);
             }
             let part = call(&file, "slice", &[offset.into()]).ok_or(Failure::Unreadable)?;

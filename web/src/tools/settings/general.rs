@@ -6,7 +6,7 @@ use crate::panel::button::on_click;
 use crate::ports;
 use crate::tools::compare::panel::{choosing, differ};
 use scenario::say;
-use sim::{Amount, Setting};
+use sim::{Setting, SettingValue};
 use view::msg::Msg;
 use view::tools::{GroupView, RowView, SettingsMsg, SettingsView, SitesView};
 use view::words::Language;
@@ -118,22 +118,24 @@ fn row(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
 
 /// The possible values, or the button that resets a changed setting. Beside the control, that button would move it.
 fn bounds_or_reset(row: &RowView, dispatch: &Dispatch) -> Html {
-    let (Some(setting), Some((amount, label))) = (row.setting, row.was.clone()) else {
+    let (Some(setting), Some((value, label))) = (row.setting, row.was.clone()) else {
         return html! { <code key="bounds" translate="no">{ &row.bounds }</code> };
     };
-    let onclick = on_click(dispatch, Msg::Settings(SettingsMsg::Set(setting, amount)));
+    let onclick = on_click(dispatch, Msg::Settings(SettingsMsg::Set(setting, value)));
     html! { <button key={label.clone()} class="link" {onclick}>{ label }{ " ↺" }</button> }
 }
 
 /// The control for a setting, by its type.
 fn control(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
-    match (row.setting, row.amount) {
-        (Some(setting), Amount::Switch(on)) => {
-            let onclick =
-                on_click(dispatch, Msg::Settings(SettingsMsg::Set(setting, Amount::Switch(!on))));
+    match (row.setting, row.value) {
+        (Some(setting), SettingValue::Switch(on)) => {
+            let onclick = on_click(
+                dispatch,
+                Msg::Settings(SettingsMsg::Set(setting, SettingValue::Switch(!on))),
+            );
             switch(on, row.name, language, onclick)
         }
-        (Some(setting), Amount::Number(number)) => html! {
+        (Some(setting), SettingValue::Number(number)) => html! {
             <>
                 { step(setting, number.checked_sub(1), "−", say!(language, "one-less"), dispatch) }
                 { field(row, dispatch) }
@@ -153,9 +155,13 @@ fn control(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
                 </>
             }
         }
-        (Some(_), Amount::Share(_) | Amount::Duration(_) | Amount::Range(_) | Amount::Rules(_)) => {
-            field(row, dispatch)
-        }
+        (
+            Some(_),
+            SettingValue::Fraction(_)
+            | SettingValue::Duration(_)
+            | SettingValue::Range(_)
+            | SettingValue::Rules(_),
+        ) => field(row, dispatch),
     }
 }
 
@@ -167,7 +173,7 @@ fn step(
     label: &'static str,
     dispatch: &Dispatch,
 ) -> Html {
-    let to = to.map(Amount::Number).filter(|amount| setting.check(*amount).is_ok());
+    let to = to.map(SettingValue::Number).filter(|value| setting.check(*value).is_ok());
     let onclick = to.map(|to| on_click(dispatch, Msg::Settings(SettingsMsg::Set(setting, to))));
     html! {
         <button class="icon" aria-label={label} title={label} disabled={to.is_none()} {onclick}>

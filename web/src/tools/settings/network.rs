@@ -5,7 +5,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
 use crate::panel::shape;
 use scenario::{say, say_amount};
-use sim::{Amount, LinkAction};
+use sim::{LinkAction, SettingValue};
 use view::drawing::icons;
 use view::msg::Msg;
 use view::panel::Mark;
@@ -157,9 +157,9 @@ fn dial(view: &DialView, language: Language, dispatch: &Dispatch) -> Html {
         view.is_own.then_some("is-changed"),
         view.wrong.as_ref().map(|_| "is-wrong")
     );
-    let control = if let Amount::Switch(on) = view.amount {
+    let control = if let SettingValue::Switch(on) = view.value {
         let onclick = dispatch.reform(move |_: MouseEvent| {
-            Msg::Settings(SettingsMsg::Dial(ways, dial, say_amount(Amount::Switch(!on))))
+            Msg::Settings(SettingsMsg::Dial(ways, dial, say_amount(SettingValue::Switch(!on))))
         });
         switch(on, view.name, language, onclick)
     } else {

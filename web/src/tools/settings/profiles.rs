@@ -3,7 +3,7 @@
 use super::switch::switch;
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
-use scenario::{Figure, Profile, etcd_differences, say};
+use scenario::{KnownSetting, Profile, etcd_differences, say};
 use view::msg::Msg;
 use view::tools::SettingsMsg;
 use view::words::Language;
@@ -15,7 +15,7 @@ pub(super) fn profiles(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let is_scaled = chosen.is_some_and(|profile| profile.slower > 1);
+    let is_scaled = chosen.is_some_and(|profile| profile.time_scale > 1);
     let button = |real: &'static Profile| {
         let is_on = chosen.map(Profile::real) == Some(real);
         let profile = if is_scaled { real.scaled().unwrap_or(real) } else { real };
@@ -54,7 +54,7 @@ fn choose(profile: &'static Profile, dispatch: &Dispatch) -> Callback<MouseEvent
 /// The switch between a system's scaled and real times.
 fn real_times(profile: &'static Profile, language: Language, dispatch: &Dispatch) -> Html {
     let Some(scaled) = profile.scaled() else { return Html::default() };
-    let is_real = profile.slower == 1;
+    let is_real = profile.time_scale == 1;
     let other = if is_real { scaled } else { profile.real() };
     let name = say!(language, "profile-real");
     html! {
@@ -70,8 +70,8 @@ fn facts(profile: &'static Profile, language: Language) -> Html {
     let system = profile.real().id;
     html! {
         <div key={profile.id}>
-            if profile.slower > 1 {
-                <p>{ say!(language, "profile-slower", slower = profile.slower) }</p>
+            if profile.time_scale > 1 {
+                <p>{ say!(language, "profile-slower", slower = profile.time_scale) }</p>
             }
             <p class="hint">{ language.part("profile", system, 1) }</p>
             if system == "etcd-3.6" {
@@ -82,7 +82,7 @@ fn facts(profile: &'static Profile, language: Language) -> Html {
             }
             <details>
                 <summary>{ say!(language, "profile-figures") }</summary>
-                <ul translate="no">{ for profile.figures().map(figure) }</ul>
+                <ul translate="no">{ for profile.known_settings().map(known_setting) }</ul>
             </details>
         </div>
     }
@@ -94,7 +94,7 @@ fn difference(row: &'static str) -> Html {
     html! { <li><b>{ subject }</b>{ " " }{ here }<span class="hint">{ " — " }{ in_etcd }</span></li> }
 }
 
-fn figure(figure: &Figure) -> Html {
+fn known_setting(figure: &KnownSetting) -> Html {
     html! {
         <li key={figure.setting}>
             <code>{ figure.setting }{ " " }{ figure.value }</code>

@@ -99,7 +99,7 @@ fn runs((title, hint, runs): &Runs, dispatch: &Dispatch) -> Html {
 
 fn reset_settings(
     setting: &'static sim::Setting,
-    none: sim::Amount,
+    none: sim::SettingValue,
     dispatch: &Dispatch,
 ) -> Callback<MouseEvent> {
     on_click(dispatch, Msg::Settings(SettingsMsg::Set(setting, none)))

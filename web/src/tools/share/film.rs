@@ -67,12 +67,13 @@ pub(super) fn moving(
             }
         }
     };
-    let speeds = AnimationOptions::SLOWER.map(|slower| (slower, format!("1/{slower}×").into()));
+    let speeds =
+        AnimationOptions::SLOWDOWNS.map(|slowdown| (slowdown, format!("1/{slowdown}×").into()));
     let with_from = film.clone();
     let with_until = film.clone();
     let other = film.clone();
-    let slower =
-        move |slower| Msg::Share(ShareMsg::Film(AnimationOptions { slower, ..other.clone() }));
+    let slowdown =
+        move |slowdown| Msg::Share(ShareMsg::Film(AnimationOptions { slowdown, ..other.clone() }));
     let from = move |from| with_from.clone().with_ends(from, with_from.until);
     let until = move |until| with_until.clone().with_ends(with_until.from, until);
     html! {
@@ -88,7 +89,7 @@ pub(super) fn moving(
             </div>
             { slider(say!(language, "film-from"), film.from, *end, from, dispatch) }
             { slider(say!(language, "film-until"), film.until, *end, until, dispatch) }
-            { select(say!(language, "speed"), &speeds, film.slower, slower, dispatch) }
+            { select(say!(language, "speed"), &speeds, film.slowdown, slowdown, dispatch) }
             <button class="primary" disabled={picture.is_err()} onclick={save}>
                 { say!(language, "film-save") }
             </button>

@@ -109,8 +109,8 @@ fn embedded(store: &Store) -> Option<String> {
 }
 
 fn animation(store: &Store, film: AnimationOptions) -> Result<String, String> {
-    let AnimationOptions { from, until, slower, panels, theme } = film;
+    let AnimationOptions { from, until, slowdown, panels, theme } = film;
     let picture = render_picture::Picture { panels, theme, ..Default::default() };
-    let passage = Passage { from, until, slower: f64::from(slower) };
+    let passage = Passage { from, until, slowdown: f64::from(slowdown) };
     picture.play(store, passage).map_err(|why| why.to_string())
 }

@@ -41,8 +41,8 @@ pub(super) fn time_unit(settings: &Settings) -> Duration {
 fn grace(world: &World) -> Duration {
     let unit = time_unit(world.settings()).0;
     let mut latency = 0;
-    for from in world.all().iter() {
-        for to in world.all().iter() {
+    for from in world.all_servers().iter() {
+        for to in world.all_servers().iter() {
             let distance = world.settings().sites.distance(from, to);
             latency = latency.max(world.link(from, to).latency.max.0 + distance.0);
         }
@@ -317,7 +317,7 @@ impl Future {
     }
 
     fn losing_candidates(&self) -> NodeSet {
-        let servers = self.world.all().iter().filter(|id| {
+        let servers = self.world.all_servers().iter().filter(|id| {
             self.campaigns.iter().filter(|server| *server == id).count() >= RECURRING
                 && self.wins.iter().all(|(_, winner)| winner != id)
         });

@@ -4,8 +4,8 @@ use crate::health::clusters::founder;
 use crate::health::sites::failed_sites;
 use raft::{NodeId, NodeSet, Rule};
 use sim::{
-    Action, Amount, DiskState, Duration, DurationRange, Mutability, NetworkFault, Section,
-    ServerFault, Setting, SettingAction, Settings, Site, World, set,
+    Action, DiskState, Duration, DurationRange, Mutability, NetworkFault, Section, ServerFault,
+    Setting, SettingAction, SettingValue, Settings, Site, World, set,
 };
 
 /// The number of round trips between sites below which an election timeout is suspect, and the number that a
@@ -26,7 +26,7 @@ pub(crate) enum Fault {
     FixedTimeout(Duration),
     Rule(Rule),
     /// A setting, with its current value.
-    Setting(&'static Setting, Amount),
+    Setting(&'static Setting, SettingValue),
 }
 
 impl Fault {
@@ -56,11 +56,14 @@ impl Fault {
             Section::Mechanisms,
         ] {
             for setting in Setting::ALL.iter().filter(|it| it.section == section) {
-                let amount = setting.get(settings);
+                let value = setting.get(settings);
                 let is_listed =
-                    faults.contains(&Self::Network(NetworkFault::Shared(setting, amount)));
-                if setting.change == Mutability::Live && !setting.is_usual(settings) && !is_listed {
-                    faults.push(Self::Setting(setting, amount));
+                    faults.contains(&Self::Network(NetworkFault::Shared(setting, value)));
+                if setting.mutability == Mutability::Live
+                    && !setting.is_default(settings)
+                    && !is_listed
+                {
+                    faults.push(Self::Setting(setting, value));
                 }
             }
         }
@@ -94,9 +97,9 @@ impl Fault {
         match self {
             Self::Network(_) | Self::Server(..) | Self::Site(..) => true,
             Self::FixedTimeout(_) | Self::ShortTimeout(_) | Self::Rule(_) => false,
-            Self::Setting(setting, amount) => {
-                let is_mechanism = matches!(amount, Amount::Switch(_));
-                setting.section == Section::Disk && !is_mechanism && setting.is_worse(amount)
+            Self::Setting(setting, value) => {
+                let is_mechanism = matches!(value, SettingValue::Switch(_));
+                setting.section == Section::Disk && !is_mechanism && setting.is_worse(value)
             }
         }
     }
@@ -107,12 +110,12 @@ impl Fault {
 
     /// True for a setting that has the value with which the run began.
     pub(super) fn is_initial(self, initial: &Settings) -> bool {
-        let (Self::Setting(setting, amount) | Self::Network(NetworkFault::Shared(setting, amount))) =
+        let (Self::Setting(setting, value) | Self::Network(NetworkFault::Shared(setting, value))) =
             self
         else {
             return false;
         };
-        setting.get(initial) == amount
+        setting.get(initial) == value
     }
 
     /// The servers that have it; none for a fault of the network or a setting.
@@ -144,23 +147,23 @@ impl Fault {
                 let min = Duration(SAFE_ROUND_TRIPS * round_trip.0);
                 set(
                     "election timeout",
-                    Amount::Range(DurationRange { min, max: Duration(2 * min.0) }),
+                    SettingValue::Range(DurationRange { min, max: Duration(2 * min.0) }),
                 )?
             }
             Self::FixedTimeout(min) => {
                 let range = DurationRange { min, max: Duration(2 * min.0) };
-                set("election timeout", Amount::Range(range))?
+                set("election timeout", SettingValue::Range(range))?
             }
             Self::Rule(rule) => {
-                set("rules off", Amount::Rules(world.settings().raft.off.without(rule)))?
+                set("rules off", SettingValue::Rules(world.settings().raft.off.without(rule)))?
             }
-            Self::Setting(setting, Amount::Switch(is_on)) => {
-                SettingAction::Set((setting, Amount::Switch(!is_on))).into()
+            Self::Setting(setting, SettingValue::Switch(is_on)) => {
+                SettingAction::Set((setting, SettingValue::Switch(!is_on))).into()
             }
             Self::Setting(setting, _) => {
-                let usual = setting.usual(world.settings());
+                let usual = setting.default_value(world.settings());
                 let round_trip = world.settings().sites.longest_round_trip();
-                if let ("election timeout", Amount::Range(range)) = (setting.name, usual)
+                if let ("election timeout", SettingValue::Range(range)) = (setting.name, usual)
                     && range.min.0 < MIN_ROUND_TRIPS * round_trip.0
                 {
                     return None;

@@ -16,8 +16,8 @@ pub(crate) struct Premises {
 impl Premises {
     pub(crate) fn of(world: &World) -> Self {
         let mut links = Vec::new();
-        for from in world.all().iter() {
-            for to in world.all().iter() {
+        for from in world.all_servers().iter() {
+            for to in world.all_servers().iter() {
                 links.push(*world.link(from, to));
             }
         }

@@ -3,7 +3,7 @@
 use super::experiment::Experiments;
 use super::fault::Fault;
 use crate::health::survey::Survey;
-use sim::{Action, Amount, NetworkFault, Setting, World};
+use sim::{Action, NetworkFault, Setting, SettingValue, World};
 
 /// The number of faults up to which every subset is tried, the smallest first.
 const MAX_EXHAUSTIVE: usize = 6;
@@ -97,7 +97,7 @@ pub(super) async fn extension(world: &World, experiments: &mut Experiments) -> O
     let mut sets = Vec::new();
     for names in EXTENSIONS {
         let settings = Setting::ALL.iter().filter(|setting| names.contains(&setting.name));
-        sets.push(settings.map(|it| Fault::Setting(it, Amount::Switch(false))).collect());
+        sets.push(settings.map(|it| Fault::Setting(it, SettingValue::Switch(false))).collect());
     }
     first_remedy(world, sets, experiments).await
 }

@@ -55,7 +55,7 @@ fn unrealistic_settings(series: &Series, language: Language) -> Vec<String> {
     let settings = series.plan.settings();
     let mut texts = Vec::new();
     if let Some(profile) = Profile::scaled_in(&settings) {
-        texts.push(say!(language, "trials-scaled", slower = profile.slower));
+        texts.push(say!(language, "trials-scaled", slower = profile.time_scale));
     }
 
     let timeout = settings.election_timeout;

@@ -82,8 +82,8 @@ impl Exposure {
         for moment in script.actions.chunk_by(|one, next| one.at == next.at) {
             for timed in moment {
                 exposure.random_loss |= makes_link_lossy(&timed.action);
-                if let Action::Setting(SettingAction::Set((setting, amount))) = &timed.action {
-                    setting.set(&mut settings, *amount);
+                if let Action::Setting(SettingAction::Set((setting, value))) = &timed.action {
+                    setting.set(&mut settings, *value);
                 } else if let Action::Disk(DiskAction::SetState(id, state)) = &timed.action {
                     disks.retain(|(other, _)| other != id);
                     disks.push((*id, *state));
@@ -115,9 +115,9 @@ fn is_lossy(settings: &Settings) -> bool {
 }
 
 fn makes_link_lossy(action: &Action) -> bool {
-    let Action::Link(LinkAction::Turn(_, (setting, amount))) = action else { return false };
+    let Action::Link(LinkAction::Turn(_, (setting, value))) = action else { return false };
     let mut settings = Settings::default();
-    setting.set(&mut settings, *amount);
+    setting.set(&mut settings, *value);
     is_lossy(&settings)
 }
 

@@ -139,7 +139,7 @@ impl Subject<'_> {
     /// The ways in which another number of servers changes the meaning of the original's actions.
     pub(super) fn differences(&self, original: &Plan) -> Vec<Note> {
         let plan = &self.series.plan;
-        let servers = plan.script.settings.all();
+        let servers = plan.script.settings.all_servers();
         let mut notes = Vec::new();
         if let Some(leader) = plan.first_leader
             && !servers.contains(leader)
@@ -148,7 +148,7 @@ impl Subject<'_> {
             notes.push(self.note(&text, 0, None));
         }
 
-        let added = servers.without(original.script.settings.all());
+        let added = servers.without(original.script.settings.all_servers());
         for timed in &plan.script.actions {
             let Action::Link(LinkAction::Partition(groups)) = &timed.action else {
                 continue;

@@ -6,7 +6,7 @@ use raft::{Fired, RequestId, Rule};
 use scenario::say;
 use scenario::typography::join;
 use sim::story::{Entry, Event, EventKind, Loss, Overwrite, Row, Step, Subject};
-use sim::{Action, Amount, ClientOperation, Outcome, ReadBy, Record, SettingAction};
+use sim::{Action, ClientOperation, Outcome, ReadBy, Record, SettingAction, SettingValue};
 
 /// The maximum number of steps in a reason. Earlier ones are left out.
 const MAX_STEPS: usize = 60;
@@ -160,7 +160,8 @@ impl Narrator<'_> {
         let mut paragraphs = Vec::new();
         match &event.kind {
             EventKind::Action(action) => {
-                if let Action::Setting(SettingAction::Set((_, Amount::Rules(off)))) = &action.action
+                if let Action::Setting(SettingAction::Set((_, SettingValue::Rules(off)))) =
+                    &action.action
                 {
                     for rule in off.iter() {
                         let instead = language.part("off", rule.id(), 0);

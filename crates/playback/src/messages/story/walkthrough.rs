@@ -8,7 +8,7 @@ use crate::clock;
 pub use focus::StepFocus;
 use priority::{Priority, Ranked, is_action, most_important, step_times};
 use raft::Rule;
-use scenario::limits::LONGEST_TEXT;
+use scenario::limits::MAX_TEXT_BYTES;
 use scenario::typography::join;
 use scenario::{explain_violation_in, say};
 use sim::story::{EventKind, Step};
@@ -126,7 +126,7 @@ impl Narrator<'_> {
             rows.iter().map(|it| it.row.event).find(|it| matches!(it.step(), Some(Step::Won(_))));
         let Some((win, world)) = win.zip(self.world) else { return sentences };
 
-        for id in world.all().iter().filter(|id| win.server() != Some(*id)) {
+        for id in world.all_servers().iter().filter(|id| win.server() != Some(*id)) {
             if let Some(latest) = history.changes_by(id, win.time).checked_sub(1)
                 && let Some(change) = history.change_of(id, latest)
                 && change.to == RoleKind::Leader
@@ -236,8 +236,8 @@ impl Narrator<'_> {
 
 /// The text, cut to the length of a note.
 fn within_limit(mut text: String) -> String {
-    if text.len() > LONGEST_TEXT {
-        text.truncate(text.floor_char_boundary(LONGEST_TEXT - '…'.len_utf8()));
+    if text.len() > MAX_TEXT_BYTES {
+        text.truncate(text.floor_char_boundary(MAX_TEXT_BYTES - '…'.len_utf8()));
         text.push('…');
     }
     text

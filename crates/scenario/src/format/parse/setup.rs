@@ -31,9 +31,9 @@ impl Reader {
         words.end()?;
         self.profile = Some((words.line(), profile));
 
-        for (setting, amount) in profile.amounts() {
+        for (setting, value) in profile.values() {
             if !self.progress.given.contains(&setting) {
-                setting.set(&mut self.scenario.script.settings, amount);
+                setting.set(&mut self.scenario.script.settings, value);
             }
         }
         Ok(())
@@ -51,10 +51,10 @@ impl Reader {
             self.puzzle.set_rules_line(words.line());
         }
 
-        let amount = setting::amount(&mut words, setting);
-        self.progress.servers_unknown |= amount.is_err() && setting.name == "servers";
-        let amount = amount?;
-        setting.set(&mut self.scenario.script.settings, amount);
+        let value = setting::parse_value(&mut words, setting);
+        self.progress.servers_unknown |= value.is_err() && setting.name == "servers";
+        let value = value?;
+        setting.set(&mut self.scenario.script.settings, value);
         Ok(())
     }
 
@@ -102,7 +102,7 @@ impl Reader {
 
     /// Sets the sites and their default latency. Returns the errors of lines that do not fit the others.
     pub(super) fn finish_sites(&mut self) -> Vec<ParseError> {
-        let sites = match self.sites.finish(self.scenario.script.settings.all()) {
+        let sites = match self.sites.finish(self.scenario.script.settings.all_servers()) {
             Ok(sites) if sites.is_empty() => return Vec::new(),
             Ok(sites) => sites,
             Err(error) => return Vec::from([error]),

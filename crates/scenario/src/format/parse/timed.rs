@@ -267,12 +267,12 @@ impl Reader {
     /// The end of the run. One that is earlier than an action, a note or an expectation is recorded as a mistake.
     pub(super) fn finish_end(&mut self) -> Time {
         let Some(EndLine { time, error, length }) = self.end.take() else {
-            return self.scenario.usual_end();
+            return self.scenario.default_end();
         };
 
         let last = self.scenario.last_named();
         if time < last {
-            let with = format!("{}", self.scenario.usual_end());
+            let with = format!("{}", self.scenario.default_end());
             let correction = Correction { column: error.column, length, with };
             let error = error.with_expected(phrase!("wants-later", last = last));
             let error = error.with_correction(correction).with_hint(phrase!("hint-end"));

@@ -176,7 +176,7 @@ impl Game {
     fn parse_move(&self, text: &str) -> Result<Move, ParseError> {
         let text = text.replace('.', " ");
         let mut words = Words::new(1, &text);
-        let parsed = Move::parse(&mut words, self.world().all())?;
+        let parsed = Move::parse(&mut words, self.world().all_servers())?;
         words.end()?;
         Ok(parsed)
     }
@@ -211,7 +211,10 @@ impl Game {
             MoveKind::Unstall => format!("disk {server} fine"),
             MoveKind::Reboot => format!("crash {server}\nrestart {server}"),
         };
-        lines.lines().filter_map(|line| verb::parse_action(line, self.world().all()).ok()).collect()
+        lines
+            .lines()
+            .filter_map(|line| verb::parse_action(line, self.world().all_servers()).ok())
+            .collect()
     }
 
     /// The value of the next write. The first is 2, because a set-up usually writes 1.

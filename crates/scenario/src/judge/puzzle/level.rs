@@ -87,7 +87,7 @@ fn all_moves(start: &Attempt, written: &[MoveKind]) -> Vec<Move> {
         .iter()
         .flat_map(|button| &button.actions)
         .filter_map(sim::Action::joining_server);
-    let servers = start.world().all().union(added.collect());
+    let servers = start.world().all_servers().union(added.collect());
 
     let mut moves: Vec<Move> = (0..start.goal.buttons.len()).map(Move::Button).collect();
     for server in servers.iter() {

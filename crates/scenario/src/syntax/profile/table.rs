@@ -1,14 +1,14 @@
 //! The values of the profiles.
 
-use super::{Figure, Profile};
+use super::{KnownSetting, Profile};
 
-macro_rules! figures {
+macro_rules! known_settings {
     ($($setting:literal = $value:literal, $real:literal, $source:literal;)+) => {
-        &[$(Figure { setting: $setting, value: $value, real: $real, source: $source }),+]
+        &[$(KnownSetting { setting: $setting, value: $value, real: $real, source: $source }),+]
     };
 }
 
-type Groups = &'static [&'static [Figure]];
+type Groups = &'static [&'static [KnownSetting]];
 
 pub(super) const ALL: &[Profile] = &[
     current("paper", &[PAPER]),
@@ -32,25 +32,25 @@ pub(super) const ALL: &[Profile] = &[
 ];
 
 const fn current(id: &'static str, groups: Groups) -> Profile {
-    Profile { id, slower: 1, successor: None, groups }
+    Profile { id, time_scale: 1, successor: None, groups }
 }
 
-const fn scaled(id: &'static str, slower: u32, real: &'static str, groups: Groups) -> Profile {
-    Profile { id, slower, successor: Some(real), groups }
+const fn scaled(id: &'static str, slowdown: u32, real: &'static str, groups: Groups) -> Profile {
+    Profile { id, time_scale: slowdown, successor: Some(real), groups }
 }
 
 const fn superseded(id: &'static str, successor: &'static str, groups: Groups) -> Profile {
     scaled(id, 1, successor, groups)
 }
 
-const PAPER: &[Figure] = figures! {
+const PAPER: &[KnownSetting] = known_settings! {
     "election timeout" = "150ms..300ms", "150ms..300ms",
         "the paper, §9.3";
     "heartbeat" = "75ms", "75ms, half of the least election timeout",
         "ongardie/dissertation @0c10ea1 leaderelection/real.tex:38";
 };
 
-const ETCD_TIMES: &[Figure] = figures! {
+const ETCD_TIMES: &[KnownSetting] = known_settings! {
     "election timeout" = "1s..1.9s", "1000ms..1900ms, ten ticks and up to nine more",
         "etcd-io/etcd v3.6.14 @fc04cf70 embed/config.go:672; etcd-io/raft @cdfbeed raft.go:2054";
     "heartbeat" = "100ms", "100ms",
@@ -61,7 +61,7 @@ const ETCD_TIMES: &[Figure] = figures! {
         "etcd-io/etcd v3.6.14 @fc04cf70 server.go:87";
 };
 
-const ETCD_SCALED: &[Figure] = figures! {
+const ETCD_SCALED: &[KnownSetting] = known_settings! {
     "election timeout" = "500ms..950ms", "1000ms..1900ms, ten ticks and up to nine more",
         "etcd-io/etcd v3.6.14 @fc04cf70 embed/config.go:672; etcd-io/raft @cdfbeed raft.go:2054";
     "heartbeat" = "50ms", "100ms",
@@ -72,7 +72,7 @@ const ETCD_SCALED: &[Figure] = figures! {
         "etcd-io/etcd v3.6.14 @fc04cf70 server.go:87";
 };
 
-const ETCD: &[Figure] = figures! {
+const ETCD: &[KnownSetting] = known_settings! {
     "raft pre-vote" = "on", "on",
         "etcd-io/etcd v3.6.14 @fc04cf70 embed/config.go:695";
     "raft check-quorum" = "on", "on",
@@ -83,18 +83,18 @@ const ETCD: &[Figure] = figures! {
         "etcd-io/etcd v3.6.14 @fc04cf70 raft.go:37";
 };
 
-const ETCD_DISK: &[Figure] = figures! {
+const ETCD_DISK: &[KnownSetting] = known_settings! {
     "disk blocking" = "on", "one loop syncs, ticks and sends; its timing is not measured",
         "etcd-io/etcd @07bebc43 server/etcdserver/raft.go, raftNode.start";
 };
 
-const ETCD_MEMBERS: &[Figure] = figures! {
+const ETCD_MEMBERS: &[KnownSetting] = known_settings! {
     "raft strict-reconfig" = "on", "on: a new member needs 5 s of connection to every voter",
         "etcd-io/etcd server/etcdserver/server.go, mayAddMember";
 };
 
 /// The switches of hashicorp/raft.
-const HASHICORP: &[Figure] = figures! {
+const HASHICORP: &[KnownSetting] = known_settings! {
     "raft pre-vote" = "on", "on, since hashicorp/raft 1.7.0",
         "hashicorp/raft @1837036 raft.go:297";
     "raft check-quorum" = "on", "on",
@@ -106,18 +106,18 @@ const HASHICORP: &[Figure] = figures! {
 };
 
 /// That of Consul and Vault.
-const SLOW_TIMEOUT: &[Figure] = figures! {
+const SLOW_TIMEOUT: &[KnownSetting] = known_settings! {
     "election timeout" = "5s..10s", "5000ms..10000ms, five times the library's",
         "hashicorp/raft @1837036 config.go:329; hashicorp/consul agent/consul/config.go";
 };
 
-const SLOW_HEARTBEAT: &[Figure] = figures! {
+const SLOW_HEARTBEAT: &[KnownSetting] = known_settings! {
     "heartbeat" = "1s", "1000ms at most, drawn from 500ms on",
         "hashicorp/raft @1837036 replication.go:402, util.go:29";
 };
 
 /// The way in which hashicorp/raft detects a failure.
-const POLLING: &[Figure] = figures! {
+const POLLING: &[KnownSetting] = known_settings! {
     "heartbeat" = "100ms", "100ms at most: an idle leader replicates every 50 to 100 ms",
         "hashicorp/raft @1837036 replication.go, CommitTimeout";
     "raft polling" = "on", "contact does not restart the timer",
@@ -127,21 +127,21 @@ const POLLING: &[Figure] = figures! {
 };
 
 /// The way in which it replicates.
-const BACK_OFF: &[Figure] = figures! {
+const BACK_OFF: &[KnownSetting] = known_settings! {
     "raft back-off" = "on", "10ms after a failure, doubling up to 10240ms",
         "hashicorp/raft @1837036 replication.go:17, 211";
     "raft parallel-disk" = "off", "the leader stores its entries before it replicates them",
         "hashicorp/raft @1837036 raft.go:1270";
 };
 
-const CONSUL: &[Figure] = figures! {
+const CONSUL: &[KnownSetting] = known_settings! {
     "raft snapshot-every" = "16384", "16384 entries",
         "hashicorp/consul agent/consul/config.go";
     "raft snapshot-tail" = "10240", "10240 entries",
         "hashicorp/raft @1837036 config.go";
 };
 
-const CONSUL_SCALED: &[Figure] = figures! {
+const CONSUL_SCALED: &[KnownSetting] = known_settings! {
     "election timeout" = "500ms..1s", "5000ms..10000ms, five times the library's",
         "hashicorp/raft @1837036 config.go:329; hashicorp/consul agent/consul/config.go";
     "heartbeat" = "100ms", "1000ms at most, drawn from 500ms on",
@@ -152,7 +152,7 @@ const CONSUL_SCALED: &[Figure] = figures! {
         "hashicorp/raft @1837036 config.go";
 };
 
-const VAULT: &[Figure] = figures! {
+const VAULT: &[KnownSetting] = known_settings! {
     "raft snapshot-every" = "8192", "8192 entries",
         "hashicorp/vault @0341a01d storage/raft.mdx, snapshot_threshold";
     "raft snapshot-tail" = "10000", "10000 entries",
@@ -163,7 +163,7 @@ const VAULT: &[Figure] = figures! {
         "hashicorp/vault vault/request_forwarding.go, ListenerAcceptDeadline";
 };
 
-const NOMAD: &[Figure] = figures! {
+const NOMAD: &[KnownSetting] = known_settings! {
     "election timeout" = "1s..2s", "1000ms..2000ms, the library's",
         "hashicorp/raft @1837036 config.go:329; hashicorp/nomad @aa026cc9 command/agent/agent.go:61";
     "raft snapshot-every" = "8192", "8192 entries",
@@ -172,21 +172,21 @@ const NOMAD: &[Figure] = figures! {
         "hashicorp/raft @1837036 config.go";
 };
 
-const TIKV_TIMES: &[Figure] = figures! {
+const TIKV_TIMES: &[KnownSetting] = known_settings! {
     "election timeout" = "10s..19s", "10000ms..19000ms, ten ticks and up to nine more",
         "tikv/tikv @8e964719 store/config.rs:536";
     "heartbeat" = "2s", "2000ms, two ticks",
         "tikv/tikv @8e964719 store/config.rs:536";
 };
 
-const TIKV_SCALED: &[Figure] = figures! {
+const TIKV_SCALED: &[KnownSetting] = known_settings! {
     "election timeout" = "250ms..475ms", "10000ms..19000ms, ten ticks and up to nine more",
         "tikv/tikv @8e964719 store/config.rs:536";
     "heartbeat" = "50ms", "2000ms, two ticks",
         "tikv/tikv @8e964719 store/config.rs:536";
 };
 
-const TIKV: &[Figure] = figures! {
+const TIKV: &[KnownSetting] = known_settings! {
     "raft pre-vote" = "on", "on",
         "tikv/tikv @8e964719 store/config.rs:602";
     "raft check-quorum" = "on", "on",

@@ -66,7 +66,7 @@ impl RoleLayout {
     }
 
     /// The arrows that are drawn even before a server takes them.
-    pub(crate) fn usual_arrows(&self) -> Vec<RolePair> {
+    pub(crate) fn standard_arrows(&self) -> Vec<RolePair> {
         let mut pairs = vec![(Down, Follower)];
         if self.has_pre_vote {
             pairs.extend([(Follower, PreCandidate), (PreCandidate, PreCandidate)]);

@@ -96,7 +96,7 @@ fn the_speed_stays_on_its_slider() {
 fn no_key_has_two_usual_meanings() {
     let mut all: Vec<_> = TABLE
         .iter()
-        .filter(|row| matches!(row.meaning, Usual(_)))
+        .filter(|row| matches!(row.meaning, InLab(_)))
         .flat_map(|row| row.keys)
         .collect();
     let count = all.len();

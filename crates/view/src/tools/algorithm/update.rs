@@ -6,7 +6,7 @@ use crate::state::notice::Notice;
 use crate::state::store::Store;
 use playback::Destination;
 use raft::Rule;
-use sim::{Action, Amount, Record};
+use sim::{Action, Record, SettingValue};
 use sim_pseudocode::Handler;
 
 impl Store {
@@ -86,6 +86,6 @@ impl Store {
     fn switching(&self, rule: Rule) -> Option<Action> {
         let off = self.timeline().world().settings().raft.off;
         let rules = if off.contains(rule) { off.without(rule) } else { off.with(rule) };
-        sim::set("rules off", Amount::Rules(rules))
+        sim::set("rules off", SettingValue::Rules(rules))
     }
 }

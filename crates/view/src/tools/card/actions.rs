@@ -6,8 +6,8 @@ use crate::panel::menu_items::Item;
 use raft::{NodeId, Timer};
 use scenario::say;
 use sim::{
-    Amount, Duration, LinkAction, LinkSelector, MessageAction, MessageId, RoleKind, Server,
-    ServerAction, Setting,
+    Duration, LinkAction, LinkSelector, MessageAction, MessageId, RoleKind, Server, ServerAction,
+    Setting, SettingValue,
 };
 
 impl MenuBuilder<'_> {
@@ -66,7 +66,7 @@ impl MenuBuilder<'_> {
 
         if let Some(loss) = Setting::ALL.iter().find(|setting| setting.name == "network loss") {
             // A share is in millionths, so this is 50%.
-            let action = LinkAction::Turn(both, (loss, Amount::Share(500_000)));
+            let action = LinkAction::Turn(both, (loss, SettingValue::Fraction(500_000)));
 
             actions.push(self.item(say!(language, "card-loss").to_owned(), "", action));
         }

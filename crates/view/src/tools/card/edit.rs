@@ -129,8 +129,8 @@ fn action(store: &Store, target: EditTarget, field: Field) -> Result<Action, Str
         EditTarget::Message(id) => id.to_string(),
     };
     let line = format!("edit {subject} {} {}", field.name(), store.edited_value);
-    let action =
-        scenario::parse_action(&line, world.all()).map_err(|error| error.say(store.language))?;
+    let action = scenario::parse_action(&line, world.all_servers())
+        .map_err(|error| error.say(store.language))?;
     world.allows(&action).map_err(|refusal| why_not(&refusal, store.language))?;
     Ok(action)
 }

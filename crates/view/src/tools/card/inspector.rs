@@ -184,7 +184,7 @@ fn link(store: &Store, one: NodeId, other: NodeId) -> Inspector {
         fields.push((way, state));
         let dials = world.dials(from, to).iter();
         let name = |dial: &sim::Setting| language.part("setting", &dial.id(), 0);
-        fields.extend(dials.map(|(dial, amount)| (name(dial), scenario::say_amount(*amount))));
+        fields.extend(dials.map(|(dial, value)| (name(dial), scenario::say_amount(*value))));
     }
     Inspector {
         title: format!("{one} – {other}"),

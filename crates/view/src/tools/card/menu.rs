@@ -14,9 +14,9 @@ use playback::{ServerState, removed_servers};
 use raft::{Index, NodeId, Role, Timer};
 use scenario::{say, say_amount};
 use sim::{
-    Action, Amount, Clock, ClockAction, DiskAction, DiskState, Duration, DurationRange, InFlight,
+    Action, Clock, ClockAction, DiskAction, DiskState, Duration, DurationRange, InFlight,
     LinkAction, LinkSelector, MemberAction, MessageAction, MessageKind, Recovery, RecoveryStyle,
-    RoleKind, ServerAction, Setting, Several,
+    RoleKind, ServerAction, Setting, SettingValue, Several,
 };
 
 impl MenuView {
@@ -43,13 +43,13 @@ impl MenuView {
 const JUMP: Duration = Duration::ms(100);
 /// The steps of a clock's rate, in millionths.
 const RATES: [u32; 8] =
-    [100_000, 500_000, 800_000, Clock::USUAL, 1_200_000, 1_500_000, 2_000_000, 10_000_000];
+    [100_000, 500_000, 800_000, Clock::NORMAL_RATE, 1_200_000, 1_500_000, 2_000_000, 10_000_000];
 /// The delays that a message can be given, in milliseconds, with their keys.
 const DELAYS: [(u64, &str); 3] = [(10, ""), (50, "P"), (200, "")];
 /// The percentages of messages that a link can be made to lose or duplicate.
-const SHARES: [u32; 3] = [0, 20, 50];
+const FRACTIONS: [u32; 3] = [0, 20, 50];
 /// The factors by which a link can be made slower.
-const SLOWER: [u64; 3] = [1, 4, 10];
+const SLOWDOWN: [u64; 3] = [1, 4, 10];
 
 /// Makes the rows.
 pub(crate) struct MenuBuilder<'a> {
@@ -117,8 +117,10 @@ impl MenuBuilder<'_> {
             is_harm: false,
             is_on: false,
         };
-        let menus =
-            world.all().iter().map(|id| plain(id.to_string(), Msg::Menu(MenuOf::Server(id))));
+        let menus = world
+            .all_servers()
+            .iter()
+            .map(|id| plain(id.to_string(), Msg::Menu(MenuOf::Server(id))));
         let mut servers = vec![self.choice("one-server", String::new(), menus.collect())];
         let down = world.servers().iter().filter(|it| it.standing() == RoleKind::Down);
         let restarts: Vec<Action> =
@@ -340,12 +342,16 @@ impl MenuBuilder<'_> {
         let id = server.node().id();
         let clock = server.clock();
         let now = clock.rate_ppm();
-        let slower = RATES.iter().rev().find(|rate| **rate < now).copied().unwrap_or(now);
+        let slowdown = RATES.iter().rev().find(|rate| **rate < now).copied().unwrap_or(now);
         let faster = RATES.iter().find(|rate| now < **rate).copied().unwrap_or(now);
         let rates = vec![
-            self.item(self.part("menu", "slower", 0), "[", ClockAction::Rate(id, slower)),
+            self.item(self.part("menu", "slower", 0), "[", ClockAction::Rate(id, slowdown)),
             self.item(self.part("menu", "faster", 0), "]", ClockAction::Rate(id, faster)),
-            self.item(self.part("menu", "usual-rate", 0), "", ClockAction::Rate(id, Clock::USUAL)),
+            self.item(
+                self.part("menu", "usual-rate", 0),
+                "",
+                ClockAction::Rate(id, Clock::NORMAL_RATE),
+            ),
         ];
         let jumped = Duration(clock.jumped().unsigned_abs());
         let sign = if clock.jumped() < 0 { "−" } else { "+" };
@@ -356,7 +362,7 @@ impl MenuBuilder<'_> {
         let jumped =
             if jumped == Duration::ZERO { String::new() } else { format!("{sign}{jumped}") };
         vec![
-            self.choice("rate", say_amount(Amount::Share(now)), rates),
+            self.choice("rate", say_amount(SettingValue::Fraction(now)), rates),
             self.choice("jump", jumped, jumps),
         ]
     }
@@ -477,34 +483,34 @@ impl MenuBuilder<'_> {
         let both = LinkSelector::between(one, other);
         let world = self.store.timeline().world();
         let usual = world.settings().link.latency;
-        let row = |name: &str, amounts: Vec<(String, Amount)>| {
+        let row = |name: &str, values: Vec<(String, SettingValue)>| {
             let dial = Setting::ALL.iter().find(|setting| setting.name == name)?;
             let settings =
                 |from, to| sim::Settings { link: *world.link(from, to), ..*world.settings() };
             let there = dial.get(&settings(one, other));
             let back = dial.get(&settings(other, one));
-            let item = |(label, amount): (String, Amount)| Item {
-                is_on: there == amount && back == amount,
+            let item = |(label, value): (String, SettingValue)| Item {
+                is_on: there == value && back == value,
                 refusal: None,
-                ..self.item(label, "", LinkAction::Turn(both, (dial, amount)))
+                ..self.item(label, "", LinkAction::Turn(both, (dial, value)))
             };
             Some(Row {
                 name: self.part("setting", &dial.id(), 0),
                 hint: String::new(),
-                items: amounts.into_iter().map(item).collect(),
+                items: values.into_iter().map(item).collect(),
             })
         };
-        let shares = SHARES.map(|hundredth| {
-            let amount = Amount::Share(hundredth * 10_000);
-            (say_amount(amount), amount)
+        let shares = FRACTIONS.map(|hundredth| {
+            let value = SettingValue::Fraction(hundredth * 10_000);
+            (say_amount(value), value)
         });
-        let slower = SLOWER.map(|times| {
+        let slowdown = SLOWDOWN.map(|times| {
             let DurationRange { min: Duration(min), max: Duration(max) } = usual;
             let range = DurationRange { min: Duration(min * times), max: Duration(max * times) };
-            (say_amount(Amount::Range(range)), Amount::Range(range))
+            (say_amount(SettingValue::Range(range)), SettingValue::Range(range))
         });
         let rows = [
-            row("network latency", slower.into()),
+            row("network latency", slowdown.into()),
             row("network loss", shares.clone().into()),
             row("network twice", shares.into()),
         ];

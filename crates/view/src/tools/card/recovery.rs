@@ -13,7 +13,7 @@ const MAX_WRITES: usize = 6;
 /// All survivors in both styles: the selected one, the others that run, and then the stopped ones.
 pub(super) fn menu(world: &World, selected: NodeId, language: Language) -> MenuView {
     let is_up = |id: &NodeId| world.server(*id).is_some_and(|it| it.running().is_some());
-    let others = || world.all().iter().filter(|id| *id != selected);
+    let others = || world.all_servers().iter().filter(|id| *id != selected);
     let servers = [selected]
         .into_iter()
         .chain(others().filter(is_up))

@@ -9,7 +9,7 @@ use sim::{ServerVerb, Site, SiteAction, SiteLinks};
 
 pub(super) fn sites(store: &Store) -> Vec<Site> {
     let world = store.timeline().world();
-    world.settings().sites.among(world.all())
+    world.settings().sites.among(world.all_servers())
 }
 
 /// The actions that would change something, each with those of its parts that are possible.

@@ -17,7 +17,8 @@ use raft::{NodeId, Term};
 use scenario::typography::colon;
 use scenario::{Language, say, say_amount};
 use sim::{
-    Action, Amount, ClockAction, Fate, Field, InFlight, LinkAction, MessageKind, RoleKind, Server,
+    Action, ClockAction, Fate, Field, InFlight, LinkAction, MessageKind, RoleKind, Server,
+    SettingValue,
 };
 
 /// The subject of a card.
@@ -203,7 +204,7 @@ impl CardView {
     fn of_server(store: &Store, server: &Server, subject: Subject) -> Self {
         let language = store.language;
         let disk = language.part("choice", server.disk().state().id(), 0);
-        let clock = say_amount(Amount::Share(server.clock().rate_ppm()));
+        let clock = say_amount(SettingValue::Fraction(server.clock().rate_ppm()));
         let mut sections = Vec::new();
         for (section, state) in [(CardSection::Disk, disk), (CardSection::Clock, &clock)] {
             sections

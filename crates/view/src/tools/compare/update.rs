@@ -2,9 +2,9 @@
 
 use super::state::{Choosing, CompareState};
 use crate::tools::compare::state::CompareMsg;
-use crate::tools::settings::typed::read_amount;
+use crate::tools::settings::typed::read_value;
 use scenario::{Change, Comparison};
-use sim::{Amount, Bounds, Timeline};
+use sim::{Bounds, SettingValue, Timeline};
 
 impl CompareState {
     /// Handles a message. Returns the comparison to start, once the user has confirmed one.
@@ -50,9 +50,9 @@ impl Choosing {
     /// Changes the value that the other run has.
     fn type_value(&mut self, typed: String) {
         let Change::Setting(setting, _) = self.change else { return };
-        match read_amount(setting, &typed) {
-            Some(amount) => {
-                self.change = Change::Setting(setting, amount);
+        match read_value(setting, &typed) {
+            Some(value) => {
+                self.change = Change::Setting(setting, value);
                 self.invalid = None;
             }
             None => self.invalid = Some(typed),
@@ -62,7 +62,7 @@ impl Choosing {
     /// The comparison that the form describes at the timeline's moment.
     pub(super) fn comparison(&self, timeline: &Timeline) -> Comparison {
         let from = if self.is_from_start { None } else { Some(timeline.now()) };
-        let Change::Setting(setting, Amount::Rules(rules)) = self.change else {
+        let Change::Setting(setting, SettingValue::Rules(rules)) = self.change else {
             return Comparison { from, change: self.change };
         };
 
@@ -71,6 +71,6 @@ impl Choosing {
         let ever_off = script.disabled_rules(None);
         let still_off = script.disabled_rules(from);
         let rules = rules.iter().filter(|it| still_off.contains(*it) || !ever_off.contains(*it));
-        Comparison { from, change: Change::Setting(setting, Amount::Rules(rules.collect())) }
+        Comparison { from, change: Change::Setting(setting, SettingValue::Rules(rules.collect())) }
     }
 }

@@ -9,7 +9,9 @@ use playback::messages::{change_names, run_names};
 use playback::{Pair, Playback};
 use raft::{Fired, Rule};
 use scenario::{Change, Profile, by_weight, explain_difference, say, say_amount};
-use sim::{Amount, Bounds, Difference, Disruptions, Duration, Figures, Section, Setting, Settings};
+use sim::{
+    Bounds, Difference, Disruptions, Duration, Figures, Section, Setting, SettingValue, Settings,
+};
 
 /// The compare tool.
 #[derive(Clone, Debug, PartialEq)]
@@ -73,20 +75,20 @@ pub(crate) fn other_value(setting: &'static Setting, settings: &Settings) -> Cha
     let now = setting.get(settings);
     let twice = |duration: Duration| Duration(duration.0.saturating_mul(2).max(1_000));
     let other = match now {
-        Amount::Switch(on) => Amount::Switch(!on),
-        Amount::Number(number) => Amount::Number(number.saturating_add(2)),
-        Amount::Duration(duration) => Amount::Duration(twice(duration)),
-        Amount::Range(range) => {
-            Amount::Range(sim::DurationRange { min: twice(range.min), max: twice(range.max) })
+        SettingValue::Switch(on) => SettingValue::Switch(!on),
+        SettingValue::Number(number) => SettingValue::Number(number.saturating_add(2)),
+        SettingValue::Duration(duration) => SettingValue::Duration(twice(duration)),
+        SettingValue::Range(range) => {
+            SettingValue::Range(sim::DurationRange { min: twice(range.min), max: twice(range.max) })
         }
-        Amount::Share(_) | Amount::Rules(_) => setting.default,
+        SettingValue::Fraction(_) | SettingValue::Rules(_) => setting.default,
     };
-    let wished = if matches!(now, Amount::Switch(_)) {
+    let wished = if matches!(now, SettingValue::Switch(_)) {
         [other, now]
     } else {
-        [setting.usual(settings), other]
+        [setting.default_value(settings), other]
     };
-    let other = wished.into_iter().find(|amount| *amount != now && setting.check(*amount).is_ok());
+    let other = wished.into_iter().find(|value| *value != now && setting.check(*value).is_ok());
     Change::Setting(setting, other.unwrap_or(now))
 }
 
@@ -112,11 +114,11 @@ impl ChoosingView {
             run_names(&comparison, [script, &changed], language)
         };
         let differs =
-            if is_study { !open.change.amounts(settings).is_empty() } else { changed != *script };
+            if is_study { !open.change.values(settings).is_empty() } else { changed != *script };
         let actions = script.actions.len();
         let value = match open.change {
             Change::Setting(setting, amount)
-                if !matches!(amount, Amount::Switch(_) | Amount::Rules(_)) =>
+                if !matches!(amount, SettingValue::Switch(_) | SettingValue::Rules(_)) =>
             {
                 let typed = open.invalid.clone().unwrap_or_else(|| say_amount(amount));
                 Some((
@@ -179,7 +181,7 @@ fn choices(
     let servers =
         Setting::ALL.iter().filter(|row| row.name == "servers" && settings.sites.is_empty());
     let profiles = Profile::current()
-        .filter(|profile| profile.meant_in(settings) == *profile && !profile.is_of(settings));
+        .filter(|profile| profile.resolve_for(settings) == *profile && !profile.is_of(settings));
     let other = |row| other_value(row, settings);
     let mut choices: Vec<(_, Vec<_>)> = vec![
         (
@@ -248,7 +250,7 @@ impl PairView {
         profiles.dedup();
         let scaled = profiles.into_iter().flatten().map(|profile| {
             let name = language.part("profile", profile.real().id, 0);
-            say!(language, "compare-scaled", profile = name, slower = profile.slower)
+            say!(language, "compare-scaled", profile = name, slower = profile.time_scale)
         });
 
         // While the runs play, the slower one may be about to make the same decision.

@@ -5,13 +5,13 @@ use scenario::{Claim, Expect, Scenario, SourceLine};
 use serde::{Deserialize, Serialize};
 use sim::{Property, Settings, Timeline};
 use sim_search::{Failure, Found, Reached, Search, Wanted};
-pub use sim_search::{Fault, Mix, Share};
+pub use sim_search::{Fault, FaultMix, Frequency};
 
 /// The choices for a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SearchOptions {
     /// The faults that may happen, and how often.
-    pub mix: Mix,
+    pub mix: FaultMix,
     /// The property that must break; none for any failure.
     pub property: Option<Property>,
     /// True if each run goes on from the moment that is shown.
@@ -27,7 +27,7 @@ pub struct Task {
     pub off: Vec<String>,
     /// The property that must break; none for any failure.
     pub property: Option<String>,
-    /// The frequency of each kind of fault: its place in [`Share::ALL`].
+    /// The frequency of each kind of fault: its place in [`Frequency::ALL`].
     pub mix: Vec<u8>,
     /// The scenario from whose end each run goes on; none if each begins anew.
     pub begin: Option<String>,
@@ -71,8 +71,8 @@ impl Finder {
         let is_it = |it: &&Property| task.property.as_deref() == Some(it.id());
         let property = Property::ALL.iter().find(is_it).copied();
         let shares = Fault::ALL.into_iter().zip(&task.mix);
-        let mix = shares.fold(Mix::default(), |mix, (fault, place)| {
-            let share = Share::ALL.get(usize::from(*place));
+        let mix = shares.fold(FaultMix::default(), |mix, (fault, place)| {
+            let share = Frequency::ALL.get(usize::from(*place));
             mix.with(fault, share.copied().unwrap_or_default())
         });
         let wanted = Wanted { settings, property, varies_settings: true, mix };

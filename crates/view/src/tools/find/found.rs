@@ -4,7 +4,7 @@
 use raft::{Rule, RuleSet};
 use scenario::typography::join;
 use scenario::{Claim, Language, Moment, Scenario, Text, say};
-use sim::{Action, Amount, Property, Run, SettingAction, Time, WorldInput};
+use sim::{Action, Property, Run, SettingAction, SettingValue, Time, WorldInput};
 use sim_search::{Effect, effects};
 
 /// The run with its notes in this language. Its own expectation says what breaks; without one the
@@ -68,7 +68,8 @@ pub(crate) fn failure(property: Option<Property>, language: Language) -> String 
 /// The rules that are off from the beginning, or that an action switches off.
 fn off_in(scenario: &Scenario) -> RuleSet {
     let switched = scenario.script.actions.iter().filter_map(|timed| {
-        let Action::Setting(SettingAction::Set((_, Amount::Rules(off)))) = &timed.action else {
+        let Action::Setting(SettingAction::Set((_, SettingValue::Rules(off)))) = &timed.action
+        else {
             return None;
         };
         Some(*off)

@@ -3,7 +3,7 @@
 use crate::tools::find::finder::{News, SearchOptions, Task};
 use raft::{Rule, RuleSet};
 use scenario::Scenario;
-use sim_search::{Fault, Share};
+use sim_search::{Fault, Frequency};
 use std::collections::BTreeSet;
 
 #[derive(Clone, Debug, Default)]
@@ -36,7 +36,7 @@ pub(crate) struct RandomSearch {
 
 impl RandomSearch {
     /// The time after which a search ends by itself, in milliseconds.
-    pub(crate) const LONGEST_MS: f64 = 30_000.0;
+    pub(crate) const MAX_DURATION_MS: f64 = 30_000.0;
 
     pub(crate) const fn new(number: u32, off: RuleSet) -> Self {
         Self {
@@ -53,7 +53,8 @@ impl RandomSearch {
 
     /// The task of its threads. Each run begins anew, or goes on from the end of `begin`.
     pub(crate) fn task(&self, options: SearchOptions, begin: Option<String>) -> Task {
-        let place = |fault| Share::ALL.iter().position(|share| *share == options.mix.share(fault));
+        let place =
+            |fault| Frequency::ALL.iter().position(|share| *share == options.mix.frequency(fault));
         Task {
             search: self.number,
             off: self.off.iter().map(|rule| rule.id().to_owned()).collect(),

@@ -80,7 +80,7 @@ pub(super) fn receive_random_progress(store: &mut Store, news: &News, ms: f64) -
     let is_its = |search: &&mut RandomSearch| search.is_running && search.number == news.search;
     let search = store.find.search.as_mut().filter(is_its)?;
     search.update(news, ms);
-    if ms < RandomSearch::LONGEST_MS { None } else { stop_random_search(store) }
+    if ms < RandomSearch::MAX_DURATION_MS { None } else { stop_random_search(store) }
 }
 
 /// Opens the found run at its note.

@@ -56,14 +56,14 @@ impl StepsView {
     /// The size of the drawing.
     pub const SIZE: (u32, u32) = (340, 44);
     /// The least time that it shows, in milliseconds.
-    const LEAST_MS: f64 = 5_000.0;
+    const MIN_MS: f64 = 5_000.0;
     /// The width of a number.
     const COUNT: u32 = 18;
 
     fn of(search: &RandomSearch) -> Option<Self> {
         let ((_, max), (_, min)) = (search.steps.first()?, search.steps.last()?);
         let (width, height) = (f64::from(Self::SIZE.0 - Self::COUNT), Self::SIZE.1);
-        let across = |ms: f64| (ms * width / search.ms.max(Self::LEAST_MS)) as u32;
+        let across = |ms: f64| (ms * width / search.ms.max(Self::MIN_MS)) as u32;
         // The first step has room for its number above it.
         let down =
             |actions: usize| height - 2 - (actions * (height as usize - 16) / (*max).max(1)) as u32;

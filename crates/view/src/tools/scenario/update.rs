@@ -174,7 +174,7 @@ pub(super) fn saved(store: &Store) -> Effect {
 fn is_shown(store: &Store, scenario: &Scenario) -> bool {
     let mut shown = store.with_code(store.play.judged_scenario());
     // The end of a plain run is only the moment that it has reached.
-    if store.play.lesson().is_none() && scenario.end == scenario.usual_end() {
+    if store.play.lesson().is_none() && scenario.end == scenario.default_end() {
         shown.end = scenario.end;
     }
     scenario::print(&shown) == scenario::print(scenario)

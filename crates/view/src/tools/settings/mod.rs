@@ -38,15 +38,15 @@ impl Handler for Settings {
 
         let Msg::Settings(msg) = msg else { return None };
         match msg {
-            SettingsMsg::Set(setting, amount) => update::set(store, setting, amount),
+            SettingsMsg::Set(setting, value) => update::set(store, setting, value),
             SettingsMsg::Type(setting, typed) => update::type_setting(store, setting, typed),
             SettingsMsg::Way(from, to) => update::select_link(store, from, to),
             SettingsMsg::Dial(ways, dial, typed) => update::turn(store, ways, dial, typed),
             SettingsMsg::Same(ways) => update::copy_link_settings(store, ways),
             SettingsMsg::Profile(profile) => {
                 let settings = *store.timeline().world().settings();
-                for (setting, amount) in profile.replacing(&settings) {
-                    update::set(store, setting, amount);
+                for (setting, value) in profile.replacing(&settings) {
+                    update::set(store, setting, value);
                 }
             }
             SettingsMsg::List(listed) => store.settings.rules.listed = listed,

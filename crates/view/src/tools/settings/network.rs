@@ -7,8 +7,8 @@ use crate::tools::settings::state::SettingsMsg;
 use raft::NodeId;
 use scenario::{say, say_amount};
 use sim::{
-    Amount, Duration, Faults, LinkAction, LinkSelector, RandomFaults, Section, Setting, Settings,
-    TroubleAct,
+    Duration, Faults, LinkAction, LinkSelector, RandomFaults, Section, Setting, SettingValue,
+    Settings, TroubleAct,
 };
 
 /// The network tool.
@@ -91,7 +91,7 @@ pub struct DialView {
     /// The value as text, or the invalid text that was typed.
     pub text: String,
     /// The value.
-    pub amount: Amount,
+    pub value: SettingValue,
     /// The allowed values, if the typed text is invalid.
     pub wrong: Option<String>,
     /// True if the link has a value of its own.
@@ -107,7 +107,7 @@ impl NetworkView {
     pub(crate) fn of(store: &Store) -> Self {
         let world = store.timeline().world();
         let language = store.language;
-        let servers: Vec<NodeId> = world.all().iter().collect();
+        let servers: Vec<NodeId> = world.all_servers().iter().collect();
         let chosen = selected_link(store);
         let row = |from: &NodeId| {
             servers.iter().map(|to| (from != to).then(|| cell(store, *from, *to, chosen))).collect()
@@ -152,21 +152,21 @@ fn cell(store: &Store, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)
     let language = store.language;
     let is_cut = !world.connects(from, to);
     let own = world.dials(from, to);
-    let figure = own.first().map(|(_, amount)| match amount {
+    let figure = own.first().map(|(_, value)| match value {
         // The table has no room for both ends.
-        Amount::Range(range) => say_amount(Amount::Duration(range.max)),
-        Amount::Number(_)
-        | Amount::Share(_)
-        | Amount::Duration(_)
-        | Amount::Switch(_)
-        | Amount::Rules(_) => say_amount(*amount),
+        SettingValue::Range(range) => say_amount(SettingValue::Duration(range.max)),
+        SettingValue::Number(_)
+        | SettingValue::Fraction(_)
+        | SettingValue::Duration(_)
+        | SettingValue::Switch(_)
+        | SettingValue::Rules(_) => say_amount(*value),
     });
     let figure = figure.unwrap_or_default();
     let mark = marks::kind(world.link(from, to), world.settings());
     let mut name = format!("{from} → {to}: ");
     name += language.part("menu", if is_cut { "cut" } else { "open" }, 0);
-    for (dial, amount) in own {
-        name += &format!(", {} {}", language.part("setting", &dial.id(), 0), say_amount(*amount));
+    for (dial, value) in own {
+        name += &format!(", {} {}", language.part("setting", &dial.id(), 0), say_amount(*value));
     }
     WayCell { way: (from, to), mark, is_cut, figure, name, is_chosen: chosen == Some((from, to)) }
 }
@@ -178,15 +178,15 @@ fn way(store: &Store, from: NodeId, to: NodeId) -> WayView {
     let settings = Settings { link: *world.link(from, to), ..*world.settings() };
     let wrong = store.settings.invalid.as_ref();
     let dial = |dial: &'static Setting| {
-        let amount = dial.get(&settings);
+        let value = dial.get(&settings);
         let wrong = wrong.filter(|(which, _)| *which == Some(dial));
         DialView {
             dial,
             ways,
             name: language.part("setting", &dial.id(), 0),
             means: language.part("setting", &dial.id(), 1),
-            text: wrong.map_or_else(|| say_amount(amount), |(_, typed)| typed.clone()),
-            amount,
+            text: wrong.map_or_else(|| say_amount(value), |(_, typed)| typed.clone()),
+            value,
             wrong: wrong.map(|_| scenario::bounds(dial.bounds, true, language)),
             is_own: world.dials(from, to).iter().any(|(own, _)| *own == dial),
         }
@@ -211,7 +211,7 @@ fn way(store: &Store, from: NodeId, to: NodeId) -> WayView {
 
 /// The selected link, or the first one.
 pub(super) fn selected_link(store: &Store) -> Option<(NodeId, NodeId)> {
-    let servers = store.timeline().world().all();
+    let servers = store.timeline().world().all_servers();
     let is_there = |way: &(NodeId, NodeId)| servers.contains(way.0) && servers.contains(way.1);
     let mut first = servers.iter();
     store.settings.link.filter(is_there).or_else(|| first.next().zip(first.next()))
@@ -219,7 +219,7 @@ pub(super) fn selected_link(store: &Store) -> Option<(NodeId, NodeId)> {
 
 /// The faults that happen by themselves, or would.
 pub(super) fn random_faults(store: &Store) -> RandomFaults {
-    let usual = RandomFaults { every: Duration::ms(500), faults: Faults::USUAL };
+    let usual = RandomFaults { every: Duration::ms(500), faults: Faults::DEFAULT };
     let (made, _) = store.timeline().world().trouble();
     made.or(store.settings.faults).unwrap_or(usual)
 }

@@ -7,7 +7,7 @@ use crate::text::words::Language;
 use crate::tools::compare::view::ChoosingView;
 use raft::{Guarantee, Rule, RuleSet, Term};
 use scenario::{Change, Word, corpus, say};
-use sim::{Amount, Firing, Setting};
+use sim::{Firing, Setting, SettingValue};
 
 /// The rules.
 #[derive(Clone, Debug, PartialEq)]
@@ -23,7 +23,7 @@ pub struct RulesView {
     /// Runs with partial connectivity, by name and title.
     pub runs: Vec<Runs>,
     /// The number of rules that are off, and the setting that switches them all on.
-    pub off: Option<(String, &'static Setting, Amount)>,
+    pub off: Option<(String, &'static Setting, SettingValue)>,
 }
 
 /// The rules of a chapter.
@@ -57,7 +57,7 @@ pub struct RuleRow {
     /// The property that it protects, if it can be off.
     pub guards: Option<String>,
     /// The setting that switches it, if it can be off.
-    pub switch: Option<(&'static Setting, Amount)>,
+    pub switch: Option<(&'static Setting, SettingValue)>,
     /// The difference of a run that has only this rule switched.
     pub change: Option<Change>,
     /// True if it is off.
@@ -106,7 +106,7 @@ impl RulesView {
             runs: runs(store),
             off: if count > 0 {
                 let label = say!(language, "rules-off", count = count);
-                Some((label, Setting::rules(), Amount::Rules(RuleSet::NONE)))
+                Some((label, Setting::rules(), SettingValue::Rules(RuleSet::NONE)))
             } else {
                 None
             },
@@ -225,14 +225,17 @@ fn row(store: &Store, rule: Rule, off: RuleSet) -> RuleRow {
         )
     });
     let switched = if is_off { off.without(rule) } else { off.with(rule) };
-    let switch =
-        if rule.can_be_off() { Some((Setting::rules(), Amount::Rules(switched))) } else { None };
+    let switch = if rule.can_be_off() {
+        Some((Setting::rules(), SettingValue::Rules(switched)))
+    } else {
+        None
+    };
 
     // The other rules stay as they are, even if the run switches them.
     let disabled = store.timeline().branch().script().disabled_rules(None);
     let compared =
         if disabled.contains(rule) { disabled.without(rule) } else { disabled.with(rule) };
-    let change = switch.map(|(setting, _)| Change::Setting(setting, Amount::Rules(compared)));
+    let change = switch.map(|(setting, _)| Change::Setting(setting, SettingValue::Rules(compared)));
     let open = store.compare.choosing.as_ref().map(|open| open.change);
     RuleRow {
         rule,

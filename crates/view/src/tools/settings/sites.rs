@@ -224,7 +224,7 @@ fn warning(store: &Store, sites: &Sites) -> Option<String> {
             store.language,
             "compare-scaled",
             profile = name,
-            slower = profile.slower
+            slower = profile.time_scale
         ));
     }
 

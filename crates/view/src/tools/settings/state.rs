@@ -3,7 +3,7 @@
 use crate::state::choice::Listed;
 use raft::{NodeId, Rule};
 use scenario::Profile;
-use sim::{Amount, LinkSelector, RandomFaults, Setting, Sites};
+use sim::{LinkSelector, RandomFaults, Setting, SettingValue, Sites};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SettingsState {
@@ -14,7 +14,7 @@ pub(crate) struct SettingsState {
     /// The random faults that start when they are switched on.
     pub(crate) faults: Option<RandomFaults>,
     /// The settings that wait for the next run.
-    pub(crate) planned: Vec<(&'static Setting, Amount)>,
+    pub(crate) planned: Vec<(&'static Setting, SettingValue)>,
     /// The sites that wait for the next run.
     pub(crate) sites: Option<Sites>,
     /// The invalid texts that were typed about sites, with their fields. Each stays until it is corrected.
@@ -86,7 +86,7 @@ impl RuleList {
 #[derive(Clone, Debug, PartialEq)]
 pub enum SettingsMsg {
     /// Changes a setting, at once or in the next run.
-    Set(&'static Setting, Amount),
+    Set(&'static Setting, SettingValue),
     /// Changes a setting to a typed value.
     Type(&'static Setting, String),
     /// Selects a link; if it is selected already, cuts or restores it.

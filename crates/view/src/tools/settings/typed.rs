@@ -1,10 +1,10 @@
 //! The values that the user types into a setting's field.
 
 use scenario::amount;
-use sim::{Amount, Bounds, Setting};
+use sim::{Bounds, Setting, SettingValue};
 
 /// The value of a text, which may leave out the unit; none if it is invalid.
-pub(crate) fn read_amount(setting: &'static Setting, typed: &str) -> Option<Amount> {
+pub(crate) fn read_value(setting: &'static Setting, typed: &str) -> Option<SettingValue> {
     amount(setting, typed).or_else(|_| amount(setting, &with_unit(setting, typed))).ok()
 }
 
@@ -13,7 +13,7 @@ pub(crate) fn read_amount(setting: &'static Setting, typed: &str) -> Option<Amou
 fn with_unit(setting: &Setting, typed: &str) -> String {
     let typed = typed.trim();
     match setting.bounds {
-        Bounds::Share => format!("{typed}%"),
+        Bounds::Fraction => format!("{typed}%"),
         Bounds::Duration(..) => format!("{typed}ms"),
         Bounds::Range(..) => {
             let typed = typed.replace(" to ", "..").replace(['-', '–', '~'], "..").replace(' ', "");

@@ -1,7 +1,7 @@
 //! Changing settings, links and random faults, and opening the example runs.
 
 use super::network::{dials, random_faults, selected_link};
-use super::typed::read_amount;
+use super::typed::read_value;
 use crate::state::choice::Tool;
 use crate::state::notice::Notice;
 use crate::state::player::BEFORE_IT_BREAKS;
@@ -11,8 +11,8 @@ use playback::Opening;
 use raft::NodeId;
 use scenario::{Claim, say};
 use sim::{
-    Amount, Duration, InitialLogs, LinkAction, LinkSelector, Mutability, RandomFaults, Script,
-    Setting, SettingAction, Settings, Sites, Time, TroubleAct,
+    Duration, InitialLogs, LinkAction, LinkSelector, Mutability, RandomFaults, Script, Setting,
+    SettingAction, SettingValue, Settings, Sites, Time, TroubleAct,
 };
 
 /// The time before the first action at which a run is shown.
@@ -22,8 +22,8 @@ const BEFORE_AN_ACTION: Time = Time::ms(100);
 pub(super) fn next_run(store: &Store) -> Script {
     let mut settings = *store.timeline().world().settings();
     settings.revision = Settings::REVISION;
-    for (setting, amount) in &store.settings.planned {
-        setting.set(&mut settings, *amount);
+    for (setting, value) in &store.settings.planned {
+        setting.set(&mut settings, *value);
     }
     if let Some(sites) = store.settings.sites {
         place_in_sites(&mut settings, sites);
@@ -35,10 +35,10 @@ pub(super) fn next_run(store: &Store) -> Script {
 
 /// Replaces the sites, with the number of servers and the default latency that follow from them.
 fn place_in_sites(settings: &mut Settings, sites: Sites) {
-    let usual: Vec<&Setting> = Setting::ALL.iter().filter(|row| row.is_usual(settings)).collect();
+    let usual: Vec<&Setting> = Setting::ALL.iter().filter(|row| row.is_default(settings)).collect();
     settings.sites = sites;
     for setting in usual {
-        setting.set(settings, setting.usual(settings));
+        setting.set(settings, setting.default_value(settings));
     }
 
     let count = sites.servers().len() as u8;
@@ -48,21 +48,21 @@ fn place_in_sites(settings: &mut Settings, sites: Sites) {
     }
 }
 
-pub(super) fn set(store: &mut Store, setting: &'static Setting, amount: Amount) {
+pub(super) fn set(store: &mut Store, setting: &'static Setting, value: SettingValue) {
     store.settings.invalid.take_if(|(invalid, _)| invalid.is_some());
     if setting.name == "servers" && !next_run(store).settings.sites.is_empty() {
         let why = say!(store.language, "hint-sites-decide");
         return store.notices.show(Notice::Refused(why.to_owned()));
     }
 
-    let is_so = setting.get(store.timeline().world().settings()) == amount;
-    match setting.change {
+    let is_so = setting.get(store.timeline().world().settings()) == value;
+    match setting.mutability {
         Mutability::Live if is_so => {}
-        Mutability::Live => store.act(SettingAction::Set((setting, amount))),
+        Mutability::Live => store.act(SettingAction::Set((setting, value))),
         Mutability::NewRun => {
             store.settings.planned.retain(|(other, _)| *other != setting);
             if !is_so {
-                store.settings.planned.push((setting, amount));
+                store.settings.planned.push((setting, value));
             }
         }
     }
@@ -71,8 +71,8 @@ pub(super) fn set(store: &mut Store, setting: &'static Setting, amount: Amount) 
 /// Changes a setting to a typed value. An invalid text stays visible, and the setting stays as
 /// it is.
 pub(super) fn type_setting(store: &mut Store, setting: &'static Setting, typed: String) {
-    match read_amount(setting, &typed) {
-        Some(amount) => set(store, setting, amount),
+    match read_value(setting, &typed) {
+        Some(value) => set(store, setting, value),
         None => store.settings.invalid = Some((Some(setting), typed)),
     }
 }
@@ -92,10 +92,10 @@ pub(super) fn select_link(store: &mut Store, from: NodeId, to: NodeId) {
 /// Changes a property of links to a typed value. An invalid text stays visible, and the links
 /// stay as they are.
 pub(super) fn turn(store: &mut Store, ways: LinkSelector, dial: &'static Setting, typed: String) {
-    match read_amount(dial, &typed) {
-        Some(amount) => {
+    match read_value(dial, &typed) {
+        Some(value) => {
             store.settings.invalid = None;
-            let action = LinkAction::Turn(ways, (dial, amount));
+            let action = LinkAction::Turn(ways, (dial, value));
             // A value that is set already needs no action.
             if store.timeline().world().allows(&action.clone().into()).is_ok() {
                 store.act(action);
@@ -156,12 +156,12 @@ pub(super) fn type_seed(store: &mut Store, typed: String) {
 pub(super) fn reset_settings(store: &mut Store) {
     discard(store);
     let unusual = |settings: &Settings| {
-        let mut rows = Setting::ALL.iter().filter(|row| row.change == Mutability::Live);
-        rows.find(|row| !row.is_usual(settings))
+        let mut rows = Setting::ALL.iter().filter(|row| row.mutability == Mutability::Live);
+        rows.find(|row| !row.is_default(settings))
     };
     while let Some(setting) = unusual(store.timeline().world().settings()) {
         let before = *store.timeline().world().settings();
-        set(store, setting, setting.usual(&before));
+        set(store, setting, setting.default_value(&before));
         if before == *store.timeline().world().settings() {
             return;
         }

@@ -5,7 +5,7 @@ use crate::state::user_code::is_ours;
 use crate::tools::compare::view::{ChoosingView, other_value};
 use crate::tools::settings::update::next_run;
 use scenario::{Change, Profile, say, say_amount};
-use sim::{Amount, Bounds, Duration, DurationRange, Mutability, Section, Setting, Settings};
+use sim::{Bounds, Duration, DurationRange, Mutability, Section, Setting, SettingValue, Settings};
 
 /// The settings.
 #[derive(Clone, Debug, PartialEq)]
@@ -43,13 +43,13 @@ pub struct RowView {
     /// The allowed values.
     pub bounds: String,
     /// The value, or the one that the next run will have.
-    pub amount: Amount,
+    pub value: SettingValue,
     /// The value as text, or the invalid text that was typed.
     pub text: String,
     /// True if the typed text is invalid.
     pub is_wrong: bool,
     /// The default, or the value of this run, if it differs.
-    pub was: Option<(Amount, String)>,
+    pub was: Option<(SettingValue, String)>,
     /// True if a change takes effect in a new run only.
     pub takes_new_run: bool,
     /// A fact to know about it.
@@ -80,7 +80,8 @@ impl SettingsView {
 
     pub(crate) fn of(store: &Store) -> Self {
         let settings = next_run(store).settings;
-        let profile = Profile::of(&settings).filter(|it| it.successor.is_none() || it.slower > 1);
+        let profile =
+            Profile::of(&settings).filter(|it| it.successor.is_none() || it.time_scale > 1);
         let group = |section: &Section| {
             let rows = Setting::ALL.iter().filter(|row| row.section == *section);
             // A new run always has the newest revision.
@@ -93,7 +94,7 @@ impl SettingsView {
             }
             GroupView { name: store.language.part("section", section.id(), 0), rows }
         };
-        let changed = Setting::ALL.iter().filter(|row| !row.is_usual(&settings)).count();
+        let changed = Setting::ALL.iter().filter(|row| !row.is_default(&settings)).count();
         Self {
             profile,
             groups: SECTIONS.iter().map(group).filter(|it| !it.rows.is_empty()).collect(),
@@ -106,14 +107,14 @@ impl SettingsView {
 fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowView {
     let language = store.language;
     let id = setting.id();
-    let amount = setting.get(settings);
+    let value = setting.get(settings);
     let wrong = store.settings.invalid.as_ref().filter(|(which, _)| *which == Some(setting));
     // Values for a new run are compared with this one, all others with the usual ones.
-    let now = match setting.change {
-        Mutability::Live => amount,
+    let now = match setting.mutability {
+        Mutability::Live => value,
         Mutability::NewRun => setting.get(store.timeline().world().settings()),
     };
-    let was = if now == amount { setting.usual(settings) } else { now };
+    let was = if now == value { setting.default_value(settings) } else { now };
     let chosen = store.compare.choosing.as_ref().and_then(|open| open.change.setting());
     RowView {
         setting: Some(setting),
@@ -121,12 +122,12 @@ fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowVie
         means: language.part("setting", &id, 1),
         refers: language.part("setting", &id, 2),
         bounds: scenario::bounds(setting.bounds, wrong.is_some(), language),
-        amount,
-        text: wrong.map_or_else(|| say_amount(amount), |(_, typed)| typed.clone()),
+        value,
+        text: wrong.map_or_else(|| say_amount(value), |(_, typed)| typed.clone()),
         is_wrong: wrong.is_some(),
-        was: (was != amount && setting.bounds != Bounds::Rules)
+        was: (was != value && setting.bounds != Bounds::Rules)
             .then(|| (was, say!(language, "was", value = say_amount(was)))),
-        takes_new_run: setting.change == Mutability::NewRun,
+        takes_new_run: setting.mutability == Mutability::NewRun,
         hint: hint(store, setting, settings),
         differs: Some(other_value(setting, store.timeline().world().settings())),
         choosing: if chosen == Some(setting) {
@@ -148,7 +149,7 @@ fn seed(store: &Store) -> RowView {
         means: language.part("setting", "seed", 1),
         refers: "",
         bounds: "0…2⁶⁴−1".to_owned(),
-        amount: Amount::Number(0),
+        value: SettingValue::Number(0),
         text: wrong.map_or_else(|| seed.to_string(), |(_, typed)| typed.clone()),
         is_wrong: wrong.is_some(),
         was: None,
@@ -162,9 +163,9 @@ fn seed(store: &Store) -> RowView {
 fn waits(store: &Store) -> Vec<String> {
     let language = store.language;
     let now = store.timeline().world().settings();
-    let planned = store.settings.planned.iter().map(|(setting, amount)| {
+    let planned = store.settings.planned.iter().map(|(setting, value)| {
         let name = language.part("setting", &setting.id(), 0);
-        let (from, to) = (say_amount(setting.get(now)), say_amount(*amount));
+        let (from, to) = (say_amount(setting.get(now)), say_amount(*value));
         say!(language, "waits", name = name, from = from, to = to)
     });
     let seed = store.settings.seed.map(|to| {

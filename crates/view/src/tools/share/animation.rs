@@ -12,7 +12,7 @@ pub struct AnimationOptions {
     /// The last moment.
     pub until: Time,
     /// The factor by which it plays slower than the run.
-    pub slower: u16,
+    pub slowdown: u16,
     /// The panels in it. Why stands for the captions.
     pub panels: Vec<Panel>,
     /// The colours; the system's are those that a reader prefers.
@@ -24,7 +24,7 @@ impl AnimationOptions {
     pub const PANELS: [Panel; 4] =
         [Panel::Cluster, Panel::Tab(Tab::Logs), Panel::Tab(Tab::Roles), Panel::Tab(Tab::Why)];
     /// The factors to choose from.
-    pub const SLOWER: [u16; 5] = [5, 10, 20, 50, 100];
+    pub const SLOWDOWNS: [u16; 5] = [5, 10, 20, 50, 100];
     /// The step of its ends, in microseconds.
     pub const STEP: u64 = 10_000;
     /// The length of the run in a new one.
@@ -37,7 +37,7 @@ impl AnimationOptions {
         let until = Time(now.0.next_multiple_of(Self::STEP));
         let from = Time(until.0.saturating_sub(Self::LENGTH.0));
         let panels = Self::PANELS.into_iter().filter(|it| *it != Panel::Tab(Tab::Roles)).collect();
-        Self { from, until: from + Self::LENGTH, slower: 20, panels, theme: Theme::System }
+        Self { from, until: from + Self::LENGTH, slowdown: 20, panels, theme: Theme::System }
     }
 
     /// The step of a lesson that is shown: from its first action, or else from the note before. Without a
@@ -58,11 +58,11 @@ impl AnimationOptions {
     /// The same with these ends. One that passes the other takes it along.
     #[must_use]
     pub fn with_ends(mut self, from: Time, until: Time) -> Self {
-        const LEAST: Duration = Duration::ms(20);
+        const MIN_LENGTH: Duration = Duration::ms(20);
         let is_from = from != self.from;
-        (self.from, self.until) = match until <= from + LEAST {
-            true if is_from => (from, from + LEAST),
-            true => (Time(until.0.saturating_sub(LEAST.0)), until.max(Time(LEAST.0))),
+        (self.from, self.until) = match until <= from + MIN_LENGTH {
+            true if is_from => (from, from + MIN_LENGTH),
+            true => (Time(until.0.saturating_sub(MIN_LENGTH.0)), until.max(Time(MIN_LENGTH.0))),
             false => (from, until),
         };
         self

@@ -61,13 +61,13 @@ pub struct EditorRow {
 }
 
 /// The fewest columns of the editor.
-const FEWEST_COLUMNS: usize = 8;
+const MIN_COLUMNS: usize = 8;
 
 impl EditorView {
     pub(crate) fn of(store: &Store, editor: &Editor) -> Option<Self> {
         let language = store.language;
         let analysis = Analysis::shown(store, editor)?;
-        let servers = store.edited_script()?.settings.all();
+        let servers = store.edited_script()?.settings.all_servers();
 
         let mut rows = Vec::new();
         for ((id, stated), answers) in servers.iter().zip(editor.rows()).zip(&analysis.rows) {
@@ -80,7 +80,7 @@ impl EditorView {
         let reading = |it: &TableReading| (paste::rows(&it.rows), paste::doubts(it, language));
         Some(Self {
             rows,
-            columns: (longest + 1).clamp(FEWEST_COLUMNS, InitialLogs::MAX_ENTRIES),
+            columns: (longest + 1).clamp(MIN_COLUMNS, InitialLogs::MAX_ENTRIES),
             cursor: editor.cursor,
             is_interim: Analysis::is_deferred(store, editor),
             is_possible: analysis.is_possible,

@@ -173,8 +173,8 @@ fn servers_are_put_into_any_number_of_groups() {
 fn the_second_digit_of_two_takes_back_what_the_first_did() {
     let mut store = open("");
     store.dispatch(Msg::Settings(SettingsMsg::Set(
-        Setting::numbered(1).unwrap(),
-        sim::Amount::Number(12),
+        Setting::by_number(1).unwrap(),
+        sim::SettingValue::Number(12),
     )));
     store.dispatch(Msg::Settings(SettingsMsg::Start));
     store.dispatch(Msg::Compose(Composed::Partition));

@@ -30,7 +30,7 @@ pub struct TrialBatch {
 impl TrialTask {
     pub(super) fn new(number: u32, study: &Study) -> Self {
         let mut scenario = Scenario { script: study.original.clone(), ..Scenario::default() };
-        scenario.end = scenario.usual_end();
+        scenario.end = scenario.default_end();
         Self {
             number,
             scenario: scenario::print(&scenario),

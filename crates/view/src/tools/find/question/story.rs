@@ -110,7 +110,7 @@ impl Story {
             claim: Claim::Breaks(at, it.property),
         };
         scenario.expects.extend(self.violation.map(expect));
-        scenario.end = scenario.usual_end();
+        scenario.end = scenario.default_end();
         scenario
     }
 }

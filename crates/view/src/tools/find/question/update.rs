@@ -17,7 +17,7 @@ use sim::Time;
 use sim_search::{Answer, Goal, Report, refusal};
 
 /// The time after which a first search stops, and a continued one, in milliseconds.
-const LONGEST_MS: [f64; 2] = [5_000.0, 60_000.0];
+const MAX_DURATION_MS: [f64; 2] = [5_000.0, 60_000.0];
 
 /// The word of an address that starts the search for a goal.
 const fn word(goal: Goal) -> &'static str {
@@ -104,8 +104,8 @@ fn receive_progress(store: &mut Store, news: &SearchProgress, ms: f64) {
     }
     let Some(Search { report, is_continued, .. }) = store.searches.all.last_mut() else { return };
     news.update(report, |script, end| Story::of(script, end, timeline));
-    let is_over =
-        matches!(report.answer, Answer::Found(_)) || LONGEST_MS[usize::from(*is_continued)] <= ms;
+    let is_over = matches!(report.answer, Answer::Found(_))
+        || MAX_DURATION_MS[usize::from(*is_continued)] <= ms;
     if is_over {
         store.searches.running = None;
     }

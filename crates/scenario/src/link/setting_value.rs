@@ -3,39 +3,41 @@
 use super::coder::{Coder, Number};
 use super::error::LinkError;
 use raft::{Rule, RuleSet};
-use sim::{Amount, Duration, DurationRange, OutOfBounds, Setting};
+use sim::{Duration, DurationRange, OutOfBounds, Setting, SettingValue};
 
 /// A value of this setting. Its kind is known from the setting.
-pub(super) fn amount(
+pub(super) fn setting_value(
     coder: &mut dyn Coder,
     number: &mut Number,
     setting: &Setting,
-    known: Option<Amount>,
-) -> Result<Amount, LinkError> {
+    known: Option<SettingValue>,
+) -> Result<SettingValue, LinkError> {
     let Setting { name, bounds, .. } = *setting;
     let out_of_bounds = LinkError::OutOfBounds(OutOfBounds { setting: name, bounds });
 
     // A reader has nothing to write, and looks at no value.
     let known = known.unwrap_or(setting.default);
     let amount = match known {
-        Amount::Number(known) => {
+        SettingValue::Number(known) => {
             let value = number.code(coder, u64::from(known))?;
-            Amount::Number(u32::try_from(value).map_err(|_| out_of_bounds)?)
+            SettingValue::Number(u32::try_from(value).map_err(|_| out_of_bounds)?)
         }
-        Amount::Share(known) => {
+        SettingValue::Fraction(known) => {
             let value = number.code(coder, u64::from(known))?;
-            Amount::Share(u32::try_from(value).map_err(|_| out_of_bounds)?)
+            SettingValue::Fraction(u32::try_from(value).map_err(|_| out_of_bounds)?)
         }
-        Amount::Duration(known) => Amount::Duration(Duration(number.code(coder, known.0)?)),
-        Amount::Range(known) => {
+        SettingValue::Duration(known) => {
+            SettingValue::Duration(Duration(number.code(coder, known.0)?))
+        }
+        SettingValue::Range(known) => {
             let min = Duration(number.code(coder, known.min.0)?);
             let max = Duration(number.code(coder, known.max.0)?);
-            Amount::Range(DurationRange { min, max })
+            SettingValue::Range(DurationRange { min, max })
         }
-        Amount::Switch(known) => Amount::Switch(coder.even_bit(known)?),
-        Amount::Rules(known) => {
+        SettingValue::Switch(known) => SettingValue::Switch(coder.even_bit(known)?),
+        SettingValue::Rules(known) => {
             let rules = rules(|value| number.code(coder, value), known)?;
-            Amount::Rules(rules.ok_or(out_of_bounds)?)
+            SettingValue::Rules(rules.ok_or(out_of_bounds)?)
         }
     };
 
