@@ -345,8 +345,8 @@ fn note_classes(column: usize, parts: &[ServerMark<'_>]) -> Option<String> {
     Some(format!("note-on-{role} note-on-{role}-{column}"))
 }
 
-const fn role_class(standing: RoleKind) -> &'static str {
-    match standing {
+const fn role_class(role: RoleKind) -> &'static str {
+    match role {
         RoleKind::Leader => "is-leader",
         RoleKind::Candidate => "is-candidate",
         RoleKind::PreCandidate => "is-candidate is-early",
@@ -356,11 +356,11 @@ const fn role_class(standing: RoleKind) -> &'static str {
 }
 
 /// The body of a server, inside its timer.
-fn body(standing: RoleKind, timer: Html) -> Html {
-    let is_round = standing != RoleKind::Learner;
+fn body(role: RoleKind, timer: Html) -> Html {
+    let is_round = role != RoleKind::Learner;
     html! {
         <>
-            if standing != RoleKind::Down && is_round { <circle class="front-track" r="47" /> }
+            if role != RoleKind::Down && is_round { <circle class="front-track" r="47" /> }
             { timer }
             if is_round {
                 <circle class="front-body" r="42" />

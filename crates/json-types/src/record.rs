@@ -13,7 +13,8 @@ pub struct ServerSummary {
     /// The name, such as `S1`.
     pub id: String,
     /// The role: `down`, `learner`, `follower`, `pre-candidate`, `candidate` or `leader`.
-    pub standing: &'static str,
+    #[serde(rename = "standing")]
+    pub role: &'static str,
     /// The current term.
     pub term: u64,
     /// The candidate that this server voted for in `term`; absent if it has not voted.

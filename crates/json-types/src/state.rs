@@ -50,7 +50,8 @@ pub struct ServerState {
     /// The name, such as `S1`.
     pub id: String,
     /// The role: `down`, `learner`, `follower`, `pre-candidate`, `candidate` or `leader`.
-    pub standing: &'static str,
+    #[serde(rename = "standing")]
+    pub role: &'static str,
     /// True if the server is frozen (paused).
     pub frozen: bool,
     /// The current term.

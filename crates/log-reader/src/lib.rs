@@ -92,7 +92,7 @@ pub use cluster::opening::Opening;
 pub use cluster::options::Options;
 pub use cluster::outage::Outage;
 pub use cluster::proof::Assumption;
-pub use cluster::state::{Moment, State};
+pub use cluster::state::{State, StateAt};
 pub use cluster::status::Status;
 pub use cluster::trace::{Counts, Entry, Trace};
 pub use export::Export;

@@ -30,12 +30,8 @@ fn read(text: &str, without: &str) -> String {
         for moment in (1..=trace.records()).filter_map(|record| trace.moment(record)) {
             let name = trace.server_name(moment.server).unwrap_or("?");
             let state = moment.state;
-            sentence += &format!(
-                "    line {}: {name} {:?} {}\n",
-                moment.line + 1,
-                state.standing,
-                state.term
-            );
+            sentence +=
+                &format!("    line {}: {name} {:?} {}\n", moment.line + 1, state.role, state.term);
         }
         for leader in trace.leaders() {
             sentence +=

@@ -2,7 +2,7 @@
 
 use crate::playback::Playback;
 use crate::state::log::{OpenLog, record_of};
-use log_reader::{Field, Moment};
+use log_reader::{Field, StateAt};
 use raft::{Index, NodeId, NodeSet, Role, Term};
 use sim::quorum::{Count, Group, votes_needed};
 use sim::{History, Property, RoleKind, Server, Time, Violation, World};
@@ -34,7 +34,7 @@ pub struct Seen {
     /// The server.
     pub id: NodeId,
     /// The role, or that it is down.
-    pub standing: RoleKind,
+    pub role: RoleKind,
     /// `currentTerm`.
     pub term: Term,
     /// `votedFor`.
@@ -95,7 +95,7 @@ fn seen(server: &Server) -> Seen {
     let node = server.node();
     Seen {
         id: node.id(),
-        standing: if server.is_stopped() { RoleKind::Down } else { server.standing() },
+        role: if server.is_stopped() { RoleKind::Down } else { server.role() },
         term: node.current_term(),
         voted_for: node.voted_for(),
         votes: match node.role() {
@@ -143,7 +143,7 @@ impl Gaps {
 /// True if a server has stated nothing about its state so far, or is gone after its last line.
 fn is_unknown(log: &OpenLog, id: NodeId) -> bool {
     let trace = &log.trace;
-    let has_ended = trace.life(id).last().is_some_and(|it| it.record <= log.record);
+    let has_ended = trace.states(id).last().is_some_and(|it| it.record <= log.record);
     let is_gone = has_ended && trace.gone_since(id).is_some_and(|since| since <= log.now);
     let fields = [Field::Role, Field::Term, Field::Vote, Field::Commit, Field::Applied, Field::Log];
     is_gone || !fields.into_iter().any(|it| trace.is_stated(id, it, log.record))
@@ -151,17 +151,17 @@ fn is_unknown(log: &OpenLog, id: NodeId) -> bool {
 
 fn of_log(log: &OpenLog) -> Observed<'_> {
     let servers = log.trace.servers();
-    let moments: Vec<&Moment> =
+    let moments: Vec<&StateAt> =
         servers.iter().filter_map(|(id, _)| log.trace.state(*id, log.record)).collect();
     let votes_for = |id: NodeId, term: Term| -> NodeSet {
         let votes = moments.iter().filter(|it| it.state.vote == Some(id) && it.state.term == term);
         votes.map(|moment| moment.server).collect()
     };
-    let seen = |&&Moment { server: id, state, .. }: &&Moment| {
-        let asks = matches!(state.standing, RoleKind::Candidate | RoleKind::PreCandidate);
+    let seen = |&&StateAt { server: id, state, .. }: &&StateAt| {
+        let asks = matches!(state.role, RoleKind::Candidate | RoleKind::PreCandidate);
         Seen {
             id,
-            standing: if is_unknown(log, id) { RoleKind::Down } else { state.standing },
+            role: if is_unknown(log, id) { RoleKind::Down } else { state.role },
             term: state.term,
             voted_for: state.vote,
             votes: if asks { votes_for(id, state.term) } else { NodeSet::EMPTY },

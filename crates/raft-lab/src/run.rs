@@ -181,7 +181,7 @@ fn summary(
 
 /// The leader of the latest term. After a forced recovery or an edit, each cluster can have its own.
 fn leaders(state: &ClusterState, world: &World) -> String {
-    let leaders = state.servers.iter().filter(|server| server.standing == "leader");
+    let leaders = state.servers.iter().filter(|server| server.role == "leader");
     let leaders: Vec<&str> = leaders.map(|server| server.id.as_str()).collect();
     if leaders.len() > 1 && world.past_departures().may_be_split() {
         return leaders.join(", ");
@@ -191,7 +191,7 @@ fn leaders(state: &ClusterState, world: &World) -> String {
 
 /// A server's role, term and log. One that is down has no commit index.
 fn server_line(server: &ServerState, simulated: &Server, world: &World) -> String {
-    let ServerState { standing, term, commit_index, log, .. } = server;
+    let ServerState { role: standing, term, commit_index, log, .. } = server;
     let state = playback::ServerState::of(world, simulated);
     let name = state.name(Language::ENGLISH).to_lowercase();
     let is_down = *standing == "down";

@@ -61,10 +61,8 @@ pub(crate) struct TimerRing {
 
 /// The times at which a server's election timeout starts and expires, if it can start an election.
 fn election_timer(server: &Server) -> Option<(Time, Time)> {
-    let awaits_leader = matches!(
-        server.standing(),
-        RoleKind::Follower | RoleKind::PreCandidate | RoleKind::Candidate
-    );
+    let awaits_leader =
+        matches!(server.role(), RoleKind::Follower | RoleKind::PreCandidate | RoleKind::Candidate);
     let running = server.running()?;
     if awaits_leader && running.frozen().is_none() { running.runs(Timer::Election) } else { None }
 }

@@ -185,7 +185,7 @@ impl LivenessWatch {
 }
 
 fn running(world: &World) -> impl Iterator<Item = &Server> {
-    world.servers().iter().filter(|server| server.standing() != RoleKind::Down)
+    world.servers().iter().filter(|server| server.role() != RoleKind::Down)
 }
 
 /// The leader, unless a running server is in a newer term.

@@ -93,7 +93,7 @@ fn without_the_found_fault_the_servers_of_a_cluster_that_hangs_agree() {
         let (members, commit) =
             (leader.node().configuration().0.members(), leader.node().commit_index());
         for server in run.world().servers() {
-            assert_ne!(server.standing(), RoleKind::Down, "{id}: {:?}", script.actions);
+            assert_ne!(server.role(), RoleKind::Down, "{id}: {:?}", script.actions);
             let is_member = members.contains(server.node().id());
             assert!(
                 !is_member || server.node().commit_index() == commit,

@@ -142,7 +142,7 @@ impl Storm {
 
 /// True if one server leads, and all know all that it has.
 fn agrees(world: &World) -> bool {
-    let mut leaders = world.servers().iter().filter(|one| one.standing() == RoleKind::Leader);
+    let mut leaders = world.servers().iter().filter(|one| one.role() == RoleKind::Leader);
     let (Some(leader), None) = (leaders.next(), leaders.next()) else { return false };
     let last = leader.node().log().last_index();
     world.servers().iter().all(|server| server.node().last_applied() == last)

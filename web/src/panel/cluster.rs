@@ -169,7 +169,7 @@ fn head(
 
     let groups: Vec<String> = cluster.groups.iter().map(ToString::to_string).collect();
     let groups = groups.join(" | ");
-    let leaders = cluster.servers.iter().filter(|server| server.standing == RoleKind::Leader);
+    let leaders = cluster.servers.iter().filter(|server| server.role == RoleKind::Leader);
     let crash = leaders
         .max_by_key(|server| server.term)
         .map(|server| on_click(dispatch, Msg::Act(ServerAction::Crash(server.id).into())));

@@ -67,8 +67,8 @@ pub(crate) fn presses(event: &KeyboardEvent) -> bool {
 }
 
 /// The class that gives an element the shape of a role.
-pub(crate) const fn role_class(standing: RoleKind) -> &'static str {
-    match standing {
+pub(crate) const fn role_class(role: RoleKind) -> &'static str {
+    match role {
         RoleKind::Down => "is-down",
         RoleKind::Learner => "is-learner",
         RoleKind::Follower => "is-follower",

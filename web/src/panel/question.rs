@@ -108,10 +108,10 @@ pub(crate) fn aims(goal: &GoalView) -> Html {
 fn aim_item(aim: &AimView) -> Html {
     let (sign, class) = if aim.is_reached { ("✓", "holds") } else { ("◌", "waits") };
     html! {
-        <li key={format!("{} {} {}", aim.says, aim.stands, aim.is_reached)} {class}>
+        <li key={format!("{} {} {}", aim.says, aim.state, aim.is_reached)} {class}>
             <span aria-hidden="true">{ sign }</span>
             <span>{ &aim.says }</span>
-            <small>{ &aim.stands }</small>
+            <small>{ &aim.state }</small>
         </li>
     }
 }

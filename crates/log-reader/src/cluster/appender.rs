@@ -117,7 +117,7 @@ fn may_start_run(trace: &Trace, report: &Report, server: Option<NodeId>) -> bool
     }
 
     let Some(server) = server else { return false };
-    trace.life(server).last().is_none_or(|last| term < last.state.term)
+    trace.states(server).last().is_none_or(|last| term < last.state.term)
 }
 
 /// Returns a history with the messages of these events.

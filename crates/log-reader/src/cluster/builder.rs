@@ -9,7 +9,7 @@ use crate::cluster::leaders::{Current, Leaders};
 use crate::cluster::log::KnownLog;
 use crate::cluster::outage::{Outages, add_late_symptom};
 use crate::cluster::proof::{Assumption, Proof, Sources};
-use crate::cluster::state::{Moment, State, Update};
+use crate::cluster::state::{State, StateAt, Update};
 use crate::cluster::story;
 use crate::cluster::trace::{Counts, Trace};
 use crate::format::symptom::Symptom;
@@ -77,12 +77,12 @@ impl Builder {
         };
 
         let number = usize::from(server.number());
-        trace.lives.resize_with(self.servers.len(), Vec::new);
-        let before = trace.lives[number].last().copied();
+        trace.states.resize_with(self.servers.len(), Vec::new);
+        let before = trace.states[number].last().copied();
         let old = before.map_or(State::UNKNOWN, |before| before.state);
 
         // A candidate stays one after a line which says only that it does not lead.
-        let keeps_role = only_denies_leadership(report) && old.standing != RoleKind::Leader;
+        let keeps_role = only_denies_leadership(report) && old.role != RoleKind::Leader;
         let report = if keeps_role { &Report { role: None, ..report.clone() } } else { report };
 
         let (now, proof) = self.advance(trace, context, report, event, server, &old);
@@ -95,8 +95,8 @@ impl Builder {
         self.checks.check(&trace.entries, before.as_ref(), &now, &proof, report.line_kind);
         self.record_suspects(trace, context, &now);
 
-        trace.order.push((server, trace.lives[number].len() as u32));
-        trace.lives[number].push(now);
+        trace.order.push((server, trace.states[number].len() as u32));
+        trace.states[number].push(now);
         record_origin(trace, context, report, naming);
         trace.stated.resize_with(self.servers.len(), Default::default);
         trace.stated[number].note(report, &now);
@@ -112,7 +112,7 @@ impl Builder {
         event: &Event,
         server: NodeId,
         old: &State,
-    ) -> (Moment, Proof) {
+    ) -> (StateAt, Proof) {
         let record = trace.records() + 1;
         let (sources, log) = &mut self.servers[usize::from(server.number())];
 
@@ -125,9 +125,7 @@ impl Builder {
 
         if let Some(vote) = report.vote {
             new.vote = vote.and_then(|vote| self.roster.id(vote));
-        } else if new.standing == RoleKind::Candidate
-            && (old.standing, old.term) != (new.standing, new.term)
-        {
+        } else if new.role == RoleKind::Candidate && (old.role, old.term) != (new.role, new.term) {
             // "To begin an election, a follower … votes for itself" (§5.2).
             new.vote = Some(server);
         }
@@ -146,7 +144,7 @@ impl Builder {
         }
 
         let time = Time(event.time as u64);
-        let now = Moment { record, time, server, line: report.line, starts, state: new };
+        let now = StateAt { record, time, server, line: report.line, starts, state: new };
         let proof = sources.prove(report, event, old, &now, context.reader.is_simulated);
         (now, Proof { leads: led_term_source, ..proof })
     }
@@ -210,7 +208,7 @@ impl Builder {
         trace: &mut Trace,
         context: Context<'_>,
         report: &Report,
-        now: &Moment,
+        now: &StateAt,
         led_term: Option<Term>,
     ) {
         let shown = self.shown_leadership(trace, context, report, now, led_term);
@@ -243,11 +241,11 @@ impl Builder {
         trace: &mut Trace,
         context: Context<'_>,
         report: &Report,
-        now: &Moment,
+        now: &StateAt,
         term: Option<Term>,
     ) -> Option<(usize, Option<NodeId>)> {
         let named = report.named_leader();
-        let leads = now.state.standing == RoleKind::Leader;
+        let leads = now.state.role == RoleKind::Leader;
 
         // The line announces a new leader, without its term.
         if let Some(leader) = named
@@ -286,7 +284,7 @@ impl Builder {
         trace: &mut Trace,
         context: Context<'_>,
         report: &Report,
-        now: &Moment,
+        now: &StateAt,
         leader: NameId,
     ) -> Option<(usize, Option<NodeId>)> {
         // A server that has stepped down may still name itself.
@@ -309,7 +307,7 @@ impl Builder {
     }
 
     /// Sorts what the checks have found into violations and warnings.
-    fn record_suspects(&mut self, trace: &mut Trace, context: Context<'_>, now: &Moment) {
+    fn record_suspects(&mut self, trace: &mut Trace, context: Context<'_>, now: &StateAt) {
         if trace.judged.len() != self.checks.judged.len() {
             trace.judged.clone_from(&self.checks.judged);
         }
@@ -405,12 +403,12 @@ fn update_counts(counts: &mut Counts, report: &Report, starts: bool) {
 fn shows_start(old: &State, report: &Report, infers_starts: bool) -> bool {
     let is_stated = report.starts || report.symptom == Some(Symptom::Start);
     let has_role = report.role.is_some_and(|role| role != RoleKind::Down);
-    let is_up_again = old.standing == RoleKind::Down && has_role;
+    let is_up_again = old.role == RoleKind::Down && has_role;
 
     // Not every program says that it starts, but a follower forgets its commit index only then.
     let has_forgotten_commits = report.commit.index() == Some(Index(0))
         && old.commit > Index(0)
-        && report.role.unwrap_or(old.standing) == RoleKind::Follower;
+        && report.role.unwrap_or(old.role) == RoleKind::Follower;
 
     is_stated || is_up_again || (infers_starts && has_forgotten_commits)
 }
@@ -434,19 +432,17 @@ fn next_state(old: &State, report: &Report, infers_starts: bool) -> (State, bool
     {
         if term > old.term {
             new.vote = None;
-            if new.standing == RoleKind::Leader {
-                new.standing = RoleKind::Follower;
+            if new.role == RoleKind::Leader {
+                new.role = RoleKind::Follower;
             }
         }
         new.term = term;
     }
 
-    let requests_votes =
-        report.line_kind == LineKind::VoteRequest && new.standing != RoleKind::Leader;
-    new.standing =
-        report.role.unwrap_or(if requests_votes { RoleKind::Candidate } else { new.standing });
-    if new.standing == RoleKind::Down {
-        new = State { standing: RoleKind::Down, ..new.restarted() };
+    let requests_votes = report.line_kind == LineKind::VoteRequest && new.role != RoleKind::Leader;
+    new.role = report.role.unwrap_or(if requests_votes { RoleKind::Candidate } else { new.role });
+    if new.role == RoleKind::Down {
+        new = State { role: RoleKind::Down, ..new.restarted() };
     }
     new.commit = report.commit.index().unwrap_or(new.commit);
     new.applied = report.applied.index().unwrap_or(new.applied);

@@ -6,7 +6,7 @@
 use crate::cluster::entries::{Entries, Place};
 use crate::cluster::leaders::ByTerm;
 use crate::cluster::proof::{Assumption, Proof, Support};
-use crate::cluster::state::{Moment, State};
+use crate::cluster::state::{State, StateAt};
 use crate::line::report::LineKind;
 use crate::text::field::Field;
 use alloc::vec::Vec;
@@ -36,7 +36,7 @@ pub struct Suspect {
 /// One line of the evidence for a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Evidence {
-    /// The record; see [`Moment::record`].
+    /// The record; see [`StateAt::record`].
     pub record: u64,
     /// The fact that the line states.
     pub fact: Fact,
@@ -50,7 +50,7 @@ pub enum Fact {
     /// The server votes for this one.
     VotesFor(NodeId),
     /// The server is a candidate, and so votes for itself.
-    Stands,
+    Campaigns,
     /// The server follows.
     Follows,
     /// The server starts.
@@ -74,7 +74,7 @@ impl Fact {
     #[must_use]
     pub const fn field(self) -> Field {
         match self {
-            Self::Leads | Self::Stands | Self::Follows => Field::Role,
+            Self::Leads | Self::Campaigns | Self::Follows => Field::Role,
             Self::VotesFor(_) => Field::Vote,
             Self::Starts => Field::Start,
             Self::Stops => Field::Stop,
@@ -177,8 +177,8 @@ impl Checks {
     pub(crate) fn check(
         &mut self,
         entries: &Entries,
-        before: Option<&Moment>,
-        now: &Moment,
+        before: Option<&StateAt>,
+        now: &StateAt,
         proof: &Proof,
         line_kind: LineKind,
     ) {
@@ -264,7 +264,7 @@ impl Checks {
     }
 
     /// At most one server leads a term, and wins it only once. `term` is the support for the term of this line.
-    fn check_election_safety(&mut self, now: &Moment, term: Support, line_kind: LineKind) {
+    fn check_election_safety(&mut self, now: &StateAt, term: Support, line_kind: LineKind) {
         self.mark_checked(Property::ElectionSafety);
         let first = self.first_in_term(
             (None, now.state.term),
@@ -292,7 +292,7 @@ impl Checks {
     }
 
     /// A server votes for at most one candidate per term. `term` is the support for the term of this line.
-    fn check_one_vote(&mut self, now: &Moment, term: Support) {
+    fn check_one_vote(&mut self, now: &StateAt, term: Support) {
         let Some(vote) = now.state.vote else { return };
         self.mark_checked(Property::OneVotePerTerm);
         let key = (Some(now.server), now.state.term);
@@ -301,7 +301,8 @@ impl Checks {
             return;
         }
 
-        let fact_of = |vote| if vote == now.server { Fact::Stands } else { Fact::VotesFor(vote) };
+        let fact_of =
+            |vote| if vote == now.server { Fact::Campaigns } else { Fact::VotesFor(vote) };
         let start = self.start_between(now.server, first.record, now.record);
         let cause = if start.is_some() { Cause::NotOnDisk } else { Cause::ForgotVote };
         let evidence =
@@ -312,7 +313,7 @@ impl Checks {
     }
 
     /// A server's term, commit index and applied index never fall.
-    fn check_monotonicity(&mut self, old: &State, now: &Moment, proof: &Proof) {
+    fn check_monotonicity(&mut self, old: &State, now: &StateAt, proof: &Proof) {
         let new = &now.state;
         if let Some((earlier_term, source)) = proof.term {
             self.mark_checked(Property::TermNeverFalls);
@@ -335,7 +336,7 @@ impl Checks {
     /// Compares a commit index or an applied index with the earlier one that `source` states. One property covers both.
     fn check_index_never_falls(
         &mut self,
-        now: &Moment,
+        now: &StateAt,
         old: Index,
         new: Index,
         source: Support,
@@ -354,11 +355,16 @@ impl Checks {
     }
 
     /// A leader never overwrites or deletes its entries. `source` is the line that listed its earlier log.
-    fn check_append_only(&mut self, entries: &Entries, old: &State, source: Support, now: &Moment) {
+    fn check_append_only(
+        &mut self,
+        entries: &Entries,
+        old: &State,
+        source: Support,
+        now: &StateAt,
+    ) {
         let new = &now.state;
-        let still_leads = old.standing == RoleKind::Leader
-            && new.standing == RoleKind::Leader
-            && old.term == new.term;
+        let still_leads =
+            old.role == RoleKind::Leader && new.role == RoleKind::Leader && old.term == new.term;
         if !still_leads || old.log == Place::EMPTY {
             return;
         }
@@ -391,7 +397,7 @@ impl Checks {
     ///
     /// New entries are compared with the first that had their index and term. The violation has that index,
     /// and the evidence has the index at which the logs differ.
-    fn check_log_matching(&mut self, entries: &Entries, old: &State, now: &Moment) {
+    fn check_log_matching(&mut self, entries: &Entries, old: &State, now: &StateAt) {
         let log = now.state.log;
         if log == old.log || log == Place::EMPTY {
             return;
@@ -424,7 +430,7 @@ impl Checks {
         &mut self,
         entries: &Entries,
         old: &State,
-        now: &Moment,
+        now: &StateAt,
         log: Support,
     ) {
         let state = &now.state;
@@ -468,7 +474,7 @@ impl Checks {
     fn report_conflicting_commit(
         &mut self,
         entries: &Entries,
-        now: &Moment,
+        now: &StateAt,
         log: Support,
         index: Index,
     ) {
@@ -491,12 +497,12 @@ impl Checks {
         &mut self,
         entries: &Entries,
         old: &State,
-        now: &Moment,
+        now: &StateAt,
         source: Support,
     ) {
         let log = now.state.log;
-        let is_new = old.standing != RoleKind::Leader || old.term != now.state.term;
-        if now.state.standing != RoleKind::Leader || !is_new || log == Place::EMPTY {
+        let is_new = old.role != RoleKind::Leader || old.term != now.state.term;
+        if now.state.role != RoleKind::Leader || !is_new || log == Place::EMPTY {
             return;
         }
 
@@ -528,7 +534,7 @@ impl Checks {
 
 /// A violation by the server of this moment, in its term. `other` is the second server that is involved.
 const fn violation_at(
-    now: &Moment,
+    now: &StateAt,
     property: Property,
     other: Option<NodeId>,
     index: Index,

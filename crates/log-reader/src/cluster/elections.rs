@@ -46,7 +46,7 @@ impl Elections {
         let is_announcement = report.line_kind == LineKind::ElectionStart;
         let mentions_campaign =
             report.role.is_some_and(is_campaigning) || report.line_kind == LineKind::VoteRequest;
-        let shows_candidacy = mentions_campaign && is_campaigning(now.state.standing);
+        let shows_candidacy = mentions_campaign && is_campaigning(now.state.role);
         let expires = report.symptom == Some(Symptom::ElectionTimeout);
         if !is_announcement && !shows_candidacy && !expires {
             return false;
@@ -93,7 +93,7 @@ impl Attempt {
         // Without terms to compare, only a reported event is a new attempt, and a repeated state is none.
         let has_term = report.own_term().is_some();
         let is_event = report.line_kind == LineKind::Event;
-        match (old.standing, new.standing) {
+        match (old.role, new.role) {
             (RoleKind::PreCandidate, RoleKind::Candidate) => false,
             (RoleKind::PreCandidate, _) => is_event,
             // After a line without a term, a higher term may belong to the same attempt.

@@ -3,7 +3,7 @@
 //! Silence alone proves nothing, because a healthy server logs nothing for days.
 
 use crate::cluster::findings::Finding;
-use crate::cluster::state::Moment;
+use crate::cluster::state::StateAt;
 use crate::cluster::status::Status;
 use crate::cluster::trace::Trace;
 use crate::format::symptom::{Exit, Symptom};
@@ -15,8 +15,8 @@ use sim::{Duration, RoleKind, Time};
 pub(super) fn gone(trace: &Trace, status: Status) -> Vec<(NodeId, Time)> {
     let mut gone = Vec::new();
     for (id, name) in &trace.names {
-        let Some(last) = trace.life(*id).last() else { continue };
-        let since = match last.state.standing {
+        let Some(last) = trace.states(*id).last() else { continue };
+        let since = match last.state.role {
             RoleKind::Down => None,
             RoleKind::Leader => {
                 deposed_at(trace, status, name, last).or_else(|| stopped_at(trace, last))
@@ -34,7 +34,7 @@ pub(super) fn gone(trace: &Trace, status: Status) -> Vec<(NodeId, Time)> {
 }
 
 /// The time from which the cluster went on without a server whose last line says that it leads.
-fn deposed_at(trace: &Trace, status: Status, name: &str, last: &Moment) -> Option<Time> {
+fn deposed_at(trace: &Trace, status: Status, name: &str, last: &StateAt) -> Option<Time> {
     let first_later_leader = trace.leaders.partition_point(|leader| leader.record <= last.record);
     let successor = trace.leaders[first_later_leader..].iter().find(|leader| {
         leader.server != name && leader.term.is_none_or(|term| term > last.state.term)
@@ -57,7 +57,7 @@ fn deposed_at(trace: &Trace, status: Status, name: &str, last: &Moment) -> Optio
 }
 
 /// The time at which a server shut down, or from which others failed to reach it after its last line.
-fn unreachable_since(trace: &Trace, status: Status, name: &str, last: &Moment) -> Option<Time> {
+fn unreachable_since(trace: &Trace, status: Status, name: &str, last: &StateAt) -> Option<Time> {
     let of_open_outage = trace.open_outage().into_iter().flat_map(|outage| &outage.findings);
     let failures = trace.symptoms.iter().filter(|finding| finding.is_failure());
     let unanswered = of_open_outage.filter(|finding| finding.is_unanswered());
@@ -73,7 +73,7 @@ fn unreachable_since(trace: &Trace, status: Status, name: &str, last: &Moment) -
 }
 
 /// The time at which the server of this moment stopped, if it has not been back since.
-fn stopped_at(trace: &Trace, last: &Moment) -> Option<Time> {
+fn stopped_at(trace: &Trace, last: &StateAt) -> Option<Time> {
     let stops = trace.symptoms.iter().filter(|finding| {
         finding.symptom == Symptom::Stop
             && finding.server == Some(last.server)
@@ -86,12 +86,12 @@ fn stopped_at(trace: &Trace, last: &Moment) -> Option<Time> {
 pub(crate) fn ends_its_log(trace: &Trace, finding: &Finding) -> bool {
     const SHUTDOWN: Duration = Duration::ms(10_000);
     let is_fatal = matches!(finding.symptom, Symptom::Stop | Symptom::Corrupt) && !finding.is_over;
-    let last = finding.server.and_then(|id| trace.life(id).last());
+    let last = finding.server.and_then(|id| trace.states(id).last());
 
     // A server goes on writing while it shuts down, but not after its process has ended.
     // A reboot has the time of the first line after it, which may be the server's own.
     let stop = finding.last.time;
-    let is_before_end = |moment: &Moment| match finding.exit {
+    let is_before_end = |moment: &StateAt| match finding.exit {
         None => moment.time <= stop + SHUTDOWN,
         Some(Exit::Reboot) => moment.time < stop || moment.line == finding.last.line,
         Some(Exit::Presumed | Exit::Clean | Exit::Failed | Exit::Killed | Exit::OutOfMemory) => {

@@ -3,7 +3,7 @@
 //! A leader that is announced within five seconds of an election is taken for its winner, under
 //! another name.
 
-use crate::cluster::state::Moment;
+use crate::cluster::state::StateAt;
 use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -72,7 +72,7 @@ impl Leaders {
         &mut self,
         leaderships: &mut Vec<Leadership>,
         name: &str,
-        now: &Moment,
+        now: &StateAt,
         term: Option<Term>,
         is_win: bool,
     ) -> usize {
@@ -113,7 +113,7 @@ impl Leaders {
         &self,
         leaderships: &[Leadership],
         claimed: &Leadership,
-        now: &Moment,
+        now: &StateAt,
     ) -> Option<usize> {
         if let Some(term) = claimed.term {
             return self.of_term(term);
@@ -133,7 +133,7 @@ impl Leaders {
         &mut self,
         leaderships: &mut Vec<Leadership>,
         name: &str,
-        now: &Moment,
+        now: &StateAt,
         term: Option<Term>,
     ) -> Option<usize> {
         let last = leaderships.len().checked_sub(1);
@@ -172,11 +172,11 @@ impl Leaders {
         &mut self,
         leaderships: &mut Vec<Leadership>,
         name: &str,
-        now: &Moment,
+        now: &StateAt,
         lacks_leader: bool,
     ) -> Option<usize> {
         let previously_announced = self.announced.replace(name.into());
-        if now.state.standing == RoleKind::Leader {
+        if now.state.role == RoleKind::Leader {
             return None;
         }
 
@@ -210,7 +210,7 @@ impl Leaders {
         &mut self,
         leaderships: &mut Vec<Leadership>,
         new: Leadership,
-        now: &Moment,
+        now: &StateAt,
         source: Source,
     ) -> usize {
         if let Some(term) = new.term {

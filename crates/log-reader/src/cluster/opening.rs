@@ -34,7 +34,7 @@ impl Opening {
 /// The event with which this line shows that `leader` no longer leads, if any.
 pub(super) fn opening(leader: Option<Current>, update: Update<'_>) -> Option<Opening> {
     let Update { report, peer, old, now } = update;
-    let leads = now.state.standing == RoleKind::Leader;
+    let leads = now.state.role == RoleKind::Leader;
     let is_from_leader = leader.is_some_and(|leader| leader.server == Some(now.server));
     let is_in_later_term = compare_term(leader, report) == Some(Ordering::Greater);
 
@@ -45,13 +45,13 @@ pub(super) fn opening(leader: Option<Current>, update: Update<'_>) -> Option<Ope
 
     if is_from_leader {
         let stops = report.starts
-            || now.state.standing == RoleKind::Down
+            || now.state.role == RoleKind::Down
             || matches!(report.symptom, Some(Symptom::Start | Symptom::Stop));
         if stops {
             return Some(Opening::Stopped);
         }
 
-        let steps_down = !leads && (old.standing == RoleKind::Leader || is_in_later_term);
+        let steps_down = !leads && (old.role == RoleKind::Leader || is_in_later_term);
         return if steps_down { Some(Opening::SteppedDown) } else { None };
     }
 

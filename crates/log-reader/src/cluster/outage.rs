@@ -12,7 +12,7 @@ use crate::cluster::elections::{Elections, is_campaigning};
 use crate::cluster::findings::{Finding, Quote, Scope, Statement, end_failures};
 use crate::cluster::leaders::Current;
 use crate::cluster::opening::{Opening, opening};
-use crate::cluster::state::{Moment, Update};
+use crate::cluster::state::{StateAt, Update};
 use crate::format::symptom::Symptom;
 use crate::line::report::Report;
 use alloc::string::String;
@@ -73,8 +73,8 @@ pub(crate) struct Disconnect {
 
 impl Outage {
     /// Notes whether a server campaigns, in a cluster of at least `servers`.
-    fn count_candidate(&mut self, now: &Moment, servers: usize) {
-        if is_campaigning(now.state.standing) {
+    fn count_candidate(&mut self, now: &StateAt, servers: usize) {
+        if is_campaigning(now.state.role) {
             self.candidates.insert(now.server);
         } else {
             self.candidates.remove(now.server);
@@ -87,9 +87,9 @@ impl Outage {
     }
 
     /// Records whether a refused vote shows that the previous leader may still lead.
-    fn record_refusal(&mut self, report: &Report, now: &Moment, is_timeout: bool) {
+    fn record_refusal(&mut self, report: &Report, now: &StateAt, is_timeout: bool) {
         let has_leader = (report.symptom == Some(Symptom::RejectedLeader)
-            && !is_campaigning(now.state.standing))
+            && !is_campaigning(now.state.role))
             || report.symptom == Some(Symptom::DeniedLeader);
         if has_leader && !self.opening.is_confirmed() && !self.has_majority_campaigned {
             self.leader_seen_at = Some(Time(now.time.0 + 1));
@@ -316,13 +316,13 @@ impl Outages {
         self.note_elections(outages, update);
 
         let is_following =
-            now.state.standing == RoleKind::Follower && report.symptom != Some(Symptom::Stop);
+            now.state.role == RoleKind::Follower && report.symptom != Some(Symptom::Stop);
         self.last_follower_line_at = if is_following { Some(now.time) } else { None };
         self.last_line_at = now.time;
     }
 
     /// Notes a silence before this line, during which the cluster may have had a leader.
-    fn note_silence(&self, open: &mut Outage, now: &Moment, quote: Quote) {
+    fn note_silence(&self, open: &mut Outage, now: &StateAt, quote: Quote) {
         let was_following =
             self.last_follower_line_at.is_some_and(|since| now.time.0 > since.0 + LONGEST_TIMEOUT);
         if was_following && !now.starts {
@@ -356,7 +356,7 @@ impl Outages {
             }
 
             // The leader goes on, so perhaps only the server that opened the period has lost it.
-            if now.state.standing == RoleKind::Leader {
+            if now.state.role == RoleKind::Leader {
                 let misses_reporter =
                     report.symptom == Some(Symptom::Unreachable) && peer == Some(open.server);
                 open.is_partial |=
@@ -392,13 +392,13 @@ impl Outages {
             open.last_election = Some(now.time);
         }
 
-        let role = now.state.standing;
+        let role = now.state.role;
         if is_campaigning(role) || now.starts || report.symptom == Some(Symptom::Stop) {
             open.disturbed_at = now.time;
         }
 
         let is_new_term = old.term > Term(0) && now.state.term > old.term;
-        if role == RoleKind::Follower && (is_new_term || is_campaigning(old.standing)) {
+        if role == RoleKind::Follower && (is_new_term || is_campaigning(old.role)) {
             open.followed_at = Some(now.time);
         }
     }
@@ -407,7 +407,7 @@ impl Outages {
     fn begin(
         &mut self,
         opening: Opening,
-        now: &Moment,
+        now: &StateAt,
         quote: Quote,
         last_end: Option<Time>,
     ) -> Outage {

@@ -5,7 +5,7 @@
 //! never logs `start`, it counts as restarted.
 
 use crate::cluster::event::Event;
-use crate::cluster::state::{Moment, State};
+use crate::cluster::state::{State, StateAt};
 use crate::line::report::{LineKind, Origin, Report};
 use raft::Term;
 use sim::RoleKind;
@@ -115,7 +115,7 @@ struct CurrentLine<'a> {
     report: &'a Report,
     event: &'a Event,
     /// The server's state after the line.
-    now: &'a Moment,
+    now: &'a StateAt,
     /// The line as a source for later ones.
     here: Source,
     /// True if an omitted field keeps its value, in all terms.
@@ -228,7 +228,7 @@ impl Sources {
         report: &Report,
         event: &Event,
         old: &State,
-        now: &Moment,
+        now: &StateAt,
         omits_no_change: bool,
     ) -> Proof {
         let here = Source {
@@ -236,12 +236,12 @@ impl Sources {
             index: event.index,
             time: event.time,
             term: now.state.term,
-            leads: now.state.standing == RoleKind::Leader,
+            leads: now.state.role == RoleKind::Leader,
         };
         let line = CurrentLine { report, event, now, here, omits_no_change };
 
         // The commit index and the applied index are volatile, so they are not compared across a restart.
-        if now.starts || now.state.standing == RoleKind::Down {
+        if now.starts || now.state.role == RoleKind::Down {
             self.indexes = [None; 2];
             self.reports_starts |= now.starts;
             self.logs_starts |= report.starts;
@@ -265,8 +265,8 @@ impl Sources {
 
         // "To begin an election, a follower … votes for itself" (§5.2).
         let is_candidacy = line.report.line_kind == LineKind::State
-            && new.standing == RoleKind::Candidate
-            && (old.standing, old.term) != (new.standing, new.term);
+            && new.role == RoleKind::Candidate
+            && (old.role, old.term) != (new.role, new.term);
         if !states_vote && !is_candidacy {
             return None;
         }
@@ -312,7 +312,7 @@ impl Sources {
 
         // A restarted server may print its state before it prints that it has started.
         let new = &line.now.state;
-        if new.commit.0 == 0 && new.standing == RoleKind::Follower {
+        if new.commit.0 == 0 && new.role == RoleKind::Follower {
             return true;
         }
 
@@ -352,12 +352,12 @@ impl Sources {
     fn replace_term(
         &mut self,
         report: &Report,
-        now: &Moment,
+        now: &StateAt,
         here: Source,
         omits_no_change: bool,
     ) -> Option<(Term, Support)> {
         // A crash may lose a term that was not yet on the disk, but not one in which the server led.
-        let is_down = now.state.standing == RoleKind::Down;
+        let is_down = now.state.role == RoleKind::Down;
         let starts_without_symptom = now.starts && report.symptom.is_none();
         if starts_without_symptom || is_down {
             self.term = if omits_no_change { None } else { self.led };

@@ -11,7 +11,7 @@ use sim::{RoleKind, Time};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct State {
     /// The role, or that the server is down.
-    pub standing: RoleKind,
+    pub role: RoleKind,
     /// `currentTerm`.
     pub term: Term,
     /// `votedFor`.
@@ -29,7 +29,7 @@ pub struct State {
 impl State {
     /// A server that no line has described yet.
     pub(crate) const UNKNOWN: Self = Self {
-        standing: RoleKind::Follower,
+        role: RoleKind::Follower,
         term: Term(0),
         vote: None,
         commit: Index(0),
@@ -40,13 +40,13 @@ impl State {
 
     /// The state after a start: what was in memory is lost.
     pub(crate) const fn restarted(self) -> Self {
-        Self { standing: RoleKind::Follower, commit: Index(0), applied: Index(0), ..self }
+        Self { role: RoleKind::Follower, commit: Index(0), applied: Index(0), ..self }
     }
 }
 
 /// A server after one of its lines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct StateAt {
     /// The number among all lines that were read, in the order of time, from 1.
     pub record: u64,
     /// The time.
@@ -68,7 +68,7 @@ pub(crate) struct Update<'a> {
     /// The other server in the line's symptom.
     pub(crate) peer: Option<NodeId>,
     pub(crate) old: &'a State,
-    pub(crate) now: &'a Moment,
+    pub(crate) now: &'a StateAt,
 }
 
 impl Update<'_> {
@@ -86,14 +86,14 @@ impl Stated {
         [Field::Role, Field::Term, Field::Vote, Field::Commit, Field::Applied, Field::Log];
 
     /// Notes the fields of a line, which led to this moment.
-    pub(crate) fn note(&mut self, report: &Report, now: &Moment) {
+    pub(crate) fn note(&mut self, report: &Report, now: &StateAt) {
         let describes_own_state =
             !matches!(report.line_kind, LineKind::Mention | LineKind::ElectionStart);
 
         // In the order of `FIELDS`.
         let stated_fields = [
             (describes_own_state && report.role.is_some())
-                || now.state.standing != RoleKind::Follower
+                || now.state.role != RoleKind::Follower
                 || now.starts,
             report.own_term().is_some() || now.state.term > Term(0),
             (describes_own_state && report.vote.is_some()) || now.state.vote.is_some(),

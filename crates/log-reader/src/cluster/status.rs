@@ -15,7 +15,7 @@ use crate::cluster::elections::is_campaigning;
 use crate::cluster::findings::Finding;
 use crate::cluster::opening::Opening;
 use crate::cluster::outage::{LONGEST_TIMEOUT, Outage};
-use crate::cluster::state::Moment;
+use crate::cluster::state::StateAt;
 use crate::cluster::trace::Trace;
 use crate::format::symptom::Symptom;
 use alloc::vec::Vec;
@@ -94,8 +94,8 @@ impl Trace {
             .names
             .iter()
             .filter(|(_, name)| !self.was_refused(name))
-            .filter_map(|(server, _)| self.life(*server).last())
-            .any(|last| last.time > time && is_campaigning(last.state.standing));
+            .filter_map(|(server, _)| self.states(*server).last())
+            .any(|last| last.time > time && is_campaigning(last.state.role));
 
         is_long_ago || has_new_leader || is_loss_reported || has_other_candidate
     }
@@ -112,11 +112,13 @@ impl Trace {
             return false;
         };
 
-        let life = self.life(candidate);
-        let last_campaign = life.iter().rposition(|moment| is_campaigning(moment.state.standing));
-        let Some(next) = last_campaign.and_then(|index| life.get(index + 1)) else { return false };
+        let states = self.states(candidate);
+        let last_campaign = states.iter().rposition(|moment| is_campaigning(moment.state.role));
+        let Some(next) = last_campaign.and_then(|index| states.get(index + 1)) else {
+            return false;
+        };
 
-        let follows = next.state.standing == RoleKind::Follower && !next.starts;
+        let follows = next.state.role == RoleKind::Follower && !next.starts;
         follows && refusal.last.time <= next.time + IN_FLIGHT
     }
 
@@ -135,8 +137,8 @@ impl Trace {
     }
 
     /// The last state of each server.
-    fn last_moments(&self) -> impl Iterator<Item = &Moment> {
-        self.names.iter().filter_map(|(server, _)| self.life(*server).last())
+    fn last_moments(&self) -> impl Iterator<Item = &StateAt> {
+        self.names.iter().filter_map(|(server, _)| self.states(*server).last())
     }
 
     /// True if a server's last line shows it campaigning in this period, and no voter has refused it for a leader.
@@ -150,7 +152,7 @@ impl Trace {
             return false;
         }
 
-        self.last_moments().any(|last| last.time >= since && is_campaigning(last.state.standing))
+        self.last_moments().any(|last| last.time >= since && is_campaigning(last.state.role))
     }
 
     /// True if only the server that opened the period misses the leader. If the leader had failed, the other
@@ -161,7 +163,7 @@ impl Trace {
             return false;
         }
 
-        let others: Vec<&Moment> =
+        let others: Vec<&StateAt> =
             self.last_moments().filter(|last| last.server != outage.server).collect();
         let working = others.iter().filter(|last| !has_failed(outage, last.server)).count();
         let are_silent = others.iter().all(|last| last.time < outage.start.time);

@@ -1,7 +1,7 @@
 //! The story of an imported log: the events that two successive states of a server prove.
 
 use crate::cluster::entries::{Place, slice};
-use crate::cluster::state::{Moment, State};
+use crate::cluster::state::{State, StateAt};
 use crate::cluster::trace::Trace;
 use crate::text::field::Field;
 use alloc::sync::Arc;
@@ -14,14 +14,14 @@ use sim::{Edge, RoleChange, RoleKind, ServerAction, Transition, Trigger, Violati
 const MAX_ENTRIES: u64 = 1_000;
 
 /// Adds the role change and the events of a line. `text` is the whole log.
-pub(super) fn add_line(trace: &mut Trace, text: &str, before: Option<&Moment>, now: &Moment) {
-    let Moment { record, time, server, state, starts, .. } = *now;
+pub(super) fn add_line(trace: &mut Trace, text: &str, before: Option<&StateAt>, now: &StateAt) {
+    let StateAt { record, time, server, state, starts, .. } = *now;
     let old = before.map(|before| before.state);
     let from = match old {
-        Some(old) if !starts => old.standing,
+        Some(old) if !starts => old.role,
         Some(_) | None => RoleKind::Down,
     };
-    let to = state.standing;
+    let to = state.role;
     let term = state.term;
 
     let mut line = Line { trace, text, now };
@@ -56,7 +56,7 @@ pub(super) fn add_line(trace: &mut Trace, text: &str, before: Option<&Moment>, n
 }
 
 /// Adds the event of a violation that this line shows.
-pub(super) fn add_violation(trace: &mut Trace, now: &Moment, violation: Violation) {
+pub(super) fn add_violation(trace: &mut Trace, now: &StateAt, violation: Violation) {
     Line { trace, text: "", now }.add(EventKind::Violation(violation, Vec::new()));
 }
 
@@ -64,7 +64,7 @@ pub(super) fn add_violation(trace: &mut Trace, now: &Moment, violation: Violatio
 struct Line<'a> {
     trace: &'a mut Trace,
     text: &'a str,
-    now: &'a Moment,
+    now: &'a StateAt,
 }
 
 impl Line<'_> {
@@ -93,7 +93,7 @@ impl Line<'_> {
 
     /// Adds the events of a change from this role and term to the new ones.
     fn add_role_change(&mut self, from: RoleKind, old_term: Term) {
-        let State { standing: to, term, .. } = self.now.state;
+        let State { role: to, term, .. } = self.now.state;
         if from == RoleKind::Candidate && to != RoleKind::Leader && old_term > Term(0) {
             let step = Step::LostElection(Defeat::Unknown);
             self.add(EventKind::Server(self.now.server, old_term, step));
@@ -162,13 +162,13 @@ impl Line<'_> {
 }
 
 /// Adds the transition between two stated roles. A log may omit the roles between them, and names no rule.
-fn add_stated_transition(trace: &mut Trace, old: &State, now: &Moment) {
-    let Moment { record, time, server, state, .. } = *now;
+fn add_stated_transition(trace: &mut Trace, old: &State, now: &StateAt) {
+    let StateAt { record, time, server, state, .. } = *now;
     let stated = trace.stated.get(usize::from(server.number()));
     let had_role = stated.is_some_and(|stated| stated.has(Field::Role, record));
 
-    let from = diagram_role(old.standing);
-    let to = diagram_role(state.standing);
+    let from = diagram_role(old.role);
+    let to = diagram_role(state.role);
     let term = state.term;
     let campaigns_again = to == RoleKind::Candidate && old.term > Term(0) && term > old.term;
     if had_role && (from != to || campaigns_again) {

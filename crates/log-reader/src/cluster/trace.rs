@@ -5,7 +5,7 @@ use crate::cluster::entries::{Entries, Place};
 use crate::cluster::findings::Finding;
 use crate::cluster::leaders::Leadership;
 use crate::cluster::outage::Outage;
-use crate::cluster::state::{Moment, Stated};
+use crate::cluster::state::{StateAt, Stated};
 use crate::file::{File, LeftOut};
 use crate::format::pattern::Pattern;
 use crate::format::suggest::{role, suggest};
@@ -32,7 +32,7 @@ pub struct Trace {
     /// The server of each record, and the number of its state.
     pub(crate) order: Vec<(NodeId, u32)>,
     /// The states of each server, by its number.
-    pub(crate) lives: Vec<Vec<Moment>>,
+    pub(crate) states: Vec<Vec<StateAt>>,
     pub(crate) entries: Entries,
     pub(crate) history: History,
     pub(crate) names: Vec<(NodeId, String)>,
@@ -112,7 +112,7 @@ impl Trace {
             file: Arc::default(),
             name: None,
             order: Vec::new(),
-            lives: Vec::new(),
+            states: Vec::new(),
             entries: Entries::new(),
             history: History::default(),
             names: Vec::new(),
@@ -167,16 +167,16 @@ impl Trace {
 
     /// The state after this record, from 1, of the server that it is about.
     #[must_use]
-    pub fn moment(&self, record: u64) -> Option<&Moment> {
+    pub fn moment(&self, record: u64) -> Option<&StateAt> {
         let position = usize::try_from(record.checked_sub(1)?).ok()?;
         let (server, index) = *self.order.get(position)?;
-        self.life(server).get(index as usize)
+        self.states(server).get(index as usize)
     }
 
     /// The last record at this time or before; 0 before the first.
     #[must_use]
     pub fn record_at(&self, time: Time) -> u64 {
-        let time_of = |&(server, index): &(NodeId, u32)| self.life(server)[index as usize].time;
+        let time_of = |&(server, index): &(NodeId, u32)| self.states(server)[index as usize].time;
         self.order.partition_point(|record| time_of(record) <= time) as u64
     }
 
@@ -194,14 +194,14 @@ impl Trace {
 
     /// The states of a server, in order.
     #[must_use]
-    pub fn life(&self, server: NodeId) -> &[Moment] {
-        self.lives.get(usize::from(server.number())).map_or(&[], Vec::as_slice)
+    pub fn states(&self, server: NodeId) -> &[StateAt] {
+        self.states.get(usize::from(server.number())).map_or(&[], Vec::as_slice)
     }
 
     /// The state of a server after this record; none before its first line.
     #[must_use]
-    pub fn state(&self, server: NodeId, record: u64) -> Option<&Moment> {
-        let moments = self.life(server);
+    pub fn state(&self, server: NodeId, record: u64) -> Option<&StateAt> {
+        let moments = self.states(server);
         moments.get(moments.partition_point(|moment| moment.record <= record).checked_sub(1)?)
     }
 

@@ -55,8 +55,9 @@ pub fn lost_contact(trace: &Trace, outage: &Outage) -> Option<Quote> {
     let id = trace.id_of(&leader.server);
 
     // A leader that restarts at once has been seen again, but has not led since its previous line.
-    let life = id.map_or(&[][..], |id| trace.life(id));
-    let last_line = life[..life.partition_point(|moment| moment.time < outage.start.time)].last();
+    let states = id.map_or(&[][..], |id| trace.states(id));
+    let last_line =
+        states[..states.partition_point(|moment| moment.time < outage.start.time)].last();
     let silent_since = if outage.opening == Opening::Stopped { last_line } else { None };
 
     let mut quotes = Vec::new();

@@ -89,20 +89,20 @@ fn row<'a>(trace: &'a Trace, name: &'a str, failures: &[&'a Finding]) -> ServerR
         unreachable_from,
     };
     let Some(id) = trace.id_of(name) else { return row };
-    let life = trace.life(id);
-    let Some(last) = life.last() else { return row };
+    let states = trace.states(id);
+    let Some(last) = states.last() else { return row };
     row.is_gone = trace.gone.iter().any(|(gone, _)| *gone == id);
 
     let stated = &trace.stated[usize::from(id.number())];
     if stated.has(Field::Role, last.record) {
-        row.role = Some(last.state.standing);
+        row.role = Some(last.state.role);
     }
     if stated.has(Field::Term, last.record) {
         row.term = Some(last.state.term);
     }
 
     // The last lines of a crash often have no timestamp.
-    let mut recent = life.iter().rev().take(MAX_UNDATED);
+    let mut recent = states.iter().rev().take(MAX_UNDATED);
     let quoted = recent.find(|moment| trace.timestamp(moment.line).is_some()).unwrap_or(last);
     row.last = Some(Quote { line: quoted.line, time: quoted.time });
     row

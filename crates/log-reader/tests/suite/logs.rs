@@ -49,10 +49,7 @@ fn a_log_without_a_fault_is_read_whole() {
     assert_eq!(trace.end(), Time::ms(180));
     assert_eq!(trace.unit(), Some(Unit::Milliseconds));
     let leader = last(&trace, 2);
-    assert_eq!(
-        (leader.standing, leader.term, leader.commit),
-        (RoleKind::Leader, Term(1), Index(2))
-    );
+    assert_eq!((leader.role, leader.term, leader.commit), (RoleKind::Leader, Term(1), Index(2)));
     assert_eq!(trace.entry(leader.log, Index(2)).expect("an entry").command, "x=1");
     assert_eq!(leader.log, last(&trace, 3).log, "equal logs are one");
     assert_eq!(last(&trace, 1).vote, Some(server(2)));
@@ -68,8 +65,8 @@ type Told = (Time, NodeId, RoleKind, Term, Option<NodeId>, Index, Index);
 fn told(trace: &Trace) -> Vec<Told> {
     let moments = (1..=trace.records()).filter_map(|record| trace.moment(record));
     let told = moments.map(|it| {
-        let State { standing, term, vote, commit, last, .. } = it.state;
-        (it.time, it.server, standing, term, vote, commit, last)
+        let State { role, term, vote, commit, last, .. } = it.state;
+        (it.time, it.server, role, term, vote, commit, last)
     });
     told.collect()
 }
@@ -120,7 +117,7 @@ fn a_vote_that_a_crash_made_forget_is_found_with_its_cause() {
     assert_eq!(trace.broken()[0].cause, Some(Cause::NotOnDisk));
     let facts: Vec<Fact> =
         trace.broken()[0].evidence.iter().map(|evidence| evidence.fact).collect();
-    assert_eq!(facts, [Fact::VotesFor(server(2)), Fact::Starts, Fact::Stands]);
+    assert_eq!(facts, [Fact::VotesFor(server(2)), Fact::Starts, Fact::Campaigns]);
     let line = trace.moment(1).expect("a record").line;
     let place = trace.place_of(line, facts[0].field()).expect("the vote");
     assert_eq!(&trace.line(line)[place], "vote\":2");
@@ -186,7 +183,7 @@ fn the_file_of_etcds_state_trace_is_read() {
     let trace = read(&text.concat());
     assert_eq!(trace.left_out(), []);
     let leader = last(&trace, 1);
-    assert_eq!((leader.standing, leader.term, leader.last), (RoleKind::Leader, Term(1), Index(3)));
+    assert_eq!((leader.role, leader.term, leader.last), (RoleKind::Leader, Term(1), Index(3)));
     let follower = last(&trace, 2);
     assert_eq!((follower.term, follower.vote), (Term(1), None), "the message is another matter");
     assert_eq!(trace.end(), Time::ms(3), "without times a line is a millisecond");
@@ -200,7 +197,7 @@ fn plain_prints_are_read_by_a_guessed_pattern_or_by_ones_own() {
         2026/01/02 12:00:00.151 [S2] ready: follower @2\n";
     let trace = read(text);
     assert_eq!(trace.patterns().len(), 1);
-    assert_eq!((trace.records(), last(&trace, 1).standing), (2, RoleKind::Leader));
+    assert_eq!((trace.records(), last(&trace, 1).role), (2, RoleKind::Leader));
     assert_eq!(trace.moment(2).expect("a record").time, Time::ms(50));
     let left_out = &trace.left_out()[0];
     assert_eq!(
@@ -242,7 +239,7 @@ fn prints_are_read_alike_whatever_their_times_look_like() {
         let names: Vec<&str> = trace.servers().iter().map(|(_, name)| name.as_str()).collect();
         assert_eq!(names, ["node1", "node2", "node3"], "{text}");
         assert_eq!((trace.records(), trace.end()), (3, Time::ms(200)), "{text}");
-        assert_eq!(last(&trace, 3).standing, RoleKind::Leader, "{text}");
+        assert_eq!(last(&trace, 3).role, RoleKind::Leader, "{text}");
     }
 }
 
@@ -261,7 +258,7 @@ fn a_log_may_pass_midnight() {
         );
         let trace = read(&text);
         assert_eq!(trace.end(), Time::ms(2_000), "{text}");
-        assert_eq!(last(&trace, 1).standing, RoleKind::Leader, "{text}");
+        assert_eq!(last(&trace, 1).role, RoleKind::Leader, "{text}");
     }
 }
 
@@ -306,7 +303,7 @@ fn the_log_of_an_etcd_server_is_read() {
         {\"level\":\"info\",\"ts\":\"2026-01-02T12:00:00.103Z\",\"logger\":\"raft\",\
         \"msg\":\"8e9e05c52164694d became leader at term 2\"}\n";
     let trace = read(text);
-    assert_eq!(last(&trace, 1).standing, RoleKind::Leader);
+    assert_eq!(last(&trace, 1).role, RoleKind::Leader);
     assert_eq!(trace.servers(), [(server(1), "8e9e05c52164694d".to_owned())]);
     assert_eq!(trace.end(), Time::ms(3));
 }
@@ -339,7 +336,7 @@ fn a_line_may_tell_of_all_servers() {
 {"id":"S2","standing":"down","term":1}]}"#;
     let trace = read(&text.replace("},\n", "},"));
     assert_eq!((trace.records(), trace.left_out().len()), (4, 0));
-    assert_eq!((last(&trace, 1).last, last(&trace, 2).standing), (Index(1), RoleKind::Down));
+    assert_eq!((last(&trace, 1).last, last(&trace, 2).role), (Index(1), RoleKind::Down));
 }
 
 #[test]

@@ -44,7 +44,7 @@ impl NeedlessElections {
 
 /// True if a leader still has its role, and a long sync is in progress.
 fn may_resume(world: &World, leader: NodeId) -> bool {
-    world.server(leader).is_some_and(|server| server.standing() == RoleKind::Leader)
+    world.server(leader).is_some_and(|server| server.role() == RoleKind::Leader)
         && world.servers().iter().any(is_in_long_sync)
 }
 

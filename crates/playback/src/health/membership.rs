@@ -23,7 +23,7 @@ impl ServerState {
     #[must_use]
     pub fn of(world: &World, server: &Server) -> Self {
         let id = server.node().id();
-        let role = server.standing();
+        let role = server.role();
         let has_no_role = matches!(role, RoleKind::Down | RoleKind::Learner);
         if has_no_role && removed_servers(world).contains(id) {
             return Self::Removed;

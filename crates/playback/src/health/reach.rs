@@ -6,7 +6,7 @@ use sim::{RoleKind, Server, World};
 /// True if this server leads, and the network keeps it from a majority.
 #[must_use]
 pub fn is_cut_off(world: &World, server: &Server) -> bool {
-    if server.standing() != RoleKind::Leader {
+    if server.role() != RoleKind::Leader {
         return false;
     }
     let id = server.node().id();

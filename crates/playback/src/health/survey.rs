@@ -354,5 +354,5 @@ impl<'a> Survey<'a> {
 }
 
 fn leads(server: &Server) -> bool {
-    runs(server) && server.standing() == RoleKind::Leader
+    runs(server) && server.role() == RoleKind::Leader
 }

@@ -25,7 +25,7 @@ pub fn activity(world: &World, has_user_code: bool, language: Language) -> Strin
         }
     }
 
-    let down = servers_where(world, |server| server.standing() == RoleKind::Down);
+    let down = servers_where(world, |server| server.role() == RoleKind::Down);
     let frozen = world.all_servers().without(down).without(servers_where(world, runs));
     absent(down.without(removed_servers(world)), frozen, &[], language)
 }

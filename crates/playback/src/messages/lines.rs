@@ -6,7 +6,7 @@ use super::verdict::violation;
 use super::violation::{BrokenView, Concern, LineView, StepKind, StepView};
 use crate::clock;
 use crate::state::log::OpenLog;
-use log_reader::{Evidence, Fact, Field, Moment, Trace};
+use log_reader::{Evidence, Fact, Field, StateAt, Trace};
 use raft::NodeId;
 use scenario::{Language, say};
 use sim::RoleKind;
@@ -62,7 +62,7 @@ fn kind(log: &OpenLog, it: &Evidence) -> StepKind {
         Fact::Starts | Fact::Stops => StepKind::Fault,
         Fact::Leads
         | Fact::VotesFor(_)
-        | Fact::Stands
+        | Fact::Campaigns
         | Fact::Follows
         | Fact::InTerm(_)
         | Fact::Commits(_)
@@ -105,27 +105,27 @@ fn line(trace: &Trace, number: u32, fact: Fact, language: Language) -> LineView 
 
 /// The most notable fact of a line: that which changed in its server.
 #[must_use]
-pub fn says(log: &OpenLog, now: &Moment, language: Language) -> String {
+pub fn says(log: &OpenLog, now: &StateAt, language: Language) -> String {
     let before = log.trace.state(now.server, now.record - 1).map(|before| before.state);
     let old = before.as_ref();
     let new = &now.state;
     let server = drawn(&log.trace, now.server);
     let is_stated = |field| log.trace.is_stated(now.server, field, now.record);
     let was = |same: &dyn Fn(&log_reader::State) -> bool| old.is_some_and(same);
-    let role = || match new.standing {
+    let role = || match new.role {
         RoleKind::Leader => Fact::Leads,
-        RoleKind::Candidate => Fact::Stands,
+        RoleKind::Candidate => Fact::Campaigns,
         RoleKind::Down => Fact::Stops,
         RoleKind::Follower | RoleKind::Learner | RoleKind::PreCandidate => Fact::Follows,
     };
     let fact = if now.starts && old.is_some() {
         Fact::Starts
-    } else if !was(&|old| old.standing == new.standing) {
+    } else if !was(&|old| old.role == new.role) {
         role()
     } else if let Some(vote) = new.vote
         && !was(&|old| old.vote == new.vote)
     {
-        if vote == now.server { Fact::Stands } else { Fact::VotesFor(vote) }
+        if vote == now.server { Fact::Campaigns } else { Fact::VotesFor(vote) }
     } else if !was(&|old| old.term == new.term) {
         role()
     } else if !was(&|old| old.commit == new.commit) {
@@ -139,16 +139,16 @@ pub fn says(log: &OpenLog, now: &Moment, language: Language) -> String {
     } else {
         role()
     };
-    let is_role = matches!(fact, Fact::Leads | Fact::Stands | Fact::Follows | Fact::VotesFor(_));
+    let is_role = matches!(fact, Fact::Leads | Fact::Campaigns | Fact::Follows | Fact::VotesFor(_));
     if is_role && !is_stated(Field::Term) || fact == Fact::Follows && !is_stated(Field::Role) {
-        let role = language.part("standing", new.standing.id(), 0);
+        let role = language.part("standing", new.role.id(), 0);
         return match (is_stated(Field::Role), is_stated(Field::Term)) {
             (true, _) => say!(language, "tells.role", server = server, role = role),
             (false, true) => say!(language, "tells.in-term", server = server, term = new.term),
             (false, false) => say!(language, "tells.line", server = server),
         };
     }
-    if fact == Fact::Follows && new.standing == RoleKind::PreCandidate {
+    if fact == Fact::Follows && new.role == RoleKind::PreCandidate {
         return say!(language, "tells.pre-candidate", server = server, term = new.term);
     }
     sentence(now, fact, &|id| drawn(&log.trace, id), language)

@@ -1,6 +1,6 @@
 //! Servers, timestamps and lines of an imported log, in the log's own words.
 
-use log_reader::{Fact, Moment, Quote, Trace};
+use log_reader::{Fact, Quote, StateAt, Trace};
 use raft::NodeId;
 use scenario::typography::comma;
 use scenario::{Language, say};
@@ -112,7 +112,7 @@ pub(super) fn range(trace: &Trace, from: u32, to: u32, language: Language) -> [S
 
 /// The sentence about a fact, with the servers as `name` calls them.
 pub(super) fn sentence(
-    now: &Moment,
+    now: &StateAt,
     fact: Fact,
     name: &dyn Fn(NodeId) -> String,
     language: Language,
@@ -121,7 +121,7 @@ pub(super) fn sentence(
     let term = now.state.term;
     match fact {
         Fact::Leads => say!(language, "tells.leads", server = server, term = term),
-        Fact::Stands => say!(language, "tells.stands", server = server, term = term),
+        Fact::Campaigns => say!(language, "tells.stands", server = server, term = term),
         Fact::VotesFor(other) => {
             say!(language, "tells.votes-for", server = server, other = name(other), term = term)
         }

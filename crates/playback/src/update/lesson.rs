@@ -11,9 +11,9 @@ use sim::{Action, MarkKind, Time};
 #[derive(Clone, Debug, PartialEq)]
 pub enum Next {
     /// The run is at the next note.
-    Stands(Option<Remark>),
+    AtNote(Option<Remark>),
     /// The run is to play to the next note.
-    Plays,
+    Playing,
 }
 
 /// The actions among the marks of faults that do no harm.
@@ -76,10 +76,10 @@ impl Playback {
         let now = self.timeline.now();
         let jumps = next == lesson.place || is_left || lesson.passage.is_some() || until <= now;
         if jumps {
-            return Some(Next::Stands(self.go_to_note(next)));
+            return Some(Next::AtNote(self.go_to_note(next)));
         }
         lesson.passage = Some(Passage { until, length: until.since(now) });
-        Some(Next::Plays)
+        Some(Next::Playing)
     }
 
     /// Goes back to the current note, or from there to the one before.

@@ -61,10 +61,10 @@ impl Reader {
             log.push(Entry { term: entry.term.0 + 1, value: self.value(&entry.payload)? });
         }
 
-        let is_down = server.standing() == RoleKind::Down;
+        let is_down = server.role() == RoleKind::Down;
         Ok(RunState {
             term: node.current_term().0 + 1,
-            state: match server.standing() {
+            state: match server.role() {
                 RoleKind::Down | RoleKind::Follower => State::Follower,
                 RoleKind::Candidate => State::Candidate,
                 RoleKind::Leader => State::Leader,

@@ -43,7 +43,7 @@ impl Behaviour {
         let mut acted: Vec<Id> = record.consequences.server.map(spec_id).into_iter().collect();
         // An action can stop several servers at once.
         for (i, server) in world.servers().iter().enumerate().take(SERVERS) {
-            let is_down = server.standing() == RoleKind::Down;
+            let is_down = server.role() == RoleKind::Down;
             if is_down && !self.down[i] && !acted.contains(&i) {
                 acted.push(i);
             }
@@ -70,7 +70,7 @@ impl Behaviour {
         record: &Record,
         world: &World,
     ) -> Result<()> {
-        if world.servers().get(i).is_some_and(|server| server.standing() == RoleKind::Down) {
+        if world.servers().get(i).is_some_and(|server| server.role() == RoleKind::Down) {
             if self.spec.servers[i].log.len() > run_state.log.len()
                 || self.spec.servers[i].term != run_state.term
                 || self.spec.servers[i].voted_for != run_state.voted_for

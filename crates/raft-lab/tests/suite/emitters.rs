@@ -46,11 +46,7 @@ fn check(output: Option<Output>) {
     let trace = Trace::read(log.clone(), &[], None);
     assert_eq!((trace.records(), trace.left_out(), trace.broken()), (3, &[][..], &[][..]), "{log}");
     let leader = trace.moment(3).unwrap().state;
-    assert_eq!(
-        (leader.term.0, leader.last.0, leader.standing),
-        (2, 1, sim::RoleKind::Leader),
-        "{log}"
-    );
+    assert_eq!((leader.term.0, leader.last.0, leader.role), (2, 1, sim::RoleKind::Leader), "{log}");
 }
 
 #[test]

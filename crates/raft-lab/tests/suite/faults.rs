@@ -75,7 +75,7 @@ fn server_views(actions: &str) -> [(&'static str, String); 5] {
     let frame = Page::of_one_run(&store);
     let (scene, _) = captioned(&store, Plan::small(5));
     let server = &frame.run.cluster.servers[1];
-    let ring = format!("{} {}", server.role(Language::ENGLISH), server.troubles.join(", "));
+    let ring = format!("{} {}", server.role_name(Language::ENGLISH), server.troubles.join(", "));
     [
         ("ring", ring.to_lowercase()),
         ("stage", scene.describe(&scene.stage.servers[1])),

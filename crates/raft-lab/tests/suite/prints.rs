@@ -1,7 +1,7 @@
 //! Our own runs, printed as other programs print theirs, are judged as the engine judges them.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use log_reader::{Assumption, Log, Moment, Options, Trace};
+use log_reader::{Assumption, Log, Options, StateAt, Trace};
 use playback::messages::warnings;
 use sim::{Property, RoleKind};
 use std::io::Write;
@@ -40,11 +40,11 @@ fn runs_in(folder: &Path, found: &mut Vec<PathBuf>) {
 }
 
 /// A way to print the new role or the vote of a server.
-type Print = fn(&Moment, Option<u8>) -> String;
+type Print = fn(&StateAt, Option<u8>) -> String;
 
 /// The word for a role; none for servers that are down.
-fn role(standing: RoleKind) -> Option<&'static str> {
-    match standing {
+fn role(role: RoleKind) -> Option<&'static str> {
+    match role {
         RoleKind::Down => None,
         RoleKind::Learner => Some("learner"),
         RoleKind::Follower => Some("follower"),
@@ -64,7 +64,7 @@ const PRINTS: [(&str, Print); 5] = [
                     "{id:x} [logterm: 1, index: 3, vote: 0] cast MsgVote for {vote:x} [logterm: 1, index: 3] at term {term}"
                 )
             }
-            None => format!("{id:x} became {} at term {term}", role(it.state.standing).unwrap()),
+            None => format!("{id:x} became {} at term {term}", role(it.state.role).unwrap()),
         }
     }),
     ("TiKV", |it, vote| {
@@ -73,7 +73,7 @@ const PRINTS: [(&str, Print); 5] = [
             Some(vote) => format!(
                 "[logterm: 1, index: 3, vote: 0] cast vote for {vote} [logterm: 1, index: 3] at term {term}"
             ),
-            None => format!("became {} at term {term}", role(it.state.standing).unwrap()),
+            None => format!("became {} at term {term}", role(it.state.role).unwrap()),
         };
         format!(
             "[INFO] [raft.rs:1530] [\"{said}\"] [\"msg type\"=MsgRequestVote] [term={term}] [raft_id={id}] [region_id=7]"
@@ -82,7 +82,7 @@ const PRINTS: [(&str, Print); 5] = [
     ("a student's print", |it, vote| match vote {
         Some(vote) => format!("{} votes for S{vote} in term {}", it.server, it.state.term),
         None => {
-            let role = role(it.state.standing).unwrap();
+            let role = role(it.state.role).unwrap();
             format!("{} became {role} in term {}", it.server, it.state.term)
         }
     }),
@@ -91,7 +91,7 @@ const PRINTS: [(&str, Print); 5] = [
         match vote {
             Some(vote) => format!(r#"{{"msg":"voted for node {vote}","node":{id},"term":{term}}}"#),
             None => {
-                let role = role(it.state.standing).unwrap();
+                let role = role(it.state.role).unwrap();
                 format!(r#"{{"msg":"became {role}","node":{id},"term":{term}}}"#)
             }
         }
@@ -102,7 +102,7 @@ const PRINTS: [(&str, Print); 5] = [
             it.state.term.0, it.server, it.state.term
         ),
         None => {
-            let role = role(it.state.standing).unwrap();
+            let role = role(it.state.role).unwrap();
             format!(
                 "T{:04} ROLE {} converting to {role}, for T{}",
                 it.state.term.0, it.server, it.state.term
@@ -131,14 +131,13 @@ fn printed(log: &Trace, print: Print) -> String {
     for record in 1..=log.records() {
         let now = log.moment(record).unwrap();
         let before = log.state(now.server, record - 1).map(|before| before.state);
-        let is_new =
-            before.is_none_or(|it| (it.standing, it.term) != (now.state.standing, now.state.term));
+        let is_new = before.is_none_or(|it| (it.role, it.term) != (now.state.role, now.state.term));
         let vote = now.state.vote.filter(|vote| *vote != now.server);
         let votes = vote.filter(|_| {
             before.is_none_or(|it| (it.vote, it.term) != (now.state.vote, now.state.term))
         });
         let time = format!("{:09}", now.time.0);
-        if is_new && role(now.state.standing).is_some() {
+        if is_new && role(now.state.role).is_some() {
             text += &format!("{time} {}\n", print(now, None));
         }
         if let Some(vote) = votes {

@@ -121,7 +121,7 @@ fn shown(page: &Page) -> Vec<String> {
         let indexes = row.volatile.as_ref().map(|it| (it.commit.0, it.applied.0, it.store.clone()));
         format!(
             "{} {:?} {} {:?} {log:?} {indexes:?}",
-            server.id, server.standing, server.term, server.voted_for
+            server.id, server.role, server.term, server.voted_for
         )
     };
     page.run.cluster.servers.iter().zip(&page.run.logs.table.rows).map(server).collect()

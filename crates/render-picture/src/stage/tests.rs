@@ -19,7 +19,7 @@ fn scene() -> Scene {
         (RoleKind::Follower, Lane::Follower),
     ];
     for (actor, role) in scene.stage.servers.iter_mut().zip(roles) {
-        (actor.standing, actor.lane) = role;
+        (actor.role, actor.lane) = role;
         actor.log = vec![EntryView { text: "x = 1".into(), is_safe: true, ..EntryView::default() }];
     }
     let [from, to] = [1, 3].map(|number| NodeId::new(number).expect("a server"));
@@ -52,8 +52,8 @@ const CHANGES: &[Change] = &[
     ("members", |it| it.members = vec![Members { name: "Old", all: Vec::new(), sum: "1".into() }]),
     ("former place", |it| it.stage.servers[0].lane = Lane::Follower),
     ("timer", |it| it.stage.servers[2].waited = Some(0.77)),
-    ("learner", |it| it.stage.servers[2].standing = RoleKind::Learner),
-    ("pre-candidate", |it| it.stage.servers[1].standing = RoleKind::PreCandidate),
+    ("learner", |it| it.stage.servers[2].role = RoleKind::Learner),
+    ("pre-candidate", |it| it.stage.servers[1].role = RoleKind::PreCandidate),
     ("down", |it| it.stage.servers[2].lane = Lane::Down),
     ("votes", |it| it.stage.servers[1].votes = 1),
     ("asked", |it| it.stage.servers[2].ring = Some(Ring::Asked)),

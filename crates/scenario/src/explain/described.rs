@@ -98,10 +98,10 @@ fn broken_in(world: &World, record: u64, violation: &Violation, language: Langua
 
 /// The name of a server's role. A server that was removed has none.
 #[must_use]
-pub(crate) fn standing(server: &Server) -> &'static str {
+pub(crate) fn role_name(server: &Server) -> &'static str {
     let members = server.node().configuration().0.members();
     let is_out = !members.is_empty() && !members.contains(server.node().id());
-    let role = server.standing();
+    let role = server.role();
     if role == sim::RoleKind::Learner && is_out { "no-member" } else { role.id() }
 }
 
@@ -111,7 +111,7 @@ pub fn summary(server: &Server) -> ServerSummary {
     let node = server.node();
     ServerSummary {
         id: node.id().to_string(),
-        standing: standing(server),
+        role: role_name(server),
         term: node.current_term().0,
         voted_for: node.voted_for().map(|id| id.to_string()),
         commit_index: node.commit_index().0,
@@ -154,7 +154,7 @@ fn server(server: &Server) -> ServerState {
     let entries = node.log().iter_from(compacted.next());
     ServerState {
         id: node.id().to_string(),
-        standing: server.standing().id(),
+        role: server.role().id(),
         frozen: server.is_frozen(),
         term: node.current_term().0,
         voted_for: node.voted_for().map(|id: NodeId| id.to_string()),

@@ -1,7 +1,7 @@
 //! Compares a fact, of an expectation or a goal, with the state of a cluster.
 
 use super::detail;
-use crate::model::expect::{Fact, RequestFate, standing};
+use crate::model::expect::{Fact, RequestFate, role_name};
 use alloc::format;
 use alloc::string::{String, ToString};
 use raft::{Entry, Index, Payload};
@@ -19,11 +19,11 @@ pub(super) fn against(fact: &Fact, world: &World) -> Result<(), String> {
         found.ok_or_else(|| crate::syntax::value::with_roles(format!("no {server}")))
     };
     match fact {
-        Fact::Stands { server, standing: role, term } => {
+        Fact::HasRole { server, role, term } => {
             let found = known(*server)?;
             let current = found.node().current_term();
-            let is = found.standing() == *role && term.is_none_or(|term| term == current);
-            let text = standing(found.standing());
+            let is = found.role() == *role && term.is_none_or(|term| term == current);
+            let text = role_name(found.role());
             let server = found.node().id();
             if is { Ok(()) } else { Err(format!("{server} is {text} in term {current}")) }
         }
@@ -143,7 +143,7 @@ fn members_of_all_clusters(world: &World) -> raft::NodeSet {
 
     for server in world.servers() {
         let node = server.node();
-        if server.standing() == sim::RoleKind::Leader && !world.members().contains(node.id()) {
+        if server.role() == sim::RoleKind::Leader && !world.members().contains(node.id()) {
             members = members.union(node.configuration().0.members());
         }
     }

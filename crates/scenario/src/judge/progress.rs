@@ -17,18 +17,18 @@ pub struct Progress {
     /// True if the fact holds.
     pub is_reached: bool,
     /// The state in a few words: `on 2 of 5, needs 3`. May be empty.
-    pub stands: String,
+    pub state: String,
 }
 
 /// The state of this aim in this world.
 #[must_use]
 pub fn progress(aim: &Aim, world: &World, language: Language) -> Progress {
-    let is = |is_reached| Progress { is_reached, stands: String::new() };
+    let is = |is_reached| Progress { is_reached, state: String::new() };
     match aim {
         Aim::Down(count) => {
-            let down = world.servers().iter().filter(|it| it.standing() == RoleKind::Down);
+            let down = world.servers().iter().filter(|it| it.role() == RoleKind::Down);
             let names: Vec<String> = down.map(|it| it.node().id().to_string()).collect();
-            Progress { is_reached: *count as usize <= names.len(), stands: names.join(", ") }
+            Progress { is_reached: *count as usize <= names.len(), state: names.join(", ") }
         }
         Aim::Committed { key, value } => copies(key, value, world, language),
         Aim::Broken(property) => is(world.broken().iter().any(|(_, it)| it.property == *property)),
@@ -42,7 +42,7 @@ fn copies(key: &str, value: &str, world: &World, language: Language) -> Progress
         server.running().is_some_and(|it| it.store().iter().any(|pair| pair == (key, value)))
     };
     if world.servers().iter().any(applied) {
-        return Progress { is_reached: true, stands: String::new() };
+        return Progress { is_reached: true, state: String::new() };
     }
 
     let holders = servers_where(world, |server| {
@@ -61,5 +61,5 @@ fn copies(key: &str, value: &str, world: &World, language: Language) -> Progress
             say!(language, "wait-copies", count = share(count, language), needed = needed)
         }
     };
-    Progress { is_reached: false, stands }
+    Progress { is_reached: false, state: stands }
 }

@@ -171,7 +171,7 @@ fn about_expectations(scenario: &Scenario, language: Language) -> Vec<LineWarnin
         let (key, value) = match fact {
             Fact::Has { key, value, .. } => (key, value.as_str()),
             Fact::HasNo { key, .. } => (key, ""),
-            Fact::Stands { .. }
+            Fact::HasRole { .. }
             | Fact::Commit { .. }
             | Fact::LogsEqual
             | Fact::NoLeader

@@ -96,7 +96,7 @@ impl Aim {
 fn said(fact: &Fact, language: Language) -> String {
     let name = |server: &NodeId| server_name(*server, language);
     match fact {
-        Fact::Stands { server, standing, term } => {
+        Fact::HasRole { server, role: standing, term } => {
             let role = language.part("standing", standing.id(), 0);
             let text = say!(language, "aim-stands", server = name(server), role = role);
             match term {

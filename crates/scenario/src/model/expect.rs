@@ -56,11 +56,11 @@ pub enum Claim {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact {
     /// `S1 is leader in term 1`.
-    Stands {
+    HasRole {
         /// The server.
         server: NodeId,
         /// The role, or that the server is down.
-        standing: RoleKind,
+        role: RoleKind,
         /// The current term, if it matters.
         term: Option<Term>,
     },
@@ -129,10 +129,10 @@ impl Fact {
         let of = |server: NodeId| {
             let key = String::from("x");
             let value = String::from("1");
-            let standing = RoleKind::Leader;
+            let role = RoleKind::Leader;
             [
-                Self::Stands { server, standing, term: None },
-                Self::Stands { server, standing, term: Some(Term(1)) },
+                Self::HasRole { server, role, term: None },
+                Self::HasRole { server, role, term: Some(Term(1)) },
                 Self::Has { server, key: key.clone(), value },
                 Self::HasNo { server, key },
                 Self::Commit { server, index: Index(4) },
@@ -148,7 +148,7 @@ impl Fact {
     #[must_use]
     pub const fn id(&self) -> &'static str {
         match self {
-            Self::Stands { .. } => "stands",
+            Self::HasRole { .. } => "stands",
             Self::Has { .. } => "has",
             Self::HasNo { .. } => "has-no",
             Self::Commit { .. } => "commit",
@@ -194,7 +194,7 @@ enum When {
     Always,
 }
 
-const STANDINGS: [(&str, RoleKind); 6] = [
+const ROLES: [(&str, RoleKind); 6] = [
     ("learner", RoleKind::Learner),
     ("follower", RoleKind::Follower),
     ("pre-candidate", RoleKind::PreCandidate),
@@ -322,13 +322,13 @@ pub(crate) fn fact(words: &mut Words<'_>, servers: NodeSet) -> Result<Fact, Pars
 fn about_server(words: &mut Words<'_>, servers: NodeSet) -> Result<Fact, ParseError> {
     let server = verb::server(words, servers)?;
     if words.choice(&[("is", true), ("has", false)], None)? {
-        let standing = words.choice(&STANDINGS, None)?;
+        let role = words.choice(&ROLES, None)?;
         let mut term = None;
         if words.take("in") {
             words.choice(&[("term", ())], None)?;
             term = Some(Term(words.value(&phrase!("wants-number"), value::number)?));
         }
-        return Ok(Fact::Stands { server, standing, term });
+        return Ok(Fact::HasRole { server, role, term });
     }
     // A key may be called "no": `S1 has no = 1` is about that key, `S1 has no x` is about x.
     let mut ahead = words.clone();
@@ -347,8 +347,8 @@ fn name<T: Copy + PartialEq>(names: &[(&'static str, T)], value: T) -> &'static 
 }
 
 /// `follower`, `candidate`, `leader`, `down` and the like.
-pub(crate) fn standing(role: RoleKind) -> &'static str {
-    name(&STANDINGS, role)
+pub(crate) fn role_name(role: RoleKind) -> &'static str {
+    name(&ROLES, role)
 }
 
 /// `pending`, `acknowledged`, `failed`, `unknown`.
@@ -378,8 +378,8 @@ impl fmt::Display for Fact {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let name = |server: &NodeId| value::with_roles(server.to_string());
         match self {
-            Self::Stands { server, standing: role, term } => {
-                write!(f, "{} is {}", name(server), standing(*role))?;
+            Self::HasRole { server, role, term } => {
+                write!(f, "{} is {}", name(server), role_name(*role))?;
                 term.map_or(Ok(()), |term| write!(f, " in term {term}"))
             }
             Self::Has { server, key, value } => write!(f, "{} has {key} = {value}", name(server)),

@@ -219,9 +219,9 @@ pub(crate) fn act(chance: &mut Chance, servers: u8) -> Action {
 fn fact(chance: &mut Chance, servers: u8) -> Fact {
     let server = chance.server(servers);
     match chance.below(6) {
-        0 => Fact::Stands {
+        0 => Fact::HasRole {
             server,
-            standing: chance.of(&[
+            role: chance.of(&[
                 RoleKind::Down,
                 RoleKind::Learner,
                 RoleKind::Follower,

@@ -64,7 +64,7 @@ impl Oracle {
         }
         truths.extend(of_requests(world));
 
-        let leaders = world.servers().iter().filter(|it| it.standing() == RoleKind::Leader);
+        let leaders = world.servers().iter().filter(|it| it.role() == RoleKind::Leader);
         let leader = leaders.max_by_key(|it| it.node().current_term());
         if let Some(Role::Leader(leader)) = leader.map(|it| it.node().role()) {
             for peer in &leader.peers {
@@ -93,8 +93,8 @@ impl Oracle {
         let members: String = self.members(server).iter().map(|it| format!(" {it}")).collect();
 
         let mut truths = vec![
-            format!("{id} is {}", server.standing().id()),
-            format!("{id} is {} in term {term}", server.standing().id()),
+            format!("{id} is {}", server.role().id()),
+            format!("{id} is {} in term {term}", server.role().id()),
             format!("currentTerm of {id} is {term}"),
             format!(
                 "votedFor of {id} is {}",

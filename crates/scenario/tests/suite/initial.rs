@@ -32,7 +32,7 @@ fn a_run_starts_with_the_leader_the_commands_and_the_indexes_of_its_table() {
     };
     assert_eq!(leader.peers.iter().map(|it| it.next_index.0).collect::<Vec<_>>(), [1, 4, 4, 4]);
     timeline.seek(Time::ms(2_000));
-    assert_eq!(timeline.world().servers()[2].standing(), sim::RoleKind::Down);
+    assert_eq!(timeline.world().servers()[2].role(), sim::RoleKind::Down);
 }
 
 #[test]

@@ -45,7 +45,7 @@ fn used(scenario: &Scenario) -> Vec<String> {
     for expect in &scenario.expects {
         used.push(match &expect.claim {
             Claim::At(_, fact) | Claim::Finally(fact) => match fact {
-                Fact::Stands { standing, term, .. } => format!("{standing:?} {}", term.is_some()),
+                Fact::HasRole { role, term, .. } => format!("{role:?} {}", term.is_some()),
                 Fact::Has { .. } => "has".into(),
                 Fact::HasNo { .. } => "has no".into(),
                 Fact::Commit { .. } => "commit".into(),

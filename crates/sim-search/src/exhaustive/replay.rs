@@ -179,6 +179,6 @@ fn wanted_violation(start: &Start, goal: Goal, world: &World) -> Option<Violatio
 
 /// The term that this server leads, if it is a leader.
 fn led_term(world: &World, id: NodeId) -> Option<Term> {
-    let leader = world.server(id).filter(|server| server.standing() == RoleKind::Leader)?;
+    let leader = world.server(id).filter(|server| server.role() == RoleKind::Leader)?;
     Some(leader.node().current_term())
 }

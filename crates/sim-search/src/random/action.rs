@@ -50,7 +50,7 @@ impl ActionKind {
 
     /// Draws an action of this kind, or `None` if it has no possible target. `count` makes values distinct.
     pub(crate) fn action(self, world: &World, count: usize, rng: &mut Rng) -> Option<Action> {
-        let running = world.servers().iter().filter(|server| server.standing() != RoleKind::Down);
+        let running = world.servers().iter().filter(|server| server.role() != RoleKind::Down);
         let up: Vec<NodeId> = running.map(|server| server.node().id()).collect();
         let down = restartable(world);
         let all: Vec<NodeId> = world.all_servers().iter().collect();
@@ -116,7 +116,7 @@ impl ActionKind {
 
 /// The servers that are down, and do not stay down.
 pub(crate) fn restartable(world: &World) -> Vec<NodeId> {
-    let down = world.servers().iter().filter(|server| server.standing() == RoleKind::Down);
+    let down = world.servers().iter().filter(|server| server.role() == RoleKind::Down);
     down.map(|server| server.node().id()).filter(|id| !world.stay_down().contains(*id)).collect()
 }
 

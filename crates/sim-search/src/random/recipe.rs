@@ -223,5 +223,5 @@ impl Recipe<'_> {
 }
 
 fn has_role(world: &World, id: NodeId, role: RoleKind) -> bool {
-    world.server(id).is_some_and(|server| server.standing() == role)
+    world.server(id).is_some_and(|server| server.role() == role)
 }

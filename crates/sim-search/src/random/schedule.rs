@@ -215,7 +215,7 @@ impl<'a> Schedule<'a> {
 
     /// Delivers some held messages, above all replies that this server could take for current ones.
     fn release(&mut self, server: NodeId) {
-        let role = self.attempt.run.world().server(server).map(Server::standing);
+        let role = self.attempt.run.world().server(server).map(Server::role);
         let leads_again = role == Some(RoleKind::Leader) && self.leaders.contains(&server);
 
         self.held.retain(|&(from, to, kind)| {

@@ -261,7 +261,7 @@ impl<'a> Question<'a> {
         let world = self.timeline.world();
         let is_out = |server: &Server| {
             self.up.contains(server.node().id())
-                && (server.standing() == RoleKind::Down || server.is_frozen())
+                && (server.role() == RoleKind::Down || server.is_frozen())
         };
         world.groups().len() > 1 || world.servers().iter().any(is_out)
     }
@@ -272,10 +272,10 @@ impl<'a> Question<'a> {
     pub fn is_at_rest(&self) -> bool {
         let world = self.timeline.world();
         let rests = |server: &Server| {
-            let is_idle_leader = server.standing() == RoleKind::Leader
+            let is_idle_leader = server.role() == RoleKind::Leader
                 && server.node().current_term().0 >= self.logs.highest()
                 && self.logs.electable(self.up).contains(server.node().id());
-            is_idle_leader || matches!(server.standing(), RoleKind::Follower | RoleKind::Down)
+            is_idle_leader || matches!(server.role(), RoleKind::Follower | RoleKind::Down)
         };
         self.has_nothing_pending() && world.servers().iter().all(rests)
     }
@@ -477,8 +477,7 @@ fn replay(table: &Table, History { leaderships, logs }: History) -> Option<Witne
 
     let leader_fits = table.leader.is_none_or(|id| {
         let Some(server) = world.server(id) else { return false };
-        server.standing() == RoleKind::Leader
-            && server.node().current_term().0 == table.terms[row(id)]
+        server.role() == RoleKind::Leader && server.node().current_term().0 == table.terms[row(id)]
     });
 
     let fits = terms_fit && commits_fit && leader_fits && logs_of(world) == logs;

@@ -158,7 +158,7 @@ impl Driver {
     }
 
     fn leads(&self, id: NodeId) -> bool {
-        self.world.server(id).is_some_and(|server| server.standing() == RoleKind::Leader)
+        self.world.server(id).is_some_and(|server| server.role() == RoleKind::Leader)
     }
 
     /// Heals the network, starts every server that does not stay down, and repairs every disk.

@@ -74,7 +74,7 @@ impl LeaderWatch {
 
         let healthy: Vec<&Server> =
             cluster.servers.iter().filter(|server| server.is_healthy()).collect();
-        let has_leader = healthy.iter().any(|server| server.standing() == RoleKind::Leader);
+        let has_leader = healthy.iter().any(|server| server.role() == RoleKind::Leader);
         if has_leader || !is_quorum(&healthy) || may_split_by_chance(cluster, &healthy) {
             return None;
         }
@@ -114,7 +114,7 @@ fn may_split_by_chance(cluster: &ClusterView<'_>, healthy: &[&Server]) -> bool {
 
     let has_candidate = voters
         .iter()
-        .any(|server| matches!(server.standing(), RoleKind::PreCandidate | RoleKind::Candidate));
+        .any(|server| matches!(server.role(), RoleKind::PreCandidate | RoleKind::Candidate));
     has_candidate && is_quorum(&voters)
 }
 

@@ -103,7 +103,7 @@ fn check_transition(
         violations.push(violation_by(node, Property::IndexesInOrder, after.commit));
     }
 
-    let stays_leader = before.standing == RoleKind::Leader && after.standing == RoleKind::Leader;
+    let stays_leader = before.role == RoleKind::Leader && after.role == RoleKind::Leader;
     if is_same_term && stays_leader && after.last < before.last {
         violations.push(violation_by(node, Property::LeaderAppendOnly, after.last.next()));
     }
@@ -222,8 +222,8 @@ impl Checks {
     ) {
         check_transition(before, after, node, violations);
 
-        let is_elected = after.standing == RoleKind::Leader
-            && (before.standing != RoleKind::Leader || before.term != after.term);
+        let is_elected = after.role == RoleKind::Leader
+            && (before.role != RoleKind::Leader || before.term != after.term);
         if is_elected {
             self.on_elected(node.id(), after.term, node.log(), violations);
         }
@@ -404,7 +404,7 @@ impl Checks {
 
         // A leader of a later term may have been elected before this commit became known.
         let later_leaders = servers.iter().filter(|other| {
-            other.standing() == RoleKind::Leader && other.node().current_term() > learned_in
+            other.role() == RoleKind::Leader && other.node().current_term() > learned_in
         });
         for leader in later_leaders {
             let has_entry = self.has_committed_entry(leader.node().log(), index, &committed);

@@ -186,7 +186,7 @@ impl Field {
         let node = server.node();
         Some(match self {
             Self::Members => node.configuration().0.members().bits() >> 1,
-            Self::Role => u64::from(server.standing() == RoleKind::Leader),
+            Self::Role => u64::from(server.role() == RoleKind::Leader),
             Self::CurrentTerm => node.current_term().0,
             Self::VotedFor => node.voted_for().map_or(0, |id| id.number().into()),
             Self::LastLogIndex => node.log().last_index().0,

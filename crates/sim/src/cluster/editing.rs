@@ -152,7 +152,7 @@ fn check_state(server: &Server, field: Field) -> Result<(), EditRefusal> {
     let is_down = server.running().is_none();
     let is_allowed = match field {
         Field::Members => !is_down,
-        Field::Role => server.standing() == RoleKind::Candidate,
+        Field::Role => server.role() == RoleKind::Candidate,
         Field::CurrentTerm => matches!(server.node.role(), Role::Follower(_)),
         // A restart rebuilds the state machine, so no entry has to be unapplied.
         Field::LastLogIndex => is_down,

@@ -211,17 +211,17 @@ impl Cluster {
         consequences: &mut Consequences,
     ) {
         let server = &mut self.servers[slot];
-        let role = server.standing();
+        let role = server.role();
         let term = server.node.current_term();
-        if before.standing == role && before.term == term {
+        if before.role == role && before.term == term {
             return;
         }
 
-        let edge = Edge::between(before.standing, role);
+        let edge = Edge::between(before.role, role);
         if let Some(edge) = edge {
             server.tally.count_edge(edge);
         }
-        if [before.standing, role].contains(&RoleKind::Leader) {
+        if [before.role, role].contains(&RoleKind::Leader) {
             self.leader_watch.restart(self.now);
         }
 
@@ -229,7 +229,7 @@ impl Cluster {
             record: self.record_number,
             time: self.now,
             server: server.node.id(),
-            from: before.standing,
+            from: before.role,
             to: role,
             term,
             edge,

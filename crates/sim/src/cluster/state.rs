@@ -181,7 +181,7 @@ impl Cluster {
 
     /// The server in the leader role with the highest term.
     pub(crate) fn leader(&self) -> Option<NodeId> {
-        let leaders = self.servers.iter().filter(|server| server.standing() == RoleKind::Leader);
+        let leaders = self.servers.iter().filter(|server| server.role() == RoleKind::Leader);
         let leader = leaders.max_by_key(|server| server.node.current_term())?;
         Some(leader.node.id())
     }

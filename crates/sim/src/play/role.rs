@@ -44,7 +44,7 @@ impl World {
                 let leader = self.leader();
                 let mut servers = self.servers().iter();
                 let follows = servers.find(|server| {
-                    server.standing() == RoleKind::Follower && Some(server.node().id()) != leader
+                    server.role() == RoleKind::Follower && Some(server.node().id()) != leader
                 });
                 follows.map(|server| server.node().id())
             }

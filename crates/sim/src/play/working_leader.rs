@@ -33,7 +33,7 @@ impl WorkingLeader {
         let record = world.record();
         let old_configuration = self.configuration;
         if let Some(server) = record.consequences.server.and_then(|id| world.server(id))
-            && server.standing() == RoleKind::Leader
+            && server.role() == RoleKind::Leader
         {
             self.configuration = server.node().configuration().1;
         }
@@ -57,7 +57,7 @@ fn find(world: &World) -> Option<(NodeId, Term)> {
 }
 
 fn is_working_leader(world: &World, server: &Server) -> bool {
-    if server.standing() != RoleKind::Leader || !runs(server) {
+    if server.role() != RoleKind::Leader || !runs(server) {
         return false;
     }
 

@@ -104,10 +104,10 @@ impl History {
     /// The history of a new run, in which some servers may start as the leader or down.
     pub(crate) fn starting_with(servers: &[Server]) -> Self {
         let mut history = Self::default();
-        for it in servers.iter().filter(|it| it.standing() != RoleKind::Follower) {
+        for it in servers.iter().filter(|it| it.role() != RoleKind::Follower) {
             let server = it.node().id();
             let term = it.node().current_term();
-            let (from, to) = (RoleKind::Follower, it.standing());
+            let (from, to) = (RoleKind::Follower, it.role());
             history.add(RoleChange {
                 record: 0,
                 time: Time::ZERO,

@@ -216,7 +216,7 @@ impl Server {
 
     /// The role, or that the server is down.
     #[must_use]
-    pub fn standing(&self) -> RoleKind {
+    pub fn role(&self) -> RoleKind {
         match self.status {
             Status::Up(_) => RoleKind::from(&self.node),
             Status::Down | Status::Refuses(_) => RoleKind::Down,
@@ -229,7 +229,7 @@ impl Server {
     }
 
     pub(crate) fn summary(&self) -> Summary {
-        Summary { standing: self.standing(), ..Summary::of(&self.node) }
+        Summary { role: self.role(), ..Summary::of(&self.node) }
     }
 
     /// True if an exception stopped this server, and it has not been restarted.
@@ -257,7 +257,7 @@ impl Server {
 /// The values that are compared before and after each step of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Summary {
-    pub(crate) standing: RoleKind,
+    pub(crate) role: RoleKind,
     pub(crate) term: Term,
     pub(crate) voted_for: Option<NodeId>,
     pub(crate) commit: Index,
@@ -270,7 +270,7 @@ impl Summary {
     #[must_use]
     pub fn of(node: &Node) -> Self {
         Self {
-            standing: RoleKind::from(node),
+            role: RoleKind::from(node),
             term: node.current_term(),
             voted_for: node.voted_for(),
             commit: node.commit_index(),

@@ -42,11 +42,11 @@ fn stage() -> Stage {
         act(700, ServerAction::Crash(down)),
     ];
     let world = play(&script, Time::ms(1_200)).world().clone();
-    let standing = |id| world.server(id).map(sim::Server::standing);
-    assert_eq!(standing(leader), Some(RoleKind::Leader));
-    assert_eq!(standing(follower), Some(RoleKind::Follower));
-    assert_eq!(standing(candidate), Some(RoleKind::Candidate));
-    assert_eq!(standing(down), Some(RoleKind::Down));
+    let role = |id| world.server(id).map(sim::Server::role);
+    assert_eq!(role(leader), Some(RoleKind::Leader));
+    assert_eq!(role(follower), Some(RoleKind::Follower));
+    assert_eq!(role(candidate), Some(RoleKind::Candidate));
+    assert_eq!(role(down), Some(RoleKind::Down));
     Stage { world, leader, follower, candidate, down }
 }
 
@@ -57,7 +57,7 @@ fn a_server_can_be_crashed_while_it_is_up_and_restarted_while_it_is_down() {
         assert_eq!(world.allows(&ServerAction::Restart(up).into()), Err(Refusal::Up(up)));
         let crashed = tried(&world, ServerAction::Crash(up));
         let server = crashed.server(up).expect("it is still a server");
-        assert_eq!(server.standing(), RoleKind::Down);
+        assert_eq!(server.role(), RoleKind::Down);
         assert_eq!(server.node().commit_index(), Index::ZERO, "Figure 2: volatile");
         assert_eq!(server.node().last_applied(), Index::ZERO, "Figure 2: volatile");
         assert_eq!(server.node().log(), &server.disk().durable().log);
@@ -72,7 +72,7 @@ fn a_server_can_be_crashed_while_it_is_up_and_restarted_while_it_is_down() {
     let restarted = tried(&world, ServerAction::Restart(down));
     let server = restarted.server(down).expect("it is a server");
     let running = server.running().expect("it is up");
-    assert_eq!(server.standing(), RoleKind::Follower, "§5.2: servers start as followers");
+    assert_eq!(server.role(), RoleKind::Follower, "§5.2: servers start as followers");
     assert_eq!(server.node().commit_index(), Index::ZERO);
     assert_eq!(running.store().iter().count(), 0);
     assert!(running.runs(Timer::Election).is_some());
@@ -88,7 +88,7 @@ fn a_timer_can_be_made_to_run_out_only_where_it_runs() {
         let after = tried(&world, ServerAction::ElectionTimeout(id));
         let node = after.server(id).expect("a server").node();
         assert_eq!((node.current_term(), node.voted_for()), (term.next(), Some(id)));
-        assert_eq!(after.server(id).map(sim::Server::standing), Some(RoleKind::Candidate));
+        assert_eq!(after.server(id).map(sim::Server::role), Some(RoleKind::Candidate));
         let no_timer = Refusal::NoSuchTimer(id, Timer::Heartbeat);
         assert_eq!(refused(id, Timer::Heartbeat), Some(no_timer));
     }
@@ -132,7 +132,7 @@ fn the_leader_is_the_one_of_the_latest_term() {
     let old = play(&script, Time::ms(500)).world().leader().expect("a leader");
     script.actions = vec![act(500, LinkAction::Partition(vec![[old].into_iter().collect()]))];
     let run = play(&script, Time::ms(1_500));
-    let leads = |one: &&sim::Server| one.standing() == RoleKind::Leader;
+    let leads = |one: &&sim::Server| one.role() == RoleKind::Leader;
     assert_eq!(run.world().servers().iter().filter(leads).count(), 2);
     let new = run.world().leader().expect("the majority has a leader");
     assert_ne!(new, old);
@@ -487,7 +487,7 @@ fn a_message_that_finds_a_server_down_has_no_effect() {
         }
     }
     assert!(0 < delivered);
-    assert_eq!(world.server(down).map(sim::Server::standing), Some(RoleKind::Down));
+    assert_eq!(world.server(down).map(sim::Server::role), Some(RoleKind::Down));
 }
 
 /// A changed setting applies from then on: to the next draw, and to every server, even one that is
@@ -546,9 +546,9 @@ fn a_server_that_wakes_reads_what_waits_before_its_timers_run_out() {
         read += usize::from(record.consequences.server == Some(frozen));
     }
     assert!(15 < held && held <= read, "{held} waited, {read} were read");
-    let standing = |id| run.world().server(id).expect("a server").standing();
-    assert_eq!(standing(frozen), RoleKind::Follower, "it heard its leader");
-    assert_eq!(standing(leader), RoleKind::Leader, "nobody deposed it");
+    let role = |id| run.world().server(id).expect("a server").role();
+    assert_eq!(role(frozen), RoleKind::Follower, "it heard its leader");
+    assert_eq!(role(leader), RoleKind::Leader, "nobody deposed it");
     assert_eq!(node(&run, leader).current_term(), before.current_term());
 }
 
@@ -560,14 +560,14 @@ fn a_leader_that_wakes_is_deposed_by_what_it_reads() {
     script.actions =
         vec![act(500, ServerAction::Pause(old)), act(2_000, ServerAction::Resume(old))];
     let mut run = play(&script, Time::ms(1_999));
-    let standing = |run: &Run, id| run.world().server(id).map(sim::Server::standing);
-    assert_eq!(standing(&run, old), Some(RoleKind::Leader), "it knows nothing yet");
+    let role = |run: &Run, id| run.world().server(id).map(sim::Server::role);
+    assert_eq!(role(&run, old), Some(RoleKind::Leader), "it knows nothing yet");
     let new = run.world().leader().expect("the others have a leader");
     assert_ne!(new, old);
     let woke = run.step(&script, Time::ms(2_000)).expect("the act is due");
     assert_eq!(woke.consequences.rules.len(), 0, "to wake decides nothing");
     while run.step(&script, Time::ms(2_000)).is_some() {}
-    assert_eq!(standing(&run, old), Some(RoleKind::Follower));
+    assert_eq!(role(&run, old), Some(RoleKind::Follower));
     assert_eq!(run.world().leader(), Some(new));
     while let Some(record) = run.step(&script, Time::ms(4_000)) {
         assert_eq!(record.consequences.violations, []);
@@ -602,7 +602,7 @@ fn a_frozen_server_that_crashes_loses_what_waits_and_keeps_what_its_disk_wrote()
     assert_eq!(crash.consequences.cut_off, held);
     while run.step(&script, Time::ms(2_000)).is_some() {}
     let server = run.world().server(frozen).expect("a server");
-    assert_eq!(server.standing(), RoleKind::Follower);
+    assert_eq!(server.role(), RoleKind::Follower);
     assert_eq!(server.node().log().last_index(), run.world().committed_through());
 }
 
@@ -737,12 +737,9 @@ fn a_disk_is_replaced_only_while_its_server_is_down() {
     assert_eq!(world.allows(&ServerAction::Wipe(leader).into()), Err(Refusal::Up(leader)));
     let wiped = tried(&world, ServerAction::Wipe(down));
     let server = wiped.server(down).expect("it is still a server");
-    assert_eq!(
-        (server.standing(), server.node().log().last_index()),
-        (RoleKind::Down, Index::ZERO)
-    );
+    assert_eq!((server.role(), server.node().log().last_index()), (RoleKind::Down, Index::ZERO));
     let back = tried(&wiped, ServerAction::Restart(down));
-    assert_eq!(back.server(down).expect("it is up").standing(), RoleKind::Follower);
+    assert_eq!(back.server(down).expect("it is up").role(), RoleKind::Follower);
 }
 
 /// Figure 2: "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry".

@@ -139,7 +139,7 @@ fn draws_for_one_purpose_or_server_say_nothing_of_another() {
 /// many restarts every millisecond of the interval occurs, for a follower and for a candidate.
 #[test]
 fn every_election_timeout_of_the_interval_occurs() {
-    for standing in [RoleKind::Follower, RoleKind::Candidate] {
+    for role in [RoleKind::Follower, RoleKind::Candidate] {
         let mut seen = [0; 150];
         for seed in 1..=3_000 {
             let script = Script { settings: alone_of_three(), seed, actions: vec![] };
@@ -148,7 +148,7 @@ fn every_election_timeout_of_the_interval_occurs() {
                 let running = run.world().server(server(1)).and_then(sim::Server::running);
                 running.and_then(|running| running.runs(Timer::Election)).expect("it runs")
             };
-            while run.world().server(server(1)).map(sim::Server::standing) != Some(standing) {
+            while run.world().server(server(1)).map(sim::Server::role) != Some(role) {
                 run.step(&script, Time::NEVER).expect("there are timers");
             }
             let (set_at, ends_at) = runs(&run);
@@ -157,7 +157,7 @@ fn every_election_timeout_of_the_interval_occurs() {
             seen[(wait as usize / 1_000 - 150).min(149)] += 1;
         }
         let never = seen.iter().filter(|count| **count == 0).count();
-        assert_eq!(never, 0, "{standing:?}: {seen:?}");
+        assert_eq!(never, 0, "{role:?}: {seen:?}");
         assert!(seen.iter().all(|count| *count < 60), "20 each on average: {seen:?}");
     }
 }

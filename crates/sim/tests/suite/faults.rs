@@ -541,7 +541,7 @@ fn the_timers_of_a_server_run_by_its_clock() {
     does(&mut timeline, ClockAction::Jump(follower, Duration::ms(900)));
     assert_eq!(ends_at(&timeline), now);
     timeline.step_forward();
-    assert_eq!(timeline.world().server(follower).expect("it").standing(), RoleKind::Candidate);
+    assert_eq!(timeline.world().server(follower).expect("it").role(), RoleKind::Candidate);
 }
 
 #[test]

@@ -22,7 +22,7 @@ fn put(timeline: &mut Timeline, value: u32) {
 }
 
 fn standing(timeline: &Timeline, number: u8) -> RoleKind {
-    timeline.world().server(server(number)).expect("it is there").standing()
+    timeline.world().server(server(number)).expect("it is there").role()
 }
 
 fn fired(timeline: &Timeline, rule: Rule) -> u32 {
@@ -93,7 +93,7 @@ fn a_leader_that_is_removed_steps_down_when_that_is_committed() {
     does(&mut timeline, MemberAction::Remove(leader));
     on(&mut timeline, 1_000);
     assert_eq!(fired(&timeline, Rule::RemovedLeaderStepsDown), 1);
-    assert_eq!(timeline.world().server(leader).unwrap().standing(), RoleKind::Learner);
+    assert_eq!(timeline.world().server(leader).unwrap().role(), RoleKind::Learner);
     assert_eq!(timeline.world().members().len(), 4);
     assert!(!timeline.world().members().contains(leader));
     put(&mut timeline, 1);

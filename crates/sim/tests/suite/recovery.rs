@@ -185,7 +185,7 @@ fn old_members_form_a_second_cluster_and_the_recovery_is_among_the_causes() {
     (1..=2).for_each(|id| does(&mut timeline, ServerAction::Restart(server(id))));
     on(&mut timeline, 1_500);
     let world = timeline.world();
-    let leaders = world.servers().iter().filter(|it| it.standing() == sim::RoleKind::Leader);
+    let leaders = world.servers().iter().filter(|it| it.role() == sim::RoleKind::Leader);
     assert_eq!(leaders.count(), 2);
     assert!(stored(world, server(1)).contains("y") && !stored(world, server(3)).contains("y"));
     assert!(!world.broken().is_empty());

@@ -106,7 +106,7 @@ fn logs(world: &World) -> String {
         let (node, log) = (server.node(), server.node().log());
         let terms: Vec<u64> =
             log.iter_from(log.compacted().index.next()).map(|it| it.1.term.0).collect();
-        let (id, role, term) = (node.id(), server.standing(), node.current_term());
+        let (id, role, term) = (node.id(), server.role(), node.current_term());
         format!(
             "{id} {role:?} in term {term}, applied {}, {:?} {terms:?}",
             node.last_applied(),

@@ -508,7 +508,7 @@ fn members(world: &World) -> impl Iterator<Item = &sim::Server> {
 /// True if there is one leader, all members' logs are equal, committed and applied, and the
 /// configuration is not joint.
 fn has_converged(world: &World) -> bool {
-    let leaders = members(world).filter(|one| one.standing() == RoleKind::Leader).count();
+    let leaders = members(world).filter(|one| one.role() == RoleKind::Leader).count();
     let Some(first) = members(world).next().map(sim::Server::node) else { return false };
     leaders == 1
         && !first.configuration().0.is_joint()

@@ -644,14 +644,14 @@ fn a_setting_that_changes_in_the_past_keeps_what_was_done_later() {
     assert_eq!(timeline.branches()[0].script(), &old);
     assert_eq!(timeline.branch().script().actions.len(), 3);
     timeline.seek(Time::ms(900));
-    assert_eq!(timeline.world().server(id(2)).unwrap().standing(), RoleKind::Down);
+    assert_eq!(timeline.world().server(id(2)).unwrap().role(), RoleKind::Down);
     assert!(timeline.world().settings().raft.pre_vote);
     // Undo removes the setting alone there.
     timeline.seek(Time::ms(350));
     let (_, record, _) = timeline.last_action().unwrap();
     timeline.undo_actions(record).unwrap();
     timeline.seek(Time::ms(900));
-    assert_eq!(timeline.world().server(id(2)).unwrap().standing(), RoleKind::Down);
+    assert_eq!(timeline.world().server(id(2)).unwrap().role(), RoleKind::Down);
     assert!(timeline.world().settings().raft.pre_vote);
     assert!(!timeline.world().settings().raft.check_quorum);
 }

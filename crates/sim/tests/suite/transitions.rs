@@ -7,7 +7,7 @@ use sim::{RoleKind, Run, Server, Transition, Trigger, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 fn role(server: &Server) -> RoleKind {
-    if server.standing() == Learner { Follower } else { server.standing() }
+    if server.role() == Learner { Follower } else { server.role() }
 }
 
 /// True if the states before and after the world's last record bear out a transition's trigger.

@@ -100,7 +100,7 @@ impl LogsDrawing<'_> {
             let side = self.panel.table.widths.side.iter();
             rows.push(RowDrawing {
                 id: row.id,
-                role: row.standing,
+                role: row.role,
                 sign: self.sign(row),
                 cells: self.cells(row),
                 values: side.map(|(column, _)| self.value(position, *column)).collect(),
@@ -114,11 +114,7 @@ impl LogsDrawing<'_> {
             let sign = Shape::text("?", Point::new(0.0, 5.0), Font::TEXT.bold(), Colour::Muted);
             return sign.titled(self.language.part("standing", "unknown", 0));
         }
-        icons::role(row.standing, row.term).titled(self.language.part(
-            "standing",
-            row.standing.id(),
-            0,
-        ))
+        icons::role(row.role, row.term).titled(self.language.part("standing", row.role.id(), 0))
     }
 
     fn cells(&self, row: &LogRow) -> Vec<CellDrawing> {
@@ -196,7 +192,7 @@ impl LogsDrawing<'_> {
         let Some(place) = cells[last..].iter_mut().find(|it| it.marks == [CellMark::Empty]) else {
             return;
         };
-        let leaders = self.panel.table.rows.iter().filter(|row| row.standing == RoleKind::Leader);
+        let leaders = self.panel.table.rows.iter().filter(|row| row.role == RoleKind::Leader);
         let Some(leader) = leaders.max_by_key(|row| row.term) else { return };
 
         let room = self.width(place.columns.clone()) - 2.0 * GAP;

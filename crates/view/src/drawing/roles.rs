@@ -53,7 +53,7 @@ impl RolesDrawing {
     #[must_use]
     pub fn of(panel: &RolesPanel, room: Size, language: Language) -> Self {
         let taken = panel.transitions.iter().map(|kind| &kind.latest);
-        let has_pre_vote = panel.occurs.pre_vote
+        let has_pre_vote = panel.extra_roles.pre_vote
             || taken.clone().any(|transition| transition.from == RoleKind::PreCandidate);
         let layout = RoleLayout::new(room, has_pre_vote);
 
@@ -67,7 +67,7 @@ impl RolesDrawing {
 
         // Four boxes in a row have no room for larger names.
         let font = if has_pre_vote { Font::SMALL } else { Font::TEXT };
-        let boxes = layout.boxes.iter().map(|stand| role_box(*stand, font.bold(), panel, language));
+        let boxes = layout.boxes.iter().map(|area| role_box(*area, font.bold(), panel, language));
         let Rect { x, y, width, height } = view_box(layout.size, room);
         Self {
             view_box: format!("{} {} {} {}", x.px(), y.px(), width.px(), height.px()),

@@ -82,7 +82,7 @@ impl ServerLayout<'_> {
         let radius = self.ring.radius;
         let colour = Colour::Term(server.term);
         let track = Shape::circle(radius).fill(Colour::Panel).marked(Mark::Track);
-        shapes.push(match server.standing {
+        shapes.push(match server.role {
             RoleKind::Learner | RoleKind::Down => track,
             _ if server.frozen.is_some() => track.stroke(Colour::Muted, 1.8).dashed(1.0, 5.0),
             RoleKind::Leader => track.stroke(colour, 1.8),
@@ -91,7 +91,7 @@ impl ServerLayout<'_> {
             }
         });
 
-        if !matches!(server.standing, RoleKind::Leader | RoleKind::Learner | RoleKind::Down) {
+        if !matches!(server.role, RoleKind::Leader | RoleKind::Learner | RoleKind::Down) {
             let timer = Shape::new(Form::Timer { server: server.id, radius, share: self.timer });
             shapes.push(timer.stroke(colour, 3.6).rotated(-90.0).marked(Mark::Timer));
         }
@@ -106,7 +106,7 @@ impl ServerLayout<'_> {
     fn add_body(&self, shapes: &mut Vec<Shape>) {
         let server = self.server;
         let side = 1.72 * self.ring.radius;
-        let is_learner = server.standing == RoleKind::Learner;
+        let is_learner = server.role == RoleKind::Learner;
         let body = if is_learner || self.is_retired() {
             Shape::centred_rect(side, side, 9.0)
         } else {
@@ -116,7 +116,7 @@ impl ServerLayout<'_> {
         let line = Colour::Term(server.term);
         let tint = Colour::Tint(server.term);
         let body = body.fill(Colour::Panel).marked(Mark::Body);
-        shapes.push(match server.standing {
+        shapes.push(match server.role {
             _ if server.refuses => body.stroke(Colour::Danger, 1.8),
             _ if server.frozen.is_some() => body.stroke(line, 1.8),
             RoleKind::Leader => body.fill(Colour::Solid(server.term)),

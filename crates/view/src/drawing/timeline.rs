@@ -271,7 +271,7 @@ impl Plot {
         // Pieces that look alike share a path, because a band can have hundreds.
         let mut paths: Sorted<(Term, RoleKind), String> = Sorted::new();
         for piece in &band.pieces {
-            let data = paths.entry((first_of_colour(piece.term), piece.standing), String::new);
+            let data = paths.entry((first_of_colour(piece.term), piece.role), String::new);
             add_line(
                 data,
                 Point::new(self.scale.x(piece.from), y),

@@ -1,7 +1,7 @@
 //! The servers inside a box of the role diagram.
 
 use super::Rect;
-use super::diagram::Stand;
+use super::diagram::RoleArea;
 use raft::NodeId;
 
 /// A server in a box.
@@ -63,10 +63,10 @@ impl Grid {
 
 /// Lays out the servers of a box: with their names, else with numbers, else as dots. `name_width` is
 /// that of the role's name.
-pub(crate) fn chips(stand: Stand, name_width: f64, servers: &[NodeId]) -> Vec<Chip> {
-    let rect = stand.rect;
-    let left = if stand.is_low() { name_width + 9.0 } else { 3.0 };
-    let top = if stand.is_low() { 2.0 } else { stand.name_height() };
+pub(crate) fn chips(area: RoleArea, name_width: f64, servers: &[NodeId]) -> Vec<Chip> {
+    let rect = area.rect;
+    let left = if area.is_low() { name_width + 9.0 } else { 3.0 };
+    let top = if area.is_low() { 2.0 } else { area.name_height() };
     let room = Rect {
         x: rect.x + left,
         y: rect.y + top,
@@ -105,18 +105,18 @@ mod tests {
     fn up_to_nine_servers_are_labelled_and_inside_their_box() {
         for (width, height) in [(346.0, 300.0), (546.0, 137.0), (568.0, 300.0)] {
             for pre_vote in [false, true] {
-                for stand in RoleLayout::new(Size { width, height }, pre_vote).boxes {
+                for area in RoleLayout::new(Size { width, height }, pre_vote).boxes {
                     for count in 1..=9 {
                         let servers: Vec<NodeId> = raft::NodeSet::first(count).iter().collect();
-                        for Chip { rect, label } in chips(stand, 48.0, &servers) {
-                            let outer = stand.rect;
+                        for Chip { rect, label } in chips(area, 48.0, &servers) {
+                            let outer = area.rect;
                             let is_inside = outer.x <= rect.x
                                 && rect.x + rect.width <= outer.x + outer.width
                                 && outer.y <= rect.y
                                 && rect.y + rect.height <= outer.y + outer.height;
-                            assert!(is_inside && !label.is_empty(), "{count} in {stand:?}");
-                            let is_usual = count <= 5 && stand.standing == RoleKind::Follower;
-                            assert!(label.starts_with('S') || !is_usual, "{count} in {stand:?}");
+                            assert!(is_inside && !label.is_empty(), "{count} in {area:?}");
+                            let is_usual = count <= 5 && area.role == RoleKind::Follower;
+                            assert!(label.starts_with('S') || !is_usual, "{count} in {area:?}");
                         }
                     }
                 }

@@ -18,8 +18,8 @@ pub(crate) mod strip;
 
 pub use axis::{Scale, Tracks};
 pub(crate) use axis::{place_labels, ticks};
-pub use diagram::Occurs;
-pub(crate) use diagram::{LINE, Stand};
+pub use diagram::ExtraRoles;
+pub(crate) use diagram::{LINE, RoleArea};
 pub use lanes::Lanes;
 pub(crate) use ring::Border;
 pub use ring::{Ring, Spot, along};

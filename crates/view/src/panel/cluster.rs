@@ -129,7 +129,7 @@ impl ClusterPanel {
     #[must_use]
     pub(crate) fn state(&self, server: &ServerView) -> ServerState {
         let state = self.states.iter().find(|(id, _)| *id == server.id);
-        state.map_or(ServerState::Role(server.standing), |(_, state)| *state)
+        state.map_or(ServerState::Role(server.role), |(_, state)| *state)
     }
 
     /// That state in a word or two. A server that has stopped itself says so.
@@ -137,7 +137,7 @@ impl ClusterPanel {
     pub fn state_name(&self, server: &ServerView, language: Language) -> &'static str {
         let state = self.state(server);
         if server.refuses && state != ServerState::Removed {
-            server.role(language)
+            server.role_name(language)
         } else {
             state.name(language)
         }

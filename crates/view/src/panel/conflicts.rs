@@ -10,7 +10,7 @@ const SCANNED: u64 = 32;
 
 /// The newest leader, or else the server whose log is the most up to date.
 pub(super) fn reference<'a>(store: &Store, shown: &'a Observed<'_>) -> Option<&'a Seen> {
-    let leaders = shown.servers.iter().filter(|server| server.standing == RoleKind::Leader);
+    let leaders = shown.servers.iter().filter(|server| server.role == RoleKind::Leader);
     leaders.max_by_key(|server| server.term).or_else(|| {
         shown
             .servers

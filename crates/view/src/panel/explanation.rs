@@ -198,7 +198,7 @@ const MAX_LETTERS: usize = 400;
 /// The last lines, each with what it says.
 fn of_log(log: &OpenLog, language: Language) -> Vec<Why> {
     let records = (1..=log.record).rev().take(MAX);
-    let view = |moment: &log_reader::Moment| Why {
+    let view = |moment: &log_reader::StateAt| Why {
         record: moment.record,
         time: clock::brief(moment.time),
         term: moment.state.term,

@@ -108,7 +108,7 @@ pub const TABLE: &[Row] = &[
         meaning: InLab(|now| {
             let server = selected_server(now.store)?;
             let id = server.node().id();
-            let role = server.standing();
+            let role = server.role();
             let timer = match role {
                 RoleKind::Leader => Timer::Heartbeat,
                 RoleKind::Down

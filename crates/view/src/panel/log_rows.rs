@@ -16,7 +16,7 @@ pub struct LogRow {
     /// The server.
     pub id: NodeId,
     /// The role, shown as a sign before the name.
-    pub standing: RoleKind,
+    pub role: RoleKind,
     /// The term, which decides the sign's colour.
     pub term: Term,
     /// Up to where a snapshot took the place of the log, and the term of the last entry in it.
@@ -147,7 +147,7 @@ fn row(
         }
         Some(_) | None => None,
     };
-    let is_down = server.standing() == RoleKind::Down;
+    let is_down = server.role() == RoleKind::Down;
     let cells = columns.iter().map(|column| {
         let index = Index(node.log().last_index().0.clamp(column.first, column.last));
         let entry = node.log().entry(index)?;
@@ -162,7 +162,7 @@ fn row(
     });
     LogRow {
         id: node.id(),
-        standing: server.standing(),
+        role: server.role(),
         term: node.current_term(),
         snapshot: Some(compacted(node)).filter(|last| Index::ZERO < last.index),
         cells: cells.collect(),
@@ -195,7 +195,7 @@ pub(crate) fn compacted(node: &Node) -> LogPosition {
 /// The entries that a log tells of. Those before the first that it names are not known.
 fn of_log(log: &OpenLog, servers: &[Seen], columns: &[LogColumn]) -> Vec<LogRow> {
     let state = |id: NodeId| log.trace.state(id, log.record).map(|moment| moment.state);
-    let leaders = servers.iter().filter(|server| server.standing == RoleKind::Leader);
+    let leaders = servers.iter().filter(|server| server.role == RoleKind::Leader);
     let leader = leaders.max_by_key(|server| server.term).and_then(|server| state(server.id));
     // An entry that a crashed server saved is committed if another one knows that.
     let is_saved = |index: Index, place: log_reader::Place| {
@@ -204,7 +204,7 @@ fn of_log(log: &OpenLog, servers: &[Seen], columns: &[LogColumn]) -> Vec<LogRow>
         places.any(|theirs| theirs.place == place)
     };
     let row = |server: &Seen| {
-        let is_down = server.standing == RoleKind::Down;
+        let is_down = server.role == RoleKind::Down;
         let state = state(server.id)?;
         let last_term = log.trace.entry(state.log, server.last).map_or(Term(0), |it| it.term);
         let is_rival = leader.is_some_and(|leader| can_overwrite(leader.term, last_term));
@@ -226,13 +226,13 @@ fn of_log(log: &OpenLog, servers: &[Seen], columns: &[LogColumn]) -> Vec<LogRow>
         };
         Some(LogRow {
             id: server.id,
-            standing: server.standing,
+            role: server.role,
             term: server.term,
             snapshot: None,
             cells: columns.iter().map(cell).collect(),
             next_index: None,
             match_index: None,
-            volatile: (server.standing != RoleKind::Down).then(|| Volatile {
+            volatile: (server.role != RoleKind::Down).then(|| Volatile {
                 commit: server.commit,
                 applied: server.applied,
                 store: command::stored(&log.trace, &state),

@@ -51,7 +51,7 @@ pub struct AimView {
     /// True if it holds.
     pub is_reached: bool,
     /// The state in a few words; may be empty.
-    pub stands: String,
+    pub state: String,
 }
 
 impl QuestionView {
@@ -131,7 +131,7 @@ impl GoalView {
         let aim = |aim: &scenario::Aim| {
             let state = progress(aim, store.timeline().world(), language);
             let is_reached = state.is_reached || lesson.reached.is_some();
-            AimView { says: aim.say(language), is_reached, stands: state.stands }
+            AimView { says: aim.say(language), is_reached, state: state.state }
         };
         Some(Self {
             text: goal.text.read(language).to_owned(),

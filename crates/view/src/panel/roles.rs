@@ -2,7 +2,7 @@
 
 use super::cluster::separate_clusters;
 use super::names::ServerNames;
-use crate::geometry::Occurs;
+use crate::geometry::ExtraRoles;
 use crate::geometry::diagram::RolePair;
 use crate::state::store::Store;
 use playback::{Gaps, Observed, deciding_configuration};
@@ -21,7 +21,7 @@ pub struct RolesPanel {
     /// The selected server.
     pub selected: Option<NodeId>,
     /// The roles that can occur besides those of the paper.
-    pub occurs: Occurs,
+    pub extra_roles: ExtraRoles,
     /// The transitions between roles so far, by their kind.
     pub transitions: Vec<TransitionCount>,
     /// `majority: 3 of 5`; empty for an imported log, which may lack some of its cluster's servers.
@@ -35,10 +35,10 @@ impl RolesPanel {
         let unknown = Gaps::of(&store.play).role;
         let known = shown.servers.iter().filter(|server| !unknown.contains(server.id));
         Self {
-            servers: known.map(|server| (server.id, server.standing, server.term)).collect(),
+            servers: known.map(|server| (server.id, server.role, server.term)).collect(),
             names: ServerNames::of(store),
             selected: store.selected.server(),
-            occurs: occurring_roles(shown),
+            extra_roles: occurring_roles(shown),
             transitions: store.play.history().transitions().counts(store.play.record()),
             majority: shown.world.map_or(String::new(), |world| majorities(world, store.language)),
             pointed_arrow,
@@ -46,18 +46,18 @@ impl RolesPanel {
     }
 }
 
-fn occurring_roles(shown: &Observed<'_>) -> Occurs {
+fn occurring_roles(shown: &Observed<'_>) -> ExtraRoles {
     // The roles of a log are known from its whole length, those of a run from its settings.
     let last_record = if shown.world.is_some() { shown.record } else { u64::MAX };
-    let occurs = |role, edge| {
+    let extra_roles = |role, edge| {
         let (count, _) = shown.history.taken_by(edge, last_record);
-        count > 0 || shown.servers.iter().any(|server| server.standing == role)
+        count > 0 || shown.servers.iter().any(|server| server.role == role)
     };
 
     let has_pre_vote = shown.world.is_some_and(|world| world.settings().raft.pre_vote);
-    Occurs {
-        pre_vote: has_pre_vote || occurs(RoleKind::PreCandidate, Edge::StartsPreVote),
-        learners: occurs(RoleKind::Learner, Edge::BecomesVoter),
+    ExtraRoles {
+        pre_vote: has_pre_vote || extra_roles(RoleKind::PreCandidate, Edge::StartsPreVote),
+        learners: extra_roles(RoleKind::Learner, Edge::BecomesVoter),
     }
 }
 

@@ -26,7 +26,7 @@ pub struct ServerView {
     /// The server.
     pub id: NodeId,
     /// The role, or that the server is down.
-    pub standing: RoleKind,
+    pub role: RoleKind,
     /// The current term.
     pub term: Term,
     /// True if the server is a member. One that is not has no vote and receives nothing.
@@ -66,13 +66,13 @@ pub struct ServerView {
 impl ServerView {
     /// The role in a word or two.
     #[must_use]
-    pub fn role(&self, language: Language) -> &'static str {
+    pub fn role_name(&self, language: Language) -> &'static str {
         if self.refuses {
             say!(language, "stopped")
-        } else if self.standing == RoleKind::Learner && !self.is_member {
+        } else if self.role == RoleKind::Learner && !self.is_member {
             language.part("standing", "no-member", 0)
         } else {
-            language.part("standing", self.standing.id(), 0)
+            language.part("standing", self.role.id(), 0)
         }
     }
 
@@ -133,7 +133,7 @@ pub(super) fn joint(world: &World) -> Option<Joint> {
 pub(super) fn seen(store: &Store, server: &Seen, votes_needed: u32) -> ServerView {
     ServerView {
         id: server.id,
-        standing: server.standing,
+        role: server.role,
         term: server.term,
         is_member: true,
         in_joint: None,

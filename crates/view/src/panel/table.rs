@@ -224,7 +224,7 @@ struct Survey {
 
 impl Survey {
     fn of(store: &Store, shown: &Observed<'_>) -> Self {
-        let leaders = shown.servers.iter().filter(|server| server.standing == RoleKind::Leader);
+        let leaders = shown.servers.iter().filter(|server| server.role == RoleKind::Leader);
         let leader = leaders.max_by_key(|it| (store.selected.server() == Some(it.id), it.term));
         let deletions: Vec<_> =
             shown.servers.iter().filter_map(|it| Deletion::of(store, it)).collect();
@@ -247,7 +247,7 @@ fn landmarks(store: &Store, shown: &Observed<'_>) -> (Landmarks, Vec<(NodeId, u6
     landmarks.focus = selected.or(notable.map(|index| index.0));
 
     // Paxos replaces single entries, and an imported log may be one of Paxos.
-    let has_leader = reference.standing == RoleKind::Leader;
+    let has_leader = reference.role == RoleKind::Leader;
     let truncates = has_leader && shown.world.is_some_and(|world| !world.settings().raft.paxos);
     for server in &shown.servers {
         landmarks.last = landmarks.last.max(server.last.0);

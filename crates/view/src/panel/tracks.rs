@@ -45,7 +45,7 @@ pub struct Piece {
     /// In which term.
     pub term: Term,
     /// The role.
-    pub standing: RoleKind,
+    pub role: RoleKind,
 }
 
 /// A message's line.
@@ -150,10 +150,10 @@ pub(super) fn band(id: NodeId, history: &History, window: Window, seen: Time) ->
     let begins = |number: usize| history.change_of(id, number).map_or(seen, |change| change.time);
     let mut pieces: Vec<Piece> = Vec::new();
     let mut add = |from: Time, to: Time, state: Option<(Term, RoleKind)>| {
-        let Some((term, standing)) = state else { return };
+        let Some((term, role)) = state else { return };
         match pieces.last_mut() {
-            Some(piece) if (piece.term, piece.standing) == (term, standing) => piece.to = to,
-            _ if from < to => pieces.push(Piece { from, to, term, standing }),
+            Some(piece) if (piece.term, piece.role) == (term, role) => piece.to = to,
+            _ if from < to => pieces.push(Piece { from, to, term, role }),
             _ => {}
         }
     };

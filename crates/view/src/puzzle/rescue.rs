@@ -74,8 +74,7 @@ impl Rescue {
 fn looks_alike(one: &World, other: &World) -> bool {
     let mut servers = one.servers().iter().zip(other.servers());
     outcomes(one).eq(outcomes(other))
-        && servers
-            .all(|(a, b)| a.standing() == b.standing() && has_same_variables(a.node(), b.node()))
+        && servers.all(|(a, b)| a.role() == b.role() && has_same_variables(a.node(), b.node()))
 }
 
 fn outcomes(world: &World) -> impl Iterator<Item = &Outcome> {

@@ -38,7 +38,7 @@ pub struct Actor {
     /// The server.
     pub id: NodeId,
     /// The role.
-    pub standing: RoleKind,
+    pub role: RoleKind,
     /// The height at which it stands.
     pub lane: Lane,
     /// The term.
@@ -92,10 +92,10 @@ impl Stage {
             let timer = motion.timers.iter().find(|(id, _)| *id == seen.id);
             Actor {
                 id: seen.id,
-                standing: seen.standing,
-                lane: Lane::of(seen.standing),
+                role: seen.role,
+                lane: Lane::of(seen.role),
                 term: seen.term,
-                waited: if !matches!(seen.standing, RoleKind::Leader | RoleKind::Learner) {
+                waited: if !matches!(seen.role, RoleKind::Leader | RoleKind::Learner) {
                     timer.map(|(_, over)| *over)
                 } else {
                     None
@@ -196,7 +196,7 @@ impl Actor {
 
 /// The most votes that a candidate needs by its own configuration, and that one's number of voters.
 fn hardest_election(world: &World, servers: &[playback::Seen]) -> Option<(usize, usize)> {
-    let candidates = servers.iter().filter(|seen| Lane::of(seen.standing) == Lane::Candidate);
+    let candidates = servers.iter().filter(|seen| Lane::of(seen.role) == Lane::Candidate);
     let elections = candidates.filter_map(|seen| {
         let configuration = world.server(seen.id)?.node().configuration().0;
         let voters = configuration.voters.union(configuration.outgoing).union(seen.votes);
@@ -207,7 +207,7 @@ fn hardest_election(world: &World, servers: &[playback::Seen]) -> Option<(usize,
 
 /// The votes of a candidate. Its own is among them, also while that is on its way to the disk.
 pub(crate) fn votes(seen: &playback::Seen) -> usize {
-    let is_writing = seen.standing == RoleKind::Candidate && seen.voted_for == Some(seen.id);
+    let is_writing = seen.role == RoleKind::Candidate && seen.voted_for == Some(seen.id);
     seen.votes.len().max(usize::from(is_writing))
 }
 

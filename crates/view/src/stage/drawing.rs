@@ -268,7 +268,7 @@ fn server<'a>(scene: &'a Scene, actor: &'a Actor) -> Vec<ServerMark<'a>> {
     if let Some(share) = actor.waited {
         all.push(ServerMark::Timer(share));
     }
-    all.push(ServerMark::Body(actor.standing));
+    all.push(ServerMark::Body(actor.role));
     match actor.lane {
         Lane::Leader => {
             all.push(ServerMark::Crown);

@@ -337,7 +337,7 @@ fn turn_caption(store: &Store, stage: &Stage) -> String {
         );
     }
 
-    let candidates = stage.servers.iter().filter(|it| it.standing == RoleKind::Candidate);
+    let candidates = stage.servers.iter().filter(|it| it.role == RoleKind::Candidate);
     match candidates.max_by_key(|it| it.term) {
         Some(it) if stage.leader().is_none() => {
             say!(language, "task-votes", server = it.id, votes = it.votes, needed = stage.needed)

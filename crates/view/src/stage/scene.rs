@@ -322,7 +322,7 @@ fn remark(
         Some(ServerState::Removed.name(language))
     } else if !world.members().contains(id) && world.recoveries().is_empty() {
         Some(ServerState::NotMember.name(language))
-    } else if matches!(actor.standing, RoleKind::Learner | RoleKind::PreCandidate) {
+    } else if matches!(actor.role, RoleKind::Learner | RoleKind::PreCandidate) {
         Some(state.name(language))
     } else if !has_borders && is_alone {
         Some(say!(language, "stage-cut-off"))

@@ -295,7 +295,7 @@ impl Live {
     }
 
     fn election(&self, shown: &Observed<'_>, needed: usize) -> Caption {
-        let asks = |it: &&Seen| it.standing == RoleKind::Candidate;
+        let asks = |it: &&Seen| it.role == RoleKind::Candidate;
         let mut asking: Vec<&Seen> = shown.servers.iter().filter(asks).collect();
         sim::ascend(&mut asking, |it| core::cmp::Reverse((it.term, it.votes.len())));
         match asking[..] {
@@ -369,7 +369,7 @@ impl Live {
                 let votes = votes.map_or(0, crate::stage::votes);
                 let asks = text(key!("scene.asks"), &[("server", &server), ("votes", &votes)]);
                 let mut others = shown.servers.iter().filter(|it| it.id != server);
-                match others.find(|it| it.standing == RoleKind::Candidate) {
+                match others.find(|it| it.role == RoleKind::Candidate) {
                     Some(rival) => {
                         join([asks, text(key!("scene.asks-too"), &[("server", &rival.id)])])
                     }
@@ -435,7 +435,7 @@ fn is_up_to_date(shown: &Observed<'_>, id: NodeId, leader: NodeId) -> bool {
 
 /// True if no candidate of this term can win any more.
 fn is_split(shown: &Observed<'_>, term: Term, needed: usize) -> bool {
-    let up = shown.servers.iter().filter(|it| it.standing != RoleKind::Down);
+    let up = shown.servers.iter().filter(|it| it.role != RoleKind::Down);
     let voted = |it: &&Seen| it.term == term && it.voted_for.is_some();
     let free = up.clone().filter(|it| !voted(it)).count();
     let max = shown.servers.iter().map(|candidate| {

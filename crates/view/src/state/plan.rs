@@ -144,7 +144,7 @@ impl Outlook {
 }
 
 fn is_candidate(server: &Server) -> bool {
-    matches!(server.standing(), RoleKind::Candidate | RoleKind::PreCandidate)
+    matches!(server.role(), RoleKind::Candidate | RoleKind::PreCandidate)
 }
 
 fn has_manual_steps(script: &Script) -> bool {

@@ -19,7 +19,7 @@ pub struct NextWrite {
 impl NextWrite {
     pub(crate) fn new(command: String, world: &World) -> Self {
         let leader = world.leader();
-        let leaders = world.servers().iter().filter(|it| it.standing() == RoleKind::Leader);
+        let leaders = world.servers().iter().filter(|it| it.role() == RoleKind::Leader);
         let stale = leaders.map(|it| it.node().id()).filter(|id| Some(*id) != leader).collect();
         Self { command, leader, stale }
     }

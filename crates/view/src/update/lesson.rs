@@ -26,8 +26,8 @@ impl Store {
     /// Plays to the next note; asked while playing there, jumps to it.
     pub(crate) fn next_note(&mut self) {
         match self.play.next_note() {
-            Some(Next::Plays) => self.player.play(),
-            Some(Next::Stands(remark)) => {
+            Some(Next::Playing) => self.player.play(),
+            Some(Next::AtNote(remark)) => {
                 self.player.pause();
                 self.notices.remark(remark);
             }

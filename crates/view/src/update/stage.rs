@@ -169,7 +169,7 @@ impl Store {
             return None;
         }
         let server = self.timeline().world().server(id)?;
-        let is_down = server.standing() == RoleKind::Down;
+        let is_down = server.role() == RoleKind::Down;
         Some(self.act_and_play(
             if is_down { ServerAction::Restart(id) } else { ServerAction::Crash(id) }.into(),
         ))

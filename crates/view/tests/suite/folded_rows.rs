@@ -36,8 +36,7 @@ fn entries(server: &Server) -> BTreeSet<LogPosition> {
 fn facts(script: &Script, end: Time) -> Facts {
     let mut facts = Facts::default();
     let mut run = Run::new(script);
-    let state =
-        |server: &Server| (server.standing(), server.node().current_term().0, entries(server));
+    let state = |server: &Server| (server.role(), server.node().current_term().0, entries(server));
     let mut states: BTreeMap<NodeId, _> = BTreeMap::new();
     while run.step(script, end).is_some() {
         let record = run.world().record();

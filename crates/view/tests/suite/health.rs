@@ -84,7 +84,7 @@ fn commits(world: &World, servers: NodeSet) -> bool {
     let since = world.record().number;
     for _ in 0..30 {
         for id in servers.iter() {
-            if world.server(id).is_some_and(|it| it.standing() == RoleKind::Leader) {
+            if world.server(id).is_some_and(|it| it.role() == RoleKind::Leader) {
                 world.step(put(Target::Server(id), "probe"));
             }
         }
@@ -98,7 +98,7 @@ fn commits(world: &World, servers: NodeSet) -> bool {
 }
 
 fn is_up(server: &Server) -> bool {
-    server.standing() != RoleKind::Down && !server.is_frozen()
+    server.role() != RoleKind::Down && !server.is_frozen()
 }
 
 /// True if the server has this entry, and no stalled disk keeps it from being stored.
@@ -109,7 +109,7 @@ fn stores(server: &Server, entry: raft::LogPosition) -> bool {
 }
 
 fn leads(server: &Server) -> bool {
-    is_up(server) && server.standing() == RoleKind::Leader
+    is_up(server) && server.role() == RoleKind::Leader
 }
 
 /// True if a change of members is under way, which can still alter which servers count.
@@ -242,11 +242,11 @@ fn judge(sentence: &str, world: &World) -> &'static str {
         let (names, _) = sentence.split_once(" down.").expect("a fault");
         let mut named =
             sites.iter().filter(|site| names.split([' ', ',']).any(|it| it == site.name()));
-        let is_down = |id| world.server(id).is_some_and(|it| it.standing() == RoleKind::Down);
+        let is_down = |id| world.server(id).is_some_and(|it| it.role() == RoleKind::Down);
         ("site", named.all(|site| site.servers().iter().all(is_down)))
     } else if has(" down.") || has(" frozen.") {
         let down = sentence.split_once(" down.").map_or(0, |(names, _)| names.matches('S').count());
-        let are_down = named[..down].iter().all(|it| it.standing() == RoleKind::Down);
+        let are_down = named[..down].iter().all(|it| it.role() == RoleKind::Down);
         ("absent", !named.is_empty() && are_down && named[down..].iter().all(|it| it.is_frozen()))
     } else {
         let is_counted = numbers.len() == 1 || is_share(numbers[1], numbers[2], &is_up);

@@ -11,9 +11,8 @@ const TWO_LEADERS: &str = "at 0us timeout S1; at 400ms crash S1; at 410ms timeou
 
 /// The newest leader that is connected to a majority of running servers in its own or an earlier term.
 fn leader_with_majority(world: &World) -> Option<u8> {
-    let running: Vec<_> =
-        world.servers().iter().filter(|it| it.standing() != RoleKind::Down).collect();
-    let leaders = running.iter().filter(|it| it.standing() == RoleKind::Leader).map(|it| it.node());
+    let running: Vec<_> = world.servers().iter().filter(|it| it.role() != RoleKind::Down).collect();
+    let leaders = running.iter().filter(|it| it.role() == RoleKind::Leader).map(|it| it.node());
     let working = leaders.filter(|leader| {
         let followers = running.iter().map(|it| it.node()).filter(|it| {
             let is_connected = it.id() == leader.id() || world.connects(leader.id(), it.id());

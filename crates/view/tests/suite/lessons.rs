@@ -126,7 +126,7 @@ fn a_goal_is_reached_by_the_readers_actions_and_can_be_begun_again() {
     crash(&mut store, 3);
     crash(&mut store, 4);
     let goal = lesson(&store).goal.unwrap();
-    assert_eq!((goal.faults, &*goal.aims[0].stands), (2, "S3, S4"));
+    assert_eq!((goal.faults, &*goal.aims[0].state), (2, "S3, S4"));
     assert!(goal.aims[0].is_reached && !lesson(&store).is_left);
     store.dispatch(Msg::Type("put x 2".to_owned()));
     store.dispatch(Msg::Send);

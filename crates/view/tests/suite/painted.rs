@@ -37,7 +37,7 @@ struct Waits {
 fn watch(mut timeline: Timeline) -> (NodeId, Vec<(NodeId, Waits)>) {
     let from = timeline.now();
     let leader = timeline.world().leader().expect("one leads");
-    let is_follower = |it: &&sim::Server| it.standing() == RoleKind::Follower;
+    let is_follower = |it: &&sim::Server| it.role() == RoleKind::Follower;
     let followers = timeline.world().servers().iter().filter(is_follower);
     let mut all: Vec<_> = followers.map(|it| (it.node().id(), Waits::default())).collect();
     let end = from + Duration(PAINTED_MS as u64 * PACE as u64);

@@ -105,7 +105,7 @@ fn either_run_is_shown_and_what_is_done_happens_in_both() {
     tell(&mut store, [Msg::Act(crash.into()), Msg::Seek(Time::ms(1_200))]);
     let down = |store: &Store| {
         let servers = Page::of_one_run(store).run.cluster.servers.clone();
-        servers.iter().filter(|server| server.standing == sim::RoleKind::Down).count()
+        servers.iter().filter(|server| server.role == sim::RoleKind::Down).count()
     };
     let digest = |store: &Store| store.timeline().world().digest();
     let (here, own) = (down(&store), digest(&store));

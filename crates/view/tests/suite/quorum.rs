@@ -56,17 +56,14 @@ fn a_goal_counts_the_half_that_lacks_its_majority() {
     let aim = Aim::Committed { key: "x".into(), value: "1".into() };
     let progress =
         scenario::progress(&aim, open_at(JOINT, 1_400).timeline().world(), Language::ENGLISH);
-    assert_eq!(progress.stands, "on 2 of 5 old voters, needs 3");
+    assert_eq!(progress.state, "on 2 of 5 old voters, needs 3");
 }
 
 #[test]
 fn a_candidate_without_its_old_majority_lacks_a_vote() {
     let store = open_at(&format!("{JOINT}at 600ms timeout S2\n"), 700);
     let server = &Page::of_one_run(&store).run.cluster.servers[1];
-    assert_eq!(
-        (server.standing, server.votes.len(), server.votes_needed),
-        (RoleKind::Candidate, 2, 3)
-    );
+    assert_eq!((server.role, server.votes.len(), server.votes_needed), (RoleKind::Candidate, 2, 3));
     let stage = Stage::of(store.playback());
     assert_eq!((stage.servers[1].votes, stage.needed), (2, 3));
 }

@@ -25,7 +25,7 @@ fn go_there_shows_the_candidates_of_a_split_vote() {
     store.dispatch(Msg::Story(StoryMsg::Go(reason.record)));
     let servers = &store.timeline().world().servers()[..3];
     assert!(servers.iter().all(|it| it.node().current_term().0 == 1));
-    assert!(servers[..2].iter().all(|it| it.standing() == RoleKind::Candidate));
+    assert!(servers[..2].iter().all(|it| it.role() == RoleKind::Candidate));
 
     let winner = servers[2].node().voted_for().unwrap();
     assert!(reason.paragraphs[0].0.contains(&format!("2 for {winner}")), "{reason:?}");

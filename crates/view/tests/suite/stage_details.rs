@@ -188,7 +188,7 @@ fn a_card_merges_only_requests_that_overlap() {
 fn a_history_plays_in_the_lesson_view_and_names_the_voters_and_undo_returns() {
     let mut store = open_any("raft-scenario 1\nservers 3\nlog S1 1 1\nlog S2 1 2\nlog S3 1");
     store.dispatch(Msg::EditTable(Edit::OpenInitial));
-    store.dispatch(Msg::EditTable(Edit::Show(Claim::Occurs)));
+    store.dispatch(Msg::EditTable(Edit::Show(Claim::ExtraRoles)));
     assert!(store.screen() == Screen::Stage && store.is_moving());
     let notes = &store.playback().lesson().unwrap().scenario.notes;
     let note = notes[2].text.read(Language::ENGLISH);

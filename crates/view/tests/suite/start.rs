@@ -136,7 +136,7 @@ fn every_sentence_about_a_random_run_is_true() {
                 2 if run % 4 == 1 => {
                     for id in raft::NodeSet::first(5).iter() {
                         let world = start.playback().timeline().world();
-                        if world.server(id).unwrap().standing() != RoleKind::Down {
+                        if world.server(id).unwrap().role() != RoleKind::Down {
                             start.update(Msg::Server(id));
                         }
                     }
@@ -164,22 +164,22 @@ fn every_sentence_about_a_random_run_is_true() {
 fn check(start: &Start, view: &View) {
     let text = &view.sentence[0];
     let world = start.playback().timeline().world();
-    let standing = |id: NodeId| world.server(id).map(sim::Server::standing);
+    let role = |id: NodeId| world.server(id).map(sim::Server::role);
     let up = view.stage.servers.iter().filter(|it| it.lane != Lane::Down).count();
     if let Some(id) = named(text) {
         if text.contains("is the leader") {
-            assert_eq!(standing(id), Some(RoleKind::Leader), "{text}");
+            assert_eq!(role(id), Some(RoleKind::Leader), "{text}");
         } else if text.contains("asks for votes") {
-            assert_eq!(standing(id), Some(RoleKind::Candidate), "{text}");
+            assert_eq!(role(id), Some(RoleKind::Candidate), "{text}");
             let votes = view.stage.servers.iter().find(|it| it.id == id).unwrap().votes;
             assert!(0 < votes, "a candidate has voted for itself");
             let candidates = view.stage.servers.iter().filter(|it| it.lane == Lane::Candidate);
             assert_eq!(view.sentence[1].ends_with("asks too."), 1 < candidates.count());
             assert!(view.sentence[1].contains(&format!("and it has {votes}.")), "{text}");
         } else if text.contains("is gone") || text.contains("is down") {
-            assert_eq!(standing(id), Some(RoleKind::Down), "{text}");
+            assert_eq!(role(id), Some(RoleKind::Down), "{text}");
         } else if text.contains("is back") {
-            assert_ne!(standing(id), Some(RoleKind::Down), "{text}");
+            assert_ne!(role(id), Some(RoleKind::Down), "{text}");
         }
     }
     if text.starts_with("There is no leader") {

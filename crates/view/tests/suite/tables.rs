@@ -70,7 +70,7 @@ fn every_preset_can_occur_and_its_history_ends_in_it() {
         let mut store = open("servers=3;edit");
         edit(&mut store, Edit::Preset(place));
         let table = logs(&mut store);
-        edit(&mut store, Edit::Show(Claim::Occurs));
+        edit(&mut store, Edit::Show(Claim::ExtraRoles));
         let mut store = open(&store.link().unwrap());
         store.dispatch(Msg::ToEnd);
         edit(&mut store, Edit::Open);

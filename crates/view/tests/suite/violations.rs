@@ -61,7 +61,7 @@ impl History {
             self.votes.extend(vote);
 
             let led = |it: &sim::Server| {
-                (it.standing() == RoleKind::Leader).then(|| it.node().current_term().0)
+                (it.role() == RoleKind::Leader).then(|| it.node().current_term().0)
             };
             self.wins.extend(led(new).filter(|_| led(old) != led(new)).map(|term| (number, term)));
             let is_restored =

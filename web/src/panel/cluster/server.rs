@@ -102,7 +102,7 @@ fn server_class(server: &ServerView, composed: Option<(Composed, usize)>) -> Cla
     classes!(
         "server",
         term_class(server.term),
-        role_class(server.standing),
+        role_class(server.role),
         server.is_selected.then_some("is-selected"),
         server.frozen.is_some().then_some("is-frozen"),
         server.refuses.then_some("is-stopped"),

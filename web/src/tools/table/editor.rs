@@ -51,7 +51,7 @@ impl Drawing for LogEditor {
         let max = InitialLogs::MAX_SERVERS as u8;
         let toggle_paste = Edit::Type(view.text.is_none().then(String::new));
         let has_entries = view.rows.iter().any(|it| !it.stated.entries.is_empty());
-        let show_how = Msg::EditTable(Edit::Show(Claim::Occurs));
+        let show_how = Msg::EditTable(Edit::Show(Claim::ExtraRoles));
         html! {
             <main class={classes!("log-editor", view.text.is_some().then_some("is-pasting"))} aria-busy={view.is_interim.then_some("true")}>
                 <section class="panel sheet" aria-label={say!(language, "table-edit")}>

@@ -228,8 +228,8 @@ impl Game {
 /// True if a server is in a state for this kind of move.
 fn applies_to(kind: MoveKind, id: NodeId, world: &World) -> bool {
     let Some(server) = world.server(id) else { return false };
-    let is_up = server.standing() != RoleKind::Down;
-    let is_leader = server.standing() == RoleKind::Leader;
+    let is_up = server.role() != RoleKind::Down;
+    let is_leader = server.role() == RoleKind::Leader;
     let is_isolated = world.groups().iter().any(|group| group.len() == 1 && group.contains(id));
     let is_stalled = server.disk().state() == DiskState::Stalled;
 

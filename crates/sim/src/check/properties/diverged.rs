@@ -76,7 +76,7 @@ impl Checks {
             return;
         }
 
-        for server in servers.iter().filter(|server| server.standing() == RoleKind::Leader) {
+        for server in servers.iter().filter(|server| server.role() == RoleKind::Leader) {
             let leader = server.node();
             let Some((index, by)) = self.missing_commit(leader, first) else { continue };
             let violation = Violation {

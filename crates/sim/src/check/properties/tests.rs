@@ -67,7 +67,7 @@ fn elect(server: &mut Server) {
     let term = server.node.current_term().0;
     let voter = if server.node.id() == id(1) { 2 } else { 1 };
     receive(server, voter, term, Body::RequestVoteResponse { granted: true });
-    assert_eq!(server.standing(), RoleKind::Leader);
+    assert_eq!(server.role(), RoleKind::Leader);
 }
 
 /// Lets the server follow `leader` in `term`, which tells it that all it has is committed.
@@ -111,7 +111,7 @@ fn broken_by_write(checks: &mut Checks, server: &Server, first: u64) -> Vec<Prop
 
 fn follower_in_term(term: u64) -> Summary {
     Summary {
-        standing: RoleKind::Follower,
+        role: RoleKind::Follower,
         term: Term(term),
         voted_for: None,
         commit: Index(2),
@@ -150,10 +150,10 @@ fn a_leader_that_writes_over_an_entry_or_cuts_its_log_breaks_leader_append_only(
     let follower = server(2, &[1, 1]);
     assert_eq!(broken_by_write(&mut checks, &follower, 2), [], "followers do");
 
-    let leads = Summary { standing: RoleKind::Leader, ..follower_in_term(2) };
+    let leads = Summary { role: RoleKind::Leader, ..follower_in_term(2) };
     let shorter = Summary { last: Index(2), ..leads };
     assert_eq!(between(leads, shorter), [Property::LeaderAppendOnly]);
-    assert_eq!(between(leads, Summary { standing: RoleKind::Follower, ..shorter }), []);
+    assert_eq!(between(leads, Summary { role: RoleKind::Follower, ..shorter }), []);
     assert_eq!(between(leads, Summary { last: Index(4), ..leads }), []);
 }
 

@@ -34,7 +34,7 @@ impl Checks {
         entries: &Entries,
         violations: &mut Vec<Violation>,
     ) {
-        if before.standing == RoleKind::Leader
+        if before.role == RoleKind::Leader
             && before.term == node.current_term()
             && previous < before.last
         {

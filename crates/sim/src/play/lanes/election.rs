@@ -30,7 +30,7 @@ pub(super) fn mark_candidacy(
         kinds.filter(|it| matches!(it.latest.to, RoleKind::Candidate | RoleKind::PreCandidate));
     let Some(start) = starts.max_by_key(|it| it.position).map(|it| it.latest) else { return };
     let Some(candidate) = world.server(start.server) else { return };
-    if candidate.standing() != start.to || world.settings().raft.paxos {
+    if candidate.role() != start.to || world.settings().raft.paxos {
         return;
     }
 

@@ -24,13 +24,12 @@ impl Candidacy {
         if let Some(denials) = self.decisive_denials(server, report) {
             return Defeat::Denied(denials);
         }
-        if server.standing() == RoleKind::Down {
+        if server.role() == RoleKind::Down {
             return Defeat::Down;
         }
 
         let followed = &report.record.consequences;
-        let is_campaigning =
-            matches!(server.standing(), RoleKind::Candidate | RoleKind::PreCandidate);
+        let is_campaigning = matches!(server.role(), RoleKind::Candidate | RoleKind::PreCandidate);
         let Some(message) = &followed.message else {
             // An edit can end a candidacy too, and a user server does not show its denials.
             let has_user_servers = report.world.settings().own.is_some();

@@ -17,11 +17,11 @@ use raft::{Fired, Index, Log, LogPosition, NodeId, NodeSet, Payload, RequestId};
 pub(super) fn report_changes(previous: &mut Previous, server: &Server, report: &mut Report<'_>) {
     let log = server.node().log();
     let was = previous.summary;
-    let role = server.standing();
+    let role = server.role();
     let first = first_change(&previous.log, log, report);
 
     // A crash, a restart and a damaged disk replace the log as a whole.
-    if role == RoleKind::Down || was.standing == RoleKind::Down {
+    if role == RoleKind::Down || was.role == RoleKind::Down {
         report_lost(previous, server, report);
 
         // Only a removed entry can come back: by a change of the log, or by a restart after a forced recovery.
@@ -60,7 +60,7 @@ pub(super) fn report_changes(previous: &mut Previous, server: &Server, report: &
 
     // A leader that commits its own removal steps down in the same record.
     let is_same_term = was.term == server.node().current_term();
-    if role == RoleKind::Leader || was.standing == RoleKind::Leader && is_same_term {
+    if role == RoleKind::Leader || was.role == RoleKind::Leader && is_same_term {
         report_appended(server, first, report);
     }
     report_committed(previous, server, &new, report);
@@ -104,7 +104,7 @@ fn report_lost(previous: &Previous, server: &Server, report: &mut Report<'_>) {
     let log = server.node().log();
     let action = report.record.action().or(report.record.injected_fault.as_ref());
     let loss = match action {
-        _ if previous.summary.standing != RoleKind::Down => Loss::Crash,
+        _ if previous.summary.role != RoleKind::Down => Loss::Crash,
         Some(Action::Server(ServerAction::Wipe(id))) if *id == previous.id => Loss::Wipe,
         Some(Action::Recovery(recovery)) if recovery.server == previous.id => Loss::Recovery,
         Some(_) if report.edit().is_some() => Loss::Edit,
@@ -188,7 +188,7 @@ fn report_overwritten(previous: &Previous, server: &Server, first: Index, report
 
 /// The sender of the record's message, or a new leader of Paxos that adopts its voters' entries.
 fn overwriting_leader(server: &Server, report: &Report<'_>) -> Option<NodeId> {
-    if server.standing() == RoleKind::Leader {
+    if server.role() == RoleKind::Leader {
         return Some(server.node().id());
     }
     report.record.consequences.message.as_ref().map(|message| message.from)
@@ -238,7 +238,7 @@ fn commit_as_leader(previous: &Previous, server: &Server, report: &Report<'_>) -
     if commit_index <= previous.summary.commit {
         return None;
     }
-    if server.standing() == RoleKind::Leader {
+    if server.role() == RoleKind::Leader {
         // A user server can claim any commit index.
         return Some(commit_index.min(server.node().log().last_index()));
     }

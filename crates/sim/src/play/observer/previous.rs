@@ -58,13 +58,13 @@ impl Previous {
         let new = server.summary();
         let followed = &report.record.consequences;
         let is_new_term = new.term != old.term;
-        let is_up = new.standing != RoleKind::Down;
+        let is_up = new.role != RoleKind::Down;
 
         // A faulty leader can enter a new term without stepping down or winning.
-        let stays_leader = old.standing == RoleKind::Leader && new.standing == RoleKind::Leader;
-        if (is_new_term || new.standing != old.standing) && !stays_leader {
-            let has_won = new.standing == RoleKind::Leader;
-            if old.standing == RoleKind::Candidate && (is_new_term || !has_won) {
+        let stays_leader = old.role == RoleKind::Leader && new.role == RoleKind::Leader;
+        if (is_new_term || new.role != old.role) && !stays_leader {
+            let has_won = new.role == RoleKind::Leader;
+            if old.role == RoleKind::Candidate && (is_new_term || !has_won) {
                 let edited = self.edited_votes.intersection(self.tally.denied);
                 let candidacy = Candidacy { term: old.term, tally: self.tally, edited };
                 let defeat = candidacy.defeat(server, report);
@@ -73,13 +73,13 @@ impl Previous {
 
             // Within its term, a leader steps down by a rule that is reported as a decision.
             let is_decision = !is_new_term && !followed.rules.is_empty();
-            if old.standing == RoleKind::Leader && is_up && !is_decision {
+            if old.role == RoleKind::Leader && is_up && !is_decision {
                 let is_edited = followed.is_edited;
                 let sender = followed.message.as_ref().map(|it| Sender { id: it.from, is_edited });
                 report.step(self.id, Step::SteppedDown(if is_new_term { sender } else { None }));
             }
 
-            if new.standing == RoleKind::Candidate {
+            if new.role == RoleKind::Candidate {
                 report.step(self.id, Step::Campaigned);
             } else if has_won {
                 let from = self.voters(&followed.rules);
@@ -88,7 +88,7 @@ impl Previous {
             }
         }
 
-        if old.standing == RoleKind::PreCandidate
+        if old.role == RoleKind::PreCandidate
             && followed.server == Some(self.id)
             && followed.rules.iter().any(|fired| matches!(fired, Fired::RequestsPreVotes { .. }))
         {

@@ -32,8 +32,8 @@ const RULES: [(Rule, RoleKind, Trigger); 12] = [
 /// Adds them to the history in order. A single server with pre-vote takes two arrows at once.
 pub(super) fn report_all(previous: &Previous, server: &Server, report: &mut Report<'_>) {
     let record = report.record;
-    let old_role = diagram_role(previous.summary.standing);
-    let new_role = diagram_role(server.standing());
+    let old_role = diagram_role(previous.summary.role);
+    let new_role = diagram_role(server.role());
     let term = server.node().current_term();
 
     let action = record.action().or(record.injected_fault.as_ref());

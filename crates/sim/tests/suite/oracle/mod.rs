@@ -160,7 +160,7 @@ impl Oracle {
     /// Election Safety, Leader Append-Only and Leader Completeness.
     fn check_leaders(&mut self, world: &World) {
         let before = std::mem::take(&mut self.leaders);
-        for server in world.servers().iter().filter(|it| it.standing() == RoleKind::Leader) {
+        for server in world.servers().iter().filter(|it| it.role() == RoleKind::Leader) {
             let (id, term) = (server.node().id(), server.node().current_term());
             let log = server.node().log();
             match before.get(&id) {

@@ -4,7 +4,7 @@ use crate::drawing::mark::Mark;
 use crate::drawing::paint::{Colour, Font};
 use crate::drawing::shape::Shape;
 use crate::geometry::chips::{Chip, chips};
-use crate::geometry::{Anchor, Point, Rect, Stand, text_width};
+use crate::geometry::{Anchor, Point, Rect, RoleArea, text_width};
 use crate::panel::roles::RolesPanel;
 use raft::{NodeId, Term};
 use scenario::{Language, say};
@@ -24,20 +24,20 @@ pub struct RoleBox {
 }
 
 pub(super) fn role_box(
-    stand: Stand,
+    area: RoleArea,
     mut font: Font,
     panel: &RolesPanel,
     language: Language,
 ) -> RoleBox {
-    let Stand { standing: role, rect } = stand;
+    let RoleArea { role, rect } = area;
     let is_down = role == RoleKind::Down;
     let outline = Shape::rect(rect, 8.0).stroke(Colour::Strong, 1.0);
     let mut shapes =
         vec![if is_down { outline.dashed(4.0, 4.0) } else { outline.fill(Colour::Empty) }];
 
     let name = language.part("standing", role.id(), 0);
-    let mut at = Point::new(rect.x + rect.width / 2.0, rect.y + stand.name_height() - 4.0);
-    if stand.is_low() {
+    let mut at = Point::new(rect.x + rect.width / 2.0, rect.y + area.name_height() - 4.0);
+    if area.is_low() {
         font = Font::SMALL.bold().anchored(Anchor::Start);
         at = Point::new(rect.x + 7.0, rect.y + rect.height / 2.0 + 4.5);
     }
@@ -47,12 +47,13 @@ pub(super) fn role_box(
     servers.retain(|(_, standing, _)| diagram_role(*standing) == role);
     let ids: Vec<NodeId> = servers.iter().map(|(id, ..)| *id).collect();
     let name_width = text_width(name, font.size).max(41.0);
-    let mut placed = chips(stand, name_width, &ids);
+    let mut placed = chips(area, name_width, &ids);
 
     // A caption must not cost the servers their labels.
     if let Some(caption) = caption(&servers, language) {
         let font = Font::SMALL;
-        let above = Stand { rect: Rect { height: rect.height - CAPTION_HEIGHT, ..rect }, ..stand };
+        let above =
+            RoleArea { rect: Rect { height: rect.height - CAPTION_HEIGHT, ..rect }, ..area };
         let smaller = chips(above, name_width, &ids);
         let has_labels = smaller.iter().all(|chip| !chip.label.is_empty());
         if has_labels && font.width(&caption) <= rect.width {
@@ -64,13 +65,13 @@ pub(super) fn role_box(
 
     let mut names = Vec::new();
     let mut places = Vec::new();
-    for (&(id, standing, term), place) in servers.iter().zip(placed) {
+    for (&(id, role, term), place) in servers.iter().zip(placed) {
         let mut name = panel.names.full(id).map_or_else(|| id.to_string(), str::to_owned);
-        if standing == RoleKind::Learner {
+        if role == RoleKind::Learner {
             name = format!("{name} ({})", say!(language, "roles-no-vote"));
         }
         places.push((id, place.rect));
-        shapes.push(chip(place, standing, term, &name));
+        shapes.push(chip(place, role, term, &name));
         names.push(name);
     }
 
@@ -84,7 +85,7 @@ pub(super) fn role_box(
 
 /// The line that tells the servers of a box apart: followers without a vote, or the terms of several leaders.
 fn caption(servers: &[(NodeId, RoleKind, Term)], language: Language) -> Option<String> {
-    if servers.iter().any(|(_, standing, _)| *standing == RoleKind::Learner) {
+    if servers.iter().any(|(_, role, _)| *role == RoleKind::Learner) {
         return Some(format!("□ {}", say!(language, "roles-no-vote")));
     }
 
@@ -93,11 +94,11 @@ fn caption(servers: &[(NodeId, RoleKind, Term)], language: Language) -> Option<S
     Some(say!(language, "term", term = terms.join(", ")))
 }
 
-fn chip(Chip { rect, label }: Chip, standing: RoleKind, term: Term, name: &str) -> Shape {
+fn chip(Chip { rect, label }: Chip, role: RoleKind, term: Term, name: &str) -> Shape {
     let title = if label == name { "" } else { name };
     let corner = if rect.width == rect.height { rect.width / 2.0 } else { 4.0 };
-    let colour = Colour::Solid(if standing == RoleKind::Down { Term(0) } else { term });
-    let (body, ink) = if standing == RoleKind::Learner {
+    let colour = Colour::Solid(if role == RoleKind::Down { Term(0) } else { term });
+    let (body, ink) = if role == RoleKind::Learner {
         (Shape::rect(rect, 2.0).fill(Colour::Panel).stroke(colour, 1.2), colour)
     } else {
         (Shape::rect(rect, corner).fill(colour), Colour::OnSolid)

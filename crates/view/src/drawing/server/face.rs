@@ -28,9 +28,9 @@ impl ServerLayout<'_> {
     /// The colour of the text on the body.
     fn ink(&self) -> Colour {
         let server = self.server;
-        if server.standing == RoleKind::Down {
+        if server.role == RoleKind::Down {
             Colour::Muted
-        } else if server.standing == RoleKind::Leader && server.frozen.is_none() {
+        } else if server.role == RoleKind::Leader && server.frozen.is_none() {
             Colour::OnSolid
         } else {
             Colour::Ink
@@ -40,7 +40,7 @@ impl ServerLayout<'_> {
     fn large_face(&self) -> Shape {
         let server = self.server;
         let scale = self.ring.radius / DRAWN_FOR;
-        let is_candidate = matches!(server.standing, RoleKind::Candidate | RoleKind::PreCandidate);
+        let is_candidate = matches!(server.role, RoleKind::Candidate | RoleKind::PreCandidate);
         let font = if self.ring.radius >= LARGE { Font::HEADING } else { Font::TEXT };
 
         let mut shapes = Vec::new();
@@ -66,7 +66,7 @@ impl ServerLayout<'_> {
             Some(Shape::path("M-5-5h10v10h-10Z").fill(Colour::Danger).marked(Mark::Stopped))
         } else if server.frozen.is_some() {
             Some(Shape::path("M-5-6v11M5-6v11").stroke(Colour::Muted, 5.0).marked(Mark::Frozen))
-        } else if server.standing == RoleKind::Leader {
+        } else if server.role == RoleKind::Leader {
             Some(Shape::path(CROWN).fill(self.ink()).marked(Mark::Crown))
         } else {
             None
@@ -102,7 +102,7 @@ impl ServerLayout<'_> {
     fn add_votes(&self, shapes: &mut Vec<Shape>, y: f64) {
         let server = self.server;
         let colour = Colour::Term(server.term);
-        let rotation = if server.standing == RoleKind::PreCandidate { 45.0 } else { 0.0 };
+        let rotation = if server.role == RoleKind::PreCandidate { 45.0 } else { 0.0 };
         for position in 0..server.votes_needed {
             let x = 8.0 * f64::from(position) - 4.0 * f64::from(server.votes_needed - 1);
             let vote = Shape::centred_rect(6.0, 6.0, 1.5).stroke(colour, 1.0);
@@ -119,14 +119,14 @@ impl ServerLayout<'_> {
     fn small_face(&self) -> Shape {
         let server = self.server;
         let radius = self.ring.radius;
-        let is_down = server.standing == RoleKind::Down && !server.refuses;
+        let is_down = server.role == RoleKind::Down && !server.refuses;
         let is_crossed = is_down && !self.is_unknown() && !self.is_retired();
 
         let mut shapes = Vec::new();
         if is_crossed {
             let cross = Shape::path("m-8-8 16 16m0-16-16 16").stroke(Colour::Strong, 3.0).round();
             shapes.push(cross.scaled(radius / 16.0).marked(Mark::Cross));
-        } else if server.standing == RoleKind::Leader {
+        } else if server.role == RoleKind::Leader {
             let crown =
                 Shape::path(CROWN).fill(Colour::Solid(server.term)).stroke(Colour::Panel, 1.5);
             shapes.push(crown.at(Point::new(0.0, -radius)).scaled(0.7).marked(Mark::Crown));

@@ -151,7 +151,7 @@ impl ServerLayout<'_> {
         // While members or groups are composed, the label says what a server will be.
         let shows_future =
             matches!(self.composed, Some((Composed::Members | Composed::Partition, _)));
-        let is_follower = self.server.standing == RoleKind::Follower;
+        let is_follower = self.server.role == RoleKind::Follower;
         if is_follower && !self.ring.has_labels() {
             return words;
         }

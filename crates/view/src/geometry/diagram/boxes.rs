@@ -1,6 +1,6 @@
 //! The boxes of the role diagram: Down above Follower, and the others in a row beside that.
 
-use super::parts::{RolePair, Stand};
+use super::parts::{RoleArea, RolePair};
 use crate::geometry::{Rect, Size};
 use sim::RoleKind::{self, Candidate, Down, Follower, Leader, PreCandidate};
 
@@ -20,7 +20,7 @@ const MAX_HEIGHT: f64 = 290.0;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct RoleLayout {
     pub(crate) size: Size,
-    pub(crate) boxes: Vec<Stand>,
+    pub(crate) boxes: Vec<RoleArea>,
     /// True on a phone, where the boxes stand close together and labels have no counts.
     pub(crate) is_narrow: bool,
     pub(super) has_pre_vote: bool,
@@ -48,7 +48,7 @@ impl RoleLayout {
         let stretch = size.width / if is_narrow { NARROW_WIDTH } else { WIDTH };
         let mut boxes = Vec::new();
         for &(role, x, width) in row(is_narrow, has_pre_vote) {
-            boxes.push(Stand::new(
+            boxes.push(RoleArea::new(
                 role,
                 (x * stretch).round(),
                 top,
@@ -56,13 +56,13 @@ impl RoleLayout {
                 height,
             ));
         }
-        boxes.push(Stand::new(Down, 1.0, 1.0, 150.0, down_height));
+        boxes.push(RoleArea::new(Down, 1.0, 1.0, 150.0, down_height));
         Self { size, boxes, is_narrow, has_pre_vote }
     }
 
     /// The box of a role, or else the follower's.
     pub(super) fn rect(&self, role: RoleKind) -> Rect {
-        self.boxes.iter().find(|stand| stand.standing == role).unwrap_or(&self.boxes[0]).rect
+        self.boxes.iter().find(|area| area.role == role).unwrap_or(&self.boxes[0]).rect
     }
 
     /// The arrows that are drawn even before a server takes them.

@@ -6,5 +6,5 @@ mod parts;
 
 pub(crate) use boxes::{RoleLayout, view_box};
 pub(crate) use parts::LabelArea;
-pub(crate) use parts::{LINE, Stand};
-pub use parts::{Occurs, RolePair};
+pub use parts::{ExtraRoles, RolePair};
+pub(crate) use parts::{LINE, RoleArea};

@@ -9,7 +9,7 @@ pub(crate) const LINE: f64 = 14.0;
 
 /// The roles that can occur besides those of the paper.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Occurs {
+pub struct ExtraRoles {
     /// True if there can be pre-candidates (thesis §9.6).
     pub pre_vote: bool,
     /// True if there can be learners (thesis §4.2.1).
@@ -18,21 +18,21 @@ pub struct Occurs {
 
 /// A box for the servers of one role.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Stand {
+pub(crate) struct RoleArea {
     /// For which role.
-    pub standing: RoleKind,
+    pub role: RoleKind,
     /// The place.
     pub rect: Rect,
 }
 
-impl Stand {
-    pub(crate) const fn new(standing: RoleKind, x: f64, y: f64, width: f64, height: f64) -> Self {
-        Self { standing, rect: Rect { x, y, width, height } }
+impl RoleArea {
+    pub(crate) const fn new(role: RoleKind, x: f64, y: f64, width: f64, height: f64) -> Self {
+        Self { role, rect: Rect { x, y, width, height } }
     }
 
     /// True if the name stands left of the servers, not above them.
     pub(crate) const fn is_low(self) -> bool {
-        matches!(self.standing, RoleKind::Down | RoleKind::Learner)
+        matches!(self.role, RoleKind::Down | RoleKind::Learner)
     }
 
     /// The height that the name takes above the servers.

@@ -15,12 +15,12 @@ impl MenuBuilder<'_> {
         let language = self.store.language;
         let id = server.node().id();
 
-        let crash_or_restart = if server.standing() == RoleKind::Down {
+        let crash_or_restart = if server.role() == RoleKind::Down {
             self.row("r", ServerAction::Restart(id))
         } else {
             self.destructive_row("c", ServerAction::Crash(id))
         };
-        let (timer, label) = if server.standing() == RoleKind::Leader {
+        let (timer, label) = if server.role() == RoleKind::Leader {
             (Timer::Heartbeat, say!(language, "card-heartbeat"))
         } else {
             (Timer::Election, say!(language, "card-time-out"))

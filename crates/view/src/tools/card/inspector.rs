@@ -60,8 +60,8 @@ impl Inspector {
 
 /// A server, as far as a log tells of it.
 fn of_log(log: &OpenLog, seen: &Seen, language: Language) -> Inspector {
-    let state = log.trace.state(seen.id, log.record).map(|it| it.state.standing);
-    let is_unknown = seen.standing == RoleKind::Down && state != Some(RoleKind::Down);
+    let state = log.trace.state(seen.id, log.record).map(|it| it.state.role);
+    let is_unknown = seen.role == RoleKind::Down && state != Some(RoleKind::Down);
     let stated = |field, value: String| {
         if log.trace.is_stated(seen.id, field, log.record) { value } else { NONE.to_owned() }
     };
@@ -84,7 +84,7 @@ fn of_log(log: &OpenLog, seen: &Seen, language: Language) -> Inspector {
         server: Some(seen.id),
         term: seen.term,
         state: language
-            .part("standing", if is_unknown { "unknown" } else { seen.standing.id() }, 0)
+            .part("standing", if is_unknown { "unknown" } else { seen.role.id() }, 0)
             .to_owned(),
         fields,
         peers: Vec::new(),
@@ -95,7 +95,7 @@ pub(super) fn server(store: &Store, server: &Server) -> Inspector {
     let language = store.language;
     let node = server.node();
     let id = node.id();
-    let is_down = server.standing() == RoleKind::Down;
+    let is_down = server.role() == RoleKind::Down;
 
     // Memory is lost in a crash: what a server that is down still knows is on its disk.
     let volatile = |value: String| if is_down { NONE.to_owned() } else { value };

@@ -122,7 +122,7 @@ impl MenuBuilder<'_> {
             .iter()
             .map(|id| plain(id.to_string(), Msg::Menu(MenuOf::Server(id))));
         let mut servers = vec![self.choice("one-server", String::new(), menus.collect())];
-        let down = world.servers().iter().filter(|it| it.standing() == RoleKind::Down);
+        let down = world.servers().iter().filter(|it| it.role() == RoleKind::Down);
         let restarts: Vec<Action> =
             down.map(|it| ServerAction::Restart(it.node().id()).into()).collect();
         if !restarts.is_empty() {
@@ -173,7 +173,7 @@ impl MenuBuilder<'_> {
         let node = server.node();
         let language = self.store.language;
         let id = node.id();
-        let role = server.standing();
+        let role = server.role();
         let is_down = role == RoleKind::Down;
         let mut rows = if is_down {
             vec![self.row("r", ServerAction::Restart(id))]

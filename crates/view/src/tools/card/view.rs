@@ -87,7 +87,7 @@ impl CardView {
         menu: Option<&MenuView>,
     ) -> Option<Self> {
         let selected = store.selected.server().and_then(|id| store.timeline().world().server(id));
-        let is_leader = selected.is_some_and(|server| server.standing() == RoleKind::Leader);
+        let is_leader = selected.is_some_and(|server| server.role() == RoleKind::Leader);
         let next_write =
             if is_leader { store.next_write().zip(store.selected.server()) } else { None };
         Some(Self {

@@ -263,7 +263,7 @@ mod tests {
             store.dispatch(Msg::SeekRecord(u64::MAX));
             let page = crate::page::Page::of(&mut store, false);
             let leader = &page.run.cluster.servers[0];
-            assert_eq!(leader.standing != sim::RoleKind::Leader, is_lost);
+            assert_eq!(leader.role != sim::RoleKind::Leader, is_lost);
             assert_eq!(page.run.cluster.gaps.role.contains(leader.id), is_lost);
             assert_eq!(page.chrome.header.raft.contains("no leader"), is_lost);
             assert_eq!(page.run.timeline.bands[0].pieces[0].to < page.run.timeline.end, is_lost);
@@ -272,10 +272,7 @@ mod tests {
                 (2, 0)
             );
             store.dispatch(Msg::SeekRecord(2));
-            assert_eq!(
-                Page::of_one_run(&store).run.cluster.servers[0].standing,
-                sim::RoleKind::Leader
-            );
+            assert_eq!(Page::of_one_run(&store).run.cluster.servers[0].role, sim::RoleKind::Leader);
         }
     }
 

@@ -128,7 +128,7 @@ impl StatusView {
 }
 
 fn server_status(server: &Server) -> (NodeId, RoleKind, Term) {
-    (server.node().id(), server.standing(), server.node().current_term())
+    (server.node().id(), server.role(), server.node().current_term())
 }
 
 /// The server's symptom and its faults; none if it is healthy.
@@ -161,7 +161,7 @@ fn symptom(world: &World, server: &Server, language: Language) -> Option<String>
             || server.tally().heard(id).is_some_and(|at| world.now().since(at) <= within)
     });
 
-    if server.standing() == RoleKind::Down {
+    if server.role() == RoleKind::Down {
         return Some(say!(language, "ill.down").to_owned());
     }
     if server.is_frozen() && !server.is_paused() {
@@ -214,7 +214,7 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
     let summary = described::summary(server);
     let name = |id: Option<String>| id.unwrap_or_else(|| NONE.to_owned());
     let leader = match node.role() {
-        _ if server.standing() == RoleKind::Down => None,
+        _ if server.role() == RoleKind::Down => None,
         Role::Follower(follower) => follower.leader(),
         Role::Leader(_) => Some(id),
         Role::PreCandidate(_) | Role::Candidate(_) => None,
@@ -271,7 +271,7 @@ fn ago(store: &Store, heard: Option<Time>) -> String {
 
 fn peers(store: &Store, server: &Server) -> Vec<(NodeId, u64, u64, String)> {
     let Role::Leader(leader) = server.node().role() else { return Vec::new() };
-    if server.standing() == RoleKind::Down {
+    if server.role() == RoleKind::Down {
         return Vec::new();
     }
     let peer = |peer: &raft::Progress| {

@@ -66,7 +66,7 @@ pub enum RowEdit {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Claim {
     /// The logs can occur.
-    Occurs,
+    ExtraRoles,
     /// The selected server can be elected.
     Elected,
     /// The selected entry can be lost.

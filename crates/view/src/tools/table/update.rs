@@ -174,7 +174,7 @@ fn show_claim(store: &mut Store, claim: Claim) {
     let Some(entry) = entry else { return };
     let Some(scenario) = witness_scenario(store, &question, claim, entry) else { return };
     // The history of a table starts from empty logs, and an edited table is another start.
-    let continues_this_run = edited.is_none() && claim != Claim::Occurs;
+    let continues_this_run = edited.is_none() && claim != Claim::ExtraRoles;
     if continues_this_run {
         store.open_branch(scenario);
     } else {
@@ -192,7 +192,7 @@ fn witness_scenario(
 ) -> Option<Scenario> {
     let language = store.language;
     let (witness, texts) = match claim {
-        Claim::Occurs => {
+        Claim::ExtraRoles => {
             let Occurrence::Possible(witness) = question.occurrence() else { return None };
             let texts = [
                 say!(language, "witness-history"),

@@ -21,7 +21,7 @@ fn a_lesson_goes_on_at_the_readers_pace_and_can_be_left_and_taken_up() {
         store.dispatch(Msg::PreviousNote);
         assert_eq!(Page::of_one_run(&store).lesson.map(|lesson| lesson.place), Some(first.of - 1));
         let up = Page::of_one_run(&store).run.cluster.servers.clone().into_iter();
-        let up = up.rev().find(|server| server.standing != RoleKind::Down).expect("a server is up");
+        let up = up.rev().find(|server| server.role != RoleKind::Down).expect("a server is up");
         store.dispatch(Msg::Act(ServerAction::Crash(up.id).into()));
         assert!(Page::of_one_run(&store).lesson.is_some_and(|lesson| lesson.is_left));
         store.dispatch(Msg::NextNote);

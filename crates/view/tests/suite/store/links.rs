@@ -91,7 +91,7 @@ fn a_lesson_survives_its_link_with_its_notes_and_what_the_reader_did() {
     shared.dispatch(Msg::NextNote);
     let back = Page::of_one_run(&shared);
     assert!(back.lesson.is_some_and(|lesson| !lesson.is_left && lesson.place == 3));
-    assert_ne!(back.run.cluster.servers[3].standing, RoleKind::Down);
+    assert_ne!(back.run.cluster.servers[3].role, RoleKind::Down);
 }
 
 #[test]
@@ -233,7 +233,7 @@ fn what_was_done_can_be_undone_after_a_reload() {
     again.dispatch(Msg::Reload(Box::new(store.visit())));
     let down = |store: &Store| {
         let frame = Page::of_one_run(store);
-        frame.run.cluster.servers.iter().filter(|it| it.standing == RoleKind::Down).count()
+        frame.run.cluster.servers.iter().filter(|it| it.role == RoleKind::Down).count()
     };
     assert_eq!(down(&again), 3);
     again.dispatch(Msg::Undo);

@@ -41,7 +41,7 @@ fn led() -> Store {
 
 fn leaders(store: &Store) -> Vec<NodeId> {
     let frame = Page::of_one_run(store);
-    let leads = |server: &&view::panel::ServerView| server.standing == RoleKind::Leader;
+    let leads = |server: &&view::panel::ServerView| server.role == RoleKind::Leader;
     frame.run.cluster.servers.iter().filter(leads).map(|server| server.id).collect()
 }
 

@@ -12,7 +12,7 @@ fn a_fresh_page_plays_and_its_cluster_is_electing() {
     assert_eq!(motion.timers.len(), 5);
     let page = Page::of_one_run(&store);
     assert_eq!(page.run.cluster.servers.len(), 5);
-    assert!(page.run.cluster.servers.iter().any(|server| server.standing == RoleKind::Candidate));
+    assert!(page.run.cluster.servers.iter().any(|server| server.role == RoleKind::Candidate));
     assert!(page.chrome.notice.is_none());
 }
 
@@ -136,7 +136,7 @@ fn a_jump_that_finds_nothing_says_so_and_leaves_the_run_as_it_is() {
     assert_eq!(Page::of_one_run(&store).run.timeline.branches.len(), 1);
     store.dispatch(Msg::Seek(Time::ZERO));
     store.dispatch(Msg::Jump(Jump::Fault, true));
-    assert_eq!(Page::of_one_run(&store).run.cluster.servers[4].standing, RoleKind::Down);
+    assert_eq!(Page::of_one_run(&store).run.cluster.servers[4].role, RoleKind::Down);
 }
 
 #[test]
@@ -266,7 +266,7 @@ fn a_removed_server_is_no_member_wherever_its_role_is_said() {
     store.dispatch(Msg::Select(server(3)));
     store.dispatch(Msg::OpenTool(Tool::Status));
     let page = Page::of_one_run(&store);
-    assert_eq!(page.run.cluster.servers[2].role(Language::ENGLISH), "Not a member");
+    assert_eq!(page.run.cluster.servers[2].role_name(Language::ENGLISH), "Not a member");
     assert_eq!(page.run.card.inspector.map(|it| it.state).as_deref(), Some("Removed"));
     let Some(Content::Status(Some(status))) = page.drawer.map(|it| it.content.clone()) else {
         panic!("the status is open")

@@ -11,12 +11,12 @@ fn acting_in_the_past_starts_a_branch_and_keeps_the_old_one() {
     let frame = Page::of_one_run(&store);
     assert_eq!(frame.run.timeline.branches.len(), 2);
     assert_eq!(Motion::of(&store).now, Time::ms(300));
-    assert_eq!(frame.run.cluster.servers[0].standing, RoleKind::Down);
+    assert_eq!(frame.run.cluster.servers[0].role, RoleKind::Down);
     let first = frame.run.timeline.branches[0].id;
     store.dispatch(Msg::Branch(first));
     store.dispatch(Msg::Seek(Time::ms(600)));
     assert_eq!(Page::of_one_run(&store).chrome.header.engine, before);
-    assert_ne!(Page::of_one_run(&store).run.cluster.servers[0].standing, RoleKind::Down);
+    assert_ne!(Page::of_one_run(&store).run.cluster.servers[0].role, RoleKind::Down);
 }
 
 /// Another action of the first run may stand at the moment where the branch begins.
@@ -101,7 +101,7 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
     let mut store = led();
     let downs = |store: &Store| {
         let servers = Page::of_one_run(store).run.cluster.servers.clone();
-        let down = servers.iter().filter(|one| one.standing == RoleKind::Down);
+        let down = servers.iter().filter(|one| one.role == RoleKind::Down);
         down.map(|one| one.id.to_string()).collect::<Vec<_>>().join(" ")
     };
     let item = |store: &Store, key: &str| {
@@ -142,7 +142,7 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
 fn undo_reverses_the_last_change_whatever_moment_is_shown() {
     let downs = |store: &Store| {
         let servers = Page::of_one_run(store).run.cluster.servers.clone();
-        let down = servers.iter().filter(|one| one.standing == RoleKind::Down);
+        let down = servers.iter().filter(|one| one.role == RoleKind::Down);
         down.map(|one| one.id.number()).collect::<Vec<_>>()
     };
     let crash = |id: u8| sim::Action::from(ServerAction::Crash(server(id)));
