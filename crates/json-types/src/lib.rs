@@ -18,7 +18,7 @@ mod record;
 mod state;
 
 pub use log::{EntryState, LogChange, LogState};
-pub use record::{Broken, Conclusion, Passed, RunRecord, ServerSummary, Told};
+pub use record::{Broken, ClientReply, Conclusion, RunRecord, SentMessage, ServerSummary};
 pub use state::{ClusterState, MessageState, RequestState, ServerState};
 
 /// The version of this description.

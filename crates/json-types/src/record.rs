@@ -70,9 +70,10 @@ pub struct RunRecord {
     /// The rules that fired, in order.
     pub rules: Vec<Conclusion>,
     /// The messages that were sent.
-    pub sent: Vec<Passed>,
+    pub sent: Vec<SentMessage>,
     /// The replies to clients.
-    pub told: Vec<Told>,
+    #[serde(rename = "told")]
+    pub replies: Vec<ClientReply>,
     /// The properties that this record violated.
     pub broken: Vec<Broken>,
 }
@@ -95,7 +96,7 @@ pub struct Conclusion {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
-pub struct Passed {
+pub struct SentMessage {
     /// The sender, the receiver and the message's number on that link, such as `S1->S2 #3`.
     pub id: String,
     /// The kind, as in `MessageState`.
@@ -113,7 +114,7 @@ pub struct Passed {
 /// A reply to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
-pub struct Told {
+pub struct ClientReply {
     /// The number of the request.
     pub request: u64,
     /// The outcome. `acknowledged` is a committed write, and `read` an answered read. A request had no effect

@@ -109,13 +109,16 @@ pub struct RequestState {
     /// The server that received the request.
     pub server: String,
     /// The operation, such as `put x 1`.
-    pub asks: String,
+    #[serde(rename = "asks")]
+    pub operation: String,
     /// The send time in milliseconds.
-    pub asked_at: f64,
+    #[serde(rename = "askedAt")]
+    pub sent_at: f64,
     /// The status: `pending`, `watching` for an open watch, or an outcome as in `Told`.
     pub outcome: &'static str,
     /// The completion time in milliseconds.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub ended_at: Option<f64>,
+    #[serde(rename = "endedAt")]
+    pub completed_at: Option<f64>,
 }

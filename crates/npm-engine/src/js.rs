@@ -42,8 +42,8 @@ macro_rules! declare {
 }
 
 declare! {
-    Broken ClusterState Conclusion EntryState LogState MessageState Passed RequestState RunRecord
-    ServerState ServerSummary Told LogChange
+    Broken ClusterState Conclusion EntryState LogState MessageState SentMessage RequestState RunRecord
+    ServerState ServerSummary ClientReply LogChange
 }
 
 /// An event to which a program can listen.

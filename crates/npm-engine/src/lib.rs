@@ -15,8 +15,8 @@ mod playground;
 mod time;
 
 pub use json_types::{
-    Broken, ClusterState, Conclusion, EntryState, LogState, MessageState, Passed, RequestState,
-    RunRecord, ServerState, ServerSummary, Told,
+    Broken, ClientReply, ClusterState, Conclusion, EntryState, LogState, MessageState,
+    RequestState, RunRecord, SentMessage, ServerState, ServerSummary,
 };
 pub use options::Options;
 pub use playground::{BranchInfo, Expectation, Playground, Reached};

@@ -162,10 +162,10 @@ fn summary(
     }
 
     text += &row("requests", requests::counts(world));
-    let pending = world.pending().filter(|request| request.life == RequestStatus::Pending);
+    let pending = world.pending().filter(|request| request.status == RequestStatus::Pending);
     for request in pending.take(MAX_PENDING) {
         let reason = report.pending(world, request, language);
-        text += &row("pending", format!("{}: {reason}", described::asks(&request.wish)));
+        text += &row("pending", format!("{}: {reason}", described::operation(&request.operation)));
     }
     text += &history.results;
 

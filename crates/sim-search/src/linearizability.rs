@@ -8,8 +8,8 @@ use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use sim::{
-    ClientOperation, Command, Keys, Outcome, ReadBy, RequestLife, RequestStatus, Response, Sorted,
-    Time, World,
+    ClientOperation, ClientRequest, Command, Keys, Outcome, ReadMethod, RequestStatus, Response,
+    Sorted, Time, World,
 };
 
 /// An operation on one key, as its client saw it.
@@ -277,7 +277,7 @@ pub fn contradiction(world: &World, steps: usize) -> Vec<u64> {
 /// The operations of each key.
 fn by_key(world: &World) -> Result<Vec<Vec<Operation>>, SeveralKeys> {
     let mut keys: Sorted<String, Vec<Operation>> = Sorted::new();
-    for status in world.ended_from(0).chain(world.pending()) {
+    for status in world.completed_from(0).chain(world.pending()) {
         if let Some((key, operation)) = operation(world, status)? {
             keys.entry(key, Vec::new).push(operation);
         }
@@ -337,9 +337,9 @@ struct SeveralKeys;
 /// The request as an operation on its key; none if it has no effect and promises nothing.
 fn operation(
     world: &World,
-    status: &RequestLife,
+    status: &ClientRequest,
 ) -> Result<Option<(String, Operation)>, SeveralKeys> {
-    let (key, effect) = match &status.wish {
+    let (key, effect) = match &status.operation {
         ClientOperation::Command(command) => match command {
             Command::Put { key, value } => (key, Effect::Put(value.clone())),
             Command::Append { key, value } => (key, Effect::Append(value.clone())),
@@ -351,20 +351,22 @@ fn operation(
             Command::Push { .. } | Command::Query { .. } => return Ok(None),
         },
         // A read of a server's own state promises nothing.
-        ClientOperation::Read(_, ReadBy::Local) => return Ok(None),
-        ClientOperation::Read(key, ReadBy::ReadIndex | ReadBy::Lease) => (key, Effect::Read),
+        ClientOperation::Read(_, ReadMethod::Local) => return Ok(None),
+        ClientOperation::Read(key, ReadMethod::ReadIndex | ReadMethod::Lease) => {
+            (key, Effect::Read)
+        }
         ClientOperation::Watch(_) | ClientOperation::Session | ClientOperation::Change(_) => {
             return Ok(None);
         }
     };
-    if matches!(Keys::of(key), Keys::Beginning(_)) {
+    if matches!(Keys::of(key), Keys::Prefix(_)) {
         return Err(SeveralKeys);
     }
 
     // Record numbers serve as times, because only their order counts. An unanswered request gets its place below.
     let (asked, ended) = status.records;
-    let (end, response, place) = match &status.life {
-        RequestStatus::Settled { outcome, .. } => match outcome {
+    let (end, response, place) = match &status.status {
+        RequestStatus::Completed { outcome, .. } => match outcome {
             Outcome::Acknowledged { index, response } => {
                 (Some(Time(ended)), Some(response), place_of_write(*index))
             }
@@ -397,7 +399,7 @@ fn operation(
     };
 
     // A retry in a session takes the number of its first attempt, so that `merged` joins them.
-    let first_attempt = if status.serial.is_some() { status.again } else { None };
+    let first_attempt = if status.serial.is_some() { status.retry_of } else { None };
     let request = first_attempt.unwrap_or(status.id).0;
     let operation = Operation { request, begin: Time(asked), end, effect, answer, place };
     Ok(Some((key.clone(), operation)))

@@ -73,7 +73,7 @@ impl LivenessWatch {
         let record = world.record();
         let is_write = matches!(record.action(), Some(Action::Client(sim::ClientAction::Put(..))));
         let is_refused =
-            record.consequences.settled.iter().any(|(_, outcome)| *outcome == Outcome::Refused);
+            record.consequences.completed.iter().any(|(_, outcome)| *outcome == Outcome::Refused);
 
         // A write that an idle leader refuses leaves no entry to wait for, so the cluster would look live. Its
         // position must still be committed.

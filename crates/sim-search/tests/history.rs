@@ -2,8 +2,8 @@
 
 use raft::{NodeId, NodeSet, Rule, RuleSet};
 use sim::{
-    Action, ClientAction, LinkAction, ReadBy, RequestStatus, Run, Script, Settings, Target, Time,
-    TimedAction,
+    Action, ClientAction, LinkAction, ReadMethod, RequestStatus, Run, Script, Settings, Target,
+    Time, TimedAction,
 };
 use sim_search::history::{Answer, Effect, Operation, Verdict, contradiction, judge, judge_all};
 
@@ -126,7 +126,7 @@ fn reader_at(off: RuleSet, (read, after): (Time, u32)) -> Run {
         (350, ClientAction::Put(key(), "1".to_owned(), Target::Leader).into()),
         (450, LinkAction::Partition(vec![group]).into()),
         (800, ClientAction::Put(key(), "2".to_owned(), Target::Leader).into()),
-        (900, ClientAction::Read(key(), ReadBy::ReadIndex, Target::Server(id(5))).into()),
+        (900, ClientAction::Read(key(), ReadMethod::ReadIndex, Target::Server(id(5))).into()),
     ];
     let cue = |(ms, action): (u64, Action)| TimedAction { at: Time::ms(ms), after: 0, action };
     let mut actions = actions.map(cue);
@@ -143,8 +143,9 @@ fn a_read_sees_what_was_answered_in_the_microsecond_in_which_it_is_asked() {
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "confirms-leadership");
     let off = RuleSet::NONE.with(rule.expect("a rule"));
     let run = stale_reader(off);
-    let written = run.world().ended_from(0).find(|life| life.id.0 == 2).expect("it is answered");
-    let RequestStatus::Settled { at, .. } = written.life else { panic!("it is answered") };
+    let written =
+        run.world().completed_from(0).find(|request| request.id.0 == 2).expect("it is answered");
+    let RequestStatus::Completed { at, .. } = written.status else { panic!("it is answered") };
     let before = reader_at(off, (at, 0));
     assert_eq!(judge_all(before.world(), STEPS), Verdict::Linearizable);
     let after = reader_at(off, (at, 1));

@@ -5,8 +5,8 @@ use proptest::prelude::*;
 use proptest::test_runner::TestRunner;
 use raft::{Index, NodeId, RequestId};
 use sim::{
-    Action, CallerAction, ClientAction, ClientId, Duration, LinkAction, LinkSelector, ReadBy, Run,
-    Script, ServerAction, Target, Time, TimedAction,
+    Action, CallerAction, ClientAction, ClientId, Duration, LinkAction, LinkSelector, ReadMethod,
+    Run, Script, ServerAction, Target, Time, TimedAction,
 };
 use sim_search::history::{Answer, Effect, Operation, Verdict, judge, judge_all};
 use std::cell::Cell;
@@ -26,8 +26,8 @@ fn request() -> impl Strategy<Value = ClientAction> {
             ClientAction::CompareAndSet(key.clone(), other, value.clone(), to),
             ClientAction::Get(key.clone(), to),
             ClientAction::Delete(key.clone(), to),
-            ClientAction::Read(key.clone(), ReadBy::ReadIndex, to),
-            ClientAction::Read(key, ReadBy::Lease, to),
+            ClientAction::Read(key.clone(), ReadMethod::ReadIndex, to),
+            ClientAction::Read(key, ReadMethod::Lease, to),
             ClientAction::Push(value, to),
             ClientAction::Query(Index(1), Index(3), to),
         ])
@@ -91,7 +91,7 @@ fn an_append_returns_the_value_after_it() {
 /// With no steps to search, only the order of the log can explain a history.
 #[test]
 fn reads_that_overlap_writes_need_no_search() {
-    for by in [ReadBy::ReadIndex, ReadBy::Lease] {
+    for by in [ReadMethod::ReadIndex, ReadMethod::Lease] {
         for (seed, values) in [(1, 400), (2, 2), (3, 7)] {
             let mut script = Script { seed, ..Script::default() };
             script.settings.raft.lease_reads = true;

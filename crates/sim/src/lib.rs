@@ -94,7 +94,7 @@ pub use check::properties::SentVote;
 pub use check::properties::monitor::Monitor;
 pub use check::violation::{Property, Violation};
 pub use client::request::{
-    ClientId, ClientOperation, Outcome, ReadBy, RequestLife, RequestStatus, Target,
+    ClientId, ClientOperation, ClientRequest, Outcome, ReadMethod, RequestStatus, Target,
 };
 pub use cluster::consequences::{Caveat, Consequences, Rerouted, Unsynced};
 pub use cluster::console::Stamped;
@@ -109,8 +109,8 @@ pub use machine::journal::Journal;
 pub use machine::key_values::KeyValues;
 pub use machine::response::Response;
 pub use machine::session::{Serial, Session, Sessions};
-pub use machine::state::{Applied, Asked, StateMachine};
-pub use machine::watch::{Told, Watched};
+pub use machine::state::{Applied, EntryContent, StateMachine};
+pub use machine::watch::{WatchEvent, WatchState};
 pub use network::fault::LinkFault;
 pub use network::flight::{Flight, MessageKind};
 pub use network::message::{Fate, InFlight, MessageId};

@@ -82,8 +82,8 @@ impl Host {
         }
         let hears = Closure::new(move |event: MessageEvent| {
             // Other messages than queries are ignored.
-            if let Ok(asked) = serde_wasm_bindgen::from_value::<Asked>(event.data()) {
-                notify.emit(FromHost::Query(asked));
+            if let Ok(content) = serde_wasm_bindgen::from_value::<Asked>(event.data()) {
+                notify.emit(FromHost::Query(content));
             }
         });
         let teller = Teller::default();

@@ -6,7 +6,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::button;
 use raft::{NodeId, NodeSet};
 use scenario::{Pin, say};
-use sim::{Action, ReadBy};
+use sim::{Action, ReadMethod};
 use std::rc::Rc;
 use view::msg::Msg;
 use view::panel::{ClientPanel, RequestState, RequestView};
@@ -106,14 +106,14 @@ fn target_option(id: NodeId, target: Option<NodeId>, language: Language) -> Html
 }
 
 /// The choice of how a read is answered (thesis §6.4).
-fn reads(chosen: Option<ReadBy>, language: Language, dispatch: &Dispatch) -> Html {
-    let methods = [None].into_iter().chain(ReadBy::ALL.map(Some));
+fn reads(chosen: Option<ReadMethod>, language: Language, dispatch: &Dispatch) -> Html {
+    let methods = [None].into_iter().chain(ReadMethod::ALL.map(Some));
     let buttons = methods.map(|method| {
         let label = match method {
             Some(method) => language.part("choice", method.id(), 0),
             None => say!(language, "through-log"),
         };
-        choice("", label, method == chosen, Msg::ReadBy(method), dispatch)
+        choice("", label, method == chosen, Msg::SetReadMethod(method), dispatch)
     });
 
     html! {

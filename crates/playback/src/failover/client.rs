@@ -5,7 +5,7 @@
 
 use raft::{NodeId, RequestId};
 use sim::{
-    Action, ClientAction, Digest, DiskState, Duration, Outcome, RequestLife, RequestStatus,
+    Action, ClientAction, ClientRequest, Digest, DiskState, Duration, Outcome, RequestStatus,
     Response, Server, Target, Time, World,
 };
 
@@ -69,7 +69,7 @@ pub(super) struct Client {
     first_election: Option<FirstElection>,
     pause: Duration,
     /// The number of the world's ended requests that were read.
-    seen: usize,
+    completed_count: usize,
 }
 
 impl Client {
@@ -85,7 +85,7 @@ impl Client {
             heartbeat_at: Time::ZERO,
             first_election: None,
             pause: PAUSE.max(Duration(end.0 / MAX_ROUTINE_WRITES)),
-            seen: 0,
+            completed_count: 0,
         };
         client.follow_leader(world);
         client
@@ -153,11 +153,11 @@ impl Client {
             self.follow_leader(world);
         }
 
-        if world.ended() > self.seen {
-            for request in world.ended_from(self.seen) {
+        if world.completed() > self.completed_count {
+            for request in world.completed_from(self.completed_count) {
                 self.on_reply(request, world);
             }
-            self.seen = world.ended();
+            self.completed_count = world.completed();
             self.schedule_routine_write(world);
         }
     }
@@ -177,9 +177,9 @@ impl Client {
         }
     }
 
-    fn on_reply(&mut self, request: &RequestLife, world: &World) {
+    fn on_reply(&mut self, request: &ClientRequest, world: &World) {
         // The scenario's client settings can make the simulator retry a write under another number.
-        let id = request.again.unwrap_or(request.id);
+        let id = request.retry_of.unwrap_or(request.id);
         let Ok(place) = self.requests.binary_search_by_key(&id, |(id, _)| *id) else { return };
         let write = &mut self.writes[self.requests[place].1];
 
@@ -226,10 +226,10 @@ impl Write {
     }
 }
 
-fn is_acknowledged(request: &RequestLife) -> bool {
+fn is_acknowledged(request: &ClientRequest) -> bool {
     matches!(
-        &request.life,
-        RequestStatus::Settled { outcome: Outcome::Acknowledged { response, .. }, .. }
+        &request.status,
+        RequestStatus::Completed { outcome: Outcome::Acknowledged { response, .. }, .. }
             if *response != Response::NoSession
     )
 }

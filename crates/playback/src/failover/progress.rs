@@ -1,7 +1,7 @@
 //! The fate of a plan's actions in one trial: which are steps, and which had no effect.
 
 use raft::{Fired, NodeId, RequestId};
-use sim::{Action, Outcome, Refusal, RequestLife, RequestStatus, Response, Time, World};
+use sim::{Action, ClientRequest, Outcome, Refusal, RequestStatus, Response, Time, World};
 
 /// The fate of the plan's actions so far. Positions and times are those in the plan's script.
 #[derive(Default)]
@@ -40,18 +40,18 @@ impl Progress {
 
     /// Notes that the world's last record has performed the next action.
     pub(super) fn on_performed(&mut self, world: &World) {
-        let followed = &world.record().consequences;
-        for fired in &followed.rules {
+        let consequences = &world.record().consequences;
+        for fired in &consequences.rules {
             if let Fired::RejectsTransfer { .. } = fired {
                 self.without_effect.push(self.next);
             } else if let Fired::BeginsTransfer { target } = *fired {
                 self.fail_transfer();
                 self.transfer =
-                    Some(Transfer { position: self.next, from: followed.server, to: target });
+                    Some(Transfer { position: self.next, from: consequences.server, to: target });
             }
         }
 
-        if let Some(request) = followed.request {
+        if let Some(request) = consequences.request {
             self.requests.push((request, self.next));
         }
     }
@@ -59,9 +59,10 @@ impl Progress {
     /// Takes in the world's last record.
     pub(super) fn update(&mut self, world: &World) {
         let Some(transfer) = self.transfer else { return };
-        let followed = &world.record().consequences;
+        let consequences = &world.record().consequences;
         let leader = world.leader();
-        let is_aborted = followed.rules.iter().any(|it| matches!(it, Fired::AbortsTransfer { .. }));
+        let is_aborted =
+            consequences.rules.iter().any(|it| matches!(it, Fired::AbortsTransfer { .. }));
         if leader == Some(transfer.to) {
             self.transfer = None;
         } else if is_aborted || leader.is_some() && leader != transfer.from {
@@ -74,8 +75,8 @@ impl Progress {
         self.fail_transfer();
 
         let mut has_effect = vec![false; self.requests.len()];
-        for attempt in world.ended_from(0).chain(world.pending()) {
-            let first_attempt = attempt.again.unwrap_or(attempt.id);
+        for attempt in world.completed_from(0).chain(world.pending()) {
+            let first_attempt = attempt.retry_of.unwrap_or(attempt.id);
             if let Ok(place) = self.requests.binary_search_by_key(&first_attempt, |(id, _)| *id) {
                 has_effect[place] |= has_taken_effect(attempt, world);
             }
@@ -97,11 +98,11 @@ impl Progress {
 }
 
 /// True if a request was served. One without a reply has had its effect if its entry is committed.
-fn has_taken_effect(request: &RequestLife, world: &World) -> bool {
-    let outcome = match &request.life {
+fn has_taken_effect(request: &ClientRequest, world: &World) -> bool {
+    let outcome = match &request.status {
         RequestStatus::Watching(_) => return true,
         RequestStatus::Pending => &Outcome::Unknown,
-        RequestStatus::Settled { outcome, .. } => outcome,
+        RequestStatus::Completed { outcome, .. } => outcome,
     };
     match outcome {
         Outcome::Acknowledged { response, .. } => {

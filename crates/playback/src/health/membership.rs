@@ -66,9 +66,11 @@ impl ServerState {
 
 /// True if a request to make this server a voter is still open.
 fn is_catching_up(world: &World, id: NodeId) -> bool {
-    let mut pending = world.pending().filter(|request| request.life == RequestStatus::Pending);
+    let mut pending = world.pending().filter(|request| request.status == RequestStatus::Pending);
     pending.any(|request| {
-        let ClientOperation::Change(Change::Simple(changes)) = &request.wish else { return false };
+        let ClientOperation::Change(Change::Simple(changes)) = &request.operation else {
+            return false;
+        };
         changes.contains(&MemberChange::Voter(id))
     })
 }

@@ -2,7 +2,7 @@
 
 use raft::{LogPosition, Node, NodeId, NodeSet, Role, Rule};
 use sim::quorum::{Count, servers_where};
-use sim::{ClientOperation, RequestLife, Server, ServerFault, World};
+use sim::{ClientOperation, ClientRequest, Server, ServerFault, World};
 
 /// The position of a pending request, and what it waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,7 +18,7 @@ pub enum Wait {
     /// Its entry is committed, and its server has not applied it.
     Apply(NodeId),
     /// A later leader has committed without its entry, which therefore never commits.
-    Doomed,
+    Superseded,
     /// A read whose leader has not committed an entry of its own term yet.
     OwnCommit(NodeId),
     /// A membership change whose new voter is still catching up.
@@ -36,7 +36,7 @@ pub enum Wait {
 impl Wait {
     /// The reason for a pending request.
     #[must_use]
-    pub fn of(world: &World, request: &RequestLife) -> Self {
+    pub fn of(world: &World, request: &ClientRequest) -> Self {
         let id = request.server;
         let Some(server) = world.server(id) else { return Self::Reply(id) };
         if server.is_paused() {
@@ -51,12 +51,12 @@ impl Wait {
         if world.committed(request).is_some() {
             return Self::Apply(id);
         }
-        if is_doomed(world, request) {
-            return Self::Doomed;
+        if is_superseded(world, request) {
+            return Self::Superseded;
         }
 
         let (configuration, configured_at) = server.node().configuration();
-        let is_change = matches!(request.wish, ClientOperation::Change(_));
+        let is_change = matches!(request.operation, ClientOperation::Change(_));
         // A change can take several entries, so its request names none. It waits for the newest.
         let open_change = if is_change && server.node().commit_index() < configured_at {
             server.node().log().position(configured_at)
@@ -74,9 +74,9 @@ impl Wait {
         Self::without_entry(world, server.node(), request)
     }
 
-    fn without_entry(world: &World, node: &Node, request: &RequestLife) -> Self {
+    fn without_entry(world: &World, node: &Node, request: &ClientRequest) -> Self {
         let id = node.id();
-        match &request.wish {
+        match &request.operation {
             ClientOperation::Read(..) => {
                 let has_own_commit =
                     node.log().term_at(node.commit_index()) == Some(node.current_term());
@@ -87,7 +87,7 @@ impl Wait {
             }
             ClientOperation::Command(_) => {
                 let mut own = world.pending().filter(|it| it.client == request.client);
-                if own.any(|it| it.wish == ClientOperation::Session) {
+                if own.any(|it| it.operation == ClientOperation::Session) {
                     Self::Session
                 } else {
                     Self::Append(id)
@@ -103,7 +103,7 @@ impl Wait {
 
 /// True if a later term has a committed entry, and the request's entry is not before it. Every future
 /// leader then lacks it (§5.4.3). Paxos may still adopt it, and a run outside Raft promises nothing.
-pub(super) fn is_doomed(world: &World, request: &RequestLife) -> bool {
+pub(super) fn is_superseded(world: &World, request: &ClientRequest) -> bool {
     let Some(entry) = request.entry else { return false };
     let newest = world.committed_term(world.committed_through());
     let is_left_behind =

@@ -269,12 +269,16 @@ impl<'a> Survey<'a> {
     /// The leader's oldest pending command that is on no majority, with its copies.
     fn stuck_write(&self, leader: NodeId) -> Option<(String, Count)> {
         self.world.pending().find_map(|request| {
-            let is_command = matches!(request.wish, ClientOperation::Command(_));
+            let is_command = matches!(request.operation, ClientOperation::Command(_));
             if request.server != leader || !is_command {
                 return None;
             }
             let copies = self.count(copies(self.world, request.entry?));
-            if copies.is_majority() { None } else { Some((described::asks(&request.wish), copies)) }
+            if copies.is_majority() {
+                None
+            } else {
+                Some((described::operation(&request.operation), copies))
+            }
         })
     }
 

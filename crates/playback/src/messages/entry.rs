@@ -1,7 +1,7 @@
 //! An entry's content in a few letters.
 
 use raft::{Change, Configuration, Index, MemberChange, Node, Payload};
-use sim::{Asked, Command};
+use sim::{Command, EntryContent};
 
 /// The content of the entry at this index; `texts` formats commands.
 #[must_use]
@@ -25,9 +25,11 @@ pub(super) fn label_after(
     match payload {
         Payload::Noop => "noop".to_owned(),
         Payload::Configuration(new) => configuration(new, before),
-        Payload::Command(bytes) => match Asked::decode(bytes) {
-            Some(Asked::Command(command) | Asked::InSession(_, command)) => describe(&command),
-            Some(Asked::Session(_)) => "open".to_owned(),
+        Payload::Command(bytes) => match EntryContent::decode(bytes) {
+            Some(EntryContent::Command(command) | EntryContent::InSession(_, command)) => {
+                describe(&command)
+            }
+            Some(EntryContent::Session(_)) => "open".to_owned(),
             None => String::new(),
         },
     }

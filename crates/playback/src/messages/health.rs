@@ -155,7 +155,7 @@ impl Wait {
                 say!(language, "wait-acknowledgements", count = share(it, language))
             }
             Self::Apply(id) => say!(language, "wait-apply", server = id),
-            Self::Doomed => say!(language, "wait-doomed").to_owned(),
+            Self::Superseded => say!(language, "wait-doomed").to_owned(),
             Self::OwnCommit(id) => say!(language, "wait-own-commit", server = id),
             Self::CatchUp(id) => say!(language, "wait-catch-up", server = id),
             Self::Session => say!(language, "wait-session").to_owned(),

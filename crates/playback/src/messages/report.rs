@@ -5,7 +5,7 @@ use crate::health::{Health, Repair, Wait};
 use raft::RequestId;
 use scenario::typography::join;
 use scenario::{Language, say};
-use sim::{Action, RequestLife, World};
+use sim::{Action, ClientRequest, World};
 
 /// The maximum number of buttons.
 pub(super) const MAX_BUTTONS: usize = 2;
@@ -68,10 +68,10 @@ impl StateReport {
 
     /// The reason why a request is pending, and its fate if that is known.
     #[must_use]
-    pub fn pending(&self, world: &World, request: &RequestLife, language: Language) -> String {
+    pub fn pending(&self, world: &World, request: &ClientRequest, language: Language) -> String {
         let wait = Wait::of(world, request);
         match self.fates.iter().find(|(id, _)| *id == request.id) {
-            Some((_, fate)) if wait != Wait::Doomed => {
+            Some((_, fate)) if wait != Wait::Superseded => {
                 say!(language, "wait-with-fate", wait = wait.phrase(language), fate = fate)
             }
             Some(_) | None => wait.phrase(language),

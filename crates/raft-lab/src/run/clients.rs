@@ -4,8 +4,8 @@ use super::requests::value;
 use super::text::NAME_WIDTH;
 use scenario::{Circumstances, Language, described};
 use sim::{
-    ClientOperation, Command, Outcome, Property, ReadBy, RequestLife, RequestStatus, Response,
-    World,
+    ClientOperation, ClientRequest, Command, Outcome, Property, ReadMethod, RequestStatus,
+    Response, World,
 };
 use sim_search::history::{self, Verdict};
 
@@ -49,31 +49,32 @@ pub(super) fn linearizability_text(world: &World, summary: &str, language: Langu
     }
 }
 
-fn find_request(world: &World, number: u64) -> Option<&RequestLife> {
-    world.ended_from(0).chain(world.pending()).find(|request| request.id.0 == number)
+fn find_request(world: &World, number: u64) -> Option<&ClientRequest> {
+    world.completed_from(0).chain(world.pending()).find(|request| request.id.0 == number)
 }
 
 fn has_local_read(world: &World) -> bool {
     world
-        .ended_from(0)
-        .any(|request| matches!(request.wish, ClientOperation::Read(_, ReadBy::Local)))
+        .completed_from(0)
+        .any(|request| matches!(request.operation, ClientOperation::Read(_, ReadMethod::Local)))
 }
 
 fn has_retry_without_session(world: &World) -> bool {
-    world.ended_from(0).any(|request| request.again.is_some() && request.serial.is_none())
+    world.completed_from(0).any(|request| request.retry_of.is_some() && request.serial.is_none())
 }
 
 fn has_query(world: &World) -> bool {
-    let mut requests = world.ended_from(0);
-    requests.any(|request| matches!(request.wish, ClientOperation::Command(Command::Query { .. })))
+    let mut requests = world.completed_from(0);
+    requests
+        .any(|request| matches!(request.operation, ClientOperation::Command(Command::Query { .. })))
 }
 
 /// A request as its client saw it: `  request 2  get x  801.2ms to 812.5ms: 1`. It is part of a contradiction, so
 /// it was not refused.
-fn request_line(request: &RequestLife) -> String {
-    let operation = described::asks(&request.wish);
-    let start = request.asked_at;
-    let RequestStatus::Settled { at, outcome } = &request.life else {
+fn request_line(request: &ClientRequest) -> String {
+    let operation = described::operation(&request.operation);
+    let start = request.sent_at;
+    let RequestStatus::Completed { at, outcome } = &request.status else {
         return format!("{:NAME_WIDTH$} request {}  {operation}  from {start}", "", request.id.0);
     };
 

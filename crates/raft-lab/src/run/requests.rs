@@ -7,7 +7,7 @@ use raft::Configuration;
 use scenario::{Language, say};
 use sim::story::WriteState;
 use sim::{
-    ClientOperation, Command, Outcome, Property, RequestLife, RequestStatus, Response, World,
+    ClientOperation, ClientRequest, Command, Outcome, Property, RequestStatus, Response, World,
 };
 use std::collections::BTreeMap;
 
@@ -64,11 +64,13 @@ enum Status {
 }
 
 impl Status {
-    fn of(request: &RequestLife, world: &World) -> Self {
-        let RequestStatus::Settled { outcome, .. } = &request.life else { return Self::Pending };
+    fn of(request: &ClientRequest, world: &World) -> Self {
+        let RequestStatus::Completed { outcome, .. } = &request.status else {
+            return Self::Pending;
+        };
         match outcome {
             Outcome::Acknowledged { response, .. } if response.is_failure() => {
-                if request.again.is_some() { Self::FailedRetry } else { Self::NoEffect }
+                if request.retry_of.is_some() { Self::FailedRetry } else { Self::NoEffect }
             }
             Outcome::Acknowledged { .. } if open_joint(request, world).is_some() => {
                 Self::Unfinished
@@ -102,33 +104,37 @@ impl Status {
 }
 
 /// The joint configuration that a request has committed, if no later configuration is committed yet.
-fn open_joint(request: &RequestLife, world: &World) -> Option<Configuration> {
-    let RequestStatus::Settled { outcome: Outcome::Acknowledged { index, .. }, .. } = request.life
+fn open_joint(request: &ClientRequest, world: &World) -> Option<Configuration> {
+    let RequestStatus::Completed { outcome: Outcome::Acknowledged { index, .. }, .. } =
+        request.status
     else {
         return None;
     };
     let &(latest, configuration) = world.committed_configurations().last()?;
-    let is_own = latest == index && Kind::of(&request.wish) == Some(Kind::Change);
+    let is_own = latest == index && Kind::of(&request.operation) == Some(Kind::Change);
     if is_own && configuration.is_joint() { Some(configuration) } else { None }
 }
 
 /// True for a read through the log whose reply has violated a property.
-fn is_stale_get(request: &RequestLife, world: &World) -> bool {
+fn is_stale_get(request: &ClientRequest, world: &World) -> bool {
     let mut violations = world.broken().iter().filter(|(record, _)| *record == request.records.1);
-    Kind::of(&request.wish) == Some(Kind::Read)
+    Kind::of(&request.operation) == Some(Kind::Read)
         && violations.any(|(_, it)| it.property == Property::ReadsAreCurrent)
 }
 
 /// The deciding attempt of each request, in the order of the first attempts.
-fn requests(world: &World) -> Vec<(Kind, &RequestLife)> {
+fn requests(world: &World) -> Vec<(Kind, &ClientRequest)> {
     let mut deciding = BTreeMap::new();
-    for attempt in world.ended_from(0).chain(world.pending()) {
-        let best = deciding.entry(attempt.again.unwrap_or(attempt.id).0).or_insert(attempt);
+    for attempt in world.completed_from(0).chain(world.pending()) {
+        let best = deciding.entry(attempt.retry_of.unwrap_or(attempt.id).0).or_insert(attempt);
         if Status::of(attempt, world) < Status::of(best, world) {
             *best = attempt;
         }
     }
-    deciding.into_values().filter_map(|request| Some((Kind::of(&request.wish)?, request))).collect()
+    deciding
+        .into_values()
+        .filter_map(|request| Some((Kind::of(&request.operation)?, request)))
+        .collect()
 }
 
 /// True if a client has read or written.
@@ -182,7 +188,7 @@ struct NotableResult {
 
 fn result(
     kind: Kind,
-    request: &RequestLife,
+    request: &ClientRequest,
     world: &World,
     narrator: &Narrator<'_>,
 ) -> Option<NotableResult> {
@@ -199,7 +205,7 @@ fn result(
         }
     }
 
-    let RequestStatus::Settled { outcome, .. } = &request.life else { return None };
+    let RequestStatus::Completed { outcome, .. } = &request.status else { return None };
     if status == Status::Succeeded && kind != Kind::Read {
         return None;
     }
@@ -213,8 +219,12 @@ fn result(
         return Some(NotableResult { sentence, is_alarming: true });
     }
 
-    let mut sentence =
-        format!("{} at {} {}", narrator.request(&request.wish), request.server, reply(outcome));
+    let mut sentence = format!(
+        "{} at {} {}",
+        narrator.request(&request.operation),
+        request.server,
+        reply(outcome)
+    );
     let earlier_effect = attempts
         .effects()
         .find(|commit| commit.entry().map(|it| it.index) != request.entry.map(|it| it.index));

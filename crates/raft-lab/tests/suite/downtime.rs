@@ -70,14 +70,16 @@ fn random_procedure(seed: u64) -> String {
 fn successes(script: &Script, end: u64) -> Vec<(u64, u64)> {
     let mut run = Run::new(script);
     while run.step(script, Time(end)).is_some() {}
-    let writes =
-        run.world().ended_from(0).filter(|it| matches!(it.wish, sim::ClientOperation::Command(_)));
+    let writes = run
+        .world()
+        .completed_from(0)
+        .filter(|it| matches!(it.operation, sim::ClientOperation::Command(_)));
     let times = writes.filter_map(|request| {
-        let RequestStatus::Settled { at, outcome: Outcome::Acknowledged { .. } } = request.life
+        let RequestStatus::Completed { at, outcome: Outcome::Acknowledged { .. } } = request.status
         else {
             return None;
         };
-        Some((request.asked_at.0, at.0))
+        Some((request.sent_at.0, at.0))
     });
     times.collect()
 }

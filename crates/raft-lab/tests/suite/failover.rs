@@ -66,16 +66,19 @@ fn the_medians_of_three_deployments_are_those_worked_out_by_hand() {
 /// True if a write that was first sent between these times has ended without any acknowledged attempt.
 fn has_failed_write(world: &World, after: Time, before: Time) -> bool {
     let acknowledged: Vec<_> = world
-        .ended_from(0)
+        .completed_from(0)
         .filter(|it| {
-            matches!(it.life, RequestStatus::Settled { outcome: Outcome::Acknowledged { .. }, .. })
+            matches!(
+                it.status,
+                RequestStatus::Completed { outcome: Outcome::Acknowledged { .. }, .. }
+            )
         })
-        .map(|it| it.again.unwrap_or(it.id))
+        .map(|it| it.retry_of.unwrap_or(it.id))
         .collect();
 
-    let mut first_attempts = world.ended_from(0).filter(|it| it.again.is_none());
+    let mut first_attempts = world.completed_from(0).filter(|it| it.retry_of.is_none());
     first_attempts
-        .any(|it| it.asked_at > after && it.asked_at < before && !acknowledged.contains(&it.id))
+        .any(|it| it.sent_at > after && it.sent_at < before && !acknowledged.contains(&it.id))
 }
 
 /// Replays a run's link, and compares its numbers with the requests of that world.
@@ -93,12 +96,14 @@ pub(crate) fn assert_replays(run: &Value) {
 
     let fault = micros(&run["faultAt"]).expect("a time");
     let world = replay.world();
-    let sent_at = |id| world.ended_from(0).find(|it| it.id == id).map(|it| it.asked_at);
-    let first_success = world.ended_from(0).find_map(|request| {
-        let ClientOperation::Command(Command::Put { key, .. }) = &request.wish else { return None };
-        let RequestStatus::Settled { at, outcome } = &request.life else { return None };
+    let sent_at = |id| world.completed_from(0).find(|it| it.id == id).map(|it| it.sent_at);
+    let first_success = world.completed_from(0).find_map(|request| {
+        let ClientOperation::Command(Command::Put { key, .. }) = &request.operation else {
+            return None;
+        };
+        let RequestStatus::Completed { at, outcome } = &request.status else { return None };
         let Outcome::Acknowledged { response, .. } = outcome else { return None };
-        let sent = sent_at(request.again.unwrap_or(request.id))?;
+        let sent = sent_at(request.retry_of.unwrap_or(request.id))?;
         // A reply ends no outage while a later write waits too long, or in vain.
         let is_timely = at.since(sent).0 <= 500_000;
         let may_end_it = is_timely && !has_failed_write(world, sent, *at) || *at == world.now();

@@ -194,15 +194,15 @@ fn a_limit_below_the_client_timeout_applies_to_every_write() {
     let checked = Checked::of(&lines, "200ms");
     assert_says(&checked.headline, &["Writes wait longer than 200ms in 4 of 4 runs"], &[]);
     let run = checked.run();
-    let is_slow = |request: &sim::RequestLife| match request.life {
-        RequestStatus::Settled { at, outcome: Outcome::Acknowledged { .. } } => {
-            at.since(request.asked_at) > sim::Duration::ms(200)
+    let is_slow = |request: &sim::ClientRequest| match request.status {
+        RequestStatus::Completed { at, outcome: Outcome::Acknowledged { .. } } => {
+            at.since(request.sent_at) > sim::Duration::ms(200)
         }
-        RequestStatus::Pending | RequestStatus::Watching(_) | RequestStatus::Settled { .. } => {
+        RequestStatus::Pending | RequestStatus::Watching(_) | RequestStatus::Completed { .. } => {
             false
         }
     };
-    assert!(run.world().ended_from(0).any(is_slow));
+    assert!(run.world().completed_from(0).any(is_slow));
 }
 
 #[test]

@@ -22,11 +22,11 @@ fn latencies(lines: &str) -> Vec<Duration> {
     let Scenario { script, end, .. } = parse(lines);
     let mut run = Run::new(&script);
     while run.step(&script, end).is_some() {}
-    let latency = |request: &sim::RequestLife| match request.life {
-        sim::RequestStatus::Settled { at, .. } => Some(at.since(request.asked_at)),
+    let latency = |request: &sim::ClientRequest| match request.status {
+        sim::RequestStatus::Completed { at, .. } => Some(at.since(request.sent_at)),
         sim::RequestStatus::Pending | sim::RequestStatus::Watching(_) => None,
     };
-    run.world().ended_from(0).filter_map(latency).collect()
+    run.world().completed_from(0).filter_map(latency).collect()
 }
 
 #[test]

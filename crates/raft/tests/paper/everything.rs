@@ -175,16 +175,16 @@ impl World {
 
     fn answered(&mut self, at: usize, id: RequestId, answer: Answer) {
         let applied = self.places[at].server.node.last_applied();
-        let asked = self.asked.get_mut(&id).expect("it was asked");
-        asked.answers += 1;
-        assert_eq!(asked.answers, 1, "one end of {id:?}, which is {answer:?}");
+        let content = self.asked.get_mut(&id).expect("it was asked");
+        content.answers += 1;
+        assert_eq!(content.answers, 1, "one end of {id:?}, which is {answer:?}");
         let name = match answer {
             Answer::Applied { index } => {
                 self.acknowledged = self.acknowledged.max(index);
                 "acknowledged"
             }
             Answer::Readable { index } => {
-                assert!(asked.known <= index, "a stale read: {id:?}");
+                assert!(content.known <= index, "a stale read: {id:?}");
                 assert!(index <= applied);
                 "read"
             }
@@ -209,7 +209,7 @@ impl World {
         let place = &mut self.places[at];
         if place.down_until.is_none() {
             place.down_until = Some(until);
-            self.asked.retain(|_, asked| asked.at != at);
+            self.asked.retain(|_, content| content.at != at);
             *self.reached.entry("crashed").or_default() += 1;
         }
     }
@@ -403,8 +403,8 @@ fn storm(seed: u64) -> (BTreeMap<&'static str, u64>, u64, usize) {
     // Clients of a server that did not crash hear of their requests.
     let end = world.now + 2_000 * MS;
     while world.go_on(end) {}
-    let waits = world.asked.iter().filter(|(_, asked)| asked.answers == 0);
-    let waits: Vec<_> = waits.map(|(id, asked)| (id, asked.at)).collect();
+    let waits = world.asked.iter().filter(|(_, content)| content.answers == 0);
+    let waits: Vec<_> = waits.map(|(id, content)| (id, content.at)).collect();
     assert_eq!(waits, [], "seed {seed}: without an end");
     (world.reached, took, world.most_flying)
 }

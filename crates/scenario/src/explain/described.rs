@@ -9,13 +9,14 @@ use crate::language::Language;
 use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};
 use json_types::{
-    Broken, ClusterState, Conclusion, EntryState, LogChange, LogState, MessageState, Passed,
-    RequestState, RunRecord, ServerState, ServerSummary, Told,
+    Broken, ClientReply, ClusterState, Conclusion, EntryState, LogChange, LogState, MessageState,
+    RequestState, RunRecord, SentMessage, ServerState, ServerSummary,
 };
 use raft::{Fired, Index, Log, NodeId, Payload};
 use sim::{
-    Asked, ClientOperation, Event, Fate, Flight, InFlight, MessageId, MessageKind, Outcome, Record,
-    RequestLife, RequestStatus, Response, Running, Server, Time, Violation, World, WorldInput,
+    ClientOperation, ClientRequest, EntryContent, Event, Fate, Flight, InFlight, MessageId,
+    MessageKind, Outcome, Record, RequestStatus, Response, Running, Server, Time, Violation, World,
+    WorldInput,
 };
 
 /// The number of ended requests that are included, from the newest back.
@@ -24,7 +25,7 @@ const MAX_REQUESTS: usize = 100;
 /// The state of the cluster at this moment.
 #[must_use]
 pub fn state(world: &World, language: Language) -> ClusterState {
-    let ended = world.ended_from(world.ended().saturating_sub(MAX_REQUESTS));
+    let ended = world.completed_from(world.completed().saturating_sub(MAX_REQUESTS));
     let names = |group: &raft::NodeSet| group.iter().map(|id| id.to_string()).collect();
     ClusterState {
         time: ms(world.now()),
@@ -46,8 +47,8 @@ pub fn state(world: &World, language: Language) -> ClusterState {
 pub fn last_record(world: &World, language: Language) -> RunRecord {
     let about = world.record().consequences.server.or(world.record().input.server());
     let acted = about.and_then(|id| world.server(id));
-    let Record { number, consequences: followed, .. } = world.record();
-    let broken = followed.violations.iter().map(|it| broken_in(world, *number, it, language));
+    let Record { number, consequences, .. } = world.record();
+    let broken = consequences.violations.iter().map(|it| broken_in(world, *number, it, language));
     RunRecord {
         after: acted.map(summary),
         broken: broken.collect(),
@@ -58,29 +59,31 @@ pub fn last_record(world: &World, language: Language) -> RunRecord {
 /// A record. Its server after the step is unknown without the world.
 #[must_use]
 pub fn record(record: &Record, language: Language) -> RunRecord {
-    let followed = &record.consequences;
+    let consequences = &record.consequences;
     let (action, event) = match &record.input {
         WorldInput::Action(action) => (Some(crate::syntax::verb::written(action)), None),
         WorldInput::Event(event) => (None, Some(*event)),
     };
-    let changes = followed.told.iter().map(|(request, _)| (request, "change"));
+    let changes = consequences.watch_events.iter().map(|(request, _)| (request, "change"));
     let ended_requests =
-        followed.settled.iter().map(|(request, outcome)| (request, ended(outcome)));
+        consequences.completed.iter().map(|(request, outcome)| (request, outcome_name(outcome)));
     let outcomes = ended_requests.chain(changes);
     RunRecord {
         number: record.number,
         time: ms(record.time),
         action,
-        event: event.as_ref().map(named),
+        event: event.as_ref().map(kind_name),
         message: event.as_ref().and_then(carried).map(|id| id.to_string()),
         headline: headline(record, language),
-        server: followed.server.map(|server| server.to_string()),
+        server: consequences.server.map(|server| server.to_string()),
         after: None,
         log: None,
-        rules: followed.rules.iter().map(|fired| conclusion(record, fired, language)).collect(),
-        sent: followed.sent.iter().map(passed).collect(),
-        told: outcomes.map(|(request, outcome)| Told { request: request.0, outcome }).collect(),
-        broken: followed.violations.iter().map(|it| broken(it, language)).collect(),
+        rules: consequences.rules.iter().map(|fired| conclusion(record, fired, language)).collect(),
+        sent: consequences.sent.iter().map(sent_message).collect(),
+        replies: outcomes
+            .map(|(request, outcome)| ClientReply { request: request.0, outcome })
+            .collect(),
+        broken: consequences.violations.iter().map(|it| broken(it, language)).collect(),
     }
 }
 
@@ -183,13 +186,13 @@ fn entry(server: &Server, index: Index, entry: &raft::Entry) -> EntryState {
 
 /// The kind of an entry, and its command if it has one.
 pub(crate) fn content(payload: &Payload) -> (&'static str, Option<String>) {
-    let asked = match payload {
+    let content = match payload {
         Payload::Noop => return ("noop", None),
         Payload::Configuration(_) => return ("configuration", None),
-        Payload::Command(bytes) => Asked::decode(bytes),
+        Payload::Command(bytes) => EntryContent::decode(bytes),
     };
-    let command = asked.as_ref().and_then(Asked::command).map(ToString::to_string);
-    if asked.is_some() && command.is_none() { ("session", None) } else { ("command", command) }
+    let command = content.as_ref().and_then(EntryContent::command).map(ToString::to_string);
+    if content.is_some() && command.is_none() { ("session", None) } else { ("command", command) }
 }
 
 fn message(flight: &InFlight) -> MessageState {
@@ -211,7 +214,7 @@ fn message(flight: &InFlight) -> MessageState {
 
 /// The content of a request, in the words of a scenario: `put x 1`.
 #[must_use]
-pub fn asks(operation: &ClientOperation) -> String {
+pub fn operation(operation: &ClientOperation) -> String {
     match operation {
         ClientOperation::Command(command) => command.to_string(),
         ClientOperation::Read(key, by) => alloc::format!("read {key} {}", by.id()),
@@ -221,25 +224,25 @@ pub fn asks(operation: &ClientOperation) -> String {
     }
 }
 
-fn request(request: &RequestLife) -> RequestState {
-    let (outcome, ended_at) = match &request.life {
+fn request(request: &ClientRequest) -> RequestState {
+    let (outcome, ended_at) = match &request.status {
         RequestStatus::Pending => ("pending", None),
         RequestStatus::Watching(_) => ("watching", None),
-        RequestStatus::Settled { at, outcome } => (ended(outcome), Some(ms(*at))),
+        RequestStatus::Completed { at, outcome } => (outcome_name(outcome), Some(ms(*at))),
     };
     RequestState {
         number: request.id.0,
         client: request.client.to_string(),
         server: request.server.to_string(),
-        asks: asks(&request.wish),
-        asked_at: ms(request.asked_at),
+        operation: operation(&request.operation),
+        sent_at: ms(request.sent_at),
         outcome,
-        ended_at,
+        completed_at: ended_at,
     }
 }
 
-fn passed(flight: &Flight) -> Passed {
-    Passed {
+fn sent_message(flight: &Flight) -> SentMessage {
+    SentMessage {
         id: flight.id.to_string(),
         kind: flight.kind.id(),
         term: flight.term.0,
@@ -259,7 +262,7 @@ fn conclusion(record: &Record, fired: &Fired, language: Language) -> Conclusion 
     }
 }
 
-const fn named(event: &Event) -> &'static str {
+const fn kind_name(event: &Event) -> &'static str {
     match event {
         Event::Deliver(_) => "deliver",
         Event::Lose(_) => "lose",
@@ -286,7 +289,7 @@ const fn carried(event: &Event) -> Option<MessageId> {
 
 /// The name of an outcome: `acknowledged`, `read`, `failed`, `refused`, `unknown` or `closed`.
 #[must_use]
-pub(crate) const fn ended(outcome: &Outcome) -> &'static str {
+pub(crate) const fn outcome_name(outcome: &Outcome) -> &'static str {
     match outcome {
         Outcome::Acknowledged { response: Response::NoSession | Response::TooLong, .. } => "failed",
         Outcome::Acknowledged { .. } => "acknowledged",

@@ -9,7 +9,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{AppendResult, Body, Fired, JointCount, Message, NodeId, Operand, QuorumCount, Rule};
-use sim::{Caveat, ClientOperation, ReadBy, Record};
+use sim::{Caveat, ClientOperation, ReadMethod, Record};
 
 /// The reason why a rule fired, and its consequence.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -192,9 +192,9 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
     }
 
     let operation =
-        || record.action().and_then(sim::Action::client_request).map(|(_, it)| it.wish());
+        || record.action().and_then(sim::Action::client_request).map(|(_, it)| it.operation());
     if rule == Rule::ConfirmsLeadership
-        && matches!(operation(), Some(ClientOperation::Read(_, ReadBy::Lease)))
+        && matches!(operation(), Some(ClientOperation::Read(_, ReadMethod::Lease)))
     {
         return Some(crate::say!(language, "no-lease"));
     }

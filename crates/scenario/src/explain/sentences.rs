@@ -13,8 +13,8 @@ use alloc::vec::Vec;
 use raft::{Fired, Message, NodeId, Rule, Timer};
 use sim::{
     Action, Bounds, ClientOperation, Consequences, Event, LinkSelector, MessageKind, OperandKind,
-    OperandValue, Outcome, ReadBy, Record, Refusal, SettingValue, Several, Target, Unsynced, Verb,
-    Violation, WorldInput,
+    OperandValue, Outcome, ReadMethod, Record, Refusal, SettingValue, Several, Target, Unsynced,
+    Verb, Violation, WorldInput,
 };
 
 /// The rules that fired, with the one that the headline is about first.
@@ -54,10 +54,10 @@ pub fn headline(record: &Record, language: Language) -> String {
         }
         WorldInput::Action(action) => Some(done(action, message.as_ref(), language)),
         WorldInput::Event(Event::Lose(_)) => {
-            message.as_ref().map(|message| passed("lost", message, language))
+            message.as_ref().map(|message| message_fate("lost", message, language))
         }
         WorldInput::Event(Event::Hold(_)) => {
-            message.as_ref().map(|message| passed("waits", message, language))
+            message.as_ref().map(|message| message_fate("waits", message, language))
         }
         WorldInput::Event(Event::Sync(server)) if rules.is_empty() => {
             let line = language.part("event", "written", 0);
@@ -73,8 +73,8 @@ pub fn headline(record: &Record, language: Language) -> String {
     let sentence = text.filter(|text| !text.is_empty()).unwrap_or_else(|| {
         match (server.zip(main_rule), message) {
             (Some((server, fired)), _) => did_in(record, server, fired, language),
-            (None, Some(message)) if server.is_none() => passed("unheard", message, language),
-            (None, Some(message)) => passed("heard", message, language),
+            (None, Some(message)) if server.is_none() => message_fate("unheard", message, language),
+            (None, Some(message)) => message_fate("heard", message, language),
             (None, None) => language.part("event", "nothing", 0).into(),
         }
     });
@@ -139,19 +139,19 @@ fn requested(action: &Action, record: &Record, language: Language) -> Option<Str
     let (_, asks) = action.client_request()?;
     let Consequences { server, rules, .. } = &record.consequences;
     let command = asks.command();
-    let waits = record.consequences.session.is_some() && record.consequences.settled.is_empty();
+    let waits = record.consequences.session.is_some() && record.consequences.completed.is_empty();
     let (server, of_server) = server.map(|it| (it, Values::default().with("server", it)))?;
-    match asks.wish() {
+    match asks.operation() {
         ClientOperation::Command(_) if waits => {
             let line = language.part("event", "registers", 0);
             Some(of_server.with("command", &command).fill(line))
         }
-        ClientOperation::Read(key, ReadBy::ReadIndex | ReadBy::Lease)
-            if !record.consequences.settled.is_empty() =>
+        ClientOperation::Read(key, ReadMethod::ReadIndex | ReadMethod::Lease)
+            if !record.consequences.completed.is_empty() =>
         {
             read_at_once(server, &key, record, language)
         }
-        ClientOperation::Read(_, ReadBy::Local) => {
+        ClientOperation::Read(_, ReadMethod::Local) => {
             let line = language.part("event", "read-locally", 0);
             Some(of_server.fill(line))
         }
@@ -168,9 +168,9 @@ fn requested(action: &Action, record: &Record, language: Language) -> Option<Str
 /// The answer to a read that a server served at once and promised to be current.
 fn read_at_once(server: NodeId, key: &str, record: &Record, language: Language) -> Option<String> {
     let values = Values::default().with("server", server).with("key", key);
-    record.consequences.settled.iter().find_map(|(_, outcome)| {
+    record.consequences.completed.iter().find_map(|(_, outcome)| {
         let Outcome::Read { response, .. } = outcome else { return None };
-        let text = response.said();
+        let text = response.value_text();
         let form = if text.is_none() { "none" } else { "" };
         let line = language.find("event", "read-answered", form)?;
         Some(values.fill_with("value", text.unwrap_or_default(), line))
@@ -196,13 +196,13 @@ fn served(server: NodeId, command: &str, rules: &[Fired], language: Language) ->
 }
 
 /// The fate of a message.
-fn passed(how: &str, message: &Message, language: Language) -> String {
+fn message_fate(how: &str, message: &Message, language: Language) -> String {
     let values = Values::default().with("from", message.from).with("to", message.to);
-    values.with("message", named(message, language)).fill(language.part("event", how, 0))
+    values.with("message", message_name(message, language)).fill(language.part("event", how, 0))
 }
 
 /// A message in a sentence: `a heartbeat`.
-fn named(message: &Message, language: Language) -> &'static str {
+fn message_name(message: &Message, language: Language) -> &'static str {
     language.part("message", MessageKind::from(&message.body).id(), 2)
 }
 
@@ -303,7 +303,7 @@ fn describe_action(
         }
     }
     if let Some(message) = message {
-        values.add("message", named(message, language));
+        values.add("message", message_name(message, language));
     }
     let line = row_text(language, "act", &id, one(is_one));
     values.fill(nth(line, part))
@@ -374,15 +374,15 @@ pub fn why_not(refusal: &Refusal, language: Language) -> String {
             values.add("setting", why.setting);
             values.add("bounds", bounds(why.bounds, true, language));
         }
-        Refusal::AskedAgain(request, last) => {
+        Refusal::AlreadyRetried(request, last) => {
             values.add("request", request.0);
             values.add("last", last.0);
         }
         Refusal::NoSuchRequest(request)
-        | Refusal::Answered(request)
-        | Refusal::NotAClients(request)
-        | Refusal::DoesNotWatch(request)
-        | Refusal::GivenUp(request) => values.add("request", request.0),
+        | Refusal::AlreadyAnswered(request)
+        | Refusal::NotClientRequest(request)
+        | Refusal::NotWatching(request)
+        | Refusal::Abandoned(request) => values.add("request", request.0),
         Refusal::NoSuchMessage(_)
         | Refusal::NotPartitioned
         | Refusal::NotGroups
@@ -399,8 +399,8 @@ pub fn why_not(refusal: &Refusal, language: Language) -> String {
         | Refusal::InvalidDuration
         | Refusal::SameTrouble
         | Refusal::NoTrouble
-        | Refusal::ManyKeys
-        | Refusal::NoRange
+        | Refusal::MultipleKeys
+        | Refusal::InvalidRange
         | Refusal::BadCommand => {}
     }
     crate::syntax::value::with_roles(values.fill(language.part("refusal", refusal.id(), 0)))

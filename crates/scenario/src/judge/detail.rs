@@ -1,12 +1,13 @@
 //! The actual state of a server, the reply to a read, and the committed writes.
 
-use crate::explain::described::{asks, ended};
+use crate::explain::described::{operation, outcome_name};
 use crate::model::detail::{EntryFact, ServerFact};
 use alloc::format;
 use alloc::string::String;
 use raft::{Index, Log, Node, NodeId, Payload, Progress, Role};
 use sim::{
-    Asked, ClientOperation, Command, Outcome, RequestLife, RequestStatus, Response, Server, World,
+    ClientOperation, ClientRequest, Command, EntryContent, Outcome, RequestStatus, Response,
+    Server, World,
 };
 
 /// The actual value of the part of a server's state that a fact is about, or the reason why it has none.
@@ -39,8 +40,10 @@ fn entry(log: &Log, index: Index) -> EntryFact {
     match log.entry(index).map(|entry| &entry.payload) {
         Some(Payload::Noop) => EntryFact::Noop,
         Some(Payload::Configuration(_)) => EntryFact::Configuration,
-        Some(Payload::Command(bytes)) => match Asked::decode(bytes) {
-            Some(asked) => asked.command().cloned().map_or(EntryFact::Session, EntryFact::Command),
+        Some(Payload::Command(bytes)) => match EntryContent::decode(bytes) {
+            Some(content) => {
+                content.command().cloned().map_or(EntryFact::Session, EntryFact::Command)
+            }
             None => EntryFact::Unreadable,
         },
         None if index <= log.compacted().index => EntryFact::Compacted,
@@ -61,13 +64,13 @@ fn progress(follower: NodeId, world: &World) -> Result<&Progress, String> {
 
 /// The value that a request has read.
 pub(super) fn reply(number: u64, world: &World) -> Result<Option<String>, String> {
-    let mut requests = world.ended_from(0).chain(world.pending());
+    let mut requests = world.completed_from(0).chain(world.pending());
     let Some(request) = requests.find(|request| request.id.0 == number) else {
         return Err(format!("no request {number}"));
     };
 
-    let asked = asks(&request.wish);
-    let RequestStatus::Settled { outcome, .. } = &request.life else {
+    let asked = operation(&request.operation);
+    let RequestStatus::Completed { outcome, .. } = &request.status else {
         return Err(format!("request {number} ({asked}) has no reply"));
     };
     if let Outcome::Acknowledged { response, .. } | Outcome::Read { response, .. } = outcome
@@ -75,7 +78,10 @@ pub(super) fn reply(number: u64, world: &World) -> Result<Option<String>, String
     {
         return Ok(value.as_deref().map(String::from));
     }
-    Err(format!("request {number} ({asked}) is {}, and has not read one key", ended(outcome)))
+    Err(format!(
+        "request {number} ({asked}) is {}, and has not read one key",
+        outcome_name(outcome)
+    ))
 }
 
 /// True if a committed `put` or a successful `cas` has written this, or a running server has this value.
@@ -85,19 +91,19 @@ pub(super) fn is_committed(key: &str, value: &str, world: &World) -> bool {
 
     entries.any(|entry| is_put(&entry.payload, key, value))
         || world.conflicting_commits().any(|entry| is_put(&entry.payload, key, value))
-        || world.ended_from(0).any(|request| has_swapped(request, key, value))
+        || world.completed_from(0).any(|request| has_swapped(request, key, value))
         || running.any(|server| server.store().get(key).as_deref() == Some(value))
 }
 
 /// True if the request is a `cas` that has set the key to this value.
-fn has_swapped(request: &RequestLife, key: &str, value: &str) -> bool {
+fn has_swapped(request: &ClientRequest, key: &str, value: &str) -> bool {
     let ClientOperation::Command(Command::CompareAndSet { key: set, value: to, .. }) =
-        &request.wish
+        &request.operation
     else {
         return false;
     };
-    let RequestStatus::Settled { outcome: Outcome::Acknowledged { response, .. }, .. } =
-        &request.life
+    let RequestStatus::Completed { outcome: Outcome::Acknowledged { response, .. }, .. } =
+        &request.status
     else {
         return false;
     };
@@ -106,8 +112,8 @@ fn has_swapped(request: &RequestLife, key: &str, value: &str) -> bool {
 
 pub(super) fn is_put(payload: &Payload, key: &str, value: &str) -> bool {
     let Payload::Command(bytes) = payload else { return false };
-    let asked = Asked::decode(bytes);
-    match asked.as_ref().and_then(Asked::command) {
+    let content = EntryContent::decode(bytes);
+    match content.as_ref().and_then(EntryContent::command) {
         Some(Command::Put { key: put, value: to }) => (&**put, &**to) == (key, value),
         Some(_) | None => false,
     }

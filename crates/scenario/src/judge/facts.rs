@@ -5,7 +5,7 @@ use crate::model::expect::{Fact, RequestFate, role_name};
 use alloc::format;
 use alloc::string::{String, ToString};
 use raft::{Entry, Index, Payload};
-use sim::{Outcome, RequestLife, RequestStatus, Response, Server, World};
+use sim::{ClientRequest, Outcome, RequestStatus, Response, Server, World};
 
 /// True if the fact of a goal holds now.
 pub(crate) fn is_so(fact: &Fact, world: &World) -> bool {
@@ -47,7 +47,7 @@ pub(super) fn against(fact: &Fact, world: &World) -> Result<(), String> {
             Some(leader) => Err(format!("{leader} leads")),
         },
         Fact::Request { number, fate } => {
-            let ended = world.ended_from(0).chain(world.pending());
+            let ended = world.completed_from(0).chain(world.pending());
             let request = ended.into_iter().find(|request| request.id.0 == *number);
             let found = request.map(fate_of).ok_or(format!("no request {number}"))?;
             if found == *fate { Ok(()) } else { Err(format!("request {number} {found}")) }
@@ -92,22 +92,22 @@ fn has(server: raft::NodeId, key: &str, value: Option<&str>) -> String {
     }
 }
 
-fn fate_of(request: &RequestLife) -> RequestFate {
-    match &request.life {
+fn fate_of(request: &ClientRequest) -> RequestFate {
+    match &request.status {
         RequestStatus::Pending => RequestFate::Pending,
-        RequestStatus::Settled {
+        RequestStatus::Completed {
             outcome: Outcome::Acknowledged { response: Response::NoSession | Response::TooLong, .. },
             ..
         } => RequestFate::Failed,
         RequestStatus::Watching(_)
-        | RequestStatus::Settled {
+        | RequestStatus::Completed {
             outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. } | Outcome::Closed(_),
             ..
         } => RequestFate::Acknowledged,
-        RequestStatus::Settled { outcome: Outcome::Failed { .. } | Outcome::Refused, .. } => {
+        RequestStatus::Completed { outcome: Outcome::Failed { .. } | Outcome::Refused, .. } => {
             RequestFate::Failed
         }
-        RequestStatus::Settled { outcome: Outcome::Unknown, .. } => RequestFate::Unknown,
+        RequestStatus::Completed { outcome: Outcome::Unknown, .. } => RequestFate::Unknown,
     }
 }
 

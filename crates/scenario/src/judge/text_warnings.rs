@@ -196,7 +196,7 @@ fn written_keys(scenario: &Scenario) -> BTreeSet<String> {
     let scripted = scenario.script.actions.iter().map(|timed| &timed.action);
     for action in scripted.chain(scenario.teaching.buttons().flat_map(|button| &button.actions)) {
         if let Some(ClientOperation::Command(command)) =
-            action.client_request().map(|it| it.1.wish())
+            action.client_request().map(|it| it.1.operation())
         {
             commands.push(command);
         }

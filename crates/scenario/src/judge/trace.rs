@@ -17,7 +17,7 @@ use sim::{
     Action, CallerAction, ClientAction, ClientId, Consequences, Event, LinkAction, MessageAction,
     MessageId, Outcome, Record, Response, WorldInput,
 };
-use sim::{ClientOperation, Server, ServerAction, Time, Told, World};
+use sim::{ClientOperation, Server, ServerAction, Time, WatchEvent, World};
 
 /// The width of the column of times, including brackets.
 const TIMES: usize = 14;
@@ -157,11 +157,11 @@ fn write_record(f: &mut String, world: &World) -> fmt::Result {
     if let Some(session) = record.consequences.session {
         writeln!(f, "{:REASONS$}the client registers a session first, request {}", "", session.0)?;
     }
-    for (request, outcome) in &record.consequences.settled {
+    for (request, outcome) in &record.consequences.completed {
         write!(f, "{:REASONS$}reply to request {}: ", "", request.0)?;
         write_outcome(f, outcome)?;
     }
-    for (request, Told { index, key, value }) in &record.consequences.told {
+    for (request, WatchEvent { index, key, value }) in &record.consequences.watch_events {
         write!(f, "{:REASONS$}reply to request {}: ", "", request.0)?;
         match value {
             Some(value) => writeln!(f, "{key} is {value}, index {index}")?,
@@ -256,8 +256,8 @@ fn write_action(f: &mut String, world: &World) -> fmt::Result {
     }
 }
 
-fn write_delivery(f: &mut String, message: &Message, followed: &Consequences) -> fmt::Result {
-    let verb = if followed.server.is_some() { "receives" } else { "is down and misses" };
+fn write_delivery(f: &mut String, message: &Message, consequences: &Consequences) -> fmt::Result {
+    let verb = if consequences.server.is_some() { "receives" } else { "is down and misses" };
     write!(f, "{}{verb} {} from {}", who(message.to), message.body.name(), message.from)?;
     write_message(f, message)
 }
@@ -285,10 +285,10 @@ fn write_server_action(f: &mut String, action: &Action, to: &ServerAction) -> fm
 fn write_client_timeout(
     f: &mut String,
     request: RequestId,
-    followed: &Consequences,
+    consequences: &Consequences,
 ) -> fmt::Result {
     write!(f, "{:4}the client of request {} times out", "", request.0)?;
-    match followed.request {
+    match consequences.request {
         Some(again) => writeln!(f, ", and retries as request {}", again.0),
         None => writeln!(f),
     }
@@ -298,13 +298,13 @@ fn write_request(
     f: &mut String,
     client: Option<ClientId>,
     asks: &ClientAction,
-    followed: &Consequences,
+    consequences: &Consequences,
 ) -> fmt::Result {
-    let server = followed.server.map_or("nobody".to_string(), |server| server.to_string());
-    let number = followed.request.map_or(0, |request| request.0);
+    let server = consequences.server.map_or("nobody".to_string(), |server| server.to_string());
+    let number = consequences.request.map_or(0, |request| request.0);
     let client = client.map_or("a client".to_string(), |client| client.to_string());
     write!(f, "{server:<3} receives request {number} from {client}: ")?;
-    match asks.wish() {
+    match asks.operation() {
         ClientOperation::Read(_, by) => writeln!(f, "{}, {}", asks.command(), by.id()),
         ClientOperation::Watch(key) => writeln!(f, "watch {key}"),
         ClientOperation::Command(_) | ClientOperation::Session | ClientOperation::Change(_) => {
@@ -313,15 +313,15 @@ fn write_request(
     }
 }
 
-fn write_retry(f: &mut String, again: RequestId, followed: &Consequences) -> fmt::Result {
-    let server = followed.server.map_or("nobody".to_string(), |server| server.to_string());
-    let number = followed.request.map_or(0, |request| request.0);
+fn write_retry(f: &mut String, again: RequestId, consequences: &Consequences) -> fmt::Result {
+    let server = consequences.server.map_or("nobody".to_string(), |server| server.to_string());
+    let number = consequences.request.map_or(0, |request| request.0);
     writeln!(f, "{server:<3} receives request {number}, a retry of request {}", again.0)
 }
 
-fn write_change(f: &mut String, action: &Action, followed: &Consequences) -> fmt::Result {
-    let leader = followed.server.map_or("nobody".to_string(), |server| server.to_string());
-    let number = followed.request.map_or(0, |request| request.0);
+fn write_change(f: &mut String, action: &Action, consequences: &Consequences) -> fmt::Result {
+    let leader = consequences.server.map_or("nobody".to_string(), |server| server.to_string());
+    let number = consequences.request.map_or(0, |request| request.0);
     writeln!(f, "{leader:<3} receives request {number}, a membership change: {}", Written(action))
 }
 
@@ -404,7 +404,7 @@ fn write_outcome(f: &mut String, outcome: &Outcome) -> fmt::Result {
 #[must_use]
 pub fn response_text(response: &Response) -> String {
     let text = match response {
-        Response::Found { .. } => return response.listed(),
+        Response::Found { .. } => return response.pairs_text(),
         Response::Line(line) => return format!("line {line}"),
         Response::Done => "done",
         Response::Value(Some(value)) => value,

@@ -65,13 +65,14 @@ impl Metric {
 }
 
 fn latency(world: &World) -> Option<u64> {
-    let took = world.ended_from(0).filter_map(|request| match (&request.wish, &request.life) {
-        (
-            ClientOperation::Command(_),
-            RequestStatus::Settled { at, outcome: Outcome::Acknowledged { .. } },
-        ) => Some(at.since(request.asked_at).0),
-        _ => None,
-    });
+    let took =
+        world.completed_from(0).filter_map(|request| match (&request.operation, &request.status) {
+            (
+                ClientOperation::Command(_),
+                RequestStatus::Completed { at, outcome: Outcome::Acknowledged { .. } },
+            ) => Some(at.since(request.sent_at).0),
+            _ => None,
+        });
     took.sum::<u64>().checked_div(world.commands_acknowledged())
 }
 

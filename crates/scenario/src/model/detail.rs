@@ -214,7 +214,7 @@ fn content(words: &mut Words<'_>, servers: NodeSet) -> Result<EntryFact, ParseEr
     let is_action = Action::verbs().any(|verb| start.clone().take(verb.name));
     if is_action
         && let Some((_, request)) = verb::parse(words, servers)?.client_request()
-        && let ClientOperation::Command(command) = request.wish()
+        && let ClientOperation::Command(command) = request.operation()
     {
         return Ok(EntryFact::Command(command));
     }

@@ -89,7 +89,7 @@ fn of_a_stale_read_it_is_told_who_committed_and_when_it_was_asked() {
         reads += 1;
         let account = timeline.account(record).unwrap();
         let (last, before) = account.steps.split_last().unwrap();
-        let ended: Vec<_> = last.record.consequences.settled.iter().map(|(id, _)| *id).collect();
+        let ended: Vec<_> = last.record.consequences.completed.iter().map(|(id, _)| *id).collect();
         let asks =
             |step: &Step| step.record.consequences.request.is_some_and(|id| ended.contains(&id));
         assert!(account.steps.iter().any(asks), "{}: nobody asks", rule.id());

@@ -151,8 +151,8 @@ fn value_after(log: &[Entry], wanted: &str) -> Option<String> {
 fn of_requests(world: &World) -> Vec<String> {
     let mut truths: Vec<_> =
         world.pending().map(|it| format!("request {} pending", it.id.0)).collect();
-    for request in world.ended_from(0) {
-        let RequestStatus::Settled { outcome, .. } = &request.life else { continue };
+    for request in world.completed_from(0) {
+        let RequestStatus::Completed { outcome, .. } = &request.status else { continue };
         let number = request.id.0;
         let state = match outcome {
             Outcome::Acknowledged { response, .. } | Outcome::Read { response, .. } => {

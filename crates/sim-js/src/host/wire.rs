@@ -1,7 +1,7 @@
 //! Messages and entries as a server in JavaScript reads them.
 
 use raft::{AppendResult, Body, Entry, Message, NodeId, Payload};
-use sim::{Asked, Command};
+use sim::{Command, EntryContent};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -12,10 +12,12 @@ pub(crate) struct Commands(Mutex<BTreeMap<String, Arc<[u8]>>>);
 impl Commands {
     /// Returns the text of a command, and remembers its bytes.
     pub(crate) fn text(&self, bytes: &Arc<[u8]>) -> String {
-        let text = match Asked::decode(bytes) {
-            Some(Asked::Command(command)) => describe(&command),
-            Some(Asked::InSession(serial, command)) => format!("{} {serial:?}", describe(&command)),
-            Some(Asked::Session(max)) => format!("session of {max}"),
+        let text = match EntryContent::decode(bytes) {
+            Some(EntryContent::Command(command)) => describe(&command),
+            Some(EntryContent::InSession(serial, command)) => {
+                format!("{} {serial:?}", describe(&command))
+            }
+            Some(EntryContent::Session(max)) => format!("session of {max}"),
             None => format!("{bytes:?}"),
         };
 

@@ -64,9 +64,9 @@ impl Evidence {
 
     /// Notes the RequestVote that a record delivers, and the answers that it sends.
     fn add_ballots(&mut self, record: &Record) {
-        let followed = &record.consequences;
-        if let Some(request) = &followed.message
-            && followed.server.is_some()
+        let consequences = &record.consequences;
+        if let Some(request) = &consequences.message
+            && consequences.server.is_some()
             && matches!(request.body, Body::RequestVoteRequest { .. })
         {
             self.ballots.push(Ballot {
@@ -79,7 +79,7 @@ impl Evidence {
             });
         }
 
-        for reply in &followed.sent {
+        for reply in &consequences.sent {
             if !matches!(reply.kind, MessageKind::Vote | MessageKind::VoteDenial) {
                 continue;
             }

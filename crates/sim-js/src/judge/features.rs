@@ -1,6 +1,6 @@
 //! The features of the built-in Raft that user servers lack.
 
-use sim::{Action, ClientAction, ReadBy, Script, ServerAction, SettingAction, Settings};
+use sim::{Action, ClientAction, ReadMethod, Script, ServerAction, SettingAction, Settings};
 
 /// A missing feature, ordered by priority: those that invalidate a verdict come first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,7 +37,7 @@ pub fn unsupported(script: &Script) -> Option<&'static str> {
 
 impl Feature {
     const fn of_action(action: &Action) -> Option<Self> {
-        if let Some((_, ClientAction::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _))) =
+        if let Some((_, ClientAction::Read(_, ReadMethod::ReadIndex | ReadMethod::Lease, _))) =
             action.client_request()
         {
             return Some(Self::FastReads);

@@ -242,12 +242,12 @@ impl Trial<'_> {
 
     /// The exception or the safety violation in the last record.
     fn failure(&self) -> Option<Outcome> {
-        let followed = &self.run.world().record().consequences;
-        if let Some((server, fault)) = followed.server.zip(followed.fault.clone()) {
+        let consequences = &self.run.world().record().consequences;
+        if let Some((server, fault)) = consequences.server.zip(consequences.fault.clone()) {
             return Some(Outcome::Stopped { server, fault, correction: None });
         }
 
-        followed
+        consequences
             .violations
             .iter()
             .find(|violation| !violation.property.is_of_time())

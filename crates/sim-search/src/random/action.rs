@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use raft::{NodeId, NodeSet, RequestId};
 use sim::{
     Action, CallerAction, ClientAction, ClientId, ClockAction, DiskAction, DiskState, Duration,
-    DurationRange, LinkAction, LinkSelector, MemberAction, MessageAction, MessageKind, ReadBy,
+    DurationRange, LinkAction, LinkSelector, MemberAction, MessageAction, MessageKind, ReadMethod,
     RoleKind, ServerAction, Setting, SettingValue, Several, Target, World,
 };
 
@@ -91,11 +91,12 @@ impl ActionKind {
                 }
             }
             Self::Retry => {
-                let asked = world.ended() + world.pending().count();
+                let asked = world.completed() + world.pending().count();
                 CallerAction::Retry(RequestId(1 + rng.below(asked) as u64), target).into()
             }
             Self::Read | Self::Lease => {
-                let by = if self == Self::Lease { ReadBy::Lease } else { ReadBy::ReadIndex };
+                let by =
+                    if self == Self::Lease { ReadMethod::Lease } else { ReadMethod::ReadIndex };
                 ClientAction::Read(key(), by, target).into()
             }
             Self::Members => members(world, &all, rng)?,

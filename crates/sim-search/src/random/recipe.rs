@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 use raft::NodeId;
 use sim::{
     ClientAction, ClockAction, Duration, LinkAction, LinkSelector, MessageAction, MessageKind,
-    ReadBy, RoleKind, ServerAction, Several, Target, Time, World,
+    ReadMethod, RoleKind, ServerAction, Several, Target, Time, World,
 };
 
 /// A run that is being prepared.
@@ -73,7 +73,7 @@ impl Recipe<'_> {
         self.play_until(Duration::ms(10), |world| world.leader() != Some(leader));
         self.write(Target::Leader);
         self.wait(60);
-        let by = if by_lease { ReadBy::Lease } else { ReadBy::ReadIndex };
+        let by = if by_lease { ReadMethod::Lease } else { ReadMethod::ReadIndex };
         self.attempt.perform(ClientAction::Read(String::from("x"), by, Target::Server(leader)));
         Some(())
     }

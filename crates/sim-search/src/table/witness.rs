@@ -216,7 +216,7 @@ impl Driver {
         let term = self.elect(*leader, leadership.term)?;
         while (self.log(*leader)?.last_index().0 as usize) < length {
             // Each write has a value of its own, so that conflicting entries look different.
-            let value = (self.world.ended() + self.world.pending().count() + 1).to_string();
+            let value = (self.world.completed() + self.world.pending().count() + 1).to_string();
             self.step(ClientAction::Put("x".into(), value, Target::Server(*leader)))?;
         }
 

@@ -35,8 +35,8 @@ impl CallerAction {
             }
             Self::Unwatch(id) => {
                 let request = cluster.requests.find(*id).ok_or(Refusal::NoSuchRequest(*id))?;
-                let watches = matches!(request.life, RequestStatus::Watching(_));
-                if watches { Ok(()) } else { Err(Refusal::DoesNotWatch(*id)) }
+                let watches = matches!(request.status, RequestStatus::Watching(_));
+                if watches { Ok(()) } else { Err(Refusal::NotWatching(*id)) }
             }
         }
     }
@@ -66,27 +66,27 @@ fn may_retry(cluster: &Cluster, id: RequestId) -> Result<(), Refusal> {
     let request = cluster.requests.find(id).ok_or(Refusal::NoSuchRequest(id))?;
     let last = cluster.requests.last_of(request);
     if last != id {
-        return Err(Refusal::AskedAgain(id, last));
+        return Err(Refusal::AlreadyRetried(id, last));
     }
-    match (&request.wish, &request.life) {
+    match (&request.operation, &request.status) {
         (ClientOperation::Session | ClientOperation::Change(_), _) => {
-            return Err(Refusal::NotAClients(id));
+            return Err(Refusal::NotClientRequest(id));
         }
-        (_, RequestStatus::Watching(_)) => return Err(Refusal::Answered(id)),
+        (_, RequestStatus::Watching(_)) => return Err(Refusal::AlreadyAnswered(id)),
         (
             ClientOperation::Command(_) | ClientOperation::Read(..) | ClientOperation::Watch(_),
-            RequestStatus::Settled {
+            RequestStatus::Completed {
                 outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. },
                 ..
             },
-        ) => return Err(Refusal::Answered(id)),
+        ) => return Err(Refusal::AlreadyAnswered(id)),
         (
             ClientOperation::Command(_) | ClientOperation::Read(..) | ClientOperation::Watch(_),
-            RequestStatus::Pending | RequestStatus::Settled { .. },
+            RequestStatus::Pending | RequestStatus::Completed { .. },
         ) => {}
     }
     let gave_up = |serial| cluster.sessions.gave_up(request.client, serial);
-    if request.serial.is_some_and(gave_up) { Err(Refusal::GivenUp(id)) } else { Ok(()) }
+    if request.serial.is_some_and(gave_up) { Err(Refusal::Abandoned(id)) } else { Ok(()) }
 }
 
 impl StableHash for CallerAction {

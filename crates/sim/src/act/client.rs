@@ -2,7 +2,7 @@
 
 use super::server::{awake, running};
 use super::verb::{Operand, OperandKind, OperandValue, Prior, Verb, verbs, words_of};
-use crate::client::request::{ClientId, ClientOperation, ReadBy, Target};
+use crate::client::request::{ClientId, ClientOperation, ReadMethod, Target};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
@@ -39,7 +39,7 @@ verbs! {
         Watch(key: String as OperandKind::Key, target: Target as OperandKind::Target)
             = 48 "watch", Prior::LATER;
         /// Asks for a key's value, and not through the log.
-        Read(key: String as OperandKind::Key, by: ReadBy as OperandKind::Choice(ReadBy::IDS), target: Target as OperandKind::Target)
+        Read(key: String as OperandKind::Key, by: ReadMethod as OperandKind::Choice(ReadMethod::IDS), target: Target as OperandKind::Target)
             = 37 "read", Prior::LATER;
     }
 }
@@ -61,7 +61,7 @@ impl Operand for ClientAction {
 }
 
 /// As its name.
-impl Operand for ReadBy {
+impl Operand for ReadMethod {
     fn value(&self) -> OperandValue {
         OperandValue::Choice(self.id())
     }
@@ -107,7 +107,7 @@ impl ClientAction {
 
     /// The request as its client sees it.
     #[must_use]
-    pub fn wish(&self) -> ClientOperation {
+    pub fn operation(&self) -> ClientOperation {
         match self {
             Self::Watch(key, _) => ClientOperation::Watch(key.clone()),
             Self::Read(key, by, _) => ClientOperation::Read(key.clone(), *by),
@@ -144,8 +144,8 @@ impl ClientAction {
         let server = resolve_target(cluster, self.target())?;
         match self {
             // A frozen server says nothing.
-            Self::Read(_, ReadBy::Local, _) | Self::Watch(..) => awake(cluster, server),
-            Self::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _)
+            Self::Read(_, ReadMethod::Local, _) | Self::Watch(..) => awake(cluster, server),
+            Self::Read(_, ReadMethod::ReadIndex | ReadMethod::Lease, _)
             | Self::Put(..)
             | Self::Append(..)
             | Self::CompareAndSet(..)
@@ -173,7 +173,7 @@ impl ClientAction {
     ) -> Result<(), Refusal> {
         let target = self.target();
         let server = resolve_target(cluster, target)?;
-        cluster.submit(client, target, server, self.wish(), consequences);
+        cluster.submit(client, target, server, self.operation(), consequences);
         Ok(())
     }
 }

@@ -44,8 +44,8 @@ impl TroubleAct {
         match self {
             Self::Make(every, faults) => {
                 check_delay(*every)?;
-                let wished = RandomFaults { every: *every, faults: *faults };
-                let is_new = cluster.random_faults != Some(wished) && faults.is_valid();
+                let operation = RandomFaults { every: *every, faults: *faults };
+                let is_new = cluster.random_faults != Some(operation) && faults.is_valid();
                 if is_new { Ok(()) } else { Err(Refusal::SameTrouble) }
             }
             Self::Calm() => cluster.random_faults.map(|_| ()).ok_or(Refusal::NoTrouble),

@@ -4,7 +4,7 @@
 
 use crate::check::properties::Checks;
 use crate::check::violation::{Property, Violation};
-use crate::machine::state::Asked;
+use crate::machine::state::EntryContent;
 use crate::server::state::Server;
 use alloc::vec::Vec;
 use raft::simulation::persistent;
@@ -256,7 +256,7 @@ fn is_kept(checks: &Checks, servers: &[Server], index: Index, entry: &Entry) -> 
         return true;
     }
 
-    let Some(request @ Asked::InSession(..)) = request_in(entry) else { return false };
+    let Some(request @ EntryContent::InSession(..)) = request_in(entry) else { return false };
     is_anywhere(servers, Index::ZERO, &|server, state| {
         (1..=state.log.last_index().0).map(Index).any(|other| {
             let in_snapshot = checks.snapshot_entry(server.node.id(), state, other);
@@ -267,9 +267,9 @@ fn is_kept(checks: &Checks, servers: &[Server], index: Index, entry: &Entry) -> 
     })
 }
 
-fn request_in(entry: &Entry) -> Option<Asked> {
+fn request_in(entry: &Entry) -> Option<EntryContent> {
     let Payload::Command(bytes) = &entry.payload else { return None };
-    Asked::decode(bytes)
+    EntryContent::decode(bytes)
 }
 
 /// A violation that names the first server without the entry.

@@ -3,7 +3,7 @@
 //! sessions.
 
 use crate::machine::session::Serial;
-use crate::machine::state::Asked;
+use crate::machine::state::EntryContent;
 use crate::sorted::Sorted;
 use alloc::vec::Vec;
 use raft::{Chunked, Index};
@@ -12,14 +12,14 @@ use raft::{Chunked, Index};
 #[derive(Clone, Debug)]
 struct Execution {
     index: Index,
-    request: Asked,
+    request: EntryContent,
     /// True if its command was executed, and not only answered again.
     executed: bool,
 }
 
 /// The effects of all entries that are requests of sessions.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Once {
+pub(crate) struct ExactlyOnce {
     /// The applied entries, ascending.
     entries: Chunked<Execution>,
     /// The entries that diverged histories have applied beside those.
@@ -31,10 +31,10 @@ pub(crate) struct Once {
     late: Sorted<(Index, u64), Index>,
 }
 
-impl Once {
+impl ExactlyOnce {
     /// Records an applied request. True if that is a violation: it took effect twice, or not on every
     /// server.
-    pub(crate) fn check(&mut self, index: Index, request: &Asked, executed: bool) -> bool {
+    pub(crate) fn check(&mut self, index: Index, request: &EntryContent, executed: bool) -> bool {
         let Some(serial) = request.serial() else { return false };
 
         // Each further server must treat the entry as the first one did.
@@ -58,7 +58,7 @@ impl Once {
         is_repeated
     }
 
-    fn has_executed(&self, request: &Asked) -> bool {
+    fn has_executed(&self, request: &EntryContent) -> bool {
         let mut all = self.entries.iter_from(0).chain(&self.diverged);
         all.any(|execution| execution.executed && execution.request.is_attempt_of(request))
     }
@@ -105,9 +105,9 @@ mod tests {
     fn a_request_takes_effect_once_and_everywhere_at_the_same_place() {
         let serial = |number| {
             let command = crate::machine::command::Command::Push { line: "paid".into() };
-            Asked::InSession(Serial { session: Index(2), number, lowest_open: 1 }, command)
+            EntryContent::InSession(Serial { session: Index(2), number, lowest_open: 1 }, command)
         };
-        let mut once = Once::default();
+        let mut once = ExactlyOnce::default();
         assert!(!once.check(Index(3), &serial(1), true));
         assert!(!once.check(Index(3), &serial(1), true), "another server does the same");
         assert!(!once.check(Index(4), &serial(1), false), "asked again, and not executed");

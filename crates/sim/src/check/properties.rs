@@ -2,9 +2,9 @@
 //! every action, at a cost that depends on the changes alone.
 
 use crate::check::histories::{Conflict, Lineages};
-use crate::check::once::Once;
+use crate::check::once::ExactlyOnce;
 use crate::check::violation::{Property, Violation};
-use crate::machine::state::Asked;
+use crate::machine::state::EntryContent;
 use crate::server::role_kind::RoleKind;
 use crate::server::state::{Server, Summary};
 use crate::sorted::Sorted;
@@ -76,7 +76,7 @@ pub(crate) struct Checks {
     /// them, because they are older than that comparison.
     pub(crate) unhashed: usize,
     /// The check of exactly-once requests.
-    pub(crate) once: Once,
+    pub(crate) exactly_once: ExactlyOnce,
 }
 
 /// Checks the properties of two successive states of one server. A crash, which resets indexes, is no such step.
@@ -183,16 +183,16 @@ impl Checks {
         &mut self,
         node: &Node,
         index: Index,
-        request: &Asked,
+        request: &EntryContent,
         executed: bool,
         violations: &mut Vec<Violation>,
     ) {
-        if !self.once.check(index, request, executed) {
+        if !self.exactly_once.check(index, request, executed) {
             return;
         }
 
         let violation = violation_by(node, Property::AppliedOnce, index);
-        if self.has_diverged || self.once.has_diverged() {
+        if self.has_diverged || self.exactly_once.has_diverged() {
             self.report_secondary(violation, violations);
         } else {
             violations.push(violation);

@@ -6,7 +6,7 @@
 //! Invariant: only a history that is not linearizable has such a read (`tests/suite/oracle/clients.rs`).
 
 use crate::client::request::{
-    ClientOperation, Outcome, ReadBy, RequestLife, RequestStatus, Requests,
+    ClientOperation, ClientRequest, Outcome, ReadMethod, RequestStatus, Requests,
 };
 use crate::machine::command::{Command, Keys};
 use crate::machine::response::Response;
@@ -16,7 +16,7 @@ use raft::Index;
 /// The index of an acknowledged write that this request has missed, or 0 if it only contradicts an earlier read. None
 /// unless it is a stale read.
 #[inline(never)]
-pub(crate) fn missed_write(requests: &Requests, read: &RequestLife) -> Option<Index> {
+pub(crate) fn missed_write(requests: &Requests, read: &ClientRequest) -> Option<Index> {
     let (_, response) = reply(read)?;
     let history = History { requests, read_start: first_attempt_record(requests, read) };
     if let Some(Command::Query { first, last }) = command(read) {
@@ -26,9 +26,9 @@ pub(crate) fn missed_write(requests: &Requests, read: &RequestLife) -> Option<In
     let mut keys = Vec::new();
     match keys_read(read)? {
         Keys::One(key) => keys.push(key),
-        prefix @ Keys::Beginning(_) => {
+        prefix @ Keys::Prefix(_) => {
             for key in history.before_read().filter_map(|request| key_written(command(request)?)) {
-                if prefix.has(key) && !keys.contains(&key) {
+                if prefix.contains(key) && !keys.contains(&key) {
                     keys.push(key);
                 }
             }
@@ -46,21 +46,21 @@ struct History<'a> {
 
 impl<'a> History<'a> {
     /// The requests that have ended, the latest first.
-    fn ended(&self) -> impl Iterator<Item = &'a RequestLife> {
-        let ended = self.requests.ended();
+    fn completed(&self) -> impl Iterator<Item = &'a ClientRequest> {
+        let ended = self.requests.completed();
         (0..ended.len()).rev().filter_map(|position| ended.get(position))
     }
 
     /// The requests that ended before the read began, the latest first.
-    fn before_read(&self) -> impl Iterator<Item = &'a RequestLife> {
-        self.ended().filter(|request| end_record(request) < self.read_start)
+    fn before_read(&self) -> impl Iterator<Item = &'a ClientRequest> {
+        self.completed().filter(|request| end_record(request) < self.read_start)
     }
 
     /// The result of [`missed_write`] for one key, for which the read returned `value`.
     fn missed_change(&self, key: &str, value: Option<&str>) -> Option<Index> {
         // The source is the latest acknowledged write that can have given this value.
         let source = self
-            .ended()
+            .completed()
             .find(|request| reply(request).is_some() && self.may_have_written(request, key, value));
         let source_end = source.map_or(0, end_record);
 
@@ -77,7 +77,7 @@ impl<'a> History<'a> {
 
         // A write without a reply may take effect at any time.
         let mut unanswered =
-            self.ended().filter(|request| is_unknown(request)).chain(self.requests.pending());
+            self.completed().filter(|request| is_unknown(request)).chain(self.requests.pending());
         if unanswered.any(|request| self.may_have_written(request, key, value)) {
             None
         } else {
@@ -86,13 +86,13 @@ impl<'a> History<'a> {
     }
 
     /// True if this request may have set a key to this value, apart from later appends.
-    fn may_have_written(&self, request: &RequestLife, key: &str, value: Option<&str>) -> bool {
+    fn may_have_written(&self, request: &ClientRequest, key: &str, value: Option<&str>) -> bool {
         let written = match command(request) {
             Some(
                 Command::Put { key: written_key, value }
                 | Command::CompareAndSet { key: written_key, value, .. },
             ) if written_key == key => value.as_str(),
-            Some(Command::Delete { key: written_key }) if Keys::of(written_key).has(key) => "",
+            Some(Command::Delete { key: written_key }) if Keys::of(written_key).contains(key) => "",
             Some(_) | None => return false,
         };
 
@@ -102,7 +102,7 @@ impl<'a> History<'a> {
             return true;
         }
 
-        let mut commands = self.ended().chain(self.requests.pending()).filter_map(command);
+        let mut commands = self.completed().chain(self.requests.pending()).filter_map(command);
         commands.any(|command| {
             let Command::Append { key: written_key, value: suffix } = command else { return false };
             written_key == key && appended.starts_with(suffix.as_str())
@@ -135,7 +135,7 @@ impl<'a> History<'a> {
 
 /// The index of a successful request after which `key` cannot have `value`, unless it is set again. A read has
 /// index 0.
-fn contradicting_index(request: &RequestLife, key: &str, value: Option<&str>) -> Option<Index> {
+fn contradicting_index(request: &ClientRequest, key: &str, value: Option<&str>) -> Option<Index> {
     let (index, _) = reply(request)?;
     if let Some(seen) = value_read(request, key) {
         let may_have_grown = value.unwrap_or_default().starts_with(seen.unwrap_or_default());
@@ -146,7 +146,7 @@ fn contradicting_index(request: &RequestLife, key: &str, value: Option<&str>) ->
         Command::Put { key: written_key, .. } | Command::CompareAndSet { key: written_key, .. } => {
             written_key == key
         }
-        Command::Delete { key: written_key } => Keys::of(written_key).has(key),
+        Command::Delete { key: written_key } => Keys::of(written_key).contains(key),
         Command::Append { key: written_key, value: suffix } => {
             written_key == key && !value.unwrap_or_default().contains(suffix.as_str())
         }
@@ -156,18 +156,18 @@ fn contradicting_index(request: &RequestLife, key: &str, value: Option<&str>) ->
 }
 
 /// The record in which the first attempt of a request was sent.
-fn first_attempt_record(requests: &Requests, request: &RequestLife) -> u64 {
-    let first = request.again.and_then(|first| requests.find(first));
+fn first_attempt_record(requests: &Requests, request: &ClientRequest) -> u64 {
+    let first = request.retry_of.and_then(|first| requests.find(first));
     first.unwrap_or(request).records.0
 }
 
 /// The record in which a request ended.
-const fn end_record(request: &RequestLife) -> u64 {
+const fn end_record(request: &ClientRequest) -> u64 {
     request.records.1
 }
 
-const fn command(request: &RequestLife) -> Option<&Command> {
-    if let ClientOperation::Command(command) = &request.wish { Some(command) } else { None }
+const fn command(request: &ClientRequest) -> Option<&Command> {
+    if let ClientOperation::Command(command) = &request.operation { Some(command) } else { None }
 }
 
 fn key_written(command: &Command) -> Option<&str> {
@@ -183,8 +183,8 @@ fn key_written(command: &Command) -> Option<&str> {
 }
 
 /// The index and the response of a request that has succeeded.
-const fn reply(request: &RequestLife) -> Option<(Index, &Response)> {
-    if let RequestStatus::Settled { outcome, .. } = &request.life
+const fn reply(request: &ClientRequest) -> Option<(Index, &Response)> {
+    if let RequestStatus::Completed { outcome, .. } = &request.status
         && let Outcome::Acknowledged { index, response }
         | Outcome::Read { as_of: index, response, .. } = outcome
         && !response.is_failure()
@@ -194,14 +194,14 @@ const fn reply(request: &RequestLife) -> Option<(Index, &Response)> {
     None
 }
 
-const fn is_unknown(request: &RequestLife) -> bool {
-    matches!(request.life, RequestStatus::Settled { outcome: Outcome::Unknown, .. })
+const fn is_unknown(request: &ClientRequest) -> bool {
+    matches!(request.status, RequestStatus::Completed { outcome: Outcome::Unknown, .. })
 }
 
 /// The keys of a read that promises to be linearizable.
-fn keys_read(request: &RequestLife) -> Option<Keys<'_>> {
+fn keys_read(request: &ClientRequest) -> Option<Keys<'_>> {
     if let ClientOperation::Command(Command::Get { key })
-    | ClientOperation::Read(key, ReadBy::ReadIndex | ReadBy::Lease) = &request.wish
+    | ClientOperation::Read(key, ReadMethod::ReadIndex | ReadMethod::Lease) = &request.operation
     {
         return Some(Keys::of(key));
     }
@@ -210,8 +210,8 @@ fn keys_read(request: &RequestLife) -> Option<Keys<'_>> {
 
 /// The value that a linearizable read has shown for a key: `Some(None)` if the key was absent, and `None` if the
 /// request says nothing about it.
-fn value_read<'a>(request: &'a RequestLife, key: &str) -> Option<Option<&'a str>> {
-    if !keys_read(request)?.has(key) {
+fn value_read<'a>(request: &'a ClientRequest, key: &str) -> Option<Option<&'a str>> {
+    if !keys_read(request)?.contains(key) {
         return None;
     }
 

@@ -3,7 +3,7 @@
 use crate::machine::command::{Command, Keys};
 use crate::machine::response::Response;
 use crate::machine::session::Serial;
-use crate::machine::watch::Watched;
+use crate::machine::watch::WatchState;
 use crate::sorted::Sorted;
 use crate::time::Time;
 use alloc::boxed::Box;
@@ -52,7 +52,7 @@ pub enum Target {
 
 /// The methods of serving a read without a log entry (thesis §6.4).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ReadBy {
+pub enum ReadMethod {
     /// The leader confirms that it still leads; a follower asks the leader how far it must be.
     ReadIndex,
     /// The leader trusts its clock while it has a lease; without one as by read index.
@@ -61,7 +61,7 @@ pub enum ReadBy {
     Local,
 }
 
-impl ReadBy {
+impl ReadMethod {
     /// All of them.
     pub const ALL: [Self; 3] = [Self::ReadIndex, Self::Lease, Self::Local];
     /// The names, in the same order.
@@ -80,7 +80,7 @@ pub enum ClientOperation {
     /// A client: that this goes through the log.
     Command(Command),
     /// A client: the value of this key, and not through the log.
-    Read(String, ReadBy),
+    Read(String, ReadMethod),
     /// A request for notifications of every change of this key, or of [several](Keys).
     Watch(String),
     /// A client: a session, before the first request that needs one (thesis §6.3).
@@ -128,7 +128,7 @@ pub enum Outcome {
     /// The server crashed or lost its leadership: the request may have an effect, or none.
     Unknown,
     /// The watch ended: its server stopped, or its client cancelled it.
-    Closed(Box<Watched>),
+    Closed(Box<WatchState>),
 }
 
 impl StableHash for Outcome {
@@ -160,9 +160,9 @@ pub enum RequestStatus {
     /// The client waits.
     Pending,
     /// A watch that receives changes.
-    Watching(Box<Watched>),
+    Watching(Box<WatchState>),
     /// The request ended.
-    Settled {
+    Completed {
         /// The time.
         at: Time,
         /// The outcome.
@@ -172,19 +172,19 @@ pub enum RequestStatus {
 
 /// One request, from the client's side.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RequestLife {
+pub struct ClientRequest {
     /// The number, in the order of requests.
     pub id: RequestId,
     /// The client.
     pub client: ClientId,
     /// The request that this one repeats, if its client asks again.
-    pub again: Option<RequestId>,
+    pub retry_of: Option<RequestId>,
     /// The request's number in its session, once that is open.
     pub serial: Option<Serial>,
     /// The position in the log at which a leader appended it.
     pub entry: Option<LogPosition>,
     /// The time at which it was sent.
-    pub asked_at: Time,
+    pub sent_at: Time,
     /// The numbers of the records in which it was sent and ended; 0 if it did not end. They also say
     /// what came first within a microsecond.
     pub records: (u64, u64),
@@ -193,39 +193,39 @@ pub struct RequestLife {
     /// The server that it reached.
     pub server: NodeId,
     /// The operation that the client requests.
-    pub wish: ClientOperation,
+    pub operation: ClientOperation,
     /// The highest index that was acknowledged to any client when the request was sent.
-    pub known: Index,
+    pub acknowledged_index: Index,
     /// The status: pending, watching, or settled with an outcome.
-    pub life: RequestStatus,
+    pub status: RequestStatus,
 }
 
 /// All requests. Those that ended are shared between copies of the world.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Requests {
-    asked: u64,
+    count: u64,
     /// By identifier. The oldest usually ends first, which a deque does without moving the others.
-    open: VecDeque<RequestLife>,
-    settled: Chunked<RequestLife>,
+    open: VecDeque<ClientRequest>,
+    completed: Chunked<ClientRequest>,
     /// The number of acknowledged commands.
     acknowledged: u64,
     /// The number of active watches.
     pub(crate) watching: u64,
     /// Of those that were asked again, the last time.
-    again: Sorted<RequestId, RequestId>,
+    latest_retries: Sorted<RequestId, RequestId>,
 }
 
 impl Requests {
-    pub(crate) fn add(&mut self, made: impl FnOnce(RequestId) -> RequestLife) -> RequestId {
-        self.asked += 1;
-        let id = RequestId(self.asked);
+    pub(crate) fn add(&mut self, made: impl FnOnce(RequestId) -> ClientRequest) -> RequestId {
+        self.count += 1;
+        let id = RequestId(self.count);
         self.open.push_back(made(id));
         id
     }
 
     /// The key that this read, if it is open, asks for.
     pub(crate) fn key(&self, id: RequestId) -> Option<&str> {
-        match &self.get_pending(id)?.wish {
+        match &self.get_pending(id)?.operation {
             ClientOperation::Read(key, _) => Some(key),
             ClientOperation::Command(_)
             | ClientOperation::Watch(_)
@@ -236,15 +236,15 @@ impl Requests {
 
     /// The highest index that was acknowledged to any client when this open request was sent.
     pub(crate) fn last_acknowledged(&self, id: RequestId) -> Index {
-        self.get_pending(id).map_or(Index::ZERO, |request| request.known)
+        self.get_pending(id).map_or(Index::ZERO, |request| request.acknowledged_index)
     }
 
     /// The request with this identifier, if it is open.
-    pub(crate) fn get_pending(&self, id: RequestId) -> Option<&RequestLife> {
+    pub(crate) fn get_pending(&self, id: RequestId) -> Option<&ClientRequest> {
         self.open.get(self.position_of(id)?)
     }
 
-    pub(crate) fn get_pending_mut(&mut self, id: RequestId) -> Option<&mut RequestLife> {
+    pub(crate) fn get_pending_mut(&mut self, id: RequestId) -> Option<&mut ClientRequest> {
         let position = self.position_of(id)?;
         self.open.get_mut(position)
     }
@@ -255,24 +255,24 @@ impl Requests {
 
     /// The request with this identifier, open or not. Ended ones are in the order of their ends,
     /// and are searched from the last one on, because callers ask for recent ones.
-    pub(crate) fn find(&self, id: RequestId) -> Option<&RequestLife> {
-        if id.0 == 0 || self.asked < id.0 {
+    pub(crate) fn find(&self, id: RequestId) -> Option<&ClientRequest> {
+        if id.0 == 0 || self.count < id.0 {
             return None;
         }
         let mut ended =
-            (0..self.settled.len()).rev().filter_map(|position| self.settled.get(position));
+            (0..self.completed.len()).rev().filter_map(|position| self.completed.get(position));
         self.get_pending(id).or_else(|| ended.find(|request| request.id == id))
     }
 
     /// `id` is the same asked once more as `first`.
     pub(crate) fn record_retry(&mut self, first: RequestId, id: RequestId) {
-        self.again.insert(first, id);
+        self.latest_retries.insert(first, id);
     }
 
     /// The request that asks for the same and was made last.
-    pub(crate) fn last_of(&self, request: &RequestLife) -> RequestId {
-        let first = request.again.unwrap_or(request.id);
-        self.again.get(&first).copied().unwrap_or(first)
+    pub(crate) fn last_of(&self, request: &ClientRequest) -> RequestId {
+        let first = request.retry_of.unwrap_or(request.id);
+        self.latest_retries.get(&first).copied().unwrap_or(first)
     }
 
     /// The request as it ended, if it was still open.
@@ -281,35 +281,35 @@ impl Requests {
         id: RequestId,
         (at, record): (Time, u64),
         outcome: Outcome,
-    ) -> Option<&RequestLife> {
+    ) -> Option<&ClientRequest> {
         let position = self.position_of(id)?;
         let mut request = self.open.remove(position)?;
-        self.watching -= u64::from(matches!(request.life, RequestStatus::Watching(_)));
+        self.watching -= u64::from(matches!(request.status, RequestStatus::Watching(_)));
         if let (ClientOperation::Command(_), Outcome::Acknowledged { .. }) =
-            (&request.wish, &outcome)
+            (&request.operation, &outcome)
         {
             self.acknowledged += 1;
         }
-        request.life = RequestStatus::Settled { at, outcome };
+        request.status = RequestStatus::Completed { at, outcome };
         request.records.1 = record;
-        self.settled.push(request);
-        debug_assert_eq!(self.asked, (self.open.len() + self.settled.len()) as u64);
-        self.settled.get(self.settled.len() - 1)
+        self.completed.push(request);
+        debug_assert_eq!(self.count, (self.open.len() + self.completed.len()) as u64);
+        self.completed.get(self.completed.len() - 1)
     }
 
-    pub(crate) fn watches(&self) -> impl Iterator<Item = &RequestLife> {
-        self.open.iter().filter(|request| matches!(request.life, RequestStatus::Watching(_)))
+    pub(crate) fn watches(&self) -> impl Iterator<Item = &ClientRequest> {
+        self.open.iter().filter(|request| matches!(request.status, RequestStatus::Watching(_)))
     }
 
-    pub(crate) fn watched_mut(&mut self) -> impl Iterator<Item = &mut RequestLife> {
-        self.open.iter_mut().filter(|request| matches!(request.life, RequestStatus::Watching(_)))
+    pub(crate) fn watched_mut(&mut self) -> impl Iterator<Item = &mut ClientRequest> {
+        self.open.iter_mut().filter(|request| matches!(request.status, RequestStatus::Watching(_)))
     }
 
     pub(crate) fn pending_at(&self, server: NodeId) -> impl Iterator<Item = (ClientId, RequestId)> {
         self.open.iter().filter(move |open| open.server == server).map(|it| (it.client, it.id))
     }
 
-    pub(crate) fn pending(&self) -> impl Iterator<Item = &RequestLife> {
+    pub(crate) fn pending(&self) -> impl Iterator<Item = &ClientRequest> {
         self.open.iter()
     }
 
@@ -318,9 +318,9 @@ impl Requests {
     }
 
     /// The number of requests that ended before `time`.
-    pub(crate) fn ended_before(&self, time: Time) -> usize {
-        let ended = |request: &RequestLife| matches!(request.life, RequestStatus::Settled { at, .. } if at < time);
-        self.settled.partition_point(ended)
+    pub(crate) fn completed_before(&self, time: Time) -> usize {
+        let ended = |request: &ClientRequest| matches!(request.status, RequestStatus::Completed { at, .. } if at < time);
+        self.completed.partition_point(ended)
     }
 
     /// The number of acknowledged commands.
@@ -328,7 +328,7 @@ impl Requests {
         self.acknowledged
     }
 
-    pub(crate) fn ended(&self) -> &Chunked<RequestLife> {
-        &self.settled
+    pub(crate) fn completed(&self) -> &Chunked<ClientRequest> {
+        &self.completed
     }
 }

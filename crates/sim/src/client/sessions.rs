@@ -42,7 +42,7 @@ enum ClientSession {
     #[default]
     None,
     /// The client has asked for a session.
-    Asked(RequestId),
+    Requested(RequestId),
     /// The client has this session.
     Open(Index),
 }
@@ -51,11 +51,11 @@ enum ClientSession {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum NextStep {
     /// The client sends the request under this number.
-    Sends(Serial),
+    Send(Serial),
     /// The client first asks for a session.
-    Registers,
+    Register,
     /// The client waits for the session that it asked for.
-    Waits,
+    Wait,
 }
 
 impl ClientSessions {
@@ -66,15 +66,15 @@ impl ClientSessions {
             ClientSession::Open(session) => {
                 client.last += 1;
                 client.open.push(client.last);
-                NextStep::Sends(client.serial(session, client.last))
+                NextStep::Send(client.serial(session, client.last))
             }
-            ClientSession::Asked(_) => {
+            ClientSession::Requested(_) => {
                 client.waiting.push(request);
-                NextStep::Waits
+                NextStep::Wait
             }
             ClientSession::None => {
                 client.waiting.push(request);
-                NextStep::Registers
+                NextStep::Register
             }
         }
     }
@@ -98,7 +98,7 @@ impl ClientSessions {
 
     /// A client asks for a session by this request.
     pub(crate) fn start_registration(&mut self, client: ClientId, request: RequestId) {
-        self.clients.entry(client, Client::default).session = ClientSession::Asked(request);
+        self.clients.entry(client, Client::default).session = ClientSession::Requested(request);
     }
 
     /// Ends a client's request for a session, and returns the requests that waited for it. Does
@@ -110,7 +110,7 @@ impl ClientSessions {
         session: Option<Index>,
     ) -> Vec<RequestId> {
         let client = self.clients.entry(client, Client::default);
-        if client.session != ClientSession::Asked(request) {
+        if client.session != ClientSession::Requested(request) {
             return Vec::new();
         }
         client.session = session.map_or(ClientSession::None, ClientSession::Open);
@@ -121,8 +121,8 @@ impl ClientSessions {
     pub(crate) fn waits_for(&self, client: ClientId, request: RequestId) -> Option<RequestId> {
         let client = self.clients.get(&client)?;
         match client.session {
-            ClientSession::Asked(session) if client.waiting.contains(&request) => Some(session),
-            ClientSession::Asked(_) | ClientSession::None | ClientSession::Open(_) => None,
+            ClientSession::Requested(session) if client.waiting.contains(&request) => Some(session),
+            ClientSession::Requested(_) | ClientSession::None | ClientSession::Open(_) => None,
         }
     }
 

@@ -3,7 +3,7 @@
 use crate::check::liveness::ClusterView;
 use crate::check::reads::missed_write;
 use crate::check::violation::{Property, Violation};
-use crate::client::request::{ClientOperation, Outcome, RequestLife, RequestStatus};
+use crate::client::request::{ClientOperation, ClientRequest, Outcome, RequestStatus};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::state::Cluster;
 use crate::machine::key_values::is_write;
@@ -96,7 +96,7 @@ impl Cluster {
         let may_be_stale = is_behind || may_differ || self.checks.compares_every_entry();
         let checks_values = may_be_stale && !self.checks.is_violated(Property::ReadsAreCurrent);
 
-        for request in self.requests.ended().iter_from(first) {
+        for request in self.requests.completed().iter_from(first) {
             if let Some(index) = index_written(request)
                 && let Some(entry) = node.log().entry(index)
             {
@@ -117,13 +117,13 @@ impl Cluster {
 
 /// The index of an acknowledged request, if it has changed the data or the members. Registering a session changes
 /// neither.
-const fn index_written(request: &RequestLife) -> Option<Index> {
-    let RequestStatus::Settled { outcome: Outcome::Acknowledged { index, response }, .. } =
-        &request.life
+const fn index_written(request: &ClientRequest) -> Option<Index> {
+    let RequestStatus::Completed { outcome: Outcome::Acknowledged { index, response }, .. } =
+        &request.status
     else {
         return None;
     };
-    match &request.wish {
+    match &request.operation {
         ClientOperation::Command(command) if is_write(command, response) => Some(*index),
         ClientOperation::Change(_) => Some(*index),
         ClientOperation::Command(_)

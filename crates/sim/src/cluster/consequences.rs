@@ -2,7 +2,7 @@
 
 use crate::check::violation::Violation;
 use crate::client::request::Outcome;
-use crate::machine::watch::Told;
+use crate::machine::watch::WatchEvent;
 use crate::network::flight::Flight;
 use crate::network::message::MessageId;
 use crate::program::{Deviation, Fault};
@@ -93,9 +93,9 @@ pub struct Consequences {
     /// The session that a client asked for first.
     pub session: Option<RequestId>,
     /// The requests that ended.
-    pub settled: Vec<(RequestId, Outcome)>,
+    pub completed: Vec<(RequestId, Outcome)>,
     /// The changes reported to watching clients.
-    pub told: Vec<(RequestId, Told)>,
+    pub watch_events: Vec<(RequestId, WatchEvent)>,
     /// The change of a server's role.
     pub change: Option<RoleChange>,
     /// The violations that it caused.
@@ -125,8 +125,8 @@ impl Consequences {
         self.unsynced = Unsynced::default();
         self.request = None;
         self.session = None;
-        self.settled.clear();
-        self.told.clear();
+        self.completed.clear();
+        self.watch_events.clear();
         self.change = None;
         self.violations.clear();
         self.counted.clear();

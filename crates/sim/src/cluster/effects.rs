@@ -133,14 +133,14 @@ impl Cluster {
             self.collect_program_output(id, &mut output, consequences);
         }
 
-        let ended_before = self.requests.ended().len();
+        let ended_before = self.requests.completed().len();
         for effect in output.effects.drain(..) {
             self.perform_effect(id, slot, before, effect, results, consequences);
         }
         self.output = output;
 
         self.check_properties(slot, before, consequences);
-        if self.requests.ended().len() > ended_before {
+        if self.requests.completed().len() > ended_before {
             self.check_replies(slot, ended_before, consequences);
         }
 

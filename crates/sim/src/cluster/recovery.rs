@@ -4,7 +4,7 @@
 //! snapshot. etcd appends removal entries instead, but those could reuse the index and term of a lost entry, which
 //! would hide the loss from the checks.
 
-use crate::machine::state::{Applied, Asked, StateMachine};
+use crate::machine::state::{Applied, EntryContent, StateMachine};
 use crate::server::state::Server;
 use crate::time::Time;
 use alloc::vec::Vec;
@@ -76,7 +76,7 @@ pub(crate) fn replay(
     disk: &Persistent,
     last: Index,
     off: RuleSet,
-    on_applied: &mut dyn FnMut(Index, Asked, Applied),
+    on_applied: &mut dyn FnMut(Index, EntryContent, Applied),
 ) -> StateMachine {
     let restored =
         disk.snapshot.as_ref().and_then(|snapshot| StateMachine::decode(&snapshot.state));
@@ -85,7 +85,7 @@ pub(crate) fn replay(
     let entries = disk.log.iter_from(snapshot_index(disk).next());
     for (index, entry) in entries.take_while(|(index, _)| *index <= last) {
         let Payload::Command(bytes) = &entry.payload else { continue };
-        let Some(request) = Asked::decode(bytes) else { continue };
+        let Some(request) = EntryContent::decode(bytes) else { continue };
         let applied = machine.apply(index, &request, off, &mut Vec::new());
         on_applied(index, request, applied);
     }

@@ -92,19 +92,19 @@ pub enum Refusal {
     /// The request does not exist.
     NoSuchRequest(RequestId),
     /// The request was answered, so there is nothing to retry.
-    Answered(RequestId),
+    AlreadyAnswered(RequestId),
     /// The first request has been retried already, as the second.
-    AskedAgain(RequestId, RequestId),
+    AlreadyRetried(RequestId, RequestId),
     /// The request was not made by a client itself.
-    NotAClients(RequestId),
+    NotClientRequest(RequestId),
     /// The request is no watch, or its watch ended.
-    DoesNotWatch(RequestId),
+    NotWatching(RequestId),
     /// The client has sent so many requests since that it gave this one up.
-    GivenUp(RequestId),
+    Abandoned(RequestId),
     /// Many keys cannot be set at once.
-    ManyKeys,
+    MultipleKeys,
     /// The range begins before the first line, or ends before it begins.
-    NoRange,
+    InvalidRange,
     /// The key or the value is longer than [`Command::MAX_BYTES`](crate::Command::LONGEST), or the key
     /// is empty.
     BadCommand,
@@ -186,13 +186,13 @@ impl Refusal {
             Self::OutOfBounds(_) => "out-of-bounds",
             Self::SameSetting(_) => "same-setting",
             Self::NoSuchRequest(_) => "no-such-request",
-            Self::Answered(_) => "answered",
-            Self::AskedAgain(..) => "asked-again",
-            Self::NotAClients(_) => "not-a-clients",
-            Self::DoesNotWatch(_) => "does-not-watch",
-            Self::GivenUp(_) => "given-up",
-            Self::ManyKeys => "many-keys",
-            Self::NoRange => "no-range",
+            Self::AlreadyAnswered(_) => "answered",
+            Self::AlreadyRetried(..) => "asked-again",
+            Self::NotClientRequest(_) => "not-a-clients",
+            Self::NotWatching(_) => "does-not-watch",
+            Self::Abandoned(_) => "given-up",
+            Self::MultipleKeys => "many-keys",
+            Self::InvalidRange => "no-range",
             Self::BadCommand => "bad-command",
             Self::Blocked(_) => "blocked",
             Self::UserServer => "user-server",
@@ -215,12 +215,12 @@ impl Command {
             Self::Put { key, .. } | Self::Append { key, .. } | Self::CompareAndSet { key, .. } => {
                 match Keys::of(key) {
                     Keys::One(_) => None,
-                    Keys::Beginning(_) => Some(Refusal::ManyKeys),
+                    Keys::Prefix(_) => Some(Refusal::MultipleKeys),
                 }
             }
             Self::Query { first, last } => {
                 let is_range = *first > Index::ZERO && first <= last;
-                if is_range { None } else { Some(Refusal::NoRange) }
+                if is_range { None } else { Some(Refusal::InvalidRange) }
             }
             Self::Get { .. } | Self::Delete { .. } | Self::Push { .. } => None,
         }

@@ -4,7 +4,7 @@
 //! Invariant: a request completes at most once, in `Cluster::complete_request`.
 
 use crate::client::request::{
-    ClientId, ClientOperation, Outcome, ReadBy, RequestLife, RequestStatus, Target,
+    ClientId, ClientOperation, ClientRequest, Outcome, ReadMethod, RequestStatus, Target,
 };
 use crate::client::sessions::{ClientTimeout, NextStep};
 use crate::cluster::consequences::Consequences;
@@ -13,7 +13,7 @@ use crate::cluster::results::StepResults;
 use crate::cluster::state::Cluster;
 use crate::machine::command::Command as StoreCommand;
 use crate::machine::response::Response;
-use crate::machine::state::Asked;
+use crate::machine::state::EntryContent;
 use crate::time::Duration;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -57,17 +57,17 @@ impl Cluster {
         let record = self.record_number;
         let last_acknowledged = self.durability.acknowledged();
 
-        let id = self.requests.add(|id| RequestLife {
+        let id = self.requests.add(|id| ClientRequest {
             id,
             client,
             target,
             server,
-            wish: operation,
-            life: RequestStatus::Pending,
-            asked_at: now,
+            operation,
+            status: RequestStatus::Pending,
+            sent_at: now,
             records: (record, 0),
-            known: last_acknowledged,
-            again: None,
+            acknowledged_index: last_acknowledged,
+            retry_of: None,
             serial: None,
             entry: None,
         });
@@ -100,14 +100,14 @@ impl Cluster {
     ) {
         let Some(attempt) = self.requests.find(previous) else { return };
         let client = attempt.client;
-        let operation = attempt.wish.clone();
+        let operation = attempt.operation.clone();
         let serial = attempt.serial;
-        let first_attempt = attempt.again.unwrap_or(previous);
+        let first_attempt = attempt.retry_of.unwrap_or(previous);
 
         let serial = serial.map(|serial| self.sessions.retry_serial(client, serial));
         let id = self.record_request(client, target, server, operation, consequences);
         if let Some(request) = self.requests.get_pending_mut(id) {
-            request.again = Some(first_attempt);
+            request.retry_of = Some(first_attempt);
             request.serial = serial;
         }
 
@@ -136,9 +136,9 @@ impl Cluster {
         consequences: &mut Consequences,
     ) {
         let Some(request) = self.requests.get_pending(id) else { return };
-        let RequestLife { server, serial, .. } = *request;
+        let ClientRequest { server, serial, .. } = *request;
 
-        if let ClientOperation::Command(command) = &request.wish
+        if let ClientOperation::Command(command) = &request.operation
             && self.settings.clients.sessions == 0
             && serial.is_none()
         {
@@ -146,9 +146,11 @@ impl Cluster {
             return self.propose(server, id, command, results, consequences);
         }
 
-        match request.wish.clone() {
-            ClientOperation::Read(_, ReadBy::Local) => self.read_locally(server, id, consequences),
-            ClientOperation::Read(_, ReadBy::ReadIndex) => {
+        match request.operation.clone() {
+            ClientOperation::Read(_, ReadMethod::Local) => {
+                self.read_locally(server, id, consequences)
+            }
+            ClientOperation::Read(_, ReadMethod::ReadIndex) => {
                 self.step_server_with(
                     server,
                     Input::Read(id, ReadMode::Index),
@@ -156,7 +158,7 @@ impl Cluster {
                     consequences,
                 );
             }
-            ClientOperation::Read(_, ReadBy::Lease) => {
+            ClientOperation::Read(_, ReadMethod::Lease) => {
                 self.step_server_with(
                     server,
                     Input::Read(id, ReadMode::Lease),
@@ -169,7 +171,7 @@ impl Cluster {
                 self.propose(
                     server,
                     id,
-                    Asked::Session(max_sessions).encode(),
+                    EntryContent::Session(max_sessions).encode(),
                     results,
                     consequences,
                 );
@@ -193,23 +195,23 @@ impl Cluster {
         consequences: &mut Consequences,
     ) {
         let Some(request) = self.requests.get_pending(id) else { return };
-        let RequestLife { client, server, target, serial, .. } = *request;
+        let ClientRequest { client, server, target, serial, .. } = *request;
 
         // A retry has its serial number already.
         let step = match serial {
-            Some(serial) => NextStep::Sends(serial),
+            Some(serial) => NextStep::Send(serial),
             None => self.sessions.begin_request(client, id),
         };
 
         match step {
-            NextStep::Sends(serial) => {
+            NextStep::Send(serial) => {
                 if let Some(request) = self.requests.get_pending_mut(id) {
                     request.serial = Some(serial);
                 }
-                let command = Asked::InSession(serial, command).encode();
+                let command = EntryContent::InSession(serial, command).encode();
                 self.propose(server, id, command, results, consequences);
             }
-            NextStep::Registers => {
+            NextStep::Register => {
                 let operation = ClientOperation::Session;
                 let registration =
                     self.record_request(client, target, server, operation, consequences);
@@ -217,7 +219,7 @@ impl Cluster {
                 consequences.session = Some(registration);
                 self.deliver_request(registration, results, consequences);
             }
-            NextStep::Waits => {}
+            NextStep::Wait => {}
         }
     }
 
@@ -312,8 +314,8 @@ impl Cluster {
 
         let client = request.client;
         let serial = request.serial;
-        let is_registration = request.wish == ClientOperation::Session;
-        consequences.settled.push((id, outcome));
+        let is_registration = request.operation == ClientOperation::Session;
+        consequences.completed.push((id, outcome));
 
         match (end, is_registration) {
             (End::Done(index) | End::Expired(index), true) => {
@@ -374,7 +376,7 @@ impl Cluster {
     pub(crate) fn abort_requests_at(&mut self, server: NodeId, consequences: &mut Consequences) {
         let open: Vec<(ClientId, RequestId)> = self.requests.pending_at(server).collect();
         for (client, id) in open {
-            let status = self.requests.get_pending(id).map(|request| &request.life);
+            let status = self.requests.get_pending(id).map(|request| &request.status);
             let outcome = if let Some(RequestStatus::Watching(watched)) = status {
                 Outcome::Closed(watched.clone())
             } else if self.sessions.waits_for(client, id).is_some() {

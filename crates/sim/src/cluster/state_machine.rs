@@ -8,8 +8,8 @@ use crate::cluster::output::skipped_among;
 use crate::cluster::results::StepResults;
 use crate::cluster::state::Cluster;
 use crate::machine::response::Response;
-use crate::machine::state::{Applied, Asked, StateMachine};
-use crate::machine::watch::{Held, differences};
+use crate::machine::state::{Applied, EntryContent, StateMachine};
+use crate::machine::watch::{WatchedValues, differences};
 use crate::server::state::Server;
 use alloc::vec::Vec;
 use raft::{Answer, Index, NodeId, Payload, RequestId};
@@ -74,15 +74,16 @@ impl Cluster {
         let entries = node.log().iter_from(first);
         for (index, entry) in entries.take_while(|(index, _)| *index <= last) {
             let Payload::Command(bytes) = &entry.payload else { continue };
-            let Some(request) = Asked::decode(bytes) else { continue };
+            let Some(request) = EntryContent::decode(bytes) else { continue };
 
             // The cache holds no sessions, and it relies on Log Matching, which a disabled rule can violate.
-            running.is_uncacheable |= !matches!(request, Asked::Command(_)) || !off.is_empty();
+            running.is_uncacheable |=
+                !matches!(request, EntryContent::Command(_)) || !off.is_empty();
 
             // Watchers are told the difference between the values before and after the command.
             let command = if is_watched { request.command() } else { None };
             let old_values =
-                command.map(|command| Held::of_command(running.machine.store(), command));
+                command.map(|command| WatchedValues::of_command(running.machine.store(), command));
             let Applied { response, executed } = running.machine.apply(index, &request, off, rules);
             if let Some(old_values) = old_values {
                 old_values.changed(running.machine.store(), index, &mut changes);

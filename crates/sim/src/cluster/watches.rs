@@ -4,7 +4,7 @@
 use crate::client::request::{Outcome, RequestStatus, Requests};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::state::Cluster;
-use crate::machine::watch::{Told, Watched};
+use crate::machine::watch::{WatchEvent, WatchState};
 use alloc::boxed::Box;
 use raft::{Index, NodeId, RequestId};
 
@@ -12,8 +12,8 @@ impl Requests {
     /// Turns a pending request into a watch of the changes after `since`.
     pub(crate) fn watch(&mut self, id: RequestId, since: Index) {
         if let Some(request) = self.get_pending_mut(id) {
-            let watched = Watched { since, changes: 0, last: None };
-            request.life = RequestStatus::Watching(Box::new(watched));
+            let watched = WatchState { since, changes: 0, last: None };
+            request.status = RequestStatus::Watching(Box::new(watched));
             self.watching += 1;
         }
     }
@@ -41,7 +41,7 @@ impl Cluster {
     /// Ends a watch.
     pub(crate) fn end_watch(&mut self, id: RequestId, consequences: &mut Consequences) {
         let Some(request) = self.requests.get_pending(id) else { return };
-        let RequestStatus::Watching(watched) = &request.life else { return };
+        let RequestStatus::Watching(watched) = &request.status else { return };
 
         let outcome = Outcome::Closed(watched.clone());
         self.complete_request(id, outcome, consequences);
@@ -51,17 +51,17 @@ impl Cluster {
     pub(crate) fn notify_watchers(
         &mut self,
         server: NodeId,
-        changes: &[Told],
+        changes: &[WatchEvent],
         consequences: &mut Consequences,
     ) {
         for change in changes {
             for request in self.requests.watched_mut().filter(|request| request.server == server) {
-                let Some(keys) = request.wish.watches() else { continue };
-                let RequestStatus::Watching(watched) = &mut request.life else { continue };
-                if keys.has(&change.key) {
+                let Some(keys) = request.operation.watches() else { continue };
+                let RequestStatus::Watching(watched) = &mut request.status else { continue };
+                if keys.contains(&change.key) {
                     watched.changes += 1;
                     watched.last = Some(change.clone());
-                    consequences.told.push((request.id, change.clone()));
+                    consequences.watch_events.push((request.id, change.clone()));
                 }
             }
         }

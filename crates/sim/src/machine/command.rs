@@ -13,22 +13,22 @@ pub enum Keys<'a> {
     /// A single key.
     One(&'a str),
     /// All keys with this prefix, written `user/*`.
-    Beginning(&'a str),
+    Prefix(&'a str),
 }
 
 impl<'a> Keys<'a> {
     /// As they are written.
     #[must_use]
     pub fn of(text: &'a str) -> Self {
-        text.strip_suffix('*').map_or(Self::One(text), Self::Beginning)
+        text.strip_suffix('*').map_or(Self::One(text), Self::Prefix)
     }
 
     /// True if `key` is one of them.
     #[must_use]
-    pub(crate) fn has(self, key: &str) -> bool {
+    pub(crate) fn contains(self, key: &str) -> bool {
         match self {
             Self::One(one) => key == one,
-            Self::Beginning(prefix) => key.starts_with(prefix),
+            Self::Prefix(prefix) => key.starts_with(prefix),
         }
     }
 }

@@ -61,9 +61,9 @@ impl KeyValues {
             Command::Get { key } => self.read(key),
             Command::Delete { key } => {
                 let keys = Keys::of(key);
-                let had = self.values.iter().any(|(key, _)| keys.has(key));
+                let had = self.values.iter().any(|(key, _)| keys.contains(key));
                 if had {
-                    Arc::make_mut(&mut self.values).retain(|key, _| !keys.has(key));
+                    Arc::make_mut(&mut self.values).retain(|key, _| !keys.contains(key));
                 }
                 Response::Deleted(had)
             }
@@ -77,8 +77,8 @@ impl KeyValues {
     pub fn read(&self, key: &str) -> Response {
         match Keys::of(key) {
             Keys::One(key) => Response::Value(self.get(key)),
-            keys @ Keys::Beginning(_) => {
-                let theirs = self.values.iter().filter(|(key, _)| keys.has(key));
+            keys @ Keys::Prefix(_) => {
+                let theirs = self.values.iter().filter(|(key, _)| keys.contains(key));
                 Response::found(theirs.map(|(key, value)| (Arc::clone(key), Arc::clone(value))))
             }
         }

@@ -78,10 +78,10 @@ impl Response {
 
     /// The value or the found pairs, as the user writes them; none without a value.
     #[must_use]
-    pub fn said(&self) -> Option<String> {
+    pub fn value_text(&self) -> Option<String> {
         match self {
             Self::Value(value) => value.as_deref().map(String::from),
-            Self::Found { pairs, .. } => (!pairs.is_empty()).then(|| self.listed()),
+            Self::Found { pairs, .. } => (!pairs.is_empty()).then(|| self.pairs_text()),
             Self::Done
             | Self::Line(_)
             | Self::Deleted(_)
@@ -93,7 +93,7 @@ impl Response {
 
     /// The found pairs as the user writes them: `a=1 b=2 …`.
     #[must_use]
-    pub fn listed(&self) -> String {
+    pub fn pairs_text(&self) -> String {
         let Self::Found { pairs, more } = self else { return String::new() };
         let pairs = pairs.iter().map(|(key, value)| format!("{key}={value}"));
         pairs.chain(more.then(|| "…".into())).collect::<Vec<_>>().join(" ")

@@ -40,7 +40,7 @@ impl Serial {
 
 /// The state machine's knowledge of a request before it applies it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Known<R> {
+pub(crate) enum RequestProgress<R> {
     /// The request was never executed.
     New,
     /// The request was executed at this index, with this response.
@@ -97,21 +97,21 @@ impl<R: Clone> Sessions<R> {
 
     /// Looks up a request whose entry is at `at`. Discards the responses that the client no longer
     /// needs.
-    pub(crate) fn look_up(&mut self, serial: Serial, at: Index) -> Known<R> {
+    pub(crate) fn look_up(&mut self, serial: Serial, at: Index) -> RequestProgress<R> {
         if self.0.get(&serial.session).is_none() {
-            return Known::Unknown;
+            return RequestProgress::Unknown;
         }
         let Some(session) = Arc::make_mut(&mut self.0).get_mut(&serial.session) else {
-            return Known::Unknown;
+            return RequestProgress::Unknown;
         };
         session.used_at = at;
         session.lowest_open = session.lowest_open.max(serial.lowest_open);
         let lowest = session.lowest_open;
         session.responses.retain(|number, _| lowest <= *number);
         match session.responses.get(&serial.number) {
-            Some((done_at, response)) => Known::Executed(*done_at, response.clone()),
-            None if serial.number < lowest => Known::Unknown,
-            None => Known::New,
+            Some((done_at, response)) => RequestProgress::Executed(*done_at, response.clone()),
+            None if serial.number < lowest => RequestProgress::Unknown,
+            None => RequestProgress::New,
         }
     }
 

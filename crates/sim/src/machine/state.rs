@@ -6,14 +6,14 @@ use crate::machine::command::Command;
 use crate::machine::journal::Journal;
 use crate::machine::key_values::KeyValues;
 use crate::machine::response::Response;
-use crate::machine::session::{Known, Serial, Sessions};
+use crate::machine::session::{RequestProgress, Serial, Sessions};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::{Fired, Index, Rule, RuleSet};
 
 /// The content of an entry for the state machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Asked {
+pub enum EntryContent {
     /// To execute this.
     Command(Command),
     /// To execute this, unless that was done for this request before.
@@ -22,7 +22,7 @@ pub enum Asked {
     Session(u32),
 }
 
-impl Asked {
+impl EntryContent {
     /// As the bytes that go through the log.
     #[must_use]
     pub(crate) fn encode(&self) -> Arc<[u8]> {
@@ -109,22 +109,22 @@ impl StateMachine {
     pub fn apply(
         &mut self,
         index: Index,
-        asked: &Asked,
+        content: &EntryContent,
         off: RuleSet,
         fired: &mut Vec<Fired>,
     ) -> Applied {
-        match asked {
-            Asked::Command(command) => {
+        match content {
+            EntryContent::Command(command) => {
                 Applied { response: self.store.apply(command), executed: true }
             }
-            Asked::Session(max) => {
+            EntryContent::Session(max) => {
                 fired.push(Fired::OpensSession { session: index });
                 for session in self.sessions.open(index, *max) {
                     fired.push(Fired::ExpiresSession { session, max: *max });
                 }
                 Applied { response: Response::Done, executed: true }
             }
-            Asked::InSession(serial, command) => {
+            EntryContent::InSession(serial, command) => {
                 self.apply_once(index, *serial, command, off, fired)
             }
         }
@@ -140,12 +140,12 @@ impl StateMachine {
     ) -> Applied {
         let Serial { session, number, .. } = serial;
         let objection = match self.sessions.look_up(serial, index) {
-            Known::New => None,
-            Known::Executed(done_at, response) => {
+            RequestProgress::New => None,
+            RequestProgress::Executed(done_at, response) => {
                 let repeats = Fired::RepeatsResponse { session, serial: number, done_at };
                 Some((repeats, response))
             }
-            Known::Unknown => {
+            RequestProgress::Unknown => {
                 Some((Fired::UnknownSession { session, serial: number }, Response::NoSession))
             }
         };

@@ -242,9 +242,10 @@ impl Step {
 
     /// True if it delayed or duplicated this message.
     fn holds_back(&self, id: MessageId) -> bool {
-        let followed = &self.record.consequences;
-        let is_delayed = followed.rerouted.iter().any(|message| message.id == id);
-        let is_copy = id.as_copy().is_some() && followed.sent.iter().any(|flight| flight.id == id);
+        let consequences = &self.record.consequences;
+        let is_delayed = consequences.rerouted.iter().any(|message| message.id == id);
+        let is_copy =
+            id.as_copy().is_some() && consequences.sent.iter().any(|flight| flight.id == id);
         is_delayed || is_copy
     }
 }
@@ -255,7 +256,7 @@ struct Search {
     found: Sorted<Topic, Step>,
     faults: VecDeque<Step>,
     /// The reads that were asked, the last ones.
-    asked: VecDeque<(RequestId, Step)>,
+    reads: VecDeque<(RequestId, Step)>,
     /// The records in which a disabled rule changed a step.
     skips: Vec<(u64, RuleSet)>,
     /// The last of those for each server and rule.
@@ -279,9 +280,9 @@ impl Search {
         if let Some(id) = record.consequences.request
             && self.scope.is_of_reads()
         {
-            self.asked.push_back((id, Step::of(world, None)));
-            if self.asked.len() > MAX_REMEMBERED {
-                self.asked.pop_front();
+            self.reads.push_back((id, Step::of(world, None)));
+            if self.reads.len() > MAX_REMEMBERED {
+                self.reads.pop_front();
             }
         }
 
@@ -346,8 +347,9 @@ impl Search {
 
     /// The reads that this record answers.
     fn reads_answered_in(&self, record: &Record) -> impl Iterator<Item = Step> {
-        let is_answered = |id: &RequestId| record.consequences.settled.iter().any(|it| it.0 == *id);
-        self.asked.iter().filter(move |(id, _)| is_answered(id)).map(|(_, step)| step.clone())
+        let is_answered =
+            |id: &RequestId| record.consequences.completed.iter().any(|it| it.0 == *id);
+        self.reads.iter().filter(move |(id, _)| is_answered(id)).map(|(_, step)| step.clone())
     }
 }
 
@@ -413,7 +415,7 @@ impl Timeline {
             scope: Scope::of(violation),
             found: Sorted::new(),
             faults: VecDeque::new(),
-            asked: VecDeque::new(),
+            reads: VecDeque::new(),
             skips: Vec::new(),
             last_skips: Sorted::new(),
         };

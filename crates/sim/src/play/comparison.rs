@@ -144,8 +144,8 @@ impl Timeline {
     /// A session's registration, for example, takes a number in only one of the runs.
     pub fn renumbered(&self) -> impl Iterator<Item = &TimedAction> {
         let request = |world: &World, id| {
-            let found = world.ended_from(0).chain(world.pending()).find(|it| it.id == id)?;
-            Some(found.wish.clone())
+            let found = world.completed_from(0).chain(world.pending()).find(|it| it.id == id)?;
+            Some(found.operation.clone())
         };
         self.branch().script().actions.iter().take(self.run.actions_done()).filter(move |timed| {
             let (

@@ -3,7 +3,7 @@
 //! What it shared with others is counted in full: the cost is what would be seen on the way and at the
 //! disks, and how many went together is said beside it.
 
-use crate::client::request::{ClientOperation, RequestLife, RequestStatus};
+use crate::client::request::{ClientOperation, ClientRequest, RequestStatus};
 use crate::network::message::InFlight;
 use crate::play::timeline::Timeline;
 use crate::play::world::World;
@@ -21,29 +21,29 @@ pub struct RequestCost {
     /// The writes of disks that made it durable.
     pub disk_writes: u32,
     /// The largest number of entries in one message with the request's own, including it.
-    pub together: u64,
+    pub batch_size: u64,
 }
 
 /// The mark by which a request is recognized in messages.
-enum Trail {
+enum RequestTrail {
     /// The entry of the request, with the servers that have it on disk and those that acknowledged
     /// it.
-    Entry { at: LogPosition, has: NodeSet, said: NodeSet },
+    Entry { at: LogPosition, holders: NodeSet, acknowledged: NodeSet },
     /// The request itself, until a leader confirms it in a round.
-    Read { id: RequestId, asked: Option<NodeId>, round: Option<Round> },
+    Read { id: RequestId, leader: Option<NodeId>, round: Option<Round> },
 }
 
-impl Trail {
+impl RequestTrail {
     /// The mark of a request; none if it was refused or changed no log.
-    fn of(request: &RequestLife) -> Option<Self> {
+    fn of(request: &ClientRequest) -> Option<Self> {
         let has = NodeSet::EMPTY;
         let said = NodeSet::EMPTY;
-        match (&request.wish, request.entry) {
+        match (&request.operation, request.entry) {
             (ClientOperation::Command(_) | ClientOperation::Session, Some(at)) => {
-                Some(Self::Entry { at, has, said })
+                Some(Self::Entry { at, holders: has, acknowledged: said })
             }
             (ClientOperation::Read(..), _) => {
-                Some(Self::Read { id: request.id, asked: None, round: None })
+                Some(Self::Read { id: request.id, leader: None, round: None })
             }
             (
                 ClientOperation::Command(_)
@@ -57,7 +57,7 @@ impl Trail {
 
     /// Follows a read to the leader that confirms it.
     fn follow(&mut self, record: &Record) {
-        let Self::Read { id, asked, round } = self else { return };
+        let Self::Read { id, leader: asked, round } = self else { return };
         let consequences = &record.consequences;
         let comes = consequences.request == Some(*id)
             || consequences.message.as_ref().is_some_and(|message| {
@@ -75,7 +75,7 @@ impl Trail {
     }
 
     /// The number of entries in a message that carries the request; none if it does not.
-    fn takes(&mut self, flight: &InFlight) -> Option<u64> {
+    fn entry_count(&mut self, flight: &InFlight) -> Option<u64> {
         match (self, &flight.message.body) {
             (Self::Entry { at, .. }, Body::AppendEntriesRequest { previous, entries, .. }) => {
                 let last = previous.index.0 + entries.len() as u64;
@@ -84,7 +84,7 @@ impl Trail {
                 (at.index.0 <= last && entry.term == at.term).then_some(entries.len() as u64)
             }
             (
-                Self::Entry { at, said, .. },
+                Self::Entry { at, acknowledged: said, .. },
                 Body::AppendEntriesResponse {
                     result: AppendResult::Success { match_index }, ..
                 },
@@ -100,7 +100,7 @@ impl Trail {
                 Body::ReadIndexRequest { id: other } | Body::ReadIndexResponse { id: other, .. },
             ) => (id == other).then_some(0),
             (
-                Self::Read { round: Some(round), asked, .. },
+                Self::Read { round: Some(round), leader: asked, .. },
                 Body::AppendEntriesRequest { round: other, .. }
                 | Body::AppendEntriesResponse { round: other, .. },
             ) => {
@@ -114,7 +114,7 @@ impl Trail {
 
     /// The number of disks that have the entry since the last call.
     fn written(&mut self, world: &World) -> u32 {
-        let Self::Entry { at, has, .. } = self else { return 0 };
+        let Self::Entry { at, holders: has, .. } = self else { return 0 };
         let durable = |server: &&Server| {
             let log = &server.disk().durable().log;
             at.index <= log.compacted().index || log.contains(at.index, at.term)
@@ -134,29 +134,29 @@ impl Timeline {
     /// The cost of an ended request. None if it left no trail, or took more than
     /// [`Timeline::MAX_COUNTED`] records.
     #[must_use]
-    pub fn spent(&self, request: &RequestLife) -> Option<RequestCost> {
-        let RequestStatus::Settled { at, .. } = request.life else { return None };
-        let mut trail = Trail::of(request)?;
-        let mut run = self.run_at_keyframe_before(request.asked_at);
+    pub fn request_cost(&self, request: &ClientRequest) -> Option<RequestCost> {
+        let RequestStatus::Completed { at, .. } = request.status else { return None };
+        let mut trail = RequestTrail::of(request)?;
+        let mut run = self.run_at_keyframe_before(request.sent_at);
         let mut spent = RequestCost::default();
         let mut left = Self::MAX_COUNTED;
         loop {
             let record = run.step(self.branch().script(), at)?.clone();
-            if record.time < request.asked_at {
+            if record.time < request.sent_at {
                 continue;
             }
             left = left.checked_sub(1)?;
             trail.follow(&record);
             for flight in record.consequences.sent.iter().filter(|it| it.id.as_copy().is_none()) {
                 let message = run.world().messages().find(|message| message.id == flight.id);
-                if let Some(entries) = message.and_then(|message| trail.takes(message)) {
+                if let Some(entries) = message.and_then(|message| trail.entry_count(message)) {
                     spent.messages += 1;
                     spent.bytes += u64::from(flight.bytes);
-                    spent.together = spent.together.max(entries);
+                    spent.batch_size = spent.batch_size.max(entries);
                 }
             }
             spent.disk_writes += trail.written(run.world());
-            if record.consequences.settled.iter().any(|(id, _)| *id == request.id) {
+            if record.consequences.completed.iter().any(|(id, _)| *id == request.id) {
                 return Some(spent);
             }
         }

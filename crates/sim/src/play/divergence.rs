@@ -182,7 +182,7 @@ fn have_same_result([one, other]: [&World; 2]) -> bool {
         return false;
     }
     here.consequences.decisive == there.consequences.decisive
-        && here.consequences.settled == there.consequences.settled
+        && here.consequences.completed == there.consequences.completed
         && messages(here).eq(messages(there))
 }
 
@@ -193,7 +193,7 @@ fn differ_in_routine([one, other]: [&World; 2]) -> bool {
         return false;
     }
     decisions(one.record()).eq(decisions(other.record()))
-        && one.record().consequences.settled == other.record().consequences.settled
+        && one.record().consequences.completed == other.record().consequences.completed
 }
 
 /// The messages that a server sent, without the network's copies.
@@ -211,7 +211,7 @@ fn is_intervention(action: &Action) -> bool {
 fn have_different_outcomes([here, there]: [&World; 2]) -> bool {
     let violated = |world: &World| world.broken().first().map(|(_, it)| it.property);
     violated(here) != violated(there)
-        || here.ended() != there.ended()
+        || here.completed() != there.completed()
         || here.commands_acknowledged() != there.commands_acknowledged()
 }
 

@@ -17,7 +17,7 @@ pub struct Baseline {
     messages: u64,
     bytes: u64,
     /// The number of requests that had ended.
-    ended: usize,
+    completed: usize,
 }
 
 /// The figures of a run since a moment.
@@ -45,7 +45,7 @@ impl Baseline {
     #[must_use]
     pub fn of(world: &World) -> Self {
         let (messages, bytes) = sent(world);
-        Self { time: world.now(), messages, bytes, ended: world.ended() }
+        Self { time: world.now(), messages, bytes, completed: world.completed() }
     }
 }
 
@@ -73,10 +73,10 @@ impl Figures {
             requests: world.pending().count(),
             ..Self::default()
         };
-        for request in world.ended_from(since.ended) {
+        for request in world.completed_from(since.completed) {
             figures.requests += 1;
-            if let RequestStatus::Settled { outcome, .. } = &request.life {
-                let is_command = matches!(request.wish, ClientOperation::Command(_));
+            if let RequestStatus::Completed { outcome, .. } = &request.status {
+                let is_command = matches!(request.operation, ClientOperation::Command(_));
                 let is_done = matches!(outcome, Outcome::Acknowledged { .. });
                 figures.commands += u64::from(is_command && is_done);
                 let is_answer = is_done || matches!(outcome, Outcome::Read { .. });

@@ -1,7 +1,7 @@
 //! The cost of a forced recovery, computed before it happens.
 
 use crate::check::violation::Property;
-use crate::client::request::{ClientOperation, Outcome, RequestLife, RequestStatus};
+use crate::client::request::{ClientOperation, ClientRequest, Outcome, RequestStatus};
 use crate::cluster::recovery::{Recovery, replay, snapshot_index};
 use crate::cluster::refusal::Refusal;
 use crate::machine::command::Command;
@@ -77,11 +77,12 @@ impl Recovery {
         }
 
         let mut lost: Vec<AffectedWrite> = Vec::new();
-        for request in world.ended_from(0) {
+        for request in world.completed_from(0) {
             let Some((index, command)) = acknowledged_write(request) else { continue };
             // A retry is acknowledged at its own index, but may have taken effect at an earlier one.
             let serial = request.serial.map(identity);
-            let index = request.serial.and_then(|it| checks.once.effect(it)).unwrap_or(index);
+            let index =
+                request.serial.and_then(|it| checks.exactly_once.effect(it)).unwrap_or(index);
             if index <= shared {
                 continue;
             }
@@ -103,10 +104,10 @@ impl Recovery {
 }
 
 /// The index and the command of a request, if it is an acknowledged write.
-fn acknowledged_write(request: &RequestLife) -> Option<(Index, &Command)> {
-    let ClientOperation::Command(command) = &request.wish else { return None };
-    let RequestStatus::Settled { outcome: Outcome::Acknowledged { index, response }, .. } =
-        &request.life
+fn acknowledged_write(request: &ClientRequest) -> Option<(Index, &Command)> {
+    let ClientOperation::Command(command) = &request.operation else { return None };
+    let RequestStatus::Completed { outcome: Outcome::Acknowledged { index, response }, .. } =
+        &request.status
     else {
         return None;
     };

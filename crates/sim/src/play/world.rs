@@ -6,7 +6,7 @@ use crate::act::Action;
 use crate::act::action::WorldInput;
 use crate::act::event::Event;
 use crate::check::violation::Violation;
-use crate::client::request::RequestLife;
+use crate::client::request::ClientRequest;
 use crate::cluster::consequences::Consequences;
 use crate::cluster::faults::RandomFaults;
 use crate::cluster::queue::{Alarm, Next};
@@ -369,19 +369,19 @@ impl World {
     }
 
     /// The pending requests, oldest first.
-    pub fn pending(&self) -> impl Iterator<Item = &RequestLife> {
+    pub fn pending(&self) -> impl Iterator<Item = &ClientRequest> {
         self.cluster.requests.pending()
     }
 
     /// The completed requests in order of completion, from this position on.
-    pub fn ended_from(&self, position: usize) -> impl Iterator<Item = &RequestLife> {
-        self.cluster.requests.ended().iter_from(position)
+    pub fn completed_from(&self, position: usize) -> impl Iterator<Item = &ClientRequest> {
+        self.cluster.requests.completed().iter_from(position)
     }
 
     /// The number of requests that ended before `time`.
     #[must_use]
-    pub fn ended_before(&self, time: Time) -> usize {
-        self.cluster.requests.ended_before(time)
+    pub fn completed_before(&self, time: Time) -> usize {
+        self.cluster.requests.completed_before(time)
     }
 
     /// The number of acknowledged commands.
@@ -392,13 +392,13 @@ impl World {
 
     /// The number of ended requests.
     #[must_use]
-    pub fn ended(&self) -> usize {
-        self.cluster.requests.ended().len()
+    pub fn completed(&self) -> usize {
+        self.cluster.requests.completed().len()
     }
 
     /// The index at which a request's command is committed, whether its client knows or not.
     #[must_use]
-    pub fn committed(&self, request: &RequestLife) -> Option<Index> {
+    pub fn committed(&self, request: &ClientRequest) -> Option<Index> {
         let entry = request.entry?;
         self.cluster.checks.is_committed(entry).then_some(entry.index)
     }

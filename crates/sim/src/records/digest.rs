@@ -37,7 +37,7 @@ impl Digest {
         let counts = [
             consequences.rules.len(),
             consequences.sent.len(),
-            consequences.settled.len(),
+            consequences.completed.len(),
             violations.count() - unhashed,
             usize::from(consequences.message.is_some()),
         ];
@@ -56,11 +56,11 @@ impl Digest {
             flight.id.words(&mut sink);
             sink(flight.ended_at.0 << 1 | u64::from(flight.arrived));
         }
-        for (request, outcome) in &consequences.settled {
+        for (request, outcome) in &consequences.completed {
             request.words(&mut sink);
             outcome.words(&mut sink);
         }
-        for (request, event) in &consequences.told {
+        for (request, event) in &consequences.watch_events {
             request.words(&mut sink);
             event.words(&mut sink);
         }

@@ -94,9 +94,9 @@ impl Record {
         if self.refused.is_some() {
             return false;
         }
-        let Consequences { server, rules, settled, told: changes, violations, .. } =
+        let Consequences { server, rules, completed, watch_events: changes, violations, .. } =
             &self.consequences;
-        if !settled.is_empty()
+        if !completed.is_empty()
             || !changes.is_empty()
             || !violations.is_empty()
             || self.consequences.fault.is_some()

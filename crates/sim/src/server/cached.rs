@@ -38,7 +38,7 @@ impl CachedMachine {
 mod tests {
     use super::*;
     use crate::machine::command::Command;
-    use crate::machine::state::Asked;
+    use crate::machine::state::EntryContent;
     use alloc::vec::Vec;
     use raft::{Config, Entry, NodeId, NodeSet, Payload, Persistent, RuleSet, Term};
 
@@ -54,7 +54,7 @@ mod tests {
     fn three() -> (Option<CachedMachine>, StateMachine) {
         let mut machine = StateMachine::default();
         let put = Command::Put { key: "x".into(), value: "1".into() };
-        machine.apply(Index(1), &Asked::Command(put), RuleSet::NONE, &mut Vec::new());
+        machine.apply(Index(1), &EntryContent::Command(put), RuleSet::NONE, &mut Vec::new());
         let kept =
             CachedMachine { machine: machine.clone(), log: log(&[1, 1, 2]), through: Index(3) };
         (Some(kept), machine)

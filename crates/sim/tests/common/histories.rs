@@ -1,7 +1,7 @@
 //! Full copies of the entries that each state machine and each snapshot was made from, for oracles.
 
 use raft::{Body, Entry, Index, LogPosition, NodeId, Payload, RuleSet, Snapshot};
-use sim::{Asked, StateMachine, World};
+use sim::{EntryContent, StateMachine, World};
 use std::collections::BTreeMap;
 
 /// The entry at each index from 1 on; none where an edited snapshot has erased it.
@@ -104,9 +104,9 @@ pub(crate) fn replay(
     (machine, executed)
 }
 
-pub(crate) fn request_in(entry: &Entry) -> Option<Asked> {
+pub(crate) fn request_in(entry: &Entry) -> Option<EntryContent> {
     let Payload::Command(bytes) = &entry.payload else { return None };
-    Asked::decode(bytes)
+    EntryContent::decode(bytes)
 }
 
 /// The server that the last record has recovered by force.

@@ -290,7 +290,7 @@ pub(crate) fn view(world: &World) -> String {
             messages,
             world.groups(),
             pending,
-            world.ended(),
+            world.completed(),
             world.next()
         )
     )

@@ -174,7 +174,7 @@ fn of_a_stale_read_the_commit_elsewhere_is_told() {
     let command = Command::Put { key: "x".into(), value: "7".into() };
     does(&mut timeline, ClientAction::from_operation(Target::Leader, command));
     on(&mut timeline, 300);
-    let by = sim::ReadBy::ReadIndex;
+    let by = sim::ReadMethod::ReadIndex;
     does(&mut timeline, ClientAction::Read("x".into(), by, Target::Server(old)));
     on(&mut timeline, 200);
     let Some((record, broken)) = timeline.world().broken().first().copied() else {

@@ -115,7 +115,7 @@ fn a_request_is_served_by_a_leader_and_refused_by_others() {
     for (id, names) in [(follower, Some(leader)), (candidate, None)] {
         let world = asked(id);
         let settled =
-            world.record().consequences.settled.first().map(|(_, outcome)| outcome.clone());
+            world.record().consequences.completed.first().map(|(_, outcome)| outcome.clone());
         assert_eq!(settled, Some(Outcome::Failed { leader: names }));
     }
     assert_eq!(world.allows(&ask(Target::Server(down), get())), Err(Refusal::Down(down)));
@@ -264,7 +264,7 @@ fn goes_on_alike(mut one: World, mut other: World, records: usize) -> bool {
             record.input.clone(),
             record.consequences.rules.clone(),
             sent,
-            record.consequences.settled.clone(),
+            record.consequences.completed.clone(),
         )
     };
     (0..records).all(|_| match (one.next(), other.next()) {
@@ -371,11 +371,12 @@ fn the_clients_of_a_server_that_crashes_learn_that_nobody_knows() {
         act(502, ServerAction::Crash(leader)),
     ];
     let run = play(&script, Time::ms(502));
-    let ends: Vec<_> = run.world().ended_from(0).map(|request| request.life.clone()).collect();
-    let unknown = RequestStatus::Settled { at: Time::ms(502), outcome: Outcome::Unknown };
+    let ends: Vec<_> =
+        run.world().completed_from(0).map(|request| request.status.clone()).collect();
+    let unknown = RequestStatus::Completed { at: Time::ms(502), outcome: Outcome::Unknown };
     assert_eq!(ends, [unknown.clone(), unknown]);
     assert_eq!(run.world().pending().count(), 0);
-    assert_eq!(run.world().record().consequences.settled.len(), 2);
+    assert_eq!(run.world().record().consequences.completed.len(), 2);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Every command's effect on the state machine, and its encoding in the log.
 
 use raft::{Index, RuleSet};
-use sim::{Asked, Command, KeyValues, Refusal, Response, Serial, StateMachine};
+use sim::{Command, EntryContent, KeyValues, Refusal, Response, Serial, StateMachine};
 
 fn put(key: &str, value: &str) -> Command {
     Command::Put { key: key.into(), value: value.into() }
@@ -86,9 +86,9 @@ fn a_command_is_the_same_in_bytes_and_back() {
     assert_eq!(Command::decode(&cas("x", "12", "3").encode()[..4]), None, "cut within a part");
     assert_eq!(cas("x", "", "1").objection(), Some(Refusal::BadCommand));
     assert_eq!(cas("x", "1", "two words").objection(), Some(Refusal::BadCommand));
-    assert_eq!(put("user/*", "1").objection(), Some(Refusal::ManyKeys));
-    assert_eq!(query(0, 3).objection(), Some(Refusal::NoRange));
-    assert_eq!(query(4, 3).objection(), Some(Refusal::NoRange));
+    assert_eq!(put("user/*", "1").objection(), Some(Refusal::MultipleKeys));
+    assert_eq!(query(0, 3).objection(), Some(Refusal::InvalidRange));
+    assert_eq!(query(4, 3).objection(), Some(Refusal::InvalidRange));
     // As it always was: old links depend on it.
     assert_eq!(&*put("ab", "cd").encode(), b"p\x02abcd");
 }
@@ -100,14 +100,14 @@ fn a_key_that_ends_in_a_star_names_all_that_begin_so() {
         store.apply(&put(key, "v"));
     }
     let get = |store: &mut KeyValues, key: &str| store.apply(&Command::Get { key: key.into() });
-    assert_eq!(get(&mut store, "user/*").listed(), "user/1=v user/2=v", "by key");
-    assert_eq!(get(&mut store, "*").listed(), "other=v user/1=v user/2=v users=v");
-    assert_eq!(get(&mut store, "none*").listed(), "");
+    assert_eq!(get(&mut store, "user/*").pairs_text(), "user/1=v user/2=v", "by key");
+    assert_eq!(get(&mut store, "*").pairs_text(), "other=v user/1=v user/2=v users=v");
+    assert_eq!(get(&mut store, "none*").pairs_text(), "");
     let delete =
         |store: &mut KeyValues, key: &str| store.apply(&Command::Delete { key: key.into() });
     assert_eq!(delete(&mut store, "user/*"), Response::Deleted(true));
     assert_eq!(delete(&mut store, "user/*"), Response::Deleted(false));
-    assert_eq!(get(&mut store, "*").listed(), "other=v users=v");
+    assert_eq!(get(&mut store, "*").pairs_text(), "other=v users=v");
 }
 
 #[test]
@@ -116,9 +116,9 @@ fn lines_of_the_journal_are_added_at_its_end_and_asked_for_by_range() {
     for (number, line) in (1..).zip(["a", "b", "c", "b"]) {
         assert_eq!(store.apply(&push(line)), Response::Line(Index(number)));
     }
-    assert_eq!(store.apply(&query(2, 3)).listed(), "2=b 3=c");
-    assert_eq!(store.apply(&query(4, u64::MAX)).listed(), "4=b");
-    assert_eq!(store.apply(&query(u64::MAX, u64::MAX)).listed(), "");
+    assert_eq!(store.apply(&query(2, 3)).pairs_text(), "2=b 3=c");
+    assert_eq!(store.apply(&query(4, u64::MAX)).pairs_text(), "4=b");
+    assert_eq!(store.apply(&query(u64::MAX, u64::MAX)).pairs_text(), "");
     assert_eq!(store.iter().count(), 0, "and is no key");
 }
 
@@ -133,27 +133,27 @@ fn an_answer_that_is_not_all_says_so() {
     assert!(matches!(all(&mut store), Response::Found { pairs, more: false } if pairs.len() == 16));
     store.apply(&push("x"));
     assert!(matches!(all(&mut store), Response::Found { pairs, more: true } if pairs.len() == 16));
-    assert!(all(&mut store).listed().ends_with("16=x …"));
+    assert!(all(&mut store).pairs_text().ends_with("16=x …"));
 }
 
 #[test]
 fn a_snapshot_holds_the_keys_the_journal_and_the_sessions_each_with_or_without_the_others() {
     let serial = |number| Serial { session: Index(1), number, lowest_open: 1 };
     let parts = [
-        vec![Asked::Command(put("x", "1"))],
-        vec![Asked::Command(push("line")), Asked::Command(push("line"))],
+        vec![EntryContent::Command(put("x", "1"))],
+        vec![EntryContent::Command(push("line")), EntryContent::Command(push("line"))],
         vec![
-            Asked::Session(4),
-            Asked::InSession(serial(1), query(1, 9)),
-            Asked::InSession(serial(2), push("more")),
+            EntryContent::Session(4),
+            EntryContent::InSession(serial(1), query(1, 9)),
+            EntryContent::InSession(serial(2), push("more")),
         ],
     ];
     for chosen in 0..1 << parts.len() {
         let mut machine = StateMachine::default();
-        let asked = parts.iter().enumerate().filter(|(place, _)| chosen >> place & 1 == 1);
+        let content = parts.iter().enumerate().filter(|(place, _)| chosen >> place & 1 == 1);
         // The session is opened first: its index is in what follows.
-        for (index, asked) in (1..).zip(asked.rev().flat_map(|(_, asked)| asked)) {
-            machine.apply(Index(index), asked, RuleSet::NONE, &mut Vec::new());
+        for (index, content) in (1..).zip(content.rev().flat_map(|(_, content)| content)) {
+            machine.apply(Index(index), content, RuleSet::NONE, &mut Vec::new());
         }
         let bytes = machine.encode(RuleSet::NONE);
         assert_eq!(StateMachine::decode(&bytes), Some(machine), "{chosen:03b}");

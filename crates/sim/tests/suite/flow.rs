@@ -44,13 +44,13 @@ fn what_clients_ask_for_is_gathered_and_taken_in_together() {
     assert_eq!(entries_sent(&timeline, leader), sent + 2, "one message to each of the others");
     on(&mut timeline, 200);
     let world = timeline.world();
-    let done = |it: &&sim::RequestLife| {
-        matches!(it.life, RequestStatus::Settled { outcome: Outcome::Acknowledged { .. }, .. })
+    let done = |it: &&sim::ClientRequest| {
+        matches!(it.status, RequestStatus::Completed { outcome: Outcome::Acknowledged { .. }, .. })
     };
-    assert_eq!(world.ended_from(0).filter(done).count(), 5);
+    assert_eq!(world.completed_from(0).filter(done).count(), 5);
     // Each knows where it is, as if it had come alone.
     let places: Vec<u64> =
-        world.ended_from(0).map(|it| it.entry.expect("it is in the log").index.0).collect();
+        world.completed_from(0).map(|it| it.entry.expect("it is in the log").index.0).collect();
     assert_eq!(places, (before.0 + 1..=before.0 + 5).collect::<Vec<_>>());
 }
 
@@ -60,8 +60,8 @@ fn what_was_gathered_when_the_server_crashes_was_never_taken_in() {
     put(&mut timeline, 1);
     does(&mut timeline, ServerAction::Crash(leader));
     on(&mut timeline, 1_500);
-    let request = timeline.world().ended_from(0).next().expect("it ended").clone();
-    assert!(matches!(request.life, RequestStatus::Settled { outcome: Outcome::Unknown, .. }));
+    let request = timeline.world().completed_from(0).next().expect("it ended").clone();
+    assert!(matches!(request.status, RequestStatus::Completed { outcome: Outcome::Unknown, .. }));
     assert_eq!(request.entry, None);
     does(&mut timeline, ServerAction::Restart(leader));
     on(&mut timeline, 1_000);
@@ -101,7 +101,7 @@ fn a_disk_that_waits_for_more_writes_it_all_at_once() {
         }
         let durable = timeline.world().server(leader).expect("it is there").node().durable_index();
         on(&mut timeline, 300);
-        let all = timeline.world().ended_from(0).count();
+        let all = timeline.world().completed_from(0).count();
         (count(&timeline) - before, durable, all)
     };
     let (alone, early, all) = syncs(Duration::ZERO);
@@ -126,7 +126,7 @@ fn a_leader_whose_disk_comes_first_sends_nothing_that_is_not_on_it() {
         on(&mut timeline, 2);
         assert!(sent < entries_sent(&timeline, leader), "now it is on the disk");
         on(&mut timeline, 300);
-        assert_eq!(timeline.world().ended_from(0).count(), 1);
+        assert_eq!(timeline.world().completed_from(0).count(), 1);
         // Entries that are sent again are not sent early either.
         let behind = timeline
             .world()

@@ -30,8 +30,8 @@ fn fired(timeline: &Timeline, rule: Rule) -> u32 {
 }
 
 fn last_outcome(timeline: &Timeline) -> Outcome {
-    match &timeline.world().ended_from(0).last().expect("one ended").life {
-        RequestStatus::Settled { outcome, .. } => outcome.clone(),
+    match &timeline.world().completed_from(0).last().expect("one ended").status {
+        RequestStatus::Completed { outcome, .. } => outcome.clone(),
         RequestStatus::Pending | RequestStatus::Watching(_) => panic!("it ended"),
     }
 }
@@ -199,7 +199,7 @@ fn what_cannot_be_asked_says_why() {
         timeline.act(MemberAction::Remove(s(3))).map(|_| ()),
         Err(ActionError::Refused(Refusal::NoMember(s(3))))
     );
-    let asked = timeline.world().ended_from(0).last().unwrap();
-    assert!(matches!(asked.wish, ClientOperation::Change(_)));
+    let request = timeline.world().completed_from(0).last().unwrap();
+    assert!(matches!(request.operation, ClientOperation::Change(_)));
     assert!(Index::ZERO < timeline.world().committed_through());
 }

@@ -3,9 +3,9 @@
 use crate::common::{both, does, on};
 use raft::{Index, NodeId, Rule};
 use sim::{
-    ActionError, ClientAction, ClockAction, Command, LinkAction, LinkSelector, Outcome, Property,
-    ReadBy, Refusal, RequestLife, RequestStatus, Response, Script, ServerAction, Settings, Target,
-    Time, Timeline,
+    ActionError, ClientAction, ClientRequest, ClockAction, Command, LinkAction, LinkSelector,
+    Outcome, Property, ReadMethod, Refusal, RequestStatus, Response, Script, ServerAction,
+    Settings, Target, Time, Timeline,
 };
 
 fn timeline(settings: Settings) -> Timeline {
@@ -21,7 +21,7 @@ fn put(timeline: &mut Timeline, target: Target, value: &str) {
     on(timeline, 100);
 }
 
-fn read(timeline: &mut Timeline, by: ReadBy, target: Target) {
+fn read(timeline: &mut Timeline, by: ReadMethod, target: Target) {
     does(timeline, ClientAction::Read("x".into(), by, target));
 }
 
@@ -29,9 +29,9 @@ fn read(timeline: &mut Timeline, by: ReadBy, target: Target) {
 fn last(timeline: &Timeline) -> Option<Outcome> {
     let world = timeline.world();
     let pending = world.pending().map(|request| request.id).max();
-    let ended: Option<&RequestLife> = world.ended_from(0).max_by_key(|request| request.id);
+    let ended: Option<&ClientRequest> = world.completed_from(0).max_by_key(|request| request.id);
     match ended {
-        Some(RequestLife { id, life: RequestStatus::Settled { outcome, .. }, .. })
+        Some(ClientRequest { id, status: RequestStatus::Completed { outcome, .. }, .. })
             if pending < Some(*id) =>
         {
             Some(outcome.clone())
@@ -49,7 +49,7 @@ fn has_read(timeline: &Timeline, value: &str) -> bool {
 fn a_leader_answers_a_read_once_a_majority_has_answered_a_round_of_heartbeats() {
     let mut timeline = timeline(Settings::default());
     let before = timeline.world().committed_through();
-    read(&mut timeline, ReadBy::ReadIndex, Target::Leader);
+    read(&mut timeline, ReadMethod::ReadIndex, Target::Leader);
     assert_eq!(last(&timeline), None, "it asks the others first");
     on(&mut timeline, 50);
     assert!(has_read(&timeline, "1"));
@@ -60,7 +60,7 @@ fn a_leader_answers_a_read_once_a_majority_has_answered_a_round_of_heartbeats() 
 fn a_follower_asks_the_leader_how_far_it_must_be_and_answers_itself() {
     let mut timeline = timeline(Settings::default());
     let (_, follower) = both(&timeline);
-    read(&mut timeline, ReadBy::ReadIndex, Target::Server(follower));
+    read(&mut timeline, ReadMethod::ReadIndex, Target::Server(follower));
     on(&mut timeline, 150);
     assert!(has_read(&timeline, "1"), "{:?}", last(&timeline));
     assert_eq!(timeline.world().fired(Rule::ForwardsRead), 1);
@@ -73,7 +73,7 @@ fn a_leader_with_a_lease_answers_at_once() {
     (settings.raft.lease_reads, settings.raft.check_quorum) = (true, true);
     settings.raft.stickiness = true;
     let mut timeline = timeline(settings);
-    read(&mut timeline, ReadBy::Lease, Target::Leader);
+    read(&mut timeline, ReadMethod::Lease, Target::Leader);
     assert!(has_read(&timeline, "1"), "{:?}", last(&timeline));
     assert_eq!(timeline.world().fired(Rule::ServesByLease), 1);
 }
@@ -94,10 +94,10 @@ fn cut_off(settings: Settings) -> (Timeline, NodeId) {
 #[test]
 fn a_server_that_is_cut_off_serves_local_reads_that_may_be_stale_and_no_others() {
     let (mut timeline, old) = cut_off(Settings::default());
-    read(&mut timeline, ReadBy::Local, Target::Server(old));
+    read(&mut timeline, ReadMethod::Local, Target::Server(old));
     assert!(matches!(last(&timeline), Some(Outcome::Read { is_stale: true, .. })));
     assert!(has_read(&timeline, "1"));
-    read(&mut timeline, ReadBy::ReadIndex, Target::Server(old));
+    read(&mut timeline, ReadMethod::ReadIndex, Target::Server(old));
     on(&mut timeline, 2_000);
     assert_eq!(last(&timeline), None, "no majority answers");
     assert!(timeline.world().broken().is_empty(), "nobody promised that it is current");
@@ -108,7 +108,7 @@ fn without_the_round_of_heartbeats_a_read_is_stale_and_that_is_caught() {
     let mut settings = Settings::default();
     settings.raft.off = [Rule::ConfirmsLeadership].into_iter().collect();
     let (mut timeline, old) = cut_off(settings);
-    read(&mut timeline, ReadBy::ReadIndex, Target::Server(old));
+    read(&mut timeline, ReadMethod::ReadIndex, Target::Server(old));
     let (record, violation) = *timeline.world().broken().last().expect("it is caught");
     assert_eq!((violation.property, violation.server), (Property::ReadsAreCurrent, old));
     let account = timeline.account(record).expect("it is known how");
@@ -133,7 +133,7 @@ fn a_clock_that_is_slower_than_the_bound_makes_a_lease_read_stale() {
     let (new, _) = both(&timeline);
     assert_ne!(old, new);
     put(&mut timeline, Target::Server(new), "2");
-    read(&mut timeline, ReadBy::Lease, Target::Server(old));
+    read(&mut timeline, ReadMethod::Lease, Target::Server(old));
     let broken = timeline.world().broken().last().map(|(_, violation)| violation.property);
     assert_eq!(broken, Some(Property::ReadsAreCurrent), "{:?}", last(&timeline));
 }
@@ -144,9 +144,9 @@ fn who_is_down_or_frozen_reads_nothing() {
     let (_, id) = both(&timeline);
     does(&mut timeline, ServerAction::Pause(id));
     let asks = |by| ClientAction::Read("x".into(), by, Target::Server(id));
-    let refused = timeline.act(asks(ReadBy::Local));
+    let refused = timeline.act(asks(ReadMethod::Local));
     assert_eq!(refused, Err(ActionError::Refused(Refusal::Frozen(id))));
     does(&mut timeline, ServerAction::Crash(id));
-    let refused = timeline.act(asks(ReadBy::ReadIndex));
+    let refused = timeline.act(asks(ReadMethod::ReadIndex));
     assert_eq!(refused, Err(ActionError::Refused(Refusal::Down(id))));
 }

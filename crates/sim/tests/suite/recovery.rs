@@ -70,14 +70,14 @@ fn after_faults(seed: u64) -> Timeline {
 
 /// The keys of the acknowledged writes.
 fn acknowledged(world: &World) -> BTreeSet<String> {
-    let key = |it: &sim::RequestLife| match (&it.wish, &it.life) {
+    let key = |it: &sim::ClientRequest| match (&it.operation, &it.status) {
         (
             ClientOperation::Command(command),
-            RequestStatus::Settled { outcome: Outcome::Acknowledged { response, .. }, .. },
+            RequestStatus::Completed { outcome: Outcome::Acknowledged { response, .. }, .. },
         ) if *response != sim::Response::NoSession => Some(key(command)),
         _ => None,
     };
-    world.ended_from(0).filter_map(key).collect()
+    world.completed_from(0).filter_map(key).collect()
 }
 
 #[test]
@@ -104,9 +104,9 @@ fn the_predicted_cost_equals_the_actual_one_in_both_styles() {
             let clients = world.settings().clients;
             if 0 < clients.sessions || clients.timeout == Duration::ZERO {
                 assert_eq!(keys(&cost.lost), &acknowledged - &kept, "{case:?}");
-                let committed = |it: &&sim::RequestLife| world.committed(it).is_some();
-                let requests = || world.ended_from(0).chain(world.pending());
-                let of = |it: &sim::RequestLife| match &it.wish {
+                let committed = |it: &&sim::ClientRequest| world.committed(it).is_some();
+                let requests = || world.completed_from(0).chain(world.pending());
+                let of = |it: &sim::ClientRequest| match &it.operation {
                     ClientOperation::Command(command) => Some(key(command)),
                     ClientOperation::Read(..)
                     | ClientOperation::Watch(_)

@@ -76,8 +76,9 @@ fn a_write_has_as_many_effects_as_the_state_machine_shows() {
         let furthest = world.servers().iter().max_by_key(|it| it.node().last_applied()).unwrap();
         let store = furthest.running().unwrap().store();
 
-        for request in world.ended_from(0) {
-            let ClientOperation::Command(command @ Command::Append { key, .. }) = &request.wish
+        for request in world.completed_from(0) {
+            let ClientOperation::Command(command @ Command::Append { key, .. }) =
+                &request.operation
             else {
                 continue;
             };
@@ -86,8 +87,8 @@ fn a_write_has_as_many_effects_as_the_state_machine_shows() {
             let attempts = story.attempts(request.id);
             assert_eq!(attempts.effects().count(), letters, "seed {seed}: {key}");
 
-            let has_reply = world.ended_from(0).filter(|it| it.wish == request.wish).any(|it| {
-                matches!(&it.life, RequestStatus::Settled { outcome: Outcome::Acknowledged { response, .. }, .. }
+            let has_reply = world.completed_from(0).filter(|it| it.operation == request.operation).any(|it| {
+                matches!(&it.status, RequestStatus::Completed { outcome: Outcome::Acknowledged { response, .. }, .. }
                     if !response.is_failure())
             });
             assert_eq!(attempts.acknowledged.is_some(), has_reply, "seed {seed}: {key}");

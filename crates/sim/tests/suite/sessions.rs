@@ -4,8 +4,8 @@
 use crate::common::{does, on, server};
 use raft::{Index, NodeId, RequestId, Rule, RuleSet};
 use sim::{
-    ActionError, Applied, Asked, CallerAction, ClientAction, ClientId, ClientOperation,
-    ClientSettings, Command, Duration, LinkAction, Outcome, Property, Refusal, RequestLife,
+    ActionError, Applied, CallerAction, ClientAction, ClientId, ClientOperation, ClientRequest,
+    ClientSettings, Command, Duration, EntryContent, LinkAction, Outcome, Property, Refusal,
     RequestStatus, Response, Script, Serial, ServerAction, Settings, StateMachine, Target,
     Timeline,
 };
@@ -38,28 +38,31 @@ fn leader(timeline: &Timeline) -> NodeId {
     timeline.world().leader().expect("somebody leads")
 }
 
-fn requests(timeline: &Timeline) -> Vec<RequestLife> {
+fn requests(timeline: &Timeline) -> Vec<ClientRequest> {
     let world = timeline.world();
-    world.ended_from(0).chain(world.pending()).cloned().collect()
+    world.completed_from(0).chain(world.pending()).cloned().collect()
 }
 
-fn request(timeline: &Timeline, id: RequestId) -> RequestLife {
+fn request(timeline: &Timeline, id: RequestId) -> ClientRequest {
     requests(timeline).into_iter().find(|one| one.id == id).expect("somebody asked for it")
 }
 
 /// The last of them that asks for a command.
-fn last(timeline: &Timeline) -> RequestLife {
+fn last(timeline: &Timeline) -> ClientRequest {
     let commands = requests(timeline).into_iter();
-    let commands = commands.filter(|request| matches!(request.wish, ClientOperation::Command(_)));
+    let commands =
+        commands.filter(|request| matches!(request.operation, ClientOperation::Command(_)));
     commands.max_by_key(|request| request.id).expect("somebody asked for something")
 }
 
-fn answer(request: &RequestLife) -> Option<Response> {
-    match &request.life {
-        RequestStatus::Settled { outcome: Outcome::Acknowledged { response, .. }, .. } => {
+fn answer(request: &ClientRequest) -> Option<Response> {
+    match &request.status {
+        RequestStatus::Completed { outcome: Outcome::Acknowledged { response, .. }, .. } => {
             Some(response.clone())
         }
-        RequestStatus::Settled { .. } | RequestStatus::Pending | RequestStatus::Watching(_) => None,
+        RequestStatus::Completed { .. } | RequestStatus::Pending | RequestStatus::Watching(_) => {
+            None
+        }
     }
 }
 
@@ -94,14 +97,14 @@ fn committed_without_an_answer(timeline: &mut Timeline) -> RequestId {
         timeline.step_forward();
     }
     assert_eq!(
-        request(timeline, id).life,
+        request(timeline, id).status,
         RequestStatus::Pending,
         "the leader does not know it yet"
     );
     does(timeline, ServerAction::Crash(old));
     on(timeline, 1_500);
     let asked = request(timeline, id);
-    assert!(matches!(asked.life, RequestStatus::Settled { outcome: Outcome::Unknown, .. }));
+    assert!(matches!(asked.status, RequestStatus::Completed { outcome: Outcome::Unknown, .. }));
     assert_eq!(timeline.world().committed(&asked), entry(timeline), "and yet it is committed");
     id
 }
@@ -114,7 +117,7 @@ fn what_is_asked_again_after_a_lost_answer_is_done_once_with_a_session_and_twice
         does(&mut timeline, retry(first));
         on(&mut timeline, 500);
         let again = last(&timeline);
-        assert_eq!(again.again, Some(first));
+        assert_eq!(again.retry_of, Some(first));
         assert_eq!(answer(&again), value(expected));
         assert!(values(&timeline).iter().all(|it| it.as_deref() == Some(expected)));
         assert_eq!(0 < fired(&timeline, Rule::RepeatsResponse), 0 < sessions);
@@ -144,7 +147,7 @@ fn a_client_registers_once_and_its_requests_go_out_in_order_once_it_has_its_sess
         does(&mut timeline, append(value));
     }
     let sessions = |timeline: &Timeline| {
-        requests(timeline).into_iter().filter(|it| it.wish == ClientOperation::Session).count()
+        requests(timeline).into_iter().filter(|it| it.operation == ClientOperation::Session).count()
     };
     assert_eq!(sessions(&timeline), 1, "the others wait for it");
     on(&mut timeline, 500);
@@ -192,7 +195,7 @@ fn what_a_session_keeps_is_bounded_by_what_its_client_gives_up() {
         on(&mut timeline, 200);
     }
     let refused = timeline.act(retry(lost));
-    assert_eq!(refused, Err(ActionError::Refused(Refusal::GivenUp(lost))));
+    assert_eq!(refused, Err(ActionError::Refused(Refusal::Abandoned(lost))));
     let running = timeline.world().server(leader(&timeline)).expect("it leads").running();
     let mut sessions = running.expect("it is up").machine().sessions().iter();
     let (_, session) = sessions.next().expect("a session");
@@ -241,13 +244,13 @@ fn a_session_that_is_used_stays_however_old_it_is() {
 fn a_request_whose_response_was_let_go_of_is_not_done_again() {
     let mut machine = StateMachine::default();
     let mut apply =
-        |index, asked| machine.apply(Index(index), &asked, RuleSet::NONE, &mut Vec::new());
+        |index, content| machine.apply(Index(index), &content, RuleSet::NONE, &mut Vec::new());
     let command = || Command::Append { key: "x".into(), value: "1".into() };
     let serial = |number, lowest_open| Serial { session: Index(1), number, lowest_open };
-    apply(1, Asked::Session(1));
-    assert!(apply(2, Asked::InSession(serial(1, 1), command())).executed);
-    assert!(apply(3, Asked::InSession(serial(2, 2), command())).executed);
-    let late = apply(4, Asked::InSession(serial(1, 1), command()));
+    apply(1, EntryContent::Session(1));
+    assert!(apply(2, EntryContent::InSession(serial(1, 1), command())).executed);
+    assert!(apply(3, EntryContent::InSession(serial(2, 2), command())).executed);
+    let late = apply(4, EntryContent::InSession(serial(1, 1), command()));
     assert_eq!(late, Applied { response: Response::NoSession, executed: false });
 }
 
@@ -304,13 +307,13 @@ fn a_client_that_loses_its_patience_asks_whoever_leads_then() {
     let id = last(&timeline).id;
     on(&mut timeline, 890);
     assert_eq!(
-        request(&timeline, id).life,
+        request(&timeline, id).status,
         RequestStatus::Pending,
         "it still waits for the old leader"
     );
     on(&mut timeline, 700);
     let again = last(&timeline);
-    assert_eq!(again.again, Some(id));
+    assert_eq!(again.retry_of, Some(id));
     assert_ne!(again.server, old);
     assert_eq!(answer(&again), value("01"));
     let asked = requests(&timeline).len();
@@ -329,8 +332,10 @@ fn a_client_asks_again_as_often_as_is_said_and_no_more() {
     let all = requests(&timeline);
     assert_eq!(all.len(), 4);
     assert!(
-        all.iter()
-            .all(|it| matches!(it.life, RequestStatus::Settled { outcome: Outcome::Unknown, .. }))
+        all.iter().all(|it| matches!(
+            it.status,
+            RequestStatus::Completed { outcome: Outcome::Unknown, .. }
+        ))
     );
 }
 
@@ -361,7 +366,7 @@ fn what_waits_for_a_session_ends_with_it() {
     does(&mut timeline, ClientAction::Append("x".into(), "1".into(), to));
     assert!(requests(&timeline).iter().all(|it| it.entry.is_none()), "a follower puts it nowhere");
     let refused = Outcome::Failed { leader: Some(leader(&timeline)) };
-    let settled = |it: &RequestLife| matches!(&it.life, RequestStatus::Settled { outcome, .. } if *outcome == refused);
+    let settled = |it: &ClientRequest| matches!(&it.status, RequestStatus::Completed { outcome, .. } if *outcome == refused);
     assert!(requests(&timeline).iter().all(settled), "the session and the command");
     // A leader that crashes takes the session with it.
     does(&mut timeline, append("2"));
@@ -370,7 +375,7 @@ fn what_waits_for_a_session_ends_with_it() {
     does(&mut timeline, ServerAction::Crash(leads));
     let unsent = Outcome::Failed { leader: None };
     assert!(
-        matches!(request(&timeline, waits).life, RequestStatus::Settled { outcome, .. } if outcome == unsent)
+        matches!(request(&timeline, waits).status, RequestStatus::Completed { outcome, .. } if outcome == unsent)
     );
     on(&mut timeline, 1_000);
     does(&mut timeline, retry(waits));
@@ -388,13 +393,13 @@ fn a_request_is_asked_again_only_if_there_is_no_answer() {
         Err(ActionError::Refused(why)) => why,
         other => panic!("{other:?}"),
     };
-    assert_eq!(refused(&mut timeline, answered), Refusal::Answered(answered));
-    assert_eq!(refused(&mut timeline, session), Refusal::NotAClients(session));
+    assert_eq!(refused(&mut timeline, answered), Refusal::AlreadyAnswered(answered));
+    assert_eq!(refused(&mut timeline, session), Refusal::NotClientRequest(session));
     assert_eq!(refused(&mut timeline, RequestId(9)), Refusal::NoSuchRequest(RequestId(9)));
     let lost = committed_without_an_answer(&mut timeline);
     does(&mut timeline, retry(lost));
     let again = last(&timeline).id;
-    assert_eq!(refused(&mut timeline, lost), Refusal::AskedAgain(lost, again));
+    assert_eq!(refused(&mut timeline, lost), Refusal::AlreadyRetried(lost, again));
     // While it waits its client may lose its patience.
     does(&mut timeline, retry(again));
     on(&mut timeline, 500);
@@ -433,9 +438,9 @@ fn what_waited_at_two_servers_is_told_of_each_by_its_own_record() {
     let mut refused_by = Vec::new();
     while refused_by.is_empty() && timeline.world().now() < sim::Time(3_000_000) {
         timeline.step_forward();
-        let followed = &timeline.world().record().consequences;
+        let consequences = &timeline.world().record().consequences;
         let refuses = |fired: &raft::Fired| matches!(fired, raft::Fired::RejectsClient { .. });
-        refused_by.extend(followed.server.filter(|_| followed.rules.iter().any(refuses)));
+        refused_by.extend(consequences.server.filter(|_| consequences.rules.iter().any(refuses)));
     }
     assert_eq!(refused_by, [follower]);
     let rules = timeline.world().record().consequences.rules.iter().map(raft::Fired::rule);

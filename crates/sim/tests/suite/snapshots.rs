@@ -4,9 +4,9 @@
 use crate::common::{does, on};
 use raft::{Index, NodeId, RuleSet};
 use sim::{
-    ActionError, Asked, ClientAction, Command, Duration, Faults, Flight, LinkAction, LinkSelector,
-    MessageKind, Refusal, Script, Serial, ServerAction, Settings, StateMachine, Target, Time,
-    Timeline, TroubleAct,
+    ActionError, ClientAction, Command, Duration, EntryContent, Faults, Flight, LinkAction,
+    LinkSelector, MessageKind, Refusal, Script, Serial, ServerAction, Settings, StateMachine,
+    Target, Time, Timeline, TroubleAct,
 };
 
 fn settings(every: u32, tail: u32, chunk: u32) -> Settings {
@@ -139,25 +139,28 @@ fn a_snapshot_is_saved_when_somebody_asks_and_there_is_something_new() {
 #[test]
 fn a_state_is_the_same_in_bytes_and_back() {
     let mut machine = StateMachine::default();
-    let mut apply = |index, asked| {
-        machine.apply(Index(index), &asked, RuleSet::NONE, &mut Vec::new());
+    let mut apply = |index, content| {
+        machine.apply(Index(index), &content, RuleSet::NONE, &mut Vec::new());
         let bytes = machine.encode(RuleSet::NONE);
         assert_eq!(StateMachine::decode(&bytes), Some(machine.clone()));
-        if asked.serial().is_some() {
+        if content.serial().is_some() {
             assert_eq!(StateMachine::decode(&bytes[..bytes.len() - 1]), None);
         }
     };
     for number in 1..300 {
         let (key, value) = (format!("k{number}"), "v".repeat(1 + number % 64));
-        apply(number as u64, Asked::Command(Command::Put { key, value }));
+        apply(number as u64, EntryContent::Command(Command::Put { key, value }));
     }
     let serial = |number| Serial { session: Index(300), number, lowest_open: 1 };
     let key = || "k7".to_owned();
-    apply(300, Asked::Session(2));
-    apply(301, Asked::InSession(serial(1), Command::Get { key: "none".to_owned() }));
-    apply(302, Asked::InSession(serial(2), Command::Append { key: key(), value: "1".into() }));
-    apply(303, Asked::InSession(serial(3), Command::Delete { key: key() }));
-    apply(304, Asked::InSession(serial(9), Command::Put { key: key(), value: "2".into() }));
+    apply(300, EntryContent::Session(2));
+    apply(301, EntryContent::InSession(serial(1), Command::Get { key: "none".to_owned() }));
+    apply(
+        302,
+        EntryContent::InSession(serial(2), Command::Append { key: key(), value: "1".into() }),
+    );
+    apply(303, EntryContent::InSession(serial(3), Command::Delete { key: key() }));
+    apply(304, EntryContent::InSession(serial(9), Command::Put { key: key(), value: "2".into() }));
     assert_eq!(StateMachine::decode(&[]), Some(StateMachine::default()));
 }
 

@@ -3,7 +3,8 @@
 use crate::common::{does, on};
 use raft::NodeId;
 use sim::{
-    ClientAction, Duration, ReadBy, RequestCost, RequestLife, Script, Settings, Target, Timeline,
+    ClientAction, ClientRequest, Duration, ReadMethod, RequestCost, Script, Settings, Target,
+    Timeline,
 };
 
 fn cluster(settings: Settings) -> Timeline {
@@ -14,8 +15,8 @@ fn cluster(settings: Settings) -> Timeline {
 }
 
 fn spent(timeline: &Timeline) -> Option<RequestCost> {
-    let last: &RequestLife = timeline.world().ended_from(0).last().expect("one ended");
-    timeline.spent(last)
+    let last: &ClientRequest = timeline.world().completed_from(0).last().expect("one ended");
+    timeline.request_cost(last)
 }
 
 fn follower(timeline: &Timeline) -> NodeId {
@@ -34,7 +35,7 @@ fn a_command_costs_a_round_of_messages_and_a_majoritys_writes() {
     let mut timeline = cluster(Settings::default());
     does(&mut timeline, put(1));
     on(&mut timeline, 200);
-    let RequestCost { messages, bytes, disk_writes, together } =
+    let RequestCost { messages, bytes, disk_writes, batch_size: together } =
         spent(&timeline).expect("it ended");
     assert!((3..=4).contains(&messages), "two requests and one or two answers: {messages}");
     assert!((2..=3).contains(&disk_writes), "the leader's and one or two more: {disk_writes}");
@@ -49,7 +50,7 @@ fn commands_that_were_gathered_share_their_messages_and_that_is_said() {
     (0..10).for_each(|value| does(&mut timeline, put(value)));
     on(&mut timeline, 200);
     let spent = spent(&timeline).expect("it ended");
-    assert_eq!(spent.together, 10);
+    assert_eq!(spent.batch_size, 10);
     assert!((3..=4).contains(&spent.messages), "{spent:?}");
 }
 
@@ -65,12 +66,12 @@ fn a_read_costs_the_round_that_confirms_it_a_lease_and_a_local_one_nothing() {
         on(&mut timeline, 300);
         spent(&timeline).expect("it ended")
     };
-    assert_eq!(read(ReadBy::Local, Target::Server(at)), RequestCost::default());
-    assert_eq!(read(ReadBy::Lease, Target::Leader), RequestCost::default());
-    let leads = read(ReadBy::ReadIndex, Target::Leader);
+    assert_eq!(read(ReadMethod::Local, Target::Server(at)), RequestCost::default());
+    assert_eq!(read(ReadMethod::Lease, Target::Leader), RequestCost::default());
+    let leads = read(ReadMethod::ReadIndex, Target::Leader);
     assert!((3..=4).contains(&leads.messages), "two heartbeats, one or two answers: {leads:?}");
     assert_eq!(leads.disk_writes, 0, "no disk has anything to write");
-    let follows = read(ReadBy::ReadIndex, Target::Server(at));
+    let follows = read(ReadMethod::ReadIndex, Target::Server(at));
     let more = follows.messages - 2;
     assert!((3..=4).contains(&more), "and the question with its answer: {follows:?}");
 }

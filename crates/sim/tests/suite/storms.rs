@@ -4,9 +4,10 @@
 use crate::common::{Dice, do_something, report, with_real_mechanisms};
 use raft::{Config, Entry, Fired, Index, Log, NodeSet, Rule, VoteResult};
 use sim::{
-    Action, Applied, Asked, ClientOperation, ClientSettings, Command, LinkAction, MessageKind,
-    Outcome, ReadBy, Record, RequestStatus, Response, RoleKind, Run, Script, ServerAction, Setting,
-    SettingAction, SettingValue, Settings, StateMachine, TimedAction, Told, Watched,
+    Action, Applied, ClientOperation, ClientSettings, Command, EntryContent, LinkAction,
+    MessageKind, Outcome, ReadMethod, Record, RequestStatus, Response, RoleKind, Run, Script,
+    ServerAction, Setting, SettingAction, SettingValue, Settings, StateMachine, TimedAction,
+    WatchEvent, WatchState,
 };
 use sim::{
     Clock, ClockAction, DiskAction, DiskState, Duration, DurationRange, Time, TroubleAct, World,
@@ -84,7 +85,7 @@ fn storms(seeds: impl Iterator<Item = u64>) -> Tally {
 /// The log's entries from index 1 on: what they ask, what became of them, and the state before the first
 /// and after each.
 struct Replayed {
-    asked: Vec<Option<Asked>>,
+    asked: Vec<Option<EntryContent>>,
     applied: Vec<Option<Applied>>,
     states: Vec<StateMachine>,
 }
@@ -336,20 +337,20 @@ impl Storm {
         let mut machine = StateMachine::default();
         let mut states = vec![machine.clone()];
         let mut done_once = BTreeSet::new();
-        let asked: Vec<Option<Asked>> = self
+        let content: Vec<Option<EntryContent>> = self
             .committed
             .iter()
             .map(|entry| match &entry.payload {
                 raft::Payload::Noop | raft::Payload::Configuration(_) => None,
-                raft::Payload::Command(bytes) => Asked::decode(bytes),
+                raft::Payload::Command(bytes) => EntryContent::decode(bytes),
             })
             .collect();
         let mut applied: Vec<Option<Applied>> = Vec::new();
-        for (index, asked) in (1..).map(Index).zip(&asked) {
+        for (index, content) in (1..).map(Index).zip(&content) {
             let off = raft::RuleSet::NONE;
-            let done = asked.as_ref().map(|it| machine.apply(index, it, off, &mut Vec::new()));
+            let done = content.as_ref().map(|it| machine.apply(index, it, off, &mut Vec::new()));
             if let (Some(serial), Some(Applied { executed: true, .. })) =
-                (asked.as_ref().and_then(Asked::serial), &done)
+                (content.as_ref().and_then(EntryContent::serial), &done)
             {
                 let is_new = done_once.insert((serial.session, serial.number));
                 assert!(is_new, "done twice: {serial:?} {}", report(&self.script));
@@ -357,40 +358,42 @@ impl Storm {
             applied.push(done);
             states.push(machine.clone());
         }
-        Replayed { asked, applied, states }
+        Replayed { asked: content, applied, states }
     }
 
     /// Every answer that a client got is the one that the log gives, in the order of the log, and
     /// that order keeps what a client could see: all that was acknowledged before it asked.
     fn judge_clients(&mut self) {
         let (world, script) = (self.run.world(), &self.script);
-        let Replayed { asked, applied, states } = self.replay();
+        let Replayed { asked: content, applied, states } = self.replay();
         let machine = states.last().expect("the first at least");
         for server in members(world) {
             let running = server.running().expect("every server is up");
             assert_eq!(running.machine(), machine, "{}: {}", server.node().id(), report(script));
         }
-        let again: BTreeSet<_> = world.ended_from(0).filter_map(|request| request.again).collect();
+        let again: BTreeSet<_> =
+            world.completed_from(0).filter_map(|request| request.retry_of).collect();
         self.tally.told += judge_watches(world, script, &states);
         let mut answered = BTreeSet::new();
         let mut seen = Vec::new();
-        for request in world.ended_from(0) {
-            let RequestStatus::Settled { at, outcome } = &request.life else {
+        for request in world.completed_from(0) {
+            let RequestStatus::Completed { at, outcome } = &request.status else {
                 panic!("an ended request that waits: {}", report(script));
             };
-            let wished = match &request.wish {
+            let operation = match &request.operation {
                 ClientOperation::Command(command) => Some(command),
                 ClientOperation::Read(..)
                 | ClientOperation::Watch(_)
                 | ClientOperation::Change(_)
                 | ClientOperation::Session => None,
             };
-            let is_it = |place: usize| asked[place].as_ref().and_then(Asked::command) == wished;
+            let is_it =
+                |place: usize| content[place].as_ref().and_then(EntryContent::command) == operation;
             let done = |place: &usize| applied[*place].as_ref().is_some_and(|it| it.executed);
-            let times = (0..asked.len()).filter(|place| is_it(*place) && done(place)).count();
+            let times = (0..content.len()).filter(|place| is_it(*place) && done(place)).count();
             // A request that was repeated may be done by another attempt.
-            let is_alone = request.again.is_none() && !again.contains(&request.id);
-            let is_put = is_alone && matches!(wished, Some(Command::Put { .. }));
+            let is_alone = request.retry_of.is_none() && !again.contains(&request.id);
+            let is_put = is_alone && matches!(operation, Some(Command::Put { .. }));
             let is_unknown = |response: &Response| *response == Response::NoSession;
             match outcome {
                 Outcome::Acknowledged { index, response } => {
@@ -402,15 +405,15 @@ impl Storm {
                     assert_eq!(said, response, "{request:?}");
                     let expected = usize::from(!is_unknown(response));
                     assert!(!is_put || times == expected, "{times} times: {request:?}");
-                    seen.push((request.asked_at, *at, *index));
+                    seen.push((request.sent_at, *at, *index));
                 }
                 // A read saw its value at a moment between its request and its answer.
                 Outcome::Read { as_of, response, is_stale } => {
                     self.tally.read += 1;
-                    let ClientOperation::Read(key, by) = &request.wish else {
+                    let ClientOperation::Read(key, by) = &request.operation else {
                         panic!("{request:?}")
                     };
-                    assert!(!is_stale || *by == ReadBy::Local, "{request:?}");
+                    assert!(!is_stale || *by == ReadMethod::Local, "{request:?}");
                     let mut later = states.iter().skip(as_of.0 as usize);
                     let seen = |state: &StateMachine| state.store().read(key) == *response;
                     assert!(later.any(seen), "nobody wrote that: {request:?}");
@@ -531,8 +534,8 @@ fn is_same(one: &Log, other: &Log) -> bool {
 
 /// Checks that the last change reported to a watching client is in the log at that index. Returns
 /// the number of reported changes.
-fn judge_watch(watched: &Watched, states: &[StateMachine]) -> u64 {
-    if let Some(Told { index, key, value }) = &watched.last {
+fn judge_watch(watched: &WatchState, states: &[StateMachine]) -> u64 {
+    if let Some(WatchEvent { index, key, value }) = &watched.last {
         let state = &states[index.0 as usize];
         assert_eq!(state.store().get(key), *value, "{key} at {index}");
     }
@@ -544,7 +547,7 @@ fn judge_watches(world: &World, script: &Script, states: &[StateMachine]) -> u64
     let mut changes = 0;
     for request in world.pending() {
         let (ClientOperation::Watch(keys), RequestStatus::Watching(watched)) =
-            (&request.wish, &request.life)
+            (&request.operation, &request.status)
         else {
             continue;
         };

@@ -204,8 +204,8 @@ fn a_write_is_called_lost_exactly_if_no_server_has_it() {
             timeline.seek_record(record);
             let world = timeline.world();
             let is_split = world.past_departures().may_be_split();
-            for request in world.ended_from(0).chain(world.pending()) {
-                let ClientOperation::Command(command) = &request.wish else { continue };
+            for request in world.completed_from(0).chain(world.pending()) {
+                let ClientOperation::Command(command) = &request.operation else { continue };
                 if matches!(command, sim::Command::Get { .. } | sim::Command::Query { .. }) {
                     continue;
                 }

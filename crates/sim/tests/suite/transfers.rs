@@ -46,14 +46,14 @@ fn a_target_that_cannot_take_over_is_given_up_after_an_election_timeout() {
     let again = timeline.act(ServerAction::Transfer(target));
     assert_eq!(again, Err(ActionError::Refused(Refusal::HandsOver(leader))));
     does(&mut timeline, put("2"));
-    let refused = &timeline.world().record().consequences.settled[0].1;
+    let refused = &timeline.world().record().consequences.completed[0].1;
     assert!(matches!(refused, Outcome::Failed { .. }), "{refused:?}");
     on(&mut timeline, 400);
     assert_eq!(timeline.world().fired(Rule::AbortsTransfer), 1);
     assert_eq!(timeline.world().leader(), Some(leader));
     does(&mut timeline, put("3"));
     on(&mut timeline, 100);
-    let last = timeline.world().ended_from(0).last().map(|request| request.life.clone());
+    let last = timeline.world().completed_from(0).last().map(|request| request.status.clone());
     assert!(format!("{last:?}").contains("Acknowledged"), "{last:?}");
 }
 

@@ -3,8 +3,8 @@
 use crate::common::{does, on};
 use raft::{Index, NodeId, RequestId};
 use sim::{
-    ActionError, CallerAction, ClientAction, Outcome, Refusal, RequestLife, RequestStatus, Script,
-    ServerAction, Settings, Target, Timeline, Told, Watched,
+    ActionError, CallerAction, ClientAction, ClientRequest, Outcome, Refusal, RequestStatus,
+    Script, ServerAction, Settings, Target, Timeline, WatchEvent, WatchState,
 };
 
 fn cluster(settings: Settings) -> Timeline {
@@ -30,8 +30,8 @@ fn put(timeline: &mut Timeline, key: &str, value: &str) {
 
 fn life(timeline: &Timeline, id: RequestId) -> RequestStatus {
     let world = timeline.world();
-    let mut all = world.ended_from(0).chain(world.pending());
-    all.find(|request: &&RequestLife| request.id == id).expect("somebody asked").life.clone()
+    let mut all = world.completed_from(0).chain(world.pending());
+    all.find(|request: &&ClientRequest| request.id == id).expect("somebody asked").status.clone()
 }
 
 /// The changes that a watching client received within `ms` milliseconds.
@@ -40,8 +40,8 @@ fn told_until(timeline: &mut Timeline, id: RequestId, ms: u64) -> Vec<(String, O
     let mut all = Vec::new();
     while timeline.world().now() < end {
         timeline.step_forward();
-        let followed = &timeline.world().record().consequences;
-        for (request, Told { key, value, .. }) in &followed.told {
+        let consequences = &timeline.world().record().consequences;
+        for (request, WatchEvent { key, value, .. }) in &consequences.watch_events {
             if *request == id {
                 all.push((key.to_string(), value.as_deref().map(ToOwned::to_owned)));
             }
@@ -69,7 +69,7 @@ fn a_client_is_told_of_every_change_of_its_key_at_the_server_that_it_watches() {
     let told = told_until(&mut timeline, id, 500);
     assert_eq!(told, [pair("x", Some("1")), pair("x", Some("2")), pair("x", None)]);
     let RequestStatus::Watching(watched) = life(&timeline, id) else { panic!("it goes on") };
-    let Watched { since, changes, last } = *watched;
+    let WatchState { since, changes, last } = *watched;
     let last = last.expect("it was told");
     assert!(Index::ZERO < since && since < last.index);
     assert_eq!((changes, &*last.key, last.value), (3, "x", None));
@@ -142,11 +142,11 @@ fn a_watch_ends_with_its_server_and_can_be_asked_for_again_and_be_ended() {
         Err(ActionError::Refused(why)) => Some(why),
         Ok(_) | Err(_) => None,
     };
-    assert_eq!(refused(&mut timeline, again(id)), Some(Refusal::Answered(id)));
+    assert_eq!(refused(&mut timeline, again(id)), Some(Refusal::AlreadyAnswered(id)));
     does(&mut timeline, ServerAction::Crash(at));
-    let ended = RequestStatus::Settled {
+    let ended = RequestStatus::Completed {
         at: timeline.world().now(),
-        outcome: Outcome::Closed(Box::new(Watched { since: Index(1), changes: 0, last: None })),
+        outcome: Outcome::Closed(Box::new(WatchState { since: Index(1), changes: 0, last: None })),
     };
     assert_eq!(life(&timeline, id), ended);
     does(&mut timeline, ServerAction::Restart(at));
@@ -156,7 +156,7 @@ fn a_watch_ends_with_its_server_and_can_be_asked_for_again_and_be_ended() {
     put(&mut timeline, "x", "1");
     assert_eq!(told_until(&mut timeline, id, 500).len(), 1);
     does(&mut timeline, CallerAction::Unwatch(id));
-    assert_eq!(refused(&mut timeline, CallerAction::Unwatch(id)), Some(Refusal::DoesNotWatch(id)));
+    assert_eq!(refused(&mut timeline, CallerAction::Unwatch(id)), Some(Refusal::NotWatching(id)));
     put(&mut timeline, "x", "2");
     assert_eq!(told_until(&mut timeline, id, 500), []);
 }
@@ -172,6 +172,6 @@ fn a_watch_outlasts_its_clients_patience() {
     let id = watch(&mut timeline, "x", at);
     on(&mut timeline, 1_000);
     assert!(matches!(life(&timeline, id), RequestStatus::Watching(_)));
-    let asked = timeline.world().ended_from(0).chain(timeline.world().pending()).count();
+    let asked = timeline.world().completed_from(0).chain(timeline.world().pending()).count();
     assert_eq!(asked, 1, "it was not asked again");
 }

@@ -66,11 +66,12 @@ impl Ring {
     #[must_use]
     pub fn of(servers: NodeSet, size: Size) -> Self {
         let order: Vec<NodeId> = servers.iter().collect();
-        let wished = (28.0 + (size.height - LOW) * 0.045).clamp(26.0, 46.0);
-        let wished = if size.width < NARROW { wished.min(MIN_LABELLED_RADIUS) } else { wished };
+        let operation = (28.0 + (size.height - LOW) * 0.045).clamp(26.0, 46.0);
+        let operation =
+            if size.width < NARROW { operation.min(MIN_LABELLED_RADIUS) } else { operation };
         // Smaller servers need less room at the edges, which leaves more for the ring.
-        let first = Self::with_margin(&order, size, wished, wished);
-        Self::with_margin(&order, size, wished, first.radius)
+        let first = Self::with_margin(&order, size, operation, operation);
+        Self::with_margin(&order, size, operation, first.radius)
     }
 
     /// The servers in the boxes of their sites, as large as they fit. Without sites, it is [`Ring::of`].
@@ -112,7 +113,7 @@ impl Ring {
     }
 
     /// The ring that leaves room for servers of radius `edge`, and their labels, at the edges.
-    fn with_margin(order: &[NodeId], size: Size, wished: f64, edge: f64) -> Self {
+    fn with_margin(order: &[NodeId], size: Size, operation: f64, edge: f64) -> Self {
         let count = order.len();
         let margin = if size.height < LOW {
             Size { width: (edge + SIDE_LABEL).min(size.width / 4.0), height: edge + 5.0 }
@@ -139,7 +140,7 @@ impl Ring {
         let places: Vec<_> = order.iter().copied().zip(unit.iter().map(at)).collect();
 
         // The nearest neighbours keep a gap between them.
-        let mut radius = wished;
+        let mut radius = operation;
         if count > 1 {
             for (slot, (_, place)) in places.iter().enumerate() {
                 let (_, next) = places[(slot + 1) % count];

@@ -10,7 +10,7 @@ use crate::text::words;
 use crate::text::words::Language;
 use raft::{NodeId, RequestId};
 use scenario::say;
-use sim::ReadBy;
+use sim::ReadMethod;
 
 /// The console, and the requests so far. It is empty for an imported log.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -22,7 +22,7 @@ pub struct ClientPanel {
     /// The server to which it goes; none for the leader.
     pub target: Option<NodeId>,
     /// The way in which a read is answered, if the text is one; none for a read through the log.
-    pub reads: Option<Option<ReadBy>>,
+    pub reads: Option<Option<ReadMethod>>,
     /// The last requests, newest first.
     pub requests: Vec<RequestView>,
     /// The listed requests whose entries were overwritten, each with the position of that event in the story.

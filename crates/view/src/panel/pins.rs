@@ -137,7 +137,7 @@ fn message(store: &Store, id: MessageId) -> PinnedCard {
 fn reply(store: &Store, number: Option<u64>) -> PinnedCard {
     let world = store.timeline().world();
     let pin = Pin::Reply(number);
-    let all = world.ended_from(0).chain(world.pending());
+    let all = world.completed_from(0).chain(world.pending());
     let Some(status) =
         all.filter(|it| number.is_none_or(|number| it.id.0 == number)).max_by_key(|it| it.id)
     else {

@@ -11,8 +11,8 @@ use scenario::say;
 use sim::quorum::servers_where;
 use sim::story::{Attempts, WriteHistory, WriteState, holders};
 use sim::{
-    Action, CallerAction, ClientId, ClientOperation, Command, Duration, Outcome, ReadBy,
-    RequestCost, RequestLife, RequestStatus, Response, Target, Told, Watched,
+    Action, CallerAction, ClientId, ClientOperation, ClientRequest, Command, Duration, Outcome,
+    ReadMethod, RequestCost, RequestStatus, Response, Target, WatchEvent, WatchState,
 };
 use std::borrow::Cow;
 
@@ -64,52 +64,53 @@ const SHOWN: usize = 24;
 /// The last requests, newest first.
 pub(super) fn latest(store: &Store) -> Vec<RequestView> {
     let world = store.timeline().world();
-    let ended = world.ended_from(world.ended().saturating_sub(SHOWN));
-    let mut lives: Vec<&RequestLife> = ended.chain(world.pending()).collect();
+    let ended = world.completed_from(world.completed().saturating_sub(SHOWN));
+    let mut lives: Vec<&ClientRequest> = ended.chain(world.pending()).collect();
 
     // A watch goes on, and stays in sight.
-    let watches = |status: &RequestLife| matches!(status.life, RequestStatus::Watching(_));
+    let watches = |status: &ClientRequest| matches!(status.status, RequestStatus::Watching(_));
     sim::ascend(&mut lives, |status| (!watches(status), core::cmp::Reverse(status.id)));
     lives.truncate(SHOWN);
     lives.into_iter().map(|status| view(store, status)).collect()
 }
 
-pub(crate) fn view(store: &Store, request: &RequestLife) -> RequestView {
+pub(crate) fn view(store: &Store, request: &ClientRequest) -> RequestView {
     let language = store.language;
     let world = store.timeline().world();
     let narrator = Narrator::of(&store.play, language);
     let write = narrator.story.write_of(request.id);
     let attempts = narrator.story.attempts(request.id);
 
-    let mut text = wished(request, language);
-    let (state, outcome, took) = match &request.life {
+    let mut text = operation_text(request, language);
+    let (state, outcome, took) = match &request.status {
         RequestStatus::Pending => {
             // In steps, so that a request that waits is not drawn anew at every frame.
-            let waited = store.timeline().now().since(request.asked_at).0;
+            let waited = store.timeline().now().since(request.sent_at).0;
             let took = duration_text(Duration(waited / STEP * STEP));
             (RequestState::Pending, say!(language, "pending").to_owned(), took)
         }
         RequestStatus::Watching(watched) => {
-            text = with_last(text, &request.wish, watched);
-            (RequestState::Watching, told(watched, language), String::new())
+            text = with_last(text, &request.operation, watched);
+            (RequestState::Watching, watch_event_count(watched, language), String::new())
         }
-        RequestStatus::Settled { at, outcome } => {
+        RequestStatus::Completed { at, outcome } => {
             if let Outcome::Closed(watched) = outcome {
-                text = with_last(text, &request.wish, watched);
+                text = with_last(text, &request.operation, watched);
             }
             if let Outcome::Acknowledged { response, .. } | Outcome::Read { response, .. } = outcome
                 && let Some(answer) = answer(response)
             {
                 text = format!("{text} {} {answer}", if is_list(response) { "→" } else { "=" });
             }
-            let (state, sentence) = ended(store, request, outcome, write.as_ref(), &attempts);
+            let (state, sentence) =
+                outcome_text(store, request, outcome, write.as_ref(), &attempts);
             let is_answered = matches!(state, RequestState::Acknowledged | RequestState::Stale);
             let took =
-                if is_answered { duration_text(at.since(request.asked_at)) } else { String::new() };
+                if is_answered { duration_text(at.since(request.sent_at)) } else { String::new() };
             (state, sentence, took)
         }
     };
-    if let ClientOperation::Read(_, by) = request.wish {
+    if let ClientOperation::Read(_, by) = request.operation {
         let by = language.part("choice", by.id(), 0);
         text = say!(language, "read-by", text = text, by = by);
     }
@@ -122,7 +123,7 @@ pub(crate) fn view(store: &Store, request: &RequestLife) -> RequestView {
     let hint = match write.map(|write| (write, write.state())) {
         _ if state == RequestState::Pending => Some(Wait::of(world, request).phrase(language)),
         Some((_, WriteState::Lost(_) | WriteState::Superseded(_))) => narrator.attempts(&attempts),
-        Some(_) if attempts.effects().count() > 1 && !is_read(&request.wish) => {
+        Some(_) if attempts.effects().count() > 1 && !is_read(&request.operation) => {
             narrator.attempts(&attempts)
         }
         Some((write, WriteState::Committed)) if state == RequestState::Unknown => {
@@ -133,8 +134,8 @@ pub(crate) fn view(store: &Store, request: &RequestLife) -> RequestView {
 
     let id = request.id;
     let server = request.server;
-    let opened = store.opened.as_ref().filter(|opened| opened.id == id);
-    let detail = opened.map(|opened| detail(request, opened.spent, language));
+    let opened = store.open_request.as_ref().filter(|opened| opened.id == id);
+    let detail = opened.map(|opened| detail(request, opened.cost, language));
     RequestView { id, text, server, state, outcome, hint, took, detail, retry, unwatch }
 }
 
@@ -143,11 +144,11 @@ const fn is_read(operation: &ClientOperation) -> bool {
 }
 
 /// The position of the request's entry, and its cost.
-fn detail(request: &RequestLife, spent: Option<RequestCost>, language: Language) -> String {
+fn detail(request: &ClientRequest, spent: Option<RequestCost>, language: Language) -> String {
     let entry = request.entry.map(|LogPosition { term, index }| {
         say!(language, "request-entry", index = index, term = term)
     });
-    let cost = spent.map(|RequestCost { messages, bytes, disk_writes, together }| {
+    let cost = spent.map(|RequestCost { messages, bytes, disk_writes, batch_size: together }| {
         let cost = if messages == 0 && disk_writes == 0 {
             say!(language, "request-free").to_owned()
         } else {
@@ -161,14 +162,14 @@ fn detail(request: &RequestLife, spent: Option<RequestCost>, language: Language)
     if !lines.is_empty() {
         return lines.join(" · ");
     }
-    match &request.life {
+    match &request.status {
         RequestStatus::Pending => say!(language, "pending").to_owned(),
         RequestStatus::Watching(_)
-        | RequestStatus::Settled {
+        | RequestStatus::Completed {
             outcome: Outcome::Failed { .. } | Outcome::Refused | Outcome::Closed(_),
             ..
         } => say!(language, "request-untold").to_owned(),
-        RequestStatus::Settled {
+        RequestStatus::Completed {
             outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. } | Outcome::Unknown,
             ..
         } => say!(language, "request-uncounted").to_owned(),
@@ -176,8 +177,8 @@ fn detail(request: &RequestLife, spent: Option<RequestCost>, language: Language)
 }
 
 /// The text of a watch with its last change: `watch x = 5`.
-fn with_last(text: String, operation: &ClientOperation, watched: &Watched) -> String {
-    let Some(Told { key, value, .. }) = &watched.last else { return text };
+fn with_last(text: String, operation: &ClientOperation, watched: &WatchState) -> String {
+    let Some(WatchEvent { key, value, .. }) = &watched.last else { return text };
     let value = value.as_deref().unwrap_or("–");
     if matches!(operation, ClientOperation::Watch(watched) if watched.ends_with('*')) {
         format!("{text} → {key}={value}")
@@ -187,7 +188,7 @@ fn with_last(text: String, operation: &ClientOperation, watched: &Watched) -> St
 }
 
 /// The number of changes that a watching client received, as text.
-fn told(watched: &Watched, language: Language) -> String {
+fn watch_event_count(watched: &WatchState, language: Language) -> String {
     match watched.changes {
         0 => say!(language, "watching.none").to_owned(),
         1 => say!(language, "watching.one").to_owned(),
@@ -196,8 +197,8 @@ fn told(watched: &Watched, language: Language) -> String {
 }
 
 /// The request as text: `put x 2`, `C2: get x`, `↻ append x 1`.
-fn wished(request: &RequestLife, language: Language) -> String {
-    let mut text = match &request.wish {
+fn operation_text(request: &ClientRequest, language: Language) -> String {
+    let mut text = match &request.operation {
         ClientOperation::Command(command @ (Command::Get { .. } | Command::Delete { .. })) => {
             short(command)
         }
@@ -210,16 +211,16 @@ fn wished(request: &RequestLife, language: Language) -> String {
     if request.client != ClientId::FIRST {
         text = format!("{}: {text}", request.client);
     }
-    if request.again.is_some() {
+    if request.retry_of.is_some() {
         text = format!("↻ {text}");
     }
     text
 }
 
 /// The outcome in a word or two.
-fn ended(
+fn outcome_text(
     store: &Store,
-    request: &RequestLife,
+    request: &ClientRequest,
     outcome: &Outcome,
     write: Option<&WriteHistory<'_>>,
     attempts: &Attempts<'_>,
@@ -228,7 +229,7 @@ fn ended(
     let state = write.map(WriteHistory::state);
     let is_undone = matches!(state, Some(WriteState::Lost(_) | WriteState::Superseded(_)))
         && attempts.effects().next().is_none();
-    let is_local = matches!(request.wish, ClientOperation::Read(_, ReadBy::Local));
+    let is_local = matches!(request.operation, ClientOperation::Read(_, ReadMethod::Local));
     let (state, text) = match outcome {
         Outcome::Acknowledged { response: Response::NoSession, .. } => {
             (RequestState::Failed, say!(language, "no-session"))
@@ -300,7 +301,7 @@ fn answer(response: &Response) -> Option<Cow<'_, str>> {
         Response::Compared(false) => "≠".into(),
         Response::TooLong => "…".into(),
         Response::Found { pairs, .. } if pairs.is_empty() => "–".into(),
-        Response::Found { .. } => response.listed().into(),
+        Response::Found { .. } => response.pairs_text().into(),
         Response::Line(line) => line.to_string().into(),
     })
 }

@@ -78,8 +78,8 @@ fn looks_alike(one: &World, other: &World) -> bool {
 }
 
 fn outcomes(world: &World) -> impl Iterator<Item = &Outcome> {
-    world.ended_from(0).filter_map(|request| match &request.life {
-        RequestStatus::Settled { outcome, .. } => Some(outcome),
+    world.completed_from(0).filter_map(|request| match &request.status {
+        RequestStatus::Completed { outcome, .. } => Some(outcome),
         RequestStatus::Pending | RequestStatus::Watching(_) => None,
     })
 }

@@ -9,7 +9,7 @@ use crate::state::store::Store;
 use crate::text::words::parts;
 use raft::{NodeId, RequestId};
 use scenario::say;
-use sim::{ClientOperation, Outcome, RequestLife, RequestStatus, Response, Violation};
+use sim::{ClientOperation, ClientRequest, Outcome, RequestStatus, Response, Violation};
 
 /// The row of the clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -75,24 +75,25 @@ fn cards(
 ) -> Vec<ClientCard> {
     let world = store.timeline().world();
     let needs_earlier = violation.is_some() || step.reveals_second_run;
-    let first = if needs_earlier { 0 } else { world.ended_before(step.start()) };
-    let ended = world.ended_from(first);
-    let all: Vec<&RequestLife> = ended.chain(world.pending()).filter(|it| is_of_data(it)).collect();
+    let first = if needs_earlier { 0 } else { world.completed_before(step.start()) };
+    let ended = world.completed_from(first);
+    let all: Vec<&ClientRequest> =
+        ended.chain(world.pending()).filter(|it| is_of_data(it)).collect();
 
     let mut cards = Vec::new();
     for server in stage.servers.iter().map(|actor| actor.id) {
-        let mut shown: Vec<&RequestLife> = Vec::new();
+        let mut shown: Vec<&ClientRequest> = Vec::new();
         let mut last = None;
         for &request in all.iter().filter(|it| it.server == server) {
-            let is_current = match request.life {
+            let is_current = match request.status {
                 RequestStatus::Pending | RequestStatus::Watching(_) => true,
-                RequestStatus::Settled { at, .. } => step.contains(at),
+                RequestStatus::Completed { at, .. } => step.contains(at),
             };
             let is_concerned =
                 violation.zip(request.entry).is_some_and(|(a, b)| a.index == b.index);
             if is_current || is_concerned {
                 // Requests share a card only while they overlap.
-                let has_ended_before = |earlier: &&RequestLife| matches!(earlier.life, RequestStatus::Settled { at, .. } if at < request.asked_at);
+                let has_ended_before = |earlier: &&ClientRequest| matches!(earlier.status, RequestStatus::Completed { at, .. } if at < request.sent_at);
                 if shown.iter().all(has_ended_before) {
                     shown.clear();
                 }
@@ -112,14 +113,14 @@ fn cards(
 /// The cards of a walkthrough's step: its own requests, or without any, those that have no reply.
 fn focused_cards(store: &Store, stage: &Stage, step: Step, own: &[RequestId]) -> Vec<ClientCard> {
     let world = store.timeline().world();
-    let mut requests: Vec<&RequestLife> = world.pending().collect();
+    let mut requests: Vec<&ClientRequest> = world.pending().collect();
     if own.is_empty() {
-        let recent = world.ended_from(world.ended_before(step.start()));
+        let recent = world.completed_from(world.completed_before(step.start()));
         requests.extend(recent.filter(|it| {
-            matches!(it.life, RequestStatus::Settled { outcome: Outcome::Unknown, .. })
+            matches!(it.status, RequestStatus::Completed { outcome: Outcome::Unknown, .. })
         }));
     } else {
-        requests.extend(world.ended_from(0));
+        requests.extend(world.completed_from(0));
         requests.retain(|request| own.binary_search(&request.id).is_ok());
     }
 
@@ -133,26 +134,26 @@ fn focused_cards(store: &Store, stage: &Stage, step: Step, own: &[RequestId]) ->
 }
 
 /// False for the requests of operators and of a client's library.
-const fn is_of_data(request: &RequestLife) -> bool {
-    !matches!(request.wish, ClientOperation::Change(_) | ClientOperation::Session)
+const fn is_of_data(request: &ClientRequest) -> bool {
+    !matches!(request.operation, ClientOperation::Change(_) | ClientOperation::Session)
 }
 
 /// True for a command that was committed but changed nothing, such as a failed compare-and-set.
-fn has_failed(request: &RequestLife) -> bool {
-    let RequestStatus::Settled { outcome, .. } = &request.life else { return false };
+fn has_failed(request: &ClientRequest) -> bool {
+    let RequestStatus::Completed { outcome, .. } = &request.status else { return false };
     matches!(outcome, Outcome::Acknowledged { response, .. } if response.is_failure())
 }
 
 /// True for a read that was answered.
-const fn has_value(request: &RequestLife) -> bool {
-    let RequestStatus::Settled { outcome, .. } = &request.life else { return false };
+const fn has_value(request: &ClientRequest) -> bool {
+    let RequestStatus::Completed { outcome, .. } = &request.status else { return false };
     matches!(
         outcome,
         Outcome::Read { .. } | Outcome::Acknowledged { response: Response::Value(_), .. }
     )
 }
 
-fn card(store: &Store, server: NodeId, requests: &[&RequestLife]) -> Option<ClientCard> {
+fn card(store: &Store, server: NodeId, requests: &[&ClientRequest]) -> Option<ClientCard> {
     let mut views: Vec<_> = requests.iter().map(|it| requests::view(store, it)).collect();
     if views.len() <= 1 {
         let mut view = views.pop()?;

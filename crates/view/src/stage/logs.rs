@@ -5,7 +5,7 @@ use crate::state::plan::Plan;
 use playback::messages::entry::{UNKNOWN, label, short};
 use playback::{Playback, founder};
 use raft::{Entry, Index, LogPosition, Node, Payload, Term};
-use sim::{Asked, Command, World};
+use sim::{Command, EntryContent, World};
 
 /// An entry, or a snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -106,7 +106,7 @@ pub(super) fn shown(
 
 fn command(payload: &Payload) -> Option<Command> {
     let Payload::Command(bytes) = payload else { return None };
-    Asked::decode(bytes)?.command().cloned()
+    EntryContent::decode(bytes)?.command().cloned()
 }
 
 /// True if this leader will replace an entry. In Paxos mode, it keeps the same command under its own term.
@@ -185,8 +185,8 @@ pub fn has(node: &Node, key: &str, wanted: &str) -> bool {
 
 fn value(entry: &Entry, of: &str) -> Option<String> {
     let Payload::Command(bytes) = &entry.payload else { return None };
-    match Asked::decode(bytes)? {
-        Asked::Command(Command::Put { key, value }) if key == of => Some(value),
-        Asked::Command(_) | Asked::InSession(..) | Asked::Session(_) => None,
+    match EntryContent::decode(bytes)? {
+        EntryContent::Command(Command::Put { key, value }) if key == of => Some(value),
+        EntryContent::Command(_) | EntryContent::InSession(..) | EntryContent::Session(_) => None,
     }
 }

@@ -353,14 +353,14 @@ fn turn_caption(store: &Store, stage: &Stage) -> String {
 fn rejection(store: &Store) -> Option<String> {
     let world = store.timeline().world();
     let turn_start = store.embedded.as_ref()?.acted_at?;
-    let request = world.ended_from(world.ended_before(turn_start)).find(|request| {
-        let RequestStatus::Settled { outcome, .. } = &request.life else { return false };
+    let request = world.completed_from(world.completed_before(turn_start)).find(|request| {
+        let RequestStatus::Completed { outcome, .. } = &request.status else { return false };
         let is_rejected = matches!(outcome, Outcome::Refused | Outcome::Failed { .. });
-        is_rejected && request.asked_at >= turn_start
+        is_rejected && request.sent_at >= turn_start
     })?;
 
     let server = request.server;
-    if matches!(request.wish, ClientOperation::Change(_)) {
+    if matches!(request.operation, ClientOperation::Change(_)) {
         return Some(say!(store.language, "task-rejected-change", server = server));
     }
     let command = requests::view(store, request).text;

@@ -2,7 +2,7 @@
 
 use raft::{Index, NodeId};
 use sim::{
-    Action, CallerAction, ClientAction, ClientId, OperandKind, OperandValue, ReadBy, Refusal,
+    Action, CallerAction, ClientAction, ClientId, OperandKind, OperandValue, ReadMethod, Refusal,
     Target, Verb,
 };
 
@@ -27,7 +27,7 @@ pub(crate) struct Console {
     pub(crate) error: Option<ConsoleError>,
     pub(crate) target: Option<NodeId>,
     /// The way in which a `get` is answered; none for a read through the log.
-    pub(crate) reads: Option<ReadBy>,
+    pub(crate) reads: Option<ReadMethod>,
 }
 
 impl Console {
@@ -63,7 +63,7 @@ pub(crate) fn is_get(text: &str) -> bool {
 pub(crate) fn parse(
     text: &str,
     target: Target,
-    by: Option<ReadBy>,
+    by: Option<ReadMethod>,
 ) -> Result<Action, ConsoleError> {
     let plain = |text: &str| read(&mut text.split_whitespace(), target);
     // `x = 5` and `put x = 5` mean `put x 5`.
@@ -205,14 +205,14 @@ mod tests {
 
     #[test]
     fn a_command_that_cannot_be_read_says_what_was_expected() {
-        let by_lease = |text: &str| parse(text, Target::Leader, Some(ReadBy::Lease));
+        let by_lease = |text: &str| parse(text, Target::Leader, Some(ReadMethod::Lease));
         let parse = |text: &str| parse(text, Target::Leader, None);
         let put = ClientAction::Put("x".into(), "3".into(), Target::Leader);
         assert_eq!(parse(" put  x 3 "), Ok(put.clone().into()));
         let cas = ClientAction::CompareAndSet("x".into(), "3".into(), "4".into(), Target::Leader);
         assert_eq!(parse("cas x 3 4"), Ok(cas.into()));
         assert_eq!(parse("get x"), Ok(ClientAction::Get("x".into(), Target::Leader).into()));
-        let read = ClientAction::Read("x".into(), ReadBy::Lease, Target::Leader);
+        let read = ClientAction::Read("x".into(), ReadMethod::Lease, Target::Leader);
         assert_eq!(parse("read x lease"), Ok(read.clone().into()));
         assert_eq!(by_lease("get x"), Ok(read.into()));
         assert_eq!(by_lease("put x 3"), parse("put x 3"));
@@ -234,8 +234,8 @@ mod tests {
         assert_eq!(parse(""), Err(ConsoleError::NoSuchCommand));
         let refused = |why| Err(ConsoleError::Refused(why));
         assert_eq!(parse(&format!("get {}", "k".repeat(99))), refused(Refusal::BadCommand));
-        assert_eq!(parse("put user/* 1"), refused(Refusal::ManyKeys));
-        assert_eq!(parse("query 5 3"), refused(Refusal::NoRange));
+        assert_eq!(parse("put user/* 1"), refused(Refusal::MultipleKeys));
+        assert_eq!(parse("query 5 3"), refused(Refusal::InvalidRange));
         assert_eq!(parse("query 3"), wrong("query FIRST LAST"));
         assert_eq!(parse("push"), wrong("push VALUE"));
         let query = ClientAction::Query(Index(3), Index(5), Target::Leader);

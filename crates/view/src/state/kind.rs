@@ -161,7 +161,7 @@ impl Msg {
             | Self::SwitchInstead(_)
             | Self::GiveUpComposed
             | Self::Target(_)
-            | Self::ReadBy(_)
+            | Self::SetReadMethod(_)
             | Self::OpenRequest(_)
             | Self::FocusConsole
             | Self::CopyLink

@@ -1,7 +1,7 @@
 //! The write that a turn of a task removes from logs.
 
 use raft::{Entry, Index, Log, NodeSet, Payload};
-use sim::{Asked, Command, World};
+use sim::{Command, EntryContent, World};
 
 /// A client's write that some logs no longer have.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,5 +61,5 @@ fn has_command(log: &Log, command: &Command) -> bool {
 
 fn command_of(entry: &Entry) -> Option<Command> {
     let Payload::Command(bytes) = &entry.payload else { return None };
-    Asked::decode(bytes)?.command().cloned()
+    EntryContent::decode(bytes)?.command().cloned()
 }

@@ -23,7 +23,7 @@ use crate::tools::violation::state::ViolationMsg;
 use playback::Visit;
 use raft::{NodeId, RequestId};
 use scenario::{Pin, Word};
-use sim::{Action, BranchId, MessageId, ReadBy, Time};
+use sim::{Action, BranchId, MessageId, ReadMethod, Time};
 
 /// A message from the user, the clock or the browser.
 #[derive(Clone, Debug, PartialEq)]
@@ -132,7 +132,7 @@ pub enum Msg {
     /// Ask this server, or the leader.
     Target(Option<NodeId>),
     /// A value that is asked for is answered so; with nothing through the log.
-    ReadBy(Option<ReadBy>),
+    SetReadMethod(Option<ReadMethod>),
     /// Sends the typed request.
     Send,
     /// Type into the console.

@@ -17,7 +17,7 @@ use crate::state::msg::Msg;
 use crate::state::notice::{Notice, Notices};
 use crate::state::past::{Label, Past};
 use crate::state::player::Player;
-use crate::state::request::Opened;
+use crate::state::request::OpenRequest;
 use crate::state::selection::Selected;
 use crate::state::staging::{Screen, Staging};
 use crate::state::tool_id::ToolId;
@@ -76,7 +76,7 @@ pub struct Store {
     pub(crate) composing: Option<Composing>,
     pub(crate) console: Console,
     /// The request that is open in the client's list.
-    pub(crate) opened: Option<Opened>,
+    pub(crate) open_request: Option<OpenRequest>,
     pub(crate) layout: Layout,
     pub(crate) story: StoryState,
     pub(crate) algorithm: AlgorithmState,
@@ -215,7 +215,7 @@ impl Store {
             step_focuses: Vec::new(),
             log_columns: Vec::new(),
             log_columns_record: None,
-            opened: None,
+            open_request: None,
             layout: Layout::default(),
             story: StoryState::default(),
             shows_causal_chain: false,

@@ -3,7 +3,7 @@
 use crate::state::choice::Tool;
 use scenario::link::{self, LinkError, Reached, Reading, ShareLink};
 use sim::{
-    Action, ClientAction, ENGINE_VERSION, ReadBy, Script, ServerAction, Setting, SettingAction,
+    Action, ClientAction, ENGINE_VERSION, ReadMethod, Script, ServerAction, Setting, SettingAction,
     Time, World,
 };
 
@@ -75,7 +75,7 @@ pub(crate) fn lacks(action: &Action) -> bool {
         }
         Action::Client(_) | Action::Caller(_) => matches!(
             action.client_request(),
-            Some((_, ClientAction::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _)))
+            Some((_, ClientAction::Read(_, ReadMethod::ReadIndex | ReadMethod::Lease, _)))
         ),
         Action::Link(_)
         | Action::Message(_)

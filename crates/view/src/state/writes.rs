@@ -51,7 +51,7 @@ impl Writes {
         }
         for timed in &script.actions {
             if let Some((_, request)) = timed.action.client_request()
-                && let ClientOperation::Command(command) = request.wish()
+                && let ClientOperation::Command(command) = request.operation()
             {
                 writes.add(&command);
             }

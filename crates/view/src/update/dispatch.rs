@@ -5,7 +5,7 @@ use crate::state::effect::Effect;
 use crate::state::kind::{Class, Kind};
 use crate::state::msg::Msg;
 use crate::state::notice::Notice;
-use crate::state::request::Opened;
+use crate::state::request::OpenRequest;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
@@ -238,7 +238,7 @@ impl Store {
         }
 
         self.update_explanation(is_same_run);
-        if let Some(opened) = &mut self.opened {
+        if let Some(opened) = &mut self.open_request {
             opened.update_cost(self.play.timeline());
         }
     }
@@ -300,10 +300,10 @@ impl Store {
             }
             Msg::Type(text) => self.console.type_in(text),
             Msg::Target(target) => self.console.target = target,
-            Msg::ReadBy(by) => self.console.reads = by,
+            Msg::SetReadMethod(by) => self.console.reads = by,
             Msg::Send => self.send_console_command(),
             Msg::FocusConsole => self.show_console(),
-            Msg::OpenRequest(id) => Opened::toggle(&mut self.opened, id),
+            Msg::OpenRequest(id) => OpenRequest::toggle(&mut self.open_request, id),
             Msg::SetLogWidth(width) => self.layout.log_width = Some(width),
             Msg::OpenStack(stack) => {
                 self.player.pause();

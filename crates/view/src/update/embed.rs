@@ -541,12 +541,12 @@ mod tests {
         store.dispatch(Msg::Act(ServerAction::Crash(id).into()));
         for with in ["lesson/none", "raft-scenario 1\nservers many", "servers=many", "Ag7-nothing"]
         {
-            let asked = Asked { id: 1, ask: Question::Open, with: with.to_owned() };
-            assert!(asked.msg(&store).is_err(), "{with}");
+            let content = Asked { id: 1, ask: Question::Open, with: with.to_owned() };
+            assert!(content.msg(&store).is_err(), "{with}");
         }
         assert_eq!(store.timeline().branch().script().actions.len(), 1);
-        let asked = Asked { id: 1, ask: Question::Open, with: "lesson/stale-read;S9".to_owned() };
-        assert!(matches!(asked.msg(&store), Ok(Some(Msg::Fragment(_)))));
+        let content = Asked { id: 1, ask: Question::Open, with: "lesson/stale-read;S9".to_owned() };
+        assert!(matches!(content.msg(&store), Ok(Some(Msg::Fragment(_)))));
     }
 
     #[test]

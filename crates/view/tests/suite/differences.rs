@@ -31,7 +31,7 @@ fn are_alike(one: &World, other: &World) -> bool {
     let mut servers =
         pairs.filter(|(a, _)| one.record().consequences.server == Some(a.node().id()));
     flights(one) == flights(other)
-        && one.ended() == other.ended()
+        && one.completed() == other.completed()
         && servers.all(|(a, b)| {
             without_settings(a) == without_settings(b)
                 && timer(a) == timer(b)

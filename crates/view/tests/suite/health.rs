@@ -90,9 +90,11 @@ fn commits(world: &World, servers: NodeSet) -> bool {
         }
         play(&mut world, 100);
     }
-    world.ended_from(0).any(|it| {
-        let is_acknowledged =
-            matches!(it.life, RequestStatus::Settled { outcome: Outcome::Acknowledged { .. }, .. });
+    world.completed_from(0).any(|it| {
+        let is_acknowledged = matches!(
+            it.status,
+            RequestStatus::Completed { outcome: Outcome::Acknowledged { .. }, .. }
+        );
         since < it.records.0 && is_acknowledged
     })
 }
@@ -118,13 +120,13 @@ fn is_changing(world: &World) -> bool {
         let (configuration, index) = it.node().configuration();
         *configuration != world.configuration().0 || it.node().commit_index() < index
     };
-    let is_open_change = |it: &sim::RequestLife| {
+    let is_open_change = |it: &sim::ClientRequest| {
         let is_open =
-            it.life == RequestStatus::Pending || world.now() < it.asked_at + Duration::ms(50);
-        matches!(it.wish, sim::ClientOperation::Change(_)) && is_open
+            it.status == RequestStatus::Pending || world.now() < it.sent_at + Duration::ms(50);
+        matches!(it.operation, sim::ClientOperation::Change(_)) && is_open
     };
     world.servers().iter().any(disagrees)
-        || world.ended_from(0).chain(world.pending()).any(is_open_change)
+        || world.completed_from(0).chain(world.pending()).any(is_open_change)
 }
 
 /// True if a sentence names the right sites for the leader's nearest majority.

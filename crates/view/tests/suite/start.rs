@@ -197,9 +197,9 @@ fn check(start: &Start, view: &View) {
         let actions = &start.playback().timeline().branch().script().actions;
         let asked = actions.iter().rfind(|it| it.action.client_request().is_some()).unwrap().at;
         let last = world
-            .ended_from(0)
+            .completed_from(0)
             .chain(world.pending())
-            .filter(|it| it.asked_at == asked)
+            .filter(|it| it.sent_at == asked)
             .max_by_key(|it| it.id);
         assert!(world.committed(last.unwrap()).is_some(), "{text}");
     }

@@ -69,7 +69,7 @@ fn each_point_opens_a_run_that_ends_its_plotted_time() {
                 Page::of(&mut store, false).run.timeline.measured.clone().expect("a bracket");
             let (value, _) = before.report.plot.curves[point.curve].values.points[point.rank];
             assert_eq!((period.length().0, period.to), (value, store.timeline().now().0));
-            assert!(!store.timeline().world().record().consequences.settled.is_empty());
+            assert!(!store.timeline().world().record().consequences.completed.is_empty());
             assert_eq!(
                 bracket(&mut open_and_tick(&store.shared_link().unwrap())),
                 bracket(&mut store)

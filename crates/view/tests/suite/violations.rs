@@ -214,8 +214,8 @@ fn is_installed(world: &World) -> bool {
 
 /// True if the reason for a decision in the last record holds; none if it says nothing about a log.
 fn is_true_reason(text: &str, before: &World, after: &World) -> Option<bool> {
-    let followed = &after.record().consequences;
-    let log = before.server(followed.server?)?.node().log();
+    let consequences = &after.record().consequences;
+    let log = before.server(consequences.server?)?.node().log();
     Some(if let Some([index, term]) = fits(text, "its log has index # with term #") {
         term_at(log, index) == Some(term)
     } else if let Some([index, term]) = fits(text, "its log has no index # with term #") {
@@ -227,7 +227,7 @@ fn is_true_reason(text: &str, before: &World, after: &World) -> Option<bool> {
     } else if text.ends_with("the candidate's log is up to date") {
         let key = |it: LogPosition| (it.term, it.index);
         let (Body::RequestVoteRequest { last, .. } | Body::PreVoteRequest { last }) =
-            followed.message.as_ref()?.body
+            consequences.message.as_ref()?.body
         else {
             return None;
         };

@@ -4,11 +4,11 @@
 //! pending requests are judged without them.
 
 use super::slices::pause;
-use crate::health::request::is_doomed;
+use crate::health::request::is_superseded;
 use raft::{NodeId, NodeSet, RequestId, Term};
 use sim::story::{Sequel, WriteState};
 use sim::{
-    CallerAction, ClientAction, ClientId, ClientOperation, Command, Duration, Event, RequestLife,
+    CallerAction, ClientAction, ClientId, ClientOperation, ClientRequest, Command, Duration, Event,
     RequestStatus, RoleKind, Settings, Target, Time, World,
 };
 
@@ -278,17 +278,17 @@ impl Future {
 
     /// Reads the results of the probes. A retry has another request number, so the value names its probe.
     fn count_probes(&mut self, origin: &World, client: ClientId) {
-        for request in self.world.ended_from(origin.ended()).chain(self.world.pending()) {
-            let ClientOperation::Command(Command::Put { key, value }) = &request.wish else {
+        for request in self.world.completed_from(origin.completed()).chain(self.world.pending()) {
+            let ClientOperation::Command(Command::Put { key, value }) = &request.operation else {
                 continue;
             };
-            if request.client != client || key != PROBE_KEY || request.asked_at < self.start {
+            if request.client != client || key != PROBE_KEY || request.sent_at < self.start {
                 continue;
             }
 
             self.has_commit |= self.world.committed(request).is_some();
-            if let RequestStatus::Settled { at, outcome: sim::Outcome::Acknowledged { .. } } =
-                request.life
+            if let RequestStatus::Completed { at, outcome: sim::Outcome::Acknowledged { .. } } =
+                request.status
                 && let Some(time) =
                     value.parse().ok().and_then(|it: usize| self.acknowledged.get_mut(it))
             {
@@ -326,12 +326,12 @@ impl Future {
 
     /// The fates of the requests that are pending at the origin.
     fn fates(&self, origin: &World) -> Vec<(RequestId, Fate)> {
-        let requests = self.world.ended_from(origin.ended()).chain(self.world.pending());
+        let requests = self.world.completed_from(origin.completed()).chain(self.world.pending());
         requests.map(|request| (request.id, self.fate(request))).collect()
     }
 
-    fn fate(&self, request: &RequestLife) -> Fate {
-        if let RequestStatus::Settled { outcome, .. } = &request.life {
+    fn fate(&self, request: &ClientRequest) -> Fate {
+        if let RequestStatus::Completed { outcome, .. } = &request.status {
             match outcome {
                 sim::Outcome::Acknowledged { .. } | sim::Outcome::Read { .. } => {
                     return Fate::Succeeds;
@@ -345,7 +345,7 @@ impl Future {
         match write.map(|write| write.state()) {
             Some(WriteState::Committed) => Fate::CommitsUnanswered,
             Some(WriteState::Lost(_) | WriteState::Superseded(_)) => Fate::Overwritten,
-            Some(WriteState::Appended) if is_doomed(&self.world, request) => Fate::Overwritten,
+            Some(WriteState::Appended) if is_superseded(&self.world, request) => Fate::Overwritten,
             Some(WriteState::Appended) | None => Fate::Unanswered,
         }
     }

@@ -161,6 +161,6 @@ impl<'a> Narrator<'a> {
         {
             return format!("“read {key}”");
         }
-        format!("“{}”", described::asks(operation))
+        format!("“{}”", described::operation(operation))
     }
 }

@@ -6,7 +6,7 @@ use raft::{Fired, RequestId, Rule};
 use scenario::say;
 use scenario::typography::join;
 use sim::story::{Entry, Event, EventKind, Loss, Overwrite, Row, Step, Subject};
-use sim::{Action, ClientOperation, Outcome, ReadBy, Record, SettingAction, SettingValue};
+use sim::{Action, ClientOperation, Outcome, ReadMethod, Record, SettingAction, SettingValue};
 
 /// The maximum number of steps in a reason. Earlier ones are left out.
 const MAX_STEPS: usize = 60;
@@ -232,7 +232,7 @@ impl Narrator<'_> {
                 (say!(language, "story-why-retry"), Rule::RepeatsResponse)
             }
             Step::Answered(request, _)
-                if matches!(request.operation, ClientOperation::Read(_, ReadBy::Local)) =>
+                if matches!(request.operation, ClientOperation::Read(_, ReadMethod::Local)) =>
             {
                 return Some((say!(language, "story-why-local").to_owned(), None));
             }

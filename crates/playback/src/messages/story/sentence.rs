@@ -284,11 +284,11 @@ impl Narrator<'_> {
                 ..
             }
             | Outcome::Read { response, is_stale: false, .. } => {
-                value = response.said();
+                value = response.value_text();
                 key!("story-answered")
             }
             Outcome::Read { response, is_stale: true, .. } => {
-                value = response.said();
+                value = response.value_text();
                 key!("story-answered-stale")
             }
             Outcome::Acknowledged { .. } => key!("story-acknowledged"),

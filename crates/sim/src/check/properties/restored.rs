@@ -1,7 +1,7 @@
 //! State Machine Safety for the state in a snapshot.
 
 use super::{Checks, Property, Violation, violation_by};
-use crate::machine::state::{Asked, StateMachine};
+use crate::machine::state::{EntryContent, StateMachine};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::simulation::persistent;
@@ -49,7 +49,7 @@ fn replay(
     let mut machine = StateMachine::default();
     for index in (1..=last.0).map(Index) {
         if let Some(Entry { payload: Payload::Command(bytes), .. }) = entry_at(index)
-            && let Some(request) = Asked::decode(&bytes)
+            && let Some(request) = EntryContent::decode(&bytes)
         {
             machine.apply(index, &request, disabled_rules, &mut Vec::new());
         }

@@ -28,9 +28,9 @@ impl Candidacy {
             return Defeat::Down;
         }
 
-        let followed = &report.record.consequences;
+        let consequences = &report.record.consequences;
         let is_campaigning = matches!(server.role(), RoleKind::Candidate | RoleKind::PreCandidate);
-        let Some(message) = &followed.message else {
+        let Some(message) = &consequences.message else {
             // An edit can end a candidacy too, and a user server does not show its denials.
             let has_user_servers = report.world.settings().own.is_some();
             if !is_campaigning || report.edit().is_some() || has_user_servers {
@@ -46,7 +46,7 @@ impl Candidacy {
             message.body,
             Body::AppendEntriesRequest { .. } | Body::InstallSnapshotRequest { .. }
         );
-        if followed.is_edited {
+        if consequences.is_edited {
             Defeat::Unknown
         } else if message.term > self.term {
             Defeat::HigherTerm

@@ -1,7 +1,7 @@
 //! The committed retries that a state machine skips, and those that it applies a second time (thesis §6.3).
 
 use super::report::Report;
-use crate::Asked;
+use crate::EntryContent;
 use crate::records::story::event::{Content, Entry, Step};
 use alloc::vec::Vec;
 use raft::{Fired, Index, NodeId, Payload};
@@ -36,6 +36,6 @@ pub(super) fn report_all(leader: NodeId, mut entries: Vec<Entry>, report: &mut R
 /// The session of an entry's command, and its number there.
 fn serial_of(entry: &Entry) -> Option<(Index, u64)> {
     let Content::Payload(Payload::Command(bytes)) = &entry.content else { return None };
-    let Asked::InSession(serial, _) = Asked::decode(bytes)? else { return None };
+    let EntryContent::InSession(serial, _) = EntryContent::decode(bytes)? else { return None };
     Some((serial.session, serial.number))
 }

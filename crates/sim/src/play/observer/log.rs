@@ -226,7 +226,7 @@ fn request_of(entry: &Entry, leader: NodeId, report: &Report<'_>) -> Option<Requ
     let request = received.into_iter().chain(report.world.pending()).find(|request| {
         request.server == leader
             && request.entry.is_none_or(|it| it == position)
-            && matches!(&request.wish, ClientOperation::Command(it) if *it == command)
+            && matches!(&request.operation, ClientOperation::Command(it) if *it == command)
             && report.story().about(Subject::Request(request.id)).all(|it| it.1.entry().is_none())
     })?;
     Some(request.id)

@@ -38,11 +38,11 @@ impl Previous {
     }
 
     /// Takes the server's state, apart from its log.
-    pub(super) fn follow(&mut self, server: &Server, followed: &Consequences) {
+    pub(super) fn follow(&mut self, server: &Server, consequences: &Consequences) {
         self.summary = server.summary();
         let tally = tally(server);
         self.edited_votes =
-            self.edited_after(followed).intersection(tally.votes.union(tally.denied));
+            self.edited_after(consequences).intersection(tally.votes.union(tally.denied));
         self.tally = tally;
         self.next_indexes.clear();
         self.next_indexes.extend(next_indexes(server));
@@ -56,7 +56,7 @@ impl Previous {
     pub(super) fn report_election(&self, server: &Server, report: &mut Report<'_>) {
         let old = self.summary;
         let new = server.summary();
-        let followed = &report.record.consequences;
+        let consequences = &report.record.consequences;
         let is_new_term = new.term != old.term;
         let is_up = new.role != RoleKind::Down;
 
@@ -72,33 +72,38 @@ impl Previous {
             }
 
             // Within its term, a leader steps down by a rule that is reported as a decision.
-            let is_decision = !is_new_term && !followed.rules.is_empty();
+            let is_decision = !is_new_term && !consequences.rules.is_empty();
             if old.role == RoleKind::Leader && is_up && !is_decision {
-                let is_edited = followed.is_edited;
-                let sender = followed.message.as_ref().map(|it| Sender { id: it.from, is_edited });
+                let is_edited = consequences.is_edited;
+                let sender =
+                    consequences.message.as_ref().map(|it| Sender { id: it.from, is_edited });
                 report.step(self.id, Step::SteppedDown(if is_new_term { sender } else { None }));
             }
 
             if new.role == RoleKind::Candidate {
                 report.step(self.id, Step::Campaigned);
             } else if has_won {
-                let from = self.voters(&followed.rules);
-                let edited = self.edited_after(followed).intersection(from);
+                let from = self.voters(&consequences.rules);
+                let edited = self.edited_after(consequences).intersection(from);
                 report.step(self.id, Step::Won(Votes { from, edited }));
             }
         }
 
         if old.role == RoleKind::PreCandidate
-            && followed.server == Some(self.id)
-            && followed.rules.iter().any(|fired| matches!(fired, Fired::RequestsPreVotes { .. }))
+            && consequences.server == Some(self.id)
+            && consequences
+                .rules
+                .iter()
+                .any(|fired| matches!(fired, Fired::RequestsPreVotes { .. }))
         {
             report.step(self.id, Step::LostPreVote);
         }
 
         // With `newer-term` disabled, a vote in a new term may be only the old one.
-        let keeps_vote =
-            followed.rules.contains(&Fired::SkipsDisabledRule { rule: Rule::NewerTerm })
-                && !followed.rules.iter().any(|fired| matches!(fired, Fired::GrantsVote { .. }));
+        let keeps_vote = consequences
+            .rules
+            .contains(&Fired::SkipsDisabledRule { rule: Rule::NewerTerm })
+            && !consequences.rules.iter().any(|fired| matches!(fired, Fired::GrantsVote { .. }));
         if let Some(candidate) = new.voted_for
             && !keeps_vote
             && candidate != self.id
@@ -111,10 +116,10 @@ impl Previous {
     }
 
     /// The edited votes, with the sender of an edited message in this record, unless its own vote came first.
-    fn edited_after(&self, followed: &Consequences) -> NodeSet {
+    fn edited_after(&self, consequences: &Consequences) -> NodeSet {
         let mut edited = self.edited_votes;
-        if followed.is_edited
-            && let Some(message) = &followed.message
+        if consequences.is_edited
+            && let Some(message) = &consequences.message
             && !self.tally.votes.contains(message.from)
         {
             edited.insert(message.from);

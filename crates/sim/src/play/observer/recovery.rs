@@ -3,7 +3,7 @@
 use super::entries::log_contains;
 use super::previous::Previous;
 use super::report::Report;
-use crate::machine::state::Asked;
+use crate::machine::state::EntryContent;
 use crate::play::quorum::servers_where;
 use crate::play::world::World;
 use crate::records::story::event::{Content, Entry, Step};
@@ -54,8 +54,8 @@ pub(super) fn report_writes(previous: &Previous, server: &Server, report: &mut R
 /// True for a retry whose request took effect at another index.
 fn is_duplicate(world: &World, entry: &Entry) -> bool {
     let Content::Payload(Payload::Command(bytes)) = &entry.content else { return false };
-    let Some(serial) = Asked::decode(bytes).and_then(|request| request.serial()) else {
+    let Some(serial) = EntryContent::decode(bytes).and_then(|request| request.serial()) else {
         return false;
     };
-    world.cluster.checks.once.effect(serial).is_some_and(|index| index != entry.index)
+    world.cluster.checks.exactly_once.effect(serial).is_some_and(|index| index != entry.index)
 }

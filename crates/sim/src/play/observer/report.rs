@@ -2,7 +2,7 @@
 
 use crate::act::action::WorldInput;
 use crate::act::{Action, CallerAction, ServerAction};
-use crate::client::request::{ClientOperation, Outcome, RequestLife};
+use crate::client::request::{ClientOperation, ClientRequest, Outcome};
 use crate::cluster::edit::{EditTarget, PastEdit};
 use crate::play::quorum::{Count, reached_by, servers_where};
 use crate::play::world::World;
@@ -110,24 +110,24 @@ impl Report<'_> {
         let Some(request) = self.world.cluster.requests.find(id) else { return };
 
         // A membership change has the row of its action.
-        if !matches!(request.wish, ClientOperation::Change(_) | ClientOperation::Session) {
+        if !matches!(request.operation, ClientOperation::Change(_) | ClientOperation::Session) {
             self.step(request.server, Step::Received(summary(request)));
         }
     }
 
     pub(super) fn decisions(&mut self) {
-        let followed = &self.record.consequences;
-        let Some(server) = followed.server else { return };
+        let consequences = &self.record.consequences;
+        let Some(server) = consequences.server else { return };
 
-        if !followed.decisive.is_empty() {
-            for rule in followed.decisive.iter() {
+        if !consequences.decisive.is_empty() {
+            for rule in consequences.decisive.iter() {
                 self.decision(server, Fired::SkipsDisabledRule { rule });
             }
         }
 
-        for fired in &followed.rules {
+        for fired in &consequences.rules {
             if DENIALS.contains(&fired.rule())
-                && let Some(request) = &followed.message
+                && let Some(request) = &consequences.message
                 && matches!(
                     request.body,
                     Body::RequestVoteRequest { .. } | Body::PaxosVoteRequest { .. }
@@ -151,8 +151,8 @@ impl Report<'_> {
 
     fn decision(&mut self, server: NodeId, fired: Fired) {
         // Each rejected request needs its reason, even if that is the same as the last one's.
-        let settled = &self.record.consequences.settled;
-        let rejects = settled.iter().any(|(_, outcome)| *outcome == Outcome::Refused);
+        let completed = &self.record.consequences.completed;
+        let rejects = completed.iter().any(|(_, outcome)| *outcome == Outcome::Refused);
         if rejects || !self.story().is_recent_decision(server, &fired) {
             self.step(server, Step::Decided(fired, Arc::new(self.record.clone())));
         }
@@ -160,13 +160,13 @@ impl Report<'_> {
 
     /// Adds the snapshots, and the decisions that follow from a commit.
     pub(super) fn after_commits(&mut self) {
-        let followed = &self.record.consequences;
-        let Some(server) = followed.server else { return };
+        let consequences = &self.record.consequences;
+        let Some(server) = consequences.server else { return };
 
-        for fired in &followed.rules {
+        for fired in &consequences.rules {
             // Every server skips a duplicate command, but only one answers its client.
             let answers_duplicate =
-                fired.rule() == Rule::RepeatsResponse && !followed.settled.is_empty();
+                fired.rule() == Rule::RepeatsResponse && !consequences.completed.is_empty();
             if answers_duplicate || fired.rule() == Rule::RemovedLeaderStepsDown {
                 self.step(server, Step::Decided(*fired, Arc::new(self.record.clone())));
             } else if let Fired::SavesSnapshot { last, .. } = fired {
@@ -178,15 +178,15 @@ impl Report<'_> {
     }
 
     pub(super) fn answers(&mut self) {
-        let settled = &self.record.consequences.settled;
-        if settled.is_empty() {
+        let completed = &self.record.consequences.completed;
+        if completed.is_empty() {
             return;
         }
 
-        let requests = self.world.ended_from(self.world.ended() - settled.len());
-        for (request, (id, outcome)) in requests.zip(settled) {
+        let requests = self.world.completed_from(self.world.completed() - completed.len());
+        for (request, (id, outcome)) in requests.zip(completed) {
             debug_assert_eq!(request.id, *id);
-            if !matches!(request.wish, ClientOperation::Session) {
+            if !matches!(request.operation, ClientOperation::Session) {
                 let outcome = Arc::new(outcome.clone());
                 self.step(request.server, Step::Answered(summary(request), outcome));
             }
@@ -195,8 +195,8 @@ impl Report<'_> {
 
     /// Adds the exception of a user server.
     pub(super) fn exception(&mut self) {
-        let followed = &self.record.consequences;
-        if let (Some(server), Some(_)) = (followed.server, &followed.fault) {
+        let consequences = &self.record.consequences;
+        if let (Some(server), Some(_)) = (consequences.server, &consequences.fault) {
             self.step(server, Step::Stopped(Arc::new(self.record.clone())));
         }
     }
@@ -214,12 +214,12 @@ impl Report<'_> {
     /// Adds the first response of a follower during a back-off, unless that ends with the next heartbeat.
     pub(super) fn back_off(&mut self) {
         let world = self.world;
-        let followed = &self.record.consequences;
+        let consequences = &self.record.consequences;
         if !world.settings().raft.variants.back_off {
             return;
         }
-        let Some(message) = &followed.message else { return };
-        let Some(leader) = followed.server.and_then(|id| world.server(id)) else { return };
+        let Some(message) = &consequences.message else { return };
+        let Some(leader) = consequences.server.and_then(|id| world.server(id)) else { return };
 
         let is_response = matches!(message.body, Body::AppendEntriesResponse { .. })
             && message.term == leader.node().current_term();
@@ -246,7 +246,7 @@ fn winnable_configuration(world: &World, candidate: NodeId) -> Option<Configurat
     if Count::of(world, configuration, voters).is_majority() { Some(*configuration) } else { None }
 }
 
-fn summary(request: &RequestLife) -> Arc<Request> {
-    let operation = request.wish.clone();
-    Arc::new(Request { id: request.id, operation, retry_of: request.again })
+fn summary(request: &ClientRequest) -> Arc<Request> {
+    let operation = request.operation.clone();
+    Arc::new(Request { id: request.id, operation, retry_of: request.retry_of })
 }

@@ -7,7 +7,7 @@ use crate::client::request::{ClientOperation, Outcome};
 use crate::cluster::edit::PastEdit;
 use crate::cluster::refusal::Refusal;
 use crate::machine::command::Command;
-use crate::machine::state::Asked;
+use crate::machine::state::EntryContent;
 use crate::records::mark::Mark;
 use crate::records::record::Record;
 use crate::time::{Duration, Time};
@@ -309,6 +309,6 @@ impl Content {
     #[must_use]
     pub fn command(&self) -> Option<Command> {
         let Self::Payload(Payload::Command(bytes)) = self else { return None };
-        Asked::decode(bytes)?.command().cloned()
+        EntryContent::decode(bytes)?.command().cloned()
     }
 }

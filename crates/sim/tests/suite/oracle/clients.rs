@@ -4,8 +4,8 @@ use super::{is_same, kept_entries};
 use crate::common::histories::{Histories, replay, request_in};
 use raft::{Entry, Index, NodeId};
 use sim::{
-    Asked, ClientOperation, Command, Outcome, Property, ReadBy, RequestLife, RequestStatus,
-    Response, World,
+    ClientOperation, ClientRequest, Command, EntryContent, Outcome, Property, ReadMethod,
+    RequestStatus, Response, World,
 };
 use std::collections::BTreeSet;
 
@@ -30,19 +30,18 @@ impl Clients {
         applied: &[(NodeId, Index, Entry)],
     ) -> Vec<Property> {
         let mut violated = Vec::new();
-        for request in world.ended_from(self.ended) {
+        for request in world.completed_from(self.ended) {
             self.ended += 1;
-            let RequestStatus::Settled { outcome, .. } = &request.life else { continue };
+            let RequestStatus::Completed { outcome, .. } = &request.status else { continue };
             if is_read(request) {
-                let has_old_index =
-                    matches!(outcome, Outcome::Read { as_of, .. } if *as_of < request.known);
+                let has_old_index = matches!(outcome, Outcome::Read { as_of, .. } if *as_of < request.acknowledged_index);
                 if has_old_index
                     || !["w", "x", "y", "z"].iter().all(|key| is_linearizable(world, key))
                 {
                     violated.push(Property::ReadsAreCurrent);
                 }
             } else if let Outcome::Acknowledged { index, response } = outcome
-                && request.wish != ClientOperation::Session
+                && request.operation != ClientOperation::Session
                 && !matches!(
                     response,
                     Response::NoSession
@@ -96,15 +95,15 @@ impl Clients {
 }
 
 fn identity(entry: &Entry) -> Option<Identity> {
-    let Asked::InSession(serial, command) = request_in(entry)? else { return None };
+    let EntryContent::InSession(serial, command) = request_in(entry)? else { return None };
     Some((serial.session, serial.number, command))
 }
 
-fn is_read(request: &RequestLife) -> bool {
+fn is_read(request: &ClientRequest) -> bool {
     matches!(
-        request.wish,
+        request.operation,
         ClientOperation::Command(Command::Get { .. })
-            | ClientOperation::Read(_, ReadBy::ReadIndex | ReadBy::Lease)
+            | ClientOperation::Read(_, ReadMethod::ReadIndex | ReadMethod::Lease)
     )
 }
 
@@ -122,16 +121,16 @@ struct Operation {
     end: Option<u64>,
 }
 
-fn operation(request: &RequestLife, key: &str) -> Option<Operation> {
-    let response = match &request.life {
-        RequestStatus::Settled {
+fn operation(request: &ClientRequest, key: &str) -> Option<Operation> {
+    let response = match &request.status {
+        RequestStatus::Completed {
             outcome: Outcome::Acknowledged { response, .. } | Outcome::Read { response, .. },
             ..
         } => Some(response),
-        RequestStatus::Pending | RequestStatus::Settled { outcome: Outcome::Unknown, .. } => None,
-        RequestStatus::Watching(_) | RequestStatus::Settled { .. } => return None,
+        RequestStatus::Pending | RequestStatus::Completed { outcome: Outcome::Unknown, .. } => None,
+        RequestStatus::Watching(_) | RequestStatus::Completed { .. } => return None,
     };
-    let command = match &request.wish {
+    let command = match &request.operation {
         ClientOperation::Command(command) => command.clone(),
         ClientOperation::Read(key, _) if is_read(request) => Command::Get { key: key.clone() },
         ClientOperation::Read(..)
@@ -162,10 +161,10 @@ fn operation(request: &RequestLife, key: &str) -> Option<Operation> {
 
 /// Tries every order of the operations on a key.
 fn is_linearizable(world: &World, key: &str) -> bool {
-    let requests: Vec<_> = world.ended_from(0).chain(world.pending()).collect();
+    let requests: Vec<_> = world.completed_from(0).chain(world.pending()).collect();
     let mut operations = Vec::new();
     for request in &requests {
-        let first = requests.iter().find(|it| Some(it.id) == request.again).unwrap_or(request);
+        let first = requests.iter().find(|it| Some(it.id) == request.retry_of).unwrap_or(request);
         operations
             .extend(operation(request, key).map(|it| Operation { start: first.records.0, ..it }));
     }

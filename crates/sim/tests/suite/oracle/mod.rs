@@ -45,7 +45,7 @@ impl Oracle {
         let mut machine = sim::StateMachine::default();
         for index in (1..=last.0).map(Index) {
             if let raft::Payload::Command(bytes) = &self.applied.get(&index)?.0.payload {
-                machine.apply(index, &sim::Asked::decode(bytes)?, off, &mut Vec::new());
+                machine.apply(index, &sim::EntryContent::decode(bytes)?, off, &mut Vec::new());
             }
         }
         Some(machine.encode(off).to_vec())

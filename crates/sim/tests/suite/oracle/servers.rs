@@ -55,10 +55,10 @@ impl Servers {
 
     fn sends_second_vote(&mut self, world: &World) -> bool {
         // A copy that the network makes is no vote, and may have been edited.
-        let followed = &world.record().consequences;
+        let consequences = &world.record().consequences;
         let sent = world.messages().filter(|flight| {
-            followed.server == Some(flight.id.from)
-                && followed.sent.iter().any(|it| it.id == flight.id)
+            consequences.server == Some(flight.id.from)
+                && consequences.sent.iter().any(|it| it.id == flight.id)
         });
 
         let mut is_second = false;

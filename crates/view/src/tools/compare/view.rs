@@ -83,12 +83,12 @@ pub(crate) fn other_value(setting: &'static Setting, settings: &Settings) -> Cha
         }
         SettingValue::Fraction(_) | SettingValue::Rules(_) => setting.default,
     };
-    let wished = if matches!(now, SettingValue::Switch(_)) {
+    let operation = if matches!(now, SettingValue::Switch(_)) {
         [other, now]
     } else {
         [setting.default_value(settings), other]
     };
-    let other = wished.into_iter().find(|value| *value != now && setting.check(*value).is_ok());
+    let other = operation.into_iter().find(|value| *value != now && setting.check(*value).is_ok());
     Change::Setting(setting, other.unwrap_or(now))
 }
 

@@ -131,17 +131,17 @@ fn trouble(store: &Store) -> TroubleView {
     let world = store.timeline().world();
     let language = store.language;
     let (made, count) = world.trouble();
-    let wished = random_faults(store);
+    let operation = random_faults(store);
     let kind = |(place, id): (usize, &&'static str)| {
-        let faults = wished.faults.switched(place);
-        let msg = Msg::Settings(SettingsMsg::Trouble(RandomFaults { faults, ..wished }));
-        (language.part("choice", id, 0), msg, wished.faults.has(place))
+        let faults = operation.faults.switched(place);
+        let msg = Msg::Settings(SettingsMsg::Trouble(RandomFaults { faults, ..operation }));
+        (language.part("choice", id, 0), msg, operation.faults.has(place))
     };
-    let make = TroubleAct::Make(wished.every, wished.faults);
+    let make = TroubleAct::Make(operation.every, operation.faults);
     TroubleView {
         is_on: made.is_some(),
         count: (0 < count).then(|| say!(language, "troubles", count = count)),
-        every: wished.every.to_string(),
+        every: operation.every.to_string(),
         switch: Msg::Act(if made.is_some() { TroubleAct::Calm() } else { make }.into()),
         kinds: Faults::IDS.iter().enumerate().map(kind).collect(),
     }

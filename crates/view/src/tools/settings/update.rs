@@ -135,8 +135,8 @@ pub(super) fn type_fault_interval(store: &mut Store, typed: &str) {
         return store.notices.show(Notice::Refused(why));
     };
 
-    let wished = random_faults(store);
-    set_random_faults(store, RandomFaults { every, ..wished });
+    let operation = random_faults(store);
+    set_random_faults(store, RandomFaults { every, ..operation });
 }
 
 pub(super) fn plan_seed(store: &mut Store, seed: u64) {

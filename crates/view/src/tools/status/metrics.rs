@@ -298,13 +298,15 @@ fn bytes(flight: &Flight) -> u64 {
 /// Of the requests that were acknowledged: when, and how long each took.
 fn acknowledged(store: &Store, from: Time) -> impl Iterator<Item = (Time, u64)> {
     let world = store.timeline().world();
-    let ended = world.ended_from(world.ended_before(from));
-    ended.filter_map(|request| match &request.life {
-        RequestStatus::Settled {
+    let ended = world.completed_from(world.completed_before(from));
+    ended.filter_map(|request| match &request.status {
+        RequestStatus::Completed {
             at,
             outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. },
-        } => Some((*at, at.since(request.asked_at).0)),
-        RequestStatus::Settled { .. } | RequestStatus::Pending | RequestStatus::Watching(_) => None,
+        } => Some((*at, at.since(request.sent_at).0)),
+        RequestStatus::Completed { .. } | RequestStatus::Pending | RequestStatus::Watching(_) => {
+            None
+        }
     })
 }
 

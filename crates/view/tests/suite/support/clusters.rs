@@ -24,8 +24,8 @@ pub(crate) fn truth(world: &World) -> Truth {
     play(&mut world, 3 * timeout_ms);
 
     let terms = writes.iter().map(|id| {
-        let request = world.ended_from(0).find(|it| Some(it.id) == *id)?;
-        let RequestStatus::Settled { outcome: Outcome::Acknowledged { .. }, .. } = request.life
+        let request = world.completed_from(0).find(|it| Some(it.id) == *id)?;
+        let RequestStatus::Completed { outcome: Outcome::Acknowledged { .. }, .. } = request.status
         else {
             return None;
         };
