@@ -488,8 +488,8 @@ fn act(view: &Scene, notify: &Callback<Press>) -> Html {
         None => ("is-away", "at-throne".to_owned(), String::new()),
         Some(button) => {
             let look = match button.kind {
-                Kind::Breaks => "is-breaking",
-                Kind::Mends => "is-mending",
+                Kind::Fault => "is-breaking",
+                Kind::Repair => "is-mending",
                 Kind::Quiet => "is-quiet",
             };
             (look, place(&view.stage, button.place), button.text.clone())

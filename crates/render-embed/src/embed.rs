@@ -304,7 +304,7 @@ fn open(run: &str, embed: &Embed, language: Language) -> Result<Store, String> {
 
     let mut store = Store::embedded("", run, (embed.clone(), Vec::new()), language);
     // Distant moments are reached piece by piece.
-    while store.is_on_its_way() {
+    while store.is_seeking() {
         store.dispatch(Msg::Tick(0.0));
     }
     if store.is_moving() {

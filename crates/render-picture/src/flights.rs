@@ -103,7 +103,7 @@ impl Flights {
         now: Time,
     ) {
         let mut flights = Vec::new();
-        for flight in world.messages().filter(|flight| flight.fate != Fate::Waits) {
+        for flight in world.messages().filter(|flight| flight.fate != Fate::Held) {
             let (Some(from), Some(to)) = (ring(flight.id.from), ring(flight.id.to)) else {
                 continue;
             };
@@ -113,7 +113,7 @@ impl Flights {
                     colour: self.palette.term(flight.message.term).line,
                     is_lost: flight.fate == Fate::LostHalfway,
                     label: String::new(),
-                    way: String::new(),
+                    path: String::new(),
                 },
             };
             flights.push(Flight {
@@ -265,7 +265,7 @@ impl Sprite<'_> {
             shown_during(&svg(&icons::lost(), palette), &crossed, pace)
         };
 
-        let Look { colour, label, way, .. } = &item.look;
+        let Look { colour, label, path: way, .. } = &item.look;
         let line = if way.is_empty() { String::new() } else { shown_during(way, &shown, pace) };
         format!(
             "{line}<g color=\"{colour}\" visibility=\"hidden\"><g transform=\"scale({})\">{}{cross}</g>{label}{}<animateMotion path=\"{}\" keyPoints=\"{key_points};{rest}\" keyTimes=\"{key_times};1\" calcMode=\"linear\" {}/></g>",

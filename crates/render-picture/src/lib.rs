@@ -351,8 +351,8 @@ fn in_words(store: &Store, run: &RunView) -> String {
         let role = run.cluster.state_name(server, language);
         let term = scenario::say!(language, "term", term = server.term.0);
         let mut lines = vec![format!("{}: {role}, {term}", server.id)];
-        lines.extend(server.besides(language));
-        lines.extend(server.goes_on(language));
+        lines.extend(server.role_details(language));
+        lines.extend(server.activities(language));
         lines.join(", ")
     });
 
@@ -440,7 +440,7 @@ pub(crate) fn show(
 /// Lets a store reach its moment, and pauses it there. The error is the notice that the page would show.
 fn settle(mut store: Store) -> Result<Store, String> {
     // Distant moments are reached piece by piece.
-    while store.is_on_its_way() {
+    while store.is_seeking() {
         store.dispatch(Msg::Tick(0.0));
     }
     if store.is_moving() {

@@ -239,7 +239,7 @@ impl Scenes {
         let ring = cluster::ring(run, self.picture.width);
         let staged = self.stage.map(|plan| Staged::of(&self.store, plan));
         let stage = staged.map(|it| (it.room(self.picture.width), it));
-        let dial = |id| match &stage {
+        let setting = |id| match &stage {
             Some((room, Staged { scene, .. })) => {
                 let actor = scene.stage.servers.iter().find(|it| it.id == id)?;
                 let radius = TIMER_RADIUS * room.unit(actor.lane);
@@ -256,7 +256,7 @@ impl Scenes {
                 }
             }
         }
-        self.flights.record(self.store.timeline().world(), &dial, &looks, now);
+        self.flights.record(self.store.timeline().world(), &setting, &looks, now);
     }
 
     /// Draws every record up to the end. If captions are needed, `story_rows` is the number of rows in each.
@@ -327,7 +327,7 @@ impl Scenes {
 /// Goes to this moment, and stands there.
 fn go(store: &mut Store, at: Time) {
     store.dispatch(Msg::Seek(at));
-    while store.is_on_its_way() {
+    while store.is_seeking() {
         store.dispatch(Msg::Tick(0.0));
     }
 }

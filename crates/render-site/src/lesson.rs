@@ -127,7 +127,7 @@ pub(crate) fn open(fragment: &str, language: Language) -> Store {
 
 /// Finishes a seek, which the store does piece by piece.
 pub(crate) fn arrive(store: &mut Store) {
-    while store.is_on_its_way() || store.playback().pair().is_some_and(|pair| pair.lags) {
+    while store.is_seeking() || store.playback().pair().is_some_and(|pair| pair.lags) {
         store.dispatch(Msg::Tick(0.0));
     }
 }
@@ -179,7 +179,7 @@ fn still(mut scene: Scene) -> Scene {
     for flight in &mut stage.flights {
         let goes_down = flight.ends[0].1 + 1.0 < flight.ends[1].1;
         let columns = f32::from(flight.id.from.number().abs_diff(flight.id.to.number()));
-        flight.way = if goes_down { 0.45 } else { 0.2 / (columns * columns) };
+        flight.progress = if goes_down { 0.45 } else { 0.2 / (columns * columns) };
     }
     scene
 }

@@ -63,7 +63,7 @@ pub use explain::rejection::rejection_in;
 pub use explain::rules::{Explained, did, did_in, explain, explain_in};
 pub use explain::sentences::{
     bounds, by_weight, explain_link_error, explain_named, explain_violation, headline,
-    headline_of_program, mark, shown, verb, why_not,
+    headline_of_program, links_text, mark, verb, why_not,
 };
 pub use explain::sites::{describe_site_action, site_mark};
 pub use explain::{counts, described};

@@ -273,7 +273,7 @@ fn may_disturb_for_ever(timed: &TimedAction) -> bool {
         | Action::Client(_)
         | Action::Caller(_)
         | Action::Setting(_)
-        | Action::Trouble(_) => false,
+        | Action::RandomFaults(_) => false,
     }
 }
 
@@ -284,7 +284,7 @@ pub(crate) fn is_stuck(world: &World) -> bool {
     let is_connected = world.allows(&LinkAction::Heal().into()).is_err();
     let mut faults = world.servers().iter().flat_map(ServerFault::of);
     let has_server_fault = faults.any(|fault| fault.stops_server() || fault.blocks_disk());
-    let (random_faults, _) = world.trouble();
+    let (random_faults, _) = world.random_faults();
     let runs_by_itself = !world.settings().manual && random_faults.is_none();
     if !is_connected || !runs_by_itself || !world.settings().is_timely() || has_server_fault {
         return false;

@@ -213,7 +213,7 @@ pub(crate) fn is_idle(world: &World) -> bool {
 /// True if the action can keep a cluster from working after its faults are healed.
 const fn is_lasting(action: &Action) -> bool {
     match action {
-        Action::Member(_) | Action::Recovery(_) | Action::Edit(_) | Action::Trouble(_) => true,
+        Action::Member(_) | Action::Recovery(_) | Action::Edit(_) | Action::RandomFaults(_) => true,
         Action::Server(action) => matches!(action, ServerAction::Wipe(_)),
         Action::Disk(action) => !matches!(action, DiskAction::SetState(..)),
         Action::Link(_)

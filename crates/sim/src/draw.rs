@@ -19,17 +19,17 @@ pub enum Purpose {
     /// The extra latency of the n-th message on a link.
     Tail,
     /// The duplication of the n-th message on a link.
-    Twice,
+    Duplication,
     /// The extra latency of the n-th copy on a link.
     Copy,
     /// The reordering of the n-th message on a link.
-    Overtaken,
+    Reordering,
     /// The delay of a reordered message.
-    HeldBack,
+    ReorderDelay,
     /// The n-th random fault.
-    Trouble,
+    RandomFault,
     /// The time until the next random fault.
-    TroubleWait,
+    RandomFaultWait,
     /// The length of a server's slow start, and its first timeout after that.
     SlowStart,
 }

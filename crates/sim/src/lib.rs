@@ -87,8 +87,8 @@ pub use act::setting::set;
 pub use act::site::{ServerVerb, SiteAction, SiteFold, SiteLinks, crossing_links};
 pub use act::{
     Action, CallerAction, ClientAction, ClockAction, DiskAction, LikelyServer, LinkAction,
-    MemberAction, MessageAction, OperandKind, OperandValue, Prior, ServerAction, SettingAction,
-    Several, StateAfter, TroubleAct, Verb,
+    MemberAction, MessageAction, MessageSelector, OperandKind, OperandValue, Prior,
+    RandomFaultsAction, ServerAction, SettingAction, StateAfter, Verb,
 };
 pub use check::properties::SentVote;
 pub use check::properties::monitor::Monitor;
@@ -99,7 +99,7 @@ pub use client::request::{
 pub use cluster::consequences::{Caveat, Consequences, Rerouted, Unsynced};
 pub use cluster::console::Stamped;
 pub use cluster::edit::{Edit, EditTarget, Field, PastEdit};
-pub use cluster::faults::{Faults, RandomFaults};
+pub use cluster::faults::{FaultKinds, RandomFaults};
 pub use cluster::manual::STEP;
 pub use cluster::recovery::{PastRecovery, Recovery, RecoveryStyle};
 pub use cluster::refusal::{EditRefusal, Refusal};

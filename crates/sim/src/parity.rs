@@ -5,8 +5,8 @@
 //! rows. A new verb or setting needs new runs at the end, which `tests/parity.rs` asks for.
 
 use crate::act::{
-    Action, ClientAction, LikelyServer, LinkAction, MessageAction, OperandKind, OperandValue,
-    ServerAction, Several,
+    Action, ClientAction, LikelyServer, LinkAction, MessageAction, MessageSelector, OperandKind,
+    OperandValue, ServerAction,
 };
 use crate::client::request::{ClientId, Target};
 use crate::cluster::edit::{Edit, EditTarget, Field};
@@ -361,21 +361,21 @@ fn any_action(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Ac
                 let setting = rows.clone().nth(place(draw(8), rows.count()))?;
                 OperandValue::Setting((setting, any_value(setting.bounds, draw(9))))
             }
-            OperandKind::Dial => {
-                let dials = drawn_settings().filter(|row| row.section == Section::Network);
-                let dial = dials.clone().nth(place(draw(8), dials.count()))?;
-                OperandValue::Setting((dial, any_value(dial.bounds, draw(9))))
+            OperandKind::LinkSetting => {
+                let settings = drawn_settings().filter(|row| row.section == Section::Network);
+                let setting = settings.clone().nth(place(draw(8), settings.count()))?;
+                OperandValue::Setting((setting, any_value(setting.bounds, draw(9))))
             }
-            OperandKind::Several => OperandValue::Several(match draw(10) % 3 {
-                0 => Several::All,
-                1 => Several::To(server),
-                _ => Several::Kind(MessageKind::ALL[place(draw(11), MessageKind::COUNT)]),
+            OperandKind::Messages => OperandValue::Messages(match draw(10) % 3 {
+                0 => MessageSelector::All,
+                1 => MessageSelector::To(server),
+                _ => MessageSelector::Kind(MessageKind::ALL[place(draw(11), MessageKind::COUNT)]),
             }),
-            OperandKind::Ways => {
+            OperandKind::Links => {
                 let to = servers.iter().nth(place(draw(12), servers.len()));
                 let links =
                     LinkSelector { from: Some(server), to, both: draw(13).is_multiple_of(2) };
-                OperandValue::Ways(if links.is_valid() {
+                OperandValue::Links(if links.is_valid() {
                     links
                 } else {
                     LinkSelector::around(server)

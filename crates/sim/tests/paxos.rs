@@ -39,7 +39,7 @@ fn belongs(action: &Action) -> bool {
             | Action::Disk(DiskAction::Corrupt(..))
             | Action::Setting(_)
             | Action::Member(_)
-            | Action::Trouble(_)
+            | Action::RandomFaults(_)
     )
 }
 

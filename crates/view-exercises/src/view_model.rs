@@ -147,7 +147,7 @@ fn add_stage_button(
     buttons: &mut Vec<(String, Msg)>,
 ) -> Option<Msg> {
     if workshop.phase == Phase::Editing {
-        scene.offer(say!(scene.language, "exercise.run").to_owned(), Kind::Mends);
+        scene.offer(say!(scene.language, "exercise.run").to_owned(), Kind::Repair);
         return Some(Msg::Run);
     }
 
@@ -158,7 +158,7 @@ fn add_stage_button(
     }
 
     let (label, msg) = buttons.pop_if(|(_, msg)| *msg == Msg::Search)?;
-    scene.offer(label, Kind::Breaks);
+    scene.offer(label, Kind::Fault);
     Some(msg)
 }
 
@@ -204,7 +204,7 @@ fn vote_reply(position: usize, report: &Report, scene: &Scene) -> Option<Flight>
 
     // Granted votes are staggered along their paths, so that their labels do not overlap.
     let progress = if is_granted { 0.45 + 0.2 * position as f32 } else { 0.7 };
-    let moving = Moving { id, kind, term: Term(term), way: progress, is_doomed: false };
+    let moving = Moving { id, kind, term: Term(term), progress, will_be_lost: false };
     let flight = scene.stage.flight(&moving)?;
 
     let is_wrong = report.outcome != Outcome::Passed && position + 1 == report.answers.len();

@@ -45,7 +45,7 @@ impl TaskPlayer {
     /// True while it needs time.
     #[must_use]
     pub fn is_moving(&self) -> bool {
-        self.task().playing || self.store.is_on_its_way()
+        self.task().playing || self.store.is_seeking()
     }
 
     /// The task and its buttons.

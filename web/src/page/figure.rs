@@ -20,8 +20,7 @@ impl App {
     /// Handles a message that may start playing. A reader who prefers reduced motion sees its end at once.
     pub(super) fn play_or_skip(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let mut redraws = self.handle(ctx, msg);
-        if self.store.is_moving() && !self.store.is_on_its_way() && ports::prefers_reduced_motion()
-        {
+        if self.store.is_moving() && !self.store.is_seeking() && ports::prefers_reduced_motion() {
             redraws |= self.handle(ctx, Msg::Figure(FigureMsg::Skip));
         }
         redraws

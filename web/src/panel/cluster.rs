@@ -216,7 +216,7 @@ fn compose(composer: &view::panel::Composer, language: Language, dispatch: &Disp
     let name = match composer.of {
         Composed::Partition => language.part("act", "partition", 0),
         Composed::Members => language.part("act", "members", 0),
-        Composed::Several => say!(language, "several"),
+        Composed::Servers => say!(language, "several"),
     };
 
     html! {

@@ -28,7 +28,7 @@ pub(crate) fn panel(
         classes!(
             "health",
             headline.has_forecast().then_some("has-forecast"),
-            headline.is_in_trouble().then_some("is-in-trouble"),
+            headline.is_failing().then_some("is-in-trouble"),
             headline.is_violation.then_some("is-violation"),
             headline.definition.is_some().then_some("is-explained"),
             headline.is_outdated.then_some("is-outdated")

@@ -223,8 +223,8 @@ pub(super) fn loses_most_round_trips(settings: &Settings) -> bool {
 
 /// The setting that an action changes, for the cluster or for some links.
 fn changed_setting(action: &Action) -> Option<&(&'static Setting, SettingValue)> {
-    if let Action::Link(LinkAction::Turn(_, change)) | Action::Setting(SettingAction::Set(change)) =
-        action
+    if let Action::Link(LinkAction::Configure(_, change))
+    | Action::Setting(SettingAction::Set(change)) = action
     {
         Some(change)
     } else {
@@ -247,7 +247,7 @@ fn is_set_up(timed: &TimedAction) -> bool {
     };
 
     let action = &timed.action;
-    if let Action::Link(LinkAction::Turn(_, change)) = action {
+    if let Action::Link(LinkAction::Configure(_, change)) = action {
         is_initial && !loses_all(change)
     } else if let Action::Setting(SettingAction::Set(change)) = action {
         !is_initial || !loses_all(change)

@@ -31,7 +31,7 @@ impl Progress {
     /// Notes that the next action is impossible.
     pub(super) fn skip(&mut self, action: &Action, refusal: &Refusal) {
         // A transfer to the server that leads has reached its goal, unless that server is handing over.
-        if matches!(refusal, Refusal::Leads(_)) && self.transfer.is_none() {
+        if matches!(refusal, Refusal::AlreadyLeader(_)) && self.transfer.is_none() {
             return;
         }
         self.has_failed_to_add |= action.joining_server().is_some();

@@ -57,7 +57,7 @@ impl Plan {
         let initial = self.script.settings.all_servers();
         let mut actions = Vec::new();
         for action in self.script.actions.iter().take_while(|action| action.at == Time::ZERO) {
-            let Action::Link(LinkAction::Turn(links, setting)) = &action.action else {
+            let Action::Link(LinkAction::Configure(links, setting)) = &action.action else {
                 continue;
             };
             if servers == initial {
@@ -70,7 +70,7 @@ impl Plan {
                 for to in initial.iter().filter(|to| *to != from && links.covers(from, *to)) {
                     actions.push(timed(
                         Time::ZERO,
-                        LinkAction::Turn(LinkSelector::one(from, to), *setting).into(),
+                        LinkAction::Configure(LinkSelector::one(from, to), *setting).into(),
                     ));
                 }
             }
@@ -116,7 +116,7 @@ impl Plan {
 }
 
 fn sets_link(timed: &TimedAction) -> bool {
-    matches!(timed.action, Action::Link(LinkAction::Turn(..)))
+    matches!(timed.action, Action::Link(LinkAction::Configure(..)))
 }
 
 /// The actions that turn a cluster of voters into one with these members.

@@ -18,7 +18,7 @@ impl Plan {
         let mut lines = Vec::new();
         while position < end {
             let action = &actions[position].action;
-            let fold = folds.iter().find(|(first, fold)| *first == position && fold.is_whole);
+            let fold = folds.iter().find(|(first, fold)| *first == position && fold.is_complete);
             let (text, count) = match fold {
                 Some((_, fold)) => (fold.action.to_string(), fold.count),
                 None => (written_among(action, &self.script.settings.sites), 1),

@@ -72,7 +72,7 @@ pub fn network_labels(world: &World, server: Option<NodeId>, language: Language)
             }
             let is_open_ended = links.from.is_none() || links.to.is_none();
             if server.is_none() || is_open_ended || [links.from, links.to].contains(&server) {
-                labels.push(format!("{} {label}", scenario::shown(links, language)));
+                labels.push(format!("{} {label}", scenario::links_text(links, language)));
             }
         }
     }

@@ -99,7 +99,7 @@ impl Playback {
 
     /// True if a long seek is in progress.
     #[must_use]
-    pub const fn is_on_its_way(&self) -> bool {
+    pub const fn is_seeking(&self) -> bool {
         self.heading.is_some()
     }
 

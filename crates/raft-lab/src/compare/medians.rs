@@ -146,7 +146,7 @@ impl Replay {
 
         Self {
             figures: Figures::of(timeline.branch(), timeline.world(), since),
-            skips_action: skipped.any(|it| !matches!(it.refusal, Refusal::Leads(_))),
+            skips_action: skipped.any(|it| !matches!(it.refusal, Refusal::AlreadyLeader(_))),
             lacks_leader,
         }
     }

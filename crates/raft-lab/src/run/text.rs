@@ -18,7 +18,7 @@ pub(super) fn scenario_lines(actions: &[Action], world: &World) -> Vec<String> {
     let mut rest = &actions[..];
     let mut lines = Vec::new();
     while let Some(first) = rest.first() {
-        let (line, count) = match SiteAction::fold(rest, &sites).filter(|fold| fold.is_whole) {
+        let (line, count) = match SiteAction::fold(rest, &sites).filter(|fold| fold.is_complete) {
             Some(fold) => (fold.action.to_string(), fold.count),
             None => (scenario::written(first), 1),
         };

@@ -47,7 +47,7 @@ pub(crate) fn at_end(lines: &str) -> Store {
     let text = format!("raft-scenario 1\n{lines}");
     let mut store = Store::open("", &text, Language::ENGLISH, Theme::Light);
     store.dispatch(Msg::Seek(scenario::parse(&text).expect("a scenario").end));
-    while store.is_on_its_way() {
+    while store.is_seeking() {
         store.dispatch(Msg::Tick(0.0));
     }
     store.dispatch(Msg::Select(NodeId::new(2).expect("a server")));
@@ -75,7 +75,7 @@ fn server_views(actions: &str) -> [(&'static str, String); 5] {
     let frame = Page::of_one_run(&store);
     let (scene, _) = captioned(&store, Plan::small(5));
     let server = &frame.run.cluster.servers[1];
-    let ring = format!("{} {}", server.role_name(Language::ENGLISH), server.troubles.join(", "));
+    let ring = format!("{} {}", server.role_name(Language::ENGLISH), server.faults.join(", "));
     [
         ("ring", ring.to_lowercase()),
         ("stage", scene.describe(&scene.stage.servers[1])),
@@ -185,7 +185,7 @@ fn status_counts_an_election_that_follows_a_pre_vote() {
 
 #[test]
 fn the_sentence_names_a_further_fault_whatever_else_is_wrong() {
-    let troubles = [
+    let faults = [
         "crash S4; crash S5; disk S3 stalled",
         "crash S4; crash S5; crash S3; wipe S3; restart S3",
         "crash S3; crash S4; crash S5",
@@ -202,9 +202,9 @@ fn the_sentence_names_a_further_fault_whatever_else_is_wrong() {
         ("link S2<->S3 network loss 7%", "7%"),
     ];
     let mut omissions = Vec::new();
-    for trouble in troubles {
+    for random_fault in faults {
         for (fault, words) in further {
-            let actions = format!("{trouble}; {fault}").replace("; ", "; at 500ms ");
+            let actions = format!("{random_fault}; {fault}").replace("; ", "; at 500ms ");
             let state = rows(&lines(&actions), "state").concat();
             if !state.contains(words) {
                 omissions.push(format!("{actions}: {state}"));

@@ -193,7 +193,7 @@ fn a_rejected_connection_is_a_symptom_only_with_a_tls_error() {
 }
 
 #[test]
-fn the_headline_names_the_trouble_of_a_leader_that_was_just_replaced() {
+fn the_headline_names_the_random_fault_of_a_leader_that_was_just_replaced() {
     let (old, new) = ("8e9e05c52164694d", "91bc3c398fb3c146");
     let log = [
         etcd(1, &format!(r#""{old} became leader at term 7""#)),

@@ -189,7 +189,7 @@ fn range(servers: NodeSet) -> Option<String> {
 fn note(marker: &Marker, edits: &[PastEdit], servers: NodeSet, language: Language) -> Option<Line> {
     let all = range(servers)?;
     let (phase, over, sentence) = match &marker.mark {
-        Mark::Act(action) | Mark::Trouble(action) => {
+        Mark::Act(action) | Mark::RandomFault(action) => {
             let sentence = match edits.iter().find(|past| past.record == marker.record) {
                 Some(past) => scenario::explain_edit(past, language),
                 None => scenario::mark(action, language),

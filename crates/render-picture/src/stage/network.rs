@@ -78,7 +78,7 @@ pub(crate) struct Look {
     /// The markup beside the message, relative to its centre.
     pub(crate) label: String,
     /// The markup of the line on which it travels.
-    pub(crate) way: String,
+    pub(crate) path: String,
 }
 
 impl Look {
@@ -102,7 +102,7 @@ impl Look {
         let way = format!(
             "<path d=\"{line}\" stroke=\"{colour}\" stroke-width=\"1.4\" opacity=\".42\"{dashes}/>"
         );
-        Self { colour, is_lost, label: label.into_text(), way }
+        Self { colour, is_lost, label: label.into_text(), path: way }
     }
 }
 
@@ -111,7 +111,7 @@ pub(super) fn message(pen: &mut Pen, flight: &Flight, details: &[FlightMark<'_>]
     let place = translate(room.on_path(flight.place()));
     let shape =
         message_icon(flight.kind, (to.y - from.y).atan2(to.x - from.x).to_degrees(), pen.palette());
-    let Look { colour, is_lost, label, way } = Look::of(pen, flight, details, room);
+    let Look { colour, is_lost, label, path: way } = Look::of(pen, flight, details, room);
     pen.raw(&format!("{way}<g color=\"{colour}\" transform=\"{place}\">{shape}{label}</g>"));
     if is_lost {
         pen.raw(&format!(

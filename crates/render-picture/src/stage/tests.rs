@@ -24,8 +24,13 @@ fn scene() -> Scene {
     }
     let [from, to] = [1, 3].map(|number| NodeId::new(number).expect("a server"));
     let id = MessageId { from, to, number: 0 };
-    let moving =
-        Moving { id, kind: MessageKind::Entries, term: Term(1), way: 0.5, is_doomed: false };
+    let moving = Moving {
+        id,
+        kind: MessageKind::Entries,
+        term: Term(1),
+        progress: 0.5,
+        will_be_lost: false,
+    };
     scene.stage.flights = scene.stage.flight(&moving).into_iter().collect();
     scene
 }
@@ -34,14 +39,14 @@ type Change = (&'static str, fn(&mut Scene));
 
 const CHANGES: &[Change] = &[
     ("nothing", |_| {}),
-    ("lost", |it| it.stage.flights[0].is_doomed = true),
+    ("lost", |it| it.stage.flights[0].will_be_lost = true),
     ("wrong", |it| it.stage.flights[0].is_wrong = true),
     ("label", |it| it.stage.flights[0].label = "no".into()),
     ("cut", |it| it.stage.cuts = vec![1]),
     ("planned cut", |it| {
         it.button = Some(Button {
             text: String::new(),
-            kind: Kind::Breaks,
+            kind: Kind::Fault,
             place: Place::Cut(1),
             address: None,
         })

@@ -91,8 +91,11 @@ fn what_is_wrong_with_servers_links_and_disks_is_in_it() {
     let frame = Page::of_one_run(&store);
     let said = texts(&svg);
     for server in &frame.run.cluster.servers {
-        for trouble in &server.troubles {
-            assert!(said.iter().any(|it| it.contains(trouble.as_str())), "{trouble}: {said:?}");
+        for random_fault in &server.faults {
+            assert!(
+                said.iter().any(|it| it.contains(random_fault.as_str())),
+                "{random_fault}: {said:?}"
+            );
         }
     }
     // A mark of the disk, one of the inbox, one of a link that is cut one way.

@@ -20,7 +20,7 @@ pub(super) fn key(scene: &Scene, texts: &Texts) -> Markup {
             @for kind in kinds {
                 span { (PreEscaped(message_symbol(kind))) (language.part("message", kind.id(), 1)) }
             }
-            @if stage.flights.iter().any(|flight| flight.is_doomed) {
+            @if stage.flights.iter().any(|flight| flight.will_be_lost) {
                 span { b { "✕ " } (texts.get("key-lost")) }
             }
             @if !stage.cuts.is_empty() { span { i.cut {} (texts.get("key-partition")) } }

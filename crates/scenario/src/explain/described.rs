@@ -207,7 +207,7 @@ fn message(flight: &InFlight) -> MessageState {
         fate: match flight.fate {
             Fate::Arrives => "arrives",
             Fate::LostHalfway => "lost",
-            Fate::Waits => "waits",
+            Fate::Held => "waits",
         },
     }
 }
@@ -271,7 +271,7 @@ const fn kind_name(event: &Event) -> &'static str {
         Event::Timeout(..) => "timeout",
         Event::Batch(_) => "batch",
         Event::ClientTimeout(_) => "patience",
-        Event::Trouble => "trouble",
+        Event::RandomFault => "trouble",
     }
 }
 
@@ -283,7 +283,7 @@ const fn carried(event: &Event) -> Option<MessageId> {
         | Event::Timeout(..)
         | Event::Batch(_)
         | Event::ClientTimeout(_)
-        | Event::Trouble => None,
+        | Event::RandomFault => None,
     }
 }
 

@@ -12,9 +12,9 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Fired, Message, NodeId, Rule, Timer};
 use sim::{
-    Action, Bounds, ClientOperation, Consequences, Event, LinkSelector, MessageKind, OperandKind,
-    OperandValue, Outcome, ReadMethod, Record, Refusal, SettingValue, Several, Target, Unsynced,
-    Verb, Violation, WorldInput,
+    Action, Bounds, ClientOperation, Consequences, Event, LinkSelector, MessageKind,
+    MessageSelector, OperandKind, OperandValue, Outcome, ReadMethod, Record, Refusal, SettingValue,
+    Target, Unsynced, Verb, Violation, WorldInput,
 };
 
 /// The rules that fired, with the one that the headline is about first.
@@ -63,7 +63,7 @@ pub fn headline(record: &Record, language: Language) -> String {
             let line = language.part("event", "written", 0);
             Some(Values::default().with("server", server).fill(line))
         }
-        WorldInput::Event(Event::Trouble) => {
+        WorldInput::Event(Event::RandomFault) => {
             record.injected_fault.as_ref().map(|action| done(action, message.as_ref(), language))
         }
         WorldInput::Event(
@@ -225,14 +225,14 @@ fn done(action: &Action, message: Option<&Message>, language: Language) -> Strin
 }
 
 /// Several messages in flight, in words.
-fn messages(several: Several, language: Language) -> String {
+fn messages(selector: MessageSelector, language: Language) -> String {
     let line = |id| language.part("several", id, 0);
     let named = |kind: MessageKind| language.part("message", kind.id(), 0);
-    match several {
-        Several::All => line("all").to_string(),
-        Several::To(server) => fill(line("to"), &[("server", &server)]),
-        Several::Kind(kind) => fill(line("kind"), &[("kind", &named(kind))]),
-        Several::Way(from, to, kind) => {
+    match selector {
+        MessageSelector::All => line("all").to_string(),
+        MessageSelector::To(server) => fill(line("to"), &[("server", &server)]),
+        MessageSelector::Kind(kind) => fill(line("kind"), &[("kind", &named(kind))]),
+        MessageSelector::Link(from, to, kind) => {
             let way = format!("{from} → {to}");
             fill(line("way"), &[("kind", &named(kind)), ("way", &way)])
         }
@@ -277,8 +277,10 @@ fn describe_action(
                 values.add("setting", setting.name);
                 values.add("amount", ValueText(*value));
             }
-            OperandValue::Several(several) => values.add("several", messages(*several, language)),
-            OperandValue::Ways(ways) => values.add("ways", shown(*ways, language)),
+            OperandValue::Messages(selector) => {
+                values.add("several", messages(*selector, language))
+            }
+            OperandValue::Links(links) => values.add("ways", links_text(*links, language)),
             OperandValue::Duration(duration) => values.add("span", duration),
             OperandValue::Fraction(ppm) => {
                 values.add("share", ValueText(SettingValue::Fraction(*ppm)))
@@ -311,14 +313,14 @@ fn describe_action(
 
 /// Links in a sentence: `S1 → S3`, `S1 ↔ S3`, `S1 → all`.
 #[must_use]
-pub fn shown(ways: LinkSelector, language: Language) -> String {
+pub fn links_text(links: LinkSelector, language: Language) -> String {
     let all = language.part("several", "ways", 0);
-    if ways == LinkSelector::ALL {
+    if links == LinkSelector::ALL {
         return all.into();
     }
     let end = |end: Option<NodeId>| end.map_or(all.to_string(), |server| server.to_string());
-    let arrow = if ways.both { "↔" } else { "→" };
-    format!("{} {arrow} {}", end(ways.from), end(ways.to))
+    let arrow = if links.both { "↔" } else { "→" };
+    format!("{} {arrow} {}", end(links.from), end(links.to))
 }
 
 /// The reason why the action of a record was refused, if it was.
@@ -350,24 +352,24 @@ pub fn why_not(refusal: &Refusal, language: Language) -> String {
         | Refusal::SameRate(server)
         | Refusal::NothingToSync(server)
         | Refusal::NothingToCompact(server)
-        | Refusal::Leads(server)
+        | Refusal::AlreadyLeader(server)
         | Refusal::SameMember(server)
         | Refusal::NoMember(server)
         | Refusal::Unhealthy(server)
-        | Refusal::HandsOver(server) => values.add("server", server),
+        | Refusal::AlreadyTransferring(server) => values.add("server", server),
         Refusal::NotOnDisk(server, index) | Refusal::Corrupt(server, index) => {
             values.add("server", server);
             values.add("index", index);
         }
-        Refusal::WayIsCut(from, to) => {
+        Refusal::LinkIsCut(from, to) => {
             values.add("from", from);
             values.add("to", to);
         }
-        Refusal::Waits(id) => values.add("server", id.to),
+        Refusal::MessageHeld(id) => values.add("server", id.to),
         Refusal::OnlyForANewRun(setting)
         | Refusal::SameSetting(setting)
-        | Refusal::SameDial(setting)
-        | Refusal::NotADial(setting) => {
+        | Refusal::SameLinkSetting(setting)
+        | Refusal::NotLinkSetting(setting) => {
             values.add("setting", setting.name);
         }
         Refusal::OutOfBounds(why) => {
@@ -385,20 +387,20 @@ pub fn why_not(refusal: &Refusal, language: Language) -> String {
         | Refusal::Abandoned(request) => values.add("request", request.0),
         Refusal::NoSuchMessage(_)
         | Refusal::NotPartitioned
-        | Refusal::NotGroups
+        | Refusal::InvalidGroups
         | Refusal::SamePartition
         | Refusal::NoLeader
         | Refusal::NotInPaxos
         | Refusal::SameMembers
         | Refusal::NotMembers
         | Refusal::NothingToCut
-        | Refusal::NothingToMend
-        | Refusal::NoneOnTheirWay
+        | Refusal::NothingToRestore
+        | Refusal::NoneInFlight
         | Refusal::NoSuchRate
         | Refusal::TooFewTimers
         | Refusal::InvalidDuration
-        | Refusal::SameTrouble
-        | Refusal::NoTrouble
+        | Refusal::SameRandomFaults
+        | Refusal::NoRandomFaults
         | Refusal::MultipleKeys
         | Refusal::InvalidRange
         | Refusal::BadCommand => {}

@@ -17,8 +17,8 @@ pub fn site_mark(action: &SiteAction, language: Language) -> String {
 pub fn describe_site_action(action: &SiteAction, part: usize, language: Language) -> String {
     let (verb, name, value) = match action {
         SiteAction::Servers(verb, site) => (verb.name(), "server", site.to_string()),
-        SiteAction::Cut(links) => ("cut", "ways", shown(links, language)),
-        SiteAction::Mend(links) => ("mend", "ways", shown(links, language)),
+        SiteAction::Cut(links) => ("cut", "ways", links_text(links, language)),
+        SiteAction::Restore(links) => ("mend", "ways", links_text(links, language)),
         SiteAction::Partition(groups) => {
             let names =
                 |group: &Vec<Site>| group.iter().map(Site::name).collect::<Vec<_>>().join(" ");
@@ -30,7 +30,7 @@ pub fn describe_site_action(action: &SiteAction, part: usize, language: Language
 }
 
 /// `home ↔ remote`, `home → all`.
-fn shown(links: &SiteLinks, language: Language) -> String {
+fn links_text(links: &SiteLinks, language: Language) -> String {
     let to = links.to.as_ref().map_or(language.part("several", "ways", 0), Site::name);
     format!("{} {} {to}", links.from, if links.both { "↔" } else { "→" })
 }

@@ -91,6 +91,6 @@ fn changes_timing(action: &Action) -> bool {
         Action::Setting(_)
             | Action::Clock(_)
             | Action::Disk(_)
-            | Action::Link(LinkAction::Turn(..))
+            | Action::Link(LinkAction::Configure(..))
     )
 }

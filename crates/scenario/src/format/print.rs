@@ -107,7 +107,7 @@ fn write_actions_and_notes(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> f
     let mut actions = scenario.script.actions.iter().enumerate().peekable();
     // Actions that together affect a whole site are folded into one line.
     let folds = site_folds(&scenario.script, 0..usize::MAX);
-    let mut folds = folds.iter().filter(|(_, fold)| fold.is_whole).peekable();
+    let mut folds = folds.iter().filter(|(_, fold)| fold.is_complete).peekable();
     let mut notes = scenario.notes.iter().peekable();
 
     // A note has no time of its own: the parser gives it the moment of the last timed line.

@@ -168,8 +168,8 @@ fn write_record(f: &mut String, world: &World) -> fmt::Result {
             None => writeln!(f, "{key} is deleted, index {index}")?,
         }
     }
-    if !record.consequences.cut_off.is_empty() {
-        let ids: Vec<_> = record.consequences.cut_off.iter().map(ToString::to_string).collect();
+    if !record.consequences.dropped.is_empty() {
+        let ids: Vec<_> = record.consequences.dropped.iter().map(ToString::to_string).collect();
         writeln!(f, "{:REASONS$}lost in flight: {}", "", ids.join(", "))?;
     }
     Ok(())
@@ -196,7 +196,7 @@ fn write_action(f: &mut String, world: &World) -> fmt::Result {
             (Event::Deliver(id), None) => writeln!(f, "{:4}deliver {id}", ""),
             (Event::Lose(id), None) => writeln!(f, "{:4}lose {id}", ""),
             (Event::Sync(server), _) => writeln!(f, "{}disk completes a write", who(*server)),
-            (Event::Trouble, _) => match &record.injected_fault {
+            (Event::RandomFault, _) => match &record.injected_fault {
                 Some(action) => writeln!(f, "{:4}random fault: {}", "", Written(action)),
                 None => writeln!(f, "{:4}random fault skipped", ""),
             },
@@ -231,7 +231,7 @@ fn write_action(f: &mut String, world: &World) -> fmt::Result {
             }
             (Action::Link(LinkAction::Heal()), _) => writeln!(f, "{:4}the network heals", ""),
             (
-                Action::Trouble(_)
+                Action::RandomFaults(_)
                 | Action::Setting(_)
                 | Action::Message(_)
                 | Action::Disk(_)

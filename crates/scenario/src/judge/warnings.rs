@@ -62,7 +62,7 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
         let is_part =
             |it: &Warning| it.is_idle && (first..first + fold.count).contains(&it.position);
         let is_idle = all.iter().filter(|it| is_part(it)).count() == fold.count;
-        all.retain(|it| !fold.is_whole || !is_part(it) || is_idle && it.position == first);
+        all.retain(|it| !fold.is_complete || !is_part(it) || is_idle && it.position == first);
     }
 
     // `restart all` means the servers that are down.

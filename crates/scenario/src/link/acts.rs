@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 use raft::{Index, NodeId, NodeSet, RequestId};
 use sim::{
     Action, ClientId, Command, Duration, LikelyServer, LinkSelector, MessageId, MessageKind,
-    Mutability, OperandKind, OperandValue, Prior, Section, Setting, SettingValue, Several,
+    MessageSelector, Mutability, OperandKind, OperandValue, Prior, Section, Setting, SettingValue,
     StateAfter, Target, Time, TimedAction, Verb, roles,
 };
 
@@ -209,16 +209,18 @@ impl<'a> ActionCoder<'a> {
             }
             OperandKind::Target => OperandValue::Target(self.target(known!(Target, known))?),
             OperandKind::Setting => OperandValue::Setting(self.setting(known!(Setting, known))?),
-            OperandKind::Dial => {
+            OperandKind::LinkSetting => {
                 let known = known!(Setting, known);
-                let (dial, value) = self.setting(known)?;
-                if dial.section != Section::Network {
+                let (setting, value) = self.setting(known)?;
+                if setting.section != Section::Network {
                     return Err(bad("a link setting without a link"));
                 }
-                OperandValue::Setting((dial, value))
+                OperandValue::Setting((setting, value))
             }
-            OperandKind::Several => OperandValue::Several(self.several(known!(Several, known))?),
-            OperandKind::Ways => OperandValue::Ways(self.link_selector(known!(Ways, known))?),
+            OperandKind::Messages => {
+                OperandValue::Messages(self.message_selector(known!(Messages, known))?)
+            }
+            OperandKind::Links => OperandValue::Links(self.link_selector(known!(Links, known))?),
             OperandKind::Duration => OperandValue::Duration(self.duration(as_number(known))?),
             OperandKind::Fraction(min, max) => {
                 OperandValue::Fraction(self.fraction(min, max, as_number(known))?)
@@ -417,30 +419,33 @@ impl<'a> ActionCoder<'a> {
 
     /// A selection of messages: 0 for all, 1 for those to a server, then one number for each kind. The kinds
     /// on one link start at [`ON_A_LINK`], which leaves room for more kinds.
-    fn several(&mut self, known: Option<Several>) -> Result<Several, LinkError> {
+    fn message_selector(
+        &mut self,
+        known: Option<MessageSelector>,
+    ) -> Result<MessageSelector, LinkError> {
         let number = match known {
-            None | Some(Several::All) => 0,
-            Some(Several::To(_)) => 1,
-            Some(Several::Kind(kind)) => 2 + kind as u64,
-            Some(Several::Way(.., kind)) => ON_A_LINK + kind as u64,
+            None | Some(MessageSelector::All) => 0,
+            Some(MessageSelector::To(_)) => 1,
+            Some(MessageSelector::Kind(kind)) => 2 + kind as u64,
+            Some(MessageSelector::Link(.., kind)) => ON_A_LINK + kind as u64,
         };
 
         match self.setting_value.code(self.coder, number)? {
-            0 => Ok(Several::All),
+            0 => Ok(MessageSelector::All),
             1 => {
-                let known = if let Some(Several::To(id)) = known { Some(id) } else { None };
+                let known = if let Some(MessageSelector::To(id)) = known { Some(id) } else { None };
                 let up = self.servers.without(self.down);
-                self.server(up, known).map(Several::To)
+                self.server(up, known).map(MessageSelector::To)
             }
-            number if number < ON_A_LINK => message_kind(number, 2).map(Several::Kind),
+            number if number < ON_A_LINK => message_kind(number, 2).map(MessageSelector::Kind),
             number => {
-                let link = if let Some(Several::Way(from, to, _)) = known {
+                let link = if let Some(MessageSelector::Link(from, to, _)) = known {
                     Some((from, to))
                 } else {
                     None
                 };
                 let (from, to) = self.directed_link(link)?;
-                message_kind(number, ON_A_LINK).map(|kind| Several::Way(from, to, kind))
+                message_kind(number, ON_A_LINK).map(|kind| MessageSelector::Link(from, to, kind))
             }
         }
     }

@@ -85,12 +85,12 @@ impl Pin {
     ) -> Result<Option<Self>, ParseError> {
         let first = words.item();
         let name = first.map_or("", |it| it.text);
-        if let Some(way) = value::way(name) {
-            if !servers.contains(way.0) || !servers.contains(way.1) {
+        if let Some(link) = value::link(name) {
+            if !servers.contains(link.0) || !servers.contains(link.1) {
                 return Err(words.error(first, verb::a_server(servers)));
             }
             let word = words.item();
-            let id = word.and_then(|it| value::message(way, it.text));
+            let id = word.and_then(|it| value::message(link, it.text));
             let id = id.ok_or_else(|| words.error(word, phrase!("wants-message")))?;
             return Ok(Some(Self::Message(id)));
         }

@@ -42,7 +42,7 @@ impl Names<'_> {
             Err(error) => error,
         };
 
-        match self.several(words.clone()) {
+        match self.message_selector(words.clone()) {
             Some(Ok(actions)) => Ok(actions),
             Some(Err(error)) if !self.sites.is_empty() || words.clone().take("isolate") => {
                 Err(error)
@@ -52,7 +52,7 @@ impl Names<'_> {
     }
 
     /// The actions of a line; none if its verb takes no groups.
-    fn several(self, mut words: Words<'_>) -> Option<Result<Vec<Action>, ParseError>> {
+    fn message_selector(self, mut words: Words<'_>) -> Option<Result<Vec<Action>, ParseError>> {
         if let Some(verb) = ServerVerb::ALL.into_iter().find(|verb| words.take(verb.name())) {
             return Some(self.list(&mut words).map(|servers| verb.actions(servers)));
         }
@@ -201,7 +201,7 @@ impl Names<'_> {
 
         if verb != "link" {
             words.end()?;
-            let action = if verb == "cut" { LinkAction::Cut } else { LinkAction::Mend };
+            let action = if verb == "cut" { LinkAction::Cut } else { LinkAction::Restore };
             return Ok(links.into_iter().map(|links| action(links).into()).collect());
         }
 
@@ -213,7 +213,7 @@ impl Names<'_> {
         let value = setting::parse_value(&mut words, setting)?;
         Ok(links
             .into_iter()
-            .map(|links| LinkAction::Turn(links, (setting, value)).into())
+            .map(|links| LinkAction::Configure(links, (setting, value)).into())
             .collect())
     }
 

@@ -142,14 +142,14 @@ fn ends(word: &str) -> Option<(&str, &str)> {
 }
 
 /// `S1->S3`.
-pub(crate) fn way(word: &str) -> Option<(NodeId, NodeId)> {
+pub(crate) fn link(word: &str) -> Option<(NodeId, NodeId)> {
     let (from, to) = ends(word)?;
     let (from, to) = (server(from)?, server(to)?);
     (from != to).then_some((from, to))
 }
 
 /// `S1->S3`, `S1<->S3`, `S1->all`, `all->S3`, `S1<->all`, `all`.
-pub(crate) fn ways(word: &str) -> Option<LinkSelector> {
+pub(crate) fn links(word: &str) -> Option<LinkSelector> {
     let is_all = |word: &str| word.eq_ignore_ascii_case("all");
     if is_all(word) {
         return Some(LinkSelector::ALL);
@@ -162,13 +162,13 @@ pub(crate) fn ways(word: &str) -> Option<LinkSelector> {
     let (from, to) = (end(from)?, end(to)?);
     // In both directions `all<->S1` is `S1<->all`.
     let (from, to) = if both && from.is_none() { (to, from) } else { (from, to) };
-    let ways = LinkSelector { from, to, both };
-    (ways.is_valid() && ways != LinkSelector::ALL).then_some(ways)
+    let links = LinkSelector { from, to, both };
+    (links.is_valid() && links != LinkSelector::ALL).then_some(links)
 }
 
 /// `#12` or `copy#3` on the link `S1->S3`.
-pub(crate) fn message(way: (NodeId, NodeId), word: &str) -> Option<MessageId> {
-    let (from, to) = way;
+pub(crate) fn message(link: (NodeId, NodeId), word: &str) -> Option<MessageId> {
+    let (from, to) = link;
     let (is_copy, word) = match word.strip_prefix("copy") {
         Some(copy) => (true, copy),
         None => (false, word),
@@ -208,9 +208,9 @@ mod tests {
     fn links_in_both_directions_may_be_named_from_either_end() {
         let all = [("all<->S1", "S1<->all"), ("ALL↔s2", "S2<->all"), ("all->S1", "all->S1")];
         for (text, canonical) in all {
-            assert_eq!(ways(text).map(|ways| ways.to_string()).as_deref(), Some(canonical));
+            assert_eq!(links(text).map(|links| links.to_string()).as_deref(), Some(canonical));
         }
-        assert_eq!(ways("S1<->S1").or(ways("all<->all")), None);
+        assert_eq!(links("S1<->S1").or(links("all<->all")), None);
     }
 
     #[test]
@@ -260,10 +260,10 @@ mod tests {
 
     #[test]
     fn a_message_is_named_by_its_way_and_a_number_from_one() {
-        let way = way("S1->S3").unwrap();
-        assert_eq!(message(way, "#12").unwrap().number, 12);
-        assert_eq!(message(way, "#0"), None);
-        assert_eq!(super::way("S1->S1"), None);
+        let link = link("S1->S3").unwrap();
+        assert_eq!(message(link, "#12").unwrap().number, 12);
+        assert_eq!(message(link, "#0"), None);
+        assert_eq!(super::link("S1->S1"), None);
         assert_eq!(server("S64"), None);
         assert_eq!(fraction("0.0001%"), Some(1));
         assert_eq!(fraction("100%"), Some(1_000_000));

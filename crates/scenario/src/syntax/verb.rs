@@ -13,8 +13,8 @@ use core::fmt;
 use raft::{Index, NodeId, NodeSet, RequestId};
 use sim::{
     Action, ClientId, Command, Duration, Edit, EditTarget, Field, LEADER, LikelyServer,
-    LinkSelector, MessageId, MessageKind, Mutability, OperandKind, OperandValue, Section, Setting,
-    SettingValue, Several, Target, Verb, roles,
+    LinkSelector, MessageId, MessageKind, MessageSelector, Mutability, OperandKind, OperandValue,
+    Section, Setting, SettingValue, Target, Verb, roles,
 };
 
 /// Reads an action as in a scenario after the time: `crash S1`.
@@ -135,16 +135,16 @@ fn read(
             }
             OperandValue::Setting((setting, setting::parse_value(words, setting)?))
         }
-        OperandKind::Dial => {
+        OperandKind::LinkSetting => {
             let word = words.peek();
-            let dial = setting::name(words)?;
-            if dial.section != Section::Network {
+            let setting = setting::name(words)?;
+            if setting.section != Section::Network {
                 return Err(words.error(word, phrase!("wants-network-setting")));
             }
-            OperandValue::Setting((dial, setting::parse_value(words, dial)?))
+            OperandValue::Setting((setting, setting::parse_value(words, setting)?))
         }
-        OperandKind::Several => OperandValue::Several(several(words, servers)?),
-        OperandKind::Ways => OperandValue::Ways(ways(words, servers)?),
+        OperandKind::Messages => OperandValue::Messages(message_selector(words, servers)?),
+        OperandKind::Links => OperandValue::Links(links(words, servers)?),
         OperandKind::Duration => {
             let fits = |duration: &Duration| (1..=3_600_000_000).contains(&duration.0);
             let expected = phrase!("wants-span");
@@ -241,42 +241,46 @@ pub(crate) fn text(words: &mut Words<'_>, expected: &Phrase) -> Result<String, P
 /// `S1->S3`.
 fn direction(words: &mut Words<'_>, servers: NodeSet) -> Result<(NodeId, NodeId), ParseError> {
     let known = servers.union(roles());
-    let within = |way: &(NodeId, NodeId)| known.contains(way.0) && known.contains(way.1);
+    let within = |link: &(NodeId, NodeId)| known.contains(link.0) && known.contains(link.1);
     let (first, last) = ends(servers);
     let expected = phrase!("wants-direction", first = first, last = last);
-    words.value(&expected, |word| value::way(word).filter(within))
+    words.value(&expected, |word| value::link(word).filter(within))
 }
 
 /// `S1->S3 #12`.
 fn message(words: &mut Words<'_>, servers: NodeSet) -> Result<MessageId, ParseError> {
-    let way = direction(words, servers)?;
+    let link = direction(words, servers)?;
     if words.peek().is_none_or(|word| value::duration(word.text).is_some()) {
-        return Ok(MessageId { from: way.0, to: way.1, number: 0 });
+        return Ok(MessageId { from: link.0, to: link.1, number: 0 });
     }
-    words.value(&phrase!("wants-message"), |word| value::message(way, word))
+    words.value(&phrase!("wants-message"), |word| value::message(link, word))
 }
 
 /// `S1->S3` and the like.
-fn ways(words: &mut Words<'_>, servers: NodeSet) -> Result<LinkSelector, ParseError> {
+fn links(words: &mut Words<'_>, servers: NodeSet) -> Result<LinkSelector, ParseError> {
     let expected = phrase!("wants-links");
     let known = servers.union(roles());
     let within = |end: Option<NodeId>| end.is_none_or(|server| known.contains(server));
-    let fits = |ways: &LinkSelector| within(ways.from) && within(ways.to);
-    words.value(&expected, |word| value::ways(word).filter(fits))
+    let fits = |links: &LinkSelector| within(links.from) && within(links.to);
+    words.value(&expected, |word| value::links(word).filter(fits))
 }
 
 /// `all`, `to S3`, or the kind of a message, perhaps after a direction: `S1->S3 entries`.
-fn several(words: &mut Words<'_>, servers: NodeSet) -> Result<Several, ParseError> {
+fn message_selector(
+    words: &mut Words<'_>,
+    servers: NodeSet,
+) -> Result<MessageSelector, ParseError> {
     if words.take("to") {
-        return Ok(Several::To(server(words, servers)?));
+        return Ok(MessageSelector::To(server(words, servers)?));
     }
-    if words.peek().is_some_and(|word| value::way(word.text).is_some()) {
+    if words.peek().is_some_and(|word| value::link(word.text).is_some()) {
         let (from, to) = direction(words, servers)?;
-        let kinds = MessageKind::ALL.map(|kind| (kind.id(), Several::Way(from, to, kind)));
+        let kinds = MessageKind::ALL.map(|kind| (kind.id(), MessageSelector::Link(from, to, kind)));
         return words.choice(&kinds, Some(phrase!("wants-kind"))).map_err(with_kinds);
     }
-    let kinds = MessageKind::ALL.map(|kind| (kind.id(), Several::Kind(kind)));
-    let choices: Vec<(&str, Several)> = [("all", Several::All)].into_iter().chain(kinds).collect();
+    let kinds = MessageKind::ALL.map(|kind| (kind.id(), MessageSelector::Kind(kind)));
+    let choices: Vec<(&str, MessageSelector)> =
+        [("all", MessageSelector::All)].into_iter().chain(kinds).collect();
     words.choice(&choices, Some(phrase!("wants-several"))).map_err(with_kinds)
 }
 
@@ -411,13 +415,13 @@ fn write(f: &mut fmt::Formatter<'_>, value: &OperandValue) -> fmt::Result {
         OperandValue::Setting((setting, value)) => {
             write!(f, " {} {}", setting.name, ValueText(*value))
         }
-        OperandValue::Several(Several::All) => f.write_str(" all"),
-        OperandValue::Several(Several::To(server)) => write!(f, " to {server}"),
-        OperandValue::Several(Several::Kind(kind)) => write!(f, " {}", kind.id()),
-        OperandValue::Several(Several::Way(from, to, kind)) => {
+        OperandValue::Messages(MessageSelector::All) => f.write_str(" all"),
+        OperandValue::Messages(MessageSelector::To(server)) => write!(f, " to {server}"),
+        OperandValue::Messages(MessageSelector::Kind(kind)) => write!(f, " {}", kind.id()),
+        OperandValue::Messages(MessageSelector::Link(from, to, kind)) => {
             write!(f, " {from}->{to} {}", kind.id())
         }
-        OperandValue::Ways(ways) => write!(f, " {ways}"),
+        OperandValue::Links(links) => write!(f, " {links}"),
         OperandValue::Duration(duration) => write!(f, " {duration}"),
         OperandValue::Fraction(ppm) => write!(f, " {}", fraction_text(*ppm)),
         OperandValue::Index(index) => write!(f, " {index}"),

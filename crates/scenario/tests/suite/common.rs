@@ -9,9 +9,9 @@ use scenario::{
 };
 use sim::{
     Action, Bounds, ClientAction, ClientId, Duration, DurationRange, LikelyServer, LinkAction,
-    LinkSelector, MessageAction, MessageId, MessageKind, Mutability, OperandKind, OperandValue,
-    Property, RoleKind, Script, Section, ServerAction, Setting, SettingValue, Settings, Several,
-    Target, Time, TimedAction,
+    LinkSelector, MessageAction, MessageId, MessageKind, MessageSelector, Mutability, OperandKind,
+    OperandValue, Property, RoleKind, Script, Section, ServerAction, Setting, SettingValue,
+    Settings, Target, Time, TimedAction,
 };
 
 /// SplitMix64: the same numbers on every machine.
@@ -170,26 +170,26 @@ pub(crate) fn act(chance: &mut Chance, servers: u8) -> Action {
             let setting = chance.of(&live.collect::<Vec<_>>());
             OperandValue::Setting((setting, amount(chance, setting.bounds)))
         }
-        OperandKind::Dial => {
-            let dials = Setting::ALL.iter().filter(|row| row.section == Section::Network);
-            let dial = chance.of(&dials.collect::<Vec<_>>());
-            OperandValue::Setting((dial, amount(chance, dial.bounds)))
+        OperandKind::LinkSetting => {
+            let settings = Setting::ALL.iter().filter(|row| row.section == Section::Network);
+            let setting = chance.of(&settings.collect::<Vec<_>>());
+            OperandValue::Setting((setting, amount(chance, setting.bounds)))
         }
-        OperandKind::Several => OperandValue::Several(match chance.below(4) {
-            0 => Several::All,
-            1 => Several::To(server),
+        OperandKind::Messages => OperandValue::Messages(match chance.below(4) {
+            0 => MessageSelector::All,
+            1 => MessageSelector::To(server),
             2 => {
                 let to = NodeId::new(server.number() % servers + 1).unwrap();
-                Several::Way(server, to, chance.of(&MessageKind::ALL))
+                MessageSelector::Link(server, to, chance.of(&MessageKind::ALL))
             }
-            _ => Several::Kind(chance.of(&MessageKind::ALL)),
+            _ => MessageSelector::Kind(chance.of(&MessageKind::ALL)),
         }),
-        OperandKind::Ways => {
+        OperandKind::Links => {
             let end = |chance: &mut Chance| {
                 if chance.one_in(3) { None } else { Some(chance.server(servers)) }
             };
-            let ways = LinkSelector { from: end(chance), to: end(chance), both: chance.one_in(2) };
-            OperandValue::Ways(if ways.is_valid() { ways } else { LinkSelector::ALL })
+            let links = LinkSelector { from: end(chance), to: end(chance), both: chance.one_in(2) };
+            OperandValue::Links(if links.is_valid() { links } else { LinkSelector::ALL })
         }
         OperandKind::Duration => OperandValue::Duration(Duration(chance.within(1, 9_999_999))),
         OperandKind::Fraction(min, max) => {

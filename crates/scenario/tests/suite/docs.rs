@@ -4,8 +4,8 @@
 use raft::{Index, NodeId, NodeSet, Rule};
 use scenario::{Fact, Language, Profile, setting, written};
 use sim::{
-    Action, Bounds, Duration, MessageId, MessageKind, Mutability, OperandKind, Property, Setting,
-    SettingValue, Several,
+    Action, Bounds, Duration, MessageId, MessageKind, MessageSelector, Mutability, OperandKind,
+    Property, Setting, SettingValue,
 };
 use sim::{LinkSelector, OperandValue, Target, Verb};
 use std::fs;
@@ -119,12 +119,16 @@ fn act(verb: &Verb) -> Action {
             let loss = Setting::by_number(5).unwrap();
             OperandValue::Setting((loss, example(loss)))
         }
-        OperandKind::Dial => {
+        OperandKind::LinkSetting => {
             let latency = Setting::by_number(4).unwrap();
             OperandValue::Setting((latency, example(latency)))
         }
-        OperandKind::Several => OperandValue::Several(Several::Kind(MessageKind::Heartbeat)),
-        OperandKind::Ways => OperandValue::Ways(LinkSelector::one(server, NodeId::new(3).unwrap())),
+        OperandKind::Messages => {
+            OperandValue::Messages(MessageSelector::Kind(MessageKind::Heartbeat))
+        }
+        OperandKind::Links => {
+            OperandValue::Links(LinkSelector::one(server, NodeId::new(3).unwrap()))
+        }
         OperandKind::Duration => OperandValue::Duration(Duration::ms(50)),
         OperandKind::Fraction(..) => OperandValue::Fraction(1_200_000),
         OperandKind::Index => OperandValue::Index(Index(5)),
@@ -210,9 +214,9 @@ fn weights() -> String {
                 OperandKind::Content => "value",
                 OperandKind::Target => "target",
                 OperandKind::Setting => "setting",
-                OperandKind::Dial => "network setting",
-                OperandKind::Several => "messages",
-                OperandKind::Ways => "links",
+                OperandKind::LinkSetting => "network setting",
+                OperandKind::Messages => "messages",
+                OperandKind::Links => "links",
                 OperandKind::Duration => "H, in µs",
                 OperandKind::Fraction(..) => "H, in millionths",
                 OperandKind::Index => "H",

@@ -91,7 +91,7 @@ fn linked(seed: u64) -> (String, ShareLink) {
 }
 
 #[test]
-fn a_link_is_mended_where_a_program_cut_its_last_sign_or_broke_its_line() {
+fn a_link_is_restored_where_a_program_cut_its_last_sign_or_broke_its_line() {
     let mut cut = 0;
     for seed in 0..2_000 {
         // The seed's length decides whether a link can end with such a sign.

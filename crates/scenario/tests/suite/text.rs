@@ -6,7 +6,9 @@ use raft::{Index, NodeId, Term};
 use scenario::{
     Choice, Claim, Fact, Language, Moment, RequestFate, Scenario, Teaching, limits, parse, print,
 };
-use sim::{Action, Duration, OperandValue, Property, Setting, Settings, Several, Target, Time};
+use sim::{
+    Action, Duration, MessageSelector, OperandValue, Property, Setting, Settings, Target, Time,
+};
 use std::collections::BTreeMap;
 
 /// The parts of the format that a scenario uses, by name.
@@ -20,14 +22,16 @@ fn used(scenario: &Scenario) -> Vec<String> {
             OperandValue::Target(Target::Leader) => Some("to the leader".into()),
             OperandValue::Target(Target::Server(_)) => Some("to a server".into()),
             OperandValue::Message(id) => Some(format!("a copy {}", id.as_copy().is_some())),
-            OperandValue::Several(Several::All) => Some("all messages".into()),
-            OperandValue::Several(Several::To(_)) => Some("all messages to".into()),
-            OperandValue::Several(Several::Kind(_)) => Some("all messages of a kind".into()),
-            OperandValue::Several(Several::Way(..)) => {
+            OperandValue::Messages(MessageSelector::All) => Some("all messages".into()),
+            OperandValue::Messages(MessageSelector::To(_)) => Some("all messages to".into()),
+            OperandValue::Messages(MessageSelector::Kind(_)) => {
+                Some("all messages of a kind".into())
+            }
+            OperandValue::Messages(MessageSelector::Link(..)) => {
                 Some("all messages of a kind on a link".into())
             }
-            OperandValue::Ways(ways) => {
-                Some(format!("ways {} {} {}", ways.from.is_some(), ways.to.is_some(), ways.both))
+            OperandValue::Links(links) => {
+                Some(format!("ways {} {} {}", links.from.is_some(), links.to.is_some(), links.both))
             }
             OperandValue::Server(_)
             | OperandValue::Text(_)

@@ -58,7 +58,7 @@ impl Feature {
             | Action::Client(_)
             | Action::Caller(_)
             | Action::Setting(_)
-            | Action::Trouble(_) => None,
+            | Action::RandomFaults(_) => None,
         }
     }
 

@@ -7,8 +7,8 @@ use alloc::vec::Vec;
 use raft::{NodeId, NodeSet, RequestId};
 use sim::{
     Action, CallerAction, ClientAction, ClientId, ClockAction, DiskAction, DiskState, Duration,
-    DurationRange, LinkAction, LinkSelector, MemberAction, MessageAction, MessageKind, ReadMethod,
-    RoleKind, ServerAction, Setting, SettingValue, Several, Target, World,
+    DurationRange, LinkAction, LinkSelector, MemberAction, MessageAction, MessageKind,
+    MessageSelector, ReadMethod, RoleKind, ServerAction, Setting, SettingValue, Target, World,
 };
 
 /// A kind of action.
@@ -109,7 +109,8 @@ impl ActionKind {
             Self::SlowLink => {
                 let latency = Setting::ALL.iter().find(|row| row.name == "network latency")?;
                 let slow = SettingValue::Range(DurationRange::ms(500, 500));
-                LinkAction::Turn(LinkSelector::around(rng.choose(&up)?), (latency, slow)).into()
+                LinkAction::Configure(LinkSelector::around(rng.choose(&up)?), (latency, slow))
+                    .into()
             }
         })
     }
@@ -153,7 +154,7 @@ fn members(world: &World, all: &[NodeId], rng: &mut Rng) -> Option<Action> {
 /// An action on a message in flight, or on all of a kind.
 fn message(world: &World, rng: &mut Rng) -> Option<Action> {
     let delay = Duration::ms(rng.choose(&[50, 100, 200, 500])?);
-    let all_of_kind = Several::Kind(rng.choose(&MessageKind::ALL)?);
+    let all_of_kind = MessageSelector::Kind(rng.choose(&MessageKind::ALL)?);
     let flights = world.messages().count();
     let flight = world.messages().nth(rng.below(flights));
 
@@ -162,7 +163,7 @@ fn message(world: &World, rng: &mut Rng) -> Option<Action> {
         && rng.once_in(2)
     {
         let kind = MessageKind::from(&flight.message.body);
-        let all_on_link = Several::Way(flight.id.from, flight.id.to, kind);
+        let all_on_link = MessageSelector::Link(flight.id.from, flight.id.to, kind);
         return Some(match rng.below(4) {
             0 => MessageAction::DropAll(all_on_link).into(),
             1 => MessageAction::DuplicateAll(all_on_link).into(),

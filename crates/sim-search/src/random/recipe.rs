@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 use raft::NodeId;
 use sim::{
     ClientAction, ClockAction, Duration, LinkAction, LinkSelector, MessageAction, MessageKind,
-    ReadMethod, RoleKind, ServerAction, Several, Target, Time, World,
+    MessageSelector, ReadMethod, RoleKind, ServerAction, Target, Time, World,
 };
 
 /// A run that is being prepared.
@@ -48,7 +48,7 @@ impl Recipe<'_> {
                 // TimeoutNow bypasses the lease. It is delayed until the old leader has given up the transfer, and
                 // answers clients again.
                 self.attempt.perform(ServerAction::Transfer(self.rng.choose(&others)?));
-                let late = Several::Kind(MessageKind::TimeoutNow);
+                let late = MessageSelector::Kind(MessageKind::TimeoutNow);
                 self.attempt.perform(MessageAction::DelayAll(late, Duration::ms(500)));
                 let now = self.attempt.run.world().now();
                 self.attempt.play(now + Duration::ms(400 + 10 * (self.rng.word() % 10)));
@@ -91,7 +91,7 @@ impl Recipe<'_> {
             // These acknowledgements may arrive after the followers have replaced their entries.
             self.write(Target::Leader);
             self.wait(60);
-            let late = Several::Kind(MessageKind::Acknowledgement);
+            let late = MessageSelector::Kind(MessageKind::Acknowledgement);
             self.attempt.perform(MessageAction::DelayAll(late, Duration::ms(500)));
         }
 

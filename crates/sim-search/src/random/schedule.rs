@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 use raft::{Index, NodeId, Term};
 use sim::{
     ClientAction, Duration, DurationRange, LinkAction, LinkSelector, MessageAction, MessageId,
-    MessageKind, RoleKind, Server, ServerAction, Settings, Several, Target, Time, World,
+    MessageKind, MessageSelector, RoleKind, Server, ServerAction, Settings, Target, Time, World,
 };
 
 /// The delay of a held message, in round trips: longer than a schedule.
@@ -48,7 +48,9 @@ impl<'a> Schedule<'a> {
 
         schedule.attempt.perform(LinkAction::Heal());
         for (from, to, kind) in schedule.held {
-            schedule.attempt.perform(MessageAction::DeliverAll(Several::Way(from, to, kind)));
+            schedule
+                .attempt
+                .perform(MessageAction::DeliverAll(MessageSelector::Link(from, to, kind)));
         }
     }
 
@@ -202,7 +204,7 @@ impl<'a> Schedule<'a> {
         let delay = Duration(HOLD_ROUND_TRIPS * world.broadcast_time().0);
         let is_duplicated = self.rng.once_in(if kind == MessageKind::Vote { 2 } else { 4 });
         for id in chosen {
-            let messages = Several::Way(id.from, id.to, kind);
+            let messages = MessageSelector::Link(id.from, id.to, kind);
             if is_duplicated {
                 self.attempt.perform(MessageAction::DuplicateAll(messages));
             }
@@ -225,8 +227,9 @@ impl<'a> Schedule<'a> {
                 return true;
             }
 
-            let is_delivered =
-                self.attempt.perform(MessageAction::DeliverAll(Several::Way(from, to, kind)));
+            let is_delivered = self
+                .attempt
+                .perform(MessageAction::DeliverAll(MessageSelector::Link(from, to, kind)));
             !is_delivered
         });
     }

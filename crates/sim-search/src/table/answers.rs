@@ -7,7 +7,9 @@ use alloc::vec::Vec;
 use core::cell::OnceCell;
 use raft::{Index, LogPosition, NodeId, NodeSet};
 use sim::table::{Flaw, History, Leadership, Logs, Table, common, row};
-use sim::{MessageAction, PastDeparture, RoleKind, Server, Settings, Several, Timeline, World};
+use sim::{
+    MessageAction, MessageSelector, PastDeparture, RoleKind, Server, Settings, Timeline, World,
+};
 
 /// The longest log of a standard run for which a shorter history is searched. Its replay takes quadratic time.
 const MAX_REPLAYED_ENTRIES: usize = 200;
@@ -348,7 +350,7 @@ impl<'a> Question<'a> {
     /// A driver at this moment, after all messages are dropped and the cluster has recovered.
     fn driver(&self) -> Option<Driver> {
         let mut driver = Driver::at(self.timeline)?;
-        driver.step(MessageAction::DropAll(Several::All));
+        driver.step(MessageAction::DropAll(MessageSelector::All));
         driver.recover();
         Some(driver)
     }

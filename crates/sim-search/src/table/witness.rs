@@ -5,9 +5,9 @@ use alloc::vec::Vec;
 use raft::{Index, Log, NodeId, NodeSet};
 use sim::table::Leadership;
 use sim::{
-    Action, ClientAction, DiskAction, DiskState, LinkAction, MessageAction, MessageId, RoleKind,
-    STEP, Script, Server, ServerAction, ServerFault, SettingValue, Settings, Several, Target, Time,
-    TimedAction, Timeline, World, set,
+    Action, ClientAction, DiskAction, DiskState, LinkAction, MessageAction, MessageId,
+    MessageSelector, RoleKind, STEP, Script, Server, ServerAction, ServerFault, SettingValue,
+    Settings, Target, Time, TimedAction, Timeline, World, set,
 };
 
 /// A run on the real core that shows a claim.
@@ -261,7 +261,7 @@ impl Driver {
         }
 
         // Only the last election's requests arrive, and only at servers that may learn of this term.
-        self.step(MessageAction::DropAll(Several::All));
+        self.step(MessageAction::DropAll(MessageSelector::All));
         self.step(ServerAction::ElectionTimeout(id))?;
         for (to, limit) in self.world.all_servers().iter().zip(self.limits.clone()) {
             if term > limit {
@@ -272,7 +272,7 @@ impl Driver {
         // Requests and replies, twice with a pre-vote.
         for _ in 0..4 {
             if !self.leads(id) {
-                self.step(MessageAction::DeliverAll(Several::All))?;
+                self.step(MessageAction::DeliverAll(MessageSelector::All))?;
             }
         }
         if self.leads(id) { Some(self.term(id)) } else { None }

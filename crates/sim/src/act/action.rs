@@ -22,7 +22,7 @@ impl WorldInput {
             Self::Event(Event::Sync(server) | Event::Batch(server) | Event::Timeout(server, _)) => {
                 Some(*server)
             }
-            Self::Event(Event::Lose(_) | Event::Trouble | Event::ClientTimeout(_)) => None,
+            Self::Event(Event::Lose(_) | Event::RandomFault | Event::ClientTimeout(_)) => None,
             Self::Action(action) => action.server(),
         }
     }

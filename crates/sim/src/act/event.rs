@@ -26,7 +26,7 @@ pub enum Event {
     /// The client of this request has waited long enough.
     ClientTimeout(RequestId),
     /// A random fault happens, or one is repaired.
-    Trouble,
+    RandomFault,
 }
 
 impl Event {
@@ -53,7 +53,7 @@ impl Event {
                 cluster.on_client_timeout(id, consequences);
                 Ok(())
             }
-            Self::Trouble => {
+            Self::RandomFault => {
                 *did = act::inject(cluster, consequences);
                 Ok(())
             }
@@ -75,7 +75,7 @@ impl StableHash for Event {
             Self::Hold(id) => (13_u8, *id).words(sink),
             Self::Lose(id) => (1_u8, *id).words(sink),
             Self::Sync(server) => (2_u8, *server).words(sink),
-            Self::Trouble => 14_u8.words(sink),
+            Self::RandomFault => 14_u8.words(sink),
             Self::Batch(server) => (16_u8, *server).words(sink),
             Self::ClientTimeout(request) => (15_u8, *request).words(sink),
             Self::Timeout(server, timer) => (3_u8, (*server, *timer)).words(sink),

@@ -22,11 +22,11 @@ verbs! {
         /// The network is whole again.
         Heal() = 5 "heal", Prior::LATER.while_partitioned(96).then(StateAfter::Healed);
         /// Cuts these links. Messages in flight on them are lost.
-        Cut(ways: LinkSelector as OperandKind::Ways) = 21 "cut", Prior::LATER;
+        Cut(links: LinkSelector as OperandKind::Links) = 21 "cut", Prior::LATER;
         /// Restores these links.
-        Mend(ways: LinkSelector as OperandKind::Ways) = 22 "mend", Prior::LATER;
+        Restore(links: LinkSelector as OperandKind::Links) = 22 "mend", Prior::LATER;
         /// Changes a setting for these links only.
-        Turn(ways: LinkSelector as OperandKind::Ways, dial: (&'static Setting, SettingValue) as OperandKind::Dial)
+        Configure(links: LinkSelector as OperandKind::Links, setting: (&'static Setting, SettingValue) as OperandKind::LinkSetting)
             = 23 "link", Prior::LATER;
     }
 }
@@ -37,7 +37,7 @@ impl LinkAction {
             Self::Partition(groups) if partition_of(cluster, groups)? == cluster.partition => {
                 Err(Refusal::SamePartition)
             }
-            Self::Heal() if cluster.partition.is_whole() && cluster.links.is_healthy() => {
+            Self::Heal() if cluster.partition.is_healed() && cluster.links.is_healthy() => {
                 Err(Refusal::NotPartitioned)
             }
             Self::Partition(_) | Self::Heal() => Ok(()),
@@ -45,20 +45,24 @@ impl LinkAction {
                 let is_open = |(from, to)| !cluster.links.is_cut(from, to);
                 if any(cluster, *links, is_open) { Ok(()) } else { Err(Refusal::NothingToCut) }
             }
-            Self::Mend(links) => {
+            Self::Restore(links) => {
                 let is_cut = |(from, to)| cluster.links.is_cut(from, to);
-                if any(cluster, *links, is_cut) { Ok(()) } else { Err(Refusal::NothingToMend) }
+                if any(cluster, *links, is_cut) { Ok(()) } else { Err(Refusal::NothingToRestore) }
             }
-            Self::Turn(links, (dial, value)) => {
-                if dial.section != Section::Network {
-                    return Err(Refusal::NotADial(dial));
+            Self::Configure(links, (setting, value)) => {
+                if setting.section != Section::Network {
+                    return Err(Refusal::NotLinkSetting(setting));
                 }
-                dial.check(*value).map_err(Refusal::OutOfBounds)?;
+                setting.check(*value).map_err(Refusal::OutOfBounds)?;
                 let differs = |(from, to)| {
                     let link = *cluster.links.of(from, to, &cluster.settings);
-                    dial.get(&Settings { link, ..cluster.settings }) != *value
+                    setting.get(&Settings { link, ..cluster.settings }) != *value
                 };
-                if any(cluster, *links, differs) { Ok(()) } else { Err(Refusal::SameDial(dial)) }
+                if any(cluster, *links, differs) {
+                    Ok(())
+                } else {
+                    Err(Refusal::SameLinkSetting(setting))
+                }
             }
         }
     }
@@ -77,25 +81,25 @@ impl LinkAction {
                 cluster.partition = Partition::default();
                 cluster.links = Links::default();
             }
-            Self::Cut(ways) => {
-                let all = ways.among(cluster.all_servers());
+            Self::Cut(links) => {
+                let all = links.among(cluster.all_servers());
                 for (from, to) in all {
                     cluster.links.cut(from, to);
                 }
                 cluster.drop_disconnected_messages(consequences);
             }
-            Self::Mend(ways) => {
-                let all = ways.among(cluster.all_servers());
+            Self::Restore(links) => {
+                let all = links.among(cluster.all_servers());
                 for (from, to) in all {
                     cluster.links.restore(from, to);
                 }
             }
-            Self::Turn(ways, (dial, value)) => {
+            Self::Configure(ways, (setting, value)) => {
                 let all = cluster.all_servers();
                 let Cluster { links, settings, .. } = cluster;
                 let all = ways.among(all);
                 for link in all {
-                    links.set_override(link, dial, *value, settings);
+                    links.set_override(link, setting, *value, settings);
                 }
             }
         }
@@ -109,7 +113,7 @@ fn any(cluster: &Cluster, links: LinkSelector, is_so: impl Fn((NodeId, NodeId)) 
 }
 
 fn partition_of(cluster: &Cluster, groups: &[NodeSet]) -> Result<Partition, Refusal> {
-    Partition::of(cluster.all_servers(), groups).ok_or(Refusal::NotGroups)
+    Partition::of(cluster.all_servers(), groups).ok_or(Refusal::InvalidGroups)
 }
 
 impl StableHash for LinkAction {
@@ -122,7 +126,9 @@ impl StableHash for LinkAction {
                 }
             }
             Self::Heal() => 7_u8.words(sink),
-            Self::Cut(_) | Self::Mend(_) | Self::Turn(..) => words_of(self.to_parts(), sink),
+            Self::Cut(_) | Self::Restore(_) | Self::Configure(..) => {
+                words_of(self.to_parts(), sink)
+            }
         }
     }
 }

@@ -1,6 +1,8 @@
 //! Actions on messages in flight.
 
-use super::verb::{Operand, OperandKind, OperandValue, Prior, Several, Verb, verbs, words_of};
+use super::verb::{
+    MessageSelector, Operand, OperandKind, OperandValue, Prior, Verb, verbs, words_of,
+};
 use crate::cluster::consequences::{Consequences, Rerouted};
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::{Cluster, can_reach};
@@ -23,14 +25,14 @@ verbs! {
         /// Delivers the message now, even if it would have been lost.
         Deliver(message: MessageId as OperandKind::Message) = 16 "deliver", Prior::LATER;
         /// Each of them is taken off the network.
-        DropAll(messages: Several as OperandKind::Several) = 17 "drop-all", Prior::LATER;
+        DropAll(messages: MessageSelector as OperandKind::Messages) = 17 "drop-all", Prior::LATER;
         /// A copy of each of them arrives too.
-        DuplicateAll(messages: Several as OperandKind::Several) = 18 "duplicate-all", Prior::LATER;
+        DuplicateAll(messages: MessageSelector as OperandKind::Messages) = 18 "duplicate-all", Prior::LATER;
         /// Delays each of these messages.
-        DelayAll(messages: Several as OperandKind::Several, by: Duration as OperandKind::Duration)
+        DelayAll(messages: MessageSelector as OperandKind::Messages, by: Duration as OperandKind::Duration)
             = 19 "delay-all", Prior::LATER;
         /// Each of them arrives now, in the order in which they would have.
-        DeliverAll(messages: Several as OperandKind::Several) = 20 "deliver-all", Prior::LATER;
+        DeliverAll(messages: MessageSelector as OperandKind::Messages) = 20 "deliver-all", Prior::LATER;
     }
 }
 
@@ -68,17 +70,17 @@ impl MessageAction {
             Self::Deliver(id) => {
                 require_in_flight(cluster.flight(*id)?)?;
                 let connects = cluster.connects(id.from, id.to);
-                if connects { Ok(()) } else { Err(Refusal::WayIsCut(id.from, id.to)) }
+                if connects { Ok(()) } else { Err(Refusal::LinkIsCut(id.from, id.to)) }
             }
-            Self::DropAll(several) | Self::DuplicateAll(several) => {
-                require_any(cluster, &|flight| several.has(flight))
+            Self::DropAll(selector) | Self::DuplicateAll(selector) => {
+                require_any(cluster, &|flight| selector.matches(flight))
             }
-            Self::DelayAll(several, _) => require_any(cluster, &|flight| {
-                several.has(flight) && require_in_flight(flight).is_ok()
+            Self::DelayAll(selector, _) => require_any(cluster, &|flight| {
+                selector.matches(flight) && require_in_flight(flight).is_ok()
             }),
-            Self::DeliverAll(several) => {
-                require_any(cluster, &|flight| several.has(flight) && can_deliver(cluster, flight))
-            }
+            Self::DeliverAll(selector) => require_any(cluster, &|flight| {
+                selector.matches(flight) && can_deliver(cluster, flight)
+            }),
         }
     }
 
@@ -119,31 +121,32 @@ impl MessageAction {
                     cluster.deliver(*id, consequences)
                 }?;
             }
-            Self::DropAll(several) => {
-                consequences.cut_off = cluster.queue.drop_all(&|flight| several.has(flight));
+            Self::DropAll(selector) => {
+                consequences.dropped = cluster.queue.drop_all(&|flight| selector.matches(flight));
             }
-            Self::DuplicateAll(several) => {
-                let has = |flight: &&InFlight| several.has(flight);
+            Self::DuplicateAll(selector) => {
+                let has = |flight: &&InFlight| selector.matches(flight);
                 let all: Vec<InFlight> = cluster.queue.messages().filter(has).cloned().collect();
                 for flight in &all {
                     cluster.duplicate(flight, consequences);
                 }
             }
-            Self::DelayAll(several, by) => {
-                let has =
-                    |flight: &InFlight| several.has(flight) && require_in_flight(flight).is_ok();
+            Self::DelayAll(selector, by) => {
+                let has = |flight: &InFlight| {
+                    selector.matches(flight) && require_in_flight(flight).is_ok()
+                };
                 for flight in cluster.queue.take_all(&has) {
                     delay(cluster, flight, *by, consequences);
                 }
             }
-            Self::DeliverAll(several) => {
+            Self::DeliverAll(selector) => {
                 let now = cluster.now;
                 let Cluster { queue, partition, links, manual, settings, .. } = cluster;
                 manual.released.retain(|id| queue.find(*id).is_some());
                 let has = |one: &InFlight| {
                     let InFlight { id, .. } = one;
                     let connects = can_reach(partition, links, id.from, id.to);
-                    several.has(one) && require_in_flight(one).is_ok() && connects
+                    selector.matches(one) && require_in_flight(one).is_ok() && connects
                 };
                 for flight in queue.take_all(&has) {
                     let id = flight.id;
@@ -161,7 +164,7 @@ impl MessageAction {
 fn require_in_flight(flight: &InFlight) -> Result<(), Refusal> {
     match flight.fate {
         Fate::Arrives | Fate::LostHalfway => Ok(()),
-        Fate::Waits => Err(Refusal::Waits(flight.id)),
+        Fate::Held => Err(Refusal::MessageHeld(flight.id)),
     }
 }
 
@@ -172,7 +175,7 @@ fn can_deliver(cluster: &Cluster, flight: &InFlight) -> bool {
 
 fn require_any(cluster: &Cluster, is_one: &dyn Fn(&InFlight) -> bool) -> Result<(), Refusal> {
     let is_any = cluster.queue.messages().any(is_one);
-    if is_any { Ok(()) } else { Err(Refusal::NoneOnTheirWay) }
+    if is_any { Ok(()) } else { Err(Refusal::NoneInFlight) }
 }
 
 fn delay(

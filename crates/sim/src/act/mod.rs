@@ -28,11 +28,11 @@ pub use disk::DiskAction;
 pub use link::LinkAction;
 pub use member::MemberAction;
 pub use message::MessageAction;
-pub use random_faults::TroubleAct;
+pub use random_faults::RandomFaultsAction;
 pub(crate) use random_faults::inject;
 pub use server::ServerAction;
 pub use setting::SettingAction;
-pub use verb::{LikelyServer, OperandKind, OperandValue, Prior, Several, StateAfter, Verb};
+pub use verb::{LikelyServer, MessageSelector, OperandKind, OperandValue, Prior, StateAfter, Verb};
 
 use crate::client::request::ClientId;
 use crate::cluster::consequences::Consequences;
@@ -124,7 +124,7 @@ subjects! {
     /// A change of a setting.
     Setting(SettingAction),
     /// The start or the end of random faults.
-    Trouble(TroubleAct),
+    RandomFaults(RandomFaultsAction),
     /// A forced recovery.
     Recovery(Recovery),
     /// An edit of a message or a server.
@@ -161,7 +161,7 @@ impl Action {
             | Self::Client(_)
             | Self::Caller(_)
             | Self::Setting(_)
-            | Self::Trouble(_)
+            | Self::RandomFaults(_)
             | Self::Recovery(_)
             | Self::Edit(_) => None,
         }
@@ -181,7 +181,7 @@ impl Action {
             | Self::Disk(_)
             | Self::Clock(_)
             | Self::Setting(_)
-            | Self::Trouble(_)
+            | Self::RandomFaults(_)
             | Self::Recovery(_)
             | Self::Edit(_) => None,
         }
@@ -214,7 +214,7 @@ impl Action {
             | Self::Caller(_)
             | Self::Member(_)
             | Self::Setting(_)
-            | Self::Trouble(_) => false,
+            | Self::RandomFaults(_) => false,
         }
     }
 

@@ -4,7 +4,7 @@ use super::message::check_delay;
 use super::verb::{Operand, OperandKind, OperandValue, Prior, Verb, verbs, words_of};
 use super::{Action, ClockAction, DiskAction, LinkAction, MessageAction, ServerAction};
 use crate::cluster::consequences::Consequences;
-use crate::cluster::faults::{Faults, RandomFaults};
+use crate::cluster::faults::{FaultKinds, RandomFaults};
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::draw::Purpose;
@@ -19,17 +19,17 @@ use raft::{NodeId, StableHash};
 
 verbs! {
     /// Faults at random.
-    TroubleAct {
+    RandomFaultsAction {
         /// From now on such faults happen, so far apart on the average, and are mended after a while.
-        Make(every: Duration as OperandKind::Duration, faults: Faults as OperandKind::Choices(Faults::IDS))
+        Start(every: Duration as OperandKind::Duration, faults: FaultKinds as OperandKind::Choices(FaultKinds::IDS))
             = 33 "trouble", Prior::LATER;
         /// Stops random faults. Existing ones stay.
-        Calm() = 34 "calm", Prior::LATER;
+        Stop() = 34 "calm", Prior::LATER;
     }
 }
 
 /// As a set of names.
-impl Operand for Faults {
+impl Operand for FaultKinds {
     fn value(&self) -> OperandValue {
         OperandValue::Choices(self.0, Self::IDS)
     }
@@ -39,16 +39,16 @@ impl Operand for Faults {
     }
 }
 
-impl TroubleAct {
+impl RandomFaultsAction {
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
         match self {
-            Self::Make(every, faults) => {
+            Self::Start(every, faults) => {
                 check_delay(*every)?;
                 let operation = RandomFaults { every: *every, faults: *faults };
                 let is_new = cluster.random_faults != Some(operation) && faults.is_valid();
-                if is_new { Ok(()) } else { Err(Refusal::SameTrouble) }
+                if is_new { Ok(()) } else { Err(Refusal::SameRandomFaults) }
             }
-            Self::Calm() => cluster.random_faults.map(|_| ()).ok_or(Refusal::NoTrouble),
+            Self::Stop() => cluster.random_faults.map(|_| ()).ok_or(Refusal::NoRandomFaults),
         }
     }
 
@@ -58,8 +58,8 @@ impl TroubleAct {
         _followed: &mut Consequences,
     ) -> Result<(), Refusal> {
         cluster.random_faults = match self {
-            Self::Make(every, faults) => Some(RandomFaults { every: *every, faults: *faults }),
-            Self::Calm() => None,
+            Self::Start(every, faults) => Some(RandomFaults { every: *every, faults: *faults }),
+            Self::Stop() => None,
         };
         schedule_next(cluster);
         Ok(())
@@ -73,7 +73,7 @@ fn schedule_next(cluster: &mut Cluster) {
     };
     let range = DurationRange { min: Duration(every / 2), max: Duration(every + every / 2) };
     let Duration(wait) =
-        cluster.draws.duration_in(Purpose::TroubleWait, 0, cluster.random_fault_count, range);
+        cluster.draws.duration_in(Purpose::RandomFaultWait, 0, cluster.random_fault_count, range);
     cluster.queue.set_random_fault(cluster.now + Duration(wait.max(1)));
 }
 
@@ -82,9 +82,9 @@ const TRIES: u64 = 16;
 
 /// Performs a random fault or repair, and returns it.
 pub(crate) fn inject(cluster: &mut Cluster, consequences: &mut Consequences) -> Option<Action> {
-    let trouble = cluster.random_faults?;
+    let random_faults = cluster.random_faults?;
     cluster.random_fault_count += 1;
-    let chance = Picker { cluster, trouble };
+    let chance = Picker { cluster, random_faults };
     let actions = (0..TRIES).filter_map(|attempt| chance.action(attempt));
     let action = actions.into_iter().find(|action| action.allows(cluster).is_ok());
     let done = action.filter(|action| action.perform(cluster, consequences).is_ok());
@@ -96,7 +96,7 @@ pub(crate) fn inject(cluster: &mut Cluster, consequences: &mut Consequences) -> 
 /// Chooses.
 struct Picker<'a> {
     cluster: &'a Cluster,
-    trouble: RandomFaults,
+    random_faults: RandomFaults,
 }
 
 impl Picker<'_> {
@@ -104,12 +104,13 @@ impl Picker<'_> {
     fn action(&self, attempt: u64) -> Option<Action> {
         let draw = |what: u64| {
             self.cluster.draws.word(
-                Purpose::Trouble,
+                Purpose::RandomFault,
                 attempt << 8 | what,
                 self.cluster.random_fault_count,
             )
         };
-        let kinds = (0..Faults::IDS.len()).filter(|position| self.trouble.faults.has(*position));
+        let kinds = (0..FaultKinds::IDS.len())
+            .filter(|position| self.random_faults.faults.contains(*position));
         let kind = nth(kinds, draw(0))?;
         let servers = self.cluster.all_servers();
         let id = nth(servers.iter(), draw(1))?;
@@ -129,7 +130,7 @@ impl Picker<'_> {
                 ];
                 LinkAction::Cut(*nth(links.iter(), draw(5))?).into()
             }
-            2 => LinkAction::Mend(LinkSelector::ALL).into(),
+            2 => LinkAction::Restore(LinkSelector::ALL).into(),
             3 => {
                 let flight = nth(self.cluster.queue.messages(), draw(4))?;
                 message(flight, time, draw(5)).into()
@@ -172,7 +173,7 @@ fn nth<T>(all: impl Iterator<Item = T>, draw: u64) -> Option<T> {
     Some(all.swap_remove(position as usize))
 }
 
-impl StableHash for TroubleAct {
+impl StableHash for RandomFaultsAction {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         words_of(self.to_parts(), sink);
     }

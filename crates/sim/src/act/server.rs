@@ -64,12 +64,12 @@ impl ServerAction {
             }
             Self::Restart(id) => match server(cluster, *id)?.status {
                 Status::Up(_) => Err(Refusal::Up(*id)),
-                Status::Refuses(index) => Err(Refusal::Corrupt(*id, index)),
+                Status::RefusesToStart(index) => Err(Refusal::Corrupt(*id, index)),
                 Status::Down => Ok(()),
             },
             Self::Wipe(id) => match server(cluster, *id)?.status {
                 Status::Up(_) => Err(Refusal::Up(*id)),
-                Status::Refuses(_) | Status::Down => Ok(()),
+                Status::RefusesToStart(_) | Status::Down => Ok(()),
             },
             Self::Pause(id) => {
                 running(cluster, *id)?;
@@ -95,12 +95,12 @@ impl ServerAction {
                 let leader = cluster.leader().ok_or(Refusal::NoLeader)?;
                 awake(cluster, leader)?;
                 if leader == *id {
-                    return Err(Refusal::Leads(*id));
+                    return Err(Refusal::AlreadyLeader(*id));
                 }
 
                 match server(cluster, leader)?.node.role() {
                     Role::Leader(state) if state.transfer.is_some() => {
-                        Err(Refusal::HandsOver(leader))
+                        Err(Refusal::AlreadyTransferring(leader))
                     }
                     Role::Leader(_)
                     | Role::Follower(_)
@@ -190,8 +190,8 @@ fn crash(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     server.status = Status::Down;
 
     // Messages that waited for a frozen server are lost with its process.
-    consequences.cut_off =
-        cluster.queue.drop_all(&|flight| flight.fate == Fate::Waits && flight.id.to == id);
+    consequences.dropped =
+        cluster.queue.drop_all(&|flight| flight.fate == Fate::Held && flight.id.to == id);
     cluster.queue.stop(id, Alarm::Sync);
     cluster.queue.stop(id, Alarm::Batch);
     cluster.abort_requests_at(id, consequences);
@@ -206,7 +206,7 @@ pub(super) fn restart(cluster: &mut Cluster, id: NodeId, consequences: &mut Cons
     let before = server.summary();
 
     if let Some(corrupt) = server.disk.corrupt() {
-        server.status = Status::Refuses(corrupt);
+        server.status = Status::RefusesToStart(corrupt);
         consequences.corrupt = Some((id, corrupt));
         return;
     }

@@ -81,7 +81,7 @@ pub enum SiteAction {
     /// Cuts links.
     Cut(SiteLinks),
     /// Restores links.
-    Mend(SiteLinks),
+    Restore(SiteLinks),
     /// Partitions the network into groups of sites.
     Partition(Vec<Vec<Site>>),
 }
@@ -94,7 +94,7 @@ pub struct SiteFold {
     /// The number of actions.
     pub count: usize,
     /// False if some of its actions are missing, as those that the page found to be impossible.
-    pub is_whole: bool,
+    pub is_complete: bool,
 }
 
 impl SiteAction {
@@ -108,7 +108,9 @@ impl SiteAction {
         match self {
             Self::Servers(verb, site) => verb.actions(site.servers()),
             Self::Cut(links) => selectors(links).map(|it| LinkAction::Cut(it).into()).collect(),
-            Self::Mend(links) => selectors(links).map(|it| LinkAction::Mend(it).into()).collect(),
+            Self::Restore(links) => {
+                selectors(links).map(|it| LinkAction::Restore(it).into()).collect()
+            }
             Self::Partition(groups) => {
                 let groups = groups.iter().map(|group| servers_of(group)).collect();
                 Vec::from([LinkAction::Partition(groups).into()])
@@ -127,9 +129,9 @@ impl SiteAction {
             let is_whole = count == parts.len();
 
             let is_better =
-                best.as_ref().is_none_or(|it| (count, is_whole) > (it.count, it.is_whole));
+                best.as_ref().is_none_or(|it| (count, is_whole) > (it.count, it.is_complete));
             if is_better && (is_whole || count > 1) {
-                best = Some(SiteFold { action, count, is_whole });
+                best = Some(SiteFold { action, count, is_complete: is_whole });
             }
         }
         best
@@ -152,11 +154,11 @@ impl SiteAction {
                     candidates.extend(ServerVerb::ALL.map(|verb| Self::Servers(verb, site)));
                 }
             }
-            Action::Link(LinkAction::Cut(links) | LinkAction::Mend(links)) => {
+            Action::Link(LinkAction::Cut(links) | LinkAction::Restore(links)) => {
                 if let Some(from) = site_of(links.from) {
                     for to in [None, site_of(links.to).filter(|to| *to != from)] {
                         let links = SiteLinks { from, to, both: links.both };
-                        candidates.extend([Self::Cut(links), Self::Mend(links)]);
+                        candidates.extend([Self::Cut(links), Self::Restore(links)]);
                     }
                 }
             }
@@ -171,7 +173,7 @@ impl SiteAction {
                 candidates.push(Self::Partition(groups.iter().map(within).collect()));
             }
             Action::Server(_)
-            | Action::Link(LinkAction::Heal() | LinkAction::Turn(..))
+            | Action::Link(LinkAction::Heal() | LinkAction::Configure(..))
             | Action::Message(_)
             | Action::Disk(_)
             | Action::Clock(_)
@@ -179,7 +181,7 @@ impl SiteAction {
             | Action::Caller(_)
             | Action::Member(_)
             | Action::Setting(_)
-            | Action::Trouble(_)
+            | Action::RandomFaults(_)
             | Action::Recovery(_)
             | Action::Edit(_) => {}
         }
@@ -198,7 +200,7 @@ impl fmt::Display for SiteAction {
             Self::Servers(verb, site) => write!(f, "{} {site}", verb.name()),
             Self::Cut(SiteLinks { from, to: None, both: true }) => write!(f, "isolate {from}"),
             Self::Cut(links) => write!(f, "cut {links}"),
-            Self::Mend(links) => write!(f, "mend {links}"),
+            Self::Restore(links) => write!(f, "mend {links}"),
             Self::Partition(groups) => {
                 f.write_str("partition")?;
                 for (position, group) in groups.iter().enumerate() {

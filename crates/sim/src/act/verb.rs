@@ -60,11 +60,11 @@ pub enum OperandKind {
     /// A setting with its new value.
     Setting,
     /// A setting of the network with its new value for some links.
-    Dial,
+    LinkSetting,
     /// Several messages in flight.
-    Several,
+    Messages,
     /// Several links.
-    Ways,
+    Links,
     /// A time.
     Duration,
     /// A share, from the first to the second, in millionths.
@@ -85,7 +85,7 @@ pub enum OperandKind {
 
 /// Several messages in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Several {
+pub enum MessageSelector {
     /// All of them.
     All,
     /// The messages to this server.
@@ -93,18 +93,18 @@ pub enum Several {
     /// The messages of this kind.
     Kind(MessageKind),
     /// The messages of this kind from one server to another.
-    Way(NodeId, NodeId, MessageKind),
+    Link(NodeId, NodeId, MessageKind),
 }
 
-impl Several {
+impl MessageSelector {
     /// True if the message is one of them.
-    pub(crate) fn has(self, flight: &InFlight) -> bool {
+    pub(crate) fn matches(self, flight: &InFlight) -> bool {
         match self {
             Self::All => true,
             Self::To(server) => flight.id.to == server,
             Self::Kind(kind) => MessageKind::from(&flight.message.body) == kind,
-            Self::Way(from, to, kind) => {
-                (flight.id.from, flight.id.to) == (from, to) && Self::Kind(kind).has(flight)
+            Self::Link(from, to, kind) => {
+                (flight.id.from, flight.id.to) == (from, to) && Self::Kind(kind).matches(flight)
             }
         }
     }
@@ -134,12 +134,12 @@ pub enum OperandValue {
     Text(String),
     /// See [`Kind::Target`].
     Target(Target),
-    /// See [`Kind::Setting`] and [`Kind::Dial`].
+    /// See [`Kind::Setting`] and [`Kind::LinkSetting`].
     Setting((&'static Setting, SettingValue)),
-    /// See [`Kind::Several`].
-    Several(Several),
-    /// See [`Kind::Ways`].
-    Ways(LinkSelector),
+    /// See [`Kind::Messages`].
+    Messages(MessageSelector),
+    /// See [`Kind::Links`].
+    Links(LinkSelector),
     /// See [`Kind::Duration`].
     Duration(Duration),
     /// See [`Kind::Fraction`].
@@ -168,8 +168,8 @@ impl OperandValue {
             | Self::Message(_)
             | Self::Groups(_)
             | Self::Setting(_)
-            | Self::Several(_)
-            | Self::Ways(_)
+            | Self::Messages(_)
+            | Self::Links(_)
             | Self::Duration(_)
             | Self::Fraction(_)
             | Self::Index(_)
@@ -195,13 +195,13 @@ impl StableHash for OperandValue {
                 setting.number.words(sink);
                 value.words(sink);
             }
-            Self::Several(Several::All) => 0_u8.words(sink),
-            Self::Several(Several::To(server)) => (1_u8, *server).words(sink),
-            Self::Several(Several::Kind(kind)) => (2_u8, *kind as u64).words(sink),
-            Self::Several(Several::Way(from, to, kind)) => {
+            Self::Messages(MessageSelector::All) => 0_u8.words(sink),
+            Self::Messages(MessageSelector::To(server)) => (1_u8, *server).words(sink),
+            Self::Messages(MessageSelector::Kind(kind)) => (2_u8, *kind as u64).words(sink),
+            Self::Messages(MessageSelector::Link(from, to, kind)) => {
                 ((3_u8, *kind as u64), (*from, *to)).words(sink);
             }
-            Self::Ways(LinkSelector { from, to, both }) => (*both, (*from, *to)).words(sink),
+            Self::Links(LinkSelector { from, to, both }) => (*both, (*from, *to)).words(sink),
             Self::Duration(duration) => duration.0.words(sink),
             Self::Fraction(ppm) => ppm.words(sink),
             Self::Index(index) => index.words(sink),
@@ -312,7 +312,7 @@ macro_rules! operands {
 
 operands! {
     NodeId: Server, MessageId: Message, Vec<NodeSet>: Groups, String: Text, Target: Target,
-    (&'static Setting, SettingValue): Setting, Several: Several, LinkSelector: Ways, Duration: Duration, u32: Fraction,
+    (&'static Setting, SettingValue): Setting, MessageSelector: Messages, LinkSelector: Links, Duration: Duration, u32: Fraction,
     Index: Index, &'static str: Choice, ClientId: Client,
     RequestId: Request,
 }

@@ -46,7 +46,7 @@ impl ClusterView<'_> {
     /// True if messages from one server reach the other, as on a link without faults.
     pub(crate) fn is_timely_link(&self, from: NodeId, to: NodeId) -> bool {
         let faults = link_faults(self.partition, self.links, self.settings, from, to);
-        !faults.into_iter().any(LinkFault::breaks_timing)
+        !faults.into_iter().any(LinkFault::violates_timing)
     }
 
     /// True if a message from one server may reach the other, however late.

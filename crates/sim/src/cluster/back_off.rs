@@ -13,7 +13,7 @@ impl Cluster {
     pub(super) fn report_refused_connections(&mut self, leader: NodeId) {
         let down = self.servers.iter().filter(|server| server.running().is_none());
         let down = down.map(|server| server.node.id());
-        let refusing: NodeSet = down.filter(|id| self.passes_both_ways(leader, *id)).collect();
+        let refusing: NodeSet = down.filter(|id| self.is_bidirectional(leader, *id)).collect();
 
         let slot = self.slot(leader);
         report_refused_connections(&mut self.servers[slot].node, refusing);

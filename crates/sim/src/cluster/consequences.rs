@@ -81,7 +81,7 @@ pub struct Consequences {
     /// The sent messages, with their fates if nobody interferes.
     pub sent: Vec<Flight>,
     /// The messages that an action dropped.
-    pub cut_off: Vec<MessageId>,
+    pub dropped: Vec<MessageId>,
     /// The messages that an action delayed or hastened.
     pub rerouted: Vec<Rerouted>,
     /// The server that found a corrupt entry on its disk when it started.
@@ -119,7 +119,7 @@ impl Consequences {
         self.decisive = RuleSet::NONE;
         self.cancelled = RuleSet::NONE;
         self.sent.clear();
-        self.cut_off.clear();
+        self.dropped.clear();
         self.rerouted.clear();
         self.corrupt = None;
         self.unsynced = Unsynced::default();

@@ -42,7 +42,7 @@ impl Cluster {
     ) -> Result<(), Refusal> {
         let flight = self.queue.take(id).ok_or(Refusal::NoSuchMessage(id))?;
         consequences.message = Some(flight.message.clone());
-        self.queue.send(InFlight { fate: Fate::Waits, ..flight });
+        self.queue.send(InFlight { fate: Fate::Held, ..flight });
         Ok(())
     }
 
@@ -50,8 +50,8 @@ impl Cluster {
     /// have left the network.
     pub(crate) fn drop_disconnected_messages(&mut self, consequences: &mut Consequences) {
         let Self { partition, links, queue, .. } = self;
-        consequences.cut_off = queue.drop_all(&|flight| {
-            flight.fate != Fate::Waits && !can_reach(partition, links, flight.id.from, flight.id.to)
+        consequences.dropped = queue.drop_all(&|flight| {
+            flight.fate != Fate::Held && !can_reach(partition, links, flight.id.from, flight.id.to)
         });
     }
 

@@ -4,9 +4,9 @@ use crate::time::Duration;
 
 /// Kinds of faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Faults(pub u32);
+pub struct FaultKinds(pub u32);
 
-impl Faults {
+impl FaultKinds {
     /// The names, in the order of their bits.
     pub const IDS: &'static [&'static str] =
         &["crashes", "pauses", "links", "messages", "disks", "clocks"];
@@ -15,7 +15,7 @@ impl Faults {
 
     /// True if the fault at this position of [`Self::IDS`] is in the set.
     #[must_use]
-    pub const fn has(self, position: usize) -> bool {
+    pub const fn contains(self, position: usize) -> bool {
         (self.0 >> position) & 1 == 1
     }
 
@@ -37,5 +37,5 @@ pub struct RandomFaults {
     /// The average time between two faults.
     pub every: Duration,
     /// The kinds.
-    pub faults: Faults,
+    pub faults: FaultKinds,
 }

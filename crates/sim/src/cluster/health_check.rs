@@ -19,7 +19,7 @@ impl Cluster {
             None => self.all_servers(),
         };
         for id in self.all_servers().iter() {
-            if peers.iter().any(|peer| !self.passes_both_ways(peer, id)) {
+            if peers.iter().any(|peer| !self.is_bidirectional(peer, id)) {
                 let slot = self.slot(id);
                 self.servers[slot].disconnected_at = Some(self.now);
             }
@@ -35,7 +35,7 @@ impl Cluster {
 
         for server in self.servers.iter().filter(|server| voters.contains(server.node.id())) {
             let id = server.node.id();
-            let is_connected = server.running().is_some() && self.passes_both_ways(leader, id);
+            let is_connected = server.running().is_some() && self.is_bidirectional(leader, id);
             let is_new =
                 server.disconnected_at.is_some_and(|at| self.now.since(at) < HEALTH_INTERVAL);
             if !is_connected || is_new {

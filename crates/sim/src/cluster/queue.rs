@@ -289,8 +289,7 @@ impl Queue {
 
     /// Delivers the messages that wait for this server now, in the order of their arrival.
     pub(crate) fn release(&mut self, server: NodeId, now: Time) {
-        for flight in self.take_all(&|flight| flight.fate == Fate::Waits && flight.id.to == server)
-        {
+        for flight in self.take_all(&|flight| flight.fate == Fate::Held && flight.id.to == server) {
             self.send(InFlight { arrives_at: now, fate: Fate::Arrives, ..flight });
         }
     }

@@ -28,9 +28,9 @@ pub enum Refusal {
     /// The server has applied nothing since its last snapshot.
     NothingToCompact(NodeId),
     /// The server is the leader already.
-    Leads(NodeId),
+    AlreadyLeader(NodeId),
     /// The leader is transferring leadership already.
-    HandsOver(NodeId),
+    AlreadyTransferring(NodeId),
     /// The leader accepts no new member, because its connection to this voter is down or new.
     Unhealthy(NodeId),
     /// The server is such a member already.
@@ -44,23 +44,23 @@ pub enum Refusal {
     /// The network has no partition and no faulty link, so there is nothing to heal.
     NotPartitioned,
     /// A partition needs two groups at least, none empty, and no server in two of them.
-    NotGroups,
+    InvalidGroups,
     /// The network has this partition already.
     SamePartition,
     /// No link is named, or all of them are cut already.
     NothingToCut,
     /// None of the links is cut.
-    NothingToMend,
+    NothingToRestore,
     /// The links have this value already.
-    SameDial(&'static Setting),
+    SameLinkSetting(&'static Setting),
     /// The setting is not one of the network's.
-    NotADial(&'static Setting),
+    NotLinkSetting(&'static Setting),
     /// No such message is in flight.
-    NoneOnTheirWay,
+    NoneInFlight,
     /// The link is cut, so no message arrives on it.
-    WayIsCut(NodeId, NodeId),
+    LinkIsCut(NodeId, NodeId),
     /// The message is there, and waits for a server that is frozen.
-    Waits(MessageId),
+    MessageHeld(MessageId),
     /// The disk is in this state already.
     SameDisk(NodeId),
     /// The server's disk has no such entry.
@@ -74,9 +74,9 @@ pub enum Refusal {
     /// Fewer than two servers wait for an election timeout.
     TooFewTimers,
     /// The random faults are on already, or none was named.
-    SameTrouble,
+    SameRandomFaults,
     /// Random faults are off.
-    NoTrouble,
+    NoRandomFaults,
     /// The duration is zero, or longer than an action may name.
     InvalidDuration,
     /// No server that is up believes that it leads.
@@ -154,23 +154,23 @@ impl Refusal {
             Self::NoSuchTimer(_, Timer::Heartbeat) => "no-heartbeat-timer",
             Self::NothingToSync(_) => "nothing-to-sync",
             Self::NothingToCompact(_) => "nothing-to-compact",
-            Self::Leads(_) => "leads",
-            Self::HandsOver(_) => "hands-over",
+            Self::AlreadyLeader(_) => "leads",
+            Self::AlreadyTransferring(_) => "hands-over",
             Self::Unhealthy(_) => "unhealthy",
             Self::SameMember(_) => "same-member",
             Self::NoMember(_) => "no-member",
             Self::SameMembers => "same-members",
             Self::NotMembers => "not-members",
             Self::NotPartitioned => "not-partitioned",
-            Self::NotGroups => "not-groups",
+            Self::InvalidGroups => "not-groups",
             Self::SamePartition => "same-partition",
             Self::NothingToCut => "nothing-to-cut",
-            Self::NothingToMend => "nothing-to-mend",
-            Self::SameDial(_) => "same-dial",
-            Self::NotADial(_) => "not-a-dial",
-            Self::NoneOnTheirWay => "none-on-their-way",
-            Self::WayIsCut(..) => "way-is-cut",
-            Self::Waits(_) => "waits",
+            Self::NothingToRestore => "nothing-to-mend",
+            Self::SameLinkSetting(_) => "same-dial",
+            Self::NotLinkSetting(_) => "not-a-dial",
+            Self::NoneInFlight => "none-on-their-way",
+            Self::LinkIsCut(..) => "way-is-cut",
+            Self::MessageHeld(_) => "waits",
             Self::SameDisk(_) => "same-disk",
             Self::NotOnDisk(..) => "not-on-disk",
             Self::Corrupt(..) => "corrupt",
@@ -178,8 +178,8 @@ impl Refusal {
             Self::NoSuchRate => "no-such-rate",
             Self::TooFewTimers => "too-few-timers",
             Self::InvalidDuration => "no-such-span",
-            Self::SameTrouble => "same-trouble",
-            Self::NoTrouble => "no-trouble",
+            Self::SameRandomFaults => "same-trouble",
+            Self::NoRandomFaults => "no-trouble",
             Self::NoLeader => "no-leader",
             Self::NotInPaxos => "not-in-paxos",
             Self::OnlyForANewRun(_) => "only-for-a-new-run",

@@ -38,7 +38,7 @@ impl Cluster {
         let flight = InFlight { id, message, sent_at: self.now, arrives_at, fate };
 
         self.servers[row].tally.count_sent(MessageKind::from(&flight.message.body), bytes);
-        if self.happens_by_chance(Purpose::Twice, id, link.twice_ppm) {
+        if self.happens_by_chance(Purpose::Duplication, id, link.duplicate_ppm) {
             self.enqueue(flight.clone(), bytes, consequences);
             self.duplicate(&flight, consequences);
         } else {
@@ -83,9 +83,9 @@ impl Cluster {
         }
 
         // A reordered message is delayed, and later ones do not wait for it.
-        if self.draws.happens(Purpose::Overtaken, key, count, link.overtaken_ppm) {
+        if self.draws.happens(Purpose::Reordering, key, count, link.reorder_ppm) {
             return earliest
-                + self.draws.duration_in(Purpose::HeldBack, key, count, link.reorder_delay());
+                + self.draws.duration_in(Purpose::ReorderDelay, key, count, link.reorder_delay());
         }
 
         // From revision 1 on, a message that is no longer in flight does not hold this one up.
@@ -116,7 +116,7 @@ impl Cluster {
         let Duration(delay) = self.draws.duration_in(Purpose::Copy, link_key(id), count, range);
         let arrives_at = match flight.fate {
             Fate::Arrives | Fate::LostHalfway => flight.arrives_at + Duration(delay.max(1)),
-            Fate::Waits => flight.arrives_at,
+            Fate::Held => flight.arrives_at,
         };
 
         self.edits.on_duplicate(flight.id, id);

@@ -175,7 +175,7 @@ impl Cluster {
         let position = self.index_of(id)?;
         match &mut self.servers.get_mut(position)?.status {
             Status::Up(running) => Some(running),
-            Status::Down | Status::Refuses(_) => None,
+            Status::Down | Status::RefusesToStart(_) => None,
         }
     }
 
@@ -197,7 +197,7 @@ impl Cluster {
     }
 
     /// True if some messages pass between two servers in each direction.
-    pub(crate) fn passes_both_ways(&self, one: NodeId, other: NodeId) -> bool {
+    pub(crate) fn is_bidirectional(&self, one: NodeId, other: NodeId) -> bool {
         let passes = |from, to| {
             self.connects(from, to)
                 && self.links.of(from, to, &self.settings).loss_ppm < ALL_LOST_PPM

@@ -72,7 +72,7 @@ impl Cluster {
         server.commit_at_crash = last;
 
         // A real recovery takes longer than any message is in flight.
-        consequences.cut_off = self.queue.drop_all(&|flight| flight.id.to == recovery.server);
+        consequences.dropped = self.queue.drop_all(&|flight| flight.id.to == recovery.server);
 
         let record = self.record_number;
         let time = self.now;

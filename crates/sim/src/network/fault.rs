@@ -29,7 +29,7 @@ impl LinkFault {
     }
 
     /// True if the link may miss the timing requirement of §5.6, so that no progress is due over it.
-    pub(crate) const fn breaks_timing(self) -> bool {
+    pub(crate) const fn violates_timing(self) -> bool {
         match self {
             Self::Partition | Self::Cut => true,
             // `Settings::is_timely` judges only the settings that all links share.
@@ -54,7 +54,7 @@ pub(crate) fn link_faults(
         faults.push(LinkFault::Cut);
     }
 
-    for &(setting, value) in links.dials(from, to) {
+    for &(setting, value) in links.settings(from, to) {
         if value != setting.get(settings) {
             faults.push(LinkFault::Setting(setting, value));
         }

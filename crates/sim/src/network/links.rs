@@ -12,7 +12,7 @@ use raft::{NodeId, NodeSet};
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Overrides {
     /// The settings that were given for this link.
-    dials: Vec<(&'static Setting, SettingValue)>,
+    settings: Vec<(&'static Setting, SettingValue)>,
     /// All of it.
     link: Link,
 }
@@ -20,8 +20,8 @@ struct Overrides {
 impl Overrides {
     fn read(&mut self, settings: &Settings) {
         let mut of_it = *settings;
-        for (dial, value) in &self.dials {
-            dial.set(&mut of_it, *value);
+        for (setting, value) in &self.settings {
+            setting.set(&mut of_it, *value);
         }
         self.link = of_it.link;
     }
@@ -32,19 +32,19 @@ impl Overrides {
 pub(crate) struct Links {
     /// For each server the ones that it cannot reach because the link is cut.
     cut: Sorted<NodeId, NodeSet>,
-    own: Arc<Sorted<(NodeId, NodeId), Overrides>>,
+    overrides: Arc<Sorted<(NodeId, NodeId), Overrides>>,
 }
 
 impl Links {
     /// True if no link has a fault that `heal` would end.
     pub(crate) fn is_healthy(&self) -> bool {
-        let Self { cut, own } = self;
+        let Self { cut, overrides: own } = self;
         cut.is_empty() && own.is_empty()
     }
 
     /// True if some link has settings of its own.
     pub(crate) fn has_overrides(&self) -> bool {
-        !self.own.is_empty()
+        !self.overrides.is_empty()
     }
 
     pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
@@ -67,43 +67,43 @@ impl Links {
 
     /// The properties of a link.
     pub(crate) fn of<'a>(&'a self, from: NodeId, to: NodeId, settings: &'a Settings) -> &'a Link {
-        if self.own.is_empty() {
+        if self.overrides.is_empty() {
             return &settings.link;
         }
-        self.own.get(&(from, to)).map_or(&settings.link, |own| &own.link)
+        self.overrides.get(&(from, to)).map_or(&settings.link, |own| &own.link)
     }
 
     /// The settings that were given for this link alone.
-    pub(crate) fn dials(&self, from: NodeId, to: NodeId) -> &[(&'static Setting, SettingValue)] {
-        self.own.get(&(from, to)).map_or(&[], |own| &own.dials)
+    pub(crate) fn settings(&self, from: NodeId, to: NodeId) -> &[(&'static Setting, SettingValue)] {
+        self.overrides.get(&(from, to)).map_or(&[], |own| &own.settings)
     }
 
     /// Changes a setting of one link. A link that equals the default is forgotten.
     pub(crate) fn set_override(
         &mut self,
         direction: (NodeId, NodeId),
-        dial: &'static Setting,
+        setting: &'static Setting,
         value: SettingValue,
         settings: &Settings,
     ) {
-        let all = Arc::make_mut(&mut self.own);
-        let usual = Overrides { dials: Vec::new(), link: settings.link };
+        let all = Arc::make_mut(&mut self.overrides);
+        let usual = Overrides { settings: Vec::new(), link: settings.link };
         let mut own = all.remove(&direction).unwrap_or(usual);
-        own.dials.retain(|(other, _)| *other != dial);
-        if dial.get(settings) != value {
-            own.dials.push((dial, value));
-            crate::sorted::ascend(&mut own.dials, |(dial, _)| dial.number);
+        own.settings.retain(|(other, _)| *other != setting);
+        if setting.get(settings) != value {
+            own.settings.push((setting, value));
+            crate::sorted::ascend(&mut own.settings, |(setting, _)| setting.number);
         }
         own.read(settings);
-        if !own.dials.is_empty() {
+        if !own.settings.is_empty() {
             all.insert(direction, own);
         }
     }
 
     /// Applies changed defaults to the links that have settings of their own.
     pub(crate) fn read(&mut self, settings: &Settings) {
-        if !self.own.is_empty() {
-            for own in Arc::make_mut(&mut self.own).values_mut() {
+        if !self.overrides.is_empty() {
+            for own in Arc::make_mut(&mut self.overrides).values_mut() {
                 own.read(settings);
             }
         }

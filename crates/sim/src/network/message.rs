@@ -87,14 +87,14 @@ pub enum Fate {
     /// The message is lost halfway, by chance or because its link is cut.
     LostHalfway,
     /// The message has arrived, and waits for a frozen server.
-    Waits,
+    Held,
 }
 
 impl InFlight {
     /// The time of its next event; never while it waits for a frozen server.
     pub(crate) const fn happens_at(&self) -> Time {
         match self.fate {
-            Fate::Waits => Time::NEVER,
+            Fate::Held => Time::NEVER,
             Fate::Arrives | Fate::LostHalfway => self.ends_at(),
         }
     }
@@ -104,7 +104,7 @@ impl InFlight {
     #[must_use]
     pub(crate) const fn ends_at(&self) -> Time {
         match self.fate {
-            Fate::Arrives | Fate::Waits => self.arrives_at,
+            Fate::Arrives | Fate::Held => self.arrives_at,
             Fate::LostHalfway => Time(self.sent_at.0 + self.arrives_at.since(self.sent_at).0 / 2),
         }
     }
@@ -149,7 +149,7 @@ impl Partition {
         crate::sorted::ascend(&mut self.groups, |group| *group);
     }
 
-    pub(crate) fn is_whole(&self) -> bool {
+    pub(crate) fn is_healed(&self) -> bool {
         self.groups.is_empty()
     }
 
@@ -158,7 +158,7 @@ impl Partition {
     }
 
     pub(crate) fn connects(&self, from: NodeId, to: NodeId) -> bool {
-        self.is_whole()
+        self.is_healed()
             || self.groups.iter().any(|group| group.contains(from) && group.contains(to))
     }
 }

@@ -23,27 +23,27 @@ pub(crate) struct LinkTraffic {
 #[derive(Clone, Debug)]
 pub(crate) struct Traffic {
     servers: usize,
-    ways: Vec<LinkTraffic>,
+    links: Vec<LinkTraffic>,
 }
 
 impl Traffic {
     pub(crate) fn between(servers: usize) -> Self {
-        Self { servers, ways: vec![LinkTraffic::default(); servers * servers] }
+        Self { servers, links: vec![LinkTraffic::default(); servers * servers] }
     }
 
     #[inline]
     pub(crate) fn link_mut(&mut self, from: usize, to: usize) -> &mut LinkTraffic {
-        &mut self.ways[from * self.servers + to]
+        &mut self.links[from * self.servers + to]
     }
 
     /// The latest arrival time on any link.
     pub(crate) fn clear_at(&self) -> Time {
-        self.ways.iter().map(|link| link.last_arrival).max().unwrap_or_default()
+        self.links.iter().map(|link| link.last_arrival).max().unwrap_or_default()
     }
 
     /// The links with an arrival after `time`, each as the positions of its sender and its receiver.
     pub(crate) fn links_busy_after(&self, time: Time) -> impl Iterator<Item = (usize, usize)> {
-        let busy = self.ways.iter().enumerate().filter(move |(_, link)| link.last_arrival > time);
+        let busy = self.links.iter().enumerate().filter(move |(_, link)| link.last_arrival > time);
         busy.map(|(position, _)| (position / self.servers, position % self.servers))
     }
 
@@ -54,7 +54,7 @@ impl Traffic {
         for from in 0..old {
             let row = from * old..(from + 1) * old;
             let new = from * grown.servers..from * grown.servers + old;
-            grown.ways[new].copy_from_slice(&self.ways[row]);
+            grown.links[new].copy_from_slice(&self.links[row]);
         }
         *self = grown;
     }
@@ -74,6 +74,6 @@ mod tests {
         let sent =
             [(0, 1), (1, 0), (0, 2), (2, 1)].map(|(from, to)| traffic.link_mut(from, to).sent);
         assert_eq!(sent, [1, 10, 0, 0]);
-        assert_eq!(traffic.ways.len(), 9);
+        assert_eq!(traffic.links.len(), 9);
     }
 }

@@ -116,7 +116,7 @@ impl NetworkFault {
 
         match self {
             Self::Partition => end_partition(world),
-            Self::Cuts(_) => Vec::from([LinkAction::Mend(LinkSelector::ALL).into()]),
+            Self::Cuts(_) => Vec::from([LinkAction::Restore(LinkSelector::ALL).into()]),
             Self::LinkSettings => reset_links(world),
             Self::Shared(setting, _) => {
                 Vec::from([
@@ -144,7 +144,7 @@ fn end_partition(world: &World) -> Vec<Action> {
                 LinkFault::Partition => {}
                 LinkFault::Cut => actions.push(LinkAction::Cut(links).into()),
                 LinkFault::Setting(setting, value) => {
-                    settings.push(LinkAction::Turn(links, (setting, value)).into())
+                    settings.push(LinkAction::Configure(links, (setting, value)).into())
                 }
             }
         }
@@ -159,7 +159,7 @@ fn reset_links(world: &World) -> Vec<Action> {
     for fault in LinkFault::all(world) {
         let LinkFault::Setting(setting, _) = fault else { continue };
         let shared = setting.get(world.settings());
-        let action = LinkAction::Turn(LinkSelector::ALL, (setting, shared)).into();
+        let action = LinkAction::Configure(LinkSelector::ALL, (setting, shared)).into();
         if !actions.contains(&action) {
             actions.push(action);
         }

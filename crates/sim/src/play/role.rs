@@ -3,7 +3,7 @@
 //!
 //! They are two identities that no server has, so every verb, link and text takes them as servers.
 
-use crate::act::{Action, OperandValue, Several};
+use crate::act::{Action, MessageSelector, OperandValue};
 use crate::client::request::Target;
 use crate::network::message::MessageId;
 use crate::play::world::World;
@@ -81,16 +81,18 @@ fn names_role(value: &OperandValue) -> bool {
     match value {
         OperandValue::Server(id)
         | OperandValue::Target(Target::Server(id))
-        | OperandValue::Several(Several::To(id)) => is_role(*id),
+        | OperandValue::Messages(MessageSelector::To(id)) => is_role(*id),
         OperandValue::Message(id) => is_role(id.from) || is_role(id.to),
         OperandValue::Groups(groups) => groups.iter().any(|group| group.iter().any(is_role)),
-        OperandValue::Ways(links) => {
+        OperandValue::Links(links) => {
             links.from.is_some_and(is_role) || links.to.is_some_and(is_role)
         }
-        OperandValue::Several(Several::Way(from, to, _)) => is_role(*from) || is_role(*to),
+        OperandValue::Messages(MessageSelector::Link(from, to, _)) => {
+            is_role(*from) || is_role(*to)
+        }
         OperandValue::Operation(_, values) => values.iter().any(names_role),
         OperandValue::Target(Target::Leader)
-        | OperandValue::Several(Several::All | Several::Kind(_))
+        | OperandValue::Messages(MessageSelector::All | MessageSelector::Kind(_))
         | OperandValue::Text(_)
         | OperandValue::Setting(_)
         | OperandValue::Duration(_)
@@ -109,19 +111,19 @@ fn named(value: &OperandValue, world: &World) -> OperandValue {
         OperandValue::Target(Target::Server(id)) => {
             OperandValue::Target(Target::Server(world.named(*id)))
         }
-        OperandValue::Several(Several::To(id)) => {
-            OperandValue::Several(Several::To(world.named(*id)))
+        OperandValue::Messages(MessageSelector::To(id)) => {
+            OperandValue::Messages(MessageSelector::To(world.named(*id)))
         }
-        OperandValue::Several(Several::Way(from, to, kind)) => {
-            OperandValue::Several(Several::Way(world.named(*from), world.named(*to), *kind))
-        }
+        OperandValue::Messages(MessageSelector::Link(from, to, kind)) => OperandValue::Messages(
+            MessageSelector::Link(world.named(*from), world.named(*to), *kind),
+        ),
         OperandValue::Message(id) => {
             let (from, to) = (world.named(id.from), world.named(id.to));
             OperandValue::Message(MessageId { from, to, ..*id })
         }
-        OperandValue::Ways(links) => {
+        OperandValue::Links(links) => {
             let end = |id: Option<NodeId>| id.map(|id| world.named(id));
-            OperandValue::Ways(LinkSelector { from: end(links.from), to: end(links.to), ..*links })
+            OperandValue::Links(LinkSelector { from: end(links.from), to: end(links.to), ..*links })
         }
         OperandValue::Groups(groups) => OperandValue::Groups(grouped(groups, world)),
         OperandValue::Operation(number, values) => OperandValue::Operation(
@@ -129,7 +131,7 @@ fn named(value: &OperandValue, world: &World) -> OperandValue {
             values.iter().map(|value| named(value, world)).collect(),
         ),
         OperandValue::Target(Target::Leader)
-        | OperandValue::Several(Several::All | Several::Kind(_))
+        | OperandValue::Messages(MessageSelector::All | MessageSelector::Kind(_))
         | OperandValue::Text(_)
         | OperandValue::Setting(_)
         | OperandValue::Duration(_)

@@ -221,13 +221,13 @@ impl World {
                     Event::Hold(flight.id)
                 }
                 // A message that waited for a paused server is queued again when that resumes.
-                Fate::Arrives | Fate::Waits => Event::Deliver(flight.id),
+                Fate::Arrives | Fate::Held => Event::Deliver(flight.id),
                 Fate::LostHalfway => Event::Lose(flight.id),
             },
             Next::Alarm(server, Alarm::Timer(timer)) => Event::Timeout(server, timer),
             Next::Alarm(server, Alarm::Sync) => Event::Sync(server),
             Next::Alarm(server, Alarm::Batch) => Event::Batch(server),
-            Next::RandomFault => Event::Trouble,
+            Next::RandomFault => Event::RandomFault,
             Next::ClientTimeout => Event::ClientTimeout(self.cluster.sessions.next_timeout()?.1),
         };
         Some((at, event))
@@ -346,7 +346,7 @@ impl World {
 
     /// The random faults, if they are on, and their number so far.
     #[must_use]
-    pub const fn trouble(&self) -> (Option<RandomFaults>, u64) {
+    pub const fn random_faults(&self) -> (Option<RandomFaults>, u64) {
         (self.cluster.random_faults, self.cluster.random_fault_count)
     }
 
@@ -364,8 +364,8 @@ impl World {
 
     /// The settings that were given for this link alone.
     #[must_use]
-    pub fn dials(&self, from: NodeId, to: NodeId) -> &[(&'static Setting, SettingValue)] {
-        self.cluster.links.dials(from, to)
+    pub fn link_settings(&self, from: NodeId, to: NodeId) -> &[(&'static Setting, SettingValue)] {
+        self.cluster.links.settings(from, to)
     }
 
     /// The pending requests, oldest first.

@@ -132,7 +132,7 @@ impl History {
         {
             self.add(change);
         }
-        for id in &record.consequences.cut_off {
+        for id in &record.consequences.dropped {
             self.reroute(Rerouted { id: *id, ends_at: record.time, arrives: false });
         }
         for rerouted in &record.consequences.rerouted {
@@ -197,7 +197,7 @@ impl History {
             // An edit can have changed these, in this branch or after the moment at which it forks.
             flight.kind = (&planned.message.body).into();
             flight.term = planned.message.term;
-            if is_manual && planned.fate != Fate::Waits {
+            if is_manual && planned.fate != Fate::Held {
                 flight.arrives_at = flight.sent_at;
                 flight.ended_at = flight.sent_at;
                 flight.arrived = false;

@@ -23,7 +23,7 @@ pub enum Mark {
     /// The user did this.
     Act(Action),
     /// A random fault.
-    Trouble(Action),
+    RandomFault(Action),
     /// A server won an election.
     Election(NodeId, Term),
     /// A leader committed entries.
@@ -70,7 +70,7 @@ impl MarkKind {
             | Action::Link(_)
             | Action::Disk(_)
             | Action::Clock(_)
-            | Action::Trouble(_)
+            | Action::RandomFaults(_)
             | Action::Recovery(_)
             | Action::Edit(_)
             | Action::Setting(_) => Self::Fault,
@@ -83,7 +83,7 @@ impl Mark {
     #[must_use]
     pub const fn kind(&self) -> MarkKind {
         match self {
-            Self::Act(action) | Self::Trouble(action) => MarkKind::of(action),
+            Self::Act(action) | Self::RandomFault(action) => MarkKind::of(action),
             Self::Election(..) => MarkKind::Election,
             Self::Commit(_) => MarkKind::Commit,
             Self::Violation(_) => MarkKind::Violation,

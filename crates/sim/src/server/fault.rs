@@ -108,7 +108,7 @@ impl ServerFault {
     }
 
     /// True if the server may miss the timing requirement of §5.6, so that it owes no progress.
-    pub(crate) const fn breaks_timing(self) -> bool {
+    pub(crate) const fn violates_timing(self) -> bool {
         match self {
             Self::Down
             | Self::Frozen
@@ -143,6 +143,6 @@ impl Server {
     /// True if the server is up and not frozen, and its disk and clock are normal.
     #[must_use]
     pub fn is_healthy(&self) -> bool {
-        !ServerFault::of(self).into_iter().any(ServerFault::breaks_timing)
+        !ServerFault::of(self).into_iter().any(ServerFault::violates_timing)
     }
 }

@@ -46,7 +46,7 @@ pub enum Status {
     Down,
     /// The server found a corrupt entry on its disk when it started, and stopped instead of
     /// guessing.
-    Refuses(Index),
+    RefusesToStart(Index),
 }
 
 impl Status {
@@ -78,7 +78,7 @@ pub struct Running {
 }
 
 /// A stopped process that still exists. Messages wait on the network
-/// ([`Fate::Waits`](crate::Fate::Waits)), and timers expire when it resumes.
+/// ([`Fate::Held`](crate::Fate::Waits)), and timers expire when it resumes.
 #[derive(Clone, Debug)]
 pub struct Frozen {
     /// Since when.
@@ -188,7 +188,7 @@ impl Server {
     pub const fn running(&self) -> Option<&Running> {
         match &self.status {
             Status::Up(running) => Some(running),
-            Status::Down | Status::Refuses(_) => None,
+            Status::Down | Status::RefusesToStart(_) => None,
         }
     }
 
@@ -219,7 +219,7 @@ impl Server {
     pub fn role(&self) -> RoleKind {
         match self.status {
             Status::Up(_) => RoleKind::from(&self.node),
-            Status::Down | Status::Refuses(_) => RoleKind::Down,
+            Status::Down | Status::RefusesToStart(_) => RoleKind::Down,
         }
     }
 

@@ -20,11 +20,11 @@ pub struct Link {
     /// The share of lost messages, in parts per million.
     pub loss_ppm: u32,
     /// The share of duplicated messages, in parts per million.
-    pub twice_ppm: u32,
+    pub duplicate_ppm: u32,
     /// True if the link keeps the order of its messages, as a connection does. Datagrams do not.
     pub in_order: bool,
     /// The share of reordered messages, in parts per million.
-    pub overtaken_ppm: u32,
+    pub reorder_ppm: u32,
     /// The bytes per second; 0 for no limit.
     pub bandwidth: u32,
 }
@@ -36,9 +36,9 @@ impl Default for Link {
             tail_ppm: 0,
             tail: Duration::ms(200),
             loss_ppm: 0,
-            twice_ppm: 0,
+            duplicate_ppm: 0,
             in_order: true,
-            overtaken_ppm: 0,
+            reorder_ppm: 0,
             bandwidth: 0,
         }
     }

@@ -190,9 +190,9 @@ impl Setting {
         19 "network tail-length" Network Live Duration(Duration::ZERO, MAX_DURATION) = Duration::ms(200)
             => link.tail;
         5 "network loss" Network Live Fraction = 0 => link.loss_ppm;
-        20 "network twice" Network Live Fraction = 0 => link.twice_ppm;
+        20 "network twice" Network Live Fraction = 0 => link.duplicate_ppm;
         15 "network in-order" Network Live Switch = true => link.in_order;
-        21 "network overtaken" Network Live Fraction = 0 => link.overtaken_ppm;
+        21 "network overtaken" Network Live Fraction = 0 => link.reorder_ppm;
         22 "network bandwidth" Network Live Number(0, MAX_BYTES) = 0 => link.bandwidth;
         6 "disk sync" Disk Live Range(Duration::ZERO, MAX_DURATION) = DurationRange::ms(1, 3) => disk_sync;
         44 "disk tail" Disk Live Fraction = 0 => disk_tail_ppm;
@@ -407,9 +407,9 @@ mod tests {
                     tail_ppm: _,
                     tail: _,
                     loss_ppm: _,
-                    twice_ppm: _,
+                    duplicate_ppm: _,
                     in_order: _,
-                    overtaken_ppm: _,
+                    reorder_ppm: _,
                     bandwidth: _,
                 },
             disk_sync: _,

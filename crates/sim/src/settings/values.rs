@@ -136,7 +136,7 @@ impl Settings {
     pub fn broadcast_time(&self) -> Duration {
         let write = self.group_wait.0 + self.disk_sync.max.0;
         let reordering =
-            if self.link.overtaken_ppm > 0 { self.link.reorder_delay().max.0 } else { 0 };
+            if self.link.reorder_ppm > 0 { self.link.reorder_delay().max.0 } else { 0 };
         Duration(self.longest_round_trip().0 + 2 * (write + reordering))
     }
 

@@ -7,9 +7,9 @@ pub(crate) mod histories;
 use raft::{NodeId, NodeSet};
 use sim::{
     Action, ClientAction, Command, Duration, DurationRange, Edit, EditTarget, Field, LikelyServer,
-    LinkAction, LinkSelector, MessageAction, MessageId, OperandKind, OperandValue, Run, Script,
-    ServerAction, Setting, SettingValue, Settings, Several, Target, Time, TimedAction, Timeline,
-    Verb, World,
+    LinkAction, LinkSelector, MessageAction, MessageId, MessageSelector, OperandKind, OperandValue,
+    Run, Script, ServerAction, Setting, SettingValue, Settings, Target, Time, TimedAction,
+    Timeline, Verb, World,
 };
 use std::fmt::Write;
 
@@ -181,17 +181,17 @@ pub(crate) fn any(verb: &Verb, world: &World, dice: &mut Dice, number: u64) -> A
             OperandValue::Target(dice.one_of(&[Target::Leader, Target::Server(one)]))
         }
         OperandKind::Setting => OperandValue::Setting(some_setting(world.settings(), dice)),
-        OperandKind::Dial => {
+        OperandKind::LinkSetting => {
             let loss = Setting::by_number(5).expect("loss");
             let servers = Setting::by_number(1).expect("servers");
             let loss = (loss, SettingValue::Fraction(dice.one_of(&[0, 50_000, 1_000_001])));
             OperandValue::Setting(dice.one_of(&[loss, loss, (servers, SettingValue::Number(3))]))
         }
-        OperandKind::Several => {
-            OperandValue::Several(dice.one_of(&[Several::To(one), Several::All]))
+        OperandKind::Messages => {
+            OperandValue::Messages(dice.one_of(&[MessageSelector::To(one), MessageSelector::All]))
         }
-        OperandKind::Ways => {
-            OperandValue::Ways(dice.one_of(&[LinkSelector::around(one), LinkSelector::ALL]))
+        OperandKind::Links => {
+            OperandValue::Links(dice.one_of(&[LinkSelector::around(one), LinkSelector::ALL]))
         }
         OperandKind::Duration => OperandValue::Duration(Duration(dice.one_of(&[0, 900, 50_000]))),
         OperandKind::Fraction(..) => {

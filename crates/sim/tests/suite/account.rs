@@ -210,7 +210,10 @@ fn whatever_breaks_has_an_account_that_can_be_read() {
         let mut settings = Settings { servers: 3, disk_sync, ..Settings::default() };
         settings.raft.off = [*rule].into_iter().collect();
         let mut timeline = Timeline::new(Script { settings, seed, actions: vec![] });
-        does(&mut timeline, sim::TroubleAct::Make(Duration::ms(80), sim::Faults::DEFAULT));
+        does(
+            &mut timeline,
+            sim::RandomFaultsAction::Start(Duration::ms(80), sim::FaultKinds::DEFAULT),
+        );
         for value in 0..40 {
             let command = Command::Put { key: "x".into(), value: value.to_string() };
             if timeline.world().leader().is_some() {

@@ -155,7 +155,7 @@ fn a_partition_needs_two_groups_that_share_nobody() {
         &[set(&[1]), set(&[])],
         &[set(&[1, 6])],
     ] {
-        assert_eq!(refused(bad), Some(Refusal::NotGroups), "{bad:?}");
+        assert_eq!(refused(bad), Some(Refusal::InvalidGroups), "{bad:?}");
     }
     assert_eq!(world.allows(&LinkAction::Heal().into()), Err(Refusal::NotPartitioned));
     let cut = tried(&world, LinkAction::Partition(vec![set(&[1, 2])]));
@@ -182,7 +182,7 @@ fn a_partition_loses_what_crosses_it_and_nothing_else() {
     let (lost, kept): (BTreeSet<_>, BTreeSet<_>) = before.into_iter().partition(crosses);
     assert!(!lost.is_empty() && !kept.is_empty());
     assert_eq!(ids(&cut), kept);
-    assert_eq!(cut.record().consequences.cut_off.iter().copied().collect::<BTreeSet<_>>(), lost);
+    assert_eq!(cut.record().consequences.dropped.iter().copied().collect::<BTreeSet<_>>(), lost);
     let beating = tried(&cut, ServerAction::HeartbeatTimeout(leader));
     for flight in beating.messages().filter(|flight| !kept.contains(&flight.id)) {
         let halfway = crosses(&flight.id);
@@ -420,7 +420,7 @@ fn a_way_keeps_the_order_of_its_messages_and_every_message_ends_once() {
                     | Event::Timeout(..)
                     | Event::Batch(_)
                     | Event::ClientTimeout(_)
-                    | Event::Trouble,
+                    | Event::RandomFault,
                 )
                 | WorldInput::Action(_) => {}
             }
@@ -431,7 +431,7 @@ fn a_way_keeps_the_order_of_its_messages_and_every_message_ends_once() {
             moved.extend(record.consequences.rerouted.iter().map(|one| one.id));
             let copies = record.consequences.sent.iter().filter(|one| one.id.as_copy().is_some());
             moved.extend(copies.map(|one| one.id));
-            for id in &record.consequences.cut_off {
+            for id in &record.consequences.dropped {
                 assert!(on_their_way.remove(id), "seed {seed}: {id} ended twice");
             }
             on_their_way.extend(record.consequences.sent.iter().map(|flight| flight.id));
@@ -540,7 +540,7 @@ fn a_server_that_wakes_reads_what_waits_before_its_timers_run_out() {
             usize::from(matches!(&record.input, WorldInput::Event(Event::Hold(id)) if hold(id)));
     }
     assert_eq!(node(&run, frozen), before);
-    let waits = |flight: &&sim::InFlight| flight.fate == Fate::Waits;
+    let waits = |flight: &&sim::InFlight| flight.fate == Fate::Held;
     assert_eq!(run.world().messages().filter(waits).count(), held);
     let mut read = 0;
     while let Some(record) = run.step(&script, Time::ms(1_500)) {
@@ -590,7 +590,7 @@ fn a_frozen_server_that_crashes_loses_what_waits_and_keeps_what_its_disk_wrote()
         act(710, ServerAction::Restart(frozen)),
     ];
     let before = play(&script, Time::ms(699));
-    let waits = |flight: &&sim::InFlight| flight.id.to == frozen && flight.fate == Fate::Waits;
+    let waits = |flight: &&sim::InFlight| flight.id.to == frozen && flight.fate == Fate::Held;
     let held: Vec<_> = before.world().messages().filter(waits).map(|flight| flight.id).collect();
     assert!(!held.is_empty());
     let mut run = play(&script, Time::ms(699));
@@ -600,7 +600,7 @@ fn a_frozen_server_that_crashes_loses_what_waits_and_keeps_what_its_disk_wrote()
             break record.clone();
         }
     };
-    assert_eq!(crash.consequences.cut_off, held);
+    assert_eq!(crash.consequences.dropped, held);
     while run.step(&script, Time::ms(2_000)).is_some() {}
     let server = run.world().server(frozen).expect("a server");
     assert_eq!(server.role(), RoleKind::Follower);

@@ -16,14 +16,14 @@ fn id(number: u8) -> NodeId {
 
 /// S5 is cut off from 600 ms to 1 s.
 fn script() -> Script {
-    let ways = |from: u8, to: u8| {
+    let links = |from: u8, to: u8| {
         [LinkSelector::one(id(from), id(to)), LinkSelector::one(id(to), id(from))]
     };
-    let all = || (1..5).flat_map(move |other| ways(5, other));
+    let all = || (1..5).flat_map(move |other| links(5, other));
     let at = |ms: u64, action: Action| TimedAction { at: Time::ms(ms), after: 0, action };
     let mut actions: Vec<TimedAction> =
-        all().map(|ways| at(600, LinkAction::Cut(ways).into())).collect();
-    actions.extend(all().map(|ways| at(1_000, LinkAction::Mend(ways).into())));
+        all().map(|links| at(600, LinkAction::Cut(links).into())).collect();
+    actions.extend(all().map(|links| at(1_000, LinkAction::Restore(links).into())));
     Script { seed: 7, actions, ..Script::default() }
 }
 

@@ -4,10 +4,10 @@ use crate::common::{does, message, on, server};
 use raft::{Index, NodeId};
 use sim::{
     Action, ActionError, ClientAction, Clock, ClockAction, Command, DiskAction, DiskState,
-    Duration, DurationRange, Edge, Fate, Faults, Flight, InFlight, Link, LinkAction, LinkSelector,
-    Mark, MessageAction, MessageId, MessageKind, OperandKind, OperandValue, Property, RoleKind,
-    Script, ServerAction, Setting, SettingValue, Settings, Several, Status, Target, Time, Timeline,
-    TroubleAct, Verb,
+    Duration, DurationRange, Edge, Fate, FaultKinds, Flight, InFlight, Link, LinkAction,
+    LinkSelector, Mark, MessageAction, MessageId, MessageKind, MessageSelector, OperandKind,
+    OperandValue, Property, RandomFaultsAction, RoleKind, Script, ServerAction, Setting,
+    SettingValue, Settings, Status, Target, Time, Timeline, Verb,
 };
 use std::fmt::Write as _;
 
@@ -91,13 +91,13 @@ fn act(verb: &Verb, timeline: &Timeline, id: NodeId) -> Option<Action> {
             OperandKind::Message => OperandValue::Message(
                 world.messages().find(to_it).map_or(message(1, 2, 1), |it| it.id),
             ),
-            OperandKind::Several => OperandValue::Several(Several::To(id)),
-            OperandKind::Ways => OperandValue::Ways(LinkSelector::one(from, id)),
+            OperandKind::Messages => OperandValue::Messages(MessageSelector::To(id)),
+            OperandKind::Links => OperandValue::Links(LinkSelector::one(from, id)),
             OperandKind::Duration => OperandValue::Duration(Duration::ms(50)),
             OperandKind::Fraction(..) => OperandValue::Fraction(1_200_000),
             OperandKind::Index => OperandValue::Index(Index(1)),
             OperandKind::Choice(words) => OperandValue::Choice(words.get(1).unwrap_or(&words[0])),
-            OperandKind::Dial => {
+            OperandKind::LinkSetting => {
                 OperandValue::Setting((Setting::by_number(5)?, SettingValue::Fraction(200_000)))
             }
             OperandKind::Target => OperandValue::Target(Target::Server(id)),
@@ -227,7 +227,7 @@ fn what_is_delivered_to_a_frozen_server_waits_and_cannot_be_moved_any_more() {
     does(&mut timeline, ServerAction::Pause(follower));
     let id = on_its_way(&timeline, |flight| flight.id.to == follower).id;
     does(&mut timeline, MessageAction::Deliver(id));
-    assert_eq!(on_its_way(&timeline, |flight| flight.id == id).fate, Fate::Waits);
+    assert_eq!(on_its_way(&timeline, |flight| flight.id == id).fate, Fate::Held);
     assert_eq!(refused(&timeline, MessageAction::Deliver(id)), "waits");
     assert_eq!(refused(&timeline, MessageAction::Delay(id, Duration::ms(1))), "waits");
     does(&mut timeline, MessageAction::Drop(id));
@@ -237,7 +237,7 @@ fn what_is_delivered_to_a_frozen_server_waits_and_cannot_be_moved_any_more() {
 fn all_messages_of_a_kind_or_to_a_server_are_dropped_delayed_copied_or_delivered_at_once() {
     let mut timeline = timeline(Settings::default(), 1_000);
     put(&mut timeline, 1);
-    let entries = Several::Kind(MessageKind::Entries);
+    let entries = MessageSelector::Kind(MessageKind::Entries);
     let is_entries = |one: &&InFlight| MessageKind::Entries == (&one.message.body).into();
     let count = timeline.world().messages().filter(is_entries).count();
     assert_eq!(count, 4);
@@ -262,7 +262,7 @@ fn all_messages_of_a_kind_or_to_a_server_are_dropped_delayed_copied_or_delivered
     }
     assert_eq!((now.now(), now.world().messages().filter(is_entries).count()), (timeline.now(), 0));
     let (follower, _) = both(&timeline);
-    does(&mut timeline, MessageAction::DropAll(Several::To(follower)));
+    does(&mut timeline, MessageAction::DropAll(MessageSelector::To(follower)));
     assert_eq!(timeline.world().messages().filter(|one| one.id.to == follower).count(), 0);
     assert_eq!(timeline.world().messages().filter(is_entries).count(), 3);
 }
@@ -271,10 +271,10 @@ fn all_messages_of_a_kind_or_to_a_server_are_dropped_delayed_copied_or_delivered
 fn a_way_that_is_cut_passes_nothing_and_the_way_back_passes_all() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let (follower, leader) = both(&timeline);
-    let ways = LinkSelector::one(follower, leader);
-    assert_eq!(refused(&timeline, LinkAction::Mend(ways)), "nothing-to-mend");
-    does(&mut timeline, LinkAction::Cut(ways));
-    assert_eq!(refused(&timeline, LinkAction::Cut(ways)), "nothing-to-cut");
+    let links = LinkSelector::one(follower, leader);
+    assert_eq!(refused(&timeline, LinkAction::Restore(links)), "nothing-to-mend");
+    does(&mut timeline, LinkAction::Cut(links));
+    assert_eq!(refused(&timeline, LinkAction::Cut(links)), "nothing-to-cut");
     let cut_at = timeline.now();
     on(&mut timeline, 300);
     let sent = |timeline: &Timeline, from, to| -> Vec<bool> {
@@ -288,7 +288,7 @@ fn a_way_that_is_cut_passes_nothing_and_the_way_back_passes_all() {
     assert!(sent(&timeline, leader, follower).iter().all(|arrived| *arrived));
     assert!(timeline.world().is_cut(follower, leader));
     assert!(!timeline.world().connects(follower, leader));
-    does(&mut timeline, LinkAction::Mend(LinkSelector::between(leader, follower)));
+    does(&mut timeline, LinkAction::Restore(LinkSelector::between(leader, follower)));
     assert!(timeline.world().connects(follower, leader));
 }
 
@@ -299,7 +299,7 @@ fn healing_undoes_partitions_cuts_and_whatever_single_ways_were_set_to() {
     does(&mut timeline, LinkAction::Cut(LinkSelector::around(server(2))));
     does(
         &mut timeline,
-        LinkAction::Turn(
+        LinkAction::Configure(
             LinkSelector::one(server(1), server(3)),
             (loss, SettingValue::Fraction(9)),
         ),
@@ -310,26 +310,26 @@ fn healing_undoes_partitions_cuts_and_whatever_single_ways_were_set_to() {
 }
 
 #[test]
-fn a_dial_turns_some_ways_and_stays_when_all_are_set() {
+fn a_link_setting_turns_some_ways_and_stays_when_all_are_set() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let (loss, latency) = (Setting::by_number(5), Setting::by_number(4));
     let (loss, latency) = (loss.expect("loss"), latency.expect("latency"));
     let all = SettingValue::Fraction(1_000_000);
     let way = LinkSelector { from: Some(server(1)), to: None, both: false };
-    does(&mut timeline, LinkAction::Turn(way, (loss, all)));
-    assert_eq!(refused(&timeline, LinkAction::Turn(way, (loss, all))), "same-dial");
+    does(&mut timeline, LinkAction::Configure(way, (loss, all)));
+    assert_eq!(refused(&timeline, LinkAction::Configure(way, (loss, all))), "same-dial");
     let servers = (Setting::by_number(1).expect("servers"), SettingValue::Number(3));
-    assert_eq!(refused(&timeline, LinkAction::Turn(way, servers)), "not-a-dial");
+    assert_eq!(refused(&timeline, LinkAction::Configure(way, servers)), "not-a-dial");
     let range = DurationRange::ms(30, 40);
     does(&mut timeline, sim::SettingAction::Set((latency, SettingValue::Range(range))));
     let world = timeline.world();
-    assert_eq!(world.dials(server(1), server(3)), [(loss, all)]);
+    assert_eq!(world.link_settings(server(1), server(3)), [(loss, all)]);
     let link = Link { loss_ppm: 1_000_000, latency: range, ..Link::default() };
     assert_eq!(world.link(server(1), server(3)), &link);
     assert_eq!(world.link(server(3), server(1)), &Link { latency: range, ..Link::default() });
     // A value that all links have is no link's own.
-    does(&mut timeline, LinkAction::Turn(way, (loss, SettingValue::Fraction(0))));
-    assert_eq!(timeline.world().dials(server(1), server(3)), []);
+    does(&mut timeline, LinkAction::Configure(way, (loss, SettingValue::Fraction(0))));
+    assert_eq!(timeline.world().link_settings(server(1), server(3)), []);
 }
 
 /// The messages that were sent in ten seconds over ways like this.
@@ -356,7 +356,7 @@ fn a_tail_makes_so_many_messages_late_by_its_length() {
 
 #[test]
 fn so_many_messages_arrive_twice_and_raft_does_not_mind() {
-    let flights = sent_over(Link { twice_ppm: 200_000, ..Link::default() });
+    let flights = sent_over(Link { duplicate_ppm: 200_000, ..Link::default() });
     let copies = flights.iter().filter(|flight| flight.id.as_copy().is_some()).count();
     let originals = flights.len() - copies;
     assert!((originals / 7..originals / 4).contains(&copies), "{copies} of {originals}");
@@ -364,7 +364,7 @@ fn so_many_messages_arrive_twice_and_raft_does_not_mind() {
 
 #[test]
 fn so_many_messages_are_overtaken_by_later_ones() {
-    let flights = sent_over(Link { overtaken_ppm: 200_000, ..Link::default() });
+    let flights = sent_over(Link { reorder_ppm: 200_000, ..Link::default() });
     let is_overtaken = |flight: &&Flight| {
         let later = |other: &Flight| {
             other.id.from == flight.id.from
@@ -454,7 +454,7 @@ fn a_write_that_is_torn_leaves_what_was_whole_and_the_server_goes_on_with_that()
         put(&mut timeline, value);
     }
     on(&mut timeline, 60);
-    does(&mut timeline, LinkAction::Mend(LinkSelector::around(follower)));
+    does(&mut timeline, LinkAction::Restore(LinkSelector::around(follower)));
     let disk = |timeline: &Timeline| timeline.world().server(follower).expect("it").disk().clone();
     while !disk(&timeline).is_syncing() || disk(&timeline).durable().log.last_index() < Index(1) {
         timeline.step_forward();
@@ -484,7 +484,7 @@ fn a_server_that_finds_a_corrupt_entry_on_its_disk_stops_and_does_not_guess() {
     does(&mut timeline, ServerAction::Restart(follower));
     assert_eq!(timeline.world().record().consequences.corrupt, Some((follower, Index(1))));
     let status = timeline.world().server(follower).expect("it").status();
-    assert!(matches!(status, Status::Refuses(Index(1))));
+    assert!(matches!(status, Status::RefusesToStart(Index(1))));
     assert_eq!(refused(&timeline, ServerAction::Restart(follower)), "corrupt");
     does(&mut timeline, ServerAction::Wipe(follower));
     does(&mut timeline, ServerAction::Restart(follower));
@@ -579,40 +579,43 @@ fn timers_that_are_aligned_split_the_vote_and_timers_that_are_spread_do_not() {
 }
 
 #[test]
-fn trouble_comes_as_often_as_wished_spares_most_servers_and_stops_when_told() {
-    for place in 0..Faults::IDS.len() {
+fn random_fault_comes_as_often_as_wished_spares_most_servers_and_stops_when_told() {
+    for place in 0..FaultKinds::IDS.len() {
         let mut timeline = timeline(Settings::default(), 1_000);
-        assert_eq!(refused(&timeline, TroubleAct::Calm()), "no-trouble");
-        let faults = Faults(1 << place);
-        does(&mut timeline, TroubleAct::Make(Duration::ms(100), faults));
-        assert_eq!(refused(&timeline, TroubleAct::Make(Duration::ms(100), faults)), "same-trouble");
+        assert_eq!(refused(&timeline, RandomFaultsAction::Stop()), "no-trouble");
+        let faults = FaultKinds(1 << place);
+        does(&mut timeline, RandomFaultsAction::Start(Duration::ms(100), faults));
+        assert_eq!(
+            refused(&timeline, RandomFaultsAction::Start(Duration::ms(100), faults)),
+            "same-trouble"
+        );
         let mut most_ill = 0;
         for _ in 0..100 {
             on(&mut timeline, 100);
             let ill = |server: &&sim::Server| server.running().is_none() || server.is_frozen();
             most_ill = most_ill.max(timeline.world().servers().iter().filter(ill).count());
         }
-        let name = Faults::IDS[place];
-        let (_, count) = timeline.world().trouble();
+        let name = FaultKinds::IDS[place];
+        let (_, count) = timeline.world().random_faults();
         assert!((75..135).contains(&count), "{name}: {count} in ten seconds");
         assert!(most_ill <= 2, "{name}: {most_ill} at once");
         assert!(timeline.world().broken().is_empty(), "{name}");
         let marks = timeline.branch().history().markers().iter();
-        let done = marks.filter(|marker| matches!(marker.mark, Mark::Trouble(_))).count();
+        let done = marks.filter(|marker| matches!(marker.mark, Mark::RandomFault(_))).count();
         assert!(30 < done, "{name}: {done} of {count} could be done");
-        does(&mut timeline, TroubleAct::Calm());
+        does(&mut timeline, RandomFaultsAction::Stop());
         on(&mut timeline, 1_000);
-        assert_eq!(timeline.world().trouble(), (None, count));
+        assert_eq!(timeline.world().random_faults(), (None, count));
     }
 }
 
 /// Random faults are draws by counter: earlier draws stay, and so do later ones of unrelated
 /// things.
 #[test]
-fn trouble_with_clocks_shifts_no_draw_of_the_network() {
+fn random_fault_with_clocks_shifts_no_draw_of_the_network() {
     let mut calm = timeline(Settings::default(), 1_000);
     let mut wild = calm.clone();
-    does(&mut wild, TroubleAct::Make(Duration::ms(20), Faults(0b100_000)));
+    does(&mut wild, RandomFaultsAction::Start(Duration::ms(20), FaultKinds(0b100_000)));
     on(&mut calm, 2_000);
     on(&mut wild, 2_000);
     let flights = |timeline: &Timeline| -> Vec<(MessageId, Duration)> {

@@ -68,7 +68,7 @@ impl Trial {
     }
 
     fn repair(&mut self) {
-        self.act_after(1, sim::TroubleAct::Calm());
+        self.act_after(1, sim::RandomFaultsAction::Stop());
         self.act_after(1, LinkAction::Heal());
         self.act_after(
             0,

@@ -4,9 +4,9 @@
 use crate::common::{does, on};
 use raft::{Index, NodeId, RuleSet};
 use sim::{
-    ActionError, ClientAction, Command, Duration, EntryContent, Faults, Flight, LinkAction,
-    LinkSelector, MessageKind, Refusal, Script, Serial, ServerAction, Settings, StateMachine,
-    Target, Time, Timeline, TroubleAct,
+    ActionError, ClientAction, Command, Duration, EntryContent, FaultKinds, Flight, LinkAction,
+    LinkSelector, MessageKind, RandomFaultsAction, Refusal, Script, Serial, ServerAction, Settings,
+    StateMachine, Target, Time, Timeline,
 };
 
 fn settings(every: u32, tail: u32, chunk: u32) -> Settings {
@@ -105,7 +105,7 @@ fn a_follower_too_far_behind_gets_the_snapshot_in_chunks_and_then_the_entries() 
     for other in timeline.world().settings().all_servers().iter().filter(|other| *other != id) {
         does(&mut timeline, ServerAction::Compact(other));
     }
-    does(&mut timeline, LinkAction::Mend(LinkSelector::around(id)));
+    does(&mut timeline, LinkAction::Restore(LinkSelector::around(id)));
     on(&mut timeline, 1_500);
     let leader = leader(&timeline);
     assert_ne!(leader, id);
@@ -166,13 +166,13 @@ fn a_state_is_the_same_in_bytes_and_back() {
 
 /// With snapshots and faults, no committed entry is lost, and all servers apply the same.
 #[test]
-fn with_snapshots_and_all_kinds_of_trouble_every_property_holds() {
+fn with_snapshots_and_all_kinds_of_random_fault_every_property_holds() {
     let (mut installed, mut kept) = (0, 0);
     for seed in 0..60 {
         let mut settings = settings(1 + seed as u32 % 5, seed as u32 % 3, 4 + seed as u32 % 40);
         settings.servers = 3 + (seed % 2) as u8 * 2;
         let mut timeline = Timeline::new(Script { settings, seed, actions: vec![] });
-        does(&mut timeline, TroubleAct::Make(Duration::ms(120), Faults::DEFAULT));
+        does(&mut timeline, RandomFaultsAction::Start(Duration::ms(120), FaultKinds::DEFAULT));
         for value in 0..60 {
             on(&mut timeline, 100);
             let command = Command::Put { key: format!("k{}", value % 7), value: value.to_string() };

@@ -10,7 +10,8 @@ use sim::{
     WatchEvent, WatchState,
 };
 use sim::{
-    Clock, ClockAction, DiskAction, DiskState, Duration, DurationRange, Time, TroubleAct, World,
+    Clock, ClockAction, DiskAction, DiskState, Duration, DurationRange, RandomFaultsAction, Time,
+    World,
 };
 use std::collections::BTreeSet;
 use std::ops::AddAssign;
@@ -277,7 +278,7 @@ impl Storm {
         let usual_step_down =
             sim::set("raft fast-step-down", SettingValue::Switch(false)).expect("a setting");
         for action in [
-            TroubleAct::Calm().into(),
+            RandomFaultsAction::Stop().into(),
             LinkAction::Heal().into(),
             SettingAction::Set(clings).into(),
             usual_syncs,

@@ -450,11 +450,11 @@ fn a_flight_ends_where_its_message_did() {
                 | Event::Timeout(..)
                 | Event::Batch(_)
                 | Event::ClientTimeout(_)
-                | Event::Trouble,
+                | Event::RandomFault,
             )
             | WorldInput::Action(_) => None,
         };
-        ends.extend(record.consequences.cut_off.iter().map(|id| (*id, (record.time, false))));
+        ends.extend(record.consequences.dropped.iter().map(|id| (*id, (record.time, false))));
     }
     let mut known = 0;
     for flight in timeline.branch().history().flights() {

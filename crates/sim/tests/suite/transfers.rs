@@ -44,7 +44,7 @@ fn a_target_that_cannot_take_over_is_given_up_after_an_election_timeout() {
     on(&mut timeline, 100);
     does(&mut timeline, ServerAction::Transfer(target));
     let again = timeline.act(ServerAction::Transfer(target));
-    assert_eq!(again, Err(ActionError::Refused(Refusal::HandsOver(leader))));
+    assert_eq!(again, Err(ActionError::Refused(Refusal::AlreadyTransferring(leader))));
     does(&mut timeline, put("2"));
     let refused = &timeline.world().record().consequences.completed[0].1;
     assert!(matches!(refused, Outcome::Failed { .. }), "{refused:?}");
@@ -62,7 +62,10 @@ fn who_leads_already_or_is_down_is_not_handed_the_lead() {
     let mut timeline = timeline();
     let (leader, target) = both(&timeline);
     let refused = |timeline: &mut Timeline, id| timeline.act(ServerAction::Transfer(id));
-    assert_eq!(refused(&mut timeline, leader), Err(ActionError::Refused(Refusal::Leads(leader))));
+    assert_eq!(
+        refused(&mut timeline, leader),
+        Err(ActionError::Refused(Refusal::AlreadyLeader(leader)))
+    );
     does(&mut timeline, DiskAction::SetState(target, DiskState::Slow));
     does(&mut timeline, ServerAction::Crash(target));
     assert_eq!(refused(&mut timeline, target), Err(ActionError::Refused(Refusal::Down(target))));

@@ -6,8 +6,8 @@ mod travel;
 pub use travel::Travel;
 
 use sim::{
-    ClientAction, Command, Duration, Faults, Run, Script, ServerAction, Target, Time, TimedAction,
-    TroubleAct,
+    ClientAction, Command, Duration, FaultKinds, RandomFaultsAction, Run, Script, ServerAction,
+    Target, Time, TimedAction,
 };
 
 /// Work whose speed is compared.
@@ -35,8 +35,8 @@ impl Work {
             return script;
         }
         if self == Self::Stormy {
-            let all = Faults((1 << Faults::IDS.len()) - 1);
-            let action = TroubleAct::Make(Duration::ms(50), all).into();
+            let all = FaultKinds((1 << FaultKinds::IDS.len()) - 1);
+            let action = RandomFaultsAction::Start(Duration::ms(50), all).into();
             script.insert(TimedAction { at: Time::ms(500), after: 0, action });
         } else {
             script.settings.link.loss_ppm = 10_000;

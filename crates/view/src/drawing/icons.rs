@@ -93,8 +93,8 @@ pub fn fault(fault: Fault) -> Shape {
         }
         Fault::LinkSlow => link("M-16 0q4-8 8 0t8 0 8 0 8 0"),
         Fault::LinkLossy => link("M-16 0h32").dashed(7.0, 5.0),
-        Fault::LinkTwice => link("M-16-3h32m-32 6h32"),
-        Fault::LinkShuffles => link("M-16-4c12 0 20 8 32 8m-32 0c12 0 20-8 32-8"),
+        Fault::LinkDuplicates => link("M-16-3h32m-32 6h32"),
+        Fault::LinkReorders => link("M-16-4c12 0 20 8 32 8m-32 0c12 0 20-8 32-8"),
         Fault::LinkNarrow => link("M-16-5c10 0 8 4 16 4s6-4 16-4m-32 10c10 0 8-4 16-4s6 4 16 4"),
         Fault::LinkOneWay => line("M-14 0H5M-1-5.5 5 0l-6 5.5M9-9V9", Colour::Danger, 1.8),
     }

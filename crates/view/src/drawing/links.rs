@@ -100,10 +100,10 @@ pub(crate) fn faulty_line(fault: Fault, from: Point, to: Point) -> Option<Shape>
     let (data, width, mark) = match fault {
         Fault::LinkSlow => (wave(from, to, 3.0), 1.3, Mark::SlowLink),
         Fault::LinkLossy => (path(&[from, to]), 1.6, Mark::LossyLink),
-        Fault::LinkTwice => {
+        Fault::LinkDuplicates => {
             (beside(from, to, 3.0) + &beside(from, to, -3.0), 1.3, Mark::DuplicatingLink)
         }
-        Fault::LinkShuffles => {
+        Fault::LinkReorders => {
             (wave(from, to, 4.0) + &wave(from, to, -4.0), 1.3, Mark::ReorderingLink)
         }
         Fault::LinkNarrow => {

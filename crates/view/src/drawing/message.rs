@@ -31,13 +31,13 @@ impl MessageDrawing {
     pub fn of(message: &Moving, ring: &Ring) -> Option<Self> {
         let from = ring.place(message.id.from)?;
         let to = ring.place(message.id.to)?;
-        let spot = along(from, to, ring.radius, f64::from(message.way));
+        let spot = along(from, to, ring.radius, f64::from(message.progress));
         Some(Self {
             kind: message.kind,
             term: message.term,
             transform: Transform { origin: spot.point, rotation: 0.0, scale: spot.size },
             rotation: message_rotation(message.kind, spot.heading),
-            is_lost: message.is_doomed && message.way >= CROSSED_FROM,
+            is_lost: message.will_be_lost && message.progress >= CROSSED_FROM,
         })
     }
 }

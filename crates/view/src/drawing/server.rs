@@ -117,7 +117,7 @@ impl ServerLayout<'_> {
         let tint = Colour::Tint(server.term);
         let body = body.fill(Colour::Panel).marked(Mark::Body);
         shapes.push(match server.role {
-            _ if server.refuses => body.stroke(Colour::Danger, 1.8),
+            _ if server.refuses_to_start => body.stroke(Colour::Danger, 1.8),
             _ if server.frozen.is_some() => body.stroke(line, 1.8),
             RoleKind::Leader => body.fill(Colour::Solid(server.term)),
             RoleKind::Candidate => body.fill(tint).stroke(line, 2.2).dashed(5.0, 3.2),

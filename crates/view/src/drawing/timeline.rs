@@ -298,9 +298,9 @@ impl Plot {
         let mut crosses = String::new();
         let mut traffic = Traffic::default();
         for flight in flights {
-            let FlightView { from, to, term, sent_at, ended_at, way, lost, .. } = *flight;
+            let FlightView { from, to, term, sent_at, ended_at, progress, lost, .. } = *flight;
             let rows = (row_of(from), row_of(to));
-            let (start, end) = self.tracks.flight(self.scale, rows, (sent_at, ended_at), way);
+            let (start, end) = self.tracks.flight(self.scale, rows, (sent_at, ended_at), progress);
             let is_idle = traffic.add(flight);
             if is_idle && !has_heartbeats {
                 continue;

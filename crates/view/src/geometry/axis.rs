@@ -128,12 +128,12 @@ impl Tracks {
         scale: Scale,
         (from, to): (usize, usize),
         (sent, ended): (Time, Time),
-        way: f32,
+        progress: f32,
     ) -> (Point, Point) {
         let begin = self.y(from);
         let end = self.y(to);
         let (left, right) = (scale.x(sent), scale.x(ended));
-        let is_lost = way < 1.0;
+        let is_lost = progress < 1.0;
         let reached = if is_lost { begin + (end - begin).signum() * self.step / 2.0 } else { end };
         let unseen = ((scale.left - left) / (right - left).max(0.01)).clamp(0.0, 1.0);
         let start = Point::new(left.max(scale.left), begin + (reached - begin) * unseen);

@@ -267,7 +267,7 @@ const ICON: f64 = 12.0;
 /// server's circle to the edge of the other's. Messages keep to the right, so that two that meet
 /// pass each other.
 #[must_use]
-pub fn along(from: Point, to: Point, radius: f64, way: f64) -> Spot {
+pub fn along(from: Point, to: Point, radius: f64, progress: f64) -> Spot {
     let distance = from.distance(to).max(0.001);
     let (x, y) = ((to.x - from.x) / distance, (to.y - from.y) / distance);
     let lane = LANE.min(radius / 2.0);
@@ -275,7 +275,7 @@ pub fn along(from: Point, to: Point, radius: f64, way: f64) -> Spot {
     // The whole icon stays outside the circle, so that it hides no term.
     let outside = radius + ICON * size;
     let edge = (outside * outside - lane * lane).sqrt().min(distance / 2.0);
-    let made = edge + (distance - 2.0 * edge).max(0.0) * way.clamp(0.0, 1.0);
+    let made = edge + (distance - 2.0 * edge).max(0.0) * progress.clamp(0.0, 1.0);
     let point = Point::new(from.x + x * made - y * lane, from.y + y * made + x * lane);
     Spot { point, heading: y.atan2(x).to_degrees(), size }
 }

@@ -136,7 +136,7 @@ impl ClusterPanel {
     #[must_use]
     pub fn state_name(&self, server: &ServerView, language: Language) -> &'static str {
         let state = self.state(server);
-        if server.refuses && state != ServerState::Removed {
+        if server.refuses_to_start && state != ServerState::Removed {
             server.role_name(language)
         } else {
             state.name(language)

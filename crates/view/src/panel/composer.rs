@@ -25,7 +25,7 @@ pub struct Composer {
 type OfServer = fn(NodeId) -> ServerAction;
 
 /// The actions on several servers at once: the key, the verb, the action, and whether it does harm.
-const TO_SEVERAL: [(&str, &str, OfServer, bool); 5] = [
+const GROUP_ACTIONS: [(&str, &str, OfServer, bool); 5] = [
     ("c", "crash", ServerAction::Crash, true),
     ("r", "restart", ServerAction::Restart, false),
     ("z", "pause", ServerAction::Pause, false),
@@ -48,8 +48,8 @@ impl Composer {
                 let change = item(store, say!(language, "change"), "Enter", vec![action]);
                 (say!(language, "members-hint"), vec![change])
             }
-            Composing::Several(seats) => {
-                (say!(language, "several-hint"), to_several(store, seats.chosen()))
+            Composing::Servers(seats) => {
+                (say!(language, "several-hint"), group_actions(store, seats.chosen()))
             }
         };
         Some(Self { of: composing.of(), parts: composing.parts(), hint, makes })
@@ -65,7 +65,7 @@ impl Composer {
 
 /// The actions that are possible on at least one of the selected servers. Others are omitted, because
 /// five reasons have no room.
-fn to_several(store: &Store, chosen: NodeSet) -> Vec<Item> {
+fn group_actions(store: &Store, chosen: NodeSet) -> Vec<Item> {
     let world = store.timeline().world();
     let offer = |&(key, id, action, is_harm): &(&'static str, &str, OfServer, bool)| {
         let actions = chosen.iter().map(|id| action(id).into());
@@ -73,7 +73,7 @@ fn to_several(store: &Store, chosen: NodeSet) -> Vec<Item> {
         let label = store.language.part("act", id, 0);
         (!can.is_empty()).then(|| Item { is_harm, ..item(store, label, key, can) })
     };
-    TO_SEVERAL.iter().filter_map(offer).collect()
+    GROUP_ACTIONS.iter().filter_map(offer).collect()
 }
 
 fn item(store: &Store, label: &str, key: &'static str, actions: Vec<Action>) -> Item {

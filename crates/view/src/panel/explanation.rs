@@ -87,7 +87,7 @@ impl Why {
 pub(crate) fn is_idle_timer(record: &Record) -> bool {
     let is_timer = matches!(
         record.input,
-        WorldInput::Event(Event::Timeout(..) | Event::Batch(_) | Event::Trouble)
+        WorldInput::Event(Event::Timeout(..) | Event::Batch(_) | Event::RandomFault)
     );
     is_timer
         && record.consequences.rules.is_empty()

@@ -108,12 +108,12 @@ impl Headline {
         let fates = foreseen.map(|request| (request.id, report.pending(world, request, language)));
 
         // An embed has no second line, so trouble brings its forecast along. A stage has no room for the causes.
-        let is_in_trouble = matches!(report.outcome, Some(Outcome::Unstable | Outcome::Stuck));
+        let is_in_random_fault = matches!(report.outcome, Some(Outcome::Unstable | Outcome::Stuck));
         let sentence = match &store.embedded {
-            Some(embedded) if is_in_trouble && embedded.embed.has_stage() => {
+            Some(embedded) if is_in_random_fault && embedded.embed.has_stage() => {
                 join([&report.sentence, report.outlook])
             }
-            Some(_) if is_in_trouble => report.without_figures(),
+            Some(_) if is_in_random_fault => report.without_figures(),
             Some(_) | None => report.sentence.clone(),
         };
 
@@ -140,7 +140,7 @@ impl Headline {
 
     /// True if writes fail, and will go on failing.
     #[must_use]
-    pub const fn is_in_trouble(&self) -> bool {
+    pub const fn is_failing(&self) -> bool {
         matches!(self.kind.0, Some(Outcome::Unstable | Outcome::Stuck))
     }
 

@@ -158,7 +158,7 @@ pub const TABLE: &[Row] = &[
         shown: "g",
         means: line("key-several"),
         keys: &["g"],
-        meaning: InLab(|now| Some(composed(now.store, Composed::Several))),
+        meaning: InLab(|now| Some(composed(now.store, Composed::Servers))),
     },
     Row {
         shown: "h",

@@ -37,9 +37,9 @@ pub enum Mark {
     /// A link loses messages.
     LinkLossy,
     /// A link brings messages twice.
-    LinkTwice,
+    LinkDuplicates,
     /// On a link messages overtake others.
-    LinkShuffles,
+    LinkReorders,
     /// A link carries few bytes.
     LinkNarrow,
     /// The link is cut in one direction.
@@ -64,8 +64,8 @@ impl Mark {
             Self::Inbox => "inbox",
             Self::LinkSlow => "link-slow",
             Self::LinkLossy => "link-lossy",
-            Self::LinkTwice => "link-twice",
-            Self::LinkShuffles => "link-shuffles",
+            Self::LinkDuplicates => "link-twice",
+            Self::LinkReorders => "link-shuffles",
             Self::LinkNarrow => "link-narrow",
             Self::LinkOneWay => "link-one-way",
         }
@@ -209,10 +209,10 @@ pub(crate) fn kind(link: &Link, settings: &Settings) -> Option<Mark> {
         Some(Mark::LinkSlow)
     } else if link.bandwidth != usual.bandwidth {
         Some(Mark::LinkNarrow)
-    } else if link.twice_ppm != usual.twice_ppm {
-        Some(Mark::LinkTwice)
-    } else if (link.in_order, link.overtaken_ppm) != (usual.in_order, usual.overtaken_ppm) {
-        Some(Mark::LinkShuffles)
+    } else if link.duplicate_ppm != usual.duplicate_ppm {
+        Some(Mark::LinkDuplicates)
+    } else if (link.in_order, link.reorder_ppm) != (usual.in_order, usual.reorder_ppm) {
+        Some(Mark::LinkReorders)
     } else {
         None
     }

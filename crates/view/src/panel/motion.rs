@@ -31,9 +31,9 @@ pub struct Moving {
     /// The sender's term.
     pub term: Term,
     /// The share of its way that it has travelled.
-    pub way: f32,
+    pub progress: f32,
     /// True if the message will be lost soon. It is shown crossed out for a moment.
-    pub is_doomed: bool,
+    pub will_be_lost: bool,
 }
 
 impl Motion {
@@ -58,13 +58,13 @@ impl Motion {
             return of_manual(world, since);
         }
         // Messages that wait for a frozen server move no more; the server says how many they are.
-        let on_their_way = world.messages().filter(|flight| flight.fate != Fate::Waits);
+        let on_their_way = world.messages().filter(|flight| flight.fate != Fate::Held);
         let messages = on_their_way.map(|flight| Moving {
             id: flight.id,
             kind: MessageKind::from(&flight.message.body),
             term: flight.message.term,
-            way: share(flight.sent_at, flight.arrives_at, now),
-            is_doomed: flight.fate == Fate::LostHalfway,
+            progress: share(flight.sent_at, flight.arrives_at, now),
+            will_be_lost: flight.fate == Fate::LostHalfway,
         });
         let timers = world.servers().iter().filter_map(|server| {
             let running = server.running()?;
@@ -80,7 +80,7 @@ impl Motion {
 /// they were when the mode began.
 fn of_manual(world: &World, since: Time) -> Motion {
     let mut all = oldest_first(world);
-    all.retain(|it| it.fate != Fate::Waits);
+    all.retain(|it| it.fate != Fate::Held);
     let messages = all.iter().enumerate().map(|(place, flight)| {
         let is_on_link = |it: &&&InFlight| (it.id.from, it.id.to) == (flight.id.from, flight.id.to);
         let ahead = all[..place].iter().filter(is_on_link).count();
@@ -90,8 +90,8 @@ fn of_manual(world: &World, since: Time) -> Motion {
             kind: MessageKind::from(&flight.message.body),
             term: flight.message.term,
             // The opposite direction has the other half of the link.
-            way: 0.6 + 0.35 * (count - ahead) as f32 / (count + 1) as f32,
-            is_doomed: false,
+            progress: 0.6 + 0.35 * (count - ahead) as f32 / (count + 1) as f32,
+            will_be_lost: false,
         }
     });
     let timers = world.servers().iter().filter_map(|server| {
@@ -117,8 +117,8 @@ fn of_log(log: &OpenLog) -> Motion {
         id: flight.id,
         kind: flight.kind,
         term: flight.term,
-        way: share(flight.sent_at, flight.arrives_at, now),
-        is_doomed: !flight.arrived,
+        progress: share(flight.sent_at, flight.arrives_at, now),
+        will_be_lost: !flight.arrived,
     });
     let timers = log.trace.servers().iter().map(|(id, _)| (*id, 0.0)).collect();
     Motion { messages: messages.collect(), timers, now, clock: clock(now) }

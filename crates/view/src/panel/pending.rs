@@ -6,8 +6,8 @@ use crate::state::store::Store;
 use crate::text::fields::message_field_list;
 use raft::{NodeId, NodeSet, Term, Timer};
 use sim::{
-    Action, EditTarget, Fate, InFlight, MessageAction, MessageId, MessageKind, Record,
-    ServerAction, Several, World,
+    Action, EditTarget, Fate, InFlight, MessageAction, MessageId, MessageKind, MessageSelector,
+    Record, ServerAction, World,
 };
 
 /// The list of pending events.
@@ -120,7 +120,7 @@ impl Pending {
             term: it.message.term,
             fields: with_edits(fields(&it.message), world, it.id),
             entries: carried(world, &it.message),
-            is_deliverable: it.fate != Fate::Waits,
+            is_deliverable: it.fate != Fate::Held,
         };
 
         let timers = world
@@ -140,10 +140,10 @@ impl Pending {
         let choices = store.selected.message().into_iter().chain(all.iter().map(|it| it.id));
 
         let for_all = |one: fn(MessageId) -> MessageAction,
-                       several: fn(Several) -> MessageAction| {
+                       selector: fn(MessageSelector) -> MessageAction| {
             let mut actions: Vec<Action> = match filter {
                 Some(_) => all.iter().map(|it| one(it.id).into()).collect(),
-                None => vec![several(Several::All).into()],
+                None => vec![selector(MessageSelector::All).into()],
             };
             actions.retain(is_allowed);
             actions

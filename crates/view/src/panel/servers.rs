@@ -48,11 +48,11 @@ pub struct ServerView {
     /// The mark of its clock.
     pub clock: Option<Mark>,
     /// The server's faults, in words.
-    pub troubles: Vec<String>,
+    pub faults: Vec<String>,
     /// True if it stopped because its disk is corrupt.
-    pub refuses: bool,
+    pub refuses_to_start: bool,
     /// The target of its leadership transfer.
-    pub hands_over: Option<NodeId>,
+    pub transfer_target: Option<NodeId>,
     /// The next chunk of an incoming snapshot, and the number of chunks.
     pub receiving: Option<(u64, u64)>,
     /// The step of a broken property that concerns it last.
@@ -67,7 +67,7 @@ impl ServerView {
     /// The role in a word or two.
     #[must_use]
     pub fn role_name(&self, language: Language) -> &'static str {
-        if self.refuses {
+        if self.refuses_to_start {
             say!(language, "stopped")
         } else if self.role == RoleKind::Learner && !self.is_member {
             language.part("standing", "no-member", 0)
@@ -78,25 +78,25 @@ impl ServerView {
 
     /// Additions to the role.
     #[must_use]
-    pub fn besides(&self, language: Language) -> Vec<String> {
+    pub fn role_details(&self, language: Language) -> Vec<String> {
         let cut_off = self.cut_off.then(|| say!(language, "cut-off").to_owned());
-        let hands_over = self.hands_over.map(|to| say!(language, "hands-over", server = to));
+        let hands_over = self.transfer_target.map(|to| say!(language, "hands-over", server = to));
         cut_off.into_iter().chain(hands_over).collect()
     }
 
     /// The server's activities and faults.
     #[must_use]
-    pub fn goes_on(&self, language: Language) -> Vec<String> {
+    pub fn activities(&self, language: Language) -> Vec<String> {
         let receiving =
             self.receiving.map(|(place, of)| say!(language, "receiving", place = place, of = of));
-        receiving.into_iter().chain(self.troubles.iter().cloned()).collect()
+        receiving.into_iter().chain(self.faults.iter().cloned()).collect()
     }
 }
 
 /// The number of messages that wait for a frozen server; none if it runs.
 pub(crate) fn waiting_for(world: &World, server: &Server) -> Option<usize> {
     let id = server.node().id();
-    let waits = |flight: &&InFlight| flight.fate == Fate::Waits && flight.id.to == id;
+    let waits = |flight: &&InFlight| flight.fate == Fate::Held && flight.id.to == id;
     server.is_frozen().then(|| world.messages().filter(waits).count())
 }
 
@@ -144,9 +144,9 @@ pub(super) fn seen(store: &Store, server: &Seen, votes_needed: u32) -> ServerVie
         frozen: None,
         disk: None,
         clock: None,
-        troubles: Vec::new(),
-        refuses: false,
-        hands_over: None,
+        faults: Vec::new(),
+        refuses_to_start: false,
+        transfer_target: None,
         receiving: None,
         concern: playback::messages::selected_step(&store.play, server.id),
         is_selected: store.selected.what == Some(Selection::Server(server.id)),
@@ -176,9 +176,10 @@ pub(super) fn view(store: &Store, server: &Server, seen: ServerView) -> ServerVi
         frozen: waiting_for(world, server),
         disk: faults.disk,
         clock: faults.clock,
-        troubles: faults.labels,
-        refuses: matches!(server.status(), Status::Refuses(_)) || server.is_stopped(),
-        hands_over: match node.role() {
+        faults: faults.labels,
+        refuses_to_start: matches!(server.status(), Status::RefusesToStart(_))
+            || server.is_stopped(),
+        transfer_target: match node.role() {
             Role::Leader(leader) => leader.transfer.map(|transfer| transfer.target),
             Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => None,
         },

@@ -180,7 +180,7 @@ fn is_repair(marker: &MarkerView, store: &Store, history: &History) -> bool {
     let first = history.notable_before(marker.time);
     let last = history.notable_before(marker.time + Duration(1));
     !history.notable(first..last).any(|it| match &it.mark {
-        Mark::Act(action) | Mark::Trouble(action) => is_harmful(action),
+        Mark::Act(action) | Mark::RandomFault(action) => is_harmful(action),
         Mark::Election(..) | Mark::Commit(_) | Mark::Violation(_) => false,
     })
 }

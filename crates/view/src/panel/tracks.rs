@@ -64,7 +64,7 @@ pub struct FlightView {
     /// The time at which it arrived or was lost.
     pub ended_at: Time,
     /// The part of the way that it travelled: 1, or less if it was lost.
-    pub way: f32,
+    pub progress: f32,
     /// True if it was lost.
     pub lost: bool,
 }
@@ -211,7 +211,7 @@ fn line(flight: &Flight) -> FlightView {
         kind: flight.kind,
         sent_at: flight.sent_at,
         ended_at: flight.ended_at,
-        way: share(flight.sent_at, flight.arrives_at, flight.ended_at),
+        progress: share(flight.sent_at, flight.arrives_at, flight.ended_at),
         lost: !flight.arrived,
     }
 }
@@ -249,7 +249,7 @@ impl Past<'_> {
                 .collect();
         }
         let slots = slots(window.from, window.to(), MAX_MARKS);
-        slots.filter_map(|(from, to)| self.several(from, to)).collect()
+        slots.filter_map(|(from, to)| self.merged(from, to)).collect()
     }
 
     fn single(self, marker: &Marker) -> Option<MarkerView> {
@@ -276,7 +276,7 @@ impl Past<'_> {
     }
 
     /// One mark for all between two moments; it looks as the weightiest of the first few.
-    fn several(self, from: Time, to: Time) -> Option<MarkerView> {
+    fn merged(self, from: Time, to: Time) -> Option<MarkerView> {
         let first = self.history.notable_before(from);
         let last = self.history.notable_before(to);
         let some = self.history.notable(first..last.min(first + 8));
@@ -365,7 +365,7 @@ fn kind(action: &Action) -> MarkerKind {
 
 fn mark(mark: &Mark, language: Language) -> Option<(MarkerKind, String)> {
     Some(match mark {
-        Mark::Act(it) | Mark::Trouble(it) => (kind(it), scenario::mark(it, language)),
+        Mark::Act(it) | Mark::RandomFault(it) => (kind(it), scenario::mark(it, language)),
         // An imported log may state no term.
         Mark::Election(server, raft::Term(0)) => {
             (MarkerKind::Election, say!(language, "leads-no-term", server = server))

@@ -244,7 +244,7 @@ fn indexes(scene: &Scene, first: Index) -> StageMark<'_> {
 
 fn flight(flight: &Flight) -> Vec<FlightMark<'_>> {
     let mut all = Vec::new();
-    if flight.is_doomed {
+    if flight.will_be_lost {
         all.push(FlightMark::Lost);
     }
     if flight.is_wrong {

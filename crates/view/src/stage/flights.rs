@@ -17,9 +17,9 @@ pub struct Flight {
     /// The ends of its way, in percent from the left and from the top.
     pub ends: [(f32, f32); 2],
     /// The share of its way that it has travelled.
-    pub way: f32,
+    pub progress: f32,
     /// True if it will not arrive. Its way ends where it is lost.
-    pub is_doomed: bool,
+    pub will_be_lost: bool,
     /// A word beside it; may be empty.
     pub label: String,
     /// True if it is the answer that broke a rule.
@@ -35,7 +35,7 @@ impl Flight {
         columns: usize,
         cuts: &[usize],
     ) -> Self {
-        let Moving { id, kind, term, way, is_doomed } = *moving;
+        let Moving { id, kind, term, progress, will_be_lost } = *moving;
         // A message keeps the way on which it was sent, also when its sender falls.
         let of_leader = [MessageKind::Heartbeat, MessageKind::Entries, MessageKind::Snapshot];
         let begins = if of_leader.contains(&kind) {
@@ -49,10 +49,10 @@ impl Flight {
         let (dx, dy) = (column(to, columns) - x, lanes[1].height() - y);
         let mut between = cuts.iter().filter(|cut| (from.min(to) + 1..=from.max(to)).contains(cut));
         let border = if from < to { between.next() } else { between.next_back() };
-        let (reach, way) = match border {
-            _ if !is_doomed => (1.0, way),
-            Some(cut) => ((*cut as f32 * 100.0 / columns as f32 - x) / dx, 2.0 * way),
-            None => (0.5, 2.0 * way),
+        let (reach, progress) = match border {
+            _ if !will_be_lost => (1.0, progress),
+            Some(cut) => ((*cut as f32 * 100.0 / columns as f32 - x) / dx, 2.0 * progress),
+            None => (0.5, 2.0 * progress),
         };
         let ends = [(x, y), (x + dx * reach, y + dy * reach)];
         Self {
@@ -60,8 +60,8 @@ impl Flight {
             kind,
             term,
             ends,
-            way: way.min(1.0),
-            is_doomed,
+            progress: progress.min(1.0),
+            will_be_lost,
             label: String::new(),
             is_wrong: false,
         }
@@ -73,7 +73,7 @@ impl Flight {
         let [(x1, y1), (x2, y2)] = self.ends;
         // Between neighbours in one lane, the servers cover most of the way.
         let margin = if (y2 - y1).abs() < 1.0 && (x2 - x1).abs() < 35.0 { 0.33 } else { 0.16 };
-        let way = margin + self.way * (1.0 - 2.0 * margin);
-        (x1 + (x2 - x1) * way, y1 + (y2 - y1) * way)
+        let progress = margin + self.progress * (1.0 - 2.0 * margin);
+        (x1 + (x2 - x1) * progress, y1 + (y2 - y1) * progress)
     }
 }

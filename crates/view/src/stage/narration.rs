@@ -204,7 +204,7 @@ impl Narration {
         self.large = goal.text.clone();
         self.rest = note.to_owned();
         if let Some((key, value)) = wanted_write(play) {
-            self.scene.offer(say!(language, "stage-send", key = key, value = value), Kind::Mends);
+            self.scene.offer(say!(language, "stage-send", key = key, value = value), Kind::Repair);
         } else if play.timeline().world().leader().is_none() {
             self.status = say!(language, "stage-no-leader").to_owned();
         }

@@ -87,9 +87,9 @@ pub struct Button {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Something breaks.
-    Breaks,
+    Fault,
     /// Something is mended, or goes on.
-    Mends,
+    Repair,
     /// The reader gives up.
     Quiet,
 }

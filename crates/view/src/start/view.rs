@@ -94,10 +94,10 @@ impl View {
             Some(open) if open.is_over => {
                 let label =
                     if label.is_empty() { say!(language, "scene.next").to_owned() } else { label };
-                Some((label, Kind::Mends))
+                Some((label, Kind::Repair))
             }
             Some(Open { room: Room::Free(_), .. }) => Some((label, Kind::Quiet)),
-            Some(open) => Some((label, if mends(open) { Kind::Mends } else { Kind::Breaks })),
+            Some(open) => Some((label, if heals(open) { Kind::Repair } else { Kind::Fault })),
         };
         let leader = stage.leader().map(|it| it.id);
         let place = leader.map_or(Place::Throne, Place::Beside);
@@ -164,7 +164,7 @@ const fn is_playing(open: &Open) -> bool {
 }
 
 /// True if the click heals the network.
-const fn mends(open: &Open) -> bool {
+const fn heals(open: &Open) -> bool {
     match &open.room {
         Room::Played(played) => open.number == 1 && played.done == 1,
         Room::Free(_) => false,
@@ -198,11 +198,11 @@ fn told(open: &Open, language: Language) -> [String; 3] {
 
 fn offer_button(live: &Live, language: Language) -> Option<(String, Kind)> {
     let (key, kind, server) = match live.offer()? {
-        Suggestion::Crash(id, 0) => (key!("scene.do-crash"), Kind::Breaks, Some(id)),
-        Suggestion::Crash(id, 1) => (key!("scene.do-crash-too"), Kind::Breaks, Some(id)),
-        Suggestion::Crash(id, _) => (key!("scene.do-crash-more"), Kind::Breaks, Some(id)),
-        Suggestion::Return(false) => (key!("scene.do-return"), Kind::Mends, None),
-        Suggestion::Return(true) => (key!("scene.do-return-all"), Kind::Mends, None),
+        Suggestion::Crash(id, 0) => (key!("scene.do-crash"), Kind::Fault, Some(id)),
+        Suggestion::Crash(id, 1) => (key!("scene.do-crash-too"), Kind::Fault, Some(id)),
+        Suggestion::Crash(id, _) => (key!("scene.do-crash-more"), Kind::Fault, Some(id)),
+        Suggestion::Return(false) => (key!("scene.do-return"), Kind::Repair, None),
+        Suggestion::Return(true) => (key!("scene.do-return-all"), Kind::Repair, None),
     };
     let server = server.map(|id| id.to_string()).unwrap_or_default();
     Some((language.say_of(key, &[("server", &server)]), kind))

@@ -146,7 +146,7 @@ pub enum Composed {
     /// The voters, the learners and the other servers.
     Members,
     /// Servers to which the same is done.
-    Several,
+    Servers,
 }
 
 /// The subject of the menu to open.

@@ -152,9 +152,9 @@ fn value<'a>(
         | OperandKind::Groups
         | OperandKind::Members
         | OperandKind::Setting
-        | OperandKind::Dial
-        | OperandKind::Several
-        | OperandKind::Ways
+        | OperandKind::LinkSetting
+        | OperandKind::Messages
+        | OperandKind::Links
         | OperandKind::Duration
         | OperandKind::Fraction(..)
         | OperandKind::Choices(_) => None,

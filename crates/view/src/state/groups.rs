@@ -11,7 +11,7 @@ pub(crate) enum Composing {
     /// New members: voters, learners, and other servers.
     Members(Seats<3>),
     /// Several servers: those not selected, and those selected.
-    Several(Seats<2>),
+    Servers(Seats<2>),
 }
 
 impl Composing {
@@ -19,7 +19,7 @@ impl Composing {
         match self {
             Self::Partition(_) => Composed::Partition,
             Self::Members(_) => Composed::Members,
-            Self::Several(_) => Composed::Several,
+            Self::Servers(_) => Composed::Servers,
         }
     }
 
@@ -28,7 +28,7 @@ impl Composing {
         match self {
             Self::Partition(groups) => groups.groups().to_vec(),
             Self::Members(seats) => seats.parts.to_vec(),
-            Self::Several(seats) => seats.parts.to_vec(),
+            Self::Servers(seats) => seats.parts.to_vec(),
         }
     }
 
@@ -37,7 +37,7 @@ impl Composing {
         match self {
             Self::Partition(groups) => groups.go_on(id),
             Self::Members(seats) => seats.go_on(id),
-            Self::Several(seats) => seats.go_on(id),
+            Self::Servers(seats) => seats.go_on(id),
         }
     }
 
@@ -46,7 +46,7 @@ impl Composing {
         match self {
             Self::Partition(groups) => groups.go_on_instead(id),
             Self::Members(seats) => seats.go_on_instead(id),
-            Self::Several(seats) => seats.go_on_instead(id),
+            Self::Servers(seats) => seats.go_on_instead(id),
         }
     }
 }

@@ -244,12 +244,12 @@ impl SettingsMsg {
             Self::ShowRule(_) => RUN.lab_only(),
             Self::Set(..)
             | Self::Type(..)
-            | Self::Way(..)
-            | Self::Dial(..)
-            | Self::Same(_)
+            | Self::SelectLink(..)
+            | Self::SetLinkSetting(..)
+            | Self::CopyLinkSettings(_)
             | Self::Profile(_)
-            | Self::Trouble(_)
-            | Self::TroubleEvery(_)
+            | Self::SetRandomFaults(_)
+            | Self::SetFaultInterval(_)
             | Self::PutBack
             | Self::RunWithout(_)
             | Self::RunNamed(_)

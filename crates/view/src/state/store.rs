@@ -258,14 +258,14 @@ impl Store {
     /// True if the run is playing or seeking.
     #[must_use]
     pub const fn is_moving(&self) -> bool {
-        self.player.is_playing() || self.play.is_on_its_way()
+        self.player.is_playing() || self.play.is_seeking()
     }
 
     /// True if it changes with time: the run moves, the one beside it catches up, or a walkthrough plays.
     #[must_use]
     pub fn needs_time(&self) -> bool {
         self.is_moving()
-            || self.is_on_its_way()
+            || self.is_seeking()
             || self.play.pair().is_some_and(|pair| pair.lags)
             || self.story.pace.is_some_and(|pace| pace.is_automatic)
             || self.walkthrough.as_ref().is_some_and(|it| it.needs_time())
@@ -273,8 +273,8 @@ impl Store {
 
     /// True if the run is seeking a distant moment, or searching for one.
     #[must_use]
-    pub const fn is_on_its_way(&self) -> bool {
-        self.play.is_on_its_way() || self.algorithm.search.is_some()
+    pub const fn is_seeking(&self) -> bool {
+        self.play.is_seeking() || self.algorithm.search.is_some()
     }
 
     /// The run or the log that is shown.

@@ -81,6 +81,6 @@ pub(crate) fn lacks(action: &Action) -> bool {
         | Action::Message(_)
         | Action::Disk(_)
         | Action::Clock(_)
-        | Action::Trouble(_) => false,
+        | Action::RandomFaults(_) => false,
     }
 }

@@ -62,7 +62,9 @@ pub use list::ToolSet;
 pub use scenario::state::ScenarioMsg;
 pub use scenario::task::TaskPreview;
 pub use scenario::view::{Mistake, State, TextView, VerdictView};
-pub use settings::network::{DialView, NetworkView, TroubleView, WayCell, WayView};
+pub use settings::network::{
+    LinkCell, LinkSettingView, LinkSettingsView, NetworkView, RandomFaultsView,
+};
 pub use settings::rules::{ChapterView, RuleRow, RulesView, Runs};
 pub use settings::sites::{LAYOUTS, SiteInput, SitesView};
 pub use settings::state::{SettingsMsg, SiteField, SitesMsg};

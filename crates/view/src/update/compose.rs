@@ -16,9 +16,9 @@ impl Store {
             Composed::Members => {
                 Composing::Members(Seats::of_members(world.all_servers(), &world.configuration().0))
             }
-            Composed::Several => {
+            Composed::Servers => {
                 let chosen = self.selected.server().into_iter().collect();
-                Composing::Several(Seats::of_chosen(world.all_servers(), chosen))
+                Composing::Servers(Seats::of_chosen(world.all_servers(), chosen))
             }
         });
         self.player.interrupt();

@@ -161,7 +161,7 @@ impl Store {
     pub(crate) fn update_embed_note(&mut self) {
         let has_goal = self.play.lesson().is_some_and(|lesson| lesson.goal().is_some());
         let is_asked = has_goal || self.play.open_question().is_some();
-        if self.embedded.is_some() && !is_asked && !self.play.is_on_its_way() {
+        if self.embedded.is_some() && !is_asked && !self.play.is_seeking() {
             self.play.show_note_at(self.play.now());
         }
     }
@@ -266,7 +266,7 @@ impl Store {
         let outcome = self.embedded.as_mut().and_then(|it| it.outcome.take());
         let actions = self.timeline().branch().script().actions.len();
         let is_at_outcome = outcome.is_some_and(|(time, written)| {
-            written == actions && (time == self.play.now() || self.play.is_on_its_way())
+            written == actions && (time == self.play.now() || self.play.is_seeking())
         });
         if !self.player.is_playing() && (is_at_outcome || self.is_at_end()) {
             self.seek(self.start());
@@ -555,7 +555,7 @@ mod tests {
             "servers=25&seed=7&election.timeout=1ms..2ms&heartbeat=200us&network.latency=1ms..9ms";
         let mut store = embedded("?embed&autoplay&start=3s", BUSY);
         store.dispatch(Msg::Option("theme".to_owned(), "dark".to_owned()));
-        assert!(store.is_on_its_way());
+        assert!(store.is_seeking());
         store.dispatch(Msg::PlayOrPause);
         assert!(!store.is_moving());
     }

@@ -33,7 +33,7 @@ impl Store {
     }
 
     pub(crate) fn tick(&mut self, ms: f64) {
-        if self.play.is_on_its_way() {
+        if self.play.is_seeking() {
             let remark = self.play.go_on();
             return self.notices.remark(remark);
         }

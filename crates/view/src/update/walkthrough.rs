@@ -32,7 +32,7 @@ impl Store {
     pub(crate) fn offers_walkthrough(&self) -> bool {
         self.story.received.is_some()
             && self.timeline().current() == BranchId::default()
-            && !self.play.is_on_its_way()
+            && !self.play.is_seeking()
             && self.has_walkthrough()
     }
 

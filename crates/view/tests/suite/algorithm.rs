@@ -24,7 +24,7 @@ fn send(store: &mut Store, msg: AlgorithmMsg) {
 /// Returns the number of frames that it took.
 fn arrive(store: &mut Store) -> usize {
     let mut frames = 0;
-    while store.is_on_its_way() {
+    while store.is_seeking() {
         store.dispatch(Msg::Tick(16.0));
         frames += 1;
     }

@@ -38,7 +38,7 @@ fn random_action(world: &World, rng: &mut TestRng) -> Option<Action> {
         14 => LinkAction::Heal().into(),
         15 | 16 => LinkAction::Cut(LinkSelector::one(one, other)).into(),
         17 => LinkAction::Cut(LinkSelector::around(one)).into(),
-        18 => LinkAction::Mend(LinkSelector::around(one)).into(),
+        18 => LinkAction::Restore(LinkSelector::around(one)).into(),
         19 => DiskAction::SetState(one, DiskState::Stalled).into(),
         20 => DiskAction::SetState(one, DiskState::Fine).into(),
         21 => ServerAction::Wipe(one).into(),

@@ -2,7 +2,7 @@
 
 use crate::support::{act, open, press, server};
 use proptest::prelude::*;
-use sim::{Duration, MessageAction, ServerAction, Several, Time};
+use sim::{Duration, MessageAction, MessageSelector, ServerAction, Time};
 use view::Page;
 use view::msg::Msg;
 use view::panel::{Motion, Pending};
@@ -91,7 +91,7 @@ fn a_preview_shows_the_effect_and_changes_nothing() {
 fn deliver_all_delivers_only_the_listed_messages() {
     let mut store = open("servers=3&manual=on");
     act(&mut store, ServerAction::ElectionTimeout(server(1)));
-    act(&mut store, MessageAction::DeliverAll(Several::All));
+    act(&mut store, MessageAction::DeliverAll(MessageSelector::All));
     assert!(pending(&mut store).messages.iter().map(|it| it.id.to).eq([server(1); 2]));
 }
 
@@ -103,7 +103,7 @@ fn timers_keep_their_remaining_time() {
     press(&mut store, "k");
     for _ in 0..400 {
         act(&mut store, ServerAction::HeartbeatTimeout(server(1)));
-        act(&mut store, MessageAction::DropAll(Several::All));
+        act(&mut store, MessageAction::DropAll(MessageSelector::All));
     }
     assert_eq!(Motion::of(&store).timers, timers);
     press(&mut store, "k");
@@ -131,7 +131,7 @@ proptest! {
                 (0..=3, Some(id)) => Msg::Act(MessageAction::Deliver(id).into()),
                 (4, Some(id)) => Msg::Act(MessageAction::Drop(id).into()),
                 (5, Some(id)) => Msg::Act(MessageAction::Duplicate(id).into()),
-                (6, _) => Msg::Act(MessageAction::DeliverAll(Several::All).into()),
+                (6, _) => Msg::Act(MessageAction::DeliverAll(MessageSelector::All).into()),
                 (7, _) => Msg::Act([ServerAction::Crash, ServerAction::Restart, ServerAction::Pause][place / 3](id).into()),
                 (8, _) => Msg::Act(ServerAction::Resume(id).into()),
                 (9, _) => Msg::Act(sim::Action::set_manual(!world.settings().manual).unwrap()),
@@ -164,7 +164,7 @@ fn each_branch_keeps_its_own_notes() {
     };
     let mut store = open(ELECTION);
     store.dispatch(Msg::StepBack);
-    act(&mut store, MessageAction::DropAll(Several::All));
+    act(&mut store, MessageAction::DropAll(MessageSelector::All));
     assert!(notes(&store).is_empty(), "S2 has not voted here");
     for msg in [Msg::BeginNote, Msg::TypeNote(Some("Lost.".into())), Msg::SaveNote] {
         store.dispatch(msg);

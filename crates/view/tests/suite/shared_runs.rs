@@ -40,7 +40,7 @@ fn received(store: &Store) -> [Store; 4] {
         embedded(&options.replace(' ', "&"), text.trim_end_matches('`')),
     ];
     for store in &mut all {
-        while store.is_on_its_way() {
+        while store.is_seeking() {
             store.dispatch(Msg::Tick(0.0));
         }
     }

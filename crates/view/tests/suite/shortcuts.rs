@@ -27,7 +27,7 @@ fn a_key_in_a_menu_has_no_other_meaning_outside_it() {
         items.extend(sections.into_iter().flat_map(|it| it.rows).flat_map(|it| it.items));
     }
     store.dispatch(Msg::Menu(MenuOf::Nothing));
-    store.dispatch(Msg::Compose(Composed::Several));
+    store.dispatch(Msg::Compose(Composed::Servers));
     items.extend(Page::of_one_run(&store).run.cluster.composing.clone().expect("a composer").makes);
 
     let same = [

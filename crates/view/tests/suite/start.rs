@@ -71,7 +71,7 @@ fn each_question_is_answered_by_pressing_its_button() {
         }
         let view = View::of(&start);
         let button = view.button.unwrap();
-        assert_eq!(button.kind, Kind::Mends);
+        assert_eq!(button.kind, Kind::Repair);
         start.update(Msg::Act);
         assert!(View::of(&start).doors[(number + 1) % 4].is_open, "the next question");
         start.update(Msg::Leave);

@@ -28,7 +28,7 @@ pub(crate) fn open(run: &str) -> Store {
 /// Seeks to a time, and waits until the run is there.
 pub(crate) fn seek(store: &mut Store, ms: u64) {
     store.dispatch(Msg::Seek(Time::ms(ms)));
-    while store.is_on_its_way() {
+    while store.is_seeking() {
         store.dispatch(Msg::Tick(0.0));
     }
 }

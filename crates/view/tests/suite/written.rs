@@ -71,7 +71,7 @@ fn a_comment_keeps_the_other_branches_and_a_change_says_that_it_leaves_them() {
 fn a_value_that_cannot_be_used_gets_a_message() {
     for messages in [
         vec![Msg::Settings(SettingsMsg::TypeSeed("abc".into())), Msg::Settings(SettingsMsg::Start)],
-        vec![Msg::Settings(SettingsMsg::TroubleEvery("abc".into()))],
+        vec![Msg::Settings(SettingsMsg::SetFaultInterval("abc".into()))],
     ] {
         let mut store = open_any("servers=3&at=1s");
         for msg in messages {
@@ -120,7 +120,7 @@ fn the_end_of_a_scenario_is_where_it_says() {
         let fragment = format!("scenario/raft-scenario 1\nservers 3\nseed 7\n{text}");
         let mut store = open_any(&fragment);
         store.dispatch(Msg::ToEnd);
-        while store.is_on_its_way() {
+        while store.is_seeking() {
             store.dispatch(Msg::Tick(0.0));
         }
         assert_eq!(store.timeline().now(), Time::ms(ms), "{text}");

@@ -84,7 +84,7 @@ fn click(id: NodeId, msg: Msg, is_composing: bool, dispatch: &Dispatch) -> Callb
         let adds = event.shift_key() || event.ctrl_key() || event.meta_key();
         if adds && !is_composing {
             dispatch.emit(Msg::Select(id));
-            dispatch.emit(Msg::Compose(Composed::Several));
+            dispatch.emit(Msg::Compose(Composed::Servers));
         } else {
             dispatch.emit(msg.clone());
         }
@@ -97,7 +97,7 @@ fn server_class(server: &ServerView, composed: Option<(Composed, usize)>) -> Cla
         None | Some((_, 0)) => None,
         Some((Composed::Partition, _)) => Some("is-other-side"),
         Some((Composed::Members, _)) => Some("is-apart"),
-        Some((Composed::Several, _)) => Some("is-chosen"),
+        Some((Composed::Servers, _)) => Some("is-chosen"),
     };
     classes!(
         "server",
@@ -105,7 +105,7 @@ fn server_class(server: &ServerView, composed: Option<(Composed, usize)>) -> Cla
         role_class(server.role),
         server.is_selected.then_some("is-selected"),
         server.frozen.is_some().then_some("is-frozen"),
-        server.refuses.then_some("is-stopped"),
+        server.refuses_to_start.then_some("is-stopped"),
         server.concern.is_some().then_some("is-concerned"),
         server.answers.is_some().then_some("is-answer"),
         group_class,

@@ -9,22 +9,24 @@ use sim::{LinkAction, SettingValue};
 use view::drawing::icons;
 use view::msg::Msg;
 use view::panel::Mark;
-use view::tools::{DialView, NetworkView, SettingsMsg, TroubleView, WayCell, WayView};
+use view::tools::{
+    LinkCell, LinkSettingView, LinkSettingsView, NetworkView, RandomFaultsView, SettingsMsg,
+};
 use view::words::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 /// The number of servers up to which the cells have text.
-const MAX_WITH_FIGURES: usize = 7;
+const MAX_WITH_VALUES: usize = 7;
 
 /// The matrix, the selected link, and the button that heals all.
 pub(crate) fn network(view: &NetworkView, language: Language, dispatch: &Dispatch) -> Html {
     let heal = on_click(dispatch, Msg::Act(LinkAction::Heal().into()));
     let count = view.servers.len();
-    let class = classes!("matrix", (MAX_WITH_FIGURES < count).then_some("is-small"));
+    let class = classes!("matrix", (MAX_WITH_VALUES < count).then_some("is-small"));
     let heads = view.servers.iter().map(|id| html! { <th scope="col">{ id.to_string() }</th> });
-    let row = |(from, cells): (&raft::NodeId, &Vec<Option<WayCell>>)| {
+    let row = |(from, cells): (&raft::NodeId, &Vec<Option<LinkCell>>)| {
         html! {
             <tr>
                 <th scope="row">{ from.to_string() }</th>
@@ -38,24 +40,24 @@ pub(crate) fn network(view: &NetworkView, language: Language, dispatch: &Dispatc
             role="group"
             aria-label={language.part("panel", "network", 0)}
         >
-            <table {class} translate="no" onkeydown={walk}>
+            <table {class} translate="no" onkeydown={move_focus}>
                 <thead><tr><td>{ say!(language, "from-to") }</td>{ for heads }</tr></thead>
                 <tbody>{ for view.servers.iter().zip(&view.rows).map(row) }</tbody>
             </table>
-            if let Some(chosen) = &view.chosen { { way(chosen, language, dispatch) } }
+            if let Some(chosen) = &view.selected { { link_settings(chosen, language, dispatch) } }
             <p class="heal-all">
-                <span key={view.tally.clone()}>{ &view.tally }</span>
+                <span key={view.summary.clone()}>{ &view.summary }</span>
                 <button class="small" disabled={!view.can_heal} onclick={heal}>
                     { say!(language, "heal-all") }
                 </button>
             </p>
-            { trouble(&view.trouble, language, dispatch) }
+            { random_faults(&view.random_faults, language, dispatch) }
         </div>
     }
 }
 
 /// The controls of random faults: their switch, their rate and their kinds.
-fn trouble(view: &TroubleView, language: Language, dispatch: &Dispatch) -> Html {
+fn random_faults(view: &RandomFaultsView, language: Language, dispatch: &Dispatch) -> Html {
     let send = |msg: &Msg| on_click(dispatch, msg.clone());
     let kind = |(name, msg, is_on): &(&'static str, Msg, bool)| {
         html! {
@@ -71,7 +73,7 @@ fn trouble(view: &TroubleView, language: Language, dispatch: &Dispatch) -> Html 
     };
     let onchange = dispatch.reform(|event: Event| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-        Msg::Settings(SettingsMsg::TroubleEvery(typed))
+        Msg::Settings(SettingsMsg::SetFaultInterval(typed))
     });
     let name = language.part("act", "trouble", 0);
     html! {
@@ -103,12 +105,12 @@ fn trouble(view: &TroubleView, language: Language, dispatch: &Dispatch) -> Html 
     }
 }
 
-fn cell(cell: Option<&WayCell>, dispatch: &Dispatch) -> Html {
+fn cell(cell: Option<&LinkCell>, dispatch: &Dispatch) -> Html {
     let Some(cell) = cell else { return html! { <td class="is-self" /> } };
-    let (from, to) = cell.way;
+    let (from, to) = cell.link;
     let class = classes!(
         cell.is_cut.then_some("is-cut"),
-        (!cell.figure.is_empty()).then_some("is-own"),
+        (!cell.value.is_empty()).then_some("is-own"),
         cell.is_chosen.then_some("is-chosen"),
     );
     let mark = if cell.is_cut { Some(Mark::LinkOneWay) } else { cell.mark };
@@ -116,24 +118,24 @@ fn cell(cell: Option<&WayCell>, dispatch: &Dispatch) -> Html {
         <td>
             <button {class} aria-label={cell.name.clone()} title={cell.name.clone()}
                 aria-pressed={cell.is_chosen.to_string()} tabindex={if cell.is_chosen { "0" } else { "-1" }}
-                onclick={on_click(dispatch, Msg::Settings(SettingsMsg::Way(from, to)))}>
+                onclick={on_click(dispatch, Msg::Settings(SettingsMsg::SelectLink(from, to)))}>
                 if let Some(mark) = mark {
                     <svg key={mark.id()} viewBox="-17 -12 34 24" aria-hidden="true">
                         { shape::draw(&icons::fault(mark)) }
                     </svg>
                 }
                 if mark.is_none() { <span key="open" class="dot" /> }
-                if !cell.figure.is_empty() && !cell.is_cut {
-                    <span key={cell.figure.clone()} class="figure">{ &cell.figure }</span>
+                if !cell.value.is_empty() && !cell.is_cut {
+                    <span key={cell.value.clone()} class="figure">{ &cell.value }</span>
                 }
             </button>
         </td>
     }
 }
 
-fn way(way: &WayView, language: Language, dispatch: &Dispatch) -> Html {
+fn link_settings(way: &LinkSettingsView, language: Language, dispatch: &Dispatch) -> Html {
     let send = |msg: &Msg| on_click(dispatch, msg.clone());
-    let same = way.same.iter().map(|(label, msg)| {
+    let same = way.copy_targets.iter().map(|(label, msg)| {
         html! { <button key={label.clone()} class="small" onclick={send(msg)}>{ label }</button> }
     });
     html! {
@@ -143,29 +145,33 @@ fn way(way: &WayView, language: Language, dispatch: &Dispatch) -> Html {
                 { choice("small", language.part("menu", "open", 0), !way.is_cut, way.open.clone(), dispatch) }
                 { choice("small danger", language.part("menu", "cut", 0), way.is_cut, way.cut.clone(), dispatch) }
             </p>
-            { for way.dials.iter().map(|it| dial(it, language, dispatch)) }
+            { for way.settings.iter().map(|it| link_setting(it, language, dispatch)) }
             <p class="same"><span>{ say!(language, "set-the-same") }</span>{ for same }</p>
         </section>
     }
 }
 
-fn dial(view: &DialView, language: Language, dispatch: &Dispatch) -> Html {
-    let dial = view.dial;
-    let ways = view.ways;
+fn link_setting(view: &LinkSettingView, language: Language, dispatch: &Dispatch) -> Html {
+    let setting = view.setting;
+    let links = view.links;
     let class = classes!(
         "dial",
-        view.is_own.then_some("is-changed"),
+        view.is_overridden.then_some("is-changed"),
         view.wrong.as_ref().map(|_| "is-wrong")
     );
     let control = if let SettingValue::Switch(on) = view.value {
         let onclick = dispatch.reform(move |_: MouseEvent| {
-            Msg::Settings(SettingsMsg::Dial(ways, dial, say_amount(SettingValue::Switch(!on))))
+            Msg::Settings(SettingsMsg::SetLinkSetting(
+                links,
+                setting,
+                say_amount(SettingValue::Switch(!on)),
+            ))
         });
         switch(on, view.name, language, onclick)
     } else {
         let onchange = dispatch.reform(move |event: Event| {
             let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-            Msg::Settings(SettingsMsg::Dial(ways, dial, typed))
+            Msg::Settings(SettingsMsg::SetLinkSetting(links, setting, typed))
         });
         html! {
             <input
@@ -182,7 +188,7 @@ fn dial(view: &DialView, language: Language, dispatch: &Dispatch) -> Html {
         }
     };
     html! {
-        <div key={dial.number} {class} title={view.means}>
+        <div key={setting.number} {class} title={view.means}>
             <span class="name">{ view.name }</span>
             { control }
             if let Some(wrong) = &view.wrong {
@@ -195,7 +201,7 @@ fn dial(view: &DialView, language: Language, dispatch: &Dispatch) -> Html {
 }
 
 /// Arrows walk through the matrix.
-fn walk(event: KeyboardEvent) {
+fn move_focus(event: KeyboardEvent) {
     let (down, right): (i32, i32) = match event.key().as_str() {
         "ArrowDown" => (1, 0),
         "ArrowUp" => (-1, 0),

@@ -87,7 +87,7 @@ fn at_first_step(store: &Store) -> Store {
     let mut store = store.for_picture();
     store.dispatch(Msg::Story(StoryMsg::ShowRecords(false)));
     store.show_words(&["step.1".to_owned()]);
-    while store.is_on_its_way() {
+    while store.is_seeking() {
         store.dispatch(Msg::Tick(0.0));
     }
     store

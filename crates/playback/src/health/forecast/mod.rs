@@ -19,7 +19,7 @@ pub use slices::{Sliced, pause};
 
 use experiment::Experiments;
 use sim::story::Sequel;
-use sim::{Settings, Timeline, TroubleAct, World};
+use sim::{RandomFaultsAction, Settings, Timeline, World};
 
 /// The result of the experiments from one origin.
 #[derive(Clone, Debug, PartialEq)]
@@ -52,8 +52,8 @@ impl Forecast {
         let mut world = origin.world(timeline);
         let premises = Premises::of(&world);
         let story = timeline.branch().history().story(world.record().number);
-        if world.trouble().0.is_some() {
-            world.step(TroubleAct::Calm());
+        if world.random_faults().0.is_some() {
+            world.step(RandomFaultsAction::Stop());
         }
 
         let has_pending = world.pending().next().is_some();

@@ -115,7 +115,7 @@ fn is_lossy(settings: &Settings) -> bool {
 }
 
 fn makes_link_lossy(action: &Action) -> bool {
-    let Action::Link(LinkAction::Turn(_, (setting, value))) = action else { return false };
+    let Action::Link(LinkAction::Configure(_, (setting, value))) = action else { return false };
     let mut settings = Settings::default();
     setting.set(&mut settings, *value);
     is_lossy(&settings)

@@ -56,14 +56,16 @@ impl<'a> Narrator<'a> {
             SiteAction::Servers(ServerVerb::Restart, site) => (key!("story-site-restarted"), site),
             SiteAction::Servers(ServerVerb::Pause, site) => (key!("story-site-frozen"), site),
             SiteAction::Servers(ServerVerb::Resume, site) => (key!("story-site-resumed"), site),
-            SiteAction::Cut(links) if !fold.is_whole => (key!("story-site-cut"), &links.from),
-            SiteAction::Mend(links) if !fold.is_whole => (key!("story-site-mended"), &links.from),
-            SiteAction::Cut(_) | SiteAction::Mend(_) | SiteAction::Partition(_) => {
+            SiteAction::Cut(links) if !fold.is_complete => (key!("story-site-cut"), &links.from),
+            SiteAction::Restore(links) if !fold.is_complete => {
+                (key!("story-site-mended"), &links.from)
+            }
+            SiteAction::Cut(_) | SiteAction::Restore(_) | SiteAction::Partition(_) => {
                 return Some(describe_site_action(&fold.action, 2, language));
             }
         };
 
-        let subject = if fold.is_whole {
+        let subject = if fold.is_complete {
             say!(language, "story-site", site = site)
         } else {
             say!(language, "story-site-part", site = site)

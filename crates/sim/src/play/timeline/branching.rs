@@ -129,7 +129,9 @@ impl Timeline {
         let past = markers.partition_point(|marker| marker.record <= self.record());
         markers[..past].iter().rev().filter_map(|marker| match &marker.mark {
             Mark::Act(action) => Some((action, marker.record, marker.time)),
-            Mark::Trouble(_) | Mark::Election(..) | Mark::Commit(_) | Mark::Violation(_) => None,
+            Mark::RandomFault(_) | Mark::Election(..) | Mark::Commit(_) | Mark::Violation(_) => {
+                None
+            }
         })
     }
 

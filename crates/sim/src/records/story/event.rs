@@ -293,7 +293,7 @@ impl Event {
     pub(crate) fn mark(&self) -> Option<Mark> {
         match &self.kind {
             EventKind::Action(action) if action.is_random => {
-                Some(Mark::Trouble(action.action.clone()))
+                Some(Mark::RandomFault(action.action.clone()))
             }
             EventKind::Action(action) => Some(Mark::Act(action.action.clone())),
             EventKind::Server(server, term, Step::Won(_)) => Some(Mark::Election(*server, *term)),

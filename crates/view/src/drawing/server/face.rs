@@ -62,7 +62,7 @@ impl ServerLayout<'_> {
     /// The sign above the name, around the origin.
     fn sign(&self) -> Option<Shape> {
         let server = self.server;
-        if server.refuses {
+        if server.refuses_to_start {
             Some(Shape::path("M-5-5h10v10h-10Z").fill(Colour::Danger).marked(Mark::Stopped))
         } else if server.frozen.is_some() {
             Some(Shape::path("M-5-6v11M5-6v11").stroke(Colour::Muted, 5.0).marked(Mark::Frozen))
@@ -119,7 +119,7 @@ impl ServerLayout<'_> {
     fn small_face(&self) -> Shape {
         let server = self.server;
         let radius = self.ring.radius;
-        let is_down = server.role == RoleKind::Down && !server.refuses;
+        let is_down = server.role == RoleKind::Down && !server.refuses_to_start;
         let is_crossed = is_down && !self.is_unknown() && !self.is_retired();
 
         let mut shapes = Vec::new();

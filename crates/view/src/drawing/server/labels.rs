@@ -37,20 +37,20 @@ impl ServerLayout<'_> {
             return;
         }
 
-        let mut notes = server.goes_on(self.language);
+        let mut notes = server.activities(self.language);
         let has_news = !notes.is_empty();
 
         // A list of faults would run into a neighbour's. Each fault also has its icon.
         let all_notes = notes.join(" · ");
         let is_long = font.bold().width(&all_notes) > self.ring.size().width / 3.0;
-        if server.troubles.len() > 1 && is_long {
-            notes = vec![say!(self.language, "fault-count", count = server.troubles.len())];
+        if server.faults.len() > 1 && is_long {
+            notes = vec![say!(self.language, "fault-count", count = server.faults.len())];
         }
 
         notes.extend(self.panel.names.short(server.id));
-        let (font, colour) = if server.troubles.is_empty() {
+        let (font, colour) = if server.faults.is_empty() {
             (font, Colour::Muted)
-        } else if server.refuses {
+        } else if server.refuses_to_start {
             (font.bold(), Colour::Danger)
         } else {
             (font.bold(), Colour::Warning)
@@ -79,9 +79,9 @@ impl ServerLayout<'_> {
         place: Point,
     ) {
         let server = self.server;
-        let note_colour = if server.troubles.is_empty() { Colour::Muted } else { Colour::Warning };
+        let note_colour = if server.faults.is_empty() { Colour::Muted } else { Colour::Warning };
         let mut lines: Vec<_> = role.into_iter().map(|text| (text, colour)).collect();
-        lines.extend(server.goes_on(self.language).into_iter().map(|text| (text, note_colour)));
+        lines.extend(server.activities(self.language).into_iter().map(|text| (text, note_colour)));
         lines.extend(self.panel.names.short(server.id).map(|name| (name, Colour::Muted)));
 
         let (at, anchor) = self.ring.label(place);
@@ -191,10 +191,10 @@ impl ServerLayout<'_> {
     /// The additions to the role.
     fn additions(&self) -> Vec<String> {
         let language = self.language;
-        let mut words = self.server.besides(language);
+        let mut words = self.server.role_details(language);
         let part = match self.composed {
-            None | Some((Composed::Partition | Composed::Several, 0)) => return words,
-            Some((Composed::Several, _)) => say!(language, "chosen"),
+            None | Some((Composed::Partition | Composed::Servers, 0)) => return words,
+            Some((Composed::Servers, _)) => say!(language, "chosen"),
             Some((Composed::Partition, _)) => say!(language, "other-side"),
             Some((Composed::Members, 0)) => say!(language, "votes"),
             Some((Composed::Members, 1)) => say!(language, "listens"),
@@ -216,7 +216,7 @@ impl ServerLayout<'_> {
         if !server.cut_off {
             words.extend(self.cut_off_words());
         }
-        words.extend(server.goes_on(language));
+        words.extend(server.activities(language));
         words.join(", ")
     }
 }

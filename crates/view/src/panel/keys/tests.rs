@@ -23,7 +23,7 @@ fn message(key: &str, store: &Store) -> Option<Msg> {
 
 #[test]
 fn a_key_makes_what_is_composed_if_that_can_be_made() {
-    let mut store = after(&[Msg::Compose(Composed::Several)]);
+    let mut store = after(&[Msg::Compose(Composed::Servers)]);
     assert_eq!(message("Enter", &store), None);
 
     store.dispatch(Msg::SwitchSide(id(3)));

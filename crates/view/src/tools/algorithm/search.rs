@@ -31,7 +31,7 @@ impl Store {
         let search =
             LineSearch { line, purpose, run: None, until: Time::NEVER, count: 0, last_hit: None };
         self.algorithm.search = Some(Box::new(search));
-        if !self.play.is_on_its_way() {
+        if !self.play.is_seeking() {
             self.continue_line_search();
         }
     }

@@ -49,7 +49,7 @@ impl MenuBuilder<'_> {
         let world = self.store.timeline().world();
         let both = LinkSelector::between(one, other);
         let mut actions = if world.is_cut(one, other) && world.is_cut(other, one) {
-            self.row("h", LinkAction::Mend(both)).items
+            self.row("h", LinkAction::Restore(both)).items
         } else {
             self.destructive_row("B", LinkAction::Cut(both)).items
         };
@@ -57,7 +57,7 @@ impl MenuBuilder<'_> {
         for (from, to, key) in [(one, other, "("), (other, one, ")")] {
             let direction = LinkSelector::one(from, to);
             let (label, action) = if world.is_cut(from, to) {
-                (say!(language, "card-restore-to", server = to), LinkAction::Mend(direction))
+                (say!(language, "card-restore-to", server = to), LinkAction::Restore(direction))
             } else {
                 (say!(language, "card-cut-to", server = to), LinkAction::Cut(direction))
             };
@@ -66,7 +66,7 @@ impl MenuBuilder<'_> {
 
         if let Some(loss) = Setting::ALL.iter().find(|setting| setting.name == "network loss") {
             // A share is in millionths, so this is 50%.
-            let action = LinkAction::Turn(both, (loss, SettingValue::Fraction(500_000)));
+            let action = LinkAction::Configure(both, (loss, SettingValue::Fraction(500_000)));
 
             actions.push(self.item(say!(language, "card-loss").to_owned(), "", action));
         }

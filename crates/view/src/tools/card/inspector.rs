@@ -182,9 +182,10 @@ fn link(store: &Store, one: NodeId, other: NodeId) -> Inspector {
             say!(language, "cut-off").to_owned()
         };
         fields.push((way, state));
-        let dials = world.dials(from, to).iter();
-        let name = |dial: &sim::Setting| language.part("setting", &dial.id(), 0);
-        fields.extend(dials.map(|(dial, value)| (name(dial), scenario::say_amount(*value))));
+        let settings = world.link_settings(from, to).iter();
+        let name = |setting: &sim::Setting| language.part("setting", &setting.id(), 0);
+        fields
+            .extend(settings.map(|(setting, value)| (name(setting), scenario::say_amount(*value))));
     }
     Inspector {
         title: format!("{one} – {other}"),

@@ -15,8 +15,8 @@ use raft::{Index, NodeId, Role, Timer};
 use scenario::{say, say_amount};
 use sim::{
     Action, Clock, ClockAction, DiskAction, DiskState, Duration, DurationRange, InFlight,
-    LinkAction, LinkSelector, MemberAction, MessageAction, MessageKind, Recovery, RecoveryStyle,
-    RoleKind, ServerAction, Setting, SettingValue, Several,
+    LinkAction, LinkSelector, MemberAction, MessageAction, MessageKind, MessageSelector, Recovery,
+    RecoveryStyle, RoleKind, ServerAction, Setting, SettingValue,
 };
 
 impl MenuView {
@@ -133,7 +133,7 @@ impl MenuBuilder<'_> {
             "g",
             say!(language, "several"),
             say!(language, "several-means").into(),
-            Composed::Several,
+            Composed::Servers,
         ));
         servers.push(self.all_timers());
         let partition =
@@ -191,7 +191,7 @@ impl MenuBuilder<'_> {
         rows.push(self.isolate(id));
         rows.push(self.destructive_row("W", ServerAction::Wipe(id)));
         let hint = say!(language, "several-means").to_owned();
-        rows.push(compose("g", say!(language, "several"), hint, Composed::Several));
+        rows.push(compose("g", say!(language, "several"), hint, Composed::Servers));
         let state = ServerState::of(self.store.timeline().world(), server).name(language);
         let mut menu = MenuView {
             title: id.to_string(),
@@ -211,7 +211,7 @@ impl MenuBuilder<'_> {
                     ],
                 ),
                 self.section("members", self.members(id)),
-                self.section("messages", self.several(id)),
+                self.section("messages", self.all_messages_to(id)),
             ],
         };
         if self.store.code().is_some() {
@@ -288,13 +288,13 @@ impl MenuBuilder<'_> {
 
     /// Cut off from all, or back among them.
     pub(super) fn isolate(&self, id: NodeId) -> Row {
-        let ways = LinkSelector::around(id);
+        let links = LinkSelector::around(id);
         let world = self.store.timeline().world();
-        let cut = world.allows(&LinkAction::Cut(ways).into()).is_ok();
+        let cut = world.allows(&LinkAction::Cut(links).into()).is_ok();
         let (action, label) = if cut {
-            (LinkAction::Cut(ways), "isolate")
+            (LinkAction::Cut(links), "isolate")
         } else {
-            (LinkAction::Mend(ways), "rejoin")
+            (LinkAction::Restore(links), "rejoin")
         };
         let item = self.item(self.part("menu", label, 0), "I", action);
         Row { name: String::new(), hint: self.part("menu", label, 1), items: vec![item] }
@@ -368,21 +368,21 @@ impl MenuBuilder<'_> {
     }
 
     /// All messages to a server at once.
-    fn several(&self, id: NodeId) -> Vec<Row> {
-        vec![self.choice("all-to-it", String::new(), self.all(Several::To(id)))]
+    fn all_messages_to(&self, id: NodeId) -> Vec<Row> {
+        vec![self.choice("all-to-it", String::new(), self.all(MessageSelector::To(id)))]
     }
 
     /// Everything that can be done to several messages at once.
-    fn all(&self, several: Several) -> Vec<Item> {
+    fn all(&self, selector: MessageSelector) -> Vec<Item> {
         let item = |id: &str, action: MessageAction| self.item(self.part("act", id, 0), "", action);
         vec![
-            Item { is_harm: true, ..item("drop", MessageAction::DropAll(several)) },
-            item("duplicate", MessageAction::DuplicateAll(several)),
-            item("deliver", MessageAction::DeliverAll(several)),
+            Item { is_harm: true, ..item("drop", MessageAction::DropAll(selector)) },
+            item("duplicate", MessageAction::DuplicateAll(selector)),
+            item("deliver", MessageAction::DeliverAll(selector)),
             self.item(
                 format!("+{}", Duration::ms(50)),
                 "",
-                MessageAction::DelayAll(several, Duration::ms(50)),
+                MessageAction::DelayAll(selector, Duration::ms(50)),
             ),
         ]
     }
@@ -415,7 +415,11 @@ impl MenuBuilder<'_> {
                 ),
                 self.section(
                     "kind",
-                    vec![self.choice("all-of-it", String::new(), self.all(Several::Kind(kind)))],
+                    vec![self.choice(
+                        "all-of-it",
+                        String::new(),
+                        self.all(MessageSelector::Kind(kind)),
+                    )],
                 ),
             ],
         }
@@ -423,21 +427,21 @@ impl MenuBuilder<'_> {
 
     pub(super) fn link(&self, one: NodeId, other: NodeId) -> MenuView {
         let both = LinkSelector::between(one, other);
-        let way = |from: NodeId, to: NodeId, key| {
+        let link = |from: NodeId, to: NodeId, key| {
             let is_cut = self.store.timeline().world().is_cut(from, to);
-            let ways = LinkSelector::one(from, to);
+            let links = LinkSelector::one(from, to);
             let open = Item {
                 is_on: !is_cut,
                 refusal: None,
                 key: if is_cut { key } else { "" },
-                ..self.item(self.part("menu", "open", 0), "", LinkAction::Mend(ways))
+                ..self.item(self.part("menu", "open", 0), "", LinkAction::Restore(links))
             };
             let cut = Item {
                 is_on: is_cut,
                 is_harm: true,
                 refusal: None,
                 key: if is_cut { "" } else { key },
-                ..self.item(self.part("menu", "cut", 0), "", LinkAction::Cut(ways))
+                ..self.item(self.part("menu", "cut", 0), "", LinkAction::Cut(links))
             };
             Row { name: format!("{from} → {to}"), hint: String::new(), items: vec![open, cut] }
         };
@@ -446,12 +450,12 @@ impl MenuBuilder<'_> {
                 is_harm: true,
                 ..self.item(self.part("menu", "cut", 0), "B", LinkAction::Cut(both))
             },
-            self.item(self.part("act", "mend", 0), "h", LinkAction::Mend(both)),
+            self.item(self.part("act", "mend", 0), "h", LinkAction::Restore(both)),
         ];
         let more = Item {
             label: format!("{}…", self.part("panel", "network", 0)),
             key: "",
-            message: Msg::Settings(SettingsMsg::Way(one, other)),
+            message: Msg::Settings(SettingsMsg::SelectLink(one, other)),
             refusal: None,
             is_harm: false,
             is_on: false,
@@ -467,19 +471,19 @@ impl MenuBuilder<'_> {
                 self.section(
                     "link",
                     vec![
-                        way(one, other, "("),
-                        way(other, one, ")"),
+                        link(one, other, "("),
+                        link(other, one, ")"),
                         self.choice("both-ways", String::new(), all),
                     ],
                 ),
-                self.section("dials", self.dials(one, other)),
+                self.section("dials", self.link_settings(one, other)),
                 Section { name: say!(self.store.language, "more").to_owned(), rows: vec![more] },
             ],
         }
     }
 
     /// The values that a click can give to both directions of a link.
-    fn dials(&self, one: NodeId, other: NodeId) -> Vec<Row> {
+    fn link_settings(&self, one: NodeId, other: NodeId) -> Vec<Row> {
         let both = LinkSelector::between(one, other);
         let world = self.store.timeline().world();
         let usual = world.settings().link.latency;
@@ -492,7 +496,7 @@ impl MenuBuilder<'_> {
             let item = |(label, value): (String, SettingValue)| Item {
                 is_on: there == value && back == value,
                 refusal: None,
-                ..self.item(label, "", LinkAction::Turn(both, (dial, value)))
+                ..self.item(label, "", LinkAction::Configure(both, (dial, value)))
             };
             Some(Row {
                 name: self.part("setting", &dial.id(), 0),

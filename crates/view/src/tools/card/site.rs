@@ -25,7 +25,7 @@ pub(super) fn actions(store: &Store, position: usize) -> Vec<Item> {
         (SiteAction::Servers(ServerVerb::Crash, site), say!(language, "site-crash")),
         (SiteAction::Servers(ServerVerb::Restart, site), say!(language, "site-restart")),
         (SiteAction::Cut(around), language.part("menu", "isolate", 0)),
-        (SiteAction::Mend(around), language.part("menu", "rejoin", 0)),
+        (SiteAction::Restore(around), language.part("menu", "rejoin", 0)),
         (SiteAction::Servers(ServerVerb::Pause, site), language.part("act", "pause", 0)),
         (SiteAction::Servers(ServerVerb::Resume, site), language.part("act", "resume", 0)),
     ] {

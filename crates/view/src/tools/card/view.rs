@@ -289,7 +289,7 @@ impl CardView {
 /// True for an action on all timers, on several servers or on a new one.
 fn is_of_cluster(item: &Item, store: &Store) -> bool {
     let Msg::Act(action) = &item.message else {
-        return item.message == Msg::Compose(Composed::Several);
+        return item.message == Msg::Compose(Composed::Servers);
     };
     let adds_server =
         action.joining_server().is_some_and(|id| store.timeline().world().server(id).is_none());

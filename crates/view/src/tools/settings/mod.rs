@@ -40,9 +40,11 @@ impl Handler for Settings {
         match msg {
             SettingsMsg::Set(setting, value) => update::set(store, setting, value),
             SettingsMsg::Type(setting, typed) => update::type_setting(store, setting, typed),
-            SettingsMsg::Way(from, to) => update::select_link(store, from, to),
-            SettingsMsg::Dial(ways, dial, typed) => update::turn(store, ways, dial, typed),
-            SettingsMsg::Same(ways) => update::copy_link_settings(store, ways),
+            SettingsMsg::SelectLink(from, to) => update::select_link(store, from, to),
+            SettingsMsg::SetLinkSetting(links, setting, typed) => {
+                update::set_link_setting(store, links, setting, typed)
+            }
+            SettingsMsg::CopyLinkSettings(links) => update::copy_link_settings(store, links),
             SettingsMsg::Profile(profile) => {
                 let settings = *store.timeline().world().settings();
                 for (setting, value) in profile.replacing(&settings) {
@@ -61,8 +63,8 @@ impl Handler for Settings {
                 update::show_run(store, scenario::corpus::run_without(rule))
             }
             SettingsMsg::RunNamed(name) => update::show_run(store, scenario::corpus::named(name)),
-            SettingsMsg::Trouble(faults) => update::set_random_faults(store, faults),
-            SettingsMsg::TroubleEvery(typed) => update::type_fault_interval(store, &typed),
+            SettingsMsg::SetRandomFaults(faults) => update::set_random_faults(store, faults),
+            SettingsMsg::SetFaultInterval(typed) => update::type_fault_interval(store, &typed),
             SettingsMsg::Seed(seed) => update::plan_seed(store, seed),
             SettingsMsg::TypeSeed(typed) => update::type_seed(store, typed),
             SettingsMsg::PutBack => update::reset_settings(store),

@@ -7,8 +7,8 @@ use crate::tools::settings::state::SettingsMsg;
 use raft::NodeId;
 use scenario::{say, say_amount};
 use sim::{
-    Duration, Faults, LinkAction, LinkSelector, RandomFaults, Section, Setting, SettingValue,
-    Settings, TroubleAct,
+    Duration, FaultKinds, LinkAction, LinkSelector, RandomFaults, RandomFaultsAction, Section,
+    Setting, SettingValue, Settings,
 };
 
 /// The network tool.
@@ -17,20 +17,20 @@ pub struct NetworkView {
     /// The servers, ascending.
     pub servers: Vec<NodeId>,
     /// A row for each sender and a cell for each receiver; none for the server itself.
-    pub rows: Vec<Vec<Option<WayCell>>>,
+    pub rows: Vec<Vec<Option<LinkCell>>>,
     /// The selected link; none with a single server.
-    pub chosen: Option<WayView>,
+    pub selected: Option<LinkSettingsView>,
     /// The number of links that differ or are cut: `3 links differ, 1 is cut`.
-    pub tally: String,
+    pub summary: String,
     /// True if there is anything to heal.
     pub can_heal: bool,
     /// The faults that happen by themselves.
-    pub trouble: TroubleView,
+    pub random_faults: RandomFaultsView,
 }
 
 /// The faults that happen by themselves.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TroubleView {
+pub struct RandomFaultsView {
     /// True if random faults are on.
     pub is_on: bool,
     /// The number of random faults so far, if there were any.
@@ -45,15 +45,15 @@ pub struct TroubleView {
 
 /// A link in the matrix.
 #[derive(Clone, Debug, PartialEq)]
-pub struct WayCell {
+pub struct LinkCell {
     /// The sender and the receiver.
-    pub way: (NodeId, NodeId),
+    pub link: (NodeId, NodeId),
     /// The most important difference from the default.
     pub mark: Option<Mark>,
     /// True if no message passes.
     pub is_cut: bool,
     /// The first figure that is its own.
-    pub figure: String,
+    pub value: String,
     /// The name for screen readers.
     pub name: String,
     /// True if it is selected.
@@ -62,7 +62,7 @@ pub struct WayCell {
 
 /// The selected link with its settings.
 #[derive(Clone, Debug, PartialEq)]
-pub struct WayView {
+pub struct LinkSettingsView {
     /// `S1 → S4`.
     pub title: String,
     /// True if it is cut.
@@ -72,18 +72,18 @@ pub struct WayView {
     /// See there.
     pub cut: Msg,
     /// The properties that can be changed.
-    pub dials: Vec<DialView>,
+    pub settings: Vec<LinkSettingView>,
     /// The other links that can be set to the same values.
-    pub same: Vec<(String, Msg)>,
+    pub copy_targets: Vec<(String, Msg)>,
 }
 
 /// A setting of the selected link.
 #[derive(Clone, Debug, PartialEq)]
-pub struct DialView {
+pub struct LinkSettingView {
     /// The setting.
-    pub dial: &'static Setting,
+    pub setting: &'static Setting,
     /// The link.
-    pub ways: LinkSelector,
+    pub links: LinkSelector,
     /// The name.
     pub name: &'static str,
     /// The explanation.
@@ -95,11 +95,11 @@ pub struct DialView {
     /// The allowed values, if the typed text is invalid.
     pub wrong: Option<String>,
     /// True if the link has a value of its own.
-    pub is_own: bool,
+    pub is_overridden: bool,
 }
 
 /// The rows that are dials.
-pub(crate) fn dials() -> impl Iterator<Item = &'static Setting> {
+pub(crate) fn link_setting_rows() -> impl Iterator<Item = &'static Setting> {
     Setting::ALL.iter().filter(|row| row.section == Section::Network)
 }
 
@@ -112,46 +112,46 @@ impl NetworkView {
         let row = |from: &NodeId| {
             servers.iter().map(|to| (from != to).then(|| cell(store, *from, *to, chosen))).collect()
         };
-        let rows: Vec<Vec<Option<WayCell>>> = servers.iter().map(row).collect();
+        let rows: Vec<Vec<Option<LinkCell>>> = servers.iter().map(row).collect();
         let all = || rows.iter().flatten().flatten();
-        let differ = all().filter(|cell| !cell.figure.is_empty()).count();
+        let differ = all().filter(|cell| !cell.value.is_empty()).count();
         let cut = all().filter(|cell| cell.is_cut).count();
         Self {
-            chosen: chosen.map(|(from, to)| way(store, from, to)),
-            tally: say!(language, "network-tally", differ = differ, cut = cut),
+            selected: chosen.map(|(from, to)| link_settings(store, from, to)),
+            summary: say!(language, "network-tally", differ = differ, cut = cut),
             can_heal: world.allows(&LinkAction::Heal().into()).is_ok(),
-            trouble: trouble(store),
+            random_faults: random_faults_view(store),
             servers,
             rows,
         }
     }
 }
 
-fn trouble(store: &Store) -> TroubleView {
+fn random_faults_view(store: &Store) -> RandomFaultsView {
     let world = store.timeline().world();
     let language = store.language;
-    let (made, count) = world.trouble();
+    let (made, count) = world.random_faults();
     let operation = random_faults(store);
     let kind = |(place, id): (usize, &&'static str)| {
         let faults = operation.faults.switched(place);
-        let msg = Msg::Settings(SettingsMsg::Trouble(RandomFaults { faults, ..operation }));
-        (language.part("choice", id, 0), msg, operation.faults.has(place))
+        let msg = Msg::Settings(SettingsMsg::SetRandomFaults(RandomFaults { faults, ..operation }));
+        (language.part("choice", id, 0), msg, operation.faults.contains(place))
     };
-    let make = TroubleAct::Make(operation.every, operation.faults);
-    TroubleView {
+    let make = RandomFaultsAction::Start(operation.every, operation.faults);
+    RandomFaultsView {
         is_on: made.is_some(),
         count: (0 < count).then(|| say!(language, "troubles", count = count)),
         every: operation.every.to_string(),
-        switch: Msg::Act(if made.is_some() { TroubleAct::Calm() } else { make }.into()),
-        kinds: Faults::IDS.iter().enumerate().map(kind).collect(),
+        switch: Msg::Act(if made.is_some() { RandomFaultsAction::Stop() } else { make }.into()),
+        kinds: FaultKinds::IDS.iter().enumerate().map(kind).collect(),
     }
 }
 
-fn cell(store: &Store, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)>) -> WayCell {
+fn cell(store: &Store, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)>) -> LinkCell {
     let world = store.timeline().world();
     let language = store.language;
     let is_cut = !world.connects(from, to);
-    let own = world.dials(from, to);
+    let own = world.link_settings(from, to);
     let figure = own.first().map(|(_, value)| match value {
         // The table has no room for both ends.
         SettingValue::Range(range) => say_amount(SettingValue::Duration(range.max)),
@@ -165,30 +165,37 @@ fn cell(store: &Store, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)
     let mark = marks::kind(world.link(from, to), world.settings());
     let mut name = format!("{from} → {to}: ");
     name += language.part("menu", if is_cut { "cut" } else { "open" }, 0);
-    for (dial, value) in own {
-        name += &format!(", {} {}", language.part("setting", &dial.id(), 0), say_amount(*value));
+    for (setting, value) in own {
+        name += &format!(", {} {}", language.part("setting", &setting.id(), 0), say_amount(*value));
     }
-    WayCell { way: (from, to), mark, is_cut, figure, name, is_chosen: chosen == Some((from, to)) }
+    LinkCell {
+        link: (from, to),
+        mark,
+        is_cut,
+        value: figure,
+        name,
+        is_chosen: chosen == Some((from, to)),
+    }
 }
 
-fn way(store: &Store, from: NodeId, to: NodeId) -> WayView {
+fn link_settings(store: &Store, from: NodeId, to: NodeId) -> LinkSettingsView {
     let world = store.timeline().world();
     let language = store.language;
-    let ways = LinkSelector::one(from, to);
+    let links = LinkSelector::one(from, to);
     let settings = Settings { link: *world.link(from, to), ..*world.settings() };
     let wrong = store.settings.invalid.as_ref();
-    let dial = |dial: &'static Setting| {
-        let value = dial.get(&settings);
-        let wrong = wrong.filter(|(which, _)| *which == Some(dial));
-        DialView {
-            dial,
-            ways,
-            name: language.part("setting", &dial.id(), 0),
-            means: language.part("setting", &dial.id(), 1),
+    let setting = |setting: &'static Setting| {
+        let value = setting.get(&settings);
+        let wrong = wrong.filter(|(which, _)| *which == Some(setting));
+        LinkSettingView {
+            setting,
+            links,
+            name: language.part("setting", &setting.id(), 0),
+            means: language.part("setting", &setting.id(), 1),
             text: wrong.map_or_else(|| say_amount(value), |(_, typed)| typed.clone()),
             value,
-            wrong: wrong.map(|_| scenario::bounds(dial.bounds, true, language)),
-            is_own: world.dials(from, to).iter().any(|(own, _)| *own == dial),
+            wrong: wrong.map(|_| scenario::bounds(setting.bounds, true, language)),
+            is_overridden: world.link_settings(from, to).iter().any(|(own, _)| *own == setting),
         }
     };
     let same = [
@@ -197,14 +204,19 @@ fn way(store: &Store, from: NodeId, to: NodeId) -> WayView {
         LinkSelector { from: None, to: Some(to), both: false },
         LinkSelector::ALL,
     ];
-    WayView {
+    LinkSettingsView {
         title: format!("{from} → {to}"),
         is_cut: world.is_cut(from, to),
-        open: Msg::Act(LinkAction::Mend(ways).into()),
-        cut: Msg::Act(LinkAction::Cut(ways).into()),
-        dials: dials().map(dial).collect(),
-        same: same
-            .map(|same| (scenario::shown(same, language), Msg::Settings(SettingsMsg::Same(same))))
+        open: Msg::Act(LinkAction::Restore(links).into()),
+        cut: Msg::Act(LinkAction::Cut(links).into()),
+        settings: link_setting_rows().map(setting).collect(),
+        copy_targets: same
+            .map(|same| {
+                (
+                    scenario::links_text(same, language),
+                    Msg::Settings(SettingsMsg::CopyLinkSettings(same)),
+                )
+            })
             .into(),
     }
 }
@@ -212,14 +224,14 @@ fn way(store: &Store, from: NodeId, to: NodeId) -> WayView {
 /// The selected link, or the first one.
 pub(super) fn selected_link(store: &Store) -> Option<(NodeId, NodeId)> {
     let servers = store.timeline().world().all_servers();
-    let is_there = |way: &(NodeId, NodeId)| servers.contains(way.0) && servers.contains(way.1);
+    let is_there = |link: &(NodeId, NodeId)| servers.contains(link.0) && servers.contains(link.1);
     let mut first = servers.iter();
     store.settings.link.filter(is_there).or_else(|| first.next().zip(first.next()))
 }
 
 /// The faults that happen by themselves, or would.
 pub(super) fn random_faults(store: &Store) -> RandomFaults {
-    let usual = RandomFaults { every: Duration::ms(500), faults: Faults::DEFAULT };
-    let (made, _) = store.timeline().world().trouble();
+    let usual = RandomFaults { every: Duration::ms(500), faults: FaultKinds::DEFAULT };
+    let (made, _) = store.timeline().world().random_faults();
     made.or(store.settings.faults).unwrap_or(usual)
 }

@@ -90,11 +90,11 @@ pub enum SettingsMsg {
     /// Changes a setting to a typed value.
     Type(&'static Setting, String),
     /// Selects a link; if it is selected already, cuts or restores it.
-    Way(NodeId, NodeId),
+    SelectLink(NodeId, NodeId),
     /// Changes a setting of some links to a typed value.
-    Dial(LinkSelector, &'static Setting, String),
+    SetLinkSetting(LinkSelector, &'static Setting, String),
     /// Sets these links like the selected one.
-    Same(LinkSelector),
+    CopyLinkSettings(LinkSelector),
     /// Changes every setting of a profile to its value.
     Profile(&'static Profile),
     /// List these rules.
@@ -110,9 +110,9 @@ pub enum SettingsMsg {
     /// Show the run of this name that shows something which is no rule.
     RunNamed(&'static str),
     /// Changes the random faults, at once if they are on.
-    Trouble(RandomFaults),
+    SetRandomFaults(RandomFaults),
     /// Changes the average time between random faults, as typed.
-    TroubleEvery(String),
+    SetFaultInterval(String),
     /// The next run's seed.
     Seed(u64),
     /// Changes the seed, as typed.

@@ -1,6 +1,6 @@
 //! Changing settings, links and random faults, and opening the example runs.
 
-use super::network::{dials, random_faults, selected_link};
+use super::network::{link_setting_rows, random_faults, selected_link};
 use super::typed::read_value;
 use crate::state::choice::Tool;
 use crate::state::notice::Notice;
@@ -11,8 +11,8 @@ use playback::Opening;
 use raft::NodeId;
 use scenario::{Claim, say};
 use sim::{
-    Duration, InitialLogs, LinkAction, LinkSelector, Mutability, RandomFaults, Script, Setting,
-    SettingAction, SettingValue, Settings, Sites, Time, TroubleAct,
+    Duration, InitialLogs, LinkAction, LinkSelector, Mutability, RandomFaults, RandomFaultsAction,
+    Script, Setting, SettingAction, SettingValue, Settings, Sites, Time,
 };
 
 /// The time before the first action at which a run is shown.
@@ -80,9 +80,9 @@ pub(super) fn type_setting(store: &mut Store, setting: &'static Setting, typed: 
 pub(super) fn select_link(store: &mut Store, from: NodeId, to: NodeId) {
     store.settings.invalid = None;
     if store.settings.link == Some((from, to)) {
-        let ways = LinkSelector::one(from, to);
+        let links = LinkSelector::one(from, to);
         let is_cut = store.timeline().world().is_cut(from, to);
-        store.act(if is_cut { LinkAction::Mend(ways) } else { LinkAction::Cut(ways) });
+        store.act(if is_cut { LinkAction::Restore(links) } else { LinkAction::Cut(links) });
     }
     store.settings.link = Some((from, to));
     store.drawer.tool = Some(Tool::Network);
@@ -91,28 +91,34 @@ pub(super) fn select_link(store: &mut Store, from: NodeId, to: NodeId) {
 
 /// Changes a property of links to a typed value. An invalid text stays visible, and the links
 /// stay as they are.
-pub(super) fn turn(store: &mut Store, ways: LinkSelector, dial: &'static Setting, typed: String) {
-    match read_value(dial, &typed) {
+pub(super) fn set_link_setting(
+    store: &mut Store,
+    links: LinkSelector,
+    setting: &'static Setting,
+    typed: String,
+) {
+    match read_value(setting, &typed) {
         Some(value) => {
             store.settings.invalid = None;
-            let action = LinkAction::Turn(ways, (dial, value));
+            let action = LinkAction::Configure(links, (setting, value));
             // A value that is set already needs no action.
             if store.timeline().world().allows(&action.clone().into()).is_ok() {
                 store.act(action);
             }
         }
-        None => store.settings.invalid = Some((Some(dial), typed)),
+        None => store.settings.invalid = Some((Some(setting), typed)),
     }
 }
 
 /// Sets these links like the selected one, including whether it is cut.
-pub(super) fn copy_link_settings(store: &mut Store, ways: LinkSelector) {
+pub(super) fn copy_link_settings(store: &mut Store, links: LinkSelector) {
     let Some((from, to)) = selected_link(store) else { return };
     let world = store.timeline().world();
     let settings = Settings { link: *world.link(from, to), ..*world.settings() };
-    let cut = if world.is_cut(from, to) { LinkAction::Cut } else { LinkAction::Mend };
-    let turns = dials().map(|dial| LinkAction::Turn(ways, (dial, dial.get(&settings))));
-    for action in turns.chain([cut(ways)]) {
+    let cut = if world.is_cut(from, to) { LinkAction::Cut } else { LinkAction::Restore };
+    let turns = link_setting_rows()
+        .map(|setting| LinkAction::Configure(links, (setting, setting.get(&settings))));
+    for action in turns.chain([cut(links)]) {
         if store.timeline().world().allows(&action.clone().into()).is_ok() {
             store.act(action);
         }
@@ -121,8 +127,8 @@ pub(super) fn copy_link_settings(store: &mut Store, ways: LinkSelector) {
 
 pub(super) fn set_random_faults(store: &mut Store, faults: RandomFaults) {
     store.settings.faults = Some(faults);
-    if store.timeline().world().trouble().0.is_some() {
-        store.act(TroubleAct::Make(faults.every, faults.faults));
+    if store.timeline().world().random_faults().0.is_some() {
+        store.act(RandomFaultsAction::Start(faults.every, faults.faults));
     }
 }
 

@@ -195,11 +195,12 @@ fn a_fresh_cluster_follows_from_its_seed() {
 fn a_message_dropped_early_on_its_way_is_drawn_as_far_as_it_came() {
     let mut store = open("");
     let moving = Motion::of(&store).messages[0].clone();
-    assert!(moving.way < 0.3);
+    assert!(moving.progress < 0.3);
     store.dispatch(Msg::Act(MessageAction::Drop(moving.id).into()));
     let flights = Page::of_one_run(&store).run.timeline.flights.clone();
-    let lost: Vec<f32> = flights.iter().filter(|line| line.lost).map(|line| line.way).collect();
-    assert_eq!(lost, [moving.way]);
+    let lost: Vec<f32> =
+        flights.iter().filter(|line| line.lost).map(|line| line.progress).collect();
+    assert_eq!(lost, [moving.progress]);
 }
 
 /// A test walks all faults that last: each has its mark, its line in the trace and its sentence.

@@ -108,12 +108,12 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
         let composer = Page::of_one_run(store).run.cluster.composing.clone().unwrap();
         composer.makes.into_iter().find(|item| item.key == key)
     };
-    store.dispatch(Msg::Compose(Composed::Several));
+    store.dispatch(Msg::Compose(Composed::Servers));
     assert_eq!(item(&store, "c"), None, "nobody is chosen");
     store.dispatch(Msg::GiveUpComposed);
 
     store.dispatch(Msg::Select(server(2)));
-    store.dispatch(Msg::Compose(Composed::Several));
+    store.dispatch(Msg::Compose(Composed::Servers));
     store.dispatch(Msg::SwitchSide(server(4)));
     store.dispatch(Msg::SwitchSide(server(5)));
     store.dispatch(Msg::SwitchSide(server(5)));
@@ -124,7 +124,7 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
     assert_eq!(Page::of_one_run(&store).run.cluster.composing, None);
 
     // An action that is impossible for some servers is done to the others.
-    store.dispatch(Msg::Compose(Composed::Several));
+    store.dispatch(Msg::Compose(Composed::Servers));
     (1..=3).for_each(|id| drop(store.dispatch(Msg::SwitchSide(server(id)))));
     store.dispatch(item(&store, "c").unwrap().message);
     assert_eq!(downs(&store), "S1 S2 S3 S4");

@@ -24,7 +24,7 @@ pub(in crate::tools::compare) fn sync(store: &mut Store) -> Option<Effect> {
         && !store.compare.trials.words.is_empty();
 
     // The moment that a link is still seeking can be the end of its scenario.
-    if is_shown && !store.is_on_its_way() {
+    if is_shown && !store.is_seeking() {
         update_study(store);
     }
     if let Some(results) = &mut store.compare.trials.results
