@@ -18,7 +18,9 @@ mod record;
 mod state;
 
 pub use log::{EntryState, LogChange, LogState};
-pub use record::{Broken, ClientReply, Conclusion, RunRecord, SentMessage, ServerSummary};
+pub use record::{
+    ClientReply, Conclusion, PropertyViolation, RunRecord, SentMessage, ServerSummary,
+};
 pub use state::{ClusterState, MessageState, RequestState, ServerState};
 
 /// The version of this description.

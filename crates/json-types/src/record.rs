@@ -75,7 +75,8 @@ pub struct RunRecord {
     #[serde(rename = "told")]
     pub replies: Vec<ClientReply>,
     /// The properties that this record violated.
-    pub broken: Vec<Broken>,
+    #[serde(rename = "broken")]
+    pub violations: Vec<PropertyViolation>,
 }
 
 /// A rule of Raft that fired.
@@ -126,7 +127,7 @@ pub struct ClientReply {
 /// A violated property.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
-pub struct Broken {
+pub struct PropertyViolation {
     /// The name, such as `election-safety`.
     pub property: &'static str,
     /// A one-sentence summary.

@@ -1,7 +1,7 @@
 //! The state of a cluster at a moment.
 
 use crate::log::LogState;
-use crate::record::Broken;
+use crate::record::PropertyViolation;
 use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -31,7 +31,8 @@ pub struct ClusterState {
     /// The pending client requests, and the most recently completed ones.
     pub requests: Vec<RequestState>,
     /// The violations so far.
-    pub broken: Vec<Broken>,
+    #[serde(rename = "broken")]
+    pub violations: Vec<PropertyViolation>,
     /// The run's departures from standard Raft, such as disabled rules; absent if there are none.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -84,7 +84,7 @@ mod log;
 mod samples;
 mod text;
 
-pub use cluster::check::{Broken, Cause, Evidence, Fact, Suspect};
+pub use cluster::check::{Cause, Evidence, Fact, LogViolation, Suspect};
 pub use cluster::entries::Place;
 pub use cluster::findings::{Finding, Quote};
 pub use cluster::leaders::Leadership;

@@ -19,7 +19,7 @@ use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::ops::Range;
-use sim::Sorted;
+use sim::SortedMap;
 
 /// A log of one or more files.
 ///
@@ -35,7 +35,7 @@ pub struct Log {
     lines: usize,
     left_out: Vec<LeftOut>,
     /// The sources below headings, by their input and path.
-    parts: Sorted<(usize, String), usize>,
+    parts: SortedMap<(usize, String), usize>,
     /// The source of the last line that was stored.
     last_source: Option<usize>,
     /// True if the clusters refer to `file`.
@@ -80,7 +80,7 @@ impl Log {
             assembly: Assembly::default(),
             lines: 0,
             left_out: Vec::new(),
-            parts: Sorted::new(),
+            parts: SortedMap::new(),
             last_source: None,
             is_shared: false,
         }
@@ -480,7 +480,7 @@ impl Trace {
 pub fn most_notable<'a>(all: impl Iterator<Item = &'a Trace>) -> usize {
     let rank = |(position, trace): &(usize, &Trace)| {
         (
-            !trace.broken.is_empty(),
+            !trace.violations.is_empty(),
             !trace.leaders.is_empty(),
             trace.records(),
             usize::MAX - position,

@@ -3,7 +3,7 @@
 //! Invariant: no listener is called while the playground is borrowed, so a listener may call any method.
 
 use crate::Options;
-use crate::playground::{Playground, Reached};
+use crate::playground::{Playground, StopReason};
 use js_sys::{Function, Object, Reflect};
 use json_types::ClusterState;
 use serde::Serialize;
@@ -42,7 +42,7 @@ macro_rules! declare {
 }
 
 declare! {
-    Broken ClusterState Conclusion EntryState LogState MessageState SentMessage RequestState RunRecord
+    PropertyViolation ClusterState Conclusion EntryState LogState MessageState SentMessage RequestState RunRecord
     ServerState ServerSummary ClientReply LogChange
 }
 
@@ -231,15 +231,15 @@ impl JsPlayground {
             }
 
             match reached {
-                Reached::Fact => return Ok(true),
-                Reached::Time => return Ok(fact.is_none()),
-                Reached::Broken => {
+                StopReason::Fact => return Ok(true),
+                StopReason::Time => return Ok(fact.is_none()),
+                StopReason::Violation => {
                     let Some(fact) = &fact else { return Ok(false) };
                     return Ok(self.holds(fact)?);
                 }
                 // The batch has ended before any condition held.
-                Reached::RecordLimit if batch < remaining => remaining -= batch,
-                Reached::RecordLimit => {
+                StopReason::RecordLimit if batch < remaining => remaining -= batch,
+                StopReason::RecordLimit => {
                     let max = Playground::MAX_RECORDS;
                     return Err(js_error(format!("given up after {max} records")).into());
                 }
@@ -361,9 +361,9 @@ impl JsPlayground {
         }
 
         if self.listeners.has(Event::Violation) {
-            let broken = self.playground.borrow().last().broken;
-            if !broken.is_empty() {
-                self.listeners.emit(Event::Violation, &broken)?;
+            let violations = self.playground.borrow().last().violations;
+            if !violations.is_empty() {
+                self.listeners.emit(Event::Violation, &violations)?;
             }
         }
         Ok(())

@@ -15,8 +15,8 @@ mod playground;
 mod time;
 
 pub use json_types::{
-    Broken, ClientReply, ClusterState, Conclusion, EntryState, LogState, MessageState,
+    ClientReply, ClusterState, Conclusion, EntryState, LogState, MessageState, PropertyViolation,
     RequestState, RunRecord, SentMessage, ServerState, ServerSummary,
 };
 pub use options::Options;
-pub use playground::{BranchInfo, Expectation, Playground, Reached};
+pub use playground::{BranchInfo, Expectation, Playground, StopReason};

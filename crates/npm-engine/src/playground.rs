@@ -55,13 +55,13 @@ pub struct Expectation {
 
 /// The reason why a run stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reached {
+pub enum StopReason {
     /// The expected fact holds.
     Fact,
     /// The given time was reached.
     Time,
     /// The last record violated a property.
-    Broken,
+    Violation,
     /// The limit of records was reached before any other condition.
     RecordLimit,
 }
@@ -193,24 +193,24 @@ impl Playground {
         until: f64,
         fact: Option<&str>,
         max: u64,
-    ) -> Result<Reached, String> {
+    ) -> Result<StopReason, String> {
         let until = time(until)?;
         for _ in 0..max {
             if let Some(fact) = fact
                 && self.holds(fact)?
             {
-                return Ok(Reached::Fact);
+                return Ok(StopReason::Fact);
             }
 
             let has_advanced = self.advance(until);
             if !has_advanced {
-                return Ok(Reached::Time);
+                return Ok(StopReason::Time);
             }
-            if self.broke() {
-                return Ok(Reached::Broken);
+            if self.last_record_violated() {
+                return Ok(StopReason::Violation);
             }
         }
-        Ok(Reached::RecordLimit)
+        Ok(StopReason::RecordLimit)
     }
 
     /// Goes to a time, in milliseconds, backwards or forwards.
@@ -323,7 +323,7 @@ impl Playground {
 
     /// True if the last record violated a property.
     #[must_use]
-    pub fn broke(&self) -> bool {
+    pub fn last_record_violated(&self) -> bool {
         !self.timeline.world().record().consequences.violations.is_empty()
     }
 }

@@ -1,6 +1,6 @@
 //! A program's calls to a playground, and their results.
 
-use npm_engine::{Options, Playground, Reached};
+use npm_engine::{Options, Playground, StopReason};
 
 fn fresh() -> Playground {
     Playground::new(&Options { servers: Some(3), seed: Some(7), ..Options::default() })
@@ -17,14 +17,14 @@ fn a_cluster_is_made_acted_on_run_and_asked() {
     let leads = |playground: &Playground| playground.state().leader;
     assert_eq!(
         playground.run_until(5_000.0, Some("S1 is leader in term 9"), 100_000),
-        Ok(Reached::Time)
+        Ok(StopReason::Time)
     );
     let leader = leads(&playground).expect("somebody leads by now");
     let record = playground.act("put x 1").expect("it can be asked");
     assert_eq!(record.action.as_deref(), Some("put x 1"));
     assert_eq!(record.server.as_ref(), Some(&leader));
     let wanted = format!("{leader} has x = 1");
-    assert_eq!(playground.run_until(6_000.0, Some(&wanted), 100_000), Ok(Reached::Fact));
+    assert_eq!(playground.run_until(6_000.0, Some(&wanted), 100_000), Ok(StopReason::Fact));
     let state = playground.state();
     let server = state.servers.iter().find(|server| server.id == leader).expect("it is there");
     assert_eq!(server.store.get("x").map(String::as_str), Some("1"));
@@ -87,8 +87,8 @@ fn records_are_those_of_the_run() {
 fn a_run_stops_where_a_property_breaks_and_what_it_expects_is_judged() {
     let text = scenario::corpus::run_without(raft::Rule::KeepsVote).expect("it can be off");
     let mut playground = of_text(text).expect("a run of the corpus");
-    assert_eq!(playground.run_until(900.0, None, 100_000), Ok(Reached::Broken));
-    assert_eq!(playground.last().broken[0].property, "one-vote-per-term");
+    assert_eq!(playground.run_until(900.0, None, 100_000), Ok(StopReason::Violation));
+    assert_eq!(playground.last().violations[0].property, "one-vote-per-term");
     let judged = playground.check();
     assert_eq!(judged.len(), 2);
     assert!(judged.iter().all(|it| it.found.is_none()), "{judged:?}");

@@ -9,7 +9,7 @@ use crate::state::seek_target::SeekTarget;
 use crate::state::undo::Deeds;
 use scenario::link::{LinkError, ShareLink};
 use scenario::{Moment, Pin, Scenario};
-use sim::{BranchId, CausalChain, History, Script, Sorted, Time, Timeline};
+use sim::{BranchId, CausalChain, History, Script, SortedMap, Time, Timeline};
 use std::borrow::Cow;
 
 /// A run at a moment, with its branches, its lesson and the run beside it; or the log of another
@@ -27,11 +27,11 @@ pub struct Playback {
     /// The branch that the lesson's notes are about.
     pub(crate) home: BranchId,
     /// The notes that other branches show; none for a branch that shows no notes.
-    pub(crate) shelved: Sorted<BranchId, Option<Lesson>>,
+    pub(crate) shelved: SortedMap<BranchId, Option<Lesson>>,
     /// The pins that the user chose, with the moment of the `pin` line that they replace.
     pub(crate) pins: Option<(Option<Moment>, Vec<Pin>)>,
     pub(crate) explanation: Explanation,
-    pub(crate) names: Sorted<BranchId, String>,
+    pub(crate) names: SortedMap<BranchId, String>,
     pub(crate) undo_stack: Deeds,
 }
 
@@ -51,10 +51,10 @@ impl Playback {
             heading: None,
             lesson: None,
             home: BranchId::default(),
-            shelved: Sorted::new(),
+            shelved: SortedMap::new(),
             pins: None,
             explanation: Explanation::default(),
-            names: Sorted::new(),
+            names: SortedMap::new(),
             undo_stack: Deeds::default(),
         }
     }
@@ -91,8 +91,8 @@ impl Playback {
 
     /// The explanation of the property that broke here in a run.
     #[must_use]
-    pub const fn account(&self) -> Option<&CausalChain> {
-        if self.log.is_some() { None } else { self.explanation.account.as_ref() }
+    pub const fn causal_chain(&self) -> Option<&CausalChain> {
+        if self.log.is_some() { None } else { self.explanation.causal_chain.as_ref() }
     }
 
     /// The origin of this moment's forecast. None in a lesson, whose next step or answer it would give away.
@@ -271,7 +271,7 @@ impl Playback {
     /// The number of edits among the actions of this branch, up to the violation that is being explained.
     #[must_use]
     pub fn edit_count(&self) -> usize {
-        let record = self.account().map_or(0, |account| account.broke);
+        let record = self.causal_chain().map_or(0, |chain| chain.record);
         let edits = self.timeline.branch().history().edits();
         edits.partition_point(|past| past.record <= record)
     }

@@ -22,7 +22,7 @@ pub struct Observed<'a> {
     /// The time.
     pub now: Time,
     /// The properties that can be judged.
-    pub judged: &'a [Property],
+    pub checked_properties: &'a [Property],
     /// The parts that only an engine knows: messages, disks, clocks, settings.
     pub world: Option<&'a World>,
     log: Option<&'a OpenLog>,
@@ -52,14 +52,15 @@ pub struct Seen {
 impl Observed<'_> {
     /// The first time that a property broke: the record, and how.
     #[must_use]
-    pub fn broken(&self, property: Property) -> Option<(u64, &Violation)> {
+    pub fn first_violation(&self, property: Property) -> Option<(u64, &Violation)> {
         if let Some(log) = self.log {
-            let mut broken = log.trace.broken().iter();
-            let broken = broken.find(|broken| broken.violation.property == property)?;
-            return Some((record_of(broken), &broken.violation));
+            let mut violations = log.trace.violations().iter();
+            let violation =
+                violations.find(|violation| violation.violation.property == property)?;
+            return Some((record_of(violation), &violation.violation));
         }
-        let mut broken = self.world?.broken().iter();
-        let (record, violation) = broken.find(|(_, it)| it.property == property)?;
+        let mut violations = self.world?.violations().iter();
+        let (record, violation) = violations.find(|(_, it)| it.property == property)?;
         Some((*record, violation))
     }
 }
@@ -84,7 +85,7 @@ impl Playback {
             history: self.timeline.branch().history(),
             record: self.timeline.record(),
             now: self.timeline.now(),
-            judged: Property::ALL,
+            checked_properties: Property::ALL,
             world: Some(world),
             log: None,
         }
@@ -176,7 +177,7 @@ fn of_log(log: &OpenLog) -> Observed<'_> {
         history: log.trace.history(),
         record: log.record,
         now: log.now,
-        judged: log.trace.judged(),
+        checked_properties: log.trace.judged(),
         world: None,
         log: Some(log),
     }

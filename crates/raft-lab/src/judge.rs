@@ -205,7 +205,7 @@ impl Examined {
             return;
         };
         let expects_violation =
-            scenario.expects.iter().any(|expect| matches!(expect.claim, Claim::Breaks(..)));
+            scenario.expects.iter().any(|expect| matches!(expect.claim, Claim::Violates(..)));
         let replaces_program = is_server_given && !scenario.program.is_empty();
 
         match judgement.outcome {
@@ -330,7 +330,7 @@ fn unexpected_violations(
     let is_modified = !world.settings().raft.off.is_empty() && world.settings().own.is_none();
 
     let mut unexpected: Vec<UnexpectedViolation> = Vec::new();
-    for (record, violation) in world.broken() {
+    for (record, violation) in world.violations() {
         if is_modified && world.was_violated_without_rule(*record) {
             continue;
         }
@@ -338,7 +338,7 @@ fn unexpected_violations(
         // Liveness depends on the network, so only an `expect` line can require it.
         let property = violation.property;
         let is_known = unexpected.iter().any(|known| known.property == property);
-        if property.is_of_time() || is_known || has_expectation_for(scenario, property) {
+        if property.is_liveness() || is_known || has_expectation_for(scenario, property) {
             continue;
         }
 

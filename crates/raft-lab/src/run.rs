@@ -133,7 +133,7 @@ fn summary(
     }
     for departure in world.past_departures().since_start() {
         if let PastDeparture::DisabledRule(rule) = departure
-            && world.firing(rule).missed == 0
+            && world.rule_count(rule).skipped == 0
             && world.settings().own.is_none()
         {
             text += &row("no effect", say!(language, "rule-without-effect", rule = rule.id()));

@@ -64,7 +64,11 @@ fn election_timer(server: &Server) -> Option<(Time, Time)> {
     let awaits_leader =
         matches!(server.role(), RoleKind::Follower | RoleKind::PreCandidate | RoleKind::Candidate);
     let running = server.running()?;
-    if awaits_leader && running.frozen().is_none() { running.runs(Timer::Election) } else { None }
+    if awaits_leader && running.frozen().is_none() {
+        running.deadline(Timer::Election)
+    } else {
+        None
+    }
 }
 
 /// Extends the tracks of the items that are still present, ends the others, and starts one for each new item.

@@ -319,7 +319,7 @@ impl Scenes {
         let events = self.sentences.iter().filter(|(at, _)| !is_noted(*at));
         let current = notes.iter().filter(|(noted, _)| holds(*noted, begin));
         let mut captions: Vec<_> = events.chain(current).cloned().collect();
-        sim::ascend(&mut captions, |(at, _)| *at);
+        sim::sort_by_key(&mut captions, |(at, _)| *at);
         captions
     }
 }

@@ -133,14 +133,14 @@ pub(crate) fn lines(text: &str, width: f64, size: f64) -> Vec<String> {
             Some(line) if width_of(line) + width_of(part) + size * 0.3 < width => {
                 line.push_str(part)
             }
-            _ => lines.extend(broken(part, width, Font::new(size))),
+            _ => lines.extend(break_word(part, width, Font::new(size))),
         }
     }
     lines.iter().map(|line| line.trim_end().to_owned()).collect()
 }
 
 /// A word in pieces of at most this width.
-fn broken(word: &str, width: f64, font: Font) -> Vec<String> {
+fn break_word(word: &str, width: f64, font: Font) -> Vec<String> {
     let mut pieces = Vec::new();
     let mut rest = word;
     while font.width(rest.trim_end()) > width {

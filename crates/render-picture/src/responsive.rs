@@ -201,8 +201,8 @@ fn body(store: &Store, chrome: &Chrome, options: Responsive, width: f64) -> Resu
 
     let (mut pen, header, run) = picture.body(store, stage);
     let palette = pen.palette();
-    if let Some(broken) = &run.why.violation {
-        let text = format!("✗ {}: {}", broken.title, broken.says);
+    if let Some(violation) = &run.why.violation {
+        let text = format!("✗ {}: {}", violation.title, violation.says);
         paragraph(&mut pen, &text, palette.danger, width);
     }
     let has_note = panels.contains(&Panel::Tab(Tab::Lesson));

@@ -62,6 +62,6 @@ fn run(own: Option<Own>, commands: u64) -> (f64, u64) {
     let mut run = Run::new(&script);
     let start = Instant::now();
     while run.step(&script, Time::ms(end)).is_some() {}
-    assert!(run.world().broken().is_empty());
+    assert!(run.world().violations().is_empty());
     (start.elapsed().as_secs_f64(), run.world().record().number)
 }

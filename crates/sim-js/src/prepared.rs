@@ -56,7 +56,8 @@ fn shortened(
     at: Time,
 ) -> Result<FailedRun, Mistake> {
     let session = Session::new(code)?;
-    let found = Found { script: session.script(script), failure: Failure::Broken(violation), at };
+    let found =
+        Found { script: session.script(script), failure: Failure::Violation(violation), at };
     let (Found { mut script, at: end, .. }, lengths) = sim_search::shrink(found, SHRINK_BUDGET);
 
     // The session ends with this function, so the script must not refer to it.

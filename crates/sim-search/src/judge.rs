@@ -37,7 +37,7 @@ pub struct Found {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Failure {
     /// A property was violated.
-    Broken(Violation),
+    Violation(Violation),
     /// The servers never agree, although nothing has disturbed them for 25 election timeouts. For a user
     /// server: the cluster makes no progress, or a server threw an exception or reached a limit.
     Stuck,
@@ -48,7 +48,7 @@ impl Failure {
     #[must_use]
     pub const fn property(&self) -> Option<Property> {
         match self {
-            Self::Broken(violation) => Some(violation.property),
+            Self::Violation(violation) => Some(violation.property),
             Self::Stuck => None,
         }
     }
@@ -105,15 +105,15 @@ impl Played {
         let mut run = Run::for_search(script);
         self.worlds += 1;
         let is_wanted =
-            |broken: &&Violation| property.is_none_or(|wanted| wanted == broken.property);
+            |violation: &&Violation| property.is_none_or(|wanted| wanted == violation.property);
         let extra_records =
-            if property.is_some_and(Property::is_of_time) { MAX_WAITING } else { 0 };
+            if property.is_some_and(Property::is_liveness) { MAX_WAITING } else { 0 };
 
         for _ in 0..self.max_records + extra_records {
             let record = run.step(script, end)?;
             self.records += 1;
-            if let Some(broken) = record.consequences.violations.iter().find(is_wanted) {
-                return Some((Failure::Broken(*broken), record.time));
+            if let Some(violation) = record.consequences.violations.iter().find(is_wanted) {
+                return Some((Failure::Violation(*violation), record.time));
             }
         }
         None
@@ -131,7 +131,9 @@ impl Played {
         }
 
         match failure {
-            Failure::Broken(broken) => self.first_violation(script, Some(broken.property), end),
+            Failure::Violation(violation) => {
+                self.first_violation(script, Some(violation.property), end)
+            }
             Failure::Stuck if script.settings.own.is_some() => self.throws_or_stalls(script, end),
             Failure::Stuck if must_agree(script) => self.gets_stuck(script),
             Failure::Stuck => None,
@@ -196,7 +198,7 @@ impl Played {
         let script = with_rules(&found.script);
         let end = found.at + Duration::ms(100);
         match found.failure {
-            Failure::Broken(_) => self.first_violation(&script, None, end).is_none(),
+            Failure::Violation(_) => self.first_violation(&script, None, end).is_none(),
             Failure::Stuck => {
                 found.script.settings.own.is_some() || self.gets_stuck(&script).is_none()
             }
@@ -213,7 +215,7 @@ impl Played {
         }
 
         let with_all_rules = self.count_failures(&with_rules(&found.script), found);
-        let is_liveness = found.failure.property().is_none_or(Property::is_of_time);
+        let is_liveness = found.failure.property().is_none_or(Property::is_liveness);
         if is_liveness {
             self.count_failures(&found.script, found) > 3 * with_all_rules
         } else {
@@ -228,7 +230,7 @@ impl Played {
         for offset in 1..=CONTROL_SEEDS {
             let script = Script { seed: script.seed.wrapping_add(offset), ..script.clone() };
             let failure = match found.failure {
-                Failure::Broken(_) => self.fails_like(&script, &found.failure, end),
+                Failure::Violation(_) => self.fails_like(&script, &found.failure, end),
                 Failure::Stuck => self.gets_stuck(&script),
             };
             count += usize::from(failure.is_some());

@@ -9,7 +9,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use sim::{
     ClientOperation, ClientRequest, Command, Keys, Outcome, ReadMethod, RequestStatus, Response,
-    Sorted, Time, World,
+    SortedMap, Time, World,
 };
 
 /// An operation on one key, as its client saw it.
@@ -276,7 +276,7 @@ pub fn contradiction(world: &World, steps: usize) -> Vec<u64> {
 
 /// The operations of each key.
 fn by_key(world: &World) -> Result<Vec<Vec<Operation>>, SeveralKeys> {
-    let mut keys: Sorted<String, Vec<Operation>> = Sorted::new();
+    let mut keys: SortedMap<String, Vec<Operation>> = SortedMap::new();
     for status in world.completed_from(0).chain(world.pending()) {
         if let Some((key, operation)) = operation(world, status)? {
             keys.entry(key, Vec::new).push(operation);

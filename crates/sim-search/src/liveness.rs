@@ -239,11 +239,12 @@ fn is_calm(script: &Script, world: &World) -> bool {
 /// The time by which the messages and timers that began under earlier conditions are over.
 fn calm_from(world: &World) -> Time {
     let arrivals = world.messages().map(|flight| flight.arrives_at);
-    let heartbeats = running(world).filter_map(|server| server.running()?.runs(Timer::Heartbeat));
+    let heartbeats =
+        running(world).filter_map(|server| server.running()?.deadline(Timer::Heartbeat));
     let heartbeat_ends = heartbeats.map(|(_, end)| end);
 
     // An election timer counts only until no more than a normal timeout is left of it.
-    let elections = running(world).filter_map(|server| server.running()?.runs(Timer::Election));
+    let elections = running(world).filter_map(|server| server.running()?.deadline(Timer::Election));
     let timeout = world.settings().longest_timeout();
     let election_ends = elections.map(|(_, end)| Time(end.0.saturating_sub(timeout.0)));
 

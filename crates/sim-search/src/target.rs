@@ -60,7 +60,7 @@ impl Target {
     pub(crate) fn violation(&self, world: &World) -> Option<Violation> {
         let Goal::Violation(wanted) = self.goal else { return None };
         let counts = |violation: &&Violation| {
-            wanted.map_or(!violation.property.is_of_time(), |wanted| wanted == violation.property)
+            wanted.map_or(!violation.property.is_liveness(), |wanted| wanted == violation.property)
         };
         world.record().consequences.violations.iter().find(counts).copied()
     }

@@ -88,7 +88,7 @@ fn each_modelled_rule_has_a_short_counterexample_that_is_harmless_with_the_rule(
         let first_violation = |script: &Script| {
             let mut run = Run::new(script);
             while run.step(script, Time::ms(100)).is_some() {}
-            run.world().broken().first().map(|it| it.1)
+            run.world().violations().first().map(|it| it.1)
         };
         assert!(violation.is_some() && first_violation(&script) == violation, "{rule}");
         script.settings.raft.off = RuleSet::NONE;
@@ -143,7 +143,7 @@ fn pictures_within(
     max: usize,
 ) -> Option<(BTreeSet<Picture>, usize)> {
     // No step violates this property, so the search does not end early.
-    let goal = Goal::Violation(Some(Property::TermNeverFalls));
+    let goal = Goal::Violation(Some(Property::MonotonicTerm));
     let mut pass = Pass::new(Model::new(&Start::of(timeline).unwrap(), goal, within, reductions));
     let mut all = (pass.advance(max) == Status::Exhausted).then(BTreeSet::new)?;
     pass.visit(&mut |model, state| _ = all.insert(picture(model.nodes(state))));
@@ -428,8 +428,8 @@ fn unsupported_features_are_named() {
         (new(without(rule.id())), ANY, Obstacle::Rule(rule)),
         (
             with(|_| {}),
-            Goal::Violation(Some(Property::LeaderInTime)),
-            Obstacle::Property(Property::LeaderInTime),
+            Goal::Violation(Some(Property::LeaderLiveness)),
+            Obstacle::Property(Property::LeaderLiveness),
         ),
         (with_logs(&[&[2, 1], &[], &[]], without("")), ANY, Obstacle::ImpossibleStart),
     ] {
@@ -441,7 +441,7 @@ fn unsupported_features_are_named() {
 fn before_violation(settings: Settings, seed: u64) -> Vec<Timeline> {
     let mut timeline = Timeline::new(Script { settings, seed, actions: Vec::new() });
     timeline.seek(Time::ms(400));
-    let (record, _) = timeline.world().broken()[0];
+    let (record, _) = timeline.world().violations()[0];
     let earlier = |back| {
         let mut earlier = timeline.clone();
         earlier.seek_record(record - back);
@@ -552,9 +552,9 @@ fn a_message_may_arrive_before_an_unfinished_write_completes() {
     settings.raft.leader_noop = false;
     // The acknowledgements are in flight, and the followers' disks are still writing.
     let timeline = writing(settings, &[], 415);
-    assert!(timeline.world().broken().is_empty());
+    assert!(timeline.world().violations().is_empty());
     let example = found(search(&timeline, ANY, Plan::Within(Bounds::default())));
-    assert_eq!(example.violation.unwrap().property, Property::CommittedIsKept);
+    assert_eq!(example.violation.unwrap().property, Property::CommitDurability);
 }
 
 #[test]

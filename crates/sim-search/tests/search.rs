@@ -46,7 +46,7 @@ fn a_rule_that_is_off_breaks_what_it_is_there_for() {
             script.settings.raft.off = off;
             let mut run = Run::new(&script);
             while run.step(&script, found.at + Duration::ms(1)).is_some() {}
-            run.world().broken().iter().any(|(_, broken)| broken.property == property)
+            run.world().violations().iter().any(|(_, violation)| violation.property == property)
         };
         assert!(breaks(found.script.settings.raft.off), "{id}: it breaks again");
         assert!(!breaks(RuleSet::NONE), "{id}: with all rules it holds");
@@ -75,7 +75,7 @@ fn a_rule_that_is_passed_over_in_silence_is_counted() {
         let mut run = Run::new(script);
         while run.step(script, *at).is_some() {}
         let off = script.settings.raft.off.iter().next().expect("a rule is off");
-        assert!(0 < run.world().firing(off).missed, "{id}: {:?}", script.actions);
+        assert!(0 < run.world().rule_count(off).skipped, "{id}: {:?}", script.actions);
     }
 }
 

@@ -60,7 +60,7 @@ fn servers_converge_and_reads_are_linearizable_from_every_start_that_can_occur()
         script.actions = vec![act(2_000, get()), act(2_100, write), act(2_200, get())];
         let run = play(&script, Time::ms(3_000));
         assert_eq!(run.world().commands_acknowledged(), 3, "{rows:?}");
-        assert_eq!(run.world().broken(), [], "{rows:?}");
+        assert_eq!(run.world().violations(), [], "{rows:?}");
         assert_eq!(judge_all(run.world(), 10_000), Verdict::Linearizable, "{rows:?}");
     }
     assert!(seeds / 5 < played, "{played} of {seeds} starts can occur");

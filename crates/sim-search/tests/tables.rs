@@ -117,7 +117,7 @@ fn table_of(world: &World) -> Table {
 fn replayed(witness: &Witness) -> World {
     let end = witness.script.actions.last().map_or(Time::ZERO, |it| it.at);
     let world = play(&witness.script, end).world().clone();
-    assert!(world.broken().is_empty(), "{:?}", world.broken());
+    assert!(world.violations().is_empty(), "{:?}", world.violations());
     world
 }
 

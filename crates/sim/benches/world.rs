@@ -35,7 +35,7 @@ fn rate(script: &Script) -> (f64, f64) {
     let start = Instant::now();
     while run.step(script, Time::ms(END_MS)).is_some() {}
     let seconds = start.elapsed().as_secs_f64();
-    assert!(run.world().broken().is_empty());
+    assert!(run.world().violations().is_empty());
     assert!(run.world().committed_through().0 > 0);
     (run.world().record().number as f64 / seconds, END_MS as f64 / 1000.0 / seconds)
 }

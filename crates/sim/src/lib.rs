@@ -19,7 +19,7 @@
 //!
 //! [`World::step`] is the entry point: it performs an [`Action`], and returns a [`Record`] of the consequences.
 //! A [`Script`] holds the seed, the settings and the user's actions; a [`Timeline`] plays it, and seeks in it.
-//! [`Script::settings`] has the number of servers, [`ClientAction::Put`] sends a write, and [`World::broken`] lists the
+//! [`Script::settings`] has the number of servers, [`ClientAction::Put`] sends a write, and [`World::violations`] lists the
 //! violations so far.
 //!
 //! # Layout
@@ -114,25 +114,25 @@ pub use machine::watch::{WatchEvent, WatchState};
 pub use network::fault::LinkFault;
 pub use network::flight::{Flight, MessageKind};
 pub use network::message::{Fate, InFlight, MessageId};
-pub use play::blame::Mistake;
-pub use play::branch::{Branch, BranchId, Kept};
+pub use play::blame::SkippedRule;
+pub use play::branch::{Branch, BranchId, BranchScript};
 pub use play::cause::{CausalChain, Step};
 pub use play::cost::RequestCost;
 pub use play::departures::{HARMFUL_VARIANTS, PastDeparture, PastDepartures};
 pub use play::divergence::{Difference, DivergenceSearch};
 pub use play::faults::NetworkFault;
-pub use play::figures::{Baseline, Disruptions, Figures, LeaderlessPeriod, leaderless};
 pub use play::recovery_cost::{AffectedWrite, CostError, RecoveryCost};
 pub use play::role::{FOLLOWER, LEADER, roles};
 pub use play::run::{Run, Script, TimedAction};
 pub use play::schedule::Schedule;
 pub use play::site_folds::site_folds;
+pub use play::stats::{Baseline, Disruptions, LeaderlessPeriod, RunStats, leaderless};
 pub use play::timeline::{ActionError, Timeline};
 pub use play::working_leader::WorkingLeader;
-pub use play::world::{Firing, World};
+pub use play::world::{RuleCount, World};
 pub use program::{Deviation, Fault, Memory, Note, Own, Program, ProgramOut};
 pub use records::digest::Digest;
-pub use records::history::{History, Lead, SkippedAction};
+pub use records::history::{History, LeaderChange, SkippedAction};
 pub use records::mark::{Mark, MarkKind, Marker, is_routine};
 pub use records::record::Record;
 pub use records::transition::{Transition, TransitionCount, Transitions, Trigger, diagram_role};
@@ -141,13 +141,13 @@ pub use server::disk::{Disk, DiskState};
 pub use server::fault::ServerFault;
 pub use server::role_kind::{Edge, RoleChange, RoleKind};
 pub use server::state::{Frozen, Running, Server, Status, Summary};
-pub use server::tally::Tally;
+pub use server::stats::ServerStats;
 pub use settings::initial::{InitialLogs, InitialRow};
 pub use settings::link::{ALL_LOST_PPM, Link, LinkSelector};
 pub use settings::setting::{Bounds, Mutability, OutOfBounds, Section, Setting, SettingValue};
 pub use settings::sites::{Site, Sites};
 pub use settings::values::{ClientSettings, Settings};
-pub use sorted::{Sorted, ascend};
+pub use sorted::{SortedMap, sort_by_key};
 pub use time::{Duration, DurationRange, Time};
 
 /// The exchanges in the lanes of the log table.
@@ -161,7 +161,7 @@ pub mod lanes {
 /// Majorities and reachability.
 pub mod quorum {
     pub use crate::play::quorum::{
-        Count, Group, passes, reached_by, runs, servers_where, votes_needed,
+        Count, Group, is_running, passes, reached_by, servers_where, votes_needed,
     };
 }
 
@@ -174,7 +174,7 @@ pub mod replay {
 /// The story of a run.
 pub mod story {
     pub use crate::play::observer::entries::holders;
-    pub use crate::play::observer::sequel::Sequel;
+    pub use crate::play::observer::sequel::PendingStory;
     pub use crate::records::story::attempts::Attempts;
     pub use crate::records::story::defeat::{Defeat, Denials};
     pub use crate::records::story::event::{

@@ -68,7 +68,7 @@ pub struct Fault {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Deviation {
     /// The part: `currentTerm`, `the answer`, …
-    pub what: &'static str,
+    pub part: &'static str,
     /// The rule by which our algorithm decided it.
     pub rule: Rule,
     /// The same with the values that it compared, if it says them.

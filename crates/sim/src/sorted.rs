@@ -7,17 +7,17 @@ use core::borrow::Borrow;
 /// Keys, ascending, each with its value. Finding one takes a binary search; a new one moves those
 /// behind it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sorted<K, V> {
+pub struct SortedMap<K, V> {
     pairs: Vec<(K, V)>,
 }
 
-impl<K, V> Default for Sorted<K, V> {
+impl<K, V> Default for SortedMap<K, V> {
     fn default() -> Self {
         Self::new()
     }
 }
 
-impl<K, V> Sorted<K, V> {
+impl<K, V> SortedMap<K, V> {
     /// Nothing.
     #[must_use]
     pub const fn new() -> Self {
@@ -57,8 +57,8 @@ impl<K, V> Sorted<K, V> {
     }
 }
 
-impl<K: Ord, V> Sorted<K, V> {
-    fn place<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
+impl<K: Ord, V> SortedMap<K, V> {
+    fn search<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
     {
@@ -67,7 +67,7 @@ impl<K: Ord, V> Sorted<K, V> {
 
     /// Sets the value of this key, and returns the one it had.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        match self.place(&key) {
+        match self.search(&key) {
             Ok(position) => Some(core::mem::replace(&mut self.pairs[position].1, value)),
             Err(position) => {
                 self.pairs.insert(position, (key, value));
@@ -81,7 +81,7 @@ impl<K: Ord, V> Sorted<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|position| self.pairs.remove(position).1)
+        self.search(key).ok().map(|position| self.pairs.remove(position).1)
     }
 
     /// The value of this key.
@@ -89,7 +89,7 @@ impl<K: Ord, V> Sorted<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|position| &self.pairs[position].1)
+        self.search(key).ok().map(|position| &self.pairs[position].1)
     }
 
     /// The value of this key, to be changed.
@@ -97,12 +97,12 @@ impl<K: Ord, V> Sorted<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|position| &mut self.pairs[position].1)
+        self.search(key).ok().map(|position| &mut self.pairs[position].1)
     }
 
     /// The value of this key, for changes. A new key starts with `first`.
     pub fn entry(&mut self, key: K, first: impl FnOnce() -> V) -> &mut V {
-        let position = match self.place(&key) {
+        let position = match self.search(&key) {
             Ok(position) => position,
             Err(position) => {
                 self.pairs.insert(position, (key, first()));
@@ -113,7 +113,7 @@ impl<K: Ord, V> Sorted<K, V> {
     }
 }
 
-impl<K: Ord, V> FromIterator<(K, V)> for Sorted<K, V> {
+impl<K: Ord, V> FromIterator<(K, V)> for SortedMap<K, V> {
     fn from_iter<T: IntoIterator<Item = (K, V)>>(pairs: T) -> Self {
         let mut sorted = Self::new();
         for (key, value) in pairs {
@@ -125,7 +125,7 @@ impl<K: Ord, V> FromIterator<(K, V)> for Sorted<K, V> {
 
 /// Sorts a short list by its keys, stably. By insertion, because the standard library's sort is
 /// compiled anew for every type.
-pub fn ascend<T, K: Ord>(list: &mut [T], key: impl Fn(&T) -> K) {
+pub fn sort_by_key<T, K: Ord>(list: &mut [T], key: impl Fn(&T) -> K) {
     for end in 1..list.len() {
         let mut position = end;
         while 0 < position && key(&list[position]) < key(&list[position - 1]) {
@@ -142,13 +142,13 @@ mod tests {
     #[test]
     fn a_short_list_is_put_in_order_and_equals_stay_as_they_were() {
         let mut list = [(3, 'a'), (1, 'b'), (3, 'c'), (2, 'd'), (1, 'e')];
-        ascend(&mut list, |(key, _)| *key);
+        sort_by_key(&mut list, |(key, _)| *key);
         assert_eq!(list, [(1, 'b'), (1, 'e'), (2, 'd'), (3, 'a'), (3, 'c')]);
     }
 
     #[test]
     fn it_does_what_a_tree_does() {
-        let mut ours = Sorted::new();
+        let mut ours = SortedMap::new();
         let mut tree = alloc::collections::BTreeMap::new();
         for step in 0_u32..2_000 {
             let key = step.wrapping_mul(2_654_435_761) >> 25;

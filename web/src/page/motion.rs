@@ -6,7 +6,7 @@ use crate::panel::handle::{Handle, Handles};
 use crate::panel::{cluster, scrubber, shape, timeline};
 use crate::ports;
 use core::f64::consts::TAU;
-use sim::{MessageId, Sorted};
+use sim::{MessageId, SortedMap};
 use view::drawing::{MessageDrawing, timer_offset};
 use view::geometry::{Lanes, Point, Ring, Round, Scale, translate};
 use view::panel::Motion;
@@ -17,7 +17,7 @@ use web_sys::Element;
 pub(crate) struct Mover {
     playground: Element,
     handles: Handles,
-    messages: Sorted<MessageId, Drawn>,
+    messages: SortedMap<MessageId, Drawn>,
 }
 
 /// The positions and scales of one animation frame.
@@ -37,7 +37,7 @@ impl Mover {
     /// The moving parts of this playground.
     pub(crate) fn new(playground: Element) -> Self {
         let handles = Handles::new(playground.clone());
-        Self { playground, handles, messages: Sorted::new() }
+        Self { playground, handles, messages: SortedMap::new() }
     }
 
     /// Draws one animation frame.

@@ -5,7 +5,7 @@ use crate::dispatch::Dispatch;
 use scenario::say;
 use sim::Property;
 use view::msg::Msg;
-use view::panel::Lamp;
+use view::panel::PropertyBadge;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -17,8 +17,11 @@ pub(crate) fn badges(
     dispatch: &Dispatch,
 ) -> Html {
     // The frame also names a few properties that hold. The page counts those with the rest.
-    let named =
-        properties.named.iter().filter(|badge| badge.broken.is_none()).map(|badge| badge.property);
+    let named = properties
+        .named
+        .iter()
+        .filter(|badge| badge.violation.is_none())
+        .map(|badge| badge.property);
     let holding: Vec<Property> = named.chain(properties.others.iter().copied()).collect();
 
     html! {
@@ -29,8 +32,8 @@ pub(crate) fn badges(
     }
 }
 
-fn violated_badge(badge: &Lamp, language: Language, dispatch: &Dispatch) -> Option<Html> {
-    let (record, says) = badge.broken.as_ref()?;
+fn violated_badge(badge: &PropertyBadge, language: Language, dispatch: &Dispatch) -> Option<Html> {
+    let (record, says) = badge.violation.as_ref()?;
     let name = language.part("property", badge.property.id(), 0);
     Some(html! {
         <li>

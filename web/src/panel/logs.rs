@@ -54,7 +54,7 @@ impl Drawing for Logs {
         let variables = pinned.as_ref().map_or(&[][..], |pinned| &pinned.variables);
         let drawing = LogsDrawing { panel, pinned: variables, lanes, language: *language };
         let is_crowded = table.widths.is_narrow || table.is_opened;
-        let is_violated = badges.named.iter().any(|badge| badge.broken.is_some());
+        let is_violated = badges.named.iter().any(|badge| badge.violation.is_some());
 
         let cards = pinned.as_ref().map_or(0, |pinned| pinned.cards.len());
         let size = match self.height {

@@ -153,11 +153,11 @@ pub(crate) fn why_line(page: &Page) -> Html {
     let language = page.run.language;
     // A long text scrolls, except in an embed, which grows.
     let tabindex = if page.chrome.embed.is_none() { Some("0") } else { None };
-    if let Some(broken) = &panel.violation {
+    if let Some(violation) = &panel.violation {
         return html! {
-            <p class="panel why-line is-broken" key={broken.title.clone()} {tabindex}>
-                <b class="headline">{ "✗ " }{ &broken.title }</b>
-                <span>{ &broken.says }</span>
+            <p class="panel why-line is-broken" key={violation.title.clone()} {tabindex}>
+                <b class="headline">{ "✗ " }{ &violation.title }</b>
+                <span>{ &violation.says }</span>
             </p>
         };
     }

@@ -54,7 +54,7 @@ pub(crate) fn with_glossary(
 ) -> Html {
     let found = words.iter().filter_map(|word| Some((word.find(text, language)?, *word)));
     let mut found: Vec<_> = found.collect();
-    sim::ascend(&mut found, |(place, _)| place.start);
+    sim::sort_by_key(&mut found, |(place, _)| place.start);
 
     let mut parts = Vec::new();
     let mut from = 0;

@@ -114,7 +114,7 @@ impl Side<'_> {
         let is_correct = self.view.phase == Phase::Replay;
         html! {
             <div class="puzzle-switch">
-                <button aria-pressed={(!is_correct).to_string()} onclick={self.on_click(PuzzleMsg::ShowBroken)}>
+                <button aria-pressed={(!is_correct).to_string()} onclick={self.on_click(PuzzleMsg::ShowViolation)}>
                     { say!(self.language, "puzzle-broken") }
                 </button>
                 <button aria-pressed={is_correct.to_string()} onclick={self.on_click(PuzzleMsg::ShowCorrect)}>

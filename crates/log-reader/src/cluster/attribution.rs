@@ -15,7 +15,7 @@ use crate::line::report::{LineKind, Number, Origin, Report};
 use crate::line::{Reader, SilentWriter};
 use crate::text::words::has_digit;
 use alloc::vec::Vec;
-use sim::{RoleKind, Sorted};
+use sim::{RoleKind, SortedMap};
 
 /// The names in a line, and how it uses them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -67,7 +67,7 @@ fn distinct_line_names<'a>(
     const MAX_SCANNED: usize = 8;
 
     let mut combinations = Vec::new();
-    let mut seen = Sorted::new();
+    let mut seen = SortedMap::new();
     for line in reports.map(LineNames::of) {
         if combinations.len() <= MAX_SCANNED && combinations.contains(&line) {
             continue;
@@ -159,11 +159,11 @@ enum Writer {
 /// The rules by which each line of a cluster gets its server.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Attribution {
-    combinations: Sorted<LineNames, ()>,
+    combinations: SortedMap<LineNames, ()>,
     /// The relation of each writer, and true if it is a file.
-    writers: Sorted<NameId, (Writer, bool)>,
+    writers: SortedMap<NameId, (Writer, bool)>,
     /// The other names of a server, such as its address.
-    aliases: Sorted<NameId, NameId>,
+    aliases: SortedMap<NameId, NameId>,
     /// The files whose names would be those of other servers than their own, as `3.log` with the lines of server 2.
     misnamed: Vec<NameId>,
     /// The other hosts and files, which report only symptoms.
@@ -204,11 +204,11 @@ impl Attribution {
     }
 
     /// The servers that each writer's lines are about.
-    fn subjects_by_writer(&self, combinations: &[LineNames]) -> Sorted<NameId, Subjects> {
+    fn subjects_by_writer(&self, combinations: &[LineNames]) -> SortedMap<NameId, Subjects> {
         // An anonymous symptom makes its writer a server only if the log has no other lines.
         let has_other_lines = combinations.iter().any(|line| !line.is_anonymous_symptom());
 
-        let mut by_writer = Sorted::new();
+        let mut by_writer = SortedMap::new();
         for line in combinations {
             if line.is_anonymous_symptom() && has_other_lines {
                 continue;
@@ -223,7 +223,7 @@ impl Attribution {
     }
 
     /// Decides for each writer whether it is one server or holds the lines of several.
-    fn relate(&mut self, subjects_by_writer: &Sorted<NameId, Subjects>, reader: &Reader) {
+    fn relate(&mut self, subjects_by_writer: &SortedMap<NameId, Subjects>, reader: &Reader) {
         let names = &reader.names;
         let is_only_writer = subjects_by_writer.len() == 1;
 
@@ -443,8 +443,8 @@ impl Attribution {
     }
 
     /// The servers that these events name, each with true if it has a line of its own. The number of those without one is limited.
-    fn mentioned_servers(&self, reader: &Reader, events: &[Event]) -> Sorted<NameId, bool> {
-        let mut servers = Sorted::new();
+    fn mentioned_servers(&self, reader: &Reader, events: &[Event]) -> SortedMap<NameId, bool> {
+        let mut servers = SortedMap::new();
         for event in events {
             let report = event.report(&reader.reports);
             if let Some(server) = event.server.or_else(|| self.resolve(report).author) {

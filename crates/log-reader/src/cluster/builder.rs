@@ -312,14 +312,14 @@ impl Builder {
             trace.judged.clone_from(&self.checks.judged);
         }
 
-        for Suspect { broken, mut assumptions } in self.checks.found.drain(..) {
-            let earlier = EarlierSuspects::of(&trace.suspects, &broken.violation);
+        for Suspect { violation, mut assumptions } in self.checks.found.drain(..) {
+            let earlier = EarlierSuspects::of(&trace.suspects, &violation.violation);
             if earlier.has_violation_in_term || earlier.violations == MAX_SUSPECTS {
                 continue;
             }
 
             if !context.reader.is_simulated {
-                self.doubts.add_assumptions(&broken, &mut assumptions);
+                self.doubts.add_assumptions(&violation, &mut assumptions);
             }
             assumptions.retain(|assumption| !context.assumed.contains(assumption));
 
@@ -333,10 +333,10 @@ impl Builder {
 
             // The story tells only the first violation of each property.
             if !is_warning && earlier.violations == 0 {
-                story::add_violation(trace, now, broken.violation);
-                trace.broken.push(broken.clone());
+                story::add_violation(trace, now, violation.violation);
+                trace.violations.push(violation.clone());
             }
-            trace.suspects.push(Suspect { broken, assumptions });
+            trace.suspects.push(Suspect { violation, assumptions });
         }
     }
 }
@@ -354,13 +354,13 @@ struct EarlierSuspects {
 impl EarlierSuspects {
     fn of(suspects: &[Suspect], new: &Violation) -> Self {
         let mut earlier = Self::default();
-        for Suspect { broken, assumptions } in suspects {
-            if broken.violation.property != new.property {
+        for Suspect { violation, assumptions } in suspects {
+            if violation.violation.property != new.property {
                 continue;
             }
 
             let is_violation = assumptions.is_empty();
-            let is_in_term = broken.violation.term == new.term;
+            let is_in_term = violation.violation.term == new.term;
             earlier.count += 1;
             earlier.violations += usize::from(is_violation);
             earlier.has_any_in_term |= is_in_term;

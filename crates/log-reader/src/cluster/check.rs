@@ -11,11 +11,11 @@ use crate::line::report::LineKind;
 use crate::text::field::Field;
 use alloc::vec::Vec;
 use raft::{Index, NodeId, Term};
-use sim::{Property, RoleKind, Sorted, Violation, ascend};
+use sim::{Property, RoleKind, SortedMap, Violation, sort_by_key};
 
 /// A violated property, with the lines that show it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Broken {
+pub struct LogViolation {
     /// The property, and the servers that violated it.
     pub violation: Violation,
     /// The lines that show it, in the order of time. The last one contradicts the others.
@@ -28,7 +28,7 @@ pub struct Broken {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Suspect {
     /// The property and its evidence.
-    pub broken: Broken,
+    pub violation: LogViolation,
     /// The conditions that the log does not state. There are none for a violation.
     pub assumptions: Vec<Assumption>,
 }
@@ -158,7 +158,7 @@ pub(crate) struct Checks {
     /// The committed entries; the first has index 1.
     committed: Vec<Committed>,
     /// The last start of each server.
-    starts: Sorted<NodeId, u64>,
+    starts: SortedMap<NodeId, u64>,
     /// True if leaders are elected as in Paxos: a new leader gives the entries that it finds its own
     /// term, so terms do not tell whether two entries are equal.
     is_paxos: bool,
@@ -229,7 +229,7 @@ impl Checks {
                 all.push(Evidence { record, fact });
             }
         }
-        ascend(&mut all, |evidence| evidence.record);
+        sort_by_key(&mut all, |evidence| evidence.record);
 
         let mut assumptions = Vec::new();
         for assumption in sources.iter().flat_map(|(source, _)| source.assumptions()) {
@@ -238,8 +238,10 @@ impl Checks {
             }
         }
 
-        self.found
-            .push(Suspect { broken: Broken { violation, evidence: all, cause }, assumptions });
+        self.found.push(Suspect {
+            violation: LogViolation { violation, evidence: all, cause },
+            assumptions,
+        });
     }
 
     /// Returns the first leader or vote of a term. A certain one replaces one that needs an assumption.
@@ -316,10 +318,10 @@ impl Checks {
     fn check_monotonicity(&mut self, old: &State, now: &StateAt, proof: &Proof) {
         let new = &now.state;
         if let Some((earlier_term, source)) = proof.term {
-            self.mark_checked(Property::TermNeverFalls);
+            self.mark_checked(Property::MonotonicTerm);
             if new.term < earlier_term {
                 let evidence = [Some((now.record, Fact::InTerm(new.term)))];
-                let violation = violation_at(now, Property::TermNeverFalls, None, Index(0));
+                let violation = violation_at(now, Property::MonotonicTerm, None, Index(0));
                 self.report(violation, &evidence, &[(source, Fact::InTerm(earlier_term))], None);
             }
         }
@@ -346,10 +348,10 @@ impl Checks {
             return;
         }
 
-        self.mark_checked(Property::CommitNeverFalls);
+        self.mark_checked(Property::MonotonicCommit);
         if new < old {
             let evidence = [Some((now.record, fact(new)))];
-            let violation = violation_at(now, Property::CommitNeverFalls, None, new);
+            let violation = violation_at(now, Property::MonotonicCommit, None, new);
             self.report(violation, &evidence, &[(source, fact(old))], None);
         }
     }

@@ -6,7 +6,7 @@ use crate::line::report::Report;
 use crate::text::calendar::{DateDoubt, DateOrder, NumericDate};
 use crate::text::stamp::Timestamp;
 use alloc::vec::Vec;
-use sim::Sorted;
+use sim::SortedMap;
 
 /// The meaning of the numeric dates in a log.
 ///
@@ -14,7 +14,7 @@ use sim::Sorted;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Calendar {
     /// The day since 1970 that each date stands for, by the stream that has it.
-    days: Sorted<(NameId, NumericDate), u64>,
+    days: SortedMap<(NameId, NumericDate), u64>,
     /// The reason to tell the user about the order, if there is one.
     pub(crate) doubt: Option<DateDoubt>,
 }
@@ -26,8 +26,8 @@ impl Calendar {
         reports: impl Iterator<Item = &'a Report>,
         chosen: Option<DateOrder>,
     ) -> Self {
-        let mut dates = Sorted::new();
-        let mut other_days = Sorted::new();
+        let mut dates = SortedMap::new();
+        let mut other_days = SortedMap::new();
         for report in reports {
             match report.stamp {
                 Some(Timestamp::Numeric(_, date)) => {

@@ -5,7 +5,7 @@
 //! product never mention each other. `ServerPerFile` is not needed for several files of a product,
 //! or if two files each report a win of the same term.
 
-use crate::cluster::check::{Broken, Fact};
+use crate::cluster::check::{Fact, LogViolation};
 use crate::cluster::event::Event;
 use crate::cluster::proof::Assumption;
 use crate::cluster::runs::{LONG_PAUSE, first_term};
@@ -13,7 +13,7 @@ use crate::line::names::NameId;
 use crate::line::report::{LineKind, Origin, Report};
 use alloc::vec::Vec;
 use raft::Term;
-use sim::{Property, Sorted};
+use sim::{Property, SortedMap};
 
 /// The source of a server's name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,11 +54,11 @@ pub(crate) struct Doubts {
     /// The last record in a first term that follows a long pause.
     after_pause: u64,
     /// The stream of each server; none if it has several.
-    streams: Sorted<NameId, Option<NameId>>,
+    streams: SortedMap<NameId, Option<NameId>>,
     /// The greatest term of each server.
-    terms: Sorted<NameId, Term>,
+    terms: SortedMap<NameId, Term>,
     /// The pairs of servers of which one has mentioned the other.
-    mentions: Sorted<(NameId, NameId), ()>,
+    mentions: SortedMap<(NameId, NameId), ()>,
     /// The number of files or headings that name a server.
     pub(crate) files: usize,
     /// The last leader of the preceding test, if there is one; its servers may still be printing.
@@ -73,9 +73,9 @@ const MAX_MENTIONS: usize = 512;
 const MAX_LEFTOVER_RECORDS: u64 = 200;
 
 /// True if the violation is that two different servers led one term.
-fn are_rival_leaders(broken: &Broken, lines: &[LineFacts]) -> bool {
+fn are_rival_leaders(violation: &LogViolation, lines: &[LineFacts]) -> bool {
     let (Some(one), Some(other)) = (lines.first(), lines.last()) else { return false };
-    broken.violation.property == Property::ElectionSafety && one.server != other.server
+    violation.violation.property == Property::ElectionSafety && one.server != other.server
 }
 
 impl Doubts {
@@ -133,11 +133,15 @@ impl Doubts {
     }
 
     /// Puts the assumptions about servers, runs and wording before those that a suspect has already.
-    pub(crate) fn add_assumptions(&self, broken: &Broken, assumptions: &mut Vec<Assumption>) {
+    pub(crate) fn add_assumptions(
+        &self,
+        violation: &LogViolation,
+        assumptions: &mut Vec<Assumption>,
+    ) {
         let lines: Vec<LineFacts> =
-            broken.evidence.iter().filter_map(|evidence| self.line(evidence.record)).collect();
+            violation.evidence.iter().filter_map(|evidence| self.line(evidence.record)).collect();
 
-        let needed = self.assumptions(broken, &lines);
+        let needed = self.assumptions(violation, &lines);
         assumptions.retain(|assumption| !needed.contains(assumption));
         assumptions.splice(..0, needed);
 
@@ -153,14 +157,14 @@ impl Doubts {
     }
 
     /// Returns the assumptions about servers and runs that a violation needs.
-    fn assumptions(&self, broken: &Broken, lines: &[LineFacts]) -> Vec<Assumption> {
+    fn assumptions(&self, violation: &LogViolation, lines: &[LineFacts]) -> Vec<Assumption> {
         let mut needed = Vec::new();
-        if self.may_span_two_runs(broken, lines) {
+        if self.may_span_two_runs(violation, lines) {
             needed.push(Assumption::OneRun);
         }
 
         // Two wins of a term are a violation whichever servers won.
-        let are_rivals = are_rival_leaders(broken, lines);
+        let are_rivals = are_rival_leaders(violation, lines);
         let relies_on_file = lines.iter().any(|line| {
             line.naming == Naming::File
                 && !(are_rivals && line.is_event)
@@ -180,14 +184,14 @@ impl Doubts {
     }
 
     /// True if the evidence for a violation may come from two different runs or clusters.
-    fn may_span_two_runs(&self, broken: &Broken, lines: &[LineFacts]) -> bool {
+    fn may_span_two_runs(&self, violation: &LogViolation, lines: &[LineFacts]) -> bool {
         let (Some(one), Some(other), Some(first_evidence)) =
-            (lines.first(), lines.last(), broken.evidence.first())
+            (lines.first(), lines.last(), violation.evidence.first())
         else {
             return false;
         };
-        let term = broken.violation.term;
-        let are_rivals = are_rival_leaders(broken, lines);
+        let term = violation.violation.term;
+        let are_rivals = are_rival_leaders(violation, lines);
 
         let crosses_boundary = first_evidence.record < self.boundary;
         let crosses_pause = first_evidence.record < self.after_pause && term <= BOOTSTRAP_TERM;

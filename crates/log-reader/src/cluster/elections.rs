@@ -6,11 +6,11 @@ use crate::cluster::state::{State, Update};
 use crate::format::symptom::Symptom;
 use crate::line::report::{LineKind, Report};
 use raft::{NodeId, Term};
-use sim::{RoleKind, Sorted, Time};
+use sim::{RoleKind, SortedMap, Time};
 
 /// The last attempts of all servers.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Elections(Sorted<NodeId, Attempt>);
+pub(super) struct Elections(SortedMap<NodeId, Attempt>);
 
 /// The last attempt of one server.
 #[derive(Clone, Copy, Debug, Default)]

@@ -6,7 +6,7 @@
 use alloc::vec::Vec;
 use core::ops::Range;
 use raft::{Index, NodeId, Term};
-use sim::Sorted;
+use sim::SortedMap;
 
 /// The position of a stored entry. It also identifies the log that ends with this entry.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -39,9 +39,9 @@ pub(crate) type Holder = (Option<NodeId>, u64);
 pub(crate) struct Entries {
     all: Vec<StoredEntry>,
     /// The first entry of each index and term, in the order of appearance.
-    first: Sorted<(Index, Term), Place>,
+    first: SortedMap<(Index, Term), Place>,
     /// The entries that have the index and the term of another, by the entry before them.
-    others: Sorted<(Place, Term), Vec<Place>>,
+    others: SortedMap<(Place, Term), Vec<Place>>,
     /// The server whose entries are read.
     pub(crate) holder: Holder,
     /// The number of unknown entries that may still be inserted before known ones.
@@ -57,8 +57,8 @@ impl Entries {
             StoredEntry { index: Index(0), term: Term(0), command: 0..0, holder, before, skip };
         Self {
             all: Vec::from([none]),
-            first: Sorted::new(),
-            others: Sorted::new(),
+            first: SortedMap::new(),
+            others: SortedMap::new(),
             holder,
             spare: 0,
         }

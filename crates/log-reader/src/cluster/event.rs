@@ -5,7 +5,7 @@ use crate::line::names::NameId;
 use crate::line::report::Report;
 use crate::text::stamp::Timestamp;
 use alloc::vec::Vec;
-use sim::Sorted;
+use sim::SortedMap;
 
 /// A report with its server and its position in the merged log.
 #[derive(Clone, Copy, Debug)]
@@ -75,7 +75,7 @@ pub(crate) fn has_several_streams(events: &[Event], reader: &Reader) -> bool {
 
 /// Gives each event the greatest term so far in its file.
 fn rank_by_term(events: &mut [Event], reader: &Reader) {
-    let mut greatest_terms: Sorted<NameId, u32> = Sorted::new();
+    let mut greatest_terms: SortedMap<NameId, u32> = SortedMap::new();
     for event in events {
         let term = event.report(&reader.reports).own_term().unwrap_or_default();
         let greatest = greatest_terms.entry(event.stream(reader), || 0);
@@ -104,7 +104,7 @@ pub(crate) fn sort(events: &mut [Event]) {
 /// Keeps the lines of each server in the order of its file where its clock was set back.
 fn keep_own_order(events: &mut [Event], reader: &Reader) {
     // The last timestamp of each server, and the last one that was not set back.
-    let mut clocks: Sorted<(u32, Option<NameId>), (i64, i64)> = Sorted::new();
+    let mut clocks: SortedMap<(u32, Option<NameId>), (i64, i64)> = SortedMap::new();
     let mut corrections = Vec::new();
     let mut steps_back = 0;
 

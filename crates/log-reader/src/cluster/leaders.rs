@@ -8,7 +8,7 @@ use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::{NodeId, Term};
-use sim::{RoleKind, Sorted, Time};
+use sim::{RoleKind, SortedMap, Time};
 
 /// The leadership that is in force, or was last.
 #[derive(Clone, Copy, Debug)]
@@ -43,7 +43,7 @@ pub(crate) struct Leaders {
     /// The source of each leadership.
     sources: Vec<Source>,
     /// The leadership of each server, while it leads.
-    of_server: Sorted<NodeId, usize>,
+    of_server: SortedMap<NodeId, usize>,
     /// The server and the time of the line that added the last leadership.
     last_added: Option<(NodeId, Time)>,
     /// The name in the last announcement.

@@ -12,7 +12,7 @@ use crate::line::report::{LineKind, Origin, Report};
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::Term;
-use sim::{RoleKind, Sorted};
+use sim::{RoleKind, SortedMap};
 
 /// The files and the servers in which a product was recognized.
 ///
@@ -113,7 +113,7 @@ pub(crate) fn group_by_cluster(
         }
     }
     let grouped = nonempty_clusters.iter().filter(|cluster| cluster.group.is_some());
-    let tests_with_groups: Sorted<u32, ()> = grouped.map(|cluster| (cluster.test, ())).collect();
+    let tests_with_groups: SortedMap<u32, ()> = grouped.map(|cluster| (cluster.test, ())).collect();
     let first_test = nonempty_clusters.first().map(|cluster| cluster.test);
     let has_tests = nonempty_clusters.iter().any(|cluster| cluster.test > 0);
 
@@ -249,7 +249,7 @@ fn split_by_file<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
         return None;
     }
 
-    let mut split: Sorted<NameId, Vec<Event>> = Sorted::new();
+    let mut split: SortedMap<NameId, Vec<Event>> = SortedMap::new();
     for event in events {
         split.entry(event.stream(reader), Vec::new).push(*event);
     }
@@ -272,8 +272,8 @@ impl FileSummary {
 }
 
 /// The summary of each file, by the name of its stream.
-fn file_summaries(reader: &Reader, events: &[Event]) -> Sorted<NameId, FileSummary> {
-    let mut files = Sorted::new();
+fn file_summaries(reader: &Reader, events: &[Event]) -> SortedMap<NameId, FileSummary> {
+    let mut files = SortedMap::new();
     for event in events {
         let report = event.report(&reader.reports);
         let has_own_role =

@@ -13,7 +13,7 @@ use crate::line::names::NameId;
 use crate::line::report::{LineKind, Origin, Report};
 use alloc::vec::Vec;
 use raft::Term;
-use sim::{RoleKind, Sorted};
+use sim::{RoleKind, SortedMap};
 
 /// The most events after a possible boundary that are examined.
 const LOOKAHEAD: usize = 2_000;
@@ -33,14 +33,14 @@ pub(crate) fn first_term(report: &Report) -> Term {
 #[derive(Default)]
 struct Run {
     /// The last term of each server.
-    last: Sorted<NameId, Term>,
+    last: SortedMap<NameId, Term>,
     highest_term: Term,
     /// The first leaders.
     leaders: Vec<(Term, NameId)>,
     /// True if a truncation or a deletion came after the last line with a term.
     follows_truncation: bool,
     /// The servers that may have restarted since their last line with a term.
-    restarts: Sorted<NameId, Restart>,
+    restarts: SortedMap<NameId, Restart>,
 }
 
 /// The evidence that a server has restarted.
@@ -64,7 +64,7 @@ impl Restart {
     }
 
     /// Notes the evidence in a line of this server.
-    fn note(all: &mut Sorted<NameId, Self>, server: NameId, report: &Report) {
+    fn note(all: &mut SortedMap<NameId, Self>, server: NameId, report: &Report) {
         if let Some(new) = Self::of(report) {
             let known = all.entry(server, || new);
             *known = new.max(*known);
@@ -84,7 +84,7 @@ struct Lookahead {
     /// True if that term had another leader.
     has_rival: bool,
     /// The servers that may have restarted before their next line with a term.
-    restarts: Sorted<NameId, Restart>,
+    restarts: SortedMap<NameId, Restart>,
 }
 
 /// The meaning of a line at which the terms seem to start again.
@@ -215,7 +215,7 @@ fn start_of_run(events: &[Event], first_with_term: usize, reports: &[Report]) ->
     let mut start = after_pause.unwrap_or(first_with_term);
 
     // A server's second start from the end belongs to an earlier run.
-    let mut started = Sorted::new();
+    let mut started = SortedMap::new();
     for index in candidates.rev() {
         if Restart::of(events[index].report(reports)) != Some(Restart::Stated) {
             continue;
@@ -299,8 +299,8 @@ impl Run {
         budget: &mut usize,
     ) -> Option<Lookahead> {
         let mut ahead = Lookahead { restarts: self.restarts.clone(), ..Lookahead::default() };
-        let mut with_next_term: Sorted<NameId, ()> = Sorted::new();
-        let mut in_term_zero: Sorted<NameId, ()> = Sorted::new();
+        let mut with_next_term: SortedMap<NameId, ()> = SortedMap::new();
+        let mut in_term_zero: SortedMap<NameId, ()> = SortedMap::new();
 
         for event in events {
             *budget -= 1;

@@ -1,6 +1,6 @@
 //! A parsed cluster: the states of its servers, its history and its violations.
 
-use crate::cluster::check::{Broken, Suspect};
+use crate::cluster::check::{LogViolation, Suspect};
 use crate::cluster::entries::{Entries, Place};
 use crate::cluster::findings::Finding;
 use crate::cluster::leaders::Leadership;
@@ -37,7 +37,7 @@ pub struct Trace {
     pub(crate) history: History,
     pub(crate) names: Vec<(NodeId, String)>,
     pub(crate) leaders: Vec<Leadership>,
-    pub(crate) broken: Vec<Broken>,
+    pub(crate) violations: Vec<LogViolation>,
     pub(crate) judged: Vec<Property>,
     pub(crate) counts: Counts,
     pub(crate) ahead: Vec<(NodeId, i64)>,
@@ -117,7 +117,7 @@ impl Trace {
             history: History::default(),
             names: Vec::new(),
             leaders: Vec::new(),
-            broken: Vec::new(),
+            violations: Vec::new(),
             judged: Vec::new(),
             counts: Counts::default(),
             ahead: Vec::new(),
@@ -222,8 +222,8 @@ impl Trace {
 
     /// The first violation of each property, in the order of time.
     #[must_use]
-    pub fn broken(&self) -> &[Broken] {
-        &self.broken
+    pub fn violations(&self) -> &[LogViolation] {
+        &self.violations
     }
 
     /// The properties for which the log has enough data.

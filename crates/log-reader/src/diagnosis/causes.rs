@@ -71,7 +71,7 @@ pub fn causes(trace: &Trace) -> Vec<OutageCause<'_>> {
         None => of_symptoms(trace).into_iter().chain(of_last_change(trace)).collect(),
     };
 
-    sim::ascend(&mut causes, |cause| cause.rank);
+    sim::sort_by_key(&mut causes, |cause| cause.rank);
     causes.dedup_by(|later, earlier| {
         later.rank == Rank::Past && is_same_cause(later.finding, earlier.finding)
     });
@@ -140,7 +140,9 @@ fn ranked_findings<'a>(trace: &'a Trace, outage: &'a Outage) -> Vec<&'a Finding>
     }
 
     // Among equal ranks, the finding of the line that opened the period comes first.
-    sim::ascend(&mut all, |finding| (finding.symptom.rank(), finding.quote != outage.shown_by));
+    sim::sort_by_key(&mut all, |finding| {
+        (finding.symptom.rank(), finding.quote != outage.shown_by)
+    });
     all
 }
 

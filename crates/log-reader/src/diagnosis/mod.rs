@@ -72,7 +72,7 @@ pub fn lost_contact(trace: &Trace, outage: &Outage) -> Option<Quote> {
             quotes.push(disconnect.quote);
         }
     }
-    sim::ascend(&mut quotes, |quote| quote.time);
+    sim::sort_by_key(&mut quotes, |quote| quote.time);
 
     // With this disconnect, more than half of the followers have lost the leader.
     let followers = trace.names.len() - usize::from(id.is_some());

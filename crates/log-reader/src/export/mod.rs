@@ -31,7 +31,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use selection::Selection;
-use sim::Sorted;
+use sim::SortedMap;
 
 /// The reasons for which only a part of a file is read, with their names in the format.
 const PARTLY_SKIPPED: [(Skipped, &str); 4] = [
@@ -104,7 +104,7 @@ impl Export {
         }
 
         let mut log = Log::new(&[], options);
-        let mut inputs = Sorted::new();
+        let mut inputs = SortedMap::new();
         let mut current = None;
         for (kind, value) in records {
             if let (Ok(number), Some(source)) = (kind.parse::<u32>(), current) {
@@ -135,15 +135,15 @@ impl Export {
 
 /// The relative paths of the exported files, by their positions.
 struct FileNames {
-    inputs: Sorted<usize, String>,
+    inputs: SortedMap<usize, String>,
     /// The sources that a heading or a prefix in an input names.
-    parts: Sorted<usize, String>,
+    parts: SortedMap<usize, String>,
 }
 
 impl FileNames {
     fn of(file: &File, sources: &[usize]) -> Self {
-        let mut inputs = Sorted::new();
-        let mut parts = Sorted::new();
+        let mut inputs = SortedMap::new();
+        let mut parts = SortedMap::new();
         for &position in sources {
             let source = &file.sources[position];
             let input = &file.inputs[source.input];
@@ -156,7 +156,7 @@ impl FileNames {
     }
 }
 
-fn relative_paths(paths: &Sorted<usize, &str>) -> Sorted<usize, String> {
+fn relative_paths(paths: &SortedMap<usize, &str>) -> SortedMap<usize, String> {
     let names = relative(&paths.values().copied().collect::<Vec<_>>());
     paths.iter().map(|(position, _)| *position).zip(names).collect()
 }

@@ -7,7 +7,7 @@ use crate::text::stamp::{Timestamp, Unit};
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use raft::{NodeId, Term};
-use sim::{Duration, Flight, MessageId, MessageKind, Sorted, Time};
+use sim::{Duration, Flight, MessageId, MessageKind, SortedMap, Time};
 
 /// A message that a line reports.
 #[derive(Clone, Debug)]
@@ -142,9 +142,9 @@ pub(crate) fn flights(
     convert: impl Fn(Timestamp) -> Option<Time>,
 ) -> Vec<Flight> {
     let mut flights: Vec<Flight> = Vec::new();
-    let mut counts: Sorted<(NodeId, NodeId), u32> = Sorted::new();
+    let mut counts: SortedMap<(NodeId, NodeId), u32> = SortedMap::new();
     // The positions of the messages in flight, by link and kind.
-    let mut waiting: Sorted<(NodeId, NodeId, MessageKind), VecDeque<usize>> = Sorted::new();
+    let mut waiting: SortedMap<(NodeId, NodeId, MessageKind), VecDeque<usize>> = SortedMap::new();
 
     for &(now, message) in messages {
         let ends = roster.id(message.from).zip(roster.id(message.to));

@@ -35,7 +35,7 @@ use crate::text::scan::{Pairs, Value};
 use crate::text::stamp::Unit;
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::{RoleKind, Sorted};
+use sim::{RoleKind, SortedMap};
 
 /// The reason why a line was left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -71,13 +71,13 @@ pub(crate) struct Reader {
     /// The last role and term of each server, indexed by the id of its name.
     last_states: Vec<(Option<RoleKind>, Number)>,
     /// The silent writers of each cluster.
-    pub(crate) silent: Sorted<u32, Vec<SilentWriter>>,
+    pub(crate) silent: SortedMap<u32, Vec<SilentWriter>>,
     /// The writer that was added to those last, with the number of its cluster.
     pub(crate) last_silent: Option<(u32, SilentWriter)>,
     /// The number of lines that were searched for silent writers.
     lines_searched: u32,
     /// The address of each server id, where a line has both.
-    pub(crate) addresses: Sorted<NameId, NameId>,
+    pub(crate) addresses: SortedMap<NameId, NameId>,
     /// The pairs of names that a line ties to one server. They are only shown.
     pub(crate) aliases: Vec<(String, String)>,
     pub(crate) messages: Vec<Message>,

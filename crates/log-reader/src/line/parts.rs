@@ -5,7 +5,7 @@ use crate::line::report::{Number, Report};
 use crate::text::heading::Heading;
 use crate::text::stamp::Timestamp;
 use alloc::vec::Vec;
-use sim::Sorted;
+use sim::SortedMap;
 
 /// The files, tests and groups seen so far.
 #[derive(Clone, Debug, Default)]
@@ -20,7 +20,7 @@ pub(crate) struct Parts {
     tests: Vec<Option<NameId>>,
     /// The clusters, by their numbers.
     clusters: Vec<Cluster>,
-    numbers: Sorted<(u32, Option<NameId>), u32>,
+    numbers: SortedMap<(u32, Option<NameId>), u32>,
     /// The index of the report at which each test after the first begins.
     boundaries: Vec<usize>,
     /// True if the log was exported from several files, of which it may have only one.

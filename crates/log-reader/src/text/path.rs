@@ -3,7 +3,7 @@
 use crate::text::words::is_one_of;
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::{Sorted, ascend};
+use sim::{SortedMap, sort_by_key};
 
 /// The extensions of log files.
 const EXTENSIONS: [&str; 9] = ["log", "txt", "out", "err", "json", "jsonl", "ndjson", "csv", "tsv"];
@@ -91,7 +91,7 @@ pub(crate) fn is_log_path(text: &str) -> bool {
 #[must_use]
 pub fn oldest_first(paths: &[&str]) -> Vec<usize> {
     let parts: Vec<Parts<'_>> = paths.iter().map(|path| Parts::of(path)).collect();
-    let mut first = Sorted::new();
+    let mut first = SortedMap::new();
     let mut keys = Vec::new();
     for (position, parts) in parts.iter().enumerate() {
         // The logs stay in the order in which their first files were given.
@@ -99,7 +99,7 @@ pub fn oldest_first(paths: &[&str]) -> Vec<usize> {
         keys.push((first_of_stream, parts.age(), position));
     }
 
-    ascend(&mut keys, |key| *key);
+    sort_by_key(&mut keys, |key| *key);
     keys.into_iter().map(|(.., position)| position).collect()
 }
 
@@ -109,7 +109,7 @@ pub(crate) fn relative(paths: &[&str]) -> Vec<String> {
     let (absolute, others): (Vec<&str>, Vec<&str>) =
         paths.iter().partition(|path| is_absolute(path));
     let folder_of_others = common_folder(&others);
-    let taken: Sorted<&str, ()> =
+    let taken: SortedMap<&str, ()> =
         others.iter().map(|path| (Parts::of(&path[folder_of_others.len()..]).stream, ())).collect();
 
     let mut folder = common_folder(&absolute);
@@ -152,7 +152,7 @@ pub(crate) fn labels(paths: &[&str]) -> Vec<String> {
     let streams: Vec<Vec<&str>> =
         paths.iter().map(|path| Parts::of(path).stream.split(['/', '\\']).collect()).collect();
 
-    let mut by_name = Sorted::new();
+    let mut by_name = SortedMap::new();
     let mut is_unique = true;
     for (stream, position) in streams.iter().zip(0..) {
         let first: usize = *by_name.entry(*stream.last().unwrap_or(&""), || position);

@@ -18,7 +18,7 @@ fn leaders(text: &str) -> Vec<Vec<String>> {
 
 fn broken(text: &str) -> Vec<Property> {
     let all = read(text);
-    all.iter().flat_map(Trace::broken).map(|broken| broken.violation.property).collect()
+    all.iter().flat_map(Trace::violations).map(|violation| violation.violation.property).collect()
 }
 
 /// Lines of healthy clusters that look like two leaders, two votes or a lost term, and their leaders.

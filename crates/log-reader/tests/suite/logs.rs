@@ -21,9 +21,14 @@ fn last(trace: &Trace, number: u8) -> State {
 fn broken(text: &str) -> Vec<(Property, Vec<u32>)> {
     let trace = read(text);
     let line = |record| trace.moment(record).expect("a record").line + 1;
-    let lines =
-        |broken: &log_reader::Broken| broken.evidence.iter().map(|it| line(it.record)).collect();
-    trace.broken().iter().map(|broken| (broken.violation.property, lines(broken))).collect()
+    let lines = |violation: &log_reader::LogViolation| {
+        violation.evidence.iter().map(|it| line(it.record)).collect()
+    };
+    trace
+        .violations()
+        .iter()
+        .map(|violation| (violation.violation.property, lines(violation)))
+        .collect()
 }
 
 /// Three servers elect S2, which replicates two commands.
@@ -43,7 +48,7 @@ const WELL: &str = r#"{"t":0,"node":1,"role":"follower","term":0}
 #[test]
 fn a_log_without_a_fault_is_read_whole() {
     let trace = read(WELL);
-    assert_eq!(trace.broken(), []);
+    assert_eq!(trace.violations(), []);
     assert_eq!(trace.left_out(), []);
     assert_eq!(trace.records(), 11);
     assert_eq!(trace.end(), Time::ms(180));
@@ -114,9 +119,9 @@ fn a_vote_that_a_crash_made_forget_is_found_with_its_cause() {
 "#;
     assert_eq!(broken(text), [(Property::OneVotePerTerm, vec![1, 2, 3])]);
     let trace = read(text);
-    assert_eq!(trace.broken()[0].cause, Some(Cause::NotOnDisk));
+    assert_eq!(trace.violations()[0].cause, Some(Cause::NotOnDisk));
     let facts: Vec<Fact> =
-        trace.broken()[0].evidence.iter().map(|evidence| evidence.fact).collect();
+        trace.violations()[0].evidence.iter().map(|evidence| evidence.fact).collect();
     assert_eq!(facts, [Fact::VotesFor(server(2)), Fact::Starts, Fact::Campaigns]);
     let line = trace.moment(1).expect("a record").line;
     let place = trace.place_of(line, facts[0].field()).expect("the vote");
@@ -127,12 +132,12 @@ fn a_vote_that_a_crash_made_forget_is_found_with_its_cause() {
 fn each_property_is_found_broken() {
     let cases = [
         (
-            Property::TermNeverFalls,
+            Property::MonotonicTerm,
             "{'t':1,'node':1,'term':3}\n{'t':2,'node':1,'commit':0}\n{'t':3,'node':1,'term':1}",
             vec![1, 3],
         ),
         (
-            Property::CommitNeverFalls,
+            Property::MonotonicCommit,
             "{'t':1,'node':1,'term':3,'commit':5}\n{'t':2,'node':1,'term':3,'commit':4}",
             vec![1, 2],
         ),
@@ -293,7 +298,7 @@ fn the_prints_of_a_course_are_read_without_any_pattern() {
     let trace = read(text);
     assert_eq!((trace.records(), trace.left_out()[0].count, trace.end()), (4, 1, Time::ms(408)));
     assert_eq!(trace.servers()[2], (server(3), "S0".to_owned()), "the others keep their numbers");
-    assert_eq!(trace.broken()[0].violation.property, Property::ElectionSafety);
+    assert_eq!(trace.violations()[0].violation.property, Property::ElectionSafety);
 }
 
 #[test]

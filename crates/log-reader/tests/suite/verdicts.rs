@@ -10,10 +10,10 @@ fn verdicts(files: &[(&str, &str)], assumed: &[Assumption]) -> Vec<String> {
     let describe = |trace: &Trace| {
         let line = |record| trace.origin(trace.moment(record).expect("a record").line).1;
         let all = trace.suspects().iter().map(|it| {
-            let lines: Vec<u32> = it.broken.evidence.iter().map(|it| line(it.record)).collect();
+            let lines: Vec<u32> = it.violation.evidence.iter().map(|it| line(it.record)).collect();
             let assumes: String =
                 it.assumptions.iter().map(|it| format!(" if {}", it.id())).collect();
-            format!("{} {lines:?}{assumes}", it.broken.violation.property.id())
+            format!("{} {lines:?}{assumes}", it.violation.violation.property.id())
         });
         all.collect::<Vec<_>>().join(", ")
     };

@@ -1,7 +1,7 @@
 //! Changes of leadership at the wrong time: needless elections, which depose a working leader, and late step-downs.
 
 use raft::{NodeId, Role, Rule, Term};
-use sim::quorum::{Count, passes, reached_by, runs, servers_where};
+use sim::quorum::{Count, is_running, passes, reached_by, servers_where};
 use sim::{DiskState, RoleKind, Server, Time, WorkingLeader, World};
 
 pub(super) struct NeedlessElections {
@@ -55,7 +55,7 @@ fn is_in_long_sync(server: &Server) -> bool {
 
 /// True if a server is running, or is merely slow.
 fn is_healthy(server: &Server) -> bool {
-    runs(server) || is_in_long_sync(server)
+    is_running(server) || is_in_long_sync(server)
 }
 
 /// True if a server is a healthy voter that is connected in both directions to a healthy majority.
@@ -95,7 +95,7 @@ pub(super) fn is_awaited_step_down(world: &World) -> bool {
 
     let mut loyal = servers_where(world, |server| {
         let node = server.node();
-        runs(server)
+        is_running(server)
             && node.leader() == Some(change.server)
             && world.connects(change.server, node.id())
     });

@@ -282,7 +282,7 @@ impl<'a> Runner<'a> {
         self.catch_ups.update(world);
 
         if self.violation.is_none()
-            && let Some((_, violation)) = world.broken().first()
+            && let Some((_, violation)) = world.violations().first()
         {
             let property = Property::ALL.iter().position(|it| *it == violation.property);
             self.violation = property.map(|position| (world.now().0, position as u8));

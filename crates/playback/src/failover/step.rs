@@ -35,7 +35,7 @@ impl Plan {
     pub(crate) fn lines_without_effect(&self, trial: &Trial) -> Vec<(Time, String)> {
         let mut times: Vec<Time> =
             trial.without_effect.iter().map(|position| self.script.actions[*position].at).collect();
-        sim::ascend(&mut times, |time| *time);
+        sim::sort_by_key(&mut times, |time| *time);
         times.dedup();
 
         let mut lines = Vec::new();

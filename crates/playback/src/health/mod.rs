@@ -52,7 +52,7 @@ impl Health {
     pub fn of(world: &World) -> Self {
         let survey = Survey::of(world);
         let mut conditions = Vec::new();
-        if let Some((record, violation)) = world.broken().first() {
+        if let Some((record, violation)) = world.violations().first() {
             conditions.push(Condition::Violated { record: *record, property: violation.property });
         }
         conditions.extend(survey.conditions());

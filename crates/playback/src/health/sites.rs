@@ -52,7 +52,7 @@ pub(super) fn awaited_sites(
     remote.retain(|site| {
         site.servers().intersection(able).iter().any(|id| configuration.is_voter(id))
     });
-    sim::ascend(&mut remote, round_trip);
+    sim::sort_by_key(&mut remote, round_trip);
 
     let mut servers = own.servers();
     for equally_far in remote.chunk_by(|one, next| round_trip(one) == round_trip(next)) {

@@ -6,7 +6,7 @@ use super::request::{copies, is_stalled};
 use super::sites::awaited_sites;
 use raft::{Configuration, Index, NodeId, NodeSet, Role, Rule};
 use scenario::described;
-use sim::quorum::{Count, passes, reached_by, runs, servers_where};
+use sim::quorum::{Count, is_running, passes, reached_by, servers_where};
 use sim::{ClientOperation, Field, RoleKind, Server, World};
 
 /// The servers of a world, sorted by what they can do.
@@ -26,7 +26,7 @@ pub(super) struct Survey<'a> {
 
 impl<'a> Survey<'a> {
     pub(super) fn of(world: &'a World) -> Self {
-        let running = servers_where(world, runs);
+        let running = servers_where(world, is_running);
         let abstains_if_wiped = !world.settings().raft.off.contains(Rule::DiskReplaced);
         let is_wiped = |it: &Server| abstains_if_wiped && it.disk().durable().replaced;
         let leaders = world.servers().iter().filter(|it| leads(it));
@@ -52,7 +52,7 @@ impl<'a> Survey<'a> {
             let configuration = it.node().configuration().0;
             let votes = Count::of(self.world, configuration, self.supporters(it));
             let can_win = configuration.is_voter(it.node().id()) && votes.is_majority();
-            (runs(it), can_win, it.node().log().last_position())
+            (is_running(it), can_win, it.node().log().last_position())
         })
     }
 
@@ -74,7 +74,7 @@ impl<'a> Survey<'a> {
 
     /// True if a majority is up by the members of any running server.
     fn is_any_quorum_up(&self) -> bool {
-        self.world.servers().iter().filter(|server| runs(server)).any(|server| {
+        self.world.servers().iter().filter(|server| is_running(server)).any(|server| {
             let configuration = server.node().configuration().0;
             !configuration.voters.is_empty()
                 && Count::of(self.world, configuration, self.running).is_majority()
@@ -358,5 +358,5 @@ impl<'a> Survey<'a> {
 }
 
 fn leads(server: &Server) -> bool {
-    runs(server) && server.role() == RoleKind::Leader
+    is_running(server) && server.role() == RoleKind::Leader
 }

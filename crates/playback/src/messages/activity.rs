@@ -4,7 +4,7 @@ use super::health::{absent, list};
 use crate::health::removed_servers;
 use raft::{Log, NodeSet};
 use scenario::{Language, say};
-use sim::quorum::{passes, runs, servers_where};
+use sim::quorum::{is_running, passes, servers_where};
 use sim::{RoleKind, Server, World};
 
 /// The logs that the leader is repairing, or else the servers that are down; may be empty. Only our own Raft is known to repair a
@@ -26,7 +26,7 @@ pub fn activity(world: &World, has_user_code: bool, language: Language) -> Strin
     }
 
     let down = servers_where(world, |server| server.role() == RoleKind::Down);
-    let frozen = world.all_servers().without(down).without(servers_where(world, runs));
+    let frozen = world.all_servers().without(down).without(servers_where(world, is_running));
     absent(down.without(removed_servers(world)), frozen, &[], language)
 }
 
@@ -36,7 +36,7 @@ fn under_repair(world: &World, leader: &Server) -> NodeSet {
     let (configuration, _) = node.configuration();
 
     let mut servers = NodeSet::EMPTY;
-    for server in world.servers().iter().filter(|server| runs(leader) && runs(server)) {
+    for server in world.servers().iter().filter(|server| is_running(leader) && is_running(server)) {
         let follower = server.node();
         let id = follower.id();
         let is_connected = passes(world, node.id(), id) && passes(world, id, node.id());

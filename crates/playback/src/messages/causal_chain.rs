@@ -1,35 +1,35 @@
 //! The explanation of the property that broke at the moment that is shown.
 
 use super::story::Narrator;
-use super::violation::{BrokenView, Concern, MistakeView, StepKind, StepView};
+use super::violation::{Concern, SkippedRuleView, StepKind, StepView, ViolationSummary};
 use super::{entry, lines, record, table};
 use crate::clock;
 use crate::playback::Playback;
 use raft::{Fired, Index, NodeId, Term};
 use scenario::{Language, did, did_in, explain_difference, say};
 use sim::table::{impossible_start, needs_unknown_logs};
-use sim::{Action, CausalChain, Difference, Flight, Mistake, PastDeparture, Step};
+use sim::{Action, CausalChain, Difference, Flight, PastDeparture, SkippedRule, Step};
 
-impl BrokenView {
+impl ViolationSummary {
     /// The explanation of the property that broke here, if it is open.
     #[must_use]
     pub fn of(playback: &Playback, language: Language) -> Option<Self> {
         if let Some(log) = playback.log() {
-            return lines::account(log, language);
+            return lines::causal_chain(log, language);
         }
-        let account = playback.account()?;
-        let id = account.violation.property.id();
+        let chain = playback.causal_chain()?;
+        let id = chain.violation.property.id();
         let name = language.part("property", id, 0);
         let steps: Vec<StepView> = (1..)
-            .zip(&account.steps)
-            .map(|(number, step)| view(playback, account, number, step, language))
+            .zip(&chain.steps)
+            .map(|(number, step)| view(playback, chain, number, step, language))
             .collect();
-        let when = account.steps.last().map(|step| clock::brief(step.record.time));
+        let when = chain.steps.last().map(|step| clock::brief(step.record.time));
         let time = format!("{} s", when.unwrap_or_default());
-        let entries = index(playback).map(|index| entries(playback, account, index, language));
+        let entries = index(playback).map(|index| entries(playback, chain, index, language));
         let world = playback.timeline().world();
-        let narrator = Narrator::until(playback, account.broke, language);
-        let mut says = narrator.violation(account.broke, &account.violation);
+        let narrator = Narrator::until(playback, chain.record, language);
+        let mut says = narrator.violation(chain.record, &chain.violation);
         if let Some((logs, flaw)) = impossible_start(world.settings()) {
             says = format!(
                 "{says} {} {}",
@@ -44,11 +44,11 @@ impl BrokenView {
             title: say!(language, "broke-at", property = name, time = time),
             says,
             sentence: language.part("property", id, 3),
-            section: account.violation.property.section(),
+            section: chain.violation.property.section(),
             entries: entries.unwrap_or_default(),
-            told: say!(language, "broke-steps", steps = steps.len(), records = account.broke),
+            summary: say!(language, "broke-steps", steps = steps.len(), records = chain.record),
             steps,
-            can_play_again: playback.edit_count() > 0
+            can_replay: playback.edit_count() > 0
                 || world.past_departures().since_start().any(is_undone_by_replay),
             cause: None,
             next: None,
@@ -70,12 +70,12 @@ const fn is_undone_by_replay(departure: PastDeparture) -> bool {
 
 fn view(
     playback: &Playback,
-    account: &CausalChain,
+    chain: &CausalChain,
     number: usize,
     step: &Step,
     language: Language,
 ) -> StepView {
-    let told = step.told.as_ref().zip(step.server);
+    let told = step.rule.as_ref().zip(step.server);
     let mut headline = match (told, step.sent) {
         (Some((fired, server)), _) => did_in(&step.record, server, fired, language),
         (None, Some(Flight { id, kind, term, .. })) => {
@@ -92,7 +92,7 @@ fn view(
         (None, None) => record::headline(playback.timeline(), &step.record, language),
     };
 
-    let mistake = mistake_view(step, language);
+    let mistake = skipped_rule_view(step, language);
     if let Some(mistake) = &mistake
         && step.record.consequences.server.is_some()
     {
@@ -106,17 +106,17 @@ fn view(
         time: clock::brief(step.record.time),
         server: step.server,
         term: step.term,
-        kind: kind(account, step),
+        kind: kind(chain, step),
         headline,
         section: told.map_or("", |(fired, _)| fired.rule().section()),
-        mistake,
+        skipped_rule: mistake,
         line: None,
         is_here: playback.record() == step.record.number,
     }
 }
 
-fn mistake_view(step: &Step, language: Language) -> Option<MistakeView> {
-    let Mistake { rule, corrected } = step.mistake.as_ref()?;
+fn skipped_rule_view(step: &Step, language: Language) -> Option<SkippedRuleView> {
+    let SkippedRule { rule, corrected } = step.skipped_rule.as_ref()?;
     let server = step.server?;
     let records = [Some(step.record.clone()), Some(corrected.clone())];
     let difference = Difference { at: step.record.time, server, records };
@@ -132,18 +132,18 @@ fn mistake_view(step: &Step, language: Language) -> Option<MistakeView> {
         with = say!(language, "broke-with-rule", sentence = with_rule);
     }
     let instead = language.part("off", rule.id(), 0);
-    Some(MistakeView {
+    Some(SkippedRuleView {
         rule: *rule,
-        is_telling: telling.is_some(),
+        names_mistake: telling.is_some(),
         sentence: telling.unwrap_or(actual),
         without: say!(language, "story-why-off", rule = rule.id(), instead = instead),
         with,
     })
 }
 
-fn kind(account: &CausalChain, step: &Step) -> StepKind {
-    if step.record.number == account.broke {
-        StepKind::Break
+fn kind(chain: &CausalChain, step: &Step) -> StepKind {
+    if step.record.number == chain.record {
+        StepKind::Violation
     } else if step.is_fault() {
         StepKind::Fault
     } else {
@@ -154,7 +154,7 @@ fn kind(account: &CausalChain, step: &Step) -> StepKind {
 /// The entries that the affected servers hold at this index.
 fn entries(
     playback: &Playback,
-    account: &CausalChain,
+    chain: &CausalChain,
     index: Index,
     language: Language,
 ) -> Vec<String> {
@@ -192,7 +192,7 @@ fn entries(
             None => say!(language, "broke-no-entry", server = server, index = index),
         })
     };
-    account.concerned().iter().filter_map(holds).collect()
+    chain.involved_servers().iter().filter_map(holds).collect()
 }
 
 /// The step of the explanation that concerns this server last.
@@ -201,21 +201,21 @@ pub fn concern(playback: &Playback, server: NodeId) -> Option<Concern> {
     if let Some(log) = playback.log() {
         return lines::concern(log, server);
     }
-    let account = playback.account()?;
-    if !account.concerned().contains(server) {
+    let chain = playback.causal_chain()?;
+    if !chain.involved_servers().contains(server) {
         return None;
     }
-    let place = account.steps.iter().rposition(|step| step.server == Some(server))?;
-    let step = &account.steps[place];
-    Some(Concern { number: place + 1, kind: kind(account, step), term: step.term })
+    let place = chain.steps.iter().rposition(|step| step.server == Some(server))?;
+    let step = &chain.steps[place];
+    Some(Concern { number: place + 1, kind: kind(chain, step), term: step.term })
 }
 
 /// The mark of the server that acts at the shown moment, while a violation is explained.
 #[must_use]
 pub fn selected_step(playback: &Playback, server: NodeId) -> Option<Concern> {
     let actor = match playback.log() {
-        Some(log) if log.account().is_some() => log.trace.moment(log.record)?.server,
-        None if playback.account().is_some() => {
+        Some(log) if log.causal_chain().is_some() => log.trace.moment(log.record)?.server,
+        None if playback.causal_chain().is_some() => {
             let record = playback.timeline().world().record();
             let of_action =
                 record.action().or(record.injected_fault.as_ref()).and_then(Action::server);
@@ -233,8 +233,8 @@ pub fn selected_step(playback: &Playback, server: NodeId) -> Option<Concern> {
 #[must_use]
 pub fn index(playback: &Playback) -> Option<Index> {
     let violation = match playback.log() {
-        Some(log) => &log.account()?.violation,
-        None => &playback.account()?.violation,
+        Some(log) => &log.causal_chain()?.violation,
+        None => &playback.causal_chain()?.violation,
     };
     Some(violation.index).filter(|index| Index::ZERO < *index)
 }

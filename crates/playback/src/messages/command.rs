@@ -2,7 +2,7 @@
 
 use log_reader::{State, Trace};
 use raft::Index;
-use sim::ascend;
+use sim::sort_by_key;
 
 /// The most letters of a command in a cell.
 const MAX_LETTERS: usize = 14;
@@ -64,7 +64,7 @@ pub fn stored(trace: &Trace, state: &State) -> String {
             }
         }
     }
-    ascend(&mut pairs, |pair| *pair);
+    sort_by_key(&mut pairs, |pair| *pair);
     let more = (MAX_STORED < pairs.len()).then(|| "…".to_owned());
     let pairs = pairs.iter().take(MAX_STORED).map(|(key, value)| format!("{key}={value}"));
     unescaped(&pairs.chain(more).collect::<Vec<_>>().join(" "))

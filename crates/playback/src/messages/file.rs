@@ -29,9 +29,9 @@ pub struct LogFile {
     /// The mistake in them.
     pub wrong: Option<String>,
     /// `2 properties broken`.
-    pub broken: String,
+    pub violation_count: String,
     /// True if any is.
-    pub is_broken: bool,
+    pub has_violation: bool,
 }
 
 /// Lines that were left out for one reason.
@@ -68,7 +68,7 @@ fn file(log: &OpenLog, language: Language) -> LogFile {
         (say!(language, "log-starts"), counts.starts),
         (say!(language, "log-messages"), counts.messages),
     ];
-    let broken = log.trace.broken().len();
+    let broken = log.trace.violations().len();
     LogFile {
         name: log.name.clone(),
         read: say!(language, "log-lines-of", count = counts.read, of = counts.lines),
@@ -81,9 +81,9 @@ fn file(log: &OpenLog, language: Language) -> LogFile {
         notes: notes(log, language),
         left_out: log.trace.left_out().iter().map(|it| left_out(log, it, language)).collect(),
         patterns: log.patterns.clone(),
-        wrong: log.wrong.as_ref().map(|wrong| broken_pattern(wrong, language)),
-        broken: summary(&log.trace, language),
-        is_broken: 0 < broken,
+        wrong: log.wrong.as_ref().map(|wrong| pattern_error(wrong, language)),
+        violation_count: summary(&log.trace, language),
+        has_violation: 0 < broken,
     }
 }
 
@@ -134,7 +134,7 @@ const ROLES: [&str; 6] = ["leader", "candidate", "pre-candidate", "follower", "l
 
 /// The mistake in a pattern, in a sentence.
 #[must_use]
-pub fn broken_pattern(wrong: &NoPattern, language: Language) -> String {
+pub fn pattern_error(wrong: &NoPattern, language: Language) -> String {
     match wrong {
         NoPattern::Unknown(name) => {
             let values: Vec<String> = match name.split_once('=').map(|(key, _)| key.trim()) {
@@ -179,18 +179,18 @@ pub fn summary(trace: &Trace, language: Language) -> String {
 }
 
 fn verdict(trace: &Trace, language: Language) -> String {
-    match (trace.broken().len(), warnings(trace).count()) {
+    match (trace.violations().len(), warnings(trace).count()) {
         _ if trace.records() == 0 => say!(language, "log-nothing").to_owned(),
         (0, 0) if trace.judged().is_empty() => say!(language, "log-unchecked").to_owned(),
         (0, 1) => say!(language, "log-warned.one").to_owned(),
         (0, count @ 2..) => say!(language, "log-warned", count = count),
-        (broken, _) => count_broken(broken, language),
+        (broken, _) => violation_count(broken, language),
     }
 }
 
 /// `2 properties broken`.
 #[must_use]
-pub fn count_broken(count: usize, language: Language) -> String {
+pub fn violation_count(count: usize, language: Language) -> String {
     match count {
         0 => say!(language, "log-none-broken").to_owned(),
         1 => say!(language, "log-broken.one").to_owned(),

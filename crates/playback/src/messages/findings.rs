@@ -112,9 +112,9 @@ pub(super) fn select(
     max: usize,
     language: Language,
 ) -> (Vec<&Finding>, Vec<String>) {
-    sim::ascend(&mut all, |it| it.symptom.rank());
+    sim::sort_by_key(&mut all, |it| it.symptom.rank());
     let omitted = all.len().saturating_sub(max);
     all.truncate(max);
-    sim::ascend(&mut all, |it| (it.quote.time, it.quote.line));
+    sim::sort_by_key(&mut all, |it| (it.quote.time, it.quote.line));
     (all, Vec::from_iter((0 < omitted).then(|| say!(language, "outage-more", count = omitted))))
 }

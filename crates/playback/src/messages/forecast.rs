@@ -27,7 +27,7 @@ impl Forecast {
             return report;
         }
 
-        (report.outlook, report.figures) = match self.seen.outcome {
+        (report.outlook, report.numbers) = match self.seen.outcome {
             Outcome::Works => wording.working(),
             Outcome::Unstable => wording.unstable(),
             Outcome::Stuck => wording.stuck(),
@@ -36,15 +36,15 @@ impl Forecast {
         report.outcome = Some(self.seen.outcome);
         report.fates = wording.fates();
 
-        if let Some((record, violation)) = world.broken().first() {
+        if let Some((record, violation)) = world.violations().first() {
             // The cause of a stall, or its remedy, would pass for that of the violation.
             let origin = Circumstances::of(world, *record).origin(violation, language);
             let deposed =
                 health.conditions.iter().find(|it| matches!(it, Condition::Deposed { .. }));
             let deposed = deposed.map(|it| wording.added(it)).unwrap_or_default();
             report.causes = join([origin, deposed, wording.present_faults()]);
-            report.figures.clear();
-            if !violation.property.is_of_time() {
+            report.numbers.clear();
+            if !violation.property.is_liveness() {
                 report.repairs.retain(|repair| repair.actions().is_empty());
                 return report;
             }

@@ -4,7 +4,7 @@ use super::quote::{Nouns, when};
 use log_reader::{Leadership, Trace};
 use scenario::typography::comma;
 use scenario::{Language, say};
-use sim::Sorted;
+use sim::SortedMap;
 
 /// The most leaders that a short list has.
 const MAX_LEADERS: usize = 12;
@@ -56,7 +56,7 @@ impl LeaderRow {
 
         let (first, rest) = all.split_at(MAX_LEADERS / 3);
         let (omitted, last) = rest.split_at(rest.len() - MAX_LEADERS / 3);
-        let mut counts: Sorted<&str, usize> = Sorted::new();
+        let mut counts: SortedMap<&str, usize> = SortedMap::new();
         for leader in omitted {
             *counts.entry(&leader.server, || 0) += 1;
         }

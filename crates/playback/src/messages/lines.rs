@@ -3,7 +3,7 @@
 use super::file::is_usual;
 use super::quote::{name, place, sentence};
 use super::verdict::violation;
-use super::violation::{BrokenView, Concern, LineView, StepKind, StepView};
+use super::violation::{Concern, LineView, StepKind, StepView, ViolationSummary};
 use crate::clock;
 use crate::state::log::OpenLog;
 use log_reader::{Evidence, Fact, Field, StateAt, Trace};
@@ -13,25 +13,25 @@ use sim::RoleKind;
 
 /// The explanation of the violation at the log's current position.
 #[must_use]
-pub(crate) fn account(log: &OpenLog, language: Language) -> Option<BrokenView> {
-    let broken = log.account()?;
+pub(crate) fn causal_chain(log: &OpenLog, language: Language) -> Option<ViolationSummary> {
+    let broken = log.causal_chain()?;
     let id = broken.violation.property.id();
     let name = language.part("property", id, 0);
     let when = broken.evidence.last().and_then(|last| log.trace.moment(last.record));
     let time = format!("{} s", when.map(|moment| clock::brief(moment.time)).unwrap_or_default());
     let steps = (1..).zip(&broken.evidence);
     let next = log.explained.map(|place| place + 1);
-    let next = next.and_then(|place| Some((place, log.trace.broken().get(place)?)));
+    let next = next.and_then(|place| Some((place, log.trace.violations().get(place)?)));
     let next = next.map(|(place, next)| (place, next.violation.property.id()));
-    Some(BrokenView {
+    Some(ViolationSummary {
         title: say!(language, "broke-at", property = name, time = time),
         says: violation(&log.trace, broken, &|id| drawn(&log.trace, id), language),
         sentence: language.part("property", id, 3),
         section: broken.violation.property.section(),
         entries: Vec::new(),
-        told: say!(language, "log-shown-by").to_owned(),
+        summary: say!(language, "log-shown-by").to_owned(),
         steps: steps.filter_map(|(number, it)| step(log, number, it, language)).collect(),
-        can_play_again: false,
+        can_replay: false,
         cause: broken.cause.map(|it| (language.part("cause", it.id(), 0), it.section())),
         next: next.map(|(place, id)| (place, language.part("property", id, 0))),
     })
@@ -49,16 +49,16 @@ fn step(log: &OpenLog, number: usize, it: &Evidence, language: Language) -> Opti
         kind: kind(log, it),
         headline: sentence(moment, it.fact, &|id| drawn(&log.trace, id), language),
         section: "",
-        mistake: None,
+        skipped_rule: None,
         line: Some(line(&log.trace, moment.line, it.fact, language)),
         is_here: log.record == it.record,
     })
 }
 
 fn kind(log: &OpenLog, it: &Evidence) -> StepKind {
-    let breaks = log.account().and_then(|broken| broken.evidence.last());
+    let breaks = log.causal_chain().and_then(|violation| violation.evidence.last());
     match it.fact {
-        _ if breaks.is_some_and(|last| last.record == it.record) => StepKind::Break,
+        _ if breaks.is_some_and(|last| last.record == it.record) => StepKind::Violation,
         Fact::Starts | Fact::Stops => StepKind::Fault,
         Fact::Leads
         | Fact::VotesFor(_)
@@ -74,7 +74,7 @@ fn kind(log: &OpenLog, it: &Evidence) -> StepKind {
 
 /// The last line about this server that shows how the property broke.
 pub(super) fn concern(log: &OpenLog, id: NodeId) -> Option<Concern> {
-    let evidence = &log.account()?.evidence;
+    let evidence = &log.causal_chain()?.evidence;
     let moment = |it: &Evidence| log.trace.moment(it.record).filter(|it| it.server == id);
     let place = evidence.iter().rposition(|it| moment(it).is_some())?;
     let term = moment(&evidence[place])?.state.term;

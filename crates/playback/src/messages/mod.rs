@@ -33,7 +33,7 @@ pub use causal_chain::{concern, index, selected_step};
 pub use change::{change_names, profile_name, run_names};
 pub use diagnosis::{Diagnosis, Period, lesson};
 pub use fault::{fault_label, network_labels, setting_label};
-pub use file::{LeftOutView, LogFile, broken_pattern, count_broken, is_usual, summary};
+pub use file::{LeftOutView, LogFile, is_usual, pattern_error, summary, violation_count};
 pub use findings::sentence;
 pub use health::with_and;
 pub use leaders::LeaderRow;
@@ -47,4 +47,4 @@ pub use verdict::{
     Claim, PROPERTIES, checked, file_notes, guesses, log_refusal, skipped_files, skipped_id,
     violation, warnings,
 };
-pub use violation::{BrokenView, Concern, LineView, StepKind, StepView};
+pub use violation::{Concern, LineView, StepKind, StepView, ViolationSummary};

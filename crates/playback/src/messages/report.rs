@@ -25,7 +25,7 @@ pub struct StateReport {
     /// Its causes, and other faults. May be empty.
     pub causes: String,
     /// The numbers of the forecast, which differ a little from moment to moment. May be empty.
-    pub figures: String,
+    pub numbers: String,
     /// The label and the actions of each remedy that was tested. Their buttons come first.
     pub remedies: Vec<(String, Vec<Action>)>,
     /// Further actions that could help.
@@ -46,7 +46,7 @@ impl StateReport {
             other: sentences.next().unwrap_or_default(),
             outlook: "",
             causes: String::new(),
-            figures: String::new(),
+            numbers: String::new(),
             remedies: Vec::new(),
             repairs: health.repairs.iter().copied().take(MAX_BUTTONS).collect(),
             outcome: None,
@@ -57,12 +57,12 @@ impl StateReport {
     /// The text below the main sentence.
     #[must_use]
     pub fn second_line(&self) -> String {
-        join([&self.other, self.outlook, &self.causes, &self.figures])
+        join([&self.other, self.outlook, &self.causes, &self.numbers])
     }
 
     /// The whole text, apart from the numbers of the forecast.
     #[must_use]
-    pub fn without_figures(&self) -> String {
+    pub fn without_numbers(&self) -> String {
         join([&self.sentence, &self.other, self.outlook, &self.causes])
     }
 

@@ -3,7 +3,9 @@
 use super::health::with_or;
 use super::quote::{Nouns, Quoted, named, sentence, when};
 use crate::clock::duration_text;
-use log_reader::{Broken, DateDoubt, DateOrder, Fact, Limit, Note, Quote, Skipped, Suspect, Trace};
+use log_reader::{
+    DateDoubt, DateOrder, Fact, Limit, LogViolation, Note, Quote, Skipped, Suspect, Trace,
+};
 use raft::NodeId;
 use scenario::typography::comma;
 use scenario::{Language, say};
@@ -13,8 +15,8 @@ use sim::{Duration, Property};
 pub const PROPERTIES: [Property; 8] = [
     Property::ElectionSafety,
     Property::OneVotePerTerm,
-    Property::TermNeverFalls,
-    Property::CommitNeverFalls,
+    Property::MonotonicTerm,
+    Property::MonotonicCommit,
     Property::LeaderAppendOnly,
     Property::LogMatching,
     Property::LeaderCompleteness,
@@ -38,7 +40,7 @@ impl Claim {
     /// Describes a violation or a warning.
     #[must_use]
     pub fn of(trace: &Trace, suspect: &Suspect, language: Language) -> Self {
-        let Suspect { broken, assumptions } = suspect;
+        let Suspect { violation: broken, assumptions } = suspect;
         let name = |server| named(trace, server, language);
         let nouns = Nouns::of(trace, language);
         let property = language.part("property", broken.violation.property.id(), 0);
@@ -73,8 +75,11 @@ impl Claim {
 /// The first warning of each property that has no violation.
 pub fn warnings(trace: &Trace) -> impl Iterator<Item = &Suspect> {
     let first = |property: Property| {
-        let is_violated = trace.broken().iter().any(|it| it.violation.property == property);
-        trace.suspects().iter().find(|it| !is_violated && it.broken.violation.property == property)
+        let is_violated = trace.violations().iter().any(|it| it.violation.property == property);
+        trace
+            .suspects()
+            .iter()
+            .find(|it| !is_violated && it.violation.violation.property == property)
     };
     PROPERTIES.into_iter().filter_map(first)
 }
@@ -83,20 +88,20 @@ pub fn warnings(trace: &Trace) -> impl Iterator<Item = &Suspect> {
 #[must_use]
 pub fn violation(
     trace: &Trace,
-    broken: &Broken,
+    violation: &LogViolation,
     name: &dyn Fn(NodeId) -> String,
     language: Language,
 ) -> String {
-    let sim::Violation { property, server, other, term, index } = broken.violation;
+    let sim::Violation { property, server, other, term, index } = violation.violation;
     let this = name(server);
     let that = other.map(name);
-    let last = broken.evidence.last().and_then(|it| Some((trace.moment(it.record)?, it.fact)));
+    let last = violation.evidence.last().and_then(|it| Some((trace.moment(it.record)?, it.fact)));
     match (property, last, &that) {
         (Property::LogMatching, Some((now, Fact::Holds(differs, _))), Some(other))
             if differs != index =>
         {
             let term = trace.entry(now.state.log, index).map_or(term, |entry| entry.term);
-            if broken.violation.other == Some(server) {
+            if violation.violation.other == Some(server) {
                 return say!(
                     language,
                     "log-prefix-changed",
@@ -130,9 +135,9 @@ pub fn violation(
         }
         // The earlier leader is named first, as in the evidence.
         (Property::ElectionSafety, _, Some(other)) => {
-            scenario::explain_named(&broken.violation, other, Some(&this), language)
+            scenario::explain_named(&violation.violation, other, Some(&this), language)
         }
-        _ => scenario::explain_named(&broken.violation, &this, that.as_deref(), language),
+        _ => scenario::explain_named(&violation.violation, &this, that.as_deref(), language),
     }
 }
 

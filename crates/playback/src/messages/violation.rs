@@ -5,7 +5,7 @@ use raft::{NodeId, Rule, Term};
 
 /// A property that broke.
 #[derive(Clone, Debug, PartialEq)]
-pub struct BrokenView {
+pub struct ViolationSummary {
     /// `Broken at 0.718 s: Leader Completeness`.
     pub title: String,
     /// The consequence in one sentence.
@@ -17,11 +17,11 @@ pub struct BrokenView {
     /// The entries that the affected servers hold there.
     pub entries: Vec<String>,
     /// `How it came about, in 7 of 112 records`.
-    pub told: String,
+    pub summary: String,
     /// The records that decided it.
     pub steps: Vec<StepView>,
     /// True if rules are or were off, so that the run can be repeated with all of them on.
-    pub can_play_again: bool,
+    pub can_replay: bool,
     /// In a log: a mistake that often has this effect, and its section.
     pub cause: Option<(&'static str, &'static str)>,
     /// In a log: the place and the name of the property that broke next.
@@ -59,7 +59,7 @@ pub struct StepView {
     /// The section of the paper.
     pub section: &'static str,
     /// The disabled rule that caused the violation here.
-    pub mistake: Option<MistakeView>,
+    pub skipped_rule: Option<SkippedRuleView>,
     /// In a log: the line that states it.
     pub line: Option<LineView>,
     /// True if the run is at this step.
@@ -68,13 +68,13 @@ pub struct StepView {
 
 /// A step at which a disabled rule caused a violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MistakeView {
+pub struct SkippedRuleView {
     /// The rule.
     pub rule: Rule,
     /// The server's step.
     pub sentence: String,
     /// True if that sentence names the mistake, as in `S1 counted S3's vote from an older term`.
-    pub(crate) is_telling: bool,
+    pub(crate) names_mistake: bool,
     /// `Without one-vote-per-term, a server votes again for another candidate.`
     pub without: String,
     /// `With the rule: S4 denied S3 its vote`; empty if the step then only lacks the mistake.
@@ -89,7 +89,7 @@ pub enum StepKind {
     /// Something was done to the cluster.
     Fault,
     /// The step that breaks the property.
-    Break,
+    Violation,
 }
 
 /// The mark beside an affected server or entry: the last step that concerns it.

@@ -6,7 +6,7 @@ use sim::{CausalChain, Timeline};
 /// moves on.
 #[derive(Clone, Debug, Default)]
 pub struct Explanation {
-    pub(crate) account: Option<CausalChain>,
+    pub(crate) causal_chain: Option<CausalChain>,
     /// The record whose explanation the reader closed.
     pub(crate) closed: Option<u64>,
 }
@@ -15,12 +15,12 @@ impl Explanation {
     /// Explains the violation at the current record or manual step of a paused run. True if that is new.
     pub(crate) fn update(&mut self, timeline: &Timeline) -> bool {
         let Some(record) = violation_here(timeline) else { return false };
-        let is_known = self.account.as_ref().is_some_and(|account| account.broke == record);
+        let is_known = self.causal_chain.as_ref().is_some_and(|chain| chain.record == record);
         if is_known || self.closed == Some(record) {
             return false;
         }
 
-        self.account = timeline.account(record);
+        self.causal_chain = timeline.causal_chain(record);
         true
     }
 
@@ -38,6 +38,6 @@ fn violation_here(timeline: &Timeline) -> Option<u64> {
     }
 
     // A manual step rests only after the disk writes that follow its action.
-    let (last, _) = world.broken().last().filter(|_| world.settings().manual)?;
+    let (last, _) = world.violations().last().filter(|_| world.settings().manual)?;
     timeline.recent().any(|it| it.number == *last && it.time == world.now()).then_some(*last)
 }

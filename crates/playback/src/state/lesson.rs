@@ -3,7 +3,7 @@
 use scenario::link::{Reached, Reading};
 use scenario::{Answer, Choice, Goal, Moment, Question, Scenario};
 use serde::{Deserialize, Serialize};
-use sim::{BranchId, Duration, Kept, Script, Settings, Sorted, Time, Timeline};
+use sim::{BranchId, BranchScript, Duration, Script, Settings, SortedMap, Time, Timeline};
 
 /// An open lesson.
 #[derive(Clone, Debug)]
@@ -20,7 +20,7 @@ pub struct Lesson {
     /// browser's history keep its title, notes and expectations.
     pub is_closed: bool,
     /// The reader's answers, by the number of the note that has the question.
-    pub answers: Sorted<usize, Answered>,
+    pub answers: SortedMap<usize, Answered>,
     /// The number of faults with which the goal of this note was reached.
     pub reached: Option<usize>,
 }
@@ -84,7 +84,7 @@ impl Lesson {
             place,
             passage: None,
             is_closed: false,
-            answers: Sorted::new(),
+            answers: SortedMap::new(),
             reached: None,
         }
     }
@@ -230,9 +230,10 @@ impl Lesson {
         let shared = script.actions.iter().zip(&own.actions).take_while(|(a, b)| a == b).count();
         let fork = script.actions.get(shared).map_or(moment.time, |action| action.at);
         // Of the lesson's own run as much is known as both have in common.
-        let own = Kept { script: own.clone(), parent: None, end: (fork, u64::MAX) };
+        let own = BranchScript { script: own.clone(), parent: None, end: (fork, u64::MAX) };
         let parent = Some((BranchId::default(), shared));
-        let left = Kept { script: script.clone(), parent, end: (moment.time, moment.record) };
+        let left =
+            BranchScript { script: script.clone(), parent, end: (moment.time, moment.record) };
         Timeline::restore(vec![own, left], BranchId(1)).unwrap_or_else(alone)
     }
 }

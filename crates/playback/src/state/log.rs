@@ -1,7 +1,7 @@
 //! The log of another cluster, at a moment.
 
 use log_reader::{
-    Assumption, Broken, DateOrder, Export, Log, NoPattern, Options, Pattern, Trace, Unit,
+    Assumption, DateOrder, Export, Log, LogViolation, NoPattern, Options, Pattern, Trace, Unit,
     most_notable,
 };
 use sim::Time;
@@ -87,7 +87,7 @@ impl OpenLog {
     fn of(name: String, clusters: Rc<[Rc<Trace>]>, cluster: usize) -> Self {
         let trace = Rc::clone(&clusters[cluster]);
         let patterns: Vec<String> = trace.patterns().iter().map(ToString::to_string).collect();
-        let record = trace.broken().first().map_or(trace.records(), record_of);
+        let record = trace.violations().first().map_or(trace.records(), record_of);
         let mut log = Self {
             name,
             clusters,
@@ -134,7 +134,7 @@ impl OpenLog {
     pub(crate) fn seek_record(&mut self, record: u64) {
         self.record = record.min(self.trace.records());
         self.now = self.trace.moment(self.record).map_or(Time::ZERO, |moment| moment.time);
-        self.explained = self.trace.broken().iter().position(|it| record_of(it) == self.record);
+        self.explained = self.trace.violations().iter().position(|it| record_of(it) == self.record);
     }
 
     /// Plays on to a time. True if it stops there or earlier: a property broke, or the log has ended.
@@ -143,7 +143,7 @@ impl OpenLog {
         self.seek(time);
         let is_passed = |record: &u64| before < *record && *record <= self.record;
         // Playing on from where a property broke is not stopped by the same again.
-        if let Some(record) = self.trace.broken().iter().map(record_of).find(is_passed) {
+        if let Some(record) = self.trace.violations().iter().map(record_of).find(is_passed) {
             self.seek_record(record);
             return true;
         }
@@ -152,8 +152,8 @@ impl OpenLog {
 
     /// The broken property that is explained.
     #[must_use]
-    pub fn account(&self) -> Option<&Broken> {
-        self.trace.broken().get(self.explained?)
+    pub fn causal_chain(&self) -> Option<&LogViolation> {
+        self.trace.violations().get(self.explained?)
     }
 }
 
@@ -163,7 +163,7 @@ pub struct Position {
     cluster: Option<usize>,
     /// The time; none at the latest moment.
     now: Option<Time>,
-    broken: usize,
+    violation_count: usize,
     clusters: usize,
     unit: Option<Unit>,
     typed: (String, Option<NoPattern>),
@@ -177,7 +177,7 @@ impl Position {
         Self {
             cluster,
             now: (log.record < log.trace.records()).then_some(log.now),
-            broken: log.trace.broken().len(),
+            violation_count: log.trace.violations().len(),
             clusters: log.clusters.len(),
             unit: log.unit,
             typed: (log.patterns.clone(), log.wrong.clone()),
@@ -192,7 +192,7 @@ impl Position {
         let is_rerun =
             self.now.is_none() && self.clusters <= last && grown.clusters[last].run().is_some();
         let mut log = grown.with(if is_rerun { last } else { self.cluster.unwrap_or(last) });
-        match (self.now, log.trace.broken().get(self.broken).map(record_of)) {
+        match (self.now, log.trace.violations().get(self.violation_count).map(record_of)) {
             (Some(now), _) => log.seek(now),
             (None, violation) => log.seek_record(violation.unwrap_or(log.trace.records())),
         }
@@ -203,8 +203,8 @@ impl Position {
 
 /// The record that broke a property.
 #[must_use]
-pub fn record_of(broken: &Broken) -> u64 {
-    broken.evidence.last().map_or(0, |evidence| evidence.record)
+pub fn record_of(violation: &LogViolation) -> u64 {
+    violation.evidence.last().map_or(0, |evidence| evidence.record)
 }
 
 /// The name of the first file, and the number of the others.

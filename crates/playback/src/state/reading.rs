@@ -59,7 +59,7 @@ impl Reading {
         }
 
         // A browser does not say from which folders the files came.
-        let mut names = sim::Sorted::<String, usize>::new();
+        let mut names = sim::SortedMap::<String, usize>::new();
         for chunk in &chunks {
             *names.entry(chunk.path.clone(), || 0) += 1;
         }

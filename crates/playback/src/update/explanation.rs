@@ -29,7 +29,8 @@ impl Playback {
         if let Some(log) = &mut self.log {
             log.explained = None;
         } else {
-            self.explanation.closed = self.explanation.account.take().map(|account| account.broke);
+            self.explanation.closed =
+                self.explanation.causal_chain.take().map(|chain| chain.record);
         }
     }
 }

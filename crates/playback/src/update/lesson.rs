@@ -125,7 +125,7 @@ impl Playback {
         };
         let is_second_run = self.pair.as_ref().is_some_and(|pair| pair.is_changed);
         let mut expects = lesson.scenario.expects.iter();
-        is_second_run || expects.any(|it| matches!(it.claim, scenario::Claim::Breaks(..)))
+        is_second_run || expects.any(|it| matches!(it.claim, scenario::Claim::Violates(..)))
     }
 
     /// The reader goes elsewhere while a passage is being played.

@@ -114,7 +114,7 @@ impl Playback {
         // A moment that is far away is reached first.
         let is_there = self.heading.is_none() && self.timeline.advance_compared(Self::MAX_BESIDE);
         let until = self.timeline.now();
-        pair.lags = !(is_there && pair.parting.go_on(&self.timeline, until, Self::MAX_BESIDE));
+        pair.lags = !(is_there && pair.parting.advance(&self.timeline, until, Self::MAX_BESIDE));
     }
 
     /// The time of the first difference between the compared runs, which may lie up to ten seconds ahead.
@@ -122,7 +122,11 @@ impl Playback {
         const MAX_RECORDS: usize = 200_000;
         self.keep_pair();
         let mut search = self.pair.as_ref()?.parting.clone();
-        search.go_on(&self.timeline, self.timeline.now() + sim::Duration::ms(10_000), MAX_RECORDS);
+        search.advance(
+            &self.timeline,
+            self.timeline.now() + sim::Duration::ms(10_000),
+            MAX_RECORDS,
+        );
         search.found().map(|it| it.at)
     }
 

@@ -53,7 +53,7 @@ impl Playback {
 
         let mut difference = None;
         if let Some(mut search) = DivergenceSearch::new(&self.timeline, [original, branch]) {
-            search.go_on(&self.timeline, end, usize::MAX);
+            search.advance(&self.timeline, end, usize::MAX);
             difference = search.found_at_end();
         }
 

@@ -8,7 +8,7 @@ use crate::state::undo::{Deeds, SavedActions};
 use scenario::link::{self, Reached, ShareLink};
 use scenario::{Pin, Scenario};
 use serde::{Deserialize, Serialize};
-use sim::{Branch, BranchId, ENGINE_VERSION, Kept, Time, Timeline};
+use sim::{Branch, BranchId, BranchScript, ENGINE_VERSION, Time, Timeline};
 
 /// One entry of the browser's history: the address, and what does not fit into it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -253,11 +253,11 @@ pub(crate) struct SavedBranch {
 }
 
 impl SavedBranch {
-    pub(crate) fn kept(&self) -> Option<Kept> {
+    pub(crate) fn kept(&self) -> Option<BranchScript> {
         let ShareLink { script, moment: Reached { time, record }, .. } =
             link::decode(&self.link).ok()?;
         let parent = self.parent.map(|(id, shared)| (BranchId(id), shared));
-        Some(Kept { script, parent, end: (time, record) })
+        Some(BranchScript { script, parent, end: (time, record) })
     }
 }
 
@@ -315,7 +315,8 @@ impl Playback {
     }
 
     fn restored(visit: &Visit, own: Option<sim::Own>) -> Option<Self> {
-        let kept = visit.branches.iter().map(SavedBranch::kept).collect::<Option<Vec<Kept>>>();
+        let kept =
+            visit.branches.iter().map(SavedBranch::kept).collect::<Option<Vec<BranchScript>>>();
         if visit.engine != ENGINE_VERSION || visit.is_foreign != own.is_some() {
             return None;
         }
@@ -368,7 +369,7 @@ impl Playback {
     }
 
     fn keep(&self, id: BranchId, branch: &Branch) -> Option<SavedBranch> {
-        let Kept { mut script, parent, end: (time, record) } = branch.keep_for_later();
+        let BranchScript { mut script, parent, end: (time, record) } = branch.save();
         script.settings.own = None;
         let moment = Reached { time, record };
         let link = ShareLink { script, moment, engine: ENGINE_VERSION, digest: 0, lesson: None };

@@ -7,27 +7,27 @@ use crate::records::seek_within_limit;
 use crate::table::aligned;
 use playback::failover::{Options, percentile_rank};
 use scenario::{Comparison, Scenario};
-use sim::{Action, Baseline, Duration, Figures, LEADER, Mark, Refusal, Script, Time, Timeline};
+use sim::{Action, Baseline, Duration, LEADER, Mark, Refusal, RunStats, Script, Time, Timeline};
 use std::sync::OnceLock;
 
 /// A row of the table.
-struct Figure {
+struct Statistic {
     name: &'static str,
-    value: fn(&Figures) -> u64,
+    value: fn(&RunStats) -> u64,
     is_time: bool,
 }
 
-const FIGURES: [Figure; 5] = [
-    Figure { name: "without a leader", value: |run| run.leaderless.0, is_time: true },
-    Figure { name: "elections", value: |run| run.elections as u64, is_time: false },
-    Figure { name: "messages", value: |run| run.messages, is_time: false },
-    Figure { name: "bytes", value: |run| run.bytes, is_time: false },
-    Figure { name: "requests answered", value: |run| run.answered as u64, is_time: false },
+const STATISTICS: [Statistic; 5] = [
+    Statistic { name: "without a leader", value: |run| run.leaderless.0, is_time: true },
+    Statistic { name: "elections", value: |run| run.elections as u64, is_time: false },
+    Statistic { name: "messages", value: |run| run.messages, is_time: false },
+    Statistic { name: "bytes", value: |run| run.bytes, is_time: false },
+    Statistic { name: "requests answered", value: |run| run.answered as u64, is_time: false },
 ];
 
 /// One variant with one seed.
 struct Replay {
-    figures: Figures,
+    stats: RunStats,
     /// True if an action was impossible, other than a client's request or a transfer to the leader.
     skips_action: bool,
     /// True if no leader was ever elected, or an action needed one before the first election.
@@ -87,10 +87,10 @@ impl Replays {
         heads.extend(self.variants.iter().map(|(name, _)| name.clone()));
 
         let mut rows = vec![heads];
-        for figure in &FIGURES {
+        for figure in &STATISTICS {
             let mut row = vec![figure.name.to_owned()];
             for (_, runs) in &self.variants {
-                row.push(figure.cell(runs.iter().map(|run| &run.figures)));
+                row.push(figure.cell(runs.iter().map(|run| &run.stats)));
             }
             rows.push(row);
         }
@@ -145,7 +145,7 @@ impl Replay {
         };
 
         Self {
-            figures: Figures::of(timeline.branch(), timeline.world(), since),
+            stats: RunStats::of(timeline.branch(), timeline.world(), since),
             skips_action: skipped.any(|it| !matches!(it.refusal, Refusal::AlreadyLeader(_))),
             lacks_leader,
         }
@@ -156,8 +156,8 @@ fn needs_leader(refusal: &Refusal) -> bool {
     [Refusal::NoLeader, Refusal::NoSuchServer(LEADER)].contains(refusal)
 }
 
-impl Figure {
-    fn cell<'a>(&self, runs: impl Iterator<Item = &'a Figures>) -> String {
+impl Statistic {
+    fn cell<'a>(&self, runs: impl Iterator<Item = &'a RunStats>) -> String {
         let mut values: Vec<u64> = runs.map(self.value).collect();
         values.sort_unstable();
 

@@ -10,7 +10,7 @@ use scenario::{
 };
 use serde_json::{Value, json};
 use sim::{
-    Baseline, BranchId, Difference, Disruptions, DivergenceSearch, Figures, Script, SkippedAction,
+    Baseline, BranchId, Difference, Disruptions, DivergenceSearch, RunStats, Script, SkippedAction,
     Time, TimedAction, Timeline,
 };
 
@@ -32,7 +32,7 @@ struct Pair {
 /// The outcome of one of the two runs.
 struct RunResult {
     digest: String,
-    figures: Figures,
+    stats: RunStats,
     disruptions: Disruptions,
     skipped_actions: Vec<SkippedAction>,
     /// The edits that were made, each with its old and its new value.
@@ -47,9 +47,9 @@ impl RunResult {
         let world = timeline.world();
         Self {
             digest: world.digest().to_string(),
-            figures: Figures::of(branch, world, baseline),
+            stats: RunStats::of(branch, world, baseline),
             disruptions: Disruptions::of(branch, world, baseline),
-            violated: world.broken().first().map(|(_, violation)| violation.property.id()),
+            violated: world.violations().first().map(|(_, violation)| violation.property.id()),
             skipped_actions: branch.history().skipped_actions().to_vec(),
             edits: world.edits().iter().map(edit_label).collect(),
         }
@@ -63,17 +63,17 @@ impl RunResult {
                 .push(json!({ "act": written(action), "time": described::ms(*time), "why": why }));
         }
 
-        let figures = &self.figures;
+        let stats = &self.stats;
         json!({
             "name": name,
             "digest": self.digest,
-            "leaderless": described::ms(Time(figures.leaderless.0)),
-            "elections": figures.elections,
-            "messages": figures.messages,
-            "bytes": figures.bytes,
-            "commands": figures.commands,
-            "answered": figures.answered,
-            "requests": figures.requests,
+            "leaderless": described::ms(Time(stats.leaderless.0)),
+            "elections": stats.elections,
+            "messages": stats.messages,
+            "bytes": stats.bytes,
+            "commands": stats.commands,
+            "answered": stats.answered,
+            "requests": stats.requests,
             "leftOut": left_out,
             "edits": self.edits,
         })
@@ -127,7 +127,7 @@ impl Pair {
         let branches: [BranchId; 2] = [timeline.current(), other];
         let settings = timeline.branch().script().settings;
         let mut divergence = DivergenceSearch::new(timeline, branches)?;
-        divergence.go_on(timeline, timeline.now(), usize::MAX);
+        divergence.advance(timeline, timeline.now(), usize::MAX);
 
         // Each turn swaps the two runs, so the second one restores the order.
         let original = RunResult::of(timeline, baseline);
@@ -155,13 +155,13 @@ impl Pair {
         rows.push(self.row("elections", |run| run.elections.to_string()));
         rows.push(self.row("messages", |run| run.messages.to_string()));
         rows.push(self.row("bytes", |run| run.bytes.to_string()));
-        if self.runs.iter().any(|run| run.figures.commands > 0) {
+        if self.runs.iter().any(|run| run.stats.commands > 0) {
             rows.push(
                 self.row("messages per command", |run| per_command(run.messages, run.commands)),
             );
             rows.push(self.row("bytes per command", |run| per_command(run.bytes, run.commands)));
         }
-        if self.runs.iter().any(|run| run.figures.requests > 0) {
+        if self.runs.iter().any(|run| run.stats.requests > 0) {
             rows.push(
                 self.row("requests answered", |run| {
                     format!("{} of {}", run.answered, run.requests)
@@ -193,8 +193,8 @@ impl Pair {
     }
 
     /// A row of the table: its name, and a cell for each run.
-    fn row(&self, name: &str, cell: impl Fn(&Figures) -> String) -> [String; 3] {
-        let [original, changed] = self.runs.each_ref().map(|run| cell(&run.figures));
+    fn row(&self, name: &str, cell: impl Fn(&RunStats) -> String) -> [String; 3] {
+        let [original, changed] = self.runs.each_ref().map(|run| cell(&run.stats));
         [name.to_owned(), original, changed]
     }
 

@@ -50,8 +50,11 @@ pub(super) fn find(
         && let Some(violation) = run.violation
         && let Some(last) = run.script.actions.last()
     {
-        let found =
-            Found { script: run.script.clone(), failure: Failure::Broken(violation), at: last.at };
+        let found = Found {
+            script: run.script.clone(),
+            failure: Failure::Violation(violation),
+            at: last.at,
+        };
         let finding = Finding::of(found, None, wanted.property)?;
         if args.json {
             print(&report::json_line(&finding, took, ""))?;

@@ -47,7 +47,7 @@ impl Finding {
 
     fn without_blame(found: Found) -> Self {
         let (kind, explanation) = match &found.failure {
-            Failure::Broken(violation) => {
+            Failure::Violation(violation) => {
                 // A search that continues a run inherits its forced recoveries and variants.
                 let mut run = sim::Run::new(&found.script);
                 while run.step(&found.script, found.at).is_some() {}
@@ -72,7 +72,7 @@ impl Finding {
 
         let (kind, explanation) = match outcome {
             Outcome::Violation(violation) => {
-                found.failure = Failure::Broken(violation);
+                found.failure = Failure::Violation(violation);
                 return Ok(Self { blame, ..Self::without_blame(found) });
             }
             Outcome::Stalled(stall) => ("no progress", blame::stall_sentence(stall).to_owned()),

@@ -49,7 +49,7 @@ pub(super) fn scenario_text(
     code: &str,
 ) -> String {
     let comment = match found.failure {
-        Failure::Broken(_) => String::new(),
+        Failure::Violation(_) => String::new(),
         Failure::Stuck => format!("# {kind}: {explanation}\n"),
     };
 
@@ -66,7 +66,7 @@ pub(super) fn scenario_text(
 
 /// An expectation for each property that a user server violates in the run: `check` fails on any other.
 fn expected_violations(found: &Found, code: &str) -> Vec<Expect> {
-    let Failure::Broken(_) = found.failure else { return Vec::new() };
+    let Failure::Violation(_) = found.failure else { return Vec::new() };
     let Ok(session) = Session::new(code) else { return Vec::new() };
     let script = session.script(&found.script);
 
@@ -80,7 +80,7 @@ fn expected_violations(found: &Found, code: &str) -> Vec<Expect> {
 
     first_times
         .into_iter()
-        .map(|(property, at)| Expect { line: SourceLine(0), claim: Claim::Breaks(at, property) })
+        .map(|(property, at)| Expect { line: SourceLine(0), claim: Claim::Violates(at, property) })
         .collect()
 }
 

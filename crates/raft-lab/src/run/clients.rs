@@ -35,7 +35,7 @@ pub(super) fn linearizability_text(world: &World, summary: &str, language: Langu
             }
 
             let record = find_request(world, request).map_or(u64::MAX, |request| request.records.1);
-            match Circumstances::of(world, record).cause(Property::ReadsAreCurrent, language) {
+            match Circumstances::of(world, record).cause(Property::LinearizableReads, language) {
                 Some(cause) if !summary.contains(&cause) => {
                     format!("{text}\n{:NAME_WIDTH$} {cause}", "")
                 }

@@ -61,7 +61,7 @@ fn beginning(period: LeaderlessPeriod, timeline: &Timeline) -> Vec<Action> {
     let mut actions = Vec::new();
     let mut verb = None;
     for marker in timeline.branch().history().markers().iter().filter(|it| it.time == period.from) {
-        if let Mark::Act(action) | Mark::RandomFault(action) = &marker.mark {
+        if let Mark::Action(action) | Mark::RandomFault(action) = &marker.mark {
             actions.push(action.clone());
             if period.record == Some(marker.record) {
                 verb = Some(action.to_parts().0);

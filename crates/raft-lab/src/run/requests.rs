@@ -117,9 +117,10 @@ fn open_joint(request: &ClientRequest, world: &World) -> Option<Configuration> {
 
 /// True for a read through the log whose reply has violated a property.
 fn is_stale_get(request: &ClientRequest, world: &World) -> bool {
-    let mut violations = world.broken().iter().filter(|(record, _)| *record == request.records.1);
+    let mut violations =
+        world.violations().iter().filter(|(record, _)| *record == request.records.1);
     Kind::of(&request.operation) == Some(Kind::Read)
-        && violations.any(|(_, it)| it.property == Property::ReadsAreCurrent)
+        && violations.any(|(_, it)| it.property == Property::LinearizableReads)
 }
 
 /// The deciding attempt of each request, in the order of the first attempts.

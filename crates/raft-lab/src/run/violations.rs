@@ -23,7 +23,7 @@ impl FirstViolation {
     pub(super) fn all(world: &World, narrator: &Narrator<'_>, language: Language) -> Vec<Self> {
         let mut keys = Vec::new();
         let mut all: Vec<Self> = Vec::new();
-        for (record, violation) in world.broken() {
+        for (record, violation) in world.violations() {
             let key = (violation.property, violation.index);
             if let Some(position) = keys.iter().position(|other| *other == key) {
                 all[position].repetitions += 1;

@@ -175,10 +175,13 @@ impl Reported {
     fn new_findings(&mut self, trace: &Trace, language: Language) -> Vec<String> {
         let mut lines = Vec::new();
         for suspect in trace.suspects() {
-            let last =
-                suspect.broken.evidence.last().and_then(|evidence| trace.moment(evidence.record));
+            let last = suspect
+                .violation
+                .evidence
+                .last()
+                .and_then(|evidence| trace.moment(evidence.record));
             let key = (
-                suspect.broken.violation.property,
+                suspect.violation.violation.property,
                 last.map(|moment| moment.line),
                 suspect.assumptions.is_empty(),
             );

@@ -18,7 +18,8 @@ struct Report<'a> {
     servers: Vec<&'a str>,
     lines: usize,
     read: usize,
-    broken: Vec<Broken<'a>>,
+    #[serde(rename = "broken")]
+    violations: Vec<ViolationJson<'a>>,
     clusters: Vec<Cluster<'a>>,
     skipped: Vec<Skipped>,
     /// The sentences about skipped files and guesses.
@@ -42,8 +43,9 @@ struct Cluster<'a> {
     diagnosis: Summary<'a>,
     servers: Vec<&'a str>,
     leaders: Vec<Leader<'a>>,
-    broken: Vec<Broken<'a>>,
-    warnings: Vec<Broken<'a>>,
+    #[serde(rename = "broken")]
+    violations: Vec<ViolationJson<'a>>,
+    warnings: Vec<ViolationJson<'a>>,
     /// The properties that the log says enough about, and the others.
     judged: Vec<&'static str>,
     unjudged: Vec<&'static str>,
@@ -137,7 +139,7 @@ struct Leader<'a> {
 
 /// A violation or a warning.
 #[derive(Clone, Debug, Serialize)]
-struct Broken<'a> {
+struct ViolationJson<'a> {
     /// The name: `election-safety`.
     property: &'static str,
     sentence: String,
@@ -184,7 +186,10 @@ pub(super) fn report(log: &OpenLog, language: Language) -> Result<String> {
         servers: servers.filter(|name| seen.insert(*name)).collect(),
         lines: log.trace.counts().lines,
         read: log.trace.counts().read,
-        broken: clusters.iter().flat_map(|cluster| cluster.broken.iter().cloned()).collect(),
+        violations: clusters
+            .iter()
+            .flat_map(|cluster| cluster.violations.iter().cloned())
+            .collect(),
         clusters,
         skipped: skipped.collect(),
         notes: file_notes(&log.trace, usize::MAX, language),
@@ -218,9 +223,15 @@ fn cluster(trace: &Trace, language: Language) -> Cluster<'_> {
         diagnosis: summary(trace, language),
         servers: trace.servers().iter().map(|(_, name)| name.as_str()).collect(),
         leaders: trace.leaders().iter().map(|leadership| leader(trace, leadership)).collect(),
-        broken: trace.broken().iter().map(|found| broken(trace, found, &[], language)).collect(),
+        violations: trace
+            .violations()
+            .iter()
+            .map(|found| violation_json(trace, found, &[], language))
+            .collect(),
         warnings: warnings(trace)
-            .map(|suspect| broken(trace, &suspect.broken, &suspect.assumptions, language))
+            .map(|suspect| {
+                violation_json(trace, &suspect.violation, &suspect.assumptions, language)
+            })
             .collect(),
         judged: trace.judged().iter().map(|property| property.id()).collect(),
         unjudged: PROPERTIES
@@ -232,13 +243,13 @@ fn cluster(trace: &Trace, language: Language) -> Cluster<'_> {
     }
 }
 
-fn broken<'a>(
+fn violation_json<'a>(
     trace: &'a Trace,
-    found: &log_reader::Broken,
+    found: &log_reader::LogViolation,
     assumptions: &[log_reader::Assumption],
     language: Language,
-) -> Broken<'a> {
-    Broken {
+) -> ViolationJson<'a> {
+    ViolationJson {
         property: found.violation.property.id(),
         sentence: violation(trace, found, &|server| named(trace, server, language), language),
         lines: found.evidence.iter().map(|evidence| line_of(trace, evidence.record)).collect(),

@@ -12,7 +12,7 @@ use crate::arguments::Show;
 use crate::{Context, FAILED, Result, browser, page, print};
 use log_reader::{Assumption, DateOrder, Options, Pattern, Unit};
 use output_files::{File, Replaces};
-use playback::messages::{broken_pattern, log_refusal};
+use playback::messages::{log_refusal, pattern_error};
 use playback::{OpenLog, Reading};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -44,7 +44,7 @@ fn open(reading: &mut Reading, args: &Show) -> Result<OpenLog> {
 }
 
 fn exit_code(log: &OpenLog) -> ExitCode {
-    let has_violation = log.clusters.iter().any(|trace| !trace.broken().is_empty());
+    let has_violation = log.clusters.iter().any(|trace| !trace.violations().is_empty());
     if has_violation { ExitCode::from(FAILED) } else { ExitCode::SUCCESS }
 }
 
@@ -76,7 +76,7 @@ fn options(args: &Show) -> Result<Options> {
     let language = args.language.value;
     let mut patterns = Vec::new();
     for pattern in &args.pattern {
-        let pattern = Pattern::read(pattern).map_err(|why| broken_pattern(&why, language));
+        let pattern = Pattern::read(pattern).map_err(|why| pattern_error(&why, language));
         patterns.push(pattern.context("--pattern")?);
     }
 
@@ -87,7 +87,7 @@ fn options(args: &Show) -> Result<Options> {
         for (number, line) in (1..).zip(text.lines()) {
             for pattern in log_reader::pattern_lines(line) {
                 let pattern = log_reader::Pattern::read_with_optional_captures(pattern)
-                    .map_err(|why| broken_pattern(&why, language));
+                    .map_err(|why| pattern_error(&why, language));
                 patterns.push(pattern.context(format!("{name}:{number}"))?);
             }
         }

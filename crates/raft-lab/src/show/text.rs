@@ -57,7 +57,7 @@ pub(super) fn report(log: &OpenLog, args: &Show) -> String {
 fn overview(log: &OpenLog, language: Language) -> String {
     let clusters = &log.clusters;
     let count = clusters.len();
-    let broken = clusters.iter().filter(|trace| !trace.broken().is_empty()).count();
+    let broken = clusters.iter().filter(|trace| !trace.violations().is_empty()).count();
     let without_leader = clusters.iter().filter(|trace| trace.status() == Status::NoLeader);
     let leaderless = without_leader.clone().count();
     let mut sentences = vec![say!(
@@ -86,7 +86,7 @@ fn priority(trace: &Trace) -> [bool; 4] {
     // The lines without a group are about all groups of their process.
     let is_named = trace.name().is_some();
     let is_routine = trace.status() != Status::NoLeader;
-    [trace.broken().is_empty(), trace.suspects().is_empty(), is_named, is_routine]
+    [trace.violations().is_empty(), trace.suspects().is_empty(), is_named, is_routine]
 }
 
 /// The patterns that were guessed, and the options that confirm or correct them.
@@ -176,7 +176,7 @@ fn cluster(trace: &Trace, args: &Show) -> String {
     let mut claims: Vec<&Suspect> = trace.suspects().iter().collect();
     if !args.verbose {
         claims.retain(|suspect| {
-            suspect.assumptions.is_empty() && trace.broken().contains(&suspect.broken)
+            suspect.assumptions.is_empty() && trace.violations().contains(&suspect.violation)
         });
         claims.extend(warnings(trace));
     }
@@ -193,11 +193,11 @@ fn cluster(trace: &Trace, args: &Show) -> String {
 
 fn verdict(trace: &Trace, language: Language) -> String {
     let names = trace
-        .broken()
+        .violations()
         .iter()
-        .map(|broken| language.part("property", broken.violation.property.id(), 0));
+        .map(|violation| language.part("property", violation.violation.property.id(), 0));
     let mut lines = Vec::new();
-    if !trace.broken().is_empty() {
+    if !trace.violations().is_empty() {
         lines.push(say!(
             language,
             "log-verdict-broken",
@@ -227,7 +227,7 @@ pub(super) fn claim(trace: &Trace, suspect: &Suspect, language: Language) -> Str
     lines.extend(claim.lines.iter().map(quoted));
 
     if claim.assumptions.is_empty()
-        && let Some(cause) = suspect.broken.cause
+        && let Some(cause) = suspect.violation.cause
     {
         let label = say!(language, "log-cause");
         let text = language.part("cause", cause.id(), 0);

@@ -23,7 +23,7 @@ fn caught_up(lines: &str) -> f64 {
         timeline.seek(Time::ms(100 * tenths));
         timeline.world().servers()[1].node().log().last_index().0 >= 2
     });
-    assert!(timeline.world().broken().is_empty());
+    assert!(timeline.world().violations().is_empty());
     tenths.expect(lines) as f64 / 10.0
 }
 

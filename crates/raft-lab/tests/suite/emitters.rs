@@ -44,7 +44,11 @@ fn check(output: Option<Output>) {
     let log = String::from_utf8(output.stderr).unwrap();
     assert!(output.status.success(), "{log}");
     let trace = Trace::read(log.clone(), &[], None);
-    assert_eq!((trace.records(), trace.left_out(), trace.broken()), (3, &[][..], &[][..]), "{log}");
+    assert_eq!(
+        (trace.records(), trace.left_out(), trace.violations()),
+        (3, &[][..], &[][..]),
+        "{log}"
+    );
     let leader = trace.moment(3).unwrap().state;
     assert_eq!((leader.term.0, leader.last.0, leader.role), (2, 1, sim::RoleKind::Leader), "{log}");
 }

@@ -123,7 +123,7 @@ const NOISE: [&str; 6] = [
 
 /// The properties that roles, terms and votes can break.
 const TOLD: [Property; 3] =
-    [Property::ElectionSafety, Property::OneVotePerTerm, Property::TermNeverFalls];
+    [Property::ElectionSafety, Property::OneVotePerTerm, Property::MonotonicTerm];
 
 /// The run in the words of a program, with noise between.
 fn printed(log: &Trace, print: Print) -> String {
@@ -168,8 +168,8 @@ fn a_run_is_judged_alike_in_the_words_of_any_program() {
     for run in test_scale::sample(runs.chain((1..30).map(storm))) {
         let log = log_of(&run);
         let told = |trace: &Trace| -> Vec<Property> {
-            let all = || trace.broken().iter().map(|broken| broken.violation.property);
-            TOLD.into_iter().filter(|it| all().any(|broken| broken == *it)).collect()
+            let all = || trace.violations().iter().map(|violation| violation.violation.property);
+            TOLD.into_iter().filter(|it| all().any(|property| property == *it)).collect()
         };
         let own = told(&log);
         // A crash may forget a term that was not on the disk. Without a word of the crash it looks like a fault.
@@ -182,7 +182,7 @@ fn a_run_is_judged_alike_in_the_words_of_any_program() {
             let accused = told(&read);
             let about = format!("{name}: {own:?}, read {accused:?}\n{run}\n{text}");
             let is_right =
-                |it: &Property| own.contains(it) || forgets && *it == Property::TermNeverFalls;
+                |it: &Property| own.contains(it) || forgets && *it == Property::MonotonicTerm;
             assert!(accused.iter().all(is_right), "{about}");
             // Servers that all lose their terms in a crash look like a new run, until that is ruled out.
             // So do two leaders without a common voter, which need a win without a majority. They must get a

@@ -181,7 +181,7 @@ fn lost_writes_fail_the_check_with_a_link_to_them() {
     let checked = Checked::of(&format!("{ETCD}; at 0us timeout S1; {steps}"), "60s");
     assert_eq!(checked.code, 1);
     assert_says(&checked.headline, &["A property is violated in 4 of 4 runs"], &["longer than"]);
-    assert!(!checked.run().world().broken().is_empty());
+    assert!(!checked.run().world().violations().is_empty());
 }
 
 #[test]

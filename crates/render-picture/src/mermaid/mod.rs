@@ -88,7 +88,7 @@ pub fn mermaid(store: &Store, from: Time, until: Time, all: bool) -> Result<Stri
     let shown = select(&messages, from, all);
     let mut lines: Vec<Line> = shown.into_iter().map(|it| arrow(&messages[it], language)).collect();
     let history = branch.history();
-    for marker in history.notable(history.notable_before(from)..history.notable_before(until)) {
+    for marker in history.non_commits(history.notable_before(from)..history.notable_before(until)) {
         lines.extend(note(marker, history.edits(), servers, language));
     }
     lines.extend(replies(store, from, until));
@@ -189,7 +189,7 @@ fn range(servers: NodeSet) -> Option<String> {
 fn note(marker: &Marker, edits: &[PastEdit], servers: NodeSet, language: Language) -> Option<Line> {
     let all = range(servers)?;
     let (phase, over, sentence) = match &marker.mark {
-        Mark::Act(action) | Mark::RandomFault(action) => {
+        Mark::Action(action) | Mark::RandomFault(action) => {
             let sentence = match edits.iter().find(|past| past.record == marker.record) {
                 Some(past) => scenario::explain_edit(past, language),
                 None => scenario::mark(action, language),

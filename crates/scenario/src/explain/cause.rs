@@ -75,7 +75,7 @@ impl Circumstances {
                 self.damaged_disks.insert(id);
             }
             PastDeparture::DisabledRule(rule) => {
-                if world.firing(rule).missed > 0 {
+                if world.rule_count(rule).skipped > 0 {
                     self.disabled_rules.push(rule);
                 }
             }
@@ -126,8 +126,8 @@ impl Circumstances {
 
     /// True if the run shows that this property would hold without forced recoveries and edits.
     fn would_otherwise_hold(&self, property: Property) -> bool {
-        let depends_on_clocks = property == Property::ReadsAreCurrent && self.has_leases;
-        let is_guaranteed = !property.is_of_time() && !depends_on_clocks;
+        let depends_on_clocks = property == Property::LinearizableReads && self.has_leases;
+        let is_guaranteed = !property.is_liveness() && !depends_on_clocks;
         let is_otherwise_standard = self.variants.is_empty()
             && self.disabled_rules.is_empty()
             && self.damaged_disks.is_empty()

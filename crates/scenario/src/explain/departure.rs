@@ -13,7 +13,7 @@ pub struct Departure {
     /// True if a rule of Raft is off, or a harmful variant is on. Mechanisms of the thesis are options of standard Raft.
     pub is_of_raft: bool,
     /// The difference: `network loss 30%`, `eager-commit on`, `old-term-not-counted off`.
-    pub what: String,
+    pub difference: String,
 }
 
 /// All that is not as usual about a run with these settings. How many servers there are can be
@@ -34,12 +34,13 @@ pub fn setting(setting: &Setting, value: SettingValue) -> String {
 
 fn of(setting: &Setting, value: SettingValue) -> Vec<Departure> {
     if let SettingValue::Rules(rules) = value {
-        let off = |rule: Rule| Departure { is_of_raft: true, what: format!("{} off", rule.id()) };
+        let off =
+            |rule: Rule| Departure { is_of_raft: true, difference: format!("{} off", rule.id()) };
         return rules.iter().map(off).collect();
     }
     let name = setting.name.strip_prefix("raft ").unwrap_or(setting.name);
     let is_of_raft = HARMFUL_VARIANTS.contains(&setting.name);
-    vec![Departure { is_of_raft, what: format!("{name} {}", ValueText(value)) }]
+    vec![Departure { is_of_raft, difference: format!("{name} {}", ValueText(value)) }]
 }
 
 #[cfg(test)]
@@ -49,7 +50,7 @@ mod tests {
     use raft::RuleSet;
 
     fn said(settings: &Settings) -> Vec<(bool, String)> {
-        departures(settings).into_iter().map(|it| (it.is_of_raft, it.what)).collect()
+        departures(settings).into_iter().map(|it| (it.is_of_raft, it.difference)).collect()
     }
 
     #[test]

@@ -9,8 +9,8 @@ use crate::language::Language;
 use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};
 use json_types::{
-    Broken, ClientReply, ClusterState, Conclusion, EntryState, LogChange, LogState, MessageState,
-    RequestState, RunRecord, SentMessage, ServerState, ServerSummary,
+    ClientReply, ClusterState, Conclusion, EntryState, LogChange, LogState, MessageState,
+    PropertyViolation, RequestState, RunRecord, SentMessage, ServerState, ServerSummary,
 };
 use raft::{Fired, Index, Log, NodeId, Payload};
 use sim::{
@@ -36,7 +36,11 @@ pub fn state(world: &World, language: Language) -> ClusterState {
         messages: world.messages().map(message).collect(),
         groups: world.groups().iter().map(names).collect(),
         requests: ended.chain(world.pending()).map(request).collect(),
-        broken: world.broken().iter().map(|(at, it)| broken_in(world, *at, it, language)).collect(),
+        violations: world
+            .violations()
+            .iter()
+            .map(|(at, it)| violation_in(world, *at, it, language))
+            .collect(),
         modified: modifications(world, language),
         edits: world.edits().iter().map(edit_label).collect(),
     }
@@ -48,10 +52,11 @@ pub fn last_record(world: &World, language: Language) -> RunRecord {
     let about = world.record().consequences.server.or(world.record().input.server());
     let acted = about.and_then(|id| world.server(id));
     let Record { number, consequences, .. } = world.record();
-    let broken = consequences.violations.iter().map(|it| broken_in(world, *number, it, language));
+    let violations =
+        consequences.violations.iter().map(|it| violation_in(world, *number, it, language));
     RunRecord {
         after: acted.map(summary),
-        broken: broken.collect(),
+        violations: violations.collect(),
         ..record(world.record(), language)
     }
 }
@@ -83,20 +88,25 @@ pub fn record(record: &Record, language: Language) -> RunRecord {
         replies: outcomes
             .map(|(request, outcome)| ClientReply { request: request.0, outcome })
             .collect(),
-        broken: consequences.violations.iter().map(|it| broken(it, language)).collect(),
+        violations: consequences.violations.iter().map(|it| violation(it, language)).collect(),
     }
 }
 
 /// A broken property.
 #[must_use]
-pub(crate) fn broken(violation: &Violation, language: Language) -> Broken {
+pub(crate) fn violation(violation: &Violation, language: Language) -> PropertyViolation {
     let sentence = explain_violation(violation, language);
-    Broken { property: violation.property.id(), sentence }
+    PropertyViolation { property: violation.property.id(), sentence }
 }
 
-fn broken_in(world: &World, record: u64, violation: &Violation, language: Language) -> Broken {
+fn violation_in(
+    world: &World,
+    record: u64,
+    violation: &Violation,
+    language: Language,
+) -> PropertyViolation {
     let sentence = explain_violation_in(world, record, violation, language);
-    Broken { property: violation.property.id(), sentence }
+    PropertyViolation { property: violation.property.id(), sentence }
 }
 
 /// The name of a server's role. A server that was removed has none.

@@ -442,7 +442,7 @@ pub fn explain_named(
 ) -> String {
     let Violation { property, term, index, .. } = violation;
     let form = match other {
-        None if *property == sim::Property::ReadsAreCurrent && index.0 == 0 => "contradicts",
+        None if *property == sim::Property::LinearizableReads && index.0 == 0 => "contradicts",
         None => "none",
         Some(other) if other == server => "same",
         Some(_) => "",

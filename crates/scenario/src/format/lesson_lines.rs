@@ -273,7 +273,7 @@ impl LessonReader {
         }
 
         // Servers and numbers have an order of their own; phrases have the author's.
-        sim::ascend(answers, |answer| sort_key(&answer.choice));
+        sim::sort_by_key(answers, |answer| sort_key(&answer.choice));
         Ok(())
     }
 

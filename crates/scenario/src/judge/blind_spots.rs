@@ -59,15 +59,15 @@ fn has_all_rules(world: &World) -> bool {
 
 /// The safety properties that a run has violated after its start.
 fn violated(world: &World) -> impl Iterator<Item = Property> {
-    let later = world.broken().iter().filter(|(record, _)| *record > 0);
-    later.map(|(_, violation)| violation.property).filter(|property| !property.is_of_time())
+    let later = world.violations().iter().filter(|(record, _)| *record > 0);
+    later.map(|(_, violation)| violation.property).filter(|property| !property.is_liveness())
 }
 
 /// True if an expectation is about this property.
 #[must_use]
 pub fn has_expectation_for(scenario: &Scenario, property: Property) -> bool {
     scenario.expects.iter().any(|expect| match expect.claim {
-        Claim::Breaks(_, named) => named == property,
+        Claim::Violates(_, named) => named == property,
         Claim::Always(named) => named.is_none_or(|named| named == property),
         Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) => false,
     })

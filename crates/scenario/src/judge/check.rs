@@ -144,7 +144,7 @@ fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
     // The time of each violation, starting with those of the initial state.
     let mut broke: Vec<(Time, Property)> = play
         .world()
-        .broken()
+        .violations()
         .iter()
         .map(|(_, violation)| (Time::ZERO, violation.property))
         .collect();
@@ -158,7 +158,7 @@ fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
     let mut verdicts: Vec<Verdict> = scenario.expects.iter().map(verdict).collect();
     let mut order: Vec<usize> = (0..verdicts.len()).collect();
     // Claims about the end are judged after all events of that moment.
-    sim::ascend(&mut order, |place| {
+    sim::sort_by_key(&mut order, |place| {
         (verdicts[*place].at, scenario.expects[*place].claim.at().is_none())
     });
     for place in order {
@@ -167,7 +167,7 @@ fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
         while let Some(record) = play.step(verdict.at) {
             let time = record.time;
             broke.extend(
-                record.consequences.violations.iter().map(|broken| (time, broken.property)),
+                record.consequences.violations.iter().map(|violation| (time, violation.property)),
             );
         }
         if play.is_exhausted() {
@@ -188,28 +188,33 @@ fn judge(
     claim: &Claim,
     scenario: &Scenario,
     world: &World,
-    broke: &[(Time, Property)],
+    record: &[(Time, Property)],
 ) -> Option<String> {
     match claim {
         Claim::At(_, fact) | Claim::Finally(fact) => against(fact, world).err(),
         Claim::Costs(cost) => cost.against(&scenario.script, scenario.end, world),
-        Claim::Always(property) => broken(*property, world),
-        Claim::Breaks(time, property) => not_broken(broke, *time, *property),
+        Claim::Always(property) => first_violation(*property, world),
+        Claim::Violates(time, property) => check_violated_at(record, *time, *property),
     }
 }
 
 /// The actual time at which this property first broke, if it differs from `time`.
-fn not_broken(broke: &[(Time, Property)], time: Time, property: Property) -> Option<String> {
-    match broke.iter().find(|(_, one)| *one == property) {
+fn check_violated_at(
+    record: &[(Time, Property)],
+    time: Time,
+    property: Property,
+) -> Option<String> {
+    match record.iter().find(|(_, one)| *one == property) {
         Some((at, _)) if *at == time || time == Time::NEVER => None,
         Some((at, _)) => Some(format!("a violation at {at}")),
         None => Some("no violation".into()),
     }
 }
 
-fn broken(property: Option<Property>, world: &World) -> Option<String> {
+fn first_violation(property: Option<Property>, world: &World) -> Option<String> {
     let of_it = |broken: Property| property.is_none_or(|property| property == broken);
-    let (record, first) = world.broken().iter().find(|(_, broken)| of_it(broken.property))?;
+    let (record, first) =
+        world.violations().iter().find(|(_, violation)| of_it(violation.property))?;
     let text = explain_violation_in(world, *record, first, crate::Language::ENGLISH);
     Some(format!("{} violated in record {record}: {text}", first.property.id()))
 }

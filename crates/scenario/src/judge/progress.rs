@@ -31,7 +31,9 @@ pub fn progress(aim: &Aim, world: &World, language: Language) -> Progress {
             Progress { is_reached: *count as usize <= names.len(), state: names.join(", ") }
         }
         Aim::Committed { key, value } => copies(key, value, world, language),
-        Aim::Broken(property) => is(world.broken().iter().any(|(_, it)| it.property == *property)),
+        Aim::Violated(property) => {
+            is(world.violations().iter().any(|(_, it)| it.property == *property))
+        }
         Aim::Fact(fact) => is(is_so(fact, world)),
     }
 }

@@ -38,7 +38,7 @@ pub fn graded_warnings(text: &str, language: Language) -> Vec<(LineWarning, Seve
     }
 
     all.extend(blind_spot(text, language).into_iter().map(|spot| (spot, Severity::Advisory)));
-    sim::ascend(&mut all, |((line, _), _)| *line);
+    sim::sort_by_key(&mut all, |((line, _), _)| *line);
     all
 }
 
@@ -85,7 +85,7 @@ fn graded_line_warnings(text: &str, language: Language) -> Vec<(LineWarning, Sev
     others.extend(about_timeouts(text, &scenario, language));
     all.extend(others.into_iter().map(|warning| (warning, Severity::Strict)));
 
-    sim::ascend(&mut all, |((line, _), _)| *line);
+    sim::sort_by_key(&mut all, |((line, _), _)| *line);
     all
 }
 

@@ -39,7 +39,7 @@ pub fn trace(scenario: &Scenario) -> String {
     let mut text = String::new();
     let mut play = Play::new(&scenario.script, MAX_RECORDS);
     let mut notes = scenario.notes.iter().peekable();
-    for (_, violation) in play.world().broken() {
+    for (_, violation) in play.world().violations() {
         write_violation(&mut text, play.world(), violation);
     }
 

@@ -28,7 +28,7 @@ pub enum Aim {
         value: String,
     },
     /// `election-safety broken`.
-    Broken(Property),
+    Violated(Property),
     /// Any fact that can be expected: `all logs equal`.
     Fact(Fact),
 }
@@ -47,7 +47,7 @@ pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Aim, Pars
 
     if let Some(property) = property(words)? {
         words.choice(&[("broken", ())], None)?;
-        return Ok(Aim::Broken(property));
+        return Ok(Aim::Violated(property));
     }
     if let Some((key, value)) = committed(words)? {
         return Ok(Aim::Committed { key, value });
@@ -84,7 +84,7 @@ impl Aim {
             Self::Committed { key, value } => {
                 say!(language, "aim-committed", key = key, value = value)
             }
-            Self::Broken(property) => {
+            Self::Violated(property) => {
                 say!(language, "aim-broken", property = language.part("property", property.id(), 0))
             }
             Self::Fact(fact) => said(fact, language),
@@ -140,7 +140,7 @@ impl fmt::Display for Aim {
             Self::Down(1) => f.write_str("1 server down"),
             Self::Down(count) => write!(f, "{count} servers down"),
             Self::Committed { key, value } => write!(f, "{key} = {value} committed"),
-            Self::Broken(property) => write!(f, "{} broken", property.id()),
+            Self::Violated(property) => write!(f, "{} broken", property.id()),
             Self::Fact(fact) => fact.fmt(f),
         }
     }

@@ -52,8 +52,8 @@ impl Metric {
     pub fn of(self, world: &World) -> Option<u64> {
         let sum = |of: &dyn Fn(&Server) -> u64| world.servers().iter().map(of).sum();
         match self {
-            Self::Messages => Some(sum(&|server| server.tally().sent().0)),
-            Self::Bytes => Some(sum(&|server| server.tally().sent().1)),
+            Self::Messages => Some(sum(&|server| server.stats().sent().0)),
+            Self::Bytes => Some(sum(&|server| server.stats().sent().1)),
             Self::DiskWrites => Some(sum(&|server| server.disk().syncs())),
             Self::Entries => {
                 let last = world.servers().iter().map(|server| server.node().log().last_index());

@@ -45,7 +45,7 @@ pub enum Claim {
     /// At the end.
     Finally(Fact),
     /// At this time, and not before, this property breaks. `Time::NEVER` stands for any time up to the end.
-    Breaks(Time, Property),
+    Violates(Time, Property),
     /// At the end, beside a run with another setting.
     Costs(Cost),
     /// After every single record; nothing names a property, and means all of them.
@@ -180,8 +180,8 @@ impl Claim {
     #[must_use]
     pub const fn at(&self) -> Option<Time> {
         match self {
-            Self::Breaks(Time::NEVER, _) => None,
-            Self::At(time, _) | Self::Breaks(time, _) => Some(*time),
+            Self::Violates(Time::NEVER, _) => None,
+            Self::At(time, _) | Self::Violates(time, _) => Some(*time),
             Self::Finally(_) | Self::Costs(_) | Self::Always(_) => None,
         }
     }
@@ -258,7 +258,7 @@ fn at(time: Time, words: &mut Words<'_>, servers: NodeSet) -> Result<Claim, Pars
             if !words.take("broken") && !words.take("violated") {
                 words.choice(&[("breaks", ())], None)?;
             }
-            Ok(Claim::Breaks(time, property))
+            Ok(Claim::Violates(time, property))
         }
         None if time == Time::NEVER => Ok(Claim::Finally(fact_or_detail(words, servers)?)),
         None => Ok(Claim::At(time, fact_or_detail(words, servers)?)),
@@ -363,8 +363,8 @@ impl fmt::Display for Claim {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::At(time, fact) => write!(f, "at {time} {fact}"),
-            Self::Breaks(Time::NEVER, property) => write!(f, "finally {} breaks", property.id()),
-            Self::Breaks(time, property) => write!(f, "at {time} {} breaks", property.id()),
+            Self::Violates(Time::NEVER, property) => write!(f, "finally {} breaks", property.id()),
+            Self::Violates(time, property) => write!(f, "at {time} {} breaks", property.id()),
             Self::Finally(fact) => write!(f, "finally {fact}"),
             Self::Costs(cost) => write!(f, "finally {cost}"),
             Self::Always(property) => {

@@ -260,7 +260,7 @@ impl Reading<'_> {
     pub(super) fn ordered(mut self) -> [Option<Self>; 2] {
         let are_numbered = self.lines.iter().all(|it| number(it).is_some());
         if are_numbered {
-            sim::ascend(&mut self.lines, number);
+            sim::sort_by_key(&mut self.lines, number);
         }
         let misplaced = self.first_misplaced_line();
         let sorted = self.with_doubt(misplaced);

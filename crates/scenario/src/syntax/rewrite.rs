@@ -194,7 +194,7 @@ fn changes(line: &str) -> Vec<(String, bool)> {
             add(Some(numbered_servers(&words[at..])), IS_GUESS);
         }
     }
-    sim::ascend(&mut found, |(_, is_certain)| !is_certain);
+    sim::sort_by_key(&mut found, |(_, is_certain)| !is_certain);
     found
 }
 

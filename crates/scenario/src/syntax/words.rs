@@ -379,7 +379,7 @@ pub(super) fn one_of(names: &[&str]) -> Phrase {
 fn is_typo(name: &str, typed: &str) -> bool {
     let sorted = |word: &str| {
         let mut letters: Vec<char> = word.chars().collect();
-        sim::ascend(&mut letters, |it| *it);
+        sim::sort_by_key(&mut letters, |it| *it);
         letters
     };
     let allowed = if name.len() == typed.len() && sorted(name) == sorted(typed) {

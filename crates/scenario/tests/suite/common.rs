@@ -304,7 +304,7 @@ pub(crate) fn scenario(seed: u64) -> Scenario {
             }
             3 => {
                 let time = Time(chance.below(9_000_000));
-                Claim::Breaks(time, chance.of(Property::ALL))
+                Claim::Violates(time, chance.of(Property::ALL))
             }
             _ => Claim::Always(Some(chance.of(Property::ALL))),
         };
@@ -342,7 +342,7 @@ fn teaching(chance: &mut Chance, scenario: &Scenario) -> Teaching {
             let property = chance.of(Property::ALL);
             let committed = Aim::Committed { key: "x".into(), value: "2".into() };
             let fact = Aim::Fact(fact(chance, servers));
-            let aims = [Aim::Down(2), committed, Aim::Broken(property), fact];
+            let aims = [Aim::Down(2), committed, Aim::Violated(property), fact];
             let conditions = aims.map(|aim| Condition { line: SourceLine(0), aim }).into();
             let reason = title(&text(chance));
             teaching.goals.push(Goal {

@@ -41,20 +41,20 @@ fn it_is_what_the_rule_is_there_for() {
     for (rule, scenario) in runs() {
         let last = scenario.expects.last().expect("it expects something");
         let broken = match &last.claim {
-            Claim::Breaks(_, property) => Some(*property),
+            Claim::Violates(_, property) => Some(*property),
             Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) | Claim::Always(_) => None,
         };
         // A rule that protects no property has a run with its wrong step.
         let fits = match rule.property().unwrap_or(raft::Guarantee::Liveness) {
             raft::Guarantee::Liveness => broken.is_none(),
             raft::Guarantee::Linearizability => {
-                matches!(broken, Some(Property::ReadsAreCurrent | Property::AppliedOnce))
+                matches!(broken, Some(Property::LinearizableReads | Property::ExactlyOnce))
             }
             raft::Guarantee::ElectionSafety => broken == Some(Property::ElectionSafety),
             raft::Guarantee::LogMatching => broken == Some(Property::LogMatching),
             raft::Guarantee::StateMachineSafety => broken == Some(Property::StateMachineSafety),
             raft::Guarantee::LeaderCompleteness => {
-                matches!(broken, Some(Property::LeaderCompleteness | Property::CommittedIsKept))
+                matches!(broken, Some(Property::LeaderCompleteness | Property::CommitDurability))
             }
         };
         assert!(fits, "{}: {broken:?}", rule.id());
@@ -82,18 +82,18 @@ fn of_a_stale_read_it_is_told_who_committed_and_when_it_was_asked() {
     for (rule, scenario) in runs() {
         let mut timeline = Timeline::new(scenario.script.clone());
         timeline.seek(scenario.end);
-        let stale = |(_, it): &&(u64, Violation)| it.property == Property::ReadsAreCurrent;
-        let Some((record, _)) = timeline.world().broken().iter().find(stale).copied() else {
+        let stale = |(_, it): &&(u64, Violation)| it.property == Property::LinearizableReads;
+        let Some((record, _)) = timeline.world().violations().iter().find(stale).copied() else {
             continue;
         };
         reads += 1;
-        let account = timeline.account(record).unwrap();
-        let (last, before) = account.steps.split_last().unwrap();
+        let chain = timeline.causal_chain(record).unwrap();
+        let (last, before) = chain.steps.split_last().unwrap();
         let ended: Vec<_> = last.record.consequences.completed.iter().map(|(id, _)| *id).collect();
         let asks =
             |step: &Step| step.record.consequences.request.is_some_and(|id| ended.contains(&id));
-        assert!(account.steps.iter().any(asks), "{}: nobody asks", rule.id());
-        let commits = |step: &Step| matches!(step.told, Some(Fired::Commits { .. }));
+        assert!(chain.steps.iter().any(asks), "{}: nobody asks", rule.id());
+        let commits = |step: &Step| matches!(step.rule, Some(Fired::Commits { .. }));
         assert!(before.iter().any(commits), "{}: nobody commits", rule.id());
     }
     assert!(4 <= reads, "{reads} runs");

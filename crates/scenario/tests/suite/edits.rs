@@ -23,7 +23,7 @@ fn each_report_is_retold_only_with_its_edits() {
 
         report.script.actions.retain(|timed| !matches!(timed.action, Action::Edit(_)));
         assert_ne!(check(&report), [], "{text}");
-        assert_eq!(play(&report).world.broken(), [], "{text}");
+        assert_eq!(play(&report).world.violations(), [], "{text}");
     }
 }
 
@@ -126,7 +126,7 @@ fn a_single_edit_is_blamed_and_its_delivery_says_so_even_for_a_duplicate() {
     ] {
         let run = scenario(&format!("{votes}; {more}; step deliver S2->S3"));
         let world = play(&run).world;
-        let (record, violation) = world.broken()[0];
+        let (record, violation) = world.violations()[0];
         let sentence = explain_violation_in(&world, record, &violation, Language::ENGLISH);
         assert!(
             sentence.contains(blame) && sentence.contains("voteGranted: false → true"),

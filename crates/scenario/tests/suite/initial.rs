@@ -42,7 +42,7 @@ fn an_initial_entry_counts_as_committed_if_a_commit_index_says_so() {
         let mut timeline =
             Timeline::new(scenario(&format!("{lines}\n{commit}\nat 0ms timeout S1")).script);
         timeline.seek(Time::ms(100));
-        timeline.world().broken().first().map(|it| it.1.property)
+        timeline.world().violations().first().map(|it| it.1.property)
     };
     assert_eq!((violated("commit S2 2"), violated("")), (Some(Property::LeaderCompleteness), None));
 }

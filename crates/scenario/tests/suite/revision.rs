@@ -52,7 +52,7 @@ fn a_dropped_message_delays_no_later_one() {
 
 #[test]
 fn a_blocked_link_is_no_liveness_violation() {
-    assert_eq!(played(0, LONG_LATENCY).broken(), []);
+    assert_eq!(played(0, LONG_LATENCY).violations(), []);
 }
 
 #[test]
@@ -61,7 +61,7 @@ fn a_second_vote_is_sent_whichever_server_it_is_for() {
     let has_two_leaders = |revision| {
         [SECOND_VOTE, &swapped].map(|it| {
             played(revision, it)
-                .broken()
+                .violations()
                 .iter()
                 .any(|(_, it)| it.property == Property::ElectionSafety)
         })

@@ -62,13 +62,13 @@ fn used(scenario: &Scenario) -> Vec<String> {
             },
             Claim::Costs(cost) => format!("costs {}", cost.metric.id()),
             Claim::Always(property) => format!("always {property:?}"),
-            Claim::Breaks(_, property) => format!("breaks {property:?}"),
+            Claim::Violates(_, property) => format!("breaks {property:?}"),
         });
         used.push(match &expect.claim {
             Claim::At(..) => "at".into(),
             Claim::Finally(_) | Claim::Costs(_) => "finally".into(),
             Claim::Always(_) => "always".into(),
-            Claim::Breaks(..) => "breaks".into(),
+            Claim::Violates(..) => "breaks".into(),
         });
     }
     let lines = print(scenario);
@@ -612,8 +612,8 @@ fn what_broke_is_told_as_it_is() {
     let server = NodeId::new(2).unwrap();
     let told = |other| {
         let (property, term, index) = (sim::Property::OneVotePerTerm, Term(3), Index::ZERO);
-        let broken = sim::Violation { property, server, other, term, index };
-        scenario::explain_violation(&broken, Language::ENGLISH)
+        let violation = sim::Violation { property, server, other, term, index };
+        scenario::explain_violation(&violation, Language::ENGLISH)
     };
     assert_eq!(told(None), "S2 forgot its vote in term 3 and can vote again.");
     assert_eq!(told(NodeId::new(1)), "S2 voted twice in term 3.");

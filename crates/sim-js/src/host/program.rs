@@ -314,7 +314,7 @@ impl OwnServer {
         } else if let Some(&Difference { handler, part, rule, fired, .. }) = differences.first() {
             let line = line_with(&locked(&self.code), &format!("{handler}(")).unwrap_or(0);
             out.deviate(Deviation {
-                what: part.name(),
+                part: part.name(),
                 rule,
                 fired,
                 handler: handler.to_owned(),

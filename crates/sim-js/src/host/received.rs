@@ -2,7 +2,7 @@
 
 use raft::simulation::quorum_index;
 use raft::{AppendResult, Body, Index, Input, Message, Node, NodeId, NodeSet, Term};
-use sim::Sorted;
+use sim::SortedMap;
 
 /// The replies that a server has received to the requests of its current term.
 #[derive(Clone, Debug, Default)]
@@ -11,7 +11,7 @@ pub(crate) struct Received {
     pub(super) votes: NodeSet,
     /// The senders of votes for an earlier term.
     pub(super) stale_votes: NodeSet,
-    acknowledged: Sorted<NodeId, Index>,
+    acknowledged: SortedMap<NodeId, Index>,
     /// True if the last event was a message of another term, or a reply to one.
     pub(super) is_stale: bool,
 }

@@ -137,24 +137,24 @@ impl Evidence {
             Property::ElectionSafety | Property::OneVotePerTerm => {
                 return self.of_election(violation);
             }
-            Property::TermNeverFalls => self.mistake_in(record, &[Part::Term])?,
-            Property::CommitNeverFalls => self.mistake_in(record, &[Part::Commit])?,
+            Property::MonotonicTerm => self.mistake_in(record, &[Part::Term])?,
+            Property::MonotonicCommit => self.mistake_in(record, &[Part::Commit])?,
             Property::LeaderAppendOnly => mistake_in_record?,
             Property::LeaderCompleteness => self
                 .early_commit(violation.index)
                 .or_else(|| self.election_mistake(violation))
                 .or_else(|| self.entry_mistake(violation))?,
-            Property::CommittedIsKept | Property::AcknowledgedIsKept => self
+            Property::CommitDurability | Property::WriteDurability => self
                 .first_unpersisted_entry()
                 .or(mistake_in_record)
                 .or_else(|| self.entry_mistake(violation))?,
             Property::LogMatching | Property::StateMachineSafety | Property::IndexesInOrder => {
                 mistake_in_record.or_else(|| self.entry_mistake(violation))?
             }
-            Property::LeaderInTime
-            | Property::AgreementInTime
-            | Property::ReadsAreCurrent
-            | Property::AppliedOnce => return None,
+            Property::LeaderLiveness
+            | Property::ReplicationLiveness
+            | Property::LinearizableReads
+            | Property::ExactlyOnce => return None,
         };
 
         let cause = self.origin(suspect, violation.index);

@@ -250,7 +250,7 @@ impl Trial<'_> {
         consequences
             .violations
             .iter()
-            .find(|violation| !violation.property.is_of_time())
+            .find(|violation| !violation.property.is_liveness())
             .copied()
             .map(Outcome::Violation)
     }

@@ -157,7 +157,7 @@ impl Walk<'_> {
             )
         } else {
             copies.retain(|(server, _)| members.is_voter(*server));
-            sim::ascend(&mut copies, |(server, _)| *server);
+            sim::sort_by_key(&mut copies, |(server, _)| *server);
             let agreed = copies.iter().map(|(_, index)| *index).filter(|index| {
                 is_on_majority(*index, members.voters, &copies)
                     && is_on_majority(*index, members.outgoing, &copies)

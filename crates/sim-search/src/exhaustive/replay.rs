@@ -170,7 +170,7 @@ fn is_reached(start: &Start, goal: Goal, world: &World) -> bool {
 fn wanted_violation(start: &Start, goal: Goal, world: &World) -> Option<Violation> {
     let Goal::Violation(wanted) = goal else { return None };
 
-    let since_start = world.broken().iter().skip(start.origin.world.broken().len());
+    let since_start = world.violations().iter().skip(start.origin.world.violations().len());
     since_start.map(|(_, violation)| *violation).find(|violation| match wanted {
         Some(property) => violation.property == property,
         None => Monitor::PROPERTIES.contains(&violation.property),

@@ -111,7 +111,7 @@ impl Start {
             settings: *world.settings(),
             replicas: servers.iter().map(|server| Replica::of(world, server)).collect(),
             down,
-            clocks: servers.iter().map(|server| server.clock().shows(world.now())).collect(),
+            clocks: servers.iter().map(|server| server.clock().read(world.now())).collect(),
             monitor: world.monitor(),
             term,
             messages,
@@ -169,10 +169,11 @@ pub(crate) fn meaningless_question(timeline: &Timeline, goal: Goal) -> Option<Ob
         return Some(Obstacle::ImpossibleStart);
     }
 
-    let mut violated = timeline.world().broken().iter().map(|(_, violation)| violation.property);
+    let mut violated =
+        timeline.world().violations().iter().map(|(_, violation)| violation.property);
     let property = violated.find(|property| match wanted {
         Some(wanted) => *property == wanted,
-        None => !property.is_of_time(),
+        None => !property.is_liveness(),
     })?;
     Some(Obstacle::Violated(property))
 }

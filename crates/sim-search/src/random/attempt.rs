@@ -190,7 +190,7 @@ impl Attempt {
             return Some(Found { script: self.script, failure: Failure::Stuck, at });
         }
         let (violation, at) = self.violation?;
-        Some(Found { script: self.script, failure: Failure::Broken(violation), at })
+        Some(Found { script: self.script, failure: Failure::Violation(violation), at })
     }
 }
 
@@ -198,5 +198,5 @@ impl Attempt {
 fn count_missed(run: &Run) -> u32 {
     let off = run.world().settings().raft.off;
     let rules = Rule::ALL.iter().filter(|rule| off.contains(**rule));
-    rules.map(|rule| run.world().firing(*rule).missed).sum()
+    rules.map(|rule| run.world().rule_count(*rule).skipped).sum()
 }

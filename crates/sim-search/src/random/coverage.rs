@@ -17,7 +17,7 @@ impl Reached {
 
     /// The rules that decided in this cluster so far.
     pub(crate) fn in_world(world: &World) -> Self {
-        let fired = Rule::ALL.iter().filter(|rule| world.firing(**rule).count > 0);
+        let fired = Rule::ALL.iter().filter(|rule| world.rule_count(**rule).count > 0);
         Self(fired.fold(0, |bits, rule| bits | Self::bit(*rule)))
     }
 

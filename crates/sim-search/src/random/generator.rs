@@ -190,12 +190,12 @@ impl Generator {
             Theme::of(settings.raft.off, &mut self.rng)
         };
         if let Some(begin) = &self.begin {
-            let awaits_agreement = property.is_some_and(Property::is_of_time);
+            let awaits_agreement = property.is_some_and(Property::is_liveness);
             return Opening { attempt: begin.clone(), theme, awaits_agreement };
         }
 
         let awaits_agreement = match property {
-            Some(property) => property.is_of_time(),
+            Some(property) => property.is_liveness(),
             None => theme.can_get_stuck() && self.rng.once_in(4),
         };
 

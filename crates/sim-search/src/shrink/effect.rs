@@ -82,7 +82,7 @@ impl FailedRun<'_> {
         };
         let Some(first) = first_missing else {
             let still_fails =
-                self.property.is_none_or(|wanted| without_action.broken.contains(&wanted));
+                self.property.is_none_or(|wanted| without_action.violations.contains(&wanted));
             return if still_fails { Effect::Nothing } else { Effect::Decides };
         };
 
@@ -124,11 +124,11 @@ fn causal_chain(script: &Script, property: Property, at: Time) -> Option<Vec<Dec
     let mut timeline = Timeline::new(script.clone());
     timeline.seek(at);
 
-    let mut broken = timeline.world().broken().iter();
-    let (record, violation) = broken.find(|(_, violation)| violation.property == property)?;
-    let steps = timeline.account_of(*record, *violation)?.steps;
+    let mut violations = timeline.world().violations().iter();
+    let (record, violation) = violations.find(|(_, violation)| violation.property == property)?;
+    let steps = timeline.causal_chain_of(*record, *violation)?.steps;
     let decisions =
-        steps.iter().filter_map(|step| Decision::of(&step.record, step.server, step.told));
+        steps.iter().filter_map(|step| Decision::of(&step.record, step.server, step.rule));
     Some(decisions.collect())
 }
 
@@ -136,7 +136,7 @@ fn causal_chain(script: &Script, property: Property, at: Time) -> Option<Vec<Dec
 struct Decisions {
     records: u64,
     all: Vec<Decision>,
-    broken: Vec<Property>,
+    violations: Vec<Property>,
 }
 
 impl Decisions {
@@ -153,8 +153,8 @@ impl Decisions {
             }
         }
 
-        let broken = run.world().broken().iter().map(|(_, violation)| violation.property);
-        Self { records: run.world().record().number, broken: broken.collect(), all }
+        let violations = run.world().violations().iter().map(|(_, violation)| violation.property);
+        Self { records: run.world().record().number, violations: violations.collect(), all }
     }
 
     /// True if the same server decides the same, at any time.

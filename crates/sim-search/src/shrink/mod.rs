@@ -166,7 +166,7 @@ impl Shrinker {
         timed.at = rounded(timed.at, unit);
         timed.after = 0;
 
-        sim::ascend(&mut script.actions, |timed| (timed.at, timed.after));
+        sim::sort_by_key(&mut script.actions, |timed| (timed.at, timed.after));
         Some(script)
     }
 

@@ -213,7 +213,8 @@ impl<'a> Question<'a> {
     /// True if the run has followed all rules from a start that can occur, so that it is itself a history of its logs.
     fn is_standard_run(&self) -> bool {
         let world = self.world();
-        let is_safe = world.broken().iter().all(|(_, violation)| violation.property.is_of_time());
+        let is_safe =
+            world.violations().iter().all(|(_, violation)| violation.property.is_liveness());
         let start = occurrence(&Table::initial(world.settings()));
         is_safe && self.doubt().is_none() && matches!(start, Occurrence::Possible(_))
     }
@@ -440,7 +441,7 @@ fn doubt(timeline: &Timeline) -> Option<Unsupported> {
 #[must_use]
 pub fn is_safely_committed(timeline: &Timeline, entry: LogPosition) -> bool {
     timeline.world().is_committed(entry)
-        && timeline.world().broken().is_empty()
+        && timeline.world().violations().is_empty()
         && timeline.world().past_departures().guarantees_hold()
 }
 
@@ -483,7 +484,7 @@ fn replay(table: &Table, History { leaderships, logs }: History) -> Option<Witne
     });
 
     let fits = terms_fit && commits_fit && leader_fits && logs_of(world) == logs;
-    if fits && world.broken().is_empty() { Some(driver.witness) } else { None }
+    if fits && world.violations().is_empty() { Some(driver.witness) } else { None }
 }
 
 /// The number of committed entries in a log.

@@ -33,11 +33,11 @@ fn overwriting_leader(logs: &Logs, prefix: &[u64], up: NodeSet) -> Option<Leader
 /// these leaders, or none if that would make no older log electable.
 fn let_older_logs_win(logs: &mut Logs, up: NodeSet) -> Option<Vec<Leadership>> {
     let mut by_up_to_dateness: Vec<NodeId> = up.iter().collect();
-    sim::ascend(&mut by_up_to_dateness, |id| key(logs.of(*id)));
+    sim::sort_by_key(&mut by_up_to_dateness, |id| key(logs.of(*id)));
     let newer = by_up_to_dateness.split_off(up.len().min(logs.0.len() / 2));
 
     // The last term and the length of the least up-to-date log that can win now.
-    let threshold = logs.bar(up);
+    let threshold = logs.min_winning_key(up);
     let fork = logs.prefix_from(threshold, up).len();
 
     let term_after_fork = |id: &NodeId| logs.of(*id).get(fork).copied();

@@ -94,11 +94,11 @@ impl ClockAction {
 fn waiting(cluster: &Cluster) -> Vec<(Time, NodeId)> {
     let waits = |server: &Server| {
         let running = server.running().filter(|running| running.frozen.is_none())?;
-        let (_, ends_at) = running.runs(Timer::Election)?;
+        let (_, ends_at) = running.deadline(Timer::Election)?;
         Some((ends_at, server.node.id()))
     };
     let mut all: Vec<(Time, NodeId)> = cluster.servers.iter().filter_map(waits).collect();
-    crate::sorted::ascend(&mut all, |one| *one);
+    crate::sorted::sort_by_key(&mut all, |one| *one);
     all
 }
 
@@ -113,11 +113,11 @@ fn change(cluster: &mut Cluster, id: NodeId, how: impl FnOnce(&mut Clock)) {
     let jumped = server.clock.jumped() - before.jumped();
     for timer in TIMERS {
         let server = &cluster.servers[position];
-        let countdown = server.running().and_then(|running| running.runs(timer));
+        let countdown = server.running().and_then(|running| running.deadline(timer));
         let Some((_, ends_at)) = countdown else { continue };
-        let left = before.shows(ends_at).0.saturating_sub(before.shows(now).0);
+        let left = before.read(ends_at).0.saturating_sub(before.read(now).0);
         let left = left.saturating_add_signed(jumped.saturating_neg());
-        cluster.set_timer_deadline(id, timer, now + clock.until(Duration(left)));
+        cluster.set_timer_deadline(id, timer, now + clock.time_until(Duration(left)));
     }
 }
 

@@ -160,7 +160,7 @@ pub(super) fn awake(cluster: &Cluster, id: NodeId) -> Result<&Running, Refusal> 
 
 /// Refuses unless this timer of the server is counting down.
 fn require_timer(cluster: &Cluster, id: NodeId, timer: Timer) -> Result<(), Refusal> {
-    match awake(cluster, id)?.runs(timer) {
+    match awake(cluster, id)?.deadline(timer) {
         Some(_) => Ok(()),
         None => Err(Refusal::NoSuchTimer(id, timer)),
     }
@@ -186,7 +186,7 @@ fn crash(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     server.disk.crash();
     consequences.unsynced = Unsynced::of(&server.node, server.disk.durable());
     server.node.crash(server.disk.durable().clone());
-    server.tally.forget_entries_after(server.node.log().last_index());
+    server.stats.forget_entries_after(server.node.log().last_index());
     server.status = Status::Down;
 
     // Messages that waited for a frozen server are lost with its process.
@@ -215,7 +215,7 @@ pub(super) fn restart(cluster: &mut Cluster, id: NodeId, consequences: &mut Cons
     server.status =
         Status::Up(Running { memory: server.restarts_with.take(), ..Running::default() });
     if let Some(steps) = &mut cluster.captured {
-        capture(steps, &server.node, server.clock.shows(cluster.now), None);
+        capture(steps, &server.node, server.clock.read(cluster.now), None);
     }
     server.disconnected_at = Some(cluster.now);
 
@@ -236,7 +236,7 @@ fn wipe(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     server.status = Status::Down;
 
     server.node.crash(server.disk.durable().clone());
-    server.tally.forget_entries_after(server.node.log().last_index());
+    server.stats.forget_entries_after(server.node.log().last_index());
     cluster.record_role_change(position, &before, consequences);
 }
 

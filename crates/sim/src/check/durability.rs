@@ -117,7 +117,7 @@ impl Durability {
         let lacks_majority = !is_majority(&self.configuration_at(last), holders);
         if lacks_majority && !self.lacks_majority {
             violations.extend(missing_entry_violation(
-                Property::CommittedIsKept,
+                Property::CommitDurability,
                 servers,
                 holders,
                 last,
@@ -136,7 +136,7 @@ impl Durability {
         unknown: NodeSet,
         violations: &mut Vec<Violation>,
     ) {
-        if checks.is_violated(Property::CommittedIsKept) {
+        if checks.is_violated(Property::CommitDurability) {
             return;
         }
 
@@ -153,7 +153,7 @@ impl Durability {
                 conflict.index,
                 conflict.entry.clone(),
                 conflict.configuration,
-                Some(conflict.by),
+                Some(conflict.server),
             ));
         }
 
@@ -166,7 +166,7 @@ impl Durability {
                 continue;
             }
 
-            let property = Property::CommittedIsKept;
+            let property = Property::CommitDurability;
             let Some(mut violation) =
                 missing_entry_violation(property, servers, holders, index, entry.term)
             else {
@@ -199,11 +199,11 @@ impl Durability {
         let mut kept = Chunked::default();
         let mut lost = None;
         for (index, entry) in self.writes.iter_from(0) {
-            if is_kept(checks, servers, *index, entry) {
+            if is_stored(checks, servers, *index, entry) {
                 kept.push((*index, entry.clone()));
             } else {
                 lost = missing_entry_violation(
-                    Property::AcknowledgedIsKept,
+                    Property::WriteDurability,
                     servers,
                     NodeSet::EMPTY,
                     *index,
@@ -249,7 +249,7 @@ fn is_anywhere(servers: &[Server], index: Index, has_entry: HasEntry<'_>) -> boo
 }
 
 /// True if any server has this write. In a session, any other attempt of the same request will do.
-fn is_kept(checks: &Checks, servers: &[Server], index: Index, entry: &Entry) -> bool {
+fn is_stored(checks: &Checks, servers: &[Server], index: Index, entry: &Entry) -> bool {
     if is_anywhere(servers, index, &|server, state| {
         checks.contains(server.node.id(), state, index, entry)
     }) {

@@ -1,6 +1,6 @@
 //! The checks' record of histories that differ from the one that was committed first.
 
-use crate::sorted::Sorted;
+use crate::sorted::SortedMap;
 use raft::{Chunked, Configuration, Entry, Index, LogPosition, NodeId, Term};
 
 /// A further commit at an index: of another entry, or in an initial state also in an earlier term.
@@ -11,7 +11,7 @@ pub(crate) struct Conflict {
     /// The configuration of the server that applied it.
     pub(crate) configuration: Configuration,
     pub(super) learned_in: Term,
-    pub(crate) by: NodeId,
+    pub(crate) server: NodeId,
 }
 
 /// The entries of one state, as its differences from those that were committed first.
@@ -26,7 +26,7 @@ pub(super) struct Lineage {
 /// The lineages that are not simply the committed entries.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lineages {
-    pub(super) machines: Sorted<NodeId, Lineage>,
+    pub(super) machines: SortedMap<NodeId, Lineage>,
     /// Older snapshots stay, because they may still be on a disk or in flight.
-    pub(super) snapshots: Sorted<(NodeId, LogPosition), Lineage>,
+    pub(super) snapshots: SortedMap<(NodeId, LogPosition), Lineage>,
 }

@@ -95,7 +95,7 @@ impl LeaderWatch {
         }
 
         self.is_reported = true;
-        Some(Property::LeaderInTime)
+        Some(Property::LeaderLiveness)
     }
 }
 

@@ -4,7 +4,7 @@
 
 use crate::machine::session::Serial;
 use crate::machine::state::EntryContent;
-use crate::sorted::Sorted;
+use crate::sorted::SortedMap;
 use alloc::vec::Vec;
 use raft::{Chunked, Index};
 
@@ -26,9 +26,9 @@ pub(crate) struct ExactlyOnce {
     diverged: Vec<Execution>,
     /// For each session, the index at which each request took effect, by the request's number from 1 on.
     /// A request that a later one has overtaken has index 0.
-    effects: Sorted<Index, Chunked<Index>>,
+    effects: SortedMap<Index, Chunked<Index>>,
     /// The indexes of overtaken requests that took effect after all, by session and number.
-    late: Sorted<(Index, u64), Index>,
+    late: SortedMap<(Index, u64), Index>,
 }
 
 impl ExactlyOnce {

@@ -7,13 +7,13 @@ use crate::check::violation::{Property, Violation};
 use crate::machine::state::EntryContent;
 use crate::server::role_kind::RoleKind;
 use crate::server::state::{Server, Summary};
-use crate::sorted::Sorted;
+use crate::sorted::SortedMap;
 use alloc::vec::Vec;
 use raft::{Chunked, Configuration, Index, Log, LogPosition, Node, NodeId, Payload, Term};
 
 /// An unbroken run of entries of one term, as some server first wrote them.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Stretch {
+struct TermRun {
     term: Term,
     first: Index,
     /// The term of the entry before the first.
@@ -31,7 +31,7 @@ struct Committed {
     /// The term of `by` when it applied the entry.
     learned_in: Term,
     /// The first server that applied the entry.
-    by: NodeId,
+    server: NodeId,
 }
 
 impl Committed {
@@ -52,17 +52,17 @@ pub(crate) struct Checks {
     /// The leader of each term, ascending.
     leaders: Vec<(Term, NodeId)>,
     /// Every entry that was ever written, by term.
-    written: Vec<Stretch>,
+    written: Vec<TermRun>,
     /// The committed entries, from index 1 on.
     committed: Chunked<Committed>,
     /// The configurations among those entries, with their indexes.
     pub(crate) configurations: Vec<(Index, Configuration)>,
     /// The last vote of each server, as it was sent to others.
-    votes: Sorted<NodeId, (Term, NodeId)>,
+    votes: SortedMap<NodeId, (Term, NodeId)>,
     /// The votes that were sent before those.
     earlier_votes: Chunked<(NodeId, SentVote)>,
     /// The last second vote of each server that was reported.
-    second_votes: Sorted<NodeId, SentVote>,
+    second_votes: SortedMap<NodeId, SentVote>,
     /// True once a server has voted in a lower term than before.
     has_revisited_term: bool,
     conflicts: Vec<Conflict>,
@@ -87,7 +87,7 @@ fn check_transition(
     violations: &mut Vec<Violation>,
 ) {
     if after.term < before.term {
-        violations.push(violation_by(node, Property::TermNeverFalls, Index::ZERO));
+        violations.push(violation_by(node, Property::MonotonicTerm, Index::ZERO));
     }
     let is_same_term = before.term == after.term;
     let has_changed_vote = before.voted_for.is_some() && before.voted_for != after.voted_for;
@@ -97,7 +97,7 @@ fn check_transition(
     }
 
     if after.commit < before.commit || after.applied < before.applied {
-        violations.push(violation_by(node, Property::CommitNeverFalls, after.commit));
+        violations.push(violation_by(node, Property::MonotonicCommit, after.commit));
     }
     if after.applied > after.commit || after.commit > after.last {
         violations.push(violation_by(node, Property::IndexesInOrder, after.commit));
@@ -191,7 +191,7 @@ impl Checks {
             return;
         }
 
-        let violation = violation_by(node, Property::AppliedOnce, index);
+        let violation = violation_by(node, Property::ExactlyOnce, index);
         if self.has_diverged || self.exactly_once.has_diverged() {
             self.report_secondary(violation, violations);
         } else {
@@ -285,7 +285,7 @@ impl Checks {
             let committed = self.committed.get(committed_position(index))?;
             if committed.learned_in < leader_term {
                 let has_entry = log.contains(index, committed.term);
-                return if has_entry { None } else { Some((index, committed.by)) };
+                return if has_entry { None } else { Some((index, committed.server)) };
             }
         }
         None
@@ -297,7 +297,7 @@ impl Checks {
             let is_present = self.has_committed_entry(log, index, committed)
                 && !committed.differs_from(log, index);
             if committed.learned_in < term && !is_present {
-                return Some((index, committed.by));
+                return Some((index, committed.server));
             }
         }
         None
@@ -388,7 +388,7 @@ impl Checks {
                 // A server that restored this index from a snapshot did not apply the entry in its log.
                 let is_restored =
                     node.snapshot().is_some_and(|snapshot| index <= snapshot.last.index);
-                let other = if is_restored { None } else { Some(known.by) };
+                let other = if is_restored { None } else { Some(known.server) };
                 violations.push(Violation { property, server: by, other, term: learned_in, index });
                 self.add_conflict(node, index);
             }
@@ -399,7 +399,7 @@ impl Checks {
         if let Some(Payload::Configuration(configuration)) = &operation {
             self.configurations.push((index, **configuration));
         }
-        let committed = Committed { term, operation, learned_in, by };
+        let committed = Committed { term, operation, learned_in, server: by };
         self.committed.push(committed.clone());
 
         // A leader of a later term may have been elected before this commit became known.

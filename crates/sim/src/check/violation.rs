@@ -22,26 +22,26 @@ pub enum Property {
     /// its vote while it is up nor gives a second one after a crash.
     OneVotePerTerm,
     /// `currentTerm` "increases monotonically" (Figure 2).
-    TermNeverFalls,
+    MonotonicTerm,
     /// `commitIndex` and `lastApplied` increase monotonically while a server is up (Figure 2).
-    CommitNeverFalls,
+    MonotonicCommit,
     /// `lastApplied` ≤ `commitIndex` ≤ the last index of the log.
     IndexesInOrder,
     /// "A log entry is committed once the leader that created the entry has replicated it on a majority of
     /// the servers" (§5.3), and their disks keep it.
-    CommittedIsKept,
+    CommitDurability,
     /// An acknowledged write is not lost.
-    AcknowledgedIsKept,
+    WriteDurability,
     /// A majority that is up, connected and left alone has a leader within twenty election timeouts.
-    LeaderInTime,
+    LeaderLiveness,
     /// A read that promises it sees every write that was acknowledged before it was asked.
-    ReadsAreCurrent,
+    LinearizableReads,
     /// A request of a client's session takes effect once, however often it is asked, and on every server
     /// at the same place.
-    AppliedOnce,
+    ExactlyOnce,
     /// A member that the leader reaches receives what is committed: it never stalls for ten
     /// election timeouts while it lacks an entry.
-    AgreementInTime,
+    ReplicationLiveness,
 }
 
 impl Property {
@@ -53,23 +53,23 @@ impl Property {
         Self::LeaderCompleteness,
         Self::StateMachineSafety,
         Self::OneVotePerTerm,
-        Self::TermNeverFalls,
-        Self::CommitNeverFalls,
+        Self::MonotonicTerm,
+        Self::MonotonicCommit,
         Self::IndexesInOrder,
-        Self::CommittedIsKept,
-        Self::AcknowledgedIsKept,
-        Self::LeaderInTime,
-        Self::ReadsAreCurrent,
-        Self::AppliedOnce,
-        Self::AgreementInTime,
+        Self::CommitDurability,
+        Self::WriteDurability,
+        Self::LeaderLiveness,
+        Self::LinearizableReads,
+        Self::ExactlyOnce,
+        Self::ReplicationLiveness,
     ];
     /// The properties of Figure 3.
     pub const FIGURE_3: &'static [Self] = Self::ALL.split_at(5).0;
 
     /// True if it is a liveness property, which depends on the network's timing.
     #[must_use]
-    pub const fn is_of_time(self) -> bool {
-        matches!(self, Self::LeaderInTime | Self::AgreementInTime)
+    pub const fn is_liveness(self) -> bool {
+        matches!(self, Self::LeaderLiveness | Self::ReplicationLiveness)
     }
 
     /// True if a digest counts a violation. Later properties are not counted, so that the digests
@@ -88,15 +88,15 @@ impl Property {
             Self::LeaderCompleteness => "leader-completeness",
             Self::StateMachineSafety => "state-machine-safety",
             Self::OneVotePerTerm => "one-vote-per-term",
-            Self::TermNeverFalls => "term-never-falls",
-            Self::CommitNeverFalls => "commit-never-falls",
+            Self::MonotonicTerm => "term-never-falls",
+            Self::MonotonicCommit => "commit-never-falls",
             Self::IndexesInOrder => "indexes-in-order",
-            Self::CommittedIsKept => "committed-is-kept",
-            Self::AcknowledgedIsKept => "acknowledged-is-kept",
-            Self::LeaderInTime => "leader-in-time",
-            Self::ReadsAreCurrent => "reads-are-current",
-            Self::AppliedOnce => "applied-once",
-            Self::AgreementInTime => "agreement-in-time",
+            Self::CommitDurability => "committed-is-kept",
+            Self::WriteDurability => "acknowledged-is-kept",
+            Self::LeaderLiveness => "leader-in-time",
+            Self::LinearizableReads => "reads-are-current",
+            Self::ExactlyOnce => "applied-once",
+            Self::ReplicationLiveness => "agreement-in-time",
         }
     }
 
@@ -107,15 +107,15 @@ impl Property {
             Self::ElectionSafety | Self::OneVotePerTerm => "§5.2",
             Self::LeaderAppendOnly
             | Self::LogMatching
-            | Self::CommittedIsKept
-            | Self::AgreementInTime => "§5.3",
+            | Self::CommitDurability
+            | Self::ReplicationLiveness => "§5.3",
             Self::LeaderCompleteness => "§5.4",
             Self::StateMachineSafety => "§5.4.3",
-            Self::TermNeverFalls | Self::CommitNeverFalls | Self::IndexesInOrder => "Figure 2",
-            Self::AcknowledgedIsKept => "§2",
-            Self::LeaderInTime => "§5.6",
-            Self::ReadsAreCurrent => "thesis §6.4",
-            Self::AppliedOnce => "thesis §6.3",
+            Self::MonotonicTerm | Self::MonotonicCommit | Self::IndexesInOrder => "Figure 2",
+            Self::WriteDurability => "§2",
+            Self::LeaderLiveness => "§5.6",
+            Self::LinearizableReads => "thesis §6.4",
+            Self::ExactlyOnce => "thesis §6.3",
         }
     }
 }

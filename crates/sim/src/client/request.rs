@@ -4,7 +4,7 @@ use crate::machine::command::{Command, Keys};
 use crate::machine::response::Response;
 use crate::machine::session::Serial;
 use crate::machine::watch::WatchState;
-use crate::sorted::Sorted;
+use crate::sorted::SortedMap;
 use crate::time::Time;
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
@@ -212,7 +212,7 @@ pub(crate) struct Requests {
     /// The number of active watches.
     pub(crate) watching: u64,
     /// Of those that were asked again, the last time.
-    latest_retries: Sorted<RequestId, RequestId>,
+    latest_retries: SortedMap<RequestId, RequestId>,
 }
 
 impl Requests {

@@ -3,7 +3,7 @@
 
 use crate::client::request::ClientId;
 use crate::machine::session::Serial;
-use crate::sorted::Sorted;
+use crate::sorted::SortedMap;
 use crate::time::Time;
 use alloc::vec::Vec;
 use raft::{Index, RequestId};
@@ -11,9 +11,9 @@ use raft::{Index, RequestId};
 /// All clients that ever asked for something that needs a session, or that do not wait for ever.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ClientSessions {
-    clients: Sorted<ClientId, Client>,
+    clients: SortedMap<ClientId, Client>,
     /// The client timeouts, by time.
-    due: Sorted<(Time, RequestId), ClientTimeout>,
+    due: SortedMap<(Time, RequestId), ClientTimeout>,
 }
 
 /// The client timeout of a request.

@@ -24,11 +24,11 @@ impl Cluster {
         &self,
         leader: &'a Server,
     ) -> impl Iterator<Item = (NodeId, Duration)> + use<'a> {
-        let now = leader.clock.shows(self.now);
+        let now = leader.clock.read(self.now);
         let sleeping = peers(&leader.node).iter().filter(|peer| back_off(peer).is_sleeping());
         sleeping.map(move |peer| {
             let left = back_off(peer).sleep_left(now);
-            (peer.id, leader.clock.until(Duration(left.0)))
+            (peer.id, leader.clock.time_until(Duration(left.0)))
         })
     }
 }

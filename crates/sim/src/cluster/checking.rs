@@ -68,7 +68,7 @@ impl Cluster {
                 let quiet_since = self.leader_watch.since;
                 let stalled = self.agreement_watch.check(&cluster, server, quiet_since);
                 stalled.map(|(follower, index)| Violation {
-                    property: Property::AgreementInTime,
+                    property: Property::ReplicationLiveness,
                     server: follower,
                     other: Some(id),
                     term,
@@ -92,9 +92,9 @@ impl Cluster {
         // A state machine that has executed all committed entries like the others cannot give a stale value.
         let is_behind = node.last_applied() < self.checks.committed_through();
         let may_differ =
-            self.checks.is_violated(Property::AppliedOnce) || !consequences.violations.is_empty();
+            self.checks.is_violated(Property::ExactlyOnce) || !consequences.violations.is_empty();
         let may_be_stale = is_behind || may_differ || self.checks.compares_every_entry();
-        let checks_values = may_be_stale && !self.checks.is_violated(Property::ReadsAreCurrent);
+        let checks_values = may_be_stale && !self.checks.is_violated(Property::LinearizableReads);
 
         for request in self.requests.completed().iter_from(first) {
             if let Some(index) = index_written(request)
@@ -103,7 +103,7 @@ impl Cluster {
                 self.durability.on_write_done(index, entry.clone());
             } else if checks_values && let Some(index) = missed_write(&self.requests, request) {
                 let violation = Violation {
-                    property: Property::ReadsAreCurrent,
+                    property: Property::LinearizableReads,
                     server: node.id(),
                     other: None,
                     term: node.current_term(),

@@ -36,7 +36,7 @@ impl Cluster {
             (Timer::Heartbeat, self.settings.heartbeat),
         ];
         limits.into_iter().any(|(timer, limit)| {
-            running.runs(timer).is_some_and(|(set_at, ends_at)| ends_at.since(set_at) > limit)
+            running.deadline(timer).is_some_and(|(set_at, ends_at)| ends_at.since(set_at) > limit)
         })
     }
 

@@ -74,7 +74,7 @@ impl Cluster {
 
         let from = self.slot(id.from);
         let to = self.slot(id.to);
-        self.servers[from].tally.count_arrived(latency);
-        self.servers[to].tally.count_received(kind, id.from, latency, self.now);
+        self.servers[from].stats.count_arrived(latency);
+        self.servers[to].stats.count_received(kind, id.from, latency, self.now);
     }
 }

@@ -31,7 +31,7 @@ impl Cluster {
         if let Write::Entries { previous, entries } | Write::Places { previous, entries } = &write {
             let violations = &mut consequences.violations;
             self.checks.on_write(before, &server.node, *previous, entries, violations);
-            server.tally.count_appended(*previous, entries.len(), self.now);
+            server.stats.count_appended(*previous, entries.len(), self.now);
             if *previous < before.last {
                 self.durability.on_removal();
             }

@@ -123,7 +123,7 @@ impl Cluster {
         }
 
         // A step without requests emits the writes, messages and commits that are now due.
-        server.node.step(server.clock.shows(self.now), Input::ClientBatch(Vec::new()), &mut output);
+        server.node.step(server.clock.read(self.now), Input::ClientBatch(Vec::new()), &mut output);
 
         if before != unedited {
             self.record_role_change(slot, &unedited, consequences);
@@ -185,7 +185,7 @@ fn edit_disk(server: &mut Server, Edit { field, value, .. }: Edit) {
             disk.log.delete_from(last.next());
 
             // The entries' times of arrival, their effects and their commit go with them.
-            server.tally.forget_entries_after(last);
+            server.stats.forget_entries_after(last);
             server.cached_machine = None;
             server.commit_at_crash = server.commit_at_crash.min(last);
         }

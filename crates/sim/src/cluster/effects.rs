@@ -52,7 +52,7 @@ impl Cluster {
         }
 
         let before = server.summary();
-        let now = server.clock.shows(self.now);
+        let now = server.clock.read(self.now);
         let output = &mut self.output;
 
         // A server in `own` runs the user's program instead of `raft::Node::step`.
@@ -219,7 +219,7 @@ impl Cluster {
 
         let edge = Edge::between(before.role, role);
         if let Some(edge) = edge {
-            server.tally.count_edge(edge);
+            server.stats.count_edge(edge);
         }
         if [before.role, role].contains(&RoleKind::Leader) {
             self.leader_watch.restart(self.now);

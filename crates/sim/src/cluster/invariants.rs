@@ -14,7 +14,7 @@ impl Cluster {
     pub(crate) fn assert_invariants(&self, server: &Server) {
         let id = server.node.id();
         for timer in [Timer::Election, Timer::Heartbeat] {
-            let is_set = server.running().is_some_and(|running| running.runs(timer).is_some());
+            let is_set = server.running().is_some_and(|running| running.deadline(timer).is_some());
             let is_counting = is_set && !server.is_frozen();
             debug_assert_eq!(
                 self.queue.is_set(id, Alarm::Timer(timer)),

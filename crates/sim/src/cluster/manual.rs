@@ -45,7 +45,7 @@ impl Cluster {
     /// Delays each message in flight by the time that it has spent in manual mode.
     fn postpone_messages(&mut self, manual_since: Time) {
         let mut flights = self.queue.take_all(&|flight| flight.fate != Fate::Held);
-        crate::sorted::ascend(&mut flights, |flight| (flight.sent_at, flight.id.number));
+        crate::sorted::sort_by_key(&mut flights, |flight| (flight.sent_at, flight.id.number));
 
         for flight in flights {
             let MessageId { from, to, .. } = flight.id;

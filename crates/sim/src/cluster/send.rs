@@ -37,7 +37,7 @@ impl Cluster {
         let fate = if is_lost { Fate::LostHalfway } else { Fate::Arrives };
         let flight = InFlight { id, message, sent_at: self.now, arrives_at, fate };
 
-        self.servers[row].tally.count_sent(MessageKind::from(&flight.message.body), bytes);
+        self.servers[row].stats.count_sent(MessageKind::from(&flight.message.body), bytes);
         if self.happens_by_chance(Purpose::Duplication, id, link.duplicate_ppm) {
             self.enqueue(flight.clone(), bytes, consequences);
             self.duplicate(&flight, consequences);

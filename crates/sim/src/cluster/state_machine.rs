@@ -153,7 +153,7 @@ impl Cluster {
             let last_acknowledged = self.requests.last_acknowledged(request);
             let has_applied_it = node.last_applied() >= last_acknowledged;
             consequences.violations.push(Violation {
-                property: Property::ReadsAreCurrent,
+                property: Property::LinearizableReads,
                 server: node.id(),
                 other: if has_applied_it { Some(node.id()) } else { None },
                 term: node.current_term(),

@@ -67,7 +67,7 @@ impl Cluster {
 
         let server = &mut self.servers[slot];
         server.disk.overwrite(disk);
-        server.tally.forget_entries_after(last);
+        server.stats.forget_entries_after(last);
         server.cached_machine = None;
         server.commit_at_crash = last;
 

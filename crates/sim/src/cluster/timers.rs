@@ -33,7 +33,7 @@ impl Cluster {
             server.elections_drawn,
             range,
         );
-        let length = server.clock.until(Duration(SLOW_START_FACTOR * timeout.0));
+        let length = server.clock.time_until(Duration(SLOW_START_FACTOR * timeout.0));
         server.slow_until = Some(self.now + length);
     }
 
@@ -55,21 +55,21 @@ impl Cluster {
             server.slow_until = None;
         }
 
-        let mut ends_at = self.now + server.clock.until(duration);
+        let mut ends_at = self.now + server.clock.time_until(duration);
         if let Some(slow_until) = server.slow_until
             && self.now < slow_until
         {
             // At the end of a slow start, the follower checks for silence at once, with its usual timeout.
-            let shortest = server.clock.until(self.settings.election_timeout.min);
+            let shortest = server.clock.time_until(self.settings.election_timeout.min);
             if self.now + shortest <= slow_until {
-                let slow = server.clock.until(Duration(SLOW_START_FACTOR * duration.0));
+                let slow = server.clock.time_until(Duration(SLOW_START_FACTOR * duration.0));
                 ends_at = slow_until.min(self.now + slow);
             } else {
                 let count = server.elections_drawn;
                 let range = self.settings.election_timeout;
                 let poll =
                     self.draws.duration_in(Purpose::SlowStart, id.number().into(), count, range);
-                ends_at = slow_until + server.clock.until(poll);
+                ends_at = slow_until + server.clock.time_until(poll);
             }
         }
 

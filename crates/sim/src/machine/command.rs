@@ -1,6 +1,6 @@
 //! The commands of the state machine: on keys and their values, and on a journal.
 
-use crate::bytes::{counted, number, put_counted, put_number};
+use crate::bytes::{read_prefixed, read_varint, write_prefixed, write_varint};
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -120,7 +120,7 @@ impl Command {
         if let Self::Query { first, last } = self {
             let mut bytes = alloc::vec![b'q'];
             for position in [first.0, last.0] {
-                put_number(&mut bytes, position);
+                write_varint(&mut bytes, position);
             }
             return bytes.into();
         }
@@ -129,11 +129,11 @@ impl Command {
         let mut bytes = Vec::with_capacity(1 + length(key) + length(second) + length(third));
         bytes.push(kind);
         if let Some(key) = key {
-            put_counted(&mut bytes, key.as_bytes());
+            write_prefixed(&mut bytes, key.as_bytes());
         }
         let (between, last) = if third.is_some() { (second, third) } else { (None, second) };
         if let Some(part) = between {
-            put_counted(&mut bytes, part.as_bytes());
+            write_prefixed(&mut bytes, part.as_bytes());
         }
         if let Some(part) = last {
             bytes.extend_from_slice(part.as_bytes());
@@ -147,16 +147,16 @@ impl Command {
         let text = |bytes: &[u8]| core::str::from_utf8(bytes).ok().map(String::from);
         let (kind, mut rest) = bytes.split_first()?;
         if *kind == b'q' {
-            let first = Index(number(&mut rest)?);
-            let last = Index(number(&mut rest)?);
+            let first = Index(read_varint(&mut rest)?);
+            let last = Index(read_varint(&mut rest)?);
             return Some(Self::Query { first, last });
         }
-        let key = text(counted(&mut rest)?)?;
+        let key = text(read_prefixed(&mut rest)?)?;
         match kind {
             b'p' => Some(Self::Put { key, value: text(rest)? }),
             b'a' => Some(Self::Append { key, value: text(rest)? }),
             b'c' => {
-                let expected = text(counted(&mut rest)?)?;
+                let expected = text(read_prefixed(&mut rest)?)?;
                 Some(Self::CompareAndSet { key, expected, value: text(rest)? })
             }
             b'g' => Some(Self::Get { key }),

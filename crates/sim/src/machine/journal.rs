@@ -1,6 +1,6 @@
 //! A journal: lines that are added at its end, stay as they are, and are asked for by their places.
 
-use crate::bytes::{counted, number, put_counted, put_number};
+use crate::bytes::{read_prefixed, read_varint, write_prefixed, write_varint};
 use crate::machine::response::Response;
 use alloc::string::ToString;
 use alloc::sync::Arc;
@@ -46,17 +46,17 @@ impl Journal {
 
     /// Adds all of it, as a snapshot holds it.
     pub(crate) fn encode_to(&self, bytes: &mut Vec<u8>) {
-        put_number(bytes, self.0.len() as u64);
+        write_varint(bytes, self.0.len() as u64);
         for line in self.0.iter_from(0) {
-            put_counted(bytes, line.as_bytes());
+            write_prefixed(bytes, line.as_bytes());
         }
     }
 
     /// Reads one off the front.
     pub(crate) fn decode_from(bytes: &mut &[u8]) -> Option<Self> {
         let mut lines = Chunked::default();
-        for _ in 0..number(bytes)? {
-            lines.push(core::str::from_utf8(counted(bytes)?).ok()?.into());
+        for _ in 0..read_varint(bytes)? {
+            lines.push(core::str::from_utf8(read_prefixed(bytes)?).ok()?.into());
         }
         Some(Self(lines))
     }

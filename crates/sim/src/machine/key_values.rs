@@ -1,10 +1,10 @@
 //! The data of the state machine: keys with values, and a journal.
 
-use crate::bytes::{counted, put_counted};
+use crate::bytes::{read_prefixed, write_prefixed};
 use crate::machine::command::{Command, Keys};
 use crate::machine::journal::Journal;
 use crate::machine::response::Response;
-use crate::sorted::Sorted;
+use crate::sorted::SortedMap;
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 /// them shares the contents until one is changed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KeyValues {
-    values: Arc<Sorted<Arc<str>, Arc<str>>>,
+    values: Arc<SortedMap<Arc<str>, Arc<str>>>,
     pub(crate) journal: Journal,
 }
 
@@ -97,16 +97,16 @@ impl KeyValues {
     /// Adds the keys and values, as a snapshot holds it (§7).
     pub(crate) fn encode_to(&self, bytes: &mut Vec<u8>) {
         for (key, value) in self.iter() {
-            put_counted(bytes, key.as_bytes());
-            put_counted(bytes, value.as_bytes());
+            write_prefixed(bytes, key.as_bytes());
+            write_prefixed(bytes, value.as_bytes());
         }
     }
 
     /// Reads keys and values off the front, up to the end or to an empty key, which ends them.
     pub(crate) fn decode_from(bytes: &mut &[u8]) -> Option<Self> {
-        let mut values = Sorted::new();
+        let mut values = SortedMap::new();
         while !bytes.is_empty() {
-            let mut text = || core::str::from_utf8(counted(bytes)?).ok().map(Arc::from);
+            let mut text = || core::str::from_utf8(read_prefixed(bytes)?).ok().map(Arc::from);
             let key: Arc<str> = text()?;
             if key.is_empty() {
                 break;

@@ -1,6 +1,6 @@
 //! The state machine's response to a client.
 
-use crate::bytes::{counted, number, put_counted, put_number};
+use crate::bytes::{read_prefixed, read_varint, write_prefixed, write_varint};
 use alloc::format;
 use alloc::string::String;
 use alloc::sync::Arc;
@@ -106,7 +106,7 @@ impl Response {
             Self::Value(None) => 1,
             Self::Value(Some(value)) => {
                 bytes.push(2);
-                return put_counted(bytes, value.as_bytes());
+                return write_prefixed(bytes, value.as_bytes());
             }
             Self::Deleted(false) => 3,
             Self::Deleted(true) => 4,
@@ -116,16 +116,16 @@ impl Response {
             Self::NoSession => 8,
             Self::Found { pairs, more } => {
                 bytes.push(if *more { 10 } else { 9 });
-                put_number(bytes, pairs.len() as u64);
+                write_varint(bytes, pairs.len() as u64);
                 for (key, value) in pairs.iter() {
-                    put_counted(bytes, key.as_bytes());
-                    put_counted(bytes, value.as_bytes());
+                    write_prefixed(bytes, key.as_bytes());
+                    write_prefixed(bytes, value.as_bytes());
                 }
                 return;
             }
             Self::Line(line) => {
                 bytes.push(11);
-                return put_number(bytes, line.0);
+                return write_varint(bytes, line.0);
             }
         };
         bytes.push(kind);
@@ -134,7 +134,7 @@ impl Response {
     /// Reads one off the front.
     pub(crate) fn decode_from(bytes: &mut &[u8]) -> Option<Self> {
         fn text(bytes: &mut &[u8]) -> Option<Arc<str>> {
-            core::str::from_utf8(counted(bytes)?).ok().map(Arc::from)
+            core::str::from_utf8(read_prefixed(bytes)?).ok().map(Arc::from)
         }
         let (kind, rest) = bytes.split_first()?;
         *bytes = rest;
@@ -149,12 +149,12 @@ impl Response {
             7 => Self::TooLong,
             8 => Self::NoSession,
             9 | 10 => {
-                let count = number(bytes)?;
+                let count = read_varint(bytes)?;
                 let pairs: Option<_> =
                     (0..count).map(|_| Some((text(bytes)?, text(bytes)?))).collect();
                 Self::Found { pairs: pairs?, more: *kind == 10 }
             }
-            11 => Self::Line(Index(number(bytes)?)),
+            11 => Self::Line(Index(read_varint(bytes)?)),
             _ => return None,
         })
     }

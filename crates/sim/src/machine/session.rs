@@ -3,8 +3,8 @@
 //! Invariant: what is in the table follows from the log alone, or the servers' states would differ:
 //! a session is named by the index of the entry that opened it, and used when an entry of it is applied.
 
-use crate::bytes::{number, put_number};
-use crate::sorted::Sorted;
+use crate::bytes::{read_varint, write_varint};
+use crate::sorted::SortedMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::Index;
@@ -28,13 +28,13 @@ impl Serial {
     pub(crate) fn encode_to(&self, bytes: &mut Vec<u8>) {
         let Self { session, number, lowest_open } = *self;
         for it in [session.0, number, lowest_open] {
-            put_number(bytes, it);
+            write_varint(bytes, it);
         }
     }
 
     pub(crate) fn decode_from(bytes: &mut &[u8]) -> Option<Self> {
-        let session = Index(number(bytes)?);
-        Some(Self { session, number: number(bytes)?, lowest_open: number(bytes)? })
+        let session = Index(read_varint(bytes)?);
+        Some(Self { session, number: read_varint(bytes)?, lowest_open: read_varint(bytes)? })
     }
 }
 
@@ -57,7 +57,7 @@ pub struct Session<R> {
     /// See [`Serial::lowest_open`].
     lowest_open: u64,
     /// The responses that the client may not have, by their numbers, with where they were given.
-    responses: Sorted<u64, (Index, R)>,
+    responses: SortedMap<u64, (Index, R)>,
 }
 
 impl<R> Session<R> {
@@ -70,7 +70,7 @@ impl<R> Session<R> {
 /// The clients that a state machine knows, by their sessions. A copy shares the contents until one is
 /// changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sessions<R>(Arc<Sorted<Index, Session<R>>>);
+pub struct Sessions<R>(Arc<SortedMap<Index, Session<R>>>);
 
 impl<R> Default for Sessions<R> {
     fn default() -> Self {
@@ -83,7 +83,7 @@ impl<R: Clone> Sessions<R> {
     /// goes, and is named.
     pub(crate) fn open(&mut self, at: Index, max: u32) -> Vec<Index> {
         let sessions = Arc::make_mut(&mut self.0);
-        let new = Session { used_at: at, lowest_open: 1, responses: Sorted::new() };
+        let new = Session { used_at: at, lowest_open: 1, responses: SortedMap::new() };
         sessions.insert(at, new);
         let mut expired = Vec::new();
         while (max.max(1) as usize) < sessions.iter().count() {
@@ -139,11 +139,11 @@ impl<R: Clone> Sessions<R> {
             let count = session.responses.iter().count() as u64;
             let numbers = [at.0, session.used_at.0, session.lowest_open, count];
             for it in numbers {
-                put_number(bytes, it);
+                write_varint(bytes, it);
             }
             for (number, (done_at, reply)) in session.responses.iter() {
-                put_number(bytes, *number);
-                put_number(bytes, done_at.0);
+                write_varint(bytes, *number);
+                write_varint(bytes, done_at.0);
                 response(reply, bytes);
             }
         }
@@ -154,16 +154,16 @@ impl<R: Clone> Sessions<R> {
         mut bytes: &[u8],
         response: impl Fn(&mut &[u8]) -> Option<R>,
     ) -> Option<Self> {
-        let mut sessions = Sorted::new();
+        let mut sessions = SortedMap::new();
         while !bytes.is_empty() {
-            let at = Index(number(&mut bytes)?);
-            let used_at = Index(number(&mut bytes)?);
-            let lowest_open = number(&mut bytes)?;
-            let count = number(&mut bytes)?;
-            let mut responses = Sorted::new();
+            let at = Index(read_varint(&mut bytes)?);
+            let used_at = Index(read_varint(&mut bytes)?);
+            let lowest_open = read_varint(&mut bytes)?;
+            let count = read_varint(&mut bytes)?;
+            let mut responses = SortedMap::new();
             for _ in 0..count {
-                let serial = number(&mut bytes)?;
-                let done_at = Index(number(&mut bytes)?);
+                let serial = read_varint(&mut bytes)?;
+                let done_at = Index(read_varint(&mut bytes)?);
                 responses.insert(serial, (done_at, response(&mut bytes)?));
             }
             sessions.insert(at, Session { used_at, lowest_open, responses });

@@ -1,7 +1,7 @@
 //! The replicated state machine: a key-value store with client sessions. The rules about sessions
 //! are here, because they belong to the state machine and not to the log (thesis §6.3).
 
-use crate::bytes::{number, put_number};
+use crate::bytes::{read_varint, write_varint};
 use crate::machine::command::Command;
 use crate::machine::journal::Journal;
 use crate::machine::key_values::KeyValues;
@@ -36,7 +36,7 @@ impl EntryContent {
             }
             Self::Session(max) => {
                 bytes.push(b'R');
-                put_number(&mut bytes, u64::from(*max));
+                write_varint(&mut bytes, u64::from(*max));
             }
         }
         bytes.into()
@@ -51,7 +51,7 @@ impl EntryContent {
                 let serial = Serial::decode_from(&mut rest)?;
                 Some(Self::InSession(serial, Command::decode(rest)?))
             }
-            b'R' => Some(Self::Session(u32::try_from(number(&mut rest)?).ok()?)),
+            b'R' => Some(Self::Session(u32::try_from(read_varint(&mut rest)?).ok()?)),
             _ => Command::decode(bytes).map(Self::Command),
         }
     }

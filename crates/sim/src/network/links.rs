@@ -3,7 +3,7 @@
 use crate::settings::link::Link;
 use crate::settings::setting::{Setting, SettingValue};
 use crate::settings::values::Settings;
-use crate::sorted::Sorted;
+use crate::sorted::SortedMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet};
@@ -31,8 +31,8 @@ impl Overrides {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Links {
     /// For each server the ones that it cannot reach because the link is cut.
-    cut: Sorted<NodeId, NodeSet>,
-    overrides: Arc<Sorted<(NodeId, NodeId), Overrides>>,
+    cut: SortedMap<NodeId, NodeSet>,
+    overrides: Arc<SortedMap<(NodeId, NodeId), Overrides>>,
 }
 
 impl Links {
@@ -92,7 +92,7 @@ impl Links {
         own.settings.retain(|(other, _)| *other != setting);
         if setting.get(settings) != value {
             own.settings.push((setting, value));
-            crate::sorted::ascend(&mut own.settings, |(setting, _)| setting.number);
+            crate::sorted::sort_by_key(&mut own.settings, |(setting, _)| setting.number);
         }
         own.read(settings);
         if !own.settings.is_empty() {

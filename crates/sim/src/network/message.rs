@@ -135,7 +135,7 @@ impl Partition {
         if !rest.is_empty() {
             groups.push(rest);
         }
-        crate::sorted::ascend(&mut groups, |group| *group);
+        crate::sorted::sort_by_key(&mut groups, |group| *group);
         (2 <= groups.len()).then_some(Self { groups })
     }
 
@@ -146,7 +146,7 @@ impl Partition {
         if let Some(group) = self.groups.get_mut(position) {
             group.insert(id);
         }
-        crate::sorted::ascend(&mut self.groups, |group| *group);
+        crate::sorted::sort_by_key(&mut self.groups, |group| *group);
     }
 
     pub(crate) fn is_healed(&self) -> bool {

@@ -18,7 +18,7 @@ const MAX_REPLAYED: u64 = 1_000_000;
 
 /// A step that caused the violation, alone or together with others that skip the same rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mistake {
+pub struct SkippedRule {
     /// The disabled rule.
     pub rule: Rule,
     /// The record that the same state makes of the same input with that rule on.
@@ -54,11 +54,11 @@ impl<'a> Blame<'a> {
 
     /// The mistakes, each with the number of its record. `skips` are the records in which a disabled rule changed a
     /// step, and `suspects` those of them that concern the violation.
-    pub(super) fn mistakes(
+    pub(super) fn skipped_rules(
         mut self,
         skips: &[(u64, RuleSet)],
         suspects: &[u64],
-    ) -> Vec<(u64, Mistake)> {
+    ) -> Vec<(u64, SkippedRule)> {
         let skipped = skips.iter().fold(RuleSet::NONE, |all, (_, rules)| all.union(*rules));
         let mut mistakes = Vec::new();
 
@@ -66,7 +66,7 @@ impl<'a> Blame<'a> {
         for until in [self.until, self.time] {
             self.until = until;
             for rule in skipped.iter() {
-                self.add_mistakes(RuleSet::NONE.with(rule), skips, suspects, &mut mistakes);
+                self.add_skipped_rules(RuleSet::NONE.with(rule), skips, suspects, &mut mistakes);
             }
             if !mistakes.is_empty() || skipped.iter().count() < 2 {
                 return mistakes;
@@ -74,17 +74,17 @@ impl<'a> Blame<'a> {
         }
 
         // Each of several rules may cause the violation alone.
-        self.add_mistakes(skipped, skips, suspects, &mut mistakes);
+        self.add_skipped_rules(skipped, skips, suspects, &mut mistakes);
         mistakes
     }
 
     /// Adds the steps at which these rules caused the violation, if it does not occur with them.
-    fn add_mistakes(
+    fn add_skipped_rules(
         &mut self,
         rules: RuleSet,
         skips: &[(u64, RuleSet)],
         suspects: &[u64],
-        mistakes: &mut Vec<(u64, Mistake)>,
+        mistakes: &mut Vec<(u64, SkippedRule)>,
     ) {
         let mut own_skips = Vec::new();
         for (record, skipped) in skips {
@@ -109,7 +109,7 @@ impl<'a> Blame<'a> {
             }
         }
         let (record, rule) = own_skips[averted];
-        mistakes.push((record, Mistake { rule, corrected }));
+        mistakes.push((record, SkippedRule { rule, corrected }));
 
         // If that step decides alone, another one is a mistake only if it does too. Otherwise they decide together.
         let decides_alone = self.avert(record, rules, record).is_some();
@@ -128,7 +128,7 @@ impl<'a> Blame<'a> {
             } else {
                 None
             };
-            mistakes.extend(corrected.map(|corrected| (other, Mistake { rule, corrected })));
+            mistakes.extend(corrected.map(|corrected| (other, SkippedRule { rule, corrected })));
         }
     }
 
@@ -154,8 +154,8 @@ impl<'a> Blame<'a> {
             self.budget = self.budget.checked_sub(1)?;
 
             let world = run.world();
-            if world.broken().len() > known_violations {
-                known_violations = world.broken().len();
+            if world.violations().len() > known_violations {
+                known_violations = world.violations().len();
                 if occurrences(world, &self.violation) >= self.occurrences {
                     return None;
                 }
@@ -185,7 +185,7 @@ fn enable(run: &mut Run, rules: RuleSet) {
 fn occurrences(world: &World, violation: &Violation) -> usize {
     let is_same = |other: &Violation| {
         let has_same_subject = other.term == violation.term && other.index == violation.index;
-        other.property == violation.property && (has_same_subject || other.property.is_of_time())
+        other.property == violation.property && (has_same_subject || other.property.is_liveness())
     };
-    world.broken().iter().filter(|(_, other)| is_same(other)).count()
+    world.violations().iter().filter(|(_, other)| is_same(other)).count()
 }

@@ -43,7 +43,7 @@ pub(super) struct Keyframe {
 
 /// The part of a branch from which it can be replayed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Kept {
+pub struct BranchScript {
     /// The actions on this branch.
     pub script: Script,
     /// From which branch it left, and with how many of its actions done.
@@ -131,14 +131,14 @@ impl Branch {
 
     /// The part from which the branch can be replayed.
     #[must_use]
-    pub fn keep_for_later(&self) -> Kept {
+    pub fn save(&self) -> BranchScript {
         let parent = self.parent.map(|(id, ..)| (id, self.shared));
-        Kept { script: self.script.clone(), parent, end: (self.end, self.last_record) }
+        BranchScript { script: self.script.clone(), parent, end: (self.end, self.last_record) }
     }
 
     /// The number of keyframes.
     #[must_use]
-    pub const fn kept(&self) -> usize {
+    pub const fn keyframe_count(&self) -> usize {
         self.keyframes.len()
     }
 

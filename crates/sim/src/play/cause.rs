@@ -9,13 +9,13 @@ use crate::check::violation::{Property, Violation};
 use crate::cluster::consequences::Unsynced;
 use crate::network::flight::Flight;
 use crate::network::message::MessageId;
-use crate::play::blame::{Blame, Mistake};
+use crate::play::blame::{Blame, SkippedRule};
 use crate::play::replay::run_before;
 use crate::play::timeline::Timeline;
 use crate::play::world::World;
 use crate::records::mark::MarkKind;
 use crate::records::record::Record;
-use crate::sorted::Sorted;
+use crate::sorted::SortedMap;
 use crate::time::Time;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
@@ -27,7 +27,7 @@ pub struct CausalChain {
     /// The broken property.
     pub violation: Violation,
     /// In which record.
-    pub broke: u64,
+    pub record: u64,
     /// The causes in the order of time; the last one breaks the property.
     pub steps: Vec<Step>,
 }
@@ -42,11 +42,11 @@ pub struct Step {
     /// The term of that server.
     pub term: Term,
     /// The rule that fired and made it one; none if something was done, or broke.
-    pub told: Option<Fired>,
+    pub rule: Option<Fired>,
     /// The message that it sent, if a mistake accepted that in a later term.
     pub sent: Option<Flight>,
     /// The disabled rule that caused the violation here.
-    pub mistake: Option<Mistake>,
+    pub skipped_rule: Option<SkippedRule>,
     /// True if the violation cannot be understood without it.
     pub is_essential: bool,
 }
@@ -71,7 +71,7 @@ impl Step {
 
     const fn passes_on(&self) -> bool {
         matches!(
-            self.told,
+            self.rule,
             Some(
                 Fired::Acknowledges { .. }
                     | Fired::AppendsEntries { .. }
@@ -102,22 +102,22 @@ const fn injected_fault(record: &Record) -> Option<&Action> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Topic {
     /// A leader created the entry.
-    Made(NodeId),
+    Created(NodeId),
     /// A server's log received or lost the entry.
     Entry(NodeId),
     /// A server acknowledged the entry.
-    Has(NodeId),
+    Acknowledged(NodeId),
     /// A server knows that the entry is committed.
     Committed(NodeId),
     /// A server voted for another.
     Vote(NodeId, NodeId),
     /// A server became leader.
-    Leads(NodeId),
+    Elected(NodeId),
 }
 
 impl Topic {
-    const fn is_said_again(self) -> bool {
-        matches!(self, Self::Has(_) | Self::Committed(_))
+    const fn is_repeatable(self) -> bool {
+        matches!(self, Self::Acknowledged(_) | Self::Committed(_))
     }
 }
 
@@ -128,7 +128,7 @@ struct Scope {
     /// True if votes matter.
     votes: bool,
     /// True if leaders matter.
-    leads: bool,
+    has_leaders: bool,
 }
 
 impl Scope {
@@ -137,19 +137,19 @@ impl Scope {
             Property::ElectionSafety | Property::LeaderCompleteness => (true, true),
             Property::OneVotePerTerm => (true, false),
             Property::StateMachineSafety
-            | Property::AcknowledgedIsKept
+            | Property::WriteDurability
             | Property::LogMatching
-            | Property::LeaderInTime
-            | Property::AgreementInTime
-            | Property::ReadsAreCurrent
-            | Property::AppliedOnce => (false, true),
+            | Property::LeaderLiveness
+            | Property::ReplicationLiveness
+            | Property::LinearizableReads
+            | Property::ExactlyOnce => (false, true),
             Property::LeaderAppendOnly
-            | Property::TermNeverFalls
-            | Property::CommitNeverFalls
+            | Property::MonotonicTerm
+            | Property::MonotonicCommit
             | Property::IndexesInOrder
-            | Property::CommittedIsKept => (false, false),
+            | Property::CommitDurability => (false, false),
         };
-        Self { violation, votes, leads }
+        Self { violation, votes, has_leaders: leads }
     }
 
     /// The subject of a rule that fired on this server.
@@ -162,7 +162,7 @@ impl Scope {
         } else if let Fired::WinsElection { term, .. } = fired {
             // A stale read is one that a later leader's write should have been in.
             let is_earlier = *term <= self.violation.term || self.is_of_reads();
-            return (self.leads && is_earlier).then_some(Topic::Leads(id));
+            return (self.has_leaders && is_earlier).then_some(Topic::Elected(id));
         }
         let index = self.violation.index;
         of_entry(id, fired)
@@ -172,14 +172,14 @@ impl Scope {
 
     /// True if the property is about a client's read.
     fn is_of_reads(&self) -> bool {
-        self.violation.property == Property::ReadsAreCurrent
+        self.violation.property == Property::LinearizableReads
     }
 
     /// True if the commit of the entry matters, on whichever server.
     fn is_of_commits(&self) -> bool {
         matches!(
             self.violation.property,
-            Property::ReadsAreCurrent | Property::AcknowledgedIsKept | Property::CommittedIsKept
+            Property::LinearizableReads | Property::WriteDurability | Property::CommitDurability
         )
     }
 
@@ -206,13 +206,13 @@ fn of_entry(id: NodeId, fired: &Fired) -> Option<(Index, Index, Topic)> {
     | Fired::AppendsCommand { index, .. }
     | Fired::AppendsConfiguration { index, .. } = *fired
     {
-        Some((index, index, Topic::Made(id)))
+        Some((index, index, Topic::Created(id)))
     } else if let Fired::AppendsEntries { first, last }
     | Fired::DeletesConflict { index: first, last_index: last, .. } = *fired
     {
         Some((first, last, Topic::Entry(id)))
     } else if let Fired::Acknowledges { match_index, .. } = *fired {
-        Some((Index::ZERO, match_index, Topic::Has(id)))
+        Some((Index::ZERO, match_index, Topic::Acknowledged(id)))
     } else if let Fired::Commits { index, .. } | Fired::LearnsCommit { index } = *fired {
         Some((Index::ZERO, index, Topic::Committed(id)))
     } else {
@@ -231,9 +231,9 @@ impl Step {
             record: record.clone(),
             server,
             term: node.map_or(Term(0), |server| server.node().current_term()),
-            told,
+            rule: told,
             sent: None,
-            mistake: None,
+            skipped_rule: None,
             is_essential: false,
         };
         step.is_essential = step.is_outside_raft();
@@ -253,14 +253,14 @@ impl Step {
 /// The causes found while the run is replayed.
 struct Search {
     scope: Scope,
-    found: Sorted<Topic, Step>,
+    found: SortedMap<Topic, Step>,
     faults: VecDeque<Step>,
     /// The reads that were asked, the last ones.
     reads: VecDeque<(RequestId, Step)>,
     /// The records in which a disabled rule changed a step.
     skips: Vec<(u64, RuleSet)>,
     /// The last of those for each server and rule.
-    last_skips: Sorted<(NodeId, Rule), u64>,
+    last_skips: SortedMap<(NodeId, Rule), u64>,
 }
 
 /// The number of faults and reads that are remembered.
@@ -299,7 +299,7 @@ impl Search {
         let Some(id) = record.consequences.server else { return };
         for fired in &record.consequences.rules {
             let Some(topic) = self.scope.topic(id, fired) else { continue };
-            if !topic.is_said_again() || self.found.get(&topic).is_none() {
+            if !topic.is_repeatable() || self.found.get(&topic).is_none() {
                 self.found.insert(topic, Step::of(world, Some(*fired)));
             }
         }
@@ -311,12 +311,12 @@ impl Search {
         // the votes matter everywhere.
         let scope = self.scope;
         let is_own = scope.violation.property == Property::OneVotePerTerm;
-        let commits = |step: &Step| matches!(step.told, Some(Fired::Commits { .. }));
+        let commits = |step: &Step| matches!(step.rule, Some(Fired::Commits { .. }));
         let matters = |topic: &Topic, step: &Step| match topic {
             Topic::Entry(id) => scope.names(*id),
             Topic::Committed(id) => scope.names(*id) || scope.is_of_commits() && commits(step),
             Topic::Vote(id, _) => !is_own || scope.violation.server == *id,
-            Topic::Made(_) | Topic::Has(_) | Topic::Leads(_) => true,
+            Topic::Created(_) | Topic::Acknowledged(_) | Topic::Elected(_) => true,
         };
         let found = self.found.iter().filter(|(topic, step)| matters(topic, step));
         found.map(|(_, step)| step.clone()).collect()
@@ -328,7 +328,7 @@ impl Search {
         let takes_part = |id| self.scope.names(id) || steps.iter().any(|it| it.server == Some(id));
         let mistaken_messages: Vec<MessageId> = steps
             .iter()
-            .filter(|step| step.mistake.is_some())
+            .filter(|step| step.skipped_rule.is_some())
             .filter_map(|step| step.record.delivered())
             .collect();
 
@@ -355,13 +355,13 @@ impl Search {
 
 /// Orders the steps, joins those of one record, and drops some until few are left.
 fn condense(steps: &mut Vec<Step>) {
-    crate::sorted::ascend(steps, |step| step.record.number);
+    crate::sorted::sort_by_key(steps, |step| step.record.number);
     steps.dedup_by(|step, kept| {
         let is_same = step.record.number == kept.record.number;
         if is_same {
             kept.is_essential |= step.is_essential;
             kept.sent = kept.sent.or(step.sent);
-            kept.mistake = kept.mistake.take().or(step.mistake.take());
+            kept.skipped_rule = kept.skipped_rule.take().or(step.skipped_rule.take());
         }
         is_same
     });
@@ -385,11 +385,11 @@ impl CausalChain {
     /// The servers whose entries matter: those that the violation names, and for a property about
     /// majorities those that acknowledged the entry.
     #[must_use]
-    pub fn concerned(&self) -> NodeSet {
+    pub fn involved_servers(&self) -> NodeSet {
         let Violation { server, other, .. } = self.violation;
         let scope = Scope::of(self.violation);
         let about = |step: &&Step| {
-            let fired = step.server.zip(step.told.as_ref());
+            let fired = step.server.zip(step.rule.as_ref());
             scope.is_of_commits() && fired.is_some_and(|(id, fired)| of_entry(id, fired).is_some())
         };
         let steps = self.steps.iter().filter(about).filter_map(|step| step.server);
@@ -401,23 +401,23 @@ impl Timeline {
     /// The causes of the first property that broke in record `broke`, which lies before the current
     /// moment. None if none broke there. Replays the run from a keyframe on.
     #[must_use]
-    pub fn account(&self, broke: u64) -> Option<CausalChain> {
-        let mut broken = self.world().broken().iter();
-        let (_, violation) = broken.find(|(record, _)| *record == broke)?;
-        self.account_of(broke, *violation)
+    pub fn causal_chain(&self, broke: u64) -> Option<CausalChain> {
+        let mut violations = self.world().violations().iter();
+        let (_, violation) = violations.find(|(record, _)| *record == broke)?;
+        self.causal_chain_of(broke, *violation)
     }
 
     /// The causes of this property, which broke in record `broke`.
     #[must_use]
-    pub fn account_of(&self, broke: u64, violation: Violation) -> Option<CausalChain> {
+    pub fn causal_chain_of(&self, broke: u64, violation: Violation) -> Option<CausalChain> {
         let mut run = self.run_before(broke.saturating_sub(CausalChain::MAX_RECORDS));
         let mut search = Search {
             scope: Scope::of(violation),
-            found: Sorted::new(),
+            found: SortedMap::new(),
             faults: VecDeque::new(),
             reads: VecDeque::new(),
             skips: Vec::new(),
-            last_skips: Sorted::new(),
+            last_skips: SortedMap::new(),
         };
         while run.world().record().number < broke {
             run.step(self.branch().script(), Time::NEVER)?;
@@ -434,17 +434,17 @@ impl Timeline {
         let mut suspects: Vec<u64> = steps.iter().map(|step| step.record.number).collect();
         suspects.extend(search.last_skips.iter().map(|(_, record)| *record));
         for (record, mistake) in
-            Blame::new(self, world, violation).mistakes(&search.skips, &suspects)
+            Blame::new(self, world, violation).skipped_rules(&search.skips, &suspects)
         {
             let step = self.essential_step(record)?;
             steps.extend(self.sending_of_stale_message(&step));
-            steps.push(Step { mistake: Some(mistake), ..step });
+            steps.push(Step { skipped_rule: Some(mistake), ..step });
         }
 
         steps.extend(search.faults_among(&steps));
         steps.extend(search.reads_answered_in(world.record()));
         condense(&mut steps);
-        Some(CausalChain { violation, broke, steps })
+        Some(CausalChain { violation, record: broke, steps })
     }
 
     fn essential_step(&self, record: u64) -> Option<Step> {

@@ -57,9 +57,9 @@ pub struct DivergenceSearch {
     runs: [Run; 2],
     timing: Timing,
     /// The unmatched decisions of each run, by server.
-    made: [Vec<VecDeque<Unmatched>>; 2],
+    unmatched: [Vec<VecDeque<Unmatched>>; 2],
     /// The servers that have decided differently. What they do later follows from that.
-    parted: NodeSet,
+    diverged: NodeSet,
     /// The earliest difference so far.
     found: Option<Difference>,
 }
@@ -209,7 +209,7 @@ fn is_intervention(action: &Action) -> bool {
 
 /// True if the clients or the property checks have had different results.
 fn have_different_outcomes([here, there]: [&World; 2]) -> bool {
-    let violated = |world: &World| world.broken().first().map(|(_, it)| it.property);
+    let violated = |world: &World| world.violations().first().map(|(_, it)| it.property);
     violated(here) != violated(there)
         || here.completed() != there.completed()
         || here.commands_acknowledged() != there.commands_acknowledged()
@@ -229,8 +229,8 @@ impl DivergenceSearch {
             branches,
             timing: if are_alike { Timing::Same } else { Timing::Different([None, None]) },
             runs,
-            made: [Vec::new(), Vec::new()],
-            parted: NodeSet::EMPTY,
+            unmatched: [Vec::new(), Vec::new()],
+            diverged: NodeSet::EMPTY,
             found: None,
         })
     }
@@ -245,7 +245,7 @@ impl DivergenceSearch {
     #[must_use]
     pub fn found(&self) -> Option<&Difference> {
         let found = self.found.as_ref()?;
-        let mut waiting = self.made.iter().flatten().filter_map(VecDeque::front);
+        let mut waiting = self.unmatched.iter().flatten().filter_map(VecDeque::front);
         (!waiting.any(|it| it.record.time < found.at)).then_some(found)
     }
 
@@ -258,7 +258,7 @@ impl DivergenceSearch {
         }
 
         let mut unmatched = Vec::new();
-        for (side, made) in self.made.iter().enumerate() {
+        for (side, made) in self.unmatched.iter().enumerate() {
             unmatched.extend(made.iter().filter_map(VecDeque::front).map(|it| (side, &it.record)));
         }
         if let Some((side, record)) = unmatched.into_iter().min_by_key(|(_, record)| record.time) {
@@ -285,7 +285,7 @@ impl DivergenceSearch {
 
     /// Searches what happens up to `until`, over at most `max` records. True if there is nothing more
     /// to search. Actions that are added later, at the same microsecond, need a new search.
-    pub fn go_on(&mut self, timeline: &Timeline, until: Time, max: usize) -> bool {
+    pub fn advance(&mut self, timeline: &Timeline, until: Time, max: usize) -> bool {
         let all = timeline.branches();
         let [here, there] = self.branches.map(|id| all.get(id.0).map(|branch| branch.script()));
         let (Some(here), Some(there)) = (here, there) else { return true };
@@ -350,21 +350,21 @@ impl DivergenceSearch {
     }
 
     fn add_record(&mut self, scripts: [&Script; 2], side: usize, record: Record) {
-        let server = record.consequences.server.filter(|server| !self.parted.contains(*server));
+        let server = record.consequences.server.filter(|server| !self.diverged.contains(*server));
         if decisions(&record).next().is_none() {
             return;
         }
         let Some(server) = server else { return };
         let position = usize::from(server.number());
-        for made in &mut self.made {
+        for made in &mut self.unmatched {
             if made.len() <= position {
                 made.resize_with(position + 1, VecDeque::new);
             }
         }
 
-        let Some(other) = self.made[1 - side][position].pop_front() else {
+        let Some(other) = self.unmatched[1 - side][position].pop_front() else {
             let deadline = self.deadline(scripts, side, &record);
-            self.made[side][position].push_back(Unmatched { record, deadline });
+            self.unmatched[side][position].push_back(Unmatched { record, deadline });
             return;
         };
 
@@ -393,8 +393,8 @@ impl DivergenceSearch {
 
     /// A server has decided differently: `record` in the run `side`, and `other` in the other one.
     fn diverge(&mut self, server: NodeId, side: usize, record: Record, other: Option<Record>) {
-        self.parted.insert(server);
-        for made in &mut self.made {
+        self.diverged.insert(server);
+        for made in &mut self.unmatched {
             made[usize::from(server.number())].clear();
         }
         let at = other.as_ref().map_or(record.time, |other| other.time.min(record.time));
@@ -411,7 +411,7 @@ impl DivergenceSearch {
     fn find_missing(&mut self) {
         for side in [0, 1] {
             let now = self.runs[1 - side].world().now();
-            let mut oldest = self.made[side].iter().filter_map(VecDeque::front);
+            let mut oldest = self.unmatched[side].iter().filter_map(VecDeque::front);
             if let Some(late) = oldest.find(|it| it.deadline < now)
                 && let Some(server) = late.record.consequences.server
             {

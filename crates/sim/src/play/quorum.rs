@@ -108,7 +108,7 @@ pub fn servers_where(world: &World, holds: impl Fn(&Server) -> bool) -> NodeSet 
 
 /// True if the server is up, and neither frozen nor stopped by an exception.
 #[must_use]
-pub fn runs(server: &Server) -> bool {
+pub fn is_running(server: &Server) -> bool {
     let has_thrown = server.running().is_some_and(|running| running.is_stopped);
     !has_thrown && !ServerFault::of(server).into_iter().any(ServerFault::stops_server)
 }
@@ -118,7 +118,7 @@ pub fn runs(server: &Server) -> bool {
 pub fn reached_by(world: &World, server: NodeId) -> NodeSet {
     servers_where(world, |other| {
         let id = other.node().id();
-        id == server || runs(other) && passes(world, server, id) && passes(world, id, server)
+        id == server || is_running(other) && passes(world, server, id) && passes(world, id, server)
     })
 }
 

@@ -54,7 +54,7 @@ impl Recovery {
     /// The recovery is impossible, or its cost cannot be known.
     pub fn cost(self, world: &World) -> Result<RecoveryCost, CostError> {
         let server = world.cluster.check_survivor(self.server).map_err(CostError::Refused)?;
-        let mut violated = world.broken().iter().map(|(_, it)| it.property);
+        let mut violated = world.violations().iter().map(|(_, it)| it.property);
         let diverges =
             |it: &Property| Property::FIGURE_3.contains(it) && *it != Property::LeaderCompleteness;
         violated.find(diverges).map_or(Ok(()), |it| Err(CostError::Diverged(it)))?;

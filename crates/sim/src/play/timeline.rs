@@ -3,7 +3,7 @@
 mod branching;
 
 use crate::cluster::refusal::Refusal;
-use crate::play::branch::{Branch, BranchId, ComparedPosition, Kept, copy_of};
+use crate::play::branch::{Branch, BranchId, BranchScript, ComparedPosition, copy_of};
 use crate::play::observer::Observer;
 use crate::play::run::{Run, Script};
 use crate::play::world::World;
@@ -60,7 +60,7 @@ impl Timeline {
     /// [`Timeline::MAX_RESTORED`] records are shorter, and continue when they are played. None
     /// without a branch.
     #[must_use]
-    pub fn restore(kept: Vec<Kept>, current: BranchId) -> Option<Self> {
+    pub fn restore(kept: Vec<BranchScript>, current: BranchId) -> Option<Self> {
         let mut timeline = Self::new(kept.get(current.0)?.script.clone());
         if kept.len() > Self::MAX_BRANCHES {
             return None;
@@ -86,7 +86,7 @@ impl Timeline {
 
     /// Replays a saved branch to its end, or for `budget` records, and finds the moment at which it
     /// left its parent. Returns the number of records played.
-    fn replay(&mut self, saved: &Kept, budget: u64) -> u64 {
+    fn replay(&mut self, saved: &BranchScript, budget: u64) -> u64 {
         let (end, last_record) = saved.end;
         let parent = saved.parent.filter(|(parent_id, _)| *parent_id < self.current);
         while self.record() < last_record.min(budget) && self.advance(end).is_some() {

@@ -1,6 +1,6 @@
 //! The leader that can serve clients. "Without a leader" means without such a one, wherever it is shown.
 
-use super::quorum::{Count, reached_by, runs, servers_where};
+use super::quorum::{Count, is_running, reached_by, servers_where};
 use super::world::World;
 use crate::act::action::WorldInput;
 use crate::server::role_kind::RoleKind;
@@ -57,7 +57,7 @@ fn find(world: &World) -> Option<(NodeId, Term)> {
 }
 
 fn is_working_leader(world: &World, server: &Server) -> bool {
-    if server.role() != RoleKind::Leader || !runs(server) {
+    if server.role() != RoleKind::Leader || !is_running(server) {
         return false;
     }
 

@@ -37,16 +37,16 @@ pub struct World {
     violated_without_rule: Vec<u64>,
     pub(crate) departures: Reversible,
     /// The counts of each rule, by its number.
-    firings: [Firing; Rule::CAPACITY],
+    rule_counts: [RuleCount; Rule::CAPACITY],
 }
 
 /// The counts of one rule.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Firing {
+pub struct RuleCount {
     /// The number of times it decided.
     pub count: u32,
     /// The number of records whose result it changed by being off.
-    pub missed: u32,
+    pub skipped: u32,
     /// The last of those records, or of those in which it fired, with its time and server.
     pub last: (u64, Time, Option<NodeId>),
 }
@@ -68,7 +68,7 @@ impl World {
             }
         }
 
-        let firings = [Firing::default(); Rule::CAPACITY];
+        let firings = [RuleCount::default(); Rule::CAPACITY];
         let lacks_rule = !settings.raft.off.is_empty();
         Self {
             cluster,
@@ -81,7 +81,7 @@ impl World {
             },
             violations: violations.into_iter().map(|violation| (0, violation)).collect(),
             departures: Reversible::default(),
-            firings,
+            rule_counts: firings,
         }
     }
 
@@ -161,7 +161,7 @@ impl World {
         let last = (*number, *time, *server);
 
         for fired in rules {
-            let firing = &mut self.firings[fired.rule() as usize];
+            let firing = &mut self.rule_counts[fired.rule() as usize];
             firing.count += 1;
             firing.last = last;
         }
@@ -170,8 +170,8 @@ impl World {
         let missed = decisive.union(*cancelled);
         if !missed.is_empty() {
             for rule in missed.iter() {
-                let firing = &mut self.firings[rule as usize];
-                firing.missed += 1;
+                let firing = &mut self.rule_counts[rule as usize];
+                firing.skipped += 1;
                 firing.last = last;
             }
         }
@@ -411,7 +411,7 @@ impl World {
 
     /// Every violation, with the number of its record, in order.
     #[must_use]
-    pub fn broken(&self) -> &[(u64, Violation)] {
+    pub fn violations(&self) -> &[(u64, Violation)] {
         &self.violations
     }
 
@@ -424,13 +424,13 @@ impl World {
     /// The number of times this rule has fired.
     #[must_use]
     pub const fn fired(&self, rule: Rule) -> u32 {
-        self.firing(rule).count
+        self.rule_count(rule).count
     }
 
     /// The counts of this rule.
     #[must_use]
-    pub const fn firing(&self, rule: Rule) -> &Firing {
-        &self.firings[rule as usize]
+    pub const fn rule_count(&self, rule: Rule) -> &RuleCount {
+        &self.rule_counts[rule as usize]
     }
 
     /// The leader that clients contact: of the running servers in the leader role, the one with the highest term.

@@ -2,7 +2,7 @@
 //! digest.
 
 use crate::records::record::Record;
-use crate::sorted::Sorted;
+use crate::sorted::SortedMap;
 use alloc::vec::Vec;
 use raft::{Body, Fired, Index, LogPosition, NodeId, Rule, Term};
 
@@ -112,7 +112,7 @@ pub enum Denial {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Exchanges {
     /// For each follower, the records that began, changed or ended its repair.
-    repairs: Sorted<NodeId, Vec<(u64, Option<Repair>)>>,
+    repairs: SortedMap<NodeId, Vec<(u64, Option<Repair>)>>,
     pub(crate) ballots: Vec<Ballot>,
 }
 

@@ -25,7 +25,7 @@ use raft::{NodeId, Term};
 /// A change of leadership. Of several leaders the one with the latest term counts, which the others
 /// follow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Lead {
+pub struct LeaderChange {
     /// From when on.
     pub time: Time,
     /// The leader and its term; none after it steps down.
@@ -51,24 +51,24 @@ pub struct SkippedAction {
 pub struct History {
     changes: Vec<RoleChange>,
     /// Places in `changes`, by server.
-    of_server: Vec<Vec<u32>>,
+    by_server: Vec<Vec<u32>>,
     /// Places in `changes`, by edge.
-    of_edge: [Vec<u32>; Edge::COUNT],
+    by_edge: [Vec<u32>; Edge::COUNT],
     pub(crate) transitions: Transitions,
     pub(crate) exchanges: Exchanges,
-    leads: Vec<Lead>,
+    leader_changes: Vec<LeaderChange>,
     /// The changes of the working leader, each with its record.
-    pub(crate) working_leads: Vec<(u64, Lead)>,
+    pub(crate) working_leader_changes: Vec<(u64, LeaderChange)>,
     events: Events,
     /// The marks of those events.
     markers: Vec<Marker>,
     /// Places in `markers`, by kind.
-    of_kind: [Vec<u32>; MarkKind::COUNT],
+    by_kind: [Vec<u32>; MarkKind::COUNT],
     /// Places in `markers` of all that is no commit.
-    notable: Vec<u32>,
+    non_commits: Vec<u32>,
     flights: VecDeque<Flight>,
     /// The longest time of a message in flight.
-    longest: Duration,
+    longest_flight: Duration,
     /// The completed disk syncs, with their records.
     syncs: VecDeque<(Time, u64)>,
     skipped_actions: Vec<SkippedAction>,
@@ -77,7 +77,7 @@ pub struct History {
     /// The actions in manual mode, each with its time and its record.
     pub(crate) steps: Vec<(Time, u64)>,
     /// The last record that was taken in.
-    through: u64,
+    last_record: u64,
 }
 
 impl History {
@@ -91,7 +91,8 @@ impl History {
     #[must_use]
     pub fn of(changes: Vec<RoleChange>, markers: Vec<Marker>, flights: Vec<Flight>) -> Self {
         let longest = flights.iter().map(Flight::length).max().unwrap_or_default();
-        let mut history = Self { flights: flights.into(), longest, ..Self::default() };
+        let mut history =
+            Self { flights: flights.into(), longest_flight: longest, ..Self::default() };
         for change in changes {
             history.add(change);
         }
@@ -123,10 +124,10 @@ impl History {
 
     /// Takes in a record, unless it was taken in before.
     pub(crate) fn add_record(&mut self, record: &Record) {
-        if record.number <= self.through {
+        if record.number <= self.last_record {
             return;
         }
-        self.through = record.number;
+        self.last_record = record.number;
         if let Some(change) = record.consequences.change
             && self.changes.len() < Self::MAX_CHANGES
         {
@@ -139,7 +140,7 @@ impl History {
             self.reroute(*rerouted);
         }
         for flight in &record.consequences.sent {
-            self.longest = self.longest.max(flight.length());
+            self.longest_flight = self.longest_flight.max(flight.length());
             self.flights.push_back(*flight);
         }
         while Self::MAX_FLIGHTS < self.flights.len() {
@@ -172,7 +173,7 @@ impl History {
         [was_manual, is_manual]: [bool; 2],
         in_flight: impl Iterator<Item = &'a InFlight>,
     ) {
-        if record.number <= self.through {
+        if record.number <= self.last_record {
             return;
         }
         if was_manual && matches!(record.input, WorldInput::Action(_)) {
@@ -205,7 +206,7 @@ impl History {
                 flight.ended_at = planned.ends_at();
                 flight.arrived = planned.fate != Fate::LostHalfway;
             }
-            self.longest = self.longest.max(flight.length());
+            self.longest_flight = self.longest_flight.max(flight.length());
         }
     }
 
@@ -213,29 +214,30 @@ impl History {
     pub fn add(&mut self, change: RoleChange) {
         let position = self.changes.len() as u32;
         let server = usize::from(change.server.number());
-        if self.of_server.len() <= server {
-            self.of_server.resize_with(server + 1, Vec::new);
+        if self.by_server.len() <= server {
+            self.by_server.resize_with(server + 1, Vec::new);
         }
-        self.of_server[server].push(position);
+        self.by_server[server].push(position);
         if let Some(edge) = change.edge {
-            self.of_edge[edge as usize].push(position);
+            self.by_edge[edge as usize].push(position);
         }
-        let leading = self.leads.last().and_then(|lead| lead.leader);
+        let leading = self.leader_changes.last().and_then(|lead| lead.leader);
         let is_later = leading.is_none_or(|(_, term)| term <= change.term);
         let is_it = leading.is_some_and(|(leader, _)| leader == change.server);
         if change.to == RoleKind::Leader && is_later {
             let leader = Some((change.server, change.term));
-            self.leads.push(Lead { time: change.time, leader });
+            self.leader_changes.push(LeaderChange { time: change.time, leader });
         } else if is_it && change.to != RoleKind::Leader {
-            self.leads.push(Lead { time: change.time, leader: None });
+            self.leader_changes.push(LeaderChange { time: change.time, leader: None });
         }
         self.changes.push(change);
     }
 
     /// Notes the working leader after a record, if that has changed.
     pub(crate) fn set_working_leader(&mut self, record: &Record, leader: Option<(NodeId, Term)>) {
-        if self.working_leads.last().and_then(|(_, lead)| lead.leader) != leader {
-            self.working_leads.push((record.number, Lead { time: record.time, leader }));
+        if self.working_leader_changes.last().and_then(|(_, change)| change.leader) != leader {
+            self.working_leader_changes
+                .push((record.number, LeaderChange { time: record.time, leader }));
         }
     }
 
@@ -243,12 +245,12 @@ impl History {
         let is_step = || self.steps.binary_search_by_key(&marker.record, |it| it.1).is_ok();
         // In manual mode a delivery or a timeout is what would have happened anyway.
         let is_routine =
-            matches!(&marker.mark, Mark::Act(action) if is_routine(action)) && is_step();
+            matches!(&marker.mark, Mark::Action(action) if is_routine(action)) && is_step();
         let kind = if is_routine { MarkKind::Request } else { marker.mark.kind() };
         let position = self.markers.len() as u32;
-        self.of_kind[kind as usize].push(position);
+        self.by_kind[kind as usize].push(position);
         if kind != MarkKind::Commit {
-            self.notable.push(position);
+            self.non_commits.push(position);
         }
         self.markers.push(marker);
     }
@@ -262,7 +264,7 @@ impl History {
             }
             flight.ended_at = ends_at;
             flight.arrived = arrives;
-            self.longest = self.longest.max(flight.length());
+            self.longest_flight = self.longest_flight.max(flight.length());
         }
     }
 
@@ -305,12 +307,12 @@ impl History {
             syncs: self.syncs.clone(),
             steps: self.steps.iter().copied().take_while(|it| it.1 <= record).collect(),
             edits: self.edits[..self.edits.partition_point(|it| it.record <= record)].to_vec(),
-            working_leads: self.working_leads
-                [..self.working_leads.partition_point(|it| it.0 <= record)]
+            working_leader_changes: self.working_leader_changes
+                [..self.working_leader_changes.partition_point(|it| it.0 <= record)]
                 .to_vec(),
             events: self.events.up_to(record),
             exchanges: self.exchanges.up_to(record),
-            through: record,
+            last_record: record,
             ..Self::default()
         };
         let changes = self.changes.iter().take_while(|change| change.record <= record);
@@ -329,31 +331,31 @@ impl History {
         past.flights.retain(|flight| flight.record <= record);
         past.syncs.retain(|(_, at)| *at <= record);
         past.plan(on_their_way, is_manual);
-        past.longest = past.flights.iter().map(Flight::length).max().unwrap_or_default();
+        past.longest_flight = past.flights.iter().map(Flight::length).max().unwrap_or_default();
         past
     }
 
     /// The number of role and term changes of `server` by `time`.
     #[must_use]
     pub fn changes_by(&self, server: NodeId, time: Time) -> usize {
-        let places = self.places_of(server);
+        let places = self.positions_of(server);
         places.partition_point(|position| self.changes[*position as usize].time <= time)
     }
 
     /// The change of this number of `server`, from 0.
     #[must_use]
     pub fn change_of(&self, server: NodeId, number: usize) -> Option<&RoleChange> {
-        self.changes.get(*self.places_of(server).get(number)? as usize)
+        self.changes.get(*self.positions_of(server).get(number)? as usize)
     }
 
-    fn places_of(&self, server: NodeId) -> &[u32] {
-        self.of_server.get(usize::from(server.number())).map_or(&[], Vec::as_slice)
+    fn positions_of(&self, server: NodeId) -> &[u32] {
+        self.by_server.get(usize::from(server.number())).map_or(&[], Vec::as_slice)
     }
 
     /// The number of times this edge was taken by this record, and the last of them.
     #[must_use]
     pub fn taken_by(&self, edge: Edge, record: u64) -> (usize, Option<&RoleChange>) {
-        let places = &self.of_edge[edge as usize];
+        let places = &self.by_edge[edge as usize];
         let count =
             places.partition_point(|position| self.changes[*position as usize].record <= record);
         let last = count.checked_sub(1).map(|last| &self.changes[places[last] as usize]);
@@ -362,14 +364,14 @@ impl History {
 
     /// The changes of leadership, in order.
     #[must_use]
-    pub fn leads(&self) -> &[Lead] {
-        &self.leads
+    pub fn leader_changes(&self) -> &[LeaderChange] {
+        &self.leader_changes
     }
 
     /// The number of markers of this kind, up to this record and in all.
     #[must_use]
     pub fn marks_of(&self, kind: MarkKind, record: u64) -> (usize, usize) {
-        let places = &self.of_kind[kind as usize];
+        let places = &self.by_kind[kind as usize];
         (
             places.partition_point(|position| self.markers[*position as usize].record <= record),
             places.len(),
@@ -379,19 +381,19 @@ impl History {
     /// The marker of this kind and number, from 0.
     #[must_use]
     pub fn mark_of(&self, kind: MarkKind, number: usize) -> Option<&Marker> {
-        self.markers.get(*self.of_kind[kind as usize].get(number)? as usize)
+        self.markers.get(*self.by_kind[kind as usize].get(number)? as usize)
     }
 
     /// Of the markers that are no commits: how many there are before `time`.
     #[must_use]
     pub fn notable_before(&self, time: Time) -> usize {
-        self.notable.partition_point(|position| self.markers[*position as usize].time < time)
+        self.non_commits.partition_point(|position| self.markers[*position as usize].time < time)
     }
 
     /// Of the markers that are no commits, those of these numbers, from 0.
-    pub fn notable(&self, numbers: core::ops::Range<usize>) -> impl Iterator<Item = &Marker> {
-        let end = numbers.end.min(self.notable.len());
-        let places = &self.notable[numbers.start.min(end)..end];
+    pub fn non_commits(&self, numbers: core::ops::Range<usize>) -> impl Iterator<Item = &Marker> {
+        let end = numbers.end.min(self.non_commits.len());
+        let places = &self.non_commits[numbers.start.min(end)..end];
         places.iter().map(|position| &self.markers[*position as usize])
     }
 
@@ -403,8 +405,8 @@ impl History {
 
     /// The longest time of a message in flight.
     #[must_use]
-    pub const fn longest(&self) -> Duration {
-        self.longest
+    pub const fn longest_flight(&self) -> Duration {
+        self.longest_flight
     }
 
     /// From `from` on, up to this record: when a disk made something durable, in order.
@@ -475,7 +477,7 @@ impl History {
 
     /// The changes of the working leader, each with its record.
     #[must_use]
-    pub fn working_leads(&self) -> &[(u64, Lead)] {
-        &self.working_leads
+    pub fn working_leader_changes(&self) -> &[(u64, LeaderChange)] {
+        &self.working_leader_changes
     }
 }

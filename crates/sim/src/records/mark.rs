@@ -21,7 +21,7 @@ pub struct Marker {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Mark {
     /// The user did this.
-    Act(Action),
+    Action(Action),
     /// A random fault.
     RandomFault(Action),
     /// A server won an election.
@@ -83,7 +83,7 @@ impl Mark {
     #[must_use]
     pub const fn kind(&self) -> MarkKind {
         match self {
-            Self::Act(action) | Self::RandomFault(action) => MarkKind::of(action),
+            Self::Action(action) | Self::RandomFault(action) => MarkKind::of(action),
             Self::Election(..) => MarkKind::Election,
             Self::Commit(_) => MarkKind::Commit,
             Self::Violation(_) => MarkKind::Violation,

@@ -9,7 +9,7 @@ pub struct Clock {
     /// The time of the last change.
     since: Time,
     /// The reading at the last change.
-    showed: LocalTime,
+    reading: LocalTime,
     /// The rate, in parts per million of the world's clock.
     rate_ppm: u32,
     /// The sum of all jumps, in microseconds.
@@ -20,7 +20,7 @@ impl Default for Clock {
     fn default() -> Self {
         let since = Time::ZERO;
         let showed = LocalTime(0);
-        Self { since, showed, rate_ppm: Self::NORMAL_RATE, jumped: 0 }
+        Self { since, reading: showed, rate_ppm: Self::NORMAL_RATE, jumped: 0 }
     }
 }
 
@@ -44,18 +44,18 @@ impl Clock {
 
     /// The reading at `now`.
     #[must_use]
-    pub const fn shows(&self, now: Time) -> LocalTime {
+    pub const fn read(&self, now: Time) -> LocalTime {
         if self.rate_ppm == Self::NORMAL_RATE {
-            return LocalTime(self.showed.0.saturating_add(now.since(self.since).0));
+            return LocalTime(self.reading.0.saturating_add(now.since(self.since).0));
         }
         let went = times(now.since(self.since).0, self.rate_ppm, Self::NORMAL_RATE);
-        LocalTime(self.showed.0.saturating_add(went.0))
+        LocalTime(self.reading.0.saturating_add(went.0))
     }
 
     /// The time until the clock has advanced by `span`: at least a microsecond, unless `span` is
     /// zero.
     #[must_use]
-    pub const fn until(&self, duration: Duration) -> Duration {
+    pub const fn time_until(&self, duration: Duration) -> Duration {
         if self.rate_ppm == Self::NORMAL_RATE {
             return duration;
         }
@@ -65,13 +65,14 @@ impl Clock {
 
     /// Changes the rate from `now` on, without a jump.
     pub(crate) fn set_rate(&mut self, rate_ppm: u32, now: Time) {
-        *self = Self { since: now, showed: self.shows(now), rate_ppm, ..*self };
+        *self = Self { since: now, reading: self.read(now), rate_ppm, ..*self };
     }
 
     /// Moves the clock forward or back, at most to zero.
     pub(crate) fn jump(&mut self, by: i64, now: Time) {
-        let showed = LocalTime(self.shows(now).0.saturating_add_signed(by));
-        *self = Self { since: now, showed, jumped: self.jumped.saturating_add(by), ..*self };
+        let showed = LocalTime(self.read(now).0.saturating_add_signed(by));
+        *self =
+            Self { since: now, reading: showed, jumped: self.jumped.saturating_add(by), ..*self };
     }
 }
 
@@ -98,7 +99,7 @@ mod tests {
             let (went, is_more) = times(span, rate, Clock::NORMAL_RATE);
             assert_eq!(u128::from(went), wide / 1_000_000);
             assert_eq!(is_more, wide % 1_000_000 != 0);
-            let until = Clock { rate_ppm: rate, ..Clock::default() }.until(Duration(span));
+            let until = Clock { rate_ppm: rate, ..Clock::default() }.time_until(Duration(span));
             let parts = u128::from(span) * 1_000_000;
             assert_eq!(u128::from(until.0), parts.div_ceil(u128::from(rate)));
         }

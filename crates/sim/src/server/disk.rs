@@ -12,7 +12,7 @@ pub struct Disk {
     /// The number of waiting writes that the current sync makes durable.
     syncing: usize,
     /// The time until which new writes join the current sync.
-    gathers_until: Time,
+    batch_deadline: Time,
     /// The number of syncs so far.
     syncs: u64,
     faults: DiskFaults,
@@ -138,12 +138,12 @@ impl Disk {
 
     pub(crate) fn push(&mut self, id: WriteId, write: Write, now: Time) {
         self.waiting.push_back((id, write));
-        if self.is_syncing() && now < self.gathers_until {
+        if self.is_syncing() && now < self.batch_deadline {
             self.syncing = self.waiting.len();
         }
     }
 
-    /// Begins a sync of the waiting writes, and of those that arrive until `gathers_until`. True if it
+    /// Begins a sync of the waiting writes, and of those that arrive until `batch_deadline`. True if it
     /// began: no other is in progress, a write waits, and the disk accepts writes.
     pub(crate) fn begin_sync(&mut self, gathers_until: Time) -> bool {
         let begins = matches!(self.faults.state, DiskState::Fine | DiskState::Slow);
@@ -151,7 +151,7 @@ impl Disk {
             return false;
         }
         self.syncing = self.waiting.len();
-        self.gathers_until = gathers_until;
+        self.batch_deadline = gathers_until;
         self.syncs += 1;
         true
     }
@@ -220,7 +220,7 @@ impl Disk {
 
     /// The time until which new writes join the current sync.
     pub(crate) const fn batch_deadline(&self) -> Time {
-        self.gathers_until
+        self.batch_deadline
     }
 
     /// The number of syncs so far.

@@ -6,4 +6,4 @@ pub(crate) mod disk;
 pub(crate) mod fault;
 pub(crate) mod role_kind;
 pub(crate) mod state;
-pub(crate) mod tally;
+pub(crate) mod stats;

@@ -7,7 +7,7 @@ use crate::server::cached::CachedMachine;
 use crate::server::clock::Clock;
 use crate::server::disk::Disk;
 use crate::server::role_kind::RoleKind;
-use crate::server::tally::Tally;
+use crate::server::stats::ServerStats;
 use crate::time::Time;
 use alloc::vec::Vec;
 use raft::{Index, Input, Node, NodeId, Progress, Request, Role, Term, Timer};
@@ -20,7 +20,7 @@ pub struct Server {
     pub(crate) clock: Clock,
     pub(crate) status: Status,
     /// The server's counters.
-    pub(crate) tally: Tally,
+    pub(crate) stats: ServerStats,
     /// The number of election timeouts drawn for it.
     pub(crate) elections_drawn: u64,
     /// True if its latest sync was drawn longer than a heartbeat interval.
@@ -126,7 +126,7 @@ impl Running {
 
     /// The start and the end of the timer, if it runs.
     #[must_use]
-    pub fn runs(&self, timer: Timer) -> Option<(Time, Time)> {
+    pub fn deadline(&self, timer: Timer) -> Option<(Time, Time)> {
         let running = match timer {
             Timer::Election => self.election,
             Timer::Heartbeat => self.heartbeat,
@@ -142,7 +142,7 @@ impl Server {
             disk: Disk::default(),
             clock: Clock::default(),
             status: Status::Up(Running::default()),
-            tally: Tally::default(),
+            stats: ServerStats::default(),
             elections_drawn: 0,
             is_sync_long: false,
             cached_machine: None,
@@ -161,8 +161,8 @@ impl Server {
 
     /// The server's counters.
     #[must_use]
-    pub const fn tally(&self) -> &Tally {
-        &self.tally
+    pub const fn stats(&self) -> &ServerStats {
+        &self.stats
     }
 
     /// The server's disk.

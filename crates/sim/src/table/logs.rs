@@ -147,7 +147,7 @@ impl Logs {
 
     /// The lowest key that wins an election.
     #[must_use]
-    pub fn bar(&self, up: NodeSet) -> Key {
+    pub fn min_winning_key(&self, up: NodeSet) -> Key {
         self.electable(up).iter().map(|id| key(self.of(id))).min().unwrap_or_default()
     }
 
@@ -169,7 +169,7 @@ impl Logs {
     /// fork, which can make more servers electable; so the bar is lowered until that changes nothing.
     #[must_use]
     pub fn safe_prefix(&self, up: NodeSet) -> &[u64] {
-        let mut bar = self.bar(up);
+        let mut bar = self.min_winning_key(up);
         loop {
             let prefix = self.prefix_from(bar, up);
             match self

@@ -227,7 +227,7 @@ impl Search<'_> {
         let is_unused = |term: u64| !logs.0.iter().any(|log| log.binary_search(&term).is_ok());
         let is_waived = self.is_lenient
             && has_emptied
-            && (logs.bar(logs.servers()).0 + 1..logs.highest()).any(is_unused);
+            && (logs.min_winning_key(logs.servers()).0 + 1..logs.highest()).any(is_unused);
         let committed =
             Some(self.given.committed).filter(|it| it.last() < Some(&term)).unwrap_or_default();
         let helps = |id: &NodeId| {

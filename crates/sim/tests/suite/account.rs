@@ -8,7 +8,7 @@ use sim::{
 };
 
 /// The server, what was done to it or else the most telling of its rules, and which rule was missed.
-fn told(account: &CausalChain) -> Vec<String> {
+fn told(chain: &CausalChain) -> Vec<String> {
     let step = |step: &Step| {
         let server = step.server.map_or("-".to_owned(), |server| server.to_string());
         let rule = step.record.consequences.rules.iter().map(|fired| fired.rule().id());
@@ -22,17 +22,19 @@ fn told(account: &CausalChain) -> Vec<String> {
             .filter(|_| step.is_fault());
         let verb = action.and_then(Action::verb_and_operands).map(|(verb, _)| verb.name);
         let what = verb.or(told.copied()).unwrap_or_default();
-        let off =
-            step.mistake.as_ref().map_or(String::new(), |it| format!(" without {}", it.rule.id()));
+        let off = step
+            .skipped_rule
+            .as_ref()
+            .map_or(String::new(), |it| format!(" without {}", it.rule.id()));
         format!("{server} {what}{off}")
     };
-    account.steps.iter().map(step).collect()
+    chain.steps.iter().map(step).collect()
 }
 
-fn account_of(timeline: &Timeline, property: Property) -> CausalChain {
-    let broken = timeline.world().broken();
-    let (record, _) = broken.iter().find(|(_, it)| it.property == property).expect("it broke");
-    timeline.account(*record).expect("it is known how")
+fn causal_chain_of(timeline: &Timeline, property: Property) -> CausalChain {
+    let violations = timeline.world().violations();
+    let (record, _) = violations.iter().find(|(_, it)| it.property == property).expect("it broke");
+    timeline.causal_chain(*record).expect("it is known how")
 }
 
 /// The followers say that they have what their slow disks do not have yet, and one of them crashes.
@@ -60,7 +62,7 @@ fn lost() -> Timeline {
 
 #[test]
 fn that_a_leader_lacks_what_was_committed_is_told_by_entry_acknowledgement_faults_and_votes() {
-    let account = account_of(&lost(), Property::LeaderCompleteness);
+    let chain = causal_chain_of(&lost(), Property::LeaderCompleteness);
     let steps = [
         "S1 wins-election",
         "- cut",
@@ -74,23 +76,23 @@ fn that_a_leader_lacks_what_was_committed_is_told_by_entry_acknowledgement_fault
         "S2 grants-vote",
         "S3 wins-election",
     ];
-    assert_eq!(told(&account), steps);
-    assert_eq!(account.steps.last().map(|step| step.record.number), Some(account.broke));
+    assert_eq!(told(&chain), steps);
+    assert_eq!(chain.steps.last().map(|step| step.record.number), Some(chain.record));
 }
 
 #[test]
 fn that_a_committed_entry_is_on_too_few_disks_is_told_from_its_making_on() {
     let timeline = lost();
-    let (record, _) = timeline.world().broken()[1];
-    let account = timeline.account(record).expect("it is known how");
-    assert_eq!(account.violation.property, Property::CommittedIsKept);
+    let (record, _) = timeline.world().violations()[1];
+    let chain = timeline.causal_chain(record).expect("it is known how");
+    assert_eq!(chain.violation.property, Property::CommitDurability);
     let steps = [
         "S1 appends-command",
         "S2 appends-entries without entries-on-disk",
         "S2 crash",
         "S1 commits",
     ];
-    assert_eq!(told(&account), steps);
+    assert_eq!(told(&chain), steps);
 }
 
 /// A voter's disk does not have its vote yet when it crashes, so it votes a second time.
@@ -111,10 +113,10 @@ fn that_a_term_has_two_leaders_is_told_by_who_voted_for_whom() {
     does(&mut timeline, ServerAction::Crash(voter));
     does(&mut timeline, ServerAction::Restart(voter));
     on(&mut timeline, 100);
-    let vote = account_of(&timeline, Property::OneVotePerTerm);
+    let vote = causal_chain_of(&timeline, Property::OneVotePerTerm);
     let steps = ["S2 grants-vote without vote-on-disk", "S2 crash", "S2 restart", "S2 grants-vote"];
     assert_eq!(told(&vote), steps);
-    let account = account_of(&timeline, Property::ElectionSafety);
+    let chain = causal_chain_of(&timeline, Property::ElectionSafety);
     let steps = [
         "S1 votes-for-itself",
         "S3 votes-for-itself",
@@ -125,7 +127,7 @@ fn that_a_term_has_two_leaders_is_told_by_who_voted_for_whom() {
         "S2 grants-vote",
         "S3 wins-election",
     ];
-    assert_eq!(told(&account), steps);
+    assert_eq!(told(&chain), steps);
 }
 
 /// The report says that a follower received the entry, and omits its acknowledgement and that it
@@ -142,7 +144,7 @@ fn of_servers_that_a_property_does_not_name_what_they_said_and_committed_is_told
         does(&mut timeline, ServerAction::Crash(id));
         does(&mut timeline, ServerAction::Wipe(id));
     }
-    let account = account_of(&timeline, Property::CommittedIsKept);
+    let chain = causal_chain_of(&timeline, Property::CommitDurability);
     let steps = [
         "S1 appends-command",
         "S3 acknowledges",
@@ -155,9 +157,9 @@ fn of_servers_that_a_property_does_not_name_what_they_said_and_committed_is_told
         "S3 crash",
         "S3 wipe",
     ];
-    assert_eq!(account.violation.server.number(), 2);
-    assert_eq!(told(&account), steps);
-    let concerned: Vec<u8> = account.concerned().iter().map(NodeId::number).collect();
+    assert_eq!(chain.violation.server.number(), 2);
+    assert_eq!(told(&chain), steps);
+    let concerned: Vec<u8> = chain.involved_servers().iter().map(NodeId::number).collect();
     assert_eq!(concerned, [1, 2, 3], "all that said they have it");
 }
 
@@ -177,27 +179,27 @@ fn of_a_stale_read_the_commit_elsewhere_is_told() {
     let by = sim::ReadMethod::ReadIndex;
     does(&mut timeline, ClientAction::Read("x".into(), by, Target::Server(old)));
     on(&mut timeline, 200);
-    let Some((record, broken)) = timeline.world().broken().first().copied() else {
+    let Some((record, violation)) = timeline.world().violations().first().copied() else {
         panic!("it answered")
     };
-    assert_eq!(broken.property, Property::ReadsAreCurrent);
-    let account = timeline.account(record).expect("it is known how");
-    let commits = told(&account).iter().position(|step| step.ends_with(" commits"));
-    let commits = &account.steps[commits.expect("somebody committed it")];
+    assert_eq!(violation.property, Property::LinearizableReads);
+    let chain = timeline.causal_chain(record).expect("it is known how");
+    let commits = told(&chain).iter().position(|step| step.ends_with(" commits"));
+    let commits = &chain.steps[commits.expect("somebody committed it")];
     assert_ne!(commits.server, Some(old));
-    assert!(account.concerned().contains(old) && 2 <= account.concerned().len());
+    assert!(chain.involved_servers().contains(old) && 2 <= chain.involved_servers().len());
 }
 
 /// The moment may be later, and the run longer than what is looked at.
 #[test]
 fn an_account_is_the_same_whenever_it_is_asked_for() {
     let mut timeline = lost();
-    let account = account_of(&timeline, Property::LeaderCompleteness);
+    let chain = causal_chain_of(&timeline, Property::LeaderCompleteness);
     on(&mut timeline, 60_000);
-    assert_eq!(account_of(&timeline, Property::LeaderCompleteness), account);
-    assert_eq!(timeline.account(account.broke + 1), None);
-    timeline.seek_record(account.broke - 1);
-    assert_eq!(timeline.account(account.broke), None, "it has not broken yet");
+    assert_eq!(causal_chain_of(&timeline, Property::LeaderCompleteness), chain);
+    assert_eq!(timeline.causal_chain(chain.record + 1), None);
+    timeline.seek_record(chain.record - 1);
+    assert_eq!(timeline.causal_chain(chain.record), None, "it has not broken yet");
 }
 
 /// Steps ascend, none is told twice, and there are not more than can be read.
@@ -222,13 +224,13 @@ fn whatever_breaks_has_an_account_that_can_be_read() {
             on(&mut timeline, 100);
         }
         let known: Vec<NodeId> = timeline.world().settings().all_servers().iter().collect();
-        for (record, violation) in timeline.world().broken() {
-            let account = timeline.account(*record).expect("it broke there");
-            let numbers: Vec<u64> = account.steps.iter().map(|it| it.record.number).collect();
+        for (record, violation) in timeline.world().violations() {
+            let chain = timeline.causal_chain(*record).expect("it broke there");
+            let numbers: Vec<u64> = chain.steps.iter().map(|it| it.record.number).collect();
             assert!(numbers.is_sorted_by(|one, next| one < next), "{numbers:?}");
             assert!(numbers.len() <= CausalChain::MAX_STEPS);
             assert_eq!(numbers.last(), Some(record));
-            assert!(account.steps.iter().all(|it| it.server.is_none_or(|id| known.contains(&id))));
+            assert!(chain.steps.iter().all(|it| it.server.is_none_or(|id| known.contains(&id))));
             assert!(known.contains(&violation.server));
             accounts += 1;
         }

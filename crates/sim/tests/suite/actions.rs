@@ -75,8 +75,8 @@ fn a_server_can_be_crashed_while_it_is_up_and_restarted_while_it_is_down() {
     assert_eq!(server.role(), RoleKind::Follower, "§5.2: servers start as followers");
     assert_eq!(server.node().commit_index(), Index::ZERO);
     assert_eq!(running.store().iter().count(), 0);
-    assert!(running.runs(Timer::Election).is_some());
-    assert!(running.runs(Timer::Heartbeat).is_none());
+    assert!(running.deadline(Timer::Election).is_some());
+    assert!(running.deadline(Timer::Heartbeat).is_none());
 }
 
 #[test]
@@ -506,7 +506,7 @@ fn a_setting_is_in_force_once_it_is_set() {
     let record = world.step(watched);
     assert_eq!((record.consequences.server, record.is_notable()), (None, true));
     let server = |world: &World, id| world.server(id).expect("a server").clone();
-    let timer = |world: &World, id| server(world, id).running()?.runs(Timer::Election);
+    let timer = |world: &World, id| server(world, id).running()?.deadline(Timer::Election);
     assert!(timer(&world, leader).is_some(), "a leader that watches has an election timer");
     assert!(!server(&world, down).node().config().check_quorum);
     world.step(ServerAction::Restart(down));
@@ -648,14 +648,14 @@ fn a_tally_is_the_sum_of_the_records() {
     }
     let mut counted = 0;
     for server in run.world().servers() {
-        let (id, tally) = (server.node().id(), server.tally());
+        let (id, tally) = (server.node().id(), server.stats());
         for kind in MessageKind::ALL {
             let of = |all: &BTreeMap<_, _>| all.get(&(id, kind)).copied().unwrap_or(0);
             assert_eq!(tally.messages(kind), (of(&sent), of(&received)), "{id} {kind:?}");
             counted += of(&received);
         }
         for other in run.world().settings().all_servers().iter() {
-            assert_eq!(tally.heard(other), heard.get(&(id, other)).copied());
+            assert_eq!(tally.last_contact(other), heard.get(&(id, other)).copied());
         }
         assert_eq!(tally.taken(Edge::WinsElection), won.get(&id).copied().unwrap_or(0));
         let indexes: Vec<_> = tally.appended().map(|(index, _)| index).collect();
@@ -724,8 +724,8 @@ fn a_server_that_lost_its_disk_takes_part_in_nothing() {
     assert_eq!(s2.node().current_term(), raft::Term(0), "it heard nobody");
     assert_eq!(kept.world().leader(), None);
     let of_figure_3 =
-        |broken: &&(u64, sim::Violation)| Property::FIGURE_3.contains(&broken.1.property);
-    let broken = |run: &Run| run.world().broken().iter().filter(of_figure_3).count();
+        |violation: &&(u64, sim::Violation)| Property::FIGURE_3.contains(&violation.1.property);
+    let broken = |run: &Run| run.world().violations().iter().filter(of_figure_3).count();
     assert_eq!(broken(&kept), 0);
     let off = with_a_lost_disk(&[Rule::DiskReplaced]);
     assert!(off.world().leader().is_some(), "two empty servers elect one of them");

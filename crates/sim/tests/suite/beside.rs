@@ -44,7 +44,7 @@ fn the_first_difference_is_what_a_server_decided_and_both_runs_go_on() {
     for ms in 301..1_500 {
         timeline.seek(Time::ms(ms));
         assert!(timeline.advance_compared(usize::MAX));
-        parting.go_on(&timeline, timeline.now(), usize::MAX);
+        parting.advance(&timeline, timeline.now(), usize::MAX);
     }
     let found = parting.found().expect("they differ");
     let [here, there] =
@@ -76,7 +76,7 @@ fn a_slower_network_alone_is_no_difference_until_a_server_decides_otherwise() {
     let (other, world) = timeline.beside().unwrap();
     assert_ne!(world.digest(), timeline.world().digest());
     let mut parting = DivergenceSearch::new(&timeline, [timeline.current(), other]).unwrap();
-    parting.go_on(&timeline, Time::ms(1_000), usize::MAX);
+    parting.advance(&timeline, Time::ms(1_000), usize::MAX);
     assert_eq!(parting.found(), None);
 }
 

@@ -146,7 +146,7 @@ fn every_election_timeout_of_the_interval_occurs() {
             let mut run = Run::new(&script);
             let runs = |run: &Run| {
                 let running = run.world().server(server(1)).and_then(sim::Server::running);
-                running.and_then(|running| running.runs(Timer::Election)).expect("it runs")
+                running.and_then(|running| running.deadline(Timer::Election)).expect("it runs")
             };
             while run.world().server(server(1)).map(sim::Server::role) != Some(role) {
                 run.step(&script, Time::NEVER).expect("there are timers");
@@ -198,7 +198,7 @@ fn share_of_rounds(stand_so: impl Fn(Time, Time) -> bool) -> f64 {
     let mut count = 0;
     for seed in 1..=ROUNDS {
         let world = sim::World::new(Settings::default(), seed);
-        let ends = |one: &sim::Server| Some(one.running()?.runs(Timer::Election)?.1);
+        let ends = |one: &sim::Server| Some(one.running()?.deadline(Timer::Election)?.1);
         let mut ends: Vec<Time> = world.servers().iter().filter_map(ends).collect();
         ends.sort_unstable();
         count += u32::from(stand_so(ends[0], ends[1]));

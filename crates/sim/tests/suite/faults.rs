@@ -136,7 +136,7 @@ fn each_action_has_one_effect_in_every_state_of_its_target() {
             match copy.act(action.clone()) {
                 Ok(()) => {
                     on(&mut copy, 300);
-                    assert!(copy.world().broken().is_empty(), "{action:?} while {name}");
+                    assert!(copy.world().violations().is_empty(), "{action:?} while {name}");
                 }
                 Err(ActionError::Refused(_)) => {
                     assert_eq!(crate::common::view(copy.world()), before)
@@ -182,7 +182,7 @@ fn a_copy_arrives_after_its_original_and_shifts_no_other_message() {
         others(&timeline).into_iter().map(bare).collect::<Vec<_>>(),
         others(&plain).into_iter().map(bare).collect::<Vec<_>>()
     );
-    assert!(timeline.world().broken().is_empty());
+    assert!(timeline.world().violations().is_empty());
 }
 
 #[test]
@@ -201,7 +201,7 @@ fn a_message_that_is_delayed_is_overtaken_by_what_was_sent_after_it() {
     assert!(flight(&timeline, MessageId { from, to, number: number + 1 }).arrived);
     assert!(timeline.world().messages().any(|one| one.id == first.id), "it is still on its way");
     on(&mut timeline, 200);
-    assert!(timeline.world().broken().is_empty());
+    assert!(timeline.world().violations().is_empty());
 }
 
 #[test]
@@ -468,7 +468,7 @@ fn a_write_that_is_torn_leaves_what_was_whole_and_the_server_goes_on_with_that()
     does(&mut timeline, ServerAction::Restart(follower));
     on(&mut timeline, 500);
     assert_eq!(disk(&timeline).durable().log.last_index(), wanted);
-    assert!(timeline.world().broken().is_empty());
+    assert!(timeline.world().violations().is_empty());
 }
 
 #[test]
@@ -518,7 +518,7 @@ fn the_timers_of_a_server_run_by_its_clock() {
     let (follower, _) = both(&timeline);
     let ends_at = |timeline: &Timeline| {
         let running = timeline.world().server(follower).and_then(sim::Server::running);
-        running.and_then(|it| it.runs(raft::Timer::Election)).expect("it waits").1
+        running.and_then(|it| it.deadline(raft::Timer::Election)).expect("it waits").1
     };
     let (now, before) = (timeline.now(), ends_at(&timeline));
     let left = before.since(now).0;
@@ -536,7 +536,7 @@ fn the_timers_of_a_server_run_by_its_clock() {
     assert_eq!(ends_at(&ahead), Time(before.0 + 10_000));
     let server = ahead.world().server(follower).expect("it");
     assert_eq!(server.clock().jumped(), -10_000);
-    assert_eq!(server.clock().shows(ahead.now()).0, ahead.now().0 - 10_000);
+    assert_eq!(server.clock().read(ahead.now()).0, ahead.now().0 - 10_000);
     // Far ahead it runs out at once, and its server stands.
     does(&mut timeline, ClockAction::Jump(follower, Duration::ms(900)));
     assert_eq!(ends_at(&timeline), now);
@@ -599,7 +599,7 @@ fn random_fault_comes_as_often_as_wished_spares_most_servers_and_stops_when_told
         let (_, count) = timeline.world().random_faults();
         assert!((75..135).contains(&count), "{name}: {count} in ten seconds");
         assert!(most_ill <= 2, "{name}: {most_ill} at once");
-        assert!(timeline.world().broken().is_empty(), "{name}");
+        assert!(timeline.world().violations().is_empty(), "{name}");
         let marks = timeline.branch().history().markers().iter();
         let done = marks.filter(|marker| matches!(marker.mark, Mark::RandomFault(_))).count();
         assert!(30 < done, "{name}: {done} of {count} could be done");
@@ -631,7 +631,7 @@ fn random_fault_with_clocks_shifts_no_draw_of_the_network() {
 }
 
 fn broken(timeline: &Timeline) -> Vec<Property> {
-    timeline.world().broken().iter().map(|(_, violation)| violation.property).collect()
+    timeline.world().violations().iter().map(|(_, violation)| violation.property).collect()
 }
 
 #[test]
@@ -654,18 +654,18 @@ fn a_committed_entry_that_too_few_disks_keep_is_said_once() {
     lose(&mut timeline);
     assert_eq!(broken(&timeline), [], "three of five still have it");
     lose(&mut timeline);
-    assert_eq!(broken(&timeline), [Property::CommittedIsKept]);
-    let (_, violation) = timeline.world().broken()[0];
+    assert_eq!(broken(&timeline), [Property::CommitDurability]);
+    let (_, violation) = timeline.world().violations()[0];
     let blamed = timeline.world().server(violation.server).expect("it is one of the five");
     assert!(matches!(blamed.status(), Status::Down), "who lost it is named");
     lose(&mut timeline);
-    assert_eq!(broken(&timeline), [Property::CommittedIsKept], "it is said once");
+    assert_eq!(broken(&timeline), [Property::CommitDurability], "it is said once");
     // The last that has it is the leader; then a client was told something that nobody knows.
     let last = leader(&timeline);
     does(&mut timeline, ServerAction::Crash(last));
-    assert_eq!(broken(&timeline), [Property::CommittedIsKept], "its disk has it");
+    assert_eq!(broken(&timeline), [Property::CommitDurability], "its disk has it");
     does(&mut timeline, ServerAction::Wipe(last));
-    assert_eq!(broken(&timeline), [Property::CommittedIsKept, Property::AcknowledgedIsKept]);
+    assert_eq!(broken(&timeline), [Property::CommitDurability, Property::WriteDurability]);
 }
 
 #[test]
@@ -678,7 +678,7 @@ fn an_entry_that_is_corrupt_is_not_kept() {
     }
     assert_eq!(broken(&timeline), []);
     does(&mut timeline, DiskAction::Corrupt(server(3), Index(2)));
-    assert_eq!(broken(&timeline), [Property::CommittedIsKept]);
+    assert_eq!(broken(&timeline), [Property::CommitDurability]);
 }
 
 /// Switched off is the rule that lets a commit wait for the disk.
@@ -693,7 +693,7 @@ fn an_acknowledgement_of_what_is_not_on_the_disk_yet_breaks_that_committed_entri
     on(&mut right, 500);
     on(&mut wrong, 500);
     assert_eq!(broken(&right), []);
-    assert!(broken(&wrong).contains(&Property::CommittedIsKept));
+    assert!(broken(&wrong).contains(&Property::CommitDurability));
 }
 
 /// Without this rule the leader sends what the other log does not fit, again and again.
@@ -719,9 +719,9 @@ fn a_member_that_the_leader_reaches_catches_up_or_it_is_said() {
     on(&mut wrong, 5_900);
     assert_eq!(broken(&wrong), [], "twenty times 300 ms are not over");
     on(&mut wrong, 1_500);
-    assert_eq!(broken(&wrong), [Property::AgreementInTime]);
+    assert_eq!(broken(&wrong), [Property::ReplicationLiveness]);
     on(&mut wrong, 6_000);
-    assert_eq!(broken(&wrong), [Property::AgreementInTime], "it is said once");
+    assert_eq!(broken(&wrong), [Property::ReplicationLiveness], "it is said once");
 }
 
 #[test]
@@ -737,7 +737,7 @@ fn a_majority_that_is_left_alone_has_a_leader_in_time_or_it_is_said() {
     on(&mut timeline, 5_900);
     assert_eq!(broken(&timeline), before, "twenty times 300 ms are not over");
     on(&mut timeline, 900);
-    assert_eq!(broken(&timeline).last(), Some(&Property::LeaderInTime));
+    assert_eq!(broken(&timeline).last(), Some(&Property::LeaderLiveness));
     let count = broken(&timeline).len();
     on(&mut timeline, 9_000);
     assert_eq!(broken(&timeline).len(), count, "it is said once");

@@ -27,7 +27,7 @@ fn last(timeline: &Timeline, id: NodeId) -> Index {
 
 fn entries_sent(timeline: &Timeline, id: NodeId) -> u32 {
     let server = timeline.world().server(id).expect("it is there");
-    server.tally().messages(MessageKind::Entries).0
+    server.stats().messages(MessageKind::Entries).0
 }
 
 #[test]

@@ -75,7 +75,7 @@ impl Oracle<'_> {
     fn is_true(&self, id: NodeId, mark: &LaneMark) -> bool {
         let node = self.node(id);
         match mark {
-            LaneMark::Asks(last) => {
+            LaneMark::RequestsVotes(last) => {
                 matches!(node.role(), Role::Candidate(_) | Role::PreCandidate(_))
                     && node.log().last_position() == *last
             }
@@ -196,7 +196,8 @@ impl Oracle<'_> {
         }
 
         for (id, mark) in marks {
-            let is_election = |it: &LaneMark| matches!(it, LaneMark::Asks(_) | LaneMark::Ballot(_));
+            let is_election =
+                |it: &LaneMark| matches!(it, LaneMark::RequestsVotes(_) | LaneMark::Ballot(_));
             assert!(lane(*id).all(|it| is_election(it) == is_election(mark)), "{marks:?}");
         }
 
@@ -225,7 +226,7 @@ impl Oracle<'_> {
 fn falsified(mark: &LaneMark) -> (String, LaneMark) {
     let mut wrong = mark.clone();
     let (kind, index) = match &mut wrong {
-        LaneMark::Asks(last) => ("asks".into(), &mut last.index),
+        LaneMark::RequestsVotes(last) => ("asks".into(), &mut last.index),
         LaneMark::Ballot(it) => (format!("{:?}", it.denial), &mut it.ours.index),
         LaneMark::Check(it) => (format!("{:?}", it.result), &mut it.previous.index),
         LaneMark::Arriving(it) => (format!("entries {}", it.entry.is_some()), &mut it.last),

@@ -4,11 +4,11 @@ use crate::common::{act, server};
 use crate::story::random_run;
 use raft::{NodeId, NodeSet, Role};
 use sim::{
-    Baseline, DurationRange, Figures, Run, Script, ServerAction, Settings, Time, Timeline, World,
+    Baseline, DurationRange, Run, RunStats, Script, ServerAction, Settings, Time, Timeline, World,
 };
 
 fn leaderless(timeline: &Timeline) -> u64 {
-    Figures::of(timeline.branch(), timeline.world(), &Baseline::default()).leaderless.0
+    RunStats::of(timeline.branch(), timeline.world(), &Baseline::default()).leaderless.0
 }
 
 /// True if some leader could get an entry accepted by a majority.

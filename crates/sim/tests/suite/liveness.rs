@@ -92,7 +92,7 @@ impl Trial {
         while self.run.step(&self.script, end).is_some() {
             let world = self.world();
             let violations = world.record().consequences.violations.iter();
-            stalls.extend(violations.filter(|violation| violation.property.is_of_time()));
+            stalls.extend(violations.filter(|violation| violation.property.is_liveness()));
             for stall in &stalls {
                 assert!(lasts(stall, world), "{stall:?} ended\n{}", report(&self.script));
             }
@@ -123,7 +123,7 @@ fn timing_settings() -> [(&'static str, SettingValue, SettingValue); 5] {
 }
 
 fn lasts(stall: &Violation, world: &World) -> bool {
-    if stall.property == Property::AgreementInTime {
+    if stall.property == Property::ReplicationLiveness {
         return world.server(stall.server).expect("a server").node().commit_index() < stall.index;
     }
     !world.record().consequences.change.iter().any(|change| change.to == RoleKind::Leader)
@@ -140,10 +140,10 @@ fn is_whole(world: &World) -> bool {
 
 /// The property that a repaired cluster violates after the long wait, if any.
 fn remaining_stall(world: &World) -> Option<Property> {
-    let Some(leader) = world.leader() else { return Some(Property::LeaderInTime) };
+    let Some(leader) = world.leader() else { return Some(Property::LeaderLiveness) };
     let committed = world.server(leader).expect("a server").node().commit_index();
     let lags = world.servers().iter().any(|server| server.node().commit_index() < committed);
-    lags.then_some(Property::AgreementInTime)
+    lags.then_some(Property::ReplicationLiveness)
 }
 
 #[test]

@@ -63,7 +63,7 @@ fn a_new_server_starts_empty_listens_until_it_has_caught_up_and_then_votes() {
     // The new server's log has the entries from before it joined.
     let log = timeline.world().server(server(4)).unwrap().node().log();
     assert_eq!(log.last_index(), timeline.world().committed_through());
-    assert!(timeline.world().broken().is_empty());
+    assert!(timeline.world().violations().is_empty());
 }
 
 #[test]
@@ -98,7 +98,7 @@ fn a_leader_that_is_removed_steps_down_when_that_is_committed() {
     assert!(!timeline.world().members().contains(leader));
     put(&mut timeline, 1);
     assert!(matches!(last_outcome(&timeline), Outcome::Acknowledged { .. }));
-    assert!(timeline.world().broken().is_empty());
+    assert!(timeline.world().violations().is_empty());
 }
 
 /// "Joint consensus … moves from one configuration to any other" (thesis §4.3): agreement needs both
@@ -126,7 +126,7 @@ fn the_members_become_any_others_and_both_majorities_decide_until_then() {
     assert_eq!(standing(&timeline, 2), RoleKind::Learner);
     put(&mut timeline, 1);
     assert!(matches!(last_outcome(&timeline), Outcome::Acknowledged { .. }));
-    assert!(timeline.world().broken().is_empty());
+    assert!(timeline.world().violations().is_empty());
 }
 
 #[test]

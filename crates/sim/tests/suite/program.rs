@@ -313,7 +313,7 @@ fn another_program_is_a_server_like_ours_for_checks_and_clients() {
         for seed in seeds {
             let (run, _) = storm(seed, servers);
             let world = run.world();
-            assert_eq!(world.broken(), [], "seed {seed}, {servers:?}");
+            assert_eq!(world.violations(), [], "seed {seed}, {servers:?}");
             let last = |it: &sim::Server| {
                 it.running().is_some_and(|it| it.store().get("x").as_deref() == Some("99"))
             };

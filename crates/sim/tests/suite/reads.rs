@@ -100,7 +100,7 @@ fn a_server_that_is_cut_off_serves_local_reads_that_may_be_stale_and_no_others()
     read(&mut timeline, ReadMethod::ReadIndex, Target::Server(old));
     on(&mut timeline, 2_000);
     assert_eq!(last(&timeline), None, "no majority answers");
-    assert!(timeline.world().broken().is_empty(), "nobody promised that it is current");
+    assert!(timeline.world().violations().is_empty(), "nobody promised that it is current");
 }
 
 #[test]
@@ -109,11 +109,11 @@ fn without_the_round_of_heartbeats_a_read_is_stale_and_that_is_caught() {
     settings.raft.off = [Rule::ConfirmsLeadership].into_iter().collect();
     let (mut timeline, old) = cut_off(settings);
     read(&mut timeline, ReadMethod::ReadIndex, Target::Server(old));
-    let (record, violation) = *timeline.world().broken().last().expect("it is caught");
-    assert_eq!((violation.property, violation.server), (Property::ReadsAreCurrent, old));
-    let account = timeline.account(record).expect("it is known how");
+    let (record, violation) = *timeline.world().violations().last().expect("it is caught");
+    assert_eq!((violation.property, violation.server), (Property::LinearizableReads, old));
+    let chain = timeline.causal_chain(record).expect("it is known how");
     assert_eq!(
-        account.steps.last().and_then(|step| Some(step.mistake.as_ref()?.rule)),
+        chain.steps.last().and_then(|step| Some(step.skipped_rule.as_ref()?.rule)),
         Some(Rule::ConfirmsLeadership)
     );
     assert!(violation.index > Index::ZERO);
@@ -134,8 +134,8 @@ fn a_clock_that_is_slower_than_the_bound_makes_a_lease_read_stale() {
     assert_ne!(old, new);
     put(&mut timeline, Target::Server(new), "2");
     read(&mut timeline, ReadMethod::Lease, Target::Server(old));
-    let broken = timeline.world().broken().last().map(|(_, violation)| violation.property);
-    assert_eq!(broken, Some(Property::ReadsAreCurrent), "{:?}", last(&timeline));
+    let property = timeline.world().violations().last().map(|(_, violation)| violation.property);
+    assert_eq!(property, Some(Property::LinearizableReads), "{:?}", last(&timeline));
 }
 
 #[test]

@@ -127,7 +127,7 @@ fn the_predicted_cost_equals_the_actual_one_in_both_styles() {
             does(&mut after, ask(Target::Leader, put("last", 1)));
             on(&mut after, 100);
             assert_eq!(after.world().leader(), Some(id), "{case:?}");
-            let first = after.world().broken().first().map(|(_, it)| it.property);
+            let first = after.world().violations().first().map(|(_, it)| it.property);
             let is_safe = first.is_none();
             // A survivor with an old term can also win a term that has had a leader.
             if first != Some(Property::ElectionSafety) {
@@ -188,9 +188,9 @@ fn old_members_form_a_second_cluster_and_the_recovery_is_among_the_causes() {
     let leaders = world.servers().iter().filter(|it| it.role() == sim::RoleKind::Leader);
     assert_eq!(leaders.count(), 2);
     assert!(stored(world, server(1)).contains("y") && !stored(world, server(3)).contains("y"));
-    assert!(!world.broken().is_empty());
-    for (record, violation) in world.broken() {
-        let steps = timeline.account_of(*record, *violation).expect("a chain").steps;
+    assert!(!world.violations().is_empty());
+    for (record, violation) in world.violations() {
+        let steps = timeline.causal_chain_of(*record, *violation).expect("a chain").steps;
         assert!(
             steps.iter().any(|it| it.record.action() == Some(&Action::Recovery(recovery))),
             "{violation:?}"
@@ -211,7 +211,7 @@ fn another_survivor_that_keeps_campaigning_does_not_depose_the_recovered_server(
         on(&mut timeline, 3_000);
         let node = timeline.world().server(server(4)).expect("S4").node();
         assert_eq!((timeline.world().leader(), node.current_term().0), (Some(server(4)), 2));
-        assert_eq!(timeline.world().broken(), []);
+        assert_eq!(timeline.world().violations(), []);
     }
 }
 
@@ -227,7 +227,7 @@ fn a_recovered_cluster_grows_again() {
     on(&mut timeline, 500);
     assert_eq!(timeline.world().members(), set(&[1, 4]));
     assert_eq!(Vec::from_iter(stored(timeline.world(), server(4))), ["x", "y", "z"]);
-    assert_eq!(timeline.world().broken(), []);
+    assert_eq!(timeline.world().violations(), []);
 }
 
 #[test]

@@ -96,8 +96,8 @@ fn losing_action(world: &World, dice: &mut Dice, value: u64) -> Action {
 
 /// The safety properties that the simulator has reported.
 fn reported(world: &World) -> BTreeSet<Property> {
-    let all = world.broken().iter().map(|(_, violation)| violation.property);
-    all.filter(|it| !it.is_of_time()).collect()
+    let all = world.violations().iter().map(|(_, violation)| violation.property);
+    all.filter(|it| !it.is_liveness()).collect()
 }
 
 /// Each server's role, indexes and log, for the message of a failure.
@@ -167,7 +167,7 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
                 &reported(world) - &oracle.violated,
                 &oracle.violated - &reported(world),
                 world.record(),
-                world.broken(),
+                world.violations(),
                 logs(world),
                 report(&script)
             );
@@ -205,11 +205,12 @@ fn the_simulator_and_the_oracle_find_the_same_violations_at_the_same_records() {
     // Only a user server can overwrite its own entries as the leader, lower its term, or misplace its commit index.
     let impossible = [
         Property::LeaderAppendOnly,
-        Property::TermNeverFalls,
-        Property::CommitNeverFalls,
+        Property::MonotonicTerm,
+        Property::MonotonicCommit,
         Property::IndexesInOrder,
     ];
-    for property in Property::ALL.iter().filter(|it| !it.is_of_time() && !impossible.contains(it)) {
+    for property in Property::ALL.iter().filter(|it| !it.is_liveness() && !impossible.contains(it))
+    {
         assert!(runs.contains_key(&Some(*property)), "{property:?} is never violated: {runs:?}");
     }
 }

@@ -121,7 +121,7 @@ fn what_is_asked_again_after_a_lost_answer_is_done_once_with_a_session_and_twice
         assert_eq!(answer(&again), value(expected));
         assert!(values(&timeline).iter().all(|it| it.as_deref() == Some(expected)));
         assert_eq!(0 < fired(&timeline, Rule::RepeatsResponse), 0 < sessions);
-        assert!(timeline.world().broken().is_empty(), "without sessions nothing was promised");
+        assert!(timeline.world().violations().is_empty(), "without sessions nothing was promised");
     }
 }
 
@@ -221,7 +221,7 @@ fn of_too_many_sessions_the_one_used_longest_ago_goes_and_its_requests_are_not_d
     does(&mut timeline, append("3"));
     on(&mut timeline, 500);
     assert_eq!(answer(&last(&timeline)), value("1223"));
-    assert!(timeline.world().broken().is_empty());
+    assert!(timeline.world().violations().is_empty());
 }
 
 /// "Least recently used": not the oldest.
@@ -277,7 +277,7 @@ fn a_snapshot_brings_the_sessions_along() {
     does(&mut timeline, retry(lost));
     on(&mut timeline, 500);
     assert_eq!(values(&timeline).last().expect("the new one").as_deref(), Some("12"));
-    assert!(timeline.world().broken().is_empty());
+    assert!(timeline.world().violations().is_empty());
 }
 
 #[test]
@@ -290,9 +290,9 @@ fn without_the_rule_the_property_says_that_it_was_done_twice() {
     does(&mut timeline, retry(first));
     on(&mut timeline, 500);
     assert_eq!(answer(&last(&timeline)), value("11"));
-    let broken = timeline.world().broken();
-    assert_eq!(broken.first().map(|(_, it)| it.property), Some(Property::AppliedOnce));
-    assert!(broken.iter().all(|(_, it)| it.property == Property::AppliedOnce));
+    let violations = timeline.world().violations();
+    assert_eq!(violations.first().map(|(_, it)| it.property), Some(Property::ExactlyOnce));
+    assert!(violations.iter().all(|(_, it)| it.property == Property::ExactlyOnce));
 }
 
 #[test]

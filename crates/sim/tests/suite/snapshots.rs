@@ -64,7 +64,7 @@ fn each_server_takes_snapshots_independently_of_the_committed_entries_in_its_log
         assert_eq!((compacted, last), (Index(4), Index(7)), "{id}");
         assert_eq!(store, [("x".into(), "6".into())], "the state is as it was");
     }
-    assert!(timeline.world().broken().is_empty());
+    assert!(timeline.world().violations().is_empty());
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn a_server_that_starts_again_has_the_state_of_its_snapshot_and_of_what_follows(
     assert_eq!(store, [("x".into(), "2".into()), ("y".into(), "3".into())], "as of index 4");
     on(&mut timeline, 500);
     assert_eq!(of(&timeline, id), before);
-    assert!(timeline.world().broken().is_empty());
+    assert!(timeline.world().violations().is_empty());
 }
 
 #[test]
@@ -120,7 +120,7 @@ fn a_follower_too_far_behind_gets_the_snapshot_in_chunks_and_then_the_entries() 
     // With a heartbeat a chunk goes once more; it is taken once.
     assert!(min <= sent && sent < 2 * min, "{sent} chunks for {bytes} bytes");
     assert_eq!(timeline.world().fired(raft::Rule::AcceptsChunk) as usize, min);
-    assert!(timeline.world().broken().is_empty());
+    assert!(timeline.world().violations().is_empty());
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn with_snapshots_and_all_kinds_of_random_fault_every_property_holds() {
             }
         }
         let world = timeline.world();
-        assert!(world.broken().is_empty(), "seed {seed}: {:?}", world.broken());
+        assert!(world.violations().is_empty(), "seed {seed}: {:?}", world.violations());
         installed += world.fired(raft::Rule::DropsLog) + world.fired(raft::Rule::KeepsSuffix);
         kept += world.fired(raft::Rule::SavesSnapshot);
         // Two stores that have applied as much are equal.

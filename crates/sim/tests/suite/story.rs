@@ -223,7 +223,7 @@ fn a_write_is_called_lost_exactly_if_no_server_has_it() {
                 // With two histories, a snapshot does not show which one it holds.
                 let servers = world.servers();
                 let index = write.entry.index;
-                let may_diverge = is_split || !world.broken().is_empty();
+                let may_diverge = is_split || !world.violations().is_empty();
                 if may_diverge
                     && servers.iter().any(|it| index <= it.node().log().compacted().index)
                 {

@@ -53,7 +53,7 @@ fn no_combination_of_switches_panics_or_hangs() {
         }
 
         let world = timeline.world();
-        let missed = Rule::ALL.iter().copied().filter(|rule| world.firing(*rule).missed > 0);
+        let missed = Rule::ALL.iter().copied().filter(|rule| world.rule_count(*rule).skipped > 0);
         decided = decided.union(missed.collect());
     }
 

@@ -363,9 +363,9 @@ fn a_long_run_keeps_a_bounded_number_of_moments_and_is_travelled_all_the_same() 
     while timeline.record() < RECORDS {
         timeline.play_to(Time::NEVER, 9_973);
         samples.push((timeline.record(), timeline.now(), timeline.world().digest()));
-        assert!(timeline.branch().kept() <= sim::Branch::MAX_KEYFRAMES);
+        assert!(timeline.branch().keyframe_count() <= sim::Branch::MAX_KEYFRAMES);
     }
-    assert!(sim::Branch::MAX_KEYFRAMES / 2 < timeline.branch().kept());
+    assert!(sim::Branch::MAX_KEYFRAMES / 2 < timeline.branch().keyframe_count());
     for (record, now, digest) in samples.into_iter().rev().step_by(3) {
         timeline.seek_record(record);
         assert_eq!((timeline.now(), timeline.world().digest()), (now, digest));
@@ -420,7 +420,7 @@ fn a_refused_drop_does_not_undo_an_arrival() {
         before.branch().history().flights().count()
     );
     let faults = after.branch().history().markers().iter();
-    assert_eq!(faults.filter(|marker| matches!(marker.mark, Mark::Act(_))).count(), 0);
+    assert_eq!(faults.filter(|marker| matches!(marker.mark, Mark::Action(_))).count(), 0);
 }
 
 #[test]
@@ -479,7 +479,7 @@ fn a_timeline_that_was_kept_comes_back_with_every_branch() {
             let _ = timeline.act(action);
         }
         assert!(1 < timeline.branches().len(), "seed {seed}: no branch");
-        let kept: Vec<_> = timeline.branches().iter().map(sim::Branch::keep_for_later).collect();
+        let kept: Vec<_> = timeline.branches().iter().map(sim::Branch::save).collect();
         let mut back = Timeline::restore(kept, timeline.current()).expect("there are branches");
         assert_eq!(back.current(), timeline.current());
         for place in 0..timeline.branches().len() {
@@ -501,7 +501,7 @@ fn a_timeline_that_was_kept_comes_back_with_every_branch() {
 fn of_a_run_that_is_too_long_to_be_played_again_as_much_comes_back_as_there_is_time_for() {
     let mut timeline = Timeline::new(Script::default());
     timeline.play_to(Time::NEVER, Timeline::MAX_RESTORED as usize + 5_000);
-    let kept = vec![timeline.branch().keep_for_later()];
+    let kept = vec![timeline.branch().save()];
     let back = Timeline::restore(kept, BranchId(0)).expect("there is a branch");
     assert_eq!(back.record(), Timeline::MAX_RESTORED);
     assert!(Timeline::restore(Vec::new(), BranchId(0)).is_none());
@@ -550,13 +550,13 @@ fn what_is_remembered_is_found_as_if_all_of_it_were_walked() {
             let notable: Vec<_> = notable.collect();
             let before = notable.iter().filter(|it| it.time < time).count();
             assert_eq!(history.notable_before(time), before);
-            assert!(history.notable(before..usize::MAX).eq(notable[before..].iter().copied()));
+            assert!(history.non_commits(before..usize::MAX).eq(notable[before..].iter().copied()));
             let sent = history.flights().filter(|flight| flight.sent_at < time).count();
             assert_eq!(history.sent_before(time), sent);
         }
         // The leader is the server that won last and has not stepped down.
         let mut leading = None;
-        let mut leads = history.leads().iter();
+        let mut leads = history.leader_changes().iter();
         for change in history.changes() {
             let before = leading;
             if change.to == sim::RoleKind::Leader {
@@ -622,7 +622,7 @@ fn what_was_done_last_can_be_taken_back_and_its_branch_stays() {
             count += 1;
         }
         assert!(0 < count && count < 10, "{count}");
-        assert_eq!(timeline.world().broken(), []);
+        assert_eq!(timeline.world().violations(), []);
     }
 }
 

@@ -26,7 +26,7 @@ fn the_leader_brings_the_target_up_to_date_and_has_it_stand_at_once() {
     let new = timeline.world().server(target).map(|server| server.node().current_term());
     assert_eq!(new, term.map(|term| term.next()));
     assert_eq!(timeline.world().fired(Rule::TimesOutNow), 1);
-    assert!(timeline.world().broken().is_empty());
+    assert!(timeline.world().violations().is_empty());
 }
 
 /// "The prior leader stops accepting new client requests", and takes them again once it gave up.

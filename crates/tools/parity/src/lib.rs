@@ -70,7 +70,7 @@ impl Work {
         let script = self.script(ms);
         let mut run = Run::new(&script);
         while run.step(&script, Time::ms(ms)).is_some() {}
-        assert!(run.world().broken().is_empty(), "a property broke");
+        assert!(run.world().violations().is_empty(), "a property broke");
         run.world().record().number
     }
 }

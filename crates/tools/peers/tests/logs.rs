@@ -122,7 +122,7 @@ fn log(forgets: bool) -> String {
 fn nothing_is_wrong_with_the_log_of_raft_as_it_is() {
     let trace = Trace::read(log(false), &[], None);
     assert_eq!(trace.left_out(), []);
-    assert_eq!(trace.broken(), []);
+    assert_eq!(trace.violations(), []);
     assert!(trace.judged().contains(&Property::OneVotePerTerm));
 }
 
@@ -131,11 +131,11 @@ fn a_lost_vote_is_found_at_its_line() {
     let log = log(true);
     let trace = Trace::read(log.clone(), &[], None);
     let properties: Vec<Property> =
-        trace.broken().iter().map(|broken| broken.violation.property).collect();
+        trace.violations().iter().map(|violation| violation.violation.property).collect();
     assert_eq!(properties, [Property::OneVotePerTerm, Property::ElectionSafety], "{log}");
-    let broken = &trace.broken()[0];
-    assert_eq!(broken.cause, Some(Cause::NotOnDisk));
-    let lines: Vec<&str> = broken
+    let violation = &trace.violations()[0];
+    assert_eq!(violation.cause, Some(Cause::NotOnDisk));
+    let lines: Vec<&str> = violation
         .evidence
         .iter()
         .filter_map(|it| trace.moment(it.record))

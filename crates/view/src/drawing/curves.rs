@@ -180,7 +180,7 @@ impl<'a> PlotDrawing<'a> {
                 medians.push((value, curve));
             }
         }
-        sim::ascend(&mut medians, |(value, _)| *value);
+        sim::sort_by_key(&mut medians, |(value, _)| *value);
 
         let font = FONT.bold().anchored(Anchor::Start);
         let mut shapes = Vec::new();

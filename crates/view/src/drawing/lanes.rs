@@ -63,7 +63,7 @@ impl LanesDrawing {
         let mut copies = None;
         for mark in &lane.marks {
             match mark {
-                LaneMark::Asks(last) => checks::draw_request(&mut canvas, *last),
+                LaneMark::RequestsVotes(last) => checks::draw_request(&mut canvas, *last),
                 LaneMark::Ballot(ballot) => checks::draw_ballot(&mut canvas, ballot),
                 LaneMark::Check(check) => checks::draw_check(&mut canvas, *check),
                 LaneMark::Writing(index) => commit::draw_writing(&mut canvas, *index),
@@ -107,7 +107,7 @@ fn rank(lane: &LogLane) -> u8 {
         LaneMark::Check(_) => 0,
         LaneMark::Ballot(_) => 1,
         LaneMark::Copies(_) => 2,
-        LaneMark::Asks(_) => 3,
+        LaneMark::RequestsVotes(_) => 3,
         LaneMark::Arriving(_) | LaneMark::Writing(_) | LaneMark::Replying(_) => 4,
         LaneMark::NextIndex { .. } => 6,
     });

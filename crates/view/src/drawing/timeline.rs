@@ -16,7 +16,7 @@ use crate::panel::{Band, FlightView};
 use playback::failover::Period;
 use raft::{NodeId, Term};
 use scenario::Language;
-use sim::{Note, RoleKind, Sorted, Stamped, Time};
+use sim::{Note, RoleKind, SortedMap, Stamped, Time};
 use std::fmt::Write as _;
 
 const FONT: Font = Font::SMALL.anchored(Anchor::Start);
@@ -269,7 +269,7 @@ impl Plot {
         }
 
         // Pieces that look alike share a path, because a band can have hundreds.
-        let mut paths: Sorted<(Term, RoleKind), String> = Sorted::new();
+        let mut paths: SortedMap<(Term, RoleKind), String> = SortedMap::new();
         for piece in &band.pieces {
             let data = paths.entry((first_of_colour(piece.term), piece.role), String::new);
             add_line(
@@ -294,7 +294,7 @@ impl Plot {
 
     /// The messages, as one path for each colour and strength. Heartbeats are faint, and their loss has no cross.
     fn flights(&self, flights: &[FlightView], has_heartbeats: bool) -> Shape {
-        let mut paths: Sorted<(Term, bool), String> = Sorted::new();
+        let mut paths: SortedMap<(Term, bool), String> = SortedMap::new();
         let mut crosses = String::new();
         let mut traffic = Traffic::default();
         for flight in flights {

@@ -217,7 +217,7 @@ impl Ring {
         let count = self.places.len();
         let gaps: Vec<usize> = (0..count).filter(|&slot| group(slot) != group(slot + 1)).collect();
         let mut sides: Vec<_> = (0..count).map(group).collect();
-        sim::ascend(&mut sides, |side| *side);
+        sim::sort_by_key(&mut sides, |side| *side);
         sides.dedup();
         if gaps.len() < 2 || sides.len() < gaps.len() || !self.boxes.is_empty() {
             return None;

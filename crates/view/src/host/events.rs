@@ -68,7 +68,7 @@ pub struct Teller {
     time: Option<(Time, u64, bool)>,
     link: String,
     record: Option<u64>,
-    broke: Option<u64>,
+    violation_record: Option<u64>,
     error: Option<String>,
 }
 
@@ -103,15 +103,15 @@ impl Teller {
             news.push(Told::Link { link: self.link.clone() });
         }
         self.push_records(store, news);
-        let broke = (!last.consequences.violations.is_empty()).then_some(last.number);
-        if broke.is_some() && self.broke != broke {
+        let record = (!last.consequences.violations.is_empty()).then_some(last.number);
+        if record.is_some() && self.violation_record != record {
             news.extend(last.consequences.violations.iter().map(|violation| Told::Violation {
                 time: ms(last.time),
                 record: last.number,
                 property: violation.property.id(),
             }));
         }
-        self.broke = broke;
+        self.violation_record = record;
     }
 
     /// Adds the records since the last call, in order. After a step back only the last one.

@@ -101,7 +101,7 @@ pub(crate) fn other_settings(settings: &Settings, language: Language) -> Vec<Str
         parts.push(say!(language, "site-count", count = settings.sites.len()));
     }
 
-    for Departure { is_of_raft, what } in scenario::departures(&others) {
+    for Departure { is_of_raft, difference: what } in scenario::departures(&others) {
         if what == "manual on" {
             parts.push(say!(language, "mode-badge").to_owned());
         } else if !is_of_raft && what != "paxos on" {

@@ -4,7 +4,7 @@ use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::tools::violation::state::ViolationMsg;
 use core::mem::{Discriminant, discriminant};
-use playback::messages::{BrokenView, StateReport, activity};
+use playback::messages::{StateReport, ViolationSummary, activity};
 use playback::{Condition, Health, Outcome, Repair};
 use raft::RequestId;
 use scenario::say;
@@ -69,7 +69,7 @@ impl Headline {
     /// Replaces the words by those of the violation that is explained. They stay while its rows are visited.
     fn name_violation(&mut self, store: &Store) {
         let language = store.language;
-        let explained = store.play.account().zip(BrokenView::of(&store.play, language));
+        let explained = store.play.causal_chain().zip(ViolationSummary::of(&store.play, language));
         let Some((chain, violation)) = explained else { return };
 
         let property = language.part("property", chain.violation.property.id(), 0);
@@ -113,7 +113,7 @@ impl Headline {
             Some(embedded) if is_in_random_fault && embedded.embed.has_stage() => {
                 join([&report.sentence, report.outlook])
             }
-            Some(_) if is_in_random_fault => report.without_figures(),
+            Some(_) if is_in_random_fault => report.without_numbers(),
             Some(_) | None => report.sentence.clone(),
         };
 

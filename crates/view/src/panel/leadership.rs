@@ -18,7 +18,7 @@ pub struct Leadership {
 impl Leadership {
     /// The periods that touch the timeline's window, from the first election on.
     pub(crate) fn all(history: &History, window: Window, end: Time) -> Vec<Self> {
-        let changes = history.working_leads();
+        let changes = history.working_leader_changes();
         let known = &changes[..changes.partition_point(|(_, it)| it.time <= end)];
         let first = known.partition_point(|(_, it)| it.time <= window.from).saturating_sub(1);
 

@@ -46,7 +46,7 @@ pub(crate) mod timeline;
 pub(crate) mod tracks;
 pub(crate) mod why;
 
-pub use badges::{Lamp, PropertyBadges};
+pub use badges::{PropertyBadge, PropertyBadges};
 pub use branches::BranchView;
 pub use card::CardPanel;
 pub use chrome::Chrome;
@@ -76,7 +76,7 @@ pub use overview::{Lane, Overview};
 pub use pair::Names;
 pub use pending::{Pending, PendingMessage};
 pub use pins::{Pinned, PinnedCard, PinnedVariable};
-pub(crate) use playback::messages::BrokenView;
+pub(crate) use playback::messages::ViolationSummary;
 pub use playback::messages::{LeftOutView, LineView, LogFile, StepKind, StepView};
 pub use question::{AimView, AnswerView, GoalView, QuestionView};
 pub use requests::{RequestState, RequestView};

@@ -68,7 +68,7 @@ impl Motion {
         });
         let timers = world.servers().iter().filter_map(|server| {
             let running = server.running()?;
-            let (set_at, ends_at) = running.runs(Timer::Election)?;
+            let (set_at, ends_at) = running.deadline(Timer::Election)?;
             let now = running.frozen().map_or(now, |frozen| frozen.at);
             Some((server.node().id(), share(set_at, ends_at, now)))
         });
@@ -95,7 +95,7 @@ fn of_manual(world: &World, since: Time) -> Motion {
         }
     });
     let timers = world.servers().iter().filter_map(|server| {
-        let (set_at, ends_at) = server.running()?.runs(Timer::Election)?;
+        let (set_at, ends_at) = server.running()?.deadline(Timer::Election)?;
         Some((server.node().id(), share(set_at, ends_at, since)))
     });
     Motion {
@@ -111,7 +111,7 @@ fn of_log(log: &OpenLog) -> Motion {
     let history = log.trace.history();
     let sent = history.sent_before(log.now + Duration(1));
     let now = log.now;
-    let begins = Time(now.since(Time::ZERO + history.longest()).0);
+    let begins = Time(now.since(Time::ZERO + history.longest_flight()).0);
     let flights = history.sent(history.sent_before(begins)..sent);
     let messages = flights.filter(|flight| now < flight.ended_at).map(|flight| Moving {
         id: flight.id,

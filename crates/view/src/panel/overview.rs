@@ -7,7 +7,7 @@ use crate::state::store::Store;
 use crate::state::window::Window;
 use playback::OpenLog;
 use raft::Term;
-use sim::{Branch, BranchId, Duration, History, Lead, Time};
+use sim::{Branch, BranchId, Duration, History, LeaderChange, Time};
 
 /// The whole run.
 #[derive(Clone, Debug, PartialEq)]
@@ -115,12 +115,12 @@ fn edge(end: Time) -> Time {
 
 /// The periods with a leader between two moments.
 fn leads(history: &History, from: Time, end: Time) -> Vec<(Time, Time, Term)> {
-    let all = history.leads();
-    let until = |next: Option<&Lead>| next.map_or(end, |next| next.time.min(end));
+    let all = history.leader_changes();
+    let until = |next: Option<&LeaderChange>| next.map_or(end, |next| next.time.min(end));
     if all.len() <= MAX_PIECES {
-        let pieces = all.iter().enumerate().filter_map(|(place, lead)| {
-            let (_, term) = lead.leader?;
-            let piece = (lead.time.max(from), until(all.get(place + 1)), term);
+        let pieces = all.iter().enumerate().filter_map(|(place, change)| {
+            let (_, term) = change.leader?;
+            let piece = (change.time.max(from), until(all.get(place + 1)), term);
             (piece.0 < piece.1).then_some(piece)
         });
         return pieces.collect();
@@ -129,7 +129,7 @@ fn leads(history: &History, from: Time, end: Time) -> Vec<(Time, Time, Term)> {
     let length = end.since(from).0 / MAX_PIECES as u64 + 1;
     for slot in 0..MAX_PIECES as u64 {
         let at = from + Duration(length * slot);
-        let before = all.partition_point(|lead| lead.time <= at);
+        let before = all.partition_point(|change| change.time <= at);
         let lead = before.checked_sub(1).and_then(|last| all[last].leader);
         let Some((_, term)) = lead else { continue };
         let to = (at + Duration(length)).min(end);

@@ -69,7 +69,7 @@ pub(super) fn latest(store: &Store) -> Vec<RequestView> {
 
     // A watch goes on, and stays in sight.
     let watches = |status: &ClientRequest| matches!(status.status, RequestStatus::Watching(_));
-    sim::ascend(&mut lives, |status| (!watches(status), core::cmp::Reverse(status.id)));
+    sim::sort_by_key(&mut lives, |status| (!watches(status), core::cmp::Reverse(status.id)));
     lives.truncate(SHOWN);
     lives.into_iter().map(|status| view(store, status)).collect()
 }

@@ -179,8 +179,8 @@ fn is_repair(marker: &MarkerView, store: &Store, history: &History) -> bool {
 
     let first = history.notable_before(marker.time);
     let last = history.notable_before(marker.time + Duration(1));
-    !history.notable(first..last).any(|it| match &it.mark {
-        Mark::Act(action) | Mark::RandomFault(action) => is_harmful(action),
+    !history.non_commits(first..last).any(|it| match &it.mark {
+        Mark::Action(action) | Mark::RandomFault(action) => is_harmful(action),
         Mark::Election(..) | Mark::Commit(_) | Mark::Violation(_) => false,
     })
 }

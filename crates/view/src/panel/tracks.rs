@@ -190,7 +190,7 @@ pub(super) fn flights(history: &History, window: Window, until: Time) -> Vec<Fli
     }
     // Flights are in the order of sending: what was sent earlier before the window than the longest of
     // them took ended before it too.
-    let begins = Time(window.from.since(Time::ZERO + history.longest()).0);
+    let begins = Time(window.from.since(Time::ZERO + history.longest_flight()).0);
     let first = history.sent_before(begins);
     let last = history.sent_before(window.to());
     if MAX_FLIGHTS < last - first {
@@ -239,7 +239,7 @@ impl Past<'_> {
         let first = self.history.notable_before(window.from);
         let last = self.history.notable_before(window.to());
         if last - first <= MAX_MARKS {
-            let all: Vec<&Marker> = self.history.notable(first..last).collect();
+            let all: Vec<&Marker> = self.history.non_commits(first..last).collect();
             let is_shown = |place: &usize| {
                 !all.get(place + 1).is_some_and(|next| is_part_of(all[*place], next))
             };
@@ -255,12 +255,12 @@ impl Past<'_> {
     fn single(self, marker: &Marker) -> Option<MarkerView> {
         let (mut kind, mut label) = mark(&marker.mark, self.language)?;
         let mut edits = self.history.edits().iter();
-        if let (Mark::Act(_), Some(past)) =
+        if let (Mark::Action(_), Some(past)) =
             (&marker.mark, edits.find(|it| it.record == marker.record))
         {
             label = format!("✎ {}", scenario::edit_label(past));
         }
-        if let Mark::Act(action) = &marker.mark
+        if let Mark::Action(action) = &marker.mark
             && is_routine(action)
             && self.history.manual_steps().binary_search_by_key(&marker.record, |it| it.1).is_ok()
         {
@@ -279,7 +279,7 @@ impl Past<'_> {
     fn merged(self, from: Time, to: Time) -> Option<MarkerView> {
         let first = self.history.notable_before(from);
         let last = self.history.notable_before(to);
-        let some = self.history.notable(first..last.min(first + 8));
+        let some = self.history.non_commits(first..last.min(first + 8));
         let mut shown = some.filter_map(|marker| self.single(marker)).max_by_key(|it| it.kind)?;
         shown.count = last - first;
         if 1 < shown.count {
@@ -291,7 +291,9 @@ impl Past<'_> {
 
 /// True if the first marker is the crash that a forced recovery begins with.
 fn is_part_of(first: &Marker, next: &Marker) -> bool {
-    let (Mark::Act(crash), Mark::Act(action)) = (&first.mark, &next.mark) else { return false };
+    let (Mark::Action(crash), Mark::Action(action)) = (&first.mark, &next.mark) else {
+        return false;
+    };
     let Action::Recovery(recovery) = action else { return false };
     first.time == next.time && *crash == sim::ServerAction::Crash(recovery.server).into()
 }
@@ -365,7 +367,7 @@ fn kind(action: &Action) -> MarkerKind {
 
 fn mark(mark: &Mark, language: Language) -> Option<(MarkerKind, String)> {
     Some(match mark {
-        Mark::Act(it) | Mark::RandomFault(it) => (kind(it), scenario::mark(it, language)),
+        Mark::Action(it) | Mark::RandomFault(it) => (kind(it), scenario::mark(it, language)),
         // An imported log may state no term.
         Mark::Election(server, raft::Term(0)) => {
             (MarkerKind::Election, say!(language, "leads-no-term", server = server))

@@ -6,7 +6,7 @@ use crate::tools::algorithm::view::AlgorithmView;
 use crate::tools::story::view::StoryView;
 use crate::tools::views::Views;
 use crate::tools::violation::view::ViolationView;
-use playback::messages::BrokenView;
+use playback::messages::ViolationSummary;
 use scenario::say;
 use std::rc::Rc;
 
@@ -30,7 +30,7 @@ pub struct WhyPanel {
     /// True if the run's servers follow the algorithm's pseudocode.
     pub has_handlers: bool,
     /// The explanation of a violation, which takes the place of all those.
-    pub violation: Option<Rc<BrokenView>>,
+    pub violation: Option<Rc<ViolationSummary>>,
     /// Its rows, once their code has arrived.
     pub causes: Option<Rc<ViolationView>>,
 }
@@ -40,8 +40,8 @@ impl WhyPanel {
         let is_log = store.play.log().is_some();
         let has_losses = !is_log && store.timeline().recent().any(sim::Record::is_loss);
         let mut violation = None;
-        if is_log || store.play.account().is_some() {
-            violation = BrokenView::of(&store.play, store.language).map(Rc::new);
+        if is_log || store.play.causal_chain().is_some() {
+            violation = ViolationSummary::of(&store.play, store.language).map(Rc::new);
         }
 
         let has_listing = tools.algorithm.as_ref().is_some_and(|it| !it.listings.is_empty());

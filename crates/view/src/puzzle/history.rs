@@ -110,7 +110,7 @@ fn sentence(
     }
 
     if let EventKind::Violation(violation, _) = &row.event.kind
-        && !game.attempt.goal.aims().any(|aim| *aim == Aim::Broken(violation.property))
+        && !game.attempt.goal.aims().any(|aim| *aim == Aim::Violated(violation.property))
     {
         let is_in_last_turn = game.turns.last().is_some_and(|turn| row.event.record > turn.start.1);
         if game.is_won() && is_in_last_turn {

@@ -29,7 +29,7 @@ pub enum PuzzleMsg {
     /// Shows a hint about the position. At the start, the level's own hints come first.
     Hint,
     /// Shows the run of the reader's win.
-    ShowBroken,
+    ShowViolation,
     /// Replays the winning moves on correct Raft.
     ShowCorrect,
     /// Lets so many milliseconds pass.
@@ -135,7 +135,7 @@ impl Session {
             PuzzleMsg::Undo => self.undo(),
             PuzzleMsg::StartAgain => self.start_again(),
             PuzzleMsg::Hint => self.ask_for_hint(),
-            PuzzleMsg::ShowBroken => {
+            PuzzleMsg::ShowViolation => {
                 self.replay = None;
                 self.show();
             }

@@ -61,7 +61,7 @@ impl Scene {
         if let Some(violation) = violation {
             let property = language.part("property", violation.property.id(), 0);
             let world = play.timeline().world();
-            let found = world.broken().iter().rfind(|(_, it)| *it == violation);
+            let found = world.violations().iter().rfind(|(_, it)| *it == violation);
             let record = found.map_or(0, |(record, _)| *record);
             let write = Narrator::of(play, language).violated_writes(record, &violation);
             let sentence = explain_violation(&violation, language);

@@ -7,7 +7,7 @@ use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::Term;
 use scenario::say;
-use sim::{Lead, Time, leaderless};
+use sim::{LeaderChange, Time, leaderless};
 
 /// One side of the switch.
 #[derive(Clone, Debug, PartialEq)]
@@ -42,7 +42,7 @@ pub(super) fn tabs(
         let is_second = side == 1;
         let is_shown = is_second == names.is_changed;
         let is_later = is_second && !is_shown && lesson.place < first_shown_at;
-        let mut leaders = leaders(branch.history().working_leads(), play.now());
+        let mut leaders = leaders(branch.history().working_leader_changes(), play.now());
         let violation = step.first_violation(branch, world);
         let summary = if is_later {
             leaders.clear();
@@ -63,15 +63,15 @@ pub(super) fn tabs(
 }
 
 /// The times with a working leader up to `now`.
-fn leaders(leads: &[(u64, Lead)], now: Time) -> Vec<(Term, [f32; 2])> {
+fn leaders(leads: &[(u64, LeaderChange)], now: Time) -> Vec<(Term, [f32; 2])> {
     let percent = |time: Time| 100.0 * time.0 as f32 / now.0.max(1) as f32;
-    let past = &leads[..leads.partition_point(|(_, lead)| lead.time <= now)];
+    let past = &leads[..leads.partition_point(|(_, change)| change.time <= now)];
 
     let mut bars = Vec::new();
-    for (position, (_, lead)) in past.iter().enumerate() {
-        let Some((_, term)) = lead.leader else { continue };
+    for (position, (_, change)) in past.iter().enumerate() {
+        let Some((_, term)) = change.leader else { continue };
         let end = past.get(position + 1).map_or(now, |(_, next)| next.time);
-        bars.push((term, [percent(lead.time), percent(end)]));
+        bars.push((term, [percent(change.time), percent(end)]));
     }
     bars
 }

@@ -301,7 +301,7 @@ impl Scene {
 fn lease(world: &World, actor: &Actor, language: Language) -> Option<String> {
     let server = world.server(actor.id)?;
     server.running()?;
-    let left = raft::simulation::lease_left(server.node(), server.clock().shows(world.now()))?;
+    let left = raft::simulation::lease_left(server.node(), server.clock().read(world.now()))?;
     Some(say!(language, "stage-lease", time = sim::Duration::ms(left.0 / 1_000)))
 }
 

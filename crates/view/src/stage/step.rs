@@ -57,14 +57,14 @@ impl Step {
     /// The latest violation of this step.
     pub(super) fn violation(self, play: &Playback) -> Option<Violation> {
         let timeline = play.timeline();
-        let &(record, violation) = timeline.world().broken().last()?;
+        let &(record, violation) = timeline.world().violations().last()?;
         let is_new = self.is_new(timeline.branch(), record);
         if is_new && !self.is_asking { Some(violation) } else { None }
     }
 
     /// The first violation of a run, unless it would answer the question.
     pub(super) fn first_violation(self, branch: &Branch, world: &World) -> Option<Violation> {
-        let &(record, violation) = world.broken().first()?;
+        let &(record, violation) = world.violations().first()?;
         let is_hidden = self.is_asking && self.is_new(branch, record);
         if is_hidden { None } else { Some(violation) }
     }

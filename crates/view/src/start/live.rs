@@ -10,7 +10,7 @@ use playback::{Observed, Playback, Seen};
 use raft::{LogPosition, NodeId, NodeSet, Term};
 use scenario::typography::join;
 use scenario::{Line, key};
-use sim::quorum::{Count, runs, servers_where};
+use sim::quorum::{Count, is_running, servers_where};
 use sim::{
     Action, ClientAction, Command, Duration, LinkAction, RoleKind, Script, ServerAction, Target,
     Time, World,
@@ -297,7 +297,7 @@ impl Live {
     fn election(&self, shown: &Observed<'_>, needed: usize) -> Caption {
         let asks = |it: &&Seen| it.role == RoleKind::Candidate;
         let mut asking: Vec<&Seen> = shown.servers.iter().filter(asks).collect();
-        sim::ascend(&mut asking, |it| core::cmp::Reverse((it.term, it.votes.len())));
+        sim::sort_by_key(&mut asking, |it| core::cmp::Reverse((it.term, it.votes.len())));
         match asking[..] {
             [] => match self.gone.last() {
                 Some(gone) if self.returned.is_none() && self.led == Some(*gone) => {
@@ -425,7 +425,7 @@ fn step(play: &mut Playback, until: Time) -> bool {
 }
 
 fn running_voters(world: &World) -> Count {
-    Count::of(world, &world.configuration().0, servers_where(world, runs))
+    Count::of(world, &world.configuration().0, servers_where(world, is_running))
 }
 
 fn is_up_to_date(shown: &Observed<'_>, id: NodeId, leader: NodeId) -> bool {

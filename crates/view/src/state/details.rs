@@ -63,7 +63,7 @@ pub(crate) fn has_indexes(lesson: &Scenario) -> bool {
     }
 
     // The sentence about a violation names an index.
-    let is_violated = lesson.expects.iter().any(|it| matches!(it.claim, Claim::Breaks(..)));
+    let is_violated = lesson.expects.iter().any(|it| matches!(it.claim, Claim::Violates(..)));
 
     // A configuration entry is hidden with the no-ops, and a pinned index counts both.
     let scripted = lesson.script.actions.iter().map(|timed| &timed.action);

@@ -63,7 +63,7 @@ impl HeldHealth {
         let has_same_words =
             report.outlook == self.report.outlook && report.causes == self.report.causes;
         if has_same_words && !self.is_outdated {
-            report.figures = core::mem::take(&mut self.report.figures);
+            report.numbers = core::mem::take(&mut self.report.numbers);
             *self = Self { age: self.age, ..Self::new(health, report, false) };
             return;
         }

@@ -133,8 +133,8 @@ impl Msg {
             | Self::Dismiss
             | Self::Speak(_)
             | Self::Paint(_)
-            | Self::CloseAccount
-            | Self::ShowBroken(_)
+            | Self::CloseViolation
+            | Self::ShowViolation(_)
             | Self::CloseLog => VIEW,
             Self::Tick(_)
             | Self::Explain(_)

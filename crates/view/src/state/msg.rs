@@ -148,7 +148,7 @@ pub enum Msg {
     /// List lost messages among the last events, or fold them.
     ShowLosses(bool),
     /// Returns from the explanation of a broken property to the last events.
-    CloseAccount,
+    CloseViolation,
     /// Explain this word.
     Explain(Word),
 
@@ -190,7 +190,7 @@ pub enum Msg {
     /// Compare no more.
     EndComparison,
     /// Explain the broken property at this place.
-    ShowBroken(usize),
+    ShowViolation(usize),
     /// Back to the run.
     CloseLog,
 

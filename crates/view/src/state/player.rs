@@ -5,7 +5,7 @@ use playback::Passage;
 use sim::{Duration, Time};
 
 /// The time before a violation at which its run is shown.
-pub(crate) const BEFORE_IT_BREAKS: sim::Time = sim::Time::ms(300);
+pub(crate) const BEFORE_VIOLATION: sim::Time = sim::Time::ms(300);
 
 /// The speed of an embed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -480,7 +480,7 @@ impl Store {
 
     /// The shown panel until the user chooses one. The pending messages of manual mode have Why's tab.
     pub(crate) fn first_tab(&self) -> Tab {
-        let shows_violation = self.play.account().is_some();
+        let shows_violation = self.play.causal_chain().is_some();
         if shows_violation || self.play.is_manual() || self.play.log().is_some() {
             Tab::Why
         } else {

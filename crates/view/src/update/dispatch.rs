@@ -311,7 +311,7 @@ impl Store {
             }
             Msg::CloseStack => self.layout.opened_stack = None,
             Msg::ShowLosses(is_on) => self.layout.shows_losses = is_on,
-            Msg::CloseAccount => self.play.close_explanation(),
+            Msg::CloseViolation => self.play.close_explanation(),
             Msg::Explain(word) => self.explain(word),
             Msg::OpenLesson(name) => self.open_lesson(name),
             Msg::CloseLesson => self.close_lesson(),
@@ -328,7 +328,7 @@ impl Store {
             Msg::TurnPair => self.turn_pair(),
             Msg::ToDifference => self.seek_difference(),
             Msg::EndComparison => self.play.end_comparison(),
-            Msg::ShowBroken(place) => self.show_broken(place),
+            Msg::ShowViolation(place) => self.show_violation(place),
             Msg::CloseLog => self.close_log(),
             Msg::Show(tab) => self.show_panel(tab),
             Msg::Stretch(whole) => self.layout.is_stretched = whole,

@@ -6,8 +6,9 @@ use playback::{Destination, record_of};
 
 impl Store {
     /// Explains the broken property at this place of the list.
-    pub(crate) fn show_broken(&mut self, place: usize) {
-        let broken = self.play.log().and_then(|log| log.trace.broken().get(place)).map(record_of);
+    pub(crate) fn show_violation(&mut self, place: usize) {
+        let broken =
+            self.play.log().and_then(|log| log.trace.violations().get(place)).map(record_of);
         if let Some(record) = broken {
             self.go(Destination::Record(record));
             self.drawer.tool = None;

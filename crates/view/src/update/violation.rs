@@ -1,6 +1,6 @@
 //! The player's side of a violation's explanation: whether it is open, and who names the property.
 
-use crate::panel::BrokenView;
+use crate::panel::ViolationSummary;
 use crate::state::store::Store;
 use scenario::say;
 
@@ -8,13 +8,13 @@ impl Store {
     /// True while a violation is explained, in a run or in an imported log.
     pub(crate) fn explains_violation(&self) -> bool {
         let play = &self.play;
-        play.account().is_some() || play.log().is_some_and(|log| log.account().is_some())
+        play.causal_chain().is_some() || play.log().is_some_and(|log| log.causal_chain().is_some())
     }
 
     /// True if the lab's headline names that violation. Beside a note or a second run it has no room for that.
     pub(crate) fn has_violation_in_headline(&self) -> bool {
         let play = &self.play;
-        play.account().is_some()
+        play.causal_chain().is_some()
             && self.embedded.is_none()
             && play.pair().is_none()
             && !self.shows_note()
@@ -26,8 +26,8 @@ impl Store {
     }
 
     /// The label of the button that replays the run on correct Raft; none if it ran on that.
-    pub(crate) fn replay_label(&self, violation: &BrokenView) -> Option<&'static str> {
-        if !violation.can_play_again {
+    pub(crate) fn replay_label(&self, violation: &ViolationSummary) -> Option<&'static str> {
+        if !violation.can_replay {
             return None;
         }
         Some(match self.play.edit_count() {

@@ -14,8 +14,8 @@ use view::tools::ViolationMsg;
 
 /// The rows about the first violation of a property, or of any, the oldest first.
 fn story(store: &mut Store, property: Option<Property>) -> Vec<StepView> {
-    let mut broken = store.timeline().world().broken().iter();
-    let first = broken.find(|(_, it)| property.is_none_or(|property| it.property == property));
+    let mut violations = store.timeline().world().violations().iter();
+    let first = violations.find(|(_, it)| property.is_none_or(|property| it.property == property));
     store.dispatch(Msg::SeekRecord(first.expect("a violation").0));
 
     let causes = Page::of(store, false).run.why.causes.expect("an explanation");
@@ -29,7 +29,7 @@ fn sentences(lines: &str, property: Property) -> Vec<String> {
 /// The rows that blame a rule.
 fn blamed(lines: &str) -> Vec<(Rule, String)> {
     let rows = story(&mut at_end(lines), None).into_iter();
-    rows.filter_map(|row| Some((row.mistake?.rule, row.headline))).collect()
+    rows.filter_map(|row| Some((row.skipped_rule?.rule, row.headline))).collect()
 }
 
 /// `UPDATE=1` rewrites the file. Read the changes before you accept them.
@@ -41,15 +41,15 @@ fn the_stories_of_the_counterexamples_are_as_reviewed() {
         let mut store = open_any(run);
         seek(&mut store, scenario::parse(run).unwrap().end.0 / 1_000 + 1);
 
-        if store.timeline().world().broken().is_empty() {
+        if store.timeline().world().violations().is_empty() {
             continue;
         }
 
         writeln!(text, "{}", rule.id()).unwrap();
         for row in story(&mut store, None) {
-            let mark = if row.mistake.is_some() { '!' } else { ' ' };
+            let mark = if row.skipped_rule.is_some() { '!' } else { ' ' };
             writeln!(text, "{mark} {}  {}", row.time, row.headline).unwrap();
-            if let Some(mistake) = row.mistake.filter(|mistake| !mistake.with.is_empty()) {
+            if let Some(mistake) = row.skipped_rule.filter(|mistake| !mistake.with.is_empty()) {
                 writeln!(text, "         {}", mistake.with).unwrap();
             }
         }
@@ -116,7 +116,7 @@ fn a_rule_is_blamed_in_random_runs_only_if_the_violation_needs_it() {
         seek(&mut store, first.0.0 / 1_000 + 1);
         let rows = story(&mut store, None);
         let blamed: RuleSet =
-            rows.iter().filter_map(|it| Some(it.mistake.as_ref()?.rule)).collect();
+            rows.iter().filter_map(|it| Some(it.skipped_rule.as_ref()?.rule)).collect();
 
         let needed: RuleSet = off.iter().filter(|rule| !occurs_with(off.without(*rule))).collect();
         if !needed.is_empty() || occurs_with(RuleSet::NONE) {
@@ -125,11 +125,12 @@ fn a_rule_is_blamed_in_random_runs_only_if_the_violation_needs_it() {
 
         // Only an edit, a damaged disk or bad timing can violate a property of correct Raft.
         let is_otherwise_safe = !["edit", "wipe", "corrupt"].iter().any(|it| lines.contains(it));
-        if is_otherwise_safe && !first.1.property.is_of_time() {
+        if is_otherwise_safe && !first.1.property.is_liveness() {
             assert!(!blamed.is_empty(), "{lines}");
         }
 
-        let skipped = off.iter().filter(|rule| store.timeline().world().firing(*rule).missed > 0);
+        let skipped =
+            off.iter().filter(|rule| store.timeline().world().rule_count(*rule).skipped > 0);
         innocent += skipped.filter(|rule| !blamed.contains(*rule)).count();
         stories += 1;
     }
@@ -141,7 +142,9 @@ fn a_second_vote_is_one_violation_and_its_story_has_both_votes() {
     let lines = "servers 3; rules off one-vote-per-term; manual on; step timeout S1; step timeout S2; \
         step deliver S1->S2";
     let store = at_end(lines);
-    let [(_, violation)] = store.timeline().world().broken() else { panic!("not one violation") };
+    let [(_, violation)] = store.timeline().world().violations() else {
+        panic!("not one violation")
+    };
     let sentence = scenario::explain_violation(violation, scenario::Language::ENGLISH);
     assert_eq!(sentence, "S2 voted twice in term 1.");
 
@@ -181,7 +184,7 @@ fn the_replay_enables_the_blamed_rule_and_leaves_the_others_off() {
          at 600ms timeout S2; end 700ms",
     );
     let rows = story(&mut store, None);
-    let mistake = rows.iter().find(|row| row.mistake.is_some()).expect("a mistake");
+    let mistake = rows.iter().find(|row| row.skipped_rule.is_some()).expect("a mistake");
 
     store.dispatch(Msg::Violation(ViolationMsg::Replay));
     let world = store.timeline().world();

@@ -21,7 +21,7 @@ fn without_settings(server: &Server) -> Node {
 }
 
 fn are_alike(one: &World, other: &World) -> bool {
-    let timer = |server: &Server| server.running().map(|it| it.runs(raft::Timer::Election));
+    let timer = |server: &Server| server.running().map(|it| it.deadline(raft::Timer::Election));
     let machine = |server: &Server| server.running().map(|it| it.machine().clone());
     let flights =
         |world: &World| world.messages().map(|it| (it.id, it.message.clone())).collect::<Vec<_>>();
@@ -74,7 +74,7 @@ fn compared(scenario: &Scenario, comparison: &str) -> Timeline {
 fn search(timeline: &Timeline, end: Time) -> Option<Difference> {
     let branches = [timeline.current(), timeline.beside().unwrap().0];
     let mut search = DivergenceSearch::new(timeline, branches).unwrap();
-    search.go_on(timeline, end, usize::MAX);
+    search.advance(timeline, end, usize::MAX);
     search.found_at_end()
 }
 
@@ -90,7 +90,7 @@ fn check(scenario: &Scenario, rule: Rule) -> bool {
     assert_eq!(found, expected, "{context}");
 
     timeline.seek(end);
-    assert_eq!(timeline.world().firing(rule).missed > 0, expected.is_some(), "{context}");
+    assert_eq!(timeline.world().rule_count(rule).skipped > 0, expected.is_some(), "{context}");
 
     let Some(difference) = difference else { return false };
     assert!(difference.has_same_input(), "{context}");
@@ -190,7 +190,7 @@ fn the_first_difference_is_the_same_however_the_runs_are_played() {
         let branches = [timeline.current(), timeline.beside().unwrap().0];
         let mut by_frames = DivergenceSearch::new(&timeline, branches).unwrap();
         for ms in (0..=2_500).step_by(4) {
-            by_frames.go_on(&timeline, Time::ms(ms), usize::MAX);
+            by_frames.advance(&timeline, Time::ms(ms), usize::MAX);
         }
         assert_eq!(by_frames.found_at_end(), search(&timeline, scenario.end), "{lines}: {change}");
     }

@@ -67,14 +67,15 @@ fn a_forged_vote_is_previewed_shown_everywhere_and_can_be_replayed_without() {
     assert_eq!((store.timeline().world().edits().len(), denials_on_timeline(&store)), (0, 1));
     store.dispatch(Msg::Redo);
     store.dispatch(Msg::Act(MessageAction::Deliver(denial).into()));
-    let broken = Page::of_one_run(&store).run.why.violation.unwrap();
+    let violation = Page::of_one_run(&store).run.why.violation.unwrap();
     assert!(
-        broken.can_play_again && broken.steps.iter().any(|it| it.headline.contains("false → true"))
+        violation.can_replay
+            && violation.steps.iter().any(|it| it.headline.contains("false → true"))
     );
 
     store.dispatch(Msg::Violation(ViolationMsg::Replay));
     let world = store.timeline().world();
-    assert_eq!((world.now(), world.broken().len(), world.edits().len()), (Time::ms(7), 0, 0));
+    assert_eq!((world.now(), world.violations().len(), world.edits().len()), (Time::ms(7), 0, 0));
     assert!(
         Page::of_one_run(&store).run.timeline.to < Time::ms(100),
         "the steps fill the timeline"
@@ -165,7 +166,7 @@ fn the_story_and_the_lesson_view_name_a_forged_vote() {
     lesson.dispatch(Msg::Violation(ViolationMsg::Replay));
     assert_eq!(lesson.timeline().now(), moment);
     assert!(lesson.timeline().world().edits().is_empty());
-    assert_eq!(lesson.timeline().world().broken(), []);
+    assert_eq!(lesson.timeline().world().violations(), []);
 
     lesson.dispatch(Msg::Undo);
     assert_eq!(Page::of(&mut lesson, true).stage.unwrap().narration.scene, scene);

@@ -57,7 +57,7 @@ fn a_rule_that_is_off_is_searched_for_and_the_run_opens_where_it_breaks() {
     let task = asked(store.dispatch(Msg::Find(FindMsg::Start(rule)))).flatten().expect("a task");
     assert_eq!(view(&store).off.len(), 1);
     let found = search(&mut store, task);
-    assert!(found.breaks.ends_with("is violated") && found.after.ends_with('s'), "{found:?}");
+    assert!(found.violation.ends_with("is violated") && found.after.ends_with('s'), "{found:?}");
     let reached = view(&store).reached;
     let rules = reached.split(' ').find_map(|word| word.parse::<u32>().ok());
     assert!(rules.is_some_and(|rules| 20 < rules), "{reached}");
@@ -128,7 +128,7 @@ fn the_choices_of_a_search_begin_it_again_and_it_goes_on_from_the_shown_moment()
         asked(store.dispatch(Msg::Find(FindMsg::SetOptions(quest)))).flatten().expect("a task");
     assert_eq!((first.search, task.search), (1, 2));
     let found = search(&mut store, task);
-    assert!(found.breaks.starts_with("“Leader Completeness”"), "{found:?}");
+    assert!(found.violation.starts_with("“Leader Completeness”"), "{found:?}");
     assert!(found.actions.iter().all(|(_, says)| !says.starts_with("crash")), "{found:?}");
     assert!(found.actions.iter().any(|(_, says)| says.contains("up-to-date-log")), "{found:?}");
     let copied = store.dispatch(Msg::Find(FindMsg::CopyLink));

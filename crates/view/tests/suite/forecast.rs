@@ -158,7 +158,7 @@ fn a_moment_has_one_text_however_it_is_reached_and_the_run_is_unchanged() {
             played.dispatch(Msg::Tick(97.0));
         }
         played.dispatch(Msg::StepBack);
-        played.dispatch(Msg::CloseAccount);
+        played.dispatch(Msg::CloseViolation);
 
         // A link whose digest differs from its run's opens with a notice, which `open` rejects.
         let expected = headline(&mut open(&played.link().expect("a link")));

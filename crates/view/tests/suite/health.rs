@@ -175,7 +175,7 @@ fn judge(sentence: &str, world: &World) -> &'static str {
     let is_leaderless = !world.servers().iter().any(leads);
 
     let (kind, is_true) = if has("is violated") {
-        ("violated", !world.broken().is_empty())
+        ("violated", !world.violations().is_empty())
     } else if has("separate clusters") || has("Their running servers") {
         let are_leaders = !has("lead separate") || named.iter().all(|it| leads(it));
         let is_recovered = !world.recoveries().is_empty();

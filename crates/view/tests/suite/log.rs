@@ -20,8 +20,8 @@ fn broken_properties_are_named_and_the_row_stays_short() {
         {'t':2,'node':2,'role':'leader','term':1,'vote':2,'log':[1],'commit':1}\n\
         {'t':3,'node':2,'role':'leader','term':1,'vote':1,'log':[1,1]}\n\
         {'t':4,'node':3,'role':'leader','term':2,'log':[1,1]}";
-    let lamps = Page::of_one_run(&open_log(text)).run.logs.badges.clone();
-    let broken = lamps.named.iter().filter(|lamp| lamp.broken.is_some()).count();
-    assert_eq!((lamps.named.len(), broken), (5, 2), "{lamps:?}");
-    assert!(lamps.others.contains(&Property::StateMachineSafety));
+    let badges = Page::of_one_run(&open_log(text)).run.logs.badges.clone();
+    let broken = badges.named.iter().filter(|badge| badge.violation.is_some()).count();
+    assert_eq!((badges.named.len(), broken), (5, 2), "{badges:?}");
+    assert!(badges.others.contains(&Property::StateMachineSafety));
 }

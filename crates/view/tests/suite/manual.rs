@@ -111,7 +111,7 @@ fn timers_keep_their_remaining_time() {
     store.dispatch(Msg::Seek(store.timeline().now() + Duration::ms(2_000)));
     let world = store.timeline().world();
     assert_eq!(
-        (world.server(server(1)).unwrap().node().current_term().0, world.broken()),
+        (world.server(server(1)).unwrap().node().current_term().0, world.violations()),
         (1, &[][..])
     );
 }
@@ -151,7 +151,7 @@ proptest! {
         prop_assert_eq!(scenario::parse(&scenario::print(&written)).unwrap().script, written.script);
         act(&mut store, sim::Action::set_manual(false).unwrap());
         store.dispatch(Msg::Seek(store.timeline().now() + Duration::ms(8_000)));
-        prop_assert_eq!(store.timeline().world().broken(), []);
+        prop_assert_eq!(store.timeline().world().violations(), []);
     }
 }
 

@@ -44,7 +44,7 @@ fn watch(mut timeline: Timeline) -> (NodeId, Vec<(NodeId, Waits)>) {
     while timeline.now() < end {
         for (id, waits) in &mut all {
             let server = timeline.world().server(*id).expect("it is there");
-            let runs = server.running().and_then(|it| it.runs(Timer::Election));
+            let runs = server.running().and_then(|it| it.deadline(Timer::Election));
             waits.timeouts.extend(runs.filter(|runs| waits.timeouts.last() != Some(runs)));
             let way = timeline.world().messages().find(|it| {
                 it.id.to == *id && MessageKind::from(&it.message.body) == MessageKind::Heartbeat

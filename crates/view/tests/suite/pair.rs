@@ -92,8 +92,8 @@ fn the_same_run_with_one_difference_says_who_decided_differently_and_what_it_cos
         ["S5 started an election for term 2.", "S5 requested pre-votes for term 2."]
     );
     assert_eq!(first.rule, Some(Rule::RequestsPreVotes));
-    assert_eq!(pair.figures[0], ("Leaders deposed", ["1, by S5".into(), "0".into()]));
-    let elections = &pair.figures[2];
+    assert_eq!(pair.stats[0], ("Leaders deposed", ["1, by S5".into(), "0".into()]));
+    let elections = &pair.stats[2];
     assert!(elections.0.starts_with("Elections") && elections.1[1] == "0", "{elections:?}");
     assert_ne!(elections.1[0], "0");
 }
@@ -304,7 +304,7 @@ fn a_comparison_begins_at_the_start() {
 fn a_violation_of_one_run_is_listed() {
     let mut store = open_paused("lesson/figure-8-in-paxos;step.5;compare");
     tell(&mut store, [Msg::Tick(0.0)]);
-    let (name, runs) = &view(&store).pair.unwrap().figures[0];
+    let (name, runs) = &view(&store).pair.unwrap().stats[0];
     assert_eq!((*name, runs), ("First violation", &["–".into(), "Leader Completeness".into()]));
 }
 
@@ -387,7 +387,7 @@ fn before_the_first_leader_the_texts_fit_the_picture() {
     tell(&mut store, [TURN]);
     assert!(store.timeline().world().messages().count() > 0);
 
-    let figures = pair(&store).figures;
+    let figures = pair(&store).stats;
     assert_eq!(figures[0], ("Time without a leader", ["no leader yet"; 2].map(String::from)));
     assert_eq!(crate::support::run_view(&store).why.hint, "No election has started yet.");
 }

@@ -81,7 +81,7 @@ fn each_link_wins_with_its_digest_and_its_struck_line_saves_correct_raft() {
 
         let world = session.store().timeline().world();
         assert_eq!(world.record().number, Rescue::of(session.game()).unwrap().record.number);
-        assert!(world.broken().is_empty(), "{path}");
+        assert!(world.violations().is_empty(), "{path}");
     }
 }
 
@@ -142,7 +142,7 @@ fn a_game_with_detours_is_won_exactly_if_its_plain_run_violates_the_property() {
         let plain =
             scenario::play(&scenario::parse(&scenario::print(&game.scenario())).unwrap()).world;
         let is_violated = plain
-            .broken()
+            .violations()
             .iter()
             .any(|(_, it)| level.text.contains(&format!("when {} broken", it.property.id())));
         assert_eq!(plain.digest(), game.world().digest(), "{address}");

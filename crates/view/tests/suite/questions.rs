@@ -56,13 +56,13 @@ fn a_counterexample_plays_and_its_link_shows_the_same_violation() {
     assert!(view.steps.iter().any(|it| it.contains("has-entries")) && view.steps.len() <= 6);
     store.dispatch(Msg::Search(SearchMsg::Play(ANY)));
     assert_eq!(store.timeline().now(), Time::ms(400));
-    assert!(store.timeline().world().broken().is_empty());
+    assert!(store.timeline().world().violations().is_empty());
     (0..9).for_each(|_| _ = store.dispatch(Msg::NextNote));
     (0..2_000).for_each(|_| _ = store.dispatch(Msg::Tick(100.0)));
     let reader =
         Store::open("", store.shared_link().expect("a link"), Language::ENGLISH, Theme::default());
-    assert!(!store.timeline().world().broken().is_empty());
-    assert_eq!(reader.timeline().world().broken(), store.timeline().world().broken());
+    assert!(!store.timeline().world().violations().is_empty());
+    assert_eq!(reader.timeline().world().violations(), store.timeline().world().violations());
 }
 
 #[test]
@@ -141,7 +141,7 @@ fn a_random_run_answers_each_question_and_is_not_called_the_shortest() {
         let world = store.timeline().world();
         assert!(
             match goal {
-                Goal::Violation(_) => !world.broken().is_empty(),
+                Goal::Violation(_) => !world.violations().is_empty(),
                 Goal::Loss(it) => world
                     .servers()
                     .iter()
@@ -323,10 +323,7 @@ fn a_counterexample_is_a_branch_whose_notes_stay_on_it() {
         let mut reloaded = open("raft-scenario 1\n");
         reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
         for mut store in [store, reloaded] {
-            assert_eq!(
-                store.timeline().branches()[1].keep_for_later().parent,
-                Some((BranchId(0), 0))
-            );
+            assert_eq!(store.timeline().branches()[1].save().parent, Some((BranchId(0), 0)));
             assert!(
                 store.playback().name_of(BranchId(1)).is_some_and(|it| it.contains("violated"))
             );
@@ -339,7 +336,7 @@ fn a_counterexample_is_a_branch_whose_notes_stay_on_it() {
             assert_eq!(title(&mut store), found_title);
             (0..9).for_each(|_| _ = store.dispatch(Msg::NextNote));
             (0..2_000).for_each(|_| _ = store.dispatch(Msg::Tick(100.0)));
-            assert!(!store.timeline().world().broken().is_empty());
+            assert!(!store.timeline().world().violations().is_empty());
         }
     }
 }
@@ -412,7 +409,7 @@ fn a_violation_without_a_step_is_not_counted_in_steps() {
     assert!(word == "Yes." && rest.contains("happens once"), "{word} {rest}");
     store.dispatch(Msg::Search(SearchMsg::Play(ANY)));
     (0..200).for_each(|_| _ = store.dispatch(Msg::Tick(100.0)));
-    assert!(!store.timeline().world().broken().is_empty());
+    assert!(!store.timeline().world().violations().is_empty());
 }
 
 #[test]

@@ -42,8 +42,8 @@ fn the_cost_comes_before_the_recovery_and_undo_takes_it_back() {
     assert_eq!(undone.timeline().world().digest(), digest);
 
     store.dispatch(Msg::Seek(sim::Time::ms(1_500)));
-    let lamps = Page::of_one_run(&store).run.logs.badges.named.clone();
-    let sentences: Vec<_> = lamps.iter().filter_map(|it| it.broken.as_ref()).collect();
+    let badges = Page::of_one_run(&store).run.logs.badges.named.clone();
+    let sentences: Vec<_> = badges.iter().filter_map(|it| it.violation.as_ref()).collect();
     assert!(!sentences.is_empty());
     assert!(
         sentences.iter().all(|it| it.1.contains("forced recovery of S3 at 700ms")),

@@ -156,7 +156,7 @@ fn every_sentence_about_a_random_run_is_true() {
             }
         }
         let world = start.playback().timeline().world();
-        assert_eq!(world.broken(), [], "run {run}");
+        assert_eq!(world.violations(), [], "run {run}");
     }
     assert!(test_scale::count(1_000) < sentences, "{sentences}");
 }

@@ -15,7 +15,7 @@ use view::tools::{AlgorithmMsg, Purpose, StoryMsg, ViolationMsg, ViolationView};
 fn behind() -> Store {
     let mut store =
         open_any("#AQ7cRYLUbhjrmxGHD3NJhPSoapR3an3QFsOAN8b4yZ6ymgfZxEa-tu4RLOQOrVzIB9lc6u0Qbo8");
-    store.dispatch(Msg::SeekRecord(store.timeline().world().broken()[0].0));
+    store.dispatch(Msg::SeekRecord(store.timeline().world().violations()[0].0));
     store
 }
 
@@ -35,9 +35,9 @@ fn examples() -> Vec<(Rule, Property, Store)> {
         let mut store = open_any(text);
         store.dispatch(Msg::Seek(scenario::parse(text).expect("a scenario").end));
 
-        let mut broken = store.timeline().world().broken().to_vec();
-        broken.dedup_by_key(|(record, _)| *record);
-        for (record, violation) in broken.into_iter().take(3) {
+        let mut violations = store.timeline().world().violations().to_vec();
+        violations.dedup_by_key(|(record, _)| *record);
+        for (record, violation) in violations.into_iter().take(3) {
             store.dispatch(Msg::SeekRecord(record));
             examples.push((rule, violation.property, store.clone()));
         }
@@ -92,10 +92,10 @@ fn every_example_has_a_short_story_with_the_step_at_which_its_rule_mattered() {
     let mut properties = Vec::new();
     for (rule, property, mut store) in examples() {
         let rows = explanation(&mut store).rows;
-        assert!(rows.len() <= 8 && rows[0].kind == StepKind::Break, "{}", rule.id());
+        assert!(rows.len() <= 8 && rows[0].kind == StepKind::Violation, "{}", rule.id());
         assert!(rows.is_sorted_by(|one, next| one.record > next.record), "{}", rule.id());
 
-        let mut disabled = rows.iter().filter_map(|row| row.mistake.as_ref());
+        let mut disabled = rows.iter().filter_map(|row| row.skipped_rule.as_ref());
         assert!(disabled.any(|mistake| mistake.rule == rule), "{}", rule.id());
         properties.push(property);
     }
@@ -134,7 +134,8 @@ fn the_replay_of_every_example_names_a_difference_before_the_violation() {
         let (now, before) = halves.unwrap_or_else(|| panic!("{}: {text}", rule.id()));
         assert_ne!(now, before);
         assert!(
-            store.timeline().now() <= violated_at && store.timeline().world().broken().is_empty()
+            store.timeline().now() <= violated_at
+                && store.timeline().world().violations().is_empty()
         );
     }
 }
@@ -153,7 +154,7 @@ fn random_runs_without_some_rules_have_a_story_and_a_replay() {
         );
         let mut store = at_end(&lines);
         let _ = Page::of(&mut store, false);
-        let Some(&(record, _)) = store.timeline().world().broken().last() else { continue };
+        let Some(&(record, _)) = store.timeline().world().violations().last() else { continue };
 
         store.dispatch(Msg::SeekRecord(record));
         let rows = explanation(&mut store).rows;
@@ -247,14 +248,14 @@ fn a_manual_run_from_initial_logs_has_a_story_and_a_replay() {
         "servers 3; manual on; rules off up-to-date-log; log S1 1 1 1; log S2 1 2; log S3 1 2; commit S2 2; \
          at 1ms timeout S1; at 2ms deliver S1->S2; at 3ms deliver S2->S1; end 3ms",
     );
-    store.dispatch(Msg::SeekRecord(store.timeline().world().broken()[0].0));
+    store.dispatch(Msg::SeekRecord(store.timeline().world().violations()[0].0));
     let story = sentences(&mut store);
     assert_eq!(story, ["S1 became leader in term 3.", "S2 voted for S1 in term 3."]);
 
     store.dispatch(Msg::Violation(ViolationMsg::Replay));
     let text = Page::of_one_run(&store).chrome.notice.unwrap().text;
     assert!(text.contains("Now: S2 denied its vote"), "{text}");
-    assert!(store.timeline().world().broken().is_empty());
+    assert!(store.timeline().world().violations().is_empty());
 }
 
 #[test]
@@ -262,11 +263,11 @@ fn the_properties_that_no_example_violates_have_a_story() {
     let fast = "election timeout 50ms..100ms; heartbeat 20ms; network latency 1ms..3ms";
     let stalled = "at 300ms disk S1 stalled; at 300ms disk S2 stalled; at 300ms disk S3 stalled";
     for (property, lines) in [
-        (Property::LeaderInTime, format!("servers 2; seed 547723; {fast}; rules off newer-term; end 3s")),
-        (Property::AgreementInTime, "servers 3; seed 7; rules off steps-back; at 600ms crash S3; at 650ms put x 1; \
+        (Property::LeaderLiveness, format!("servers 2; seed 547723; {fast}; rules off newer-term; end 3s")),
+        (Property::ReplicationLiveness, "servers 3; seed 7; rules off steps-back; at 600ms crash S3; at 650ms put x 1; \
              at 750ms timeout S2; at 900ms restart S3; end 9s".to_owned()),
         (
-            Property::AcknowledgedIsKept,
+            Property::WriteDurability,
             format!("servers 3; seed 7; rules off entries-on-disk; {stalled}; at 310ms put x 1; at 400ms crash all; end 500ms"),
         ),
         (
@@ -277,12 +278,12 @@ fn the_properties_that_no_example_violates_have_a_story() {
         ),
     ] {
         let mut store = at_end(&lines);
-        let broken = store.timeline().world().broken().to_vec();
-        let (record, _) = broken.iter().find(|(_, it)| it.property == property).unwrap();
+        let violations = store.timeline().world().violations().to_vec();
+        let (record, _) = violations.iter().find(|(_, it)| it.property == property).unwrap();
 
         store.dispatch(Msg::SeekRecord(*record));
         let rows = explanation(&mut store).rows;
         assert!(rows.len() <= 8 && rows[0].record == *record, "{property:?}");
-        assert!(rows.iter().any(|row| row.mistake.is_some()), "{property:?}: {rows:#?}");
+        assert!(rows.iter().any(|row| row.skipped_rule.is_some()), "{property:?}: {rows:#?}");
     }
 }

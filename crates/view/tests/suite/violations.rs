@@ -3,7 +3,7 @@
 //! The test keeps its own history of each run from the servers' states, and reads the English sentences against it.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use playback::messages::BrokenView;
+use playback::messages::ViolationSummary;
 use playback::{Destination, Playback};
 use raft::{Body, Index, Log, LogPosition, Node, NodeId, Rule, RuleSet, Term};
 use scenario::{Language, corpus, explain_in, explain_violation};
@@ -243,7 +243,7 @@ fn check_account(script: &Script, world: &World, history: &History) {
     play.leap_to(world.now());
     play.go(Destination::Record(world.record().number));
     play.explain();
-    let view = BrokenView::of(&play, Language::ENGLISH).unwrap();
+    let view = ViolationSummary::of(&play, Language::ENGLISH).unwrap();
     for text in &view.entries {
         let [server] = fits(text, "S# has ").unwrap();
         let log = node(world, server).log();
@@ -292,7 +292,7 @@ fn check(script: &Script, end: Time) -> [usize; 2] {
             assert_ne!(holds, Some(false), "{sentence} {}\n{}", record.time, text());
             counts[usize::from(holds.is_none())] += 1;
         }
-        if before.broken().is_empty() && !after.broken().is_empty() {
+        if before.violations().is_empty() && !after.violations().is_empty() {
             check_account(script, after, &history);
         }
         before = after.clone();

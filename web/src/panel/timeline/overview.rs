@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, on_key_press};
 use crate::panel::term_class;
 use scenario::say;
-use sim::Sorted;
+use sim::SortedMap;
 use std::fmt::Write as _;
 use std::rc::Rc;
 use view::choice::Opening;
@@ -124,7 +124,7 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
     });
 
     // As few paths as there are colours.
-    let mut leads: Sorted<&str, String> = Sorted::new();
+    let mut leads: SortedMap<&str, String> = SortedMap::new();
     for (from, to, term) in &lane.leads {
         let data = leads.entry(term_class(*term), String::new);
         // Writing into a string cannot fail.

@@ -156,7 +156,7 @@ fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
                         <th scope="col" class={classes!(shown(1))}>{ changed }</th>
                     </tr>
                 </thead>
-                <tbody>{ for pair.figures.iter().map(figure) }</tbody>
+                <tbody>{ for pair.stats.iter().map(figure) }</tbody>
             </table>
             { for pair.skipped_actions.iter().map(left_out) }
         </>

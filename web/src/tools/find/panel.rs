@@ -112,8 +112,8 @@ fn found(run: &FoundView, language: Language, dispatch: &Dispatch) -> Html {
     };
     html! {
         <section class="found">
-            <p key={format!("{} {}", run.breaks, run.after)} class="breaks">
-                <b>{ "✗ " }{ &run.breaks }</b>
+            <p key={format!("{} {}", run.violation, run.after)} class="breaks">
+                <b>{ "✗ " }{ &run.violation }</b>
                 <span>{ &run.after }</span>
             </p>
             if let Some(shown) = &run.steps { { steps(shown, language) } }

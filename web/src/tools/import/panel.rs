@@ -15,7 +15,7 @@ use web_sys::{Element, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement}
 use yew::prelude::*;
 
 pub(crate) fn own_log(view: &ImportView, language: Language, dispatch: &Dispatch) -> Html {
-    let show_first = Msg::ShowBroken(0);
+    let show_first = Msg::ShowViolation(0);
     html! {
         <>
             <div class="drawer-body trace">
@@ -32,9 +32,9 @@ pub(crate) fn own_log(view: &ImportView, language: Language, dispatch: &Dispatch
             </div>
             if let Some(file) = &view.file {
                 <footer>
-                    <p key={file.broken.clone()} role="status"><b>{ &file.broken }</b></p>
+                    <p key={file.violation_count.clone()} role="status"><b>{ &file.violation_count }</b></p>
                     { button("", say!(language, "log-close"), Msg::CloseLog, dispatch) }
-                    if file.is_broken {
+                    if file.has_violation {
                         { button("primary", say!(language, "log-show-first"), show_first, dispatch) }
                     }
                 </footer>
@@ -121,11 +121,11 @@ fn clusters(all: &[ClusterRow], language: Language, dispatch: &Dispatch) -> Html
     let row = |(place, it): (usize, &ClusterRow)| {
         let onclick = on_click(dispatch, Msg::Import(ImportMsg::ShowCluster(place)));
         html! {
-            <li key={format!("{place} {} {:?} {}", it.told, it.broken, it.is_shown)}>
+            <li key={format!("{place} {} {:?} {}", it.told, it.violation_count, it.is_shown)}>
                 <button class="choice" aria-current={it.is_shown.then_some("true")} {onclick}>
                     <b translate="no">{ &it.name }</b>
                     <span>{ &it.told }</span>
-                    if let Some(broken) = &it.broken {
+                    if let Some(broken) = &it.violation_count {
                         <span class="is-broken">{ "✗ " }{ broken }</span>
                     }
                 </button>

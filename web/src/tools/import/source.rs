@@ -71,7 +71,7 @@ impl Source {
             {
                 entries.extend(batch.iter().map(|entry| Self::named(entry, JsValue::NULL)));
             }
-            sim::ascend(&mut entries, |entry| core::cmp::Reverse(entry.path.clone()));
+            sim::sort_by_key(&mut entries, |entry| core::cmp::Reverse(entry.path.clone()));
             for mut entry in entries.into_iter().filter(|entry| !entry.path.starts_with('.')) {
                 entry.path = format!("{}/{}", source.path, entry.path);
                 let is_kept = get(&entry.handle, "isDirectory").is_truthy() || is_log(&entry.path);

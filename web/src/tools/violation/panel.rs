@@ -25,14 +25,14 @@ impl Panel<'_> {
             classes!("panel", "why", "broken", view.is_in_headline.then_some("is-in-headline"));
 
         // A disabled rule is explained once, at its oldest row.
-        let rule = |row: &StepView| row.mistake.as_ref().map(|mistake| mistake.rule);
+        let rule = |row: &StepView| row.skipped_rule.as_ref().map(|mistake| mistake.rule);
         let explained = |row: &StepView| view.rows.iter().rfind(|other| rule(other) == rule(row));
         let rows = view.rows.iter().map(|row| self.row(row, explained(row) == Some(row)));
 
         html! {
             <section {class} aria-label={say!(language, "panel.why")}>
                 <div class="panel-head"><h2>{ say!(language, "panel.why") }</h2></div>
-                { sign_button("plain close", say!(language, "broke-close"), "×", Msg::CloseAccount, dispatch) }
+                { sign_button("plain close", say!(language, "broke-close"), "×", Msg::CloseViolation, dispatch) }
                 <div class="account" tabindex="0" role="group" aria-label={violation.title.clone()}>
                     { self.verdict() }
                     { self.heading() }
@@ -74,7 +74,7 @@ impl Panel<'_> {
                 if let Some((place, property)) = violation.next {
                     <button
                         class="plain go"
-                        onclick={on_click(dispatch, Msg::ShowBroken(place))}
+                        onclick={on_click(dispatch, Msg::ShowViolation(place))}
                     >
                         { say!(language, "log-next", property = property) }
                     </button>
@@ -121,7 +121,7 @@ impl Panel<'_> {
             row.is_here.then_some("is-here")
         );
         let show_handler = Msg::Violation(ViolationMsg::ShowHandler(row.record));
-        let mistake = if explains_rule { row.mistake.as_ref() } else { None };
+        let mistake = if explains_rule { row.skipped_rule.as_ref() } else { None };
 
         html! {
             <li key={row.record} {class}>

@@ -6,7 +6,7 @@
 use super::slices::pause;
 use crate::health::request::is_superseded;
 use raft::{NodeId, NodeSet, RequestId, Term};
-use sim::story::{Sequel, WriteState};
+use sim::story::{PendingStory, WriteState};
 use sim::{
     CallerAction, ClientAction, ClientId, ClientOperation, ClientRequest, Command, Duration, Event,
     RequestStatus, RoleKind, Settings, Target, Time, World,
@@ -116,18 +116,18 @@ struct Future {
     /// True if a link that is not cut has lost a message.
     has_random_loss: bool,
     /// The histories of the requests that are pending at the origin, if their fates are needed.
-    sequel: Option<Sequel>,
+    pending_story: Option<PendingStory>,
 }
 
 impl Experiments {
-    /// Plays both copies of a world. `sequel` follows its pending requests. None if the budget is spent.
+    /// Plays both copies of a world. `story` follows its pending requests. None if the budget is spent.
     pub(super) async fn observe(
         &mut self,
         world: &World,
-        sequel: Option<Sequel>,
+        story: Option<PendingStory>,
     ) -> Option<Observation> {
         let probed = self.play_with_probes(world).await?;
-        let mut idle = self.play_idle(world, sequel).await?;
+        let mut idle = self.play_idle(world, story).await?;
 
         let leaders = probed.wins.len().max(idle.wins.len());
         let candidates = idle.losing_candidates().intersection(probed.losing_candidates());
@@ -191,8 +191,8 @@ impl Experiments {
         Some(idle.leadership() == leadership)
     }
 
-    async fn play_idle(&mut self, world: &World, sequel: Option<Sequel>) -> Option<Future> {
-        let mut future = Future { sequel, ..Future::new(world) };
+    async fn play_idle(&mut self, world: &World, story: Option<PendingStory>) -> Option<Future> {
+        let mut future = Future { pending_story: story, ..Future::new(world) };
         let end = future.start + future.horizon;
         self.play(&mut future, end).await?;
         Some(future)
@@ -237,8 +237,8 @@ impl Experiments {
             }
             future.world.wait_until(time);
             let change = future.world.step(event).consequences.change;
-            if let Some(sequel) = &mut future.sequel {
-                sequel.observe(&future.world);
+            if let Some(story) = &mut future.pending_story {
+                story.observe(&future.world);
             }
 
             let Some(change) = change else { continue };
@@ -267,7 +267,7 @@ impl Future {
             acknowledged: [None; PROBES],
             has_commit: false,
             has_random_loss: false,
-            sequel: None,
+            pending_story: None,
         }
     }
 
@@ -299,8 +299,8 @@ impl Future {
     }
 
     fn violates_safety_since(&self, origin: &World) -> bool {
-        let mut new = self.world.broken().iter().skip(origin.broken().len());
-        new.any(|(_, violation)| !violation.property.is_of_time())
+        let mut new = self.world.violations().iter().skip(origin.violations().len());
+        new.any(|(_, violation)| !violation.property.is_liveness())
     }
 
     fn commits_steadily(&self) -> bool {
@@ -341,7 +341,7 @@ impl Future {
             }
         }
 
-        let write = self.sequel.as_ref().and_then(|sequel| sequel.write_of(request.id));
+        let write = self.pending_story.as_ref().and_then(|story| story.write_of(request.id));
         match write.map(|write| write.state()) {
             Some(WriteState::Committed) => Fate::CommitsUnanswered,
             Some(WriteState::Lost(_) | WriteState::Superseded(_)) => Fate::Overwritten,

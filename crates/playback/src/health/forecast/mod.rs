@@ -18,7 +18,7 @@ pub(crate) use remedy::Remedy;
 pub use slices::{Sliced, pause};
 
 use experiment::Experiments;
-use sim::story::Sequel;
+use sim::story::PendingStory;
 use sim::{RandomFaultsAction, Settings, Timeline, World};
 
 /// The result of the experiments from one origin.
@@ -57,7 +57,7 @@ impl Forecast {
         }
 
         let has_pending = world.pending().next().is_some();
-        let sequel = if has_pending { Some(Sequel::new(story, &world)) } else { None };
+        let sequel = if has_pending { Some(PendingStory::new(story, &world)) } else { None };
         let initial = timeline.branch().script().settings;
         Sliced::new(Self::compute(Box::new(world), premises, sequel, initial))
     }
@@ -66,11 +66,11 @@ impl Forecast {
     async fn compute(
         world: Box<World>,
         premises: Premises,
-        sequel: Option<Sequel>,
+        story: Option<PendingStory>,
         initial: Settings,
     ) -> Option<Self> {
         let mut experiments = Experiments::default();
-        let seen = experiments.observe(&world, sequel).await?;
+        let seen = experiments.observe(&world, story).await?;
         let mut repair = None;
         let mut extension = None;
         if seen.outcome != Outcome::Works {

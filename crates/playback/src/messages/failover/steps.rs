@@ -49,7 +49,7 @@ pub(super) fn rows(original: &Series, language: Language) -> Vec<StepRow> {
         return Vec::new();
     }
 
-    sim::ascend(&mut groups, |group| ENDLESS - group.longest);
+    sim::sort_by_key(&mut groups, |group| ENDLESS - group.longest);
     groups.into_iter().take(MAX_ROWS).map(|group| group.row(&original.plan, language)).collect()
 }
 

@@ -21,20 +21,20 @@ const MAX_INDEXES_BACK: u64 = 100;
 /// The rows that led to the violation which is being explained, in order. `steps` are those of its causal chain.
 #[must_use]
 pub fn causes(playback: &Playback, steps: &[StepView], language: Language) -> Vec<StepView> {
-    let Some(chain) = playback.account() else { return steps.to_vec() };
-    let narrator = Narrator::until(playback, chain.broke, language);
+    let Some(chain) = playback.causal_chain() else { return steps.to_vec() };
+    let narrator = Narrator::until(playback, chain.record, language);
 
     let mut rows = Vec::new();
     for (step, view) in chain.steps.iter().zip(steps) {
         // The steps without a rule are faults, edits, reads and the violation.
-        let is_action = step.told.is_none() && !is_timeout(step, chain);
+        let is_action = step.rule.is_none() && !is_timeout(step, chain);
         if step.is_essential || is_action || step.passes_on_wrongly() {
             let mut view = view.clone();
             let is_repair = step.record.action().is_some_and(|action| !crate::is_harmful(action));
             if view.kind == StepKind::Fault && is_repair {
                 view.kind = StepKind::Rule;
             }
-            let is_worded = step.is_fault() && step.mistake.is_none();
+            let is_worded = step.is_fault() && step.skipped_rule.is_none();
             rows.push(Cause { view, is_essential: step.is_essential, is_worded });
         }
     }
@@ -51,7 +51,7 @@ pub fn causes(playback: &Playback, steps: &[StepView], language: Language) -> Ve
             Some(known) => {
                 known.is_essential |= is_essential;
                 if !known.is_worded {
-                    let mistake = known.view.mistake.as_ref().filter(|it| it.is_telling);
+                    let mistake = known.view.skipped_rule.as_ref().filter(|it| it.names_mistake);
                     let mistake = mistake.map_or("", |mistake| &mistake.sentence);
                     known.view.headline = join([mistake, &headline]);
                     known.is_worded = true;
@@ -87,7 +87,7 @@ fn is_timeout(step: &sim::Step, chain: &CausalChain) -> bool {
         step.record.action(),
         Some(Action::Server(ServerAction::ElectionTimeout(_) | ServerAction::HeartbeatTimeout(_)))
     );
-    is_timeout && step.record.number < chain.broke
+    is_timeout && step.record.number < chain.record
 }
 
 /// The position of the event that tells the violation's record best: a client's answer or a second execution for the
@@ -97,11 +97,11 @@ fn last_event(story: Story<'_>, chain: &CausalChain) -> Option<usize> {
     let is_write = matches!(last.input, WorldInput::Event(sim::Event::Sync(..)));
     let property = chain.violation.property;
 
-    story.positions_in(chain.broke).find(|position| match &story.single(*position).event.kind {
-        EventKind::Server(_, _, Step::Answered(..)) => property == Property::ReadsAreCurrent,
-        EventKind::Server(_, _, Step::AppliedAgain(_)) => property == Property::AppliedOnce,
+    story.positions_in(chain.record).find(|position| match &story.single(*position).event.kind {
+        EventKind::Server(_, _, Step::Answered(..)) => property == Property::LinearizableReads,
+        EventKind::Server(_, _, Step::AppliedAgain(_)) => property == Property::ExactlyOnce,
         EventKind::Violation(violation, _) => {
-            is_write && *violation == chain.violation && !decides(story, chain.broke)
+            is_write && *violation == chain.violation && !decides(story, chain.record)
         }
         EventKind::Server(..) | EventKind::Action(_) | EventKind::Refused(..) => false,
     })
@@ -133,7 +133,7 @@ fn view_of(event: &Event, headline: String, playback: &Playback) -> StepView {
         kind: StepKind::Rule,
         headline,
         section: "",
-        mistake: None,
+        skipped_rule: None,
         line: None,
         is_here: playback.record() == event.record,
     }

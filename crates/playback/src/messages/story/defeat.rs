@@ -99,7 +99,7 @@ impl Narrator<'_> {
     pub(super) fn displayed_defeat(&self, event: &Event) -> Option<Defeat> {
         let defeat = event.defeat()?;
         if let Defeat::Denied(denials) = defeat
-            && denials.taken == denials.voters()
+            && denials.already_voted == denials.voters()
             && let Some(split) = self.story.split_vote(event.term())
             && split.votes.iter().any(|(candidate, _)| event.server() == Some(*candidate))
         {
@@ -150,7 +150,10 @@ impl Narrator<'_> {
         self.language.say(line).to_owned()
     }
 
-    fn denials(&self, Denials { ahead, taken, loyal, edited }: Denials) -> String {
+    fn denials(
+        &self,
+        Denials { newer_log: ahead, already_voted: taken, has_leader: loyal, edited }: Denials,
+    ) -> String {
         let behind = if ahead.len() == 1 {
             key!("story-lost-behind-one")
         } else {

@@ -77,7 +77,7 @@ impl<'a> Narrator<'a> {
         let positions = self.story.members(row, MAX_ENTRIES).into_iter();
         let mut entries: Vec<_> =
             positions.filter_map(|it| self.story.event(it)?.entry()).collect();
-        sim::ascend(&mut entries, |entry| entry.index);
+        sim::sort_by_key(&mut entries, |entry| entry.index);
         entries
     }
 

@@ -121,7 +121,7 @@ impl Narrator<'_> {
         }
 
         // The lack of a leader is no one server's doing.
-        if violation.property == Property::LeaderInTime {
+        if violation.property == Property::LeaderLiveness {
             return say!(language, "story-violated", property = property);
         }
 

@@ -63,7 +63,7 @@ impl Narrator<'_> {
         let mut entries: Vec<&Entry> =
             events.clone().take(MAX_NAMED).filter_map(|event| event.entry()).collect();
         let Some(&last) = entries.first() else { return String::new() };
-        sim::ascend(&mut entries, |entry| entry.index);
+        sim::sort_by_key(&mut entries, |entry| entry.index);
 
         // Only a faulty server truncates its log without a conflict.
         let has_conflict = events.filter_map(|event| event.step()).any(

@@ -204,7 +204,7 @@ impl Narrator<'_> {
         {
             told.push(without_step.remove(place));
         }
-        sim::ascend(&mut told, |it| it.row.position);
+        sim::sort_by_key(&mut told, |it| it.row.position);
 
         let mut sentences = Vec::new();
         for ranked in told {

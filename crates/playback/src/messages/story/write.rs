@@ -101,7 +101,7 @@ impl Narrator<'_> {
         let names = self.entries(entries);
         if entries.len() > 1 {
             say!(language, "violated-entries", entries = names)
-        } else if [Property::ReadsAreCurrent, Property::AcknowledgedIsKept]
+        } else if [Property::LinearizableReads, Property::WriteDurability]
             .contains(&violation.property)
         {
             say!(language, "missed-write", entry = names)

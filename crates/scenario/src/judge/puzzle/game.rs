@@ -150,11 +150,11 @@ impl Game {
     pub fn winning_violation(&self) -> Option<&(u64, Violation)> {
         let (_, won_in) = self.attempt.won_at?;
         let goal = &self.attempt.goal;
-        let violations = self.world().broken();
+        let violations = self.world().violations();
 
         let named = violations
             .iter()
-            .find(|(_, it)| goal.aims().any(|aim| *aim == Aim::Broken(it.property)));
+            .find(|(_, it)| goal.aims().any(|aim| *aim == Aim::Violated(it.property)));
         named.or_else(|| violations.iter().rfind(|(record, _)| *record <= won_in))
     }
 

@@ -221,7 +221,7 @@ impl Model {
         for (server, key) in keys[..self.size].iter_mut().enumerate() {
             *key = self.info(head, server).symmetry_key;
         }
-        sim::ascend(&mut keys[..self.size], |key| *key);
+        sim::sort_by_key(&mut keys[..self.size], |key| *key);
         keys
     }
 
@@ -426,9 +426,9 @@ impl Model {
             .iter()
             .map(|number| (replicas[*number].node.id(), &replicas[*number].disk().log));
         if (commit_advanced || outcome.changes_log)
-            && !monitor.is_kept(replicas[old_replica].node.configuration().0, disks)
+            && !monitor.is_durable(replicas[old_replica].node.configuration().0, disks)
         {
-            violated |= bit(Property::CommittedIsKept);
+            violated |= bit(Property::CommitDurability);
         }
         violated
     }

@@ -55,14 +55,15 @@ pub(crate) struct Context<'a> {
     pub(crate) now: LocalTime,
     pub(crate) monitor: &'a mut Monitor,
     pub(crate) sent: Vec<Message>,
-    pub(crate) broken: Vec<Violation>,
+    pub(crate) violations: Vec<Violation>,
 }
 
 impl Replica {
     /// A server of a world in which only stalled disks have unfinished writes.
     pub(crate) fn of(world: &World, server: &Server) -> Self {
         let node = server.node().clone();
-        let is_set = |timer| server.running().is_some_and(|running| running.runs(timer).is_some());
+        let is_set =
+            |timer| server.running().is_some_and(|running| running.deadline(timer).is_some());
         let disk = server.disk().durable();
 
         Self {
@@ -165,7 +166,7 @@ impl Replica {
         let effects = effects_of_step(&mut self.node, context.now, input);
 
         let change = (&before, &self.node);
-        context.monitor.observe(change, &effects, &mut self.vote, &mut context.broken);
+        context.monitor.observe(change, &effects, &mut self.vote, &mut context.violations);
 
         for effect in effects {
             let is_reset = matches!(effect, Effect::Reset(_));

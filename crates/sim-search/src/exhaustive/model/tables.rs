@@ -208,15 +208,15 @@ impl Tables {
         let old = &self.replicas[from];
         let now = self.clocks[usize::from(old.node.id().number()) - 1];
         let sent = Vec::new();
-        let broken = Vec::new();
-        let mut context = Context { now, monitor, sent, broken };
+        let violations = Vec::new();
+        let mut context = Context { now, monitor, sent, violations };
 
         let message =
             if let Event::Receive(number) = event { Some(&self.messages[number]) } else { None };
         let new = old.after(event, message, &mut context);
 
         let violated =
-            context.broken.iter().fold(0, |bits, violation| bits | bit(violation.property));
+            context.violations.iter().fold(0, |bits, violation| bits | bit(violation.property));
         (new, context.sent, violated)
     }
 

@@ -61,7 +61,13 @@ impl Checks {
 
         let configuration = *node.configuration().0;
         let entry = entry.clone();
-        self.conflicts.push(Conflict { index, entry, configuration, learned_in, by: node.id() });
+        self.conflicts.push(Conflict {
+            index,
+            entry,
+            configuration,
+            learned_in,
+            server: node.id(),
+        });
     }
 
     /// Checks that each leader has every entry from `first` on that was committed in an earlier term.
@@ -100,7 +106,7 @@ impl Checks {
                 && committed.learned_in < term
                 && self.lacks(leader, index, &entry)
             {
-                return Some((index, committed.by));
+                return Some((index, committed.server));
             }
         }
 
@@ -110,7 +116,7 @@ impl Checks {
             .filter(|conflict| conflict.index >= first && conflict.learned_in < term);
         let missing =
             earlier.find(|conflict| self.lacks(leader, conflict.index, &conflict.entry))?;
-        Some((missing.index, missing.by))
+        Some((missing.index, missing.server))
     }
 
     /// True if a leader would not send this entry to a follower, neither from its log nor in its snapshot.

@@ -5,11 +5,11 @@
 
 use super::{Checks, committed_position};
 use crate::check::histories::Lineage;
-use crate::sorted::Sorted;
+use crate::sorted::SortedMap;
 use raft::{Entry, Index, Log, LogPosition, Node, NodeId, Persistent};
 
 /// Stores a lineage, or removes the old one if there is none.
-fn assign<K: Ord>(lineages: &mut Sorted<K, Lineage>, key: K, lineage: Option<Lineage>) {
+fn assign<K: Ord>(lineages: &mut SortedMap<K, Lineage>, key: K, lineage: Option<Lineage>) {
     match lineage {
         Some(lineage) => lineages.insert(key, lineage),
         None => lineages.remove(&key),

@@ -51,10 +51,10 @@ impl Checks {
 impl Monitor {
     /// The properties that are checked: all that concern neither clients nor time.
     pub const PROPERTIES: &'static [Property] =
-        Property::ALL.split_at(Property::CommittedIsKept as usize + 1).0;
+        Property::ALL.split_at(Property::CommitDurability as usize + 1).0;
 
     /// Checks one step of a server. After a new commit, the caller must also ask [`Self::is_complete`] for each
-    /// leader and [`Self::is_kept`].
+    /// leader and [`Self::is_durable`].
     pub fn observe(
         &mut self,
         (before, node): (&Summary, &Node),
@@ -88,7 +88,7 @@ impl Monitor {
     }
 
     /// True if a majority of these disks has the last committed entry.
-    pub fn is_kept<'a>(
+    pub fn is_durable<'a>(
         &self,
         configuration: &Configuration,
         disks: impl Iterator<Item = (NodeId, &'a Log)>,
@@ -112,7 +112,7 @@ impl Monitor {
                 && let Some(first_server) = NodeId::new(1)
             {
                 entry.learned_in = Term(0);
-                entry.by = first_server;
+                entry.server = first_server;
             }
             committed.push(entry);
         }

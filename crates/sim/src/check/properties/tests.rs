@@ -31,7 +31,7 @@ fn server(number: u8, terms: &[u64]) -> Server {
         disk: Disk::default(),
         clock: crate::server::clock::Clock::default(),
         status: Status::Up(Running::default()),
-        tally: crate::server::tally::Tally::default(),
+        stats: crate::server::stats::ServerStats::default(),
         elections_drawn: 0,
         is_sync_long: false,
         cached_machine: None,
@@ -93,20 +93,20 @@ fn broken_by(
 ) -> Vec<Property> {
     let before = server.summary();
     what(server);
-    let mut broken = vec![];
+    let mut violations = vec![];
     let mut all: Vec<Server> = others.iter().map(|other| (*other).clone()).collect();
     all.push(server.clone());
-    checks.on_step(&before, server, &all, &mut broken);
-    broken.into_iter().map(|violation| violation.property).collect()
+    checks.on_step(&before, server, &all, &mut violations);
+    violations.into_iter().map(|violation| violation.property).collect()
 }
 
 /// The properties that break when the server writes its entries from `first` on.
 fn broken_by_write(checks: &mut Checks, server: &Server, first: u64) -> Vec<Property> {
-    let mut broken = vec![];
+    let mut violations = vec![];
     let entries = server.node.log().entries_from(Index(first), usize::MAX);
     let before = server.summary();
-    checks.on_write(&before, server.node(), Index(first).previous(), &entries, &mut broken);
-    broken.into_iter().map(|violation| violation.property).collect()
+    checks.on_write(&before, server.node(), Index(first).previous(), &entries, &mut violations);
+    violations.into_iter().map(|violation| violation.property).collect()
 }
 
 fn follower_in_term(term: u64) -> Summary {
@@ -131,8 +131,8 @@ fn two_leaders_of_one_term_break_election_safety() {
     let mut checks = Checks::default();
     let (mut one, mut other) = (server(1, &[]), server(2, &[]));
     assert_eq!(broken_by(&mut checks, &mut one, &[&other], elect), []);
-    let broken = broken_by(&mut checks, &mut other, &[&one], elect);
-    assert_eq!(broken, [Property::ElectionSafety]);
+    let violations = broken_by(&mut checks, &mut other, &[&one], elect);
+    assert_eq!(violations, [Property::ElectionSafety]);
     let in_term_2 = |server: &mut Server| {
         receive(server, 2, 2, Body::RequestVoteResponse { granted: false });
         elect(server);
@@ -207,8 +207,8 @@ fn a_leader_without_what_was_committed_before_its_term_breaks_leader_completenes
             }),
             &mut Output::default(),
         );
-        let broken = broken_by(&mut checks.clone(), &mut lacks, &[&knows], elect);
-        assert_eq!(broken, [Property::LeaderCompleteness], "{terms:?}");
+        let violations = broken_by(&mut checks.clone(), &mut lacks, &[&knows], elect);
+        assert_eq!(violations, [Property::LeaderCompleteness], "{terms:?}");
     }
 }
 
@@ -220,9 +220,9 @@ fn what_is_found_to_be_committed_is_looked_for_in_newer_leaders() {
         let mut newer = server(2, terms);
         assert_eq!(broken_by(&mut checks, &mut newer, &[], elect), []);
         let mut late = server(1, &[1, 1]);
-        let broken = broken_by(&mut checks, &mut late, &[&newer], |one| told_commit(one, 3, 1));
+        let violations = broken_by(&mut checks, &mut late, &[&newer], |one| told_commit(one, 3, 1));
         let expected: &[_] = if breaks { &[Property::LeaderCompleteness] } else { &[] };
-        assert_eq!(broken, expected, "{terms:?}");
+        assert_eq!(violations, expected, "{terms:?}");
     }
 }
 
@@ -234,8 +234,8 @@ fn two_servers_that_apply_different_entries_at_one_index_break_state_machine_saf
     let mut same = server(2, &[1, 1]);
     assert_eq!(broken_by(&mut checks, &mut same, &[], |same| told_commit(same, 3, 1)), []);
     let mut other = server(2, &[1, 2]);
-    let broken = broken_by(&mut checks, &mut other, &[], |other| told_commit(other, 3, 2));
-    assert_eq!(broken, [Property::StateMachineSafety]);
+    let violations = broken_by(&mut checks, &mut other, &[], |other| told_commit(other, 3, 2));
+    assert_eq!(violations, [Property::StateMachineSafety]);
     assert_eq!(checks.committed_through(), Index(2));
 }
 
@@ -254,9 +254,9 @@ fn a_second_vote_after_a_crash_breaks_one_vote_per_term() {
     let request = Body::RequestVoteRequest { last: LogPosition::default(), disrupt: false };
     let vote = |granted| Body::RequestVoteResponse { granted };
     let send = |checks: &mut Checks, to, term, body| {
-        let (mut broken, term) = (vec![], Term(term));
-        checks.on_sent(&Message { from: id(1), to: id(to), term, body }, &mut broken);
-        broken.into_iter().map(|violation| violation.property).collect::<Vec<_>>()
+        let (mut violations, term) = (vec![], Term(term));
+        checks.on_sent(&Message { from: id(1), to: id(to), term, body }, &mut violations);
+        violations.into_iter().map(|violation| violation.property).collect::<Vec<_>>()
     };
     let checks = &mut Checks::default();
     assert_eq!(send(checks, 2, 1, vote(true)), []);
@@ -270,7 +270,7 @@ fn a_second_vote_after_a_crash_breaks_one_vote_per_term() {
 
 #[test]
 fn a_term_that_falls_breaks_term_never_falls() {
-    assert_eq!(between(follower_in_term(2), follower_in_term(1)), [Property::TermNeverFalls]);
+    assert_eq!(between(follower_in_term(2), follower_in_term(1)), [Property::MonotonicTerm]);
     assert_eq!(between(follower_in_term(2), follower_in_term(3)), []);
 }
 
@@ -279,8 +279,8 @@ fn a_commit_or_applied_index_that_falls_breaks_commit_never_falls() {
     let before = follower_in_term(2);
     let applied = Summary { applied: Index(1), ..before };
     let commit = Summary { commit: Index(1), ..applied };
-    assert_eq!(between(before, applied), [Property::CommitNeverFalls]);
-    assert_eq!(between(before, commit), [Property::CommitNeverFalls]);
+    assert_eq!(between(before, applied), [Property::MonotonicCommit]);
+    assert_eq!(between(before, commit), [Property::MonotonicCommit]);
     assert_eq!(between(commit, before), []);
 }
 

@@ -1,6 +1,6 @@
 //! Log Matching and Leader Append-Only, judged by the entries that servers write.
 
-use super::{Checks, Property, Stretch, Violation, violation_by};
+use super::{Checks, Property, TermRun, Violation, violation_by};
 use crate::server::role_kind::RoleKind;
 use crate::server::state::Summary;
 use alloc::vec::Vec;
@@ -84,7 +84,7 @@ impl Checks {
 
         let mut payloads = Chunked::default();
         payloads.push(payload.clone());
-        self.written.insert(end, Stretch { term, first: index, previous_term, payloads });
+        self.written.insert(end, TermRun { term, first: index, previous_term, payloads });
         true
     }
 }

@@ -14,7 +14,7 @@ pub(super) fn mark_request(world: &World, request: &Message, marks: &mut Vec<(No
         && world.server(request.from).is_some_and(|it| it.node().log().last_position() == last)
         && !world.settings().raft.paxos
     {
-        marks.push((request.from, LaneMark::Asks(last)));
+        marks.push((request.from, LaneMark::RequestsVotes(last)));
     }
 }
 
@@ -39,7 +39,7 @@ pub(super) fn mark_candidacy(
     if running.clone().all(|server| server.node().log().last_position() == last) {
         return;
     }
-    marks.push((start.server, LaneMark::Asks(last)));
+    marks.push((start.server, LaneMark::RequestsVotes(last)));
 
     let request = (start.server, start.term, start.to == RoleKind::PreCandidate, last);
     let ballots = history.exchanges.ballots_between(start.record, record);

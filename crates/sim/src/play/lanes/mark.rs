@@ -8,7 +8,7 @@ use raft::{Entry, Index, LogPosition, Term};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LaneMark {
     /// It asks for votes with this last entry.
-    Asks(LogPosition),
+    RequestsVotes(LogPosition),
     /// It has answered the candidate.
     Ballot(Ballot),
     /// It has checked a request of the leader, or is about to.

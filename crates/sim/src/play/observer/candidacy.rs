@@ -80,9 +80,9 @@ impl Candidacy {
         }
 
         // A voter may deny one copy of a request, and grant the next.
-        denials.ahead = denials.ahead.without(granted);
-        denials.taken = denials.taken.without(granted);
-        denials.loyal = denials.loyal.without(granted);
+        denials.newer_log = denials.newer_log.without(granted);
+        denials.already_voted = denials.already_voted.without(granted);
+        denials.has_leader = denials.has_leader.without(granted);
 
         denials.edited = granted.intersection(self.edited).without(self.tally.votes);
         granted = granted.without(denials.edited);
@@ -104,10 +104,10 @@ fn was_edited(report: &Report<'_>, from: NodeId, to: NodeId, records: Range<u64>
 /// Adds a voter under its reason. One in a later term has none here, because its reply ends the election.
 fn add_denial(denials: &mut Denials, voter: NodeId, rule: Rule) {
     if rule == Rule::LogNotUpToDate {
-        denials.ahead.insert(voter);
+        denials.newer_log.insert(voter);
     } else if rule == Rule::VotedForAnother {
-        denials.taken.insert(voter);
+        denials.already_voted.insert(voter);
     } else if matches!(rule, Rule::HeardFromLeader | Rule::WaitsAfterRestart) {
-        denials.loyal.insert(voter);
+        denials.has_leader.insert(voter);
     }
 }

@@ -6,18 +6,18 @@ use crate::records::history::History;
 use crate::records::story::event::Subject;
 use crate::records::story::rows::Story;
 use crate::records::story::write::WriteHistory;
-use crate::sorted::ascend;
+use crate::sorted::sort_by_key;
 use alloc::vec::Vec;
 use raft::RequestId;
 
 /// A story that begins with the events about a world's pending requests.
 #[derive(Clone, Debug)]
-pub struct Sequel {
+pub struct PendingStory {
     observer: Observer,
     history: History,
 }
 
-impl Sequel {
+impl PendingStory {
     /// The sequel of the story that has led to this world.
     #[must_use]
     pub fn new(story: Story<'_>, world: &World) -> Self {
@@ -28,7 +28,7 @@ impl Sequel {
                 events.extend(story.about(Subject::Index(write.entry.index)));
             }
         }
-        ascend(&mut events, |(position, _)| *position);
+        sort_by_key(&mut events, |(position, _)| *position);
         events.dedup_by_key(|(position, _)| *position);
 
         let mut history = History::default();

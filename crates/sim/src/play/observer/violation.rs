@@ -33,15 +33,15 @@ fn entries(violation: &Violation, report: &Report<'_>) -> Vec<Entry> {
                 world.server(server).is_none_or(|it| !log_contains(world, it, entry))
             });
         }
-        Property::CommittedIsKept if other == Some(server) => entries.extend(held_by(server)),
-        Property::CommittedIsKept | Property::AgreementInTime => {
+        Property::CommitDurability if other == Some(server) => entries.extend(held_by(server)),
+        Property::CommitDurability | Property::ReplicationLiveness => {
             entries.extend(committed.map(|write| write.entry.clone()).take(1));
         }
-        Property::AcknowledgedIsKept => {
+        Property::WriteDurability => {
             let lost = writes.iter().filter(|it| it.acknowledged.is_some() && it.lost.is_some());
             entries.extend(lost.map(|write| write.entry.clone()));
         }
-        Property::ReadsAreCurrent => {
+        Property::LinearizableReads => {
             let acknowledged = writes.iter().filter(|write| write.acknowledged.is_some());
             entries.extend(acknowledged.map(|write| write.entry.clone()));
         }
@@ -54,16 +54,16 @@ fn entries(violation: &Violation, report: &Report<'_>) -> Vec<Entry> {
             entries.extend(held_by(server));
             entries.extend(other.and_then(held_by).filter(|entry| !entries.contains(entry)));
         }
-        Property::AppliedOnce => entries.extend(held_by(server)),
+        Property::ExactlyOnce => entries.extend(held_by(server)),
         Property::LeaderAppendOnly => {
             entries.extend(report.story().overwrite_at(server, index).map(|(_, it)| it.clone()));
         }
         Property::ElectionSafety
         | Property::OneVotePerTerm
-        | Property::TermNeverFalls
-        | Property::CommitNeverFalls
+        | Property::MonotonicTerm
+        | Property::MonotonicCommit
         | Property::IndexesInOrder
-        | Property::LeaderInTime => {}
+        | Property::LeaderLiveness => {}
     }
     entries
 }

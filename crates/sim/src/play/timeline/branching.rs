@@ -128,7 +128,7 @@ impl Timeline {
         let markers = self.branch().history().markers();
         let past = markers.partition_point(|marker| marker.record <= self.record());
         markers[..past].iter().rev().filter_map(|marker| match &marker.mark {
-            Mark::Act(action) => Some((action, marker.record, marker.time)),
+            Mark::Action(action) => Some((action, marker.record, marker.time)),
             Mark::RandomFault(_) | Mark::Election(..) | Mark::Commit(_) | Mark::Violation(_) => {
                 None
             }

@@ -25,11 +25,11 @@ pub enum Defeat {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Denials {
     /// Those with a more up-to-date log (§5.4.1).
-    pub ahead: NodeSet,
+    pub newer_log: NodeSet,
     /// Those that had voted for another server (§5.2).
-    pub taken: NodeSet,
+    pub already_voted: NodeSet,
     /// Those that had, or may have had, a leader (thesis §4.2.3).
-    pub loyal: NodeSet,
+    pub has_leader: NodeSet,
     /// Those whose vote an edit turned into a denial.
     pub edited: NodeSet,
 }
@@ -38,6 +38,6 @@ impl Denials {
     /// All these voters.
     #[must_use]
     pub const fn voters(self) -> NodeSet {
-        self.ahead.union(self.taken).union(self.loyal).union(self.edited)
+        self.newer_log.union(self.already_voted).union(self.has_leader).union(self.edited)
     }
 }

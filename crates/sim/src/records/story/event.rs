@@ -295,7 +295,7 @@ impl Event {
             EventKind::Action(action) if action.is_random => {
                 Some(Mark::RandomFault(action.action.clone()))
             }
-            EventKind::Action(action) => Some(Mark::Act(action.action.clone())),
+            EventKind::Action(action) => Some(Mark::Action(action.action.clone())),
             EventKind::Server(server, term, Step::Won(_)) => Some(Mark::Election(*server, *term)),
             EventKind::Server(server, _, Step::AdvancedCommit) => Some(Mark::Commit(*server)),
             EventKind::Violation(violation, _) => Some(Mark::Violation(violation.property)),

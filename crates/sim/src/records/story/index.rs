@@ -3,7 +3,7 @@
 use super::event::{Event, EventKind, Step, Subject};
 use super::lane::Lane;
 use crate::client::request::{ClientOperation, Outcome};
-use crate::sorted::Sorted;
+use crate::sorted::SortedMap;
 use alloc::vec::Vec;
 use raft::{Index, NodeSet, Term};
 
@@ -21,9 +21,9 @@ pub(crate) struct Events {
     /// The indexes at which an entry has been overwritten or lost, in ascending order.
     pub(super) removed_indexes: Vec<Index>,
     /// The positions by each kind of subject.
-    subjects: [Sorted<u64, Vec<usize>>; 5],
+    subjects: [SortedMap<u64, Vec<usize>>; 5],
     /// For the position of a violation, those of the violations that repeat it.
-    repetitions: Sorted<u64, Vec<usize>>,
+    repetitions: SortedMap<u64, Vec<usize>>,
 }
 
 /// An event with its relations to others.
@@ -62,7 +62,7 @@ impl Events {
             self.repetitions.entry(first as u64, Vec::new).push(position);
         }
 
-        let has_row = repeated.is_none() && !self.is_told_already(&event);
+        let has_row = repeated.is_none() && !self.is_in_other_row(&event);
         let lane = if has_row { Lane::of(&event) } else { None };
         let mut servers: NodeSet = event.server().into_iter().collect();
         let mut terms = (event.term(), event.term());
@@ -158,7 +158,7 @@ impl Events {
 
     /// True if the event belongs to another row: a lost election to that of the term's winner, an unknown
     /// outcome to that of its cause in the same record, and a rejection to that of its reason.
-    fn is_told_already(&self, event: &Event) -> bool {
+    fn is_in_other_row(&self, event: &Event) -> bool {
         let previous = self.all.last().map(|it| &it.event).filter(|it| it.record == event.record);
         let subject = match event.step() {
             Some(Step::LostElection(_)) => Subject::Election(event.term()),

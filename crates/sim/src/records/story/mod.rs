@@ -15,7 +15,7 @@
 //! `WriteHistory` (`sim/src/records/story/write.rs`) reads one entry's events: appended, committed, acknowledged,
 //! overwritten or lost. `Attempts` beside it joins those of a request and its retries. The story, the Client panel
 //! and `raft-lab run` word that with `Narrator::attempts`, and a violation words its one entry. The forecast
-//! continues the story in a `Sequel`, and reads the same types. A bare `Run` has no observer, so searches do not
+//! continues the story in a `PendingStory`, and reads the same types. A bare `Run` has no observer, so searches do not
 //! pay for a story.
 //!
 //! Its elections, commits, overwrites and lost writes equal those that an oracle derives from full copies of the

@@ -31,7 +31,7 @@ impl<'a> Story<'a> {
         let mut deciding = None;
         for (_, campaign) in events.iter().filter(|(_, it)| it.step() == Some(&Step::Campaigned)) {
             let candidate = campaign.server()?;
-            let tally = Tally::of(candidate, events);
+            let tally = Answers::of(candidate, events);
             let reached = tally.granted.union(tally.taken);
             deciding = deciding.or(tally.configuration.filter(|it| is_majority(it, reached)));
             votes.push((candidate, tally.granted));
@@ -48,7 +48,7 @@ impl<'a> Story<'a> {
 }
 
 /// The answers to one candidate.
-struct Tally {
+struct Answers {
     granted: NodeSet,
     /// The servers that had voted for another.
     taken: NodeSet,
@@ -56,7 +56,7 @@ struct Tally {
     configuration: Option<Configuration>,
 }
 
-impl Tally {
+impl Answers {
     fn of(candidate: NodeId, events: &[(usize, &Event)]) -> Self {
         let mut tally = Self {
             granted: NodeSet::from_iter([candidate]),

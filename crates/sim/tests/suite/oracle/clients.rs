@@ -38,7 +38,7 @@ impl Clients {
                 if has_old_index
                     || !["w", "x", "y", "z"].iter().all(|key| is_linearizable(world, key))
                 {
-                    violated.push(Property::ReadsAreCurrent);
+                    violated.push(Property::LinearizableReads);
                 }
             } else if let Outcome::Acknowledged { index, response } = outcome
                 && request.operation != ClientOperation::Session
@@ -56,7 +56,7 @@ impl Clients {
         }
 
         if self.has_lost_write(world, histories) {
-            violated.push(Property::AcknowledgedIsKept);
+            violated.push(Property::WriteDurability);
         }
 
         for (id, index, entry) in applied {
@@ -68,7 +68,7 @@ impl Clients {
                 let is_wrong =
                     if at == index { *was_executed != executed } else { *was_executed && executed };
                 if is_wrong {
-                    violated.push(Property::AppliedOnce);
+                    violated.push(Property::ExactlyOnce);
                 }
             }
             self.executions.push((request, *index, executed));

@@ -98,7 +98,7 @@ impl Oracle {
             let results = [configuration, &latest.configuration]
                 .map(|it| it.vote_result(holders, raft::NodeSet::EMPTY));
             if !results.contains(&raft::VoteResult::Won) {
-                self.violated.insert(Property::CommittedIsKept);
+                self.violated.insert(Property::CommitDurability);
             }
         }
     }

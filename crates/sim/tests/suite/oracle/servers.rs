@@ -33,12 +33,12 @@ impl Servers {
                 continue;
             }
             if node.current_term() < before.current_term() {
-                violated.push(Property::TermNeverFalls);
+                violated.push(Property::MonotonicTerm);
             }
             if node.commit_index() < before.commit_index()
                 || node.last_applied() < before.last_applied()
             {
-                violated.push(Property::CommitNeverFalls);
+                violated.push(Property::MonotonicCommit);
             }
             let had_voted =
                 node.current_term() == before.current_term() && before.voted_for().is_some();

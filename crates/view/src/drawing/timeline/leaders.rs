@@ -8,7 +8,7 @@ use crate::panel::leadership::Leadership;
 use playback::clock::duration_text;
 use raft::Term;
 use scenario::{Language, say};
-use sim::Sorted;
+use sim::SortedMap;
 use std::fmt::Write as _;
 
 /// The height of the band.
@@ -33,7 +33,7 @@ impl Band {
         let whole = Rect { x: scale.left, y: top, width: scale.width, height: HEIGHT };
         let mut shapes = vec![Shape::rect(whole, 4.0).fill(Colour::Tint(Term(0)))];
 
-        let mut narrow: Sorted<Term, String> = Sorted::new();
+        let mut narrow: SortedMap<Term, String> = SortedMap::new();
         for period in periods {
             let left = scale.x(period.from).max(scale.left);
             let right = scale.x(period.to).min(scale.right());

@@ -17,7 +17,7 @@ pub fn parse_line(name: &str, language: Language) -> Result<LineId, String> {
 
     let typed = name.trim().to_ascii_lowercase();
     let mut lines: Vec<_> = LineId::all().map(|line| (difference(line, &typed), line)).collect();
-    sim::ascend(&mut lines, |(difference, _)| *difference);
+    sim::sort_by_key(&mut lines, |(difference, _)| *difference);
 
     let nearest: Vec<_> =
         lines.iter().take(MAX_SUGGESTIONS).map(|(_, line)| line.to_string()).collect();

@@ -305,7 +305,7 @@ impl MenuBuilder<'_> {
         let leads = matches!(server.node().role(), Role::Leader(_));
         let timer = if leads { Timer::Heartbeat } else { Timer::Election };
         let mut fire = self.row("t", ServerAction::timeout(id, timer));
-        if let Some((_, ends)) = server.running().and_then(|running| running.runs(timer)) {
+        if let Some((_, ends)) = server.running().and_then(|running| running.deadline(timer)) {
             let left = ends.since(self.store.timeline().now());
             fire.hint =
                 say!(self.store.language, "menu-in", span = Duration(left.0 / 1_000 * 1_000));

@@ -10,7 +10,7 @@ use playback::{Pair, Playback};
 use raft::{Fired, Rule};
 use scenario::{Change, Profile, by_weight, explain_difference, say, say_amount};
 use sim::{
-    Bounds, Difference, Disruptions, Duration, Figures, Section, Setting, SettingValue, Settings,
+    Bounds, Difference, Disruptions, Duration, RunStats, Section, Setting, SettingValue, Settings,
 };
 
 /// The compare tool.
@@ -54,7 +54,7 @@ pub struct PairView {
     /// The first difference; none if there is none yet.
     pub first: Option<FirstView>,
     /// Each figure with its value in both runs.
-    pub figures: Vec<(&'static str, [String; 2])>,
+    pub stats: Vec<(&'static str, [String; 2])>,
     /// The actions that were impossible in one of the runs.
     pub skipped_actions: Vec<String>,
 }
@@ -222,11 +222,12 @@ impl PairView {
         };
 
         let disruptions = runs.map(|(branch, world)| Disruptions::of(branch, world, &pair.since));
-        let costs = runs.map(|(branch, world)| Figures::of(branch, world, &pair.since));
+        let costs = runs.map(|(branch, world)| RunStats::of(branch, world, &pair.since));
         let leaderless = [0, 1].map(|side| {
             // The first election stops counting when it ends, so its time would rise and then fall to 0.
             let (branch, world) = runs[side];
-            let has_led = branch.history().leads().first().is_some_and(|it| it.time <= world.now());
+            let has_led =
+                branch.history().leader_changes().first().is_some_and(|it| it.time <= world.now());
             if has_led {
                 clock::duration_text(costs[side].leaderless)
             } else {
@@ -235,7 +236,7 @@ impl PairView {
         });
         let mut figures = leadership(disruptions, leaderless, language);
         figures.extend(cost_rows(costs, language));
-        let violated = runs.map(|(_, world)| world.broken().first().map(|(_, it)| it.property));
+        let violated = runs.map(|(_, world)| world.violations().first().map(|(_, it)| it.property));
         if violated != [None, None] {
             let name = |it: Option<sim::Property>| {
                 it.map_or("–", |it| language.part("property", it.id(), 0))
@@ -260,7 +261,7 @@ impl PairView {
         Some(Self {
             since,
             first: found.map(|found| first(&found, language)),
-            figures,
+            stats: figures,
             skipped_actions: left_out.chain(renumbered(play, language)).chain(scaled).collect(),
             names,
         })
@@ -297,8 +298,8 @@ fn leadership(
     rows
 }
 
-fn cost_rows(runs: [Figures; 2], language: Language) -> Vec<(&'static str, [String; 2])> {
-    let row = |name, of: &dyn Fn(&Figures) -> String| (name, runs.each_ref().map(of));
+fn cost_rows(runs: [RunStats; 2], language: Language) -> Vec<(&'static str, [String; 2])> {
+    let row = |name, of: &dyn Fn(&RunStats) -> String| (name, runs.each_ref().map(of));
     let each = |sum: u64, commands: u64| match sum.checked_div(commands) {
         Some(each) => each.to_string(),
         None => "–".to_owned(),
@@ -314,7 +315,8 @@ fn cost_rows(runs: [Figures; 2], language: Language) -> Vec<(&'static str, [Stri
         rows.push(row(say!(language, "figure-bytes"), &|it| it.bytes.to_string()));
     }
     if runs.iter().any(|run| 0 < run.requests) {
-        let of = |it: &Figures| say!(language, "figure-of", count = it.answered, all = it.requests);
+        let of =
+            |it: &RunStats| say!(language, "figure-of", count = it.answered, all = it.requests);
         rows.push(row(say!(language, "figure-answered"), &of));
     }
     rows

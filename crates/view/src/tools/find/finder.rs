@@ -117,8 +117,8 @@ fn rules(ids: &[String]) -> RuleSet {
 #[must_use]
 pub fn as_scenario(found: &Found) -> Scenario {
     let mut scenario = Scenario { script: found.script.clone(), ..Scenario::default() };
-    if let Failure::Broken(violation) = found.failure {
-        let claim = Claim::Breaks(found.at, violation.property);
+    if let Failure::Violation(violation) = found.failure {
+        let claim = Claim::Violates(found.at, violation.property);
         scenario.expects.push(Expect { line: SourceLine(0), claim });
     }
     scenario.end = scenario.last_named().max(found.at);

@@ -11,7 +11,7 @@ use sim_search::{Effect, effects};
 /// servers never agree.
 #[must_use]
 pub fn with_notes(mut scenario: Scenario, language: Language) -> Scenario {
-    let (at, property) = match broken(&scenario) {
+    let (at, property) = match violation(&scenario) {
         Some((at, property)) => (at, Some(property)),
         None => (scenario.end, None),
     };
@@ -42,14 +42,14 @@ pub fn with_notes(mut scenario: Scenario, language: Language) -> Scenario {
         };
         scenario.say(moment, language, &note);
     }
-    scenario.say(Moment::new(at), language, &sentences.broken.unwrap_or(failure));
+    scenario.say(Moment::new(at), language, &sentences.violation.unwrap_or(failure));
     scenario
 }
 
 /// The property that a found run breaks, and when; none if its servers never agree.
-pub(crate) fn broken(found: &Scenario) -> Option<(Time, Property)> {
+pub(crate) fn violation(found: &Scenario) -> Option<(Time, Property)> {
     found.expects.iter().find_map(|expect| match expect.claim {
-        Claim::Breaks(at, property) => Some((at, property)),
+        Claim::Violates(at, property) => Some((at, property)),
         Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) | Claim::Always(_) => None,
     })
 }
@@ -98,7 +98,7 @@ struct Sentences {
     /// Each action.
     actions: Vec<String>,
     /// The property that breaks.
-    broken: Option<String>,
+    violation: Option<String>,
 }
 
 impl Sentences {
@@ -116,11 +116,12 @@ impl Sentences {
             if let WorldInput::Action(_) = record.input {
                 sentences.actions.push(scenario::headline(record, language));
             }
-            let mut broken = record.consequences.violations.iter();
-            let broken = broken.find(|it| Some(it.property) == property && record.time == until);
-            let broken =
-                broken.map(|it| scenario::explain_violation_in(world, record.number, it, language));
-            sentences.broken = sentences.broken.or(broken);
+            let mut violations = record.consequences.violations.iter();
+            let violation =
+                violations.find(|it| Some(it.property) == property && record.time == until);
+            let broken = violation
+                .map(|it| scenario::explain_violation_in(world, record.number, it, language));
+            sentences.violation = sentences.violation.or(broken);
         }
         sentences
     }

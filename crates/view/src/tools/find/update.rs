@@ -4,7 +4,7 @@ use crate::state::choice::Tool;
 use crate::state::effect::Effect;
 use crate::state::store::Store;
 use crate::tools::find::finder::{News, SearchOptions, text_so_far};
-use crate::tools::find::found::{broken, with_notes};
+use crate::tools::find::found::{violation, with_notes};
 use crate::tools::find::state::RandomSearch;
 use playback::{Lesson, Opening};
 use raft::{Rule, RuleSet};
@@ -36,7 +36,7 @@ fn start_random_search(store: &mut Store, off: RuleSet) -> Effect {
 pub(super) fn can_find_from_now(store: &Store) -> bool {
     let world = store.timeline().world();
     !store.is_start_impossible
-        && world.broken().is_empty()
+        && world.violations().is_empty()
         && store.timeline().record() < sim_search::MAX_RECORDS
 }
 
@@ -63,7 +63,7 @@ pub(super) fn link_to_found(store: &Store) -> String {
 /// in which the servers never agree opens at its first note.
 fn found(store: &Store) -> Option<(Scenario, usize)> {
     let found = store.find.search.as_ref()?.shortest.clone()?;
-    let breaks = broken(&found).is_some();
+    let breaks = violation(&found).is_some();
     let found = with_notes(found, store.language);
     let last = found.notes.len().saturating_sub(1);
     Some((found, if breaks { last } else { 0 }))

@@ -34,7 +34,7 @@ pub struct FindView {
 #[derive(Clone, Debug, PartialEq)]
 pub struct FoundView {
     /// The broken property, or that the servers never agree.
-    pub breaks: String,
+    pub violation: String,
     /// `found after 0.8 s`.
     pub after: String,
     /// The actions with their times, as in a scenario.
@@ -119,12 +119,12 @@ impl FindView {
 fn found(search: &RandomSearch, store: &Store) -> Option<FoundView> {
     let language = store.language;
     let (scenario, (ms, _)) = search.shortest.as_ref().zip(search.steps.last())?;
-    let broken = crate::tools::find::found::broken(scenario).map(|(_, property)| property);
+    let broken = crate::tools::find::found::violation(scenario).map(|(_, property)| property);
     let action =
         |timed: &sim::TimedAction| (clock::brief(timed.at), scenario::written(&timed.action));
     let tenths = (ms / 100.0) as u64;
     Some(FoundView {
-        breaks: crate::tools::find::found::failure(broken, language),
+        violation: crate::tools::find::found::failure(broken, language),
         after: say!(language, "find-after", span = Time(tenths * 100_000)),
         actions: scenario.script.actions.iter().map(action).collect(),
         steps: StepsView::of(search),

@@ -205,7 +205,7 @@ mod tests {
         ];
         store.dispatch(Msg::Import(ImportMsg::Load(Load::Open(files, Vec::new(), None))));
         let view = ImportView::of(&store);
-        let of = |row: &crate::tools::ClusterRow| (row.is_shown, row.broken.is_some());
+        let of = |row: &crate::tools::ClusterRow| (row.is_shown, row.violation_count.is_some());
         assert_eq!(
             view.clusters.iter().map(of).collect::<Vec<_>>(),
             [(true, true), (false, false)]
@@ -286,8 +286,8 @@ mod tests {
             (frame.chrome.header.raft.as_str(), frame.chrome.header.is_standard),
             ("1 warning · guessed", false)
         );
-        let lamps = &frame.run.logs.badges.named;
-        assert!(lamps.iter().all(|it| it.property != sim::Property::ElectionSafety), "{lamps:?}");
+        let badges = &frame.run.logs.badges.named;
+        assert!(badges.iter().all(|it| it.property != sim::Property::ElectionSafety), "{badges:?}");
     }
 
     #[test]

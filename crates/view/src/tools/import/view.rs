@@ -1,7 +1,9 @@
 //! The drawer of a log: what was understood of its file, and what was left out.
 
 use crate::state::store::Store;
-use playback::messages::{Claim, Diagnosis, LeaderRow, LogFile, checked, count_broken, warnings};
+use playback::messages::{
+    Claim, Diagnosis, LeaderRow, LogFile, checked, violation_count, warnings,
+};
 use scenario::say;
 use std::rc::Rc;
 
@@ -44,7 +46,7 @@ pub struct ClusterRow {
     /// `servers: 3, elections: 2`.
     pub told: String,
     /// `1 property broken`; none if nothing broke.
-    pub broken: Option<String>,
+    pub violation_count: Option<String>,
     /// True if it is shown.
     pub is_shown: bool,
 }
@@ -60,11 +62,15 @@ pub(crate) fn cluster_rows(store: &Store) -> Vec<ClusterRow> {
     for trace in log.clusters.iter() {
         let servers = trace.servers().len();
         let leaders = trace.leaders().len();
-        let violations = trace.broken().len();
+        let violations = trace.violations().len();
         rows.push(ClusterRow {
             name: trace.name().unwrap_or(say!(language, "log-cluster-unnamed")).to_owned(),
             told: say!(language, "log-cluster-told", servers = servers, leaders = leaders),
-            broken: if violations > 0 { Some(count_broken(violations, language)) } else { None },
+            violation_count: if violations > 0 {
+                Some(violation_count(violations, language))
+            } else {
+                None
+            },
             is_shown: Rc::ptr_eq(trace, &log.trace),
         });
     }

@@ -7,7 +7,7 @@ use crate::text::words::Language;
 use crate::tools::compare::view::ChoosingView;
 use raft::{Guarantee, Rule, RuleSet, Term};
 use scenario::{Change, Word, corpus, say};
-use sim::{Firing, Setting, SettingValue};
+use sim::{RuleCount, Setting, SettingValue};
 
 /// The rules.
 #[derive(Clone, Debug, PartialEq)]
@@ -91,7 +91,7 @@ impl RulesView {
                 chapter.rules.push(row(store, rule, off));
             }
         }
-        sim::ascend(&mut chapters, |chapter| order(chapter.section));
+        sim::sort_by_key(&mut chapters, |chapter| order(chapter.section));
         let count = off.iter().count();
         Self {
             told: say!(
@@ -157,7 +157,7 @@ fn runs(store: &Store) -> Vec<Runs> {
 /// True if the rule matches the filter and the search.
 fn is_listed(store: &Store, rule: Rule) -> bool {
     let list = &store.settings.rules;
-    let Firing { count, missed, .. } = store.timeline().world().firing(rule);
+    let RuleCount { count, skipped: missed, .. } = store.timeline().world().rule_count(rule);
     let is_kind = match list.listed {
         Listed::All => true,
         Listed::CanBeOff => rule.can_be_off(),
@@ -208,7 +208,8 @@ fn chapter(store: &Store, section: &'static str) -> ChapterView {
 fn row(store: &Store, rule: Rule, off: RuleSet) -> RuleRow {
     let language = store.language;
     let world = store.timeline().world();
-    let Firing { count, missed, last: (record, time, server) } = *world.firing(rule);
+    let RuleCount { count, skipped: missed, last: (record, time, server) } =
+        *world.rule_count(rule);
     let is_off = off.contains(rule);
     let fired = match (count, missed) {
         (0, 0) => say!(language, "fired-not").to_owned(),

@@ -4,7 +4,7 @@ use super::network::{link_setting_rows, random_faults, selected_link};
 use super::typed::read_value;
 use crate::state::choice::Tool;
 use crate::state::notice::Notice;
-use crate::state::player::BEFORE_IT_BREAKS;
+use crate::state::player::BEFORE_VIOLATION;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use playback::Opening;
@@ -201,7 +201,7 @@ pub(super) fn start_run(store: &mut Store) {
 pub(super) fn show_run(store: &mut Store, text: Option<&str>) {
     let Some(scenario) = text.and_then(scenario::corpus::parse) else { return };
     let breaks = scenario.expects.iter().find_map(|expect| match expect.claim {
-        Claim::Breaks(at, _) => Some(at.since(BEFORE_IT_BREAKS)),
+        Claim::Violates(at, _) => Some(at.since(BEFORE_VIOLATION)),
         Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) | Claim::Always(_) => None,
     });
     let actions = scenario.script.actions.first().map(|timed| timed.at.since(BEFORE_AN_ACTION));

@@ -11,7 +11,7 @@ use raft::{NodeId, NodeSet, Role, Rule, Term};
 use scenario::counts::share;
 use scenario::typography::{comma, parenthesized};
 use scenario::{Language, Metric, cost_of_one, described, say};
-use sim::quorum::{Count, reached_by, runs, servers_where};
+use sim::quorum::{Count, is_running, reached_by, servers_where};
 use sim::{Edge, MessageKind, RoleKind, Server, ServerFault, Time, World};
 
 /// The status of one server.
@@ -158,7 +158,7 @@ fn symptom(world: &World, server: &Server, language: Language) -> Option<String>
     let heard = servers_where(world, |other| {
         let id = other.node().id();
         id == node.id()
-            || server.tally().heard(id).is_some_and(|at| world.now().since(at) <= within)
+            || server.stats().last_contact(id).is_some_and(|at| world.now().since(at) <= within)
     });
 
     if server.role() == RoleKind::Down {
@@ -209,7 +209,7 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
     let language = store.language;
     let world = store.timeline().world();
     let node = server.node();
-    let tally = server.tally();
+    let tally = server.stats();
     let id = node.id();
     let summary = described::summary(server);
     let name = |id: Option<String>| id.unwrap_or_else(|| NONE.to_owned());
@@ -219,9 +219,9 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
         Role::Leader(_) => Some(id),
         Role::PreCandidate(_) | Role::Candidate(_) => None,
     };
-    let heard = leader.filter(|leader| *leader != id).and_then(|leader| tally.heard(leader));
+    let heard = leader.filter(|leader| *leader != id).and_then(|leader| tally.last_contact(leader));
     let taken = |edges: &[Edge]| edges.iter().map(|edge| tally.taken(*edge)).sum::<u32>();
-    let reachable = if runs(server) { reached_by(world, id).len() - 1 } else { 0 };
+    let reachable = if is_running(server) { reached_by(world, id).len() - 1 } else { 0 };
     let well = fault(world, server, language);
     let well = well.unwrap_or_else(|| say!(language, "healthy").to_owned());
     let network = network_labels(world, Some(id), language);
@@ -256,7 +256,7 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
 
 fn messages(store: &Store, server: &Server) -> Vec<(&'static str, u32, u32)> {
     let kinds = MessageKind::ALL.into_iter().map(|kind| {
-        let (sent, received) = server.tally().messages(kind);
+        let (sent, received) = server.stats().messages(kind);
         (store.language.part("message", kind.id(), 0), sent, received)
     });
     kinds.filter(|(_, sent, received)| 0 < sent + received).collect()
@@ -275,7 +275,7 @@ fn peers(store: &Store, server: &Server) -> Vec<(NodeId, u64, u64, String)> {
         return Vec::new();
     }
     let peer = |peer: &raft::Progress| {
-        let text = ago(store, server.tally().heard(peer.id));
+        let text = ago(store, server.stats().last_contact(peer.id));
         (peer.id, peer.next_index.0, peer.match_index.0, text)
     };
     leader.peers.iter().map(peer).collect()
@@ -288,5 +288,5 @@ fn entries(server: &Server) -> Vec<(u64, u64, String, String)> {
         let what = entry::label(server.node(), index, &entry.payload, ToString::to_string);
         Some((index.0, entry.term.0, what, at.to_string()))
     };
-    server.tally().appended().rev().filter_map(entry).collect()
+    server.stats().appended().rev().filter_map(entry).collect()
 }

@@ -111,7 +111,7 @@ impl Store {
             self.resume_work();
         }
 
-        let outcome = self.report(&Health::of(self.timeline().world())).without_figures();
+        let outcome = self.report(&Health::of(self.timeline().world())).without_numbers();
         let branch = self.timeline().branch();
         Narrator::of(&self.play, self.language).walkthrough(branch, self.play.now(), &outcome)
     }

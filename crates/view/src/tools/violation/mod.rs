@@ -52,7 +52,7 @@ fn show_handler(store: &mut Store, record: u64) {
 
 /// Repeats the run on a new branch without its edits, or else with every rule on, up to the first difference.
 fn replay(store: &mut Store) {
-    let last_step = store.play.account().and_then(|chain| chain.steps.last());
+    let last_step = store.play.causal_chain().and_then(|chain| chain.steps.last());
     let Some(violated_at) = last_step.map(|step| step.record.time) else {
         return replay_moment(store);
     };
@@ -71,7 +71,7 @@ fn replay(store: &mut Store) {
             store.selected.clear();
             store.play.rename(store.timeline().current(), name);
 
-            let is_safe = store.timeline().world().broken().is_empty();
+            let is_safe = store.timeline().world().violations().is_empty();
             store.notices.show(Notice::Replay(match difference {
                 Some(difference) => {
                     let [before, now] = explain_difference(&difference, language);
@@ -88,8 +88,8 @@ fn replay(store: &mut Store) {
 /// The correction that enables the blamed rules, or all if none is blamed, with the name of its branch.
 fn rules_to_enable(store: &Store) -> (Correction, String) {
     let disabled = store.timeline().branch().script().disabled_rules(None);
-    let steps = store.play.account().into_iter().flat_map(|chain| &chain.steps);
-    let blamed: RuleSet = steps.filter_map(|step| Some(step.mistake.as_ref()?.rule)).collect();
+    let steps = store.play.causal_chain().into_iter().flat_map(|chain| &chain.steps);
+    let blamed: RuleSet = steps.filter_map(|step| Some(step.skipped_rule.as_ref()?.rule)).collect();
     if blamed.is_empty() || blamed == disabled {
         return (Correction::Rules(disabled), say!(store.language, "replay-with-rules").to_owned());
     }

@@ -1,6 +1,6 @@
 //! The view model of a violation's explanation.
 
-use crate::panel::{BrokenView, StepView};
+use crate::panel::{StepView, ViolationSummary};
 use crate::state::store::Store;
 use playback::messages::causes;
 use scenario::say;
@@ -9,7 +9,7 @@ use scenario::say;
 #[derive(Clone, Debug, PartialEq)]
 pub struct ViolationView {
     /// The property, and what is wrong.
-    pub violation: BrokenView,
+    pub violation: ViolationSummary,
     /// True if the page's headline has those, and the button that replays.
     pub is_in_headline: bool,
     /// The rows. The violation is the first, except among the lines of a log.
@@ -29,12 +29,12 @@ impl ViolationView {
     #[must_use]
     pub(crate) fn of(store: &Store) -> Option<Self> {
         let language = store.language;
-        let violation = BrokenView::of(&store.play, language)?;
+        let violation = ViolationSummary::of(&store.play, language)?;
         let is_log = store.play.log().is_some();
         let shows_chain = if is_log { None } else { Some(store.shows_causal_chain) };
 
         let mut rows = violation.steps.clone();
-        let mut heading = violation.told.clone();
+        let mut heading = violation.summary.clone();
         if shows_chain == Some(false) {
             rows = causes(&store.play, &violation.steps, language);
             heading = say!(language, "violation-story").to_owned();

@@ -44,8 +44,9 @@ fn where_a_property_breaks_play_stops_and_the_page_tells_how_it_came_about() {
         "S3 has noop from term 4 at index 2, but not on disk.",
     ];
     assert_eq!(told.entries, entries);
-    assert!(told.steps.last().is_some_and(|step| step.is_here && step.kind == StepKind::Break));
-    let off = told.steps.iter().find_map(|step| step.mistake.clone()).expect("a rule was missed");
+    assert!(told.steps.last().is_some_and(|step| step.is_here && step.kind == StepKind::Violation));
+    let off =
+        told.steps.iter().find_map(|step| step.skipped_rule.clone()).expect("a rule was missed");
     assert_eq!(
         off.without,
         "Without entries-on-disk, a server acknowledges entries before persisting them."
@@ -74,7 +75,7 @@ fn how_a_property_broke_stays_while_one_looks_at_its_steps() {
     // The explanation can be closed, and asked for again.
     let last = steps.last().expect("it has steps").record;
     store.dispatch(Msg::SeekRecord(last));
-    store.dispatch(Msg::CloseAccount);
+    store.dispatch(Msg::CloseViolation);
     assert_eq!(told(&store), None);
     store.dispatch(Msg::Zoom(0.5));
     assert_eq!(told(&store), None, "it is not told again by itself");
@@ -100,7 +101,7 @@ fn the_rule_is_put_back_and_the_same_actions_are_played_again() {
     let page = Page::of_one_run(&store);
     assert!(
         page.run.why.violation.is_none()
-            && page.run.logs.badges.named.iter().all(|lamp| lamp.broken.is_none())
+            && page.run.logs.badges.named.iter().all(|badge| badge.violation.is_none())
     );
     let faults = page.run.timeline.jumps[2];
     assert_eq!(faults.1, 4, "what was done is done again");

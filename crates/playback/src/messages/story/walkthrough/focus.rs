@@ -51,7 +51,7 @@ impl StepFocus {
                 self.has_unsent_request |= action.client_request().is_some()
             }
             EventKind::Server(server, _, step) => self.add_step(*server, step, row, narrator),
-            EventKind::Violation(violation, _) if violation.property.is_of_time() => {}
+            EventKind::Violation(violation, _) if violation.property.is_liveness() => {}
             EventKind::Violation(violation, entries) => {
                 let servers = [violation.server].into_iter().chain(violation.other).collect();
                 self.servers = self.servers.union(servers);

@@ -78,7 +78,7 @@ impl Story {
         let mut violation = None;
         while let Some(it) = run.step(&script, end) {
             if record < it.number {
-                let first = it.consequences.violations.iter().find(|it| !it.property.is_of_time());
+                let first = it.consequences.violations.iter().find(|it| !it.property.is_liveness());
                 violation = violation.or(first.map(|first| (it.time, *first)));
                 let time = it.time;
                 let record = it.clone();
@@ -107,7 +107,7 @@ impl Story {
             narrated(self.script.clone(), (self.begins, &notes, self.end), texts, language);
         let expect = |(at, it): (Time, Violation)| Expect {
             line: SourceLine(0),
-            claim: Claim::Breaks(at, it.property),
+            claim: Claim::Violates(at, it.property),
         };
         scenario.expects.extend(self.violation.map(expect));
         scenario.end = scenario.default_end();

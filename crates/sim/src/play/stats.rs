@@ -22,7 +22,7 @@ pub struct Baseline {
 
 /// The figures of a run since a moment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Figures {
+pub struct RunStats {
     /// The time without a leader that is awake and connected to a majority. The first election is left out, but a
     /// run that has not elected anyone counts whole.
     pub leaderless: Duration,
@@ -50,11 +50,11 @@ impl Baseline {
 }
 
 fn sent(world: &World) -> (u64, u64) {
-    let each = world.servers().iter().map(|server| server.tally().sent());
+    let each = world.servers().iter().map(|server| server.stats().sent());
     each.fold((0, 0), |(messages, bytes), (more, size)| (messages + more, bytes + size))
 }
 
-impl Figures {
+impl RunStats {
     /// The figures of a run that is at this moment of its branch.
     #[must_use]
     pub fn of(branch: &Branch, world: &World, since: &Baseline) -> Self {
@@ -65,7 +65,7 @@ impl Figures {
             from <= change.time && change.time <= now && change.to == RoleKind::Candidate
         });
         let (messages, bytes) = sent(world);
-        let mut figures = Self {
+        let mut stats = Self {
             leaderless: leaderless(branch, from, now),
             elections: candidacies.count(),
             messages: messages.saturating_sub(since.messages),
@@ -74,16 +74,16 @@ impl Figures {
             ..Self::default()
         };
         for request in world.completed_from(since.completed) {
-            figures.requests += 1;
+            stats.requests += 1;
             if let RequestStatus::Completed { outcome, .. } = &request.status {
                 let is_command = matches!(request.operation, ClientOperation::Command(_));
                 let is_done = matches!(outcome, Outcome::Acknowledged { .. });
-                figures.commands += u64::from(is_command && is_done);
+                stats.commands += u64::from(is_command && is_done);
                 let is_answer = is_done || matches!(outcome, Outcome::Read { .. });
-                figures.answered += usize::from(is_answer);
+                stats.answered += usize::from(is_answer);
             }
         }
-        figures
+        stats
     }
 }
 
@@ -91,7 +91,7 @@ impl Figures {
 #[must_use]
 pub fn leaderless(branch: &Branch, from: Time, to: Time) -> Duration {
     let history = branch.history();
-    if history.leads().first().is_none_or(|lead| lead.time > to) {
+    if history.leader_changes().first().is_none_or(|change| change.time > to) {
         return to.since(from);
     }
     let periods = LeaderlessPeriod::all(history, to, u64::MAX);
@@ -116,15 +116,15 @@ impl LeaderlessPeriod {
     #[must_use]
     pub fn all(history: &History, now: Time, last_record: u64) -> Vec<Self> {
         let mut periods = Vec::new();
-        let mut start = history.leads().first().map(|lead| (lead.time, None));
-        let changes = history.working_leads.iter();
-        for (number, lead) in
+        let mut start = history.leader_changes().first().map(|change| (change.time, None));
+        let changes = history.working_leader_changes.iter();
+        for (number, change) in
             changes.take_while(|(number, it)| it.time <= now && *number <= last_record)
         {
             if let Some((from, record)) = start {
-                periods.push(Self { from, to: lead.time, record, is_open: false });
+                periods.push(Self { from, to: change.time, record, is_open: false });
             }
-            start = if lead.leader.is_none() { Some((lead.time, Some(*number))) } else { None };
+            start = if change.leader.is_none() { Some((change.time, Some(*number))) } else { None };
         }
 
         if let Some((from, record)) = start {

@@ -2,14 +2,14 @@
 
 use crate::network::flight::MessageKind;
 use crate::server::role_kind::Edge;
-use crate::sorted::Sorted;
+use crate::sorted::SortedMap;
 use crate::time::{Duration, Time};
 use alloc::collections::VecDeque;
 use raft::{Index, NodeId};
 
 /// The numbers of one server.
 #[derive(Clone, Debug, Default)]
-pub struct Tally {
+pub struct ServerStats {
     sent: [u32; MessageKind::COUNT],
     /// The bytes of all that.
     bytes: u64,
@@ -17,16 +17,16 @@ pub struct Tally {
     /// The number of times it took each edge of the role diagram.
     taken: [u32; Edge::COUNT],
     /// The total time in flight of its messages, and their number.
-    outward: (u64, u32),
+    outbound_latency: (u64, u32),
     /// The same for received messages.
-    inward: (u64, u32),
+    inbound_latency: (u64, u32),
     /// The time at which it last heard from each other server.
-    heard: Sorted<NodeId, Time>,
+    last_contact: SortedMap<NodeId, Time>,
     /// The last entries that it appended, and when.
     appended: VecDeque<(Index, Time)>,
 }
 
-impl Tally {
+impl ServerStats {
     /// The number of recent entries whose time is kept.
     const LAST_ENTRIES: usize = 10;
 
@@ -41,7 +41,7 @@ impl Tally {
 
     /// Counts a sent message that arrived after this time in flight.
     pub(crate) fn count_arrived(&mut self, after: Duration) {
-        self.outward = (self.outward.0 + after.0, self.outward.1 + 1);
+        self.outbound_latency = (self.outbound_latency.0 + after.0, self.outbound_latency.1 + 1);
     }
 
     pub(crate) fn count_received(
@@ -52,8 +52,8 @@ impl Tally {
         now: Time,
     ) {
         self.received[kind as usize] += 1;
-        self.inward = (self.inward.0 + after.0, self.inward.1 + 1);
-        self.heard.insert(from, now);
+        self.inbound_latency = (self.inbound_latency.0 + after.0, self.inbound_latency.1 + 1);
+        self.last_contact.insert(from, now);
     }
 
     /// Forgets the arrival times of the entries after `last`.
@@ -96,13 +96,13 @@ impl Tally {
     #[must_use]
     pub fn mean_round_trip(&self) -> Option<Duration> {
         let mean = |(all, count): (u64, u32)| all.checked_div(u64::from(count));
-        Some(Duration(mean(self.outward)? + mean(self.inward)?))
+        Some(Duration(mean(self.outbound_latency)? + mean(self.inbound_latency)?))
     }
 
     /// The time at which it last heard from this server.
     #[must_use]
-    pub fn heard(&self, from: NodeId) -> Option<Time> {
-        self.heard.get(&from).copied()
+    pub fn last_contact(&self, from: NodeId) -> Option<Time> {
+        self.last_contact.get(&from).copied()
     }
 
     /// The last entries that it appended, the newest last, and when.
