@@ -14,7 +14,7 @@ const MIN_HEIGHT: f64 = 70.0;
 
 pub(crate) fn draw(pen: &mut Pen, run: &RunView, now: Time, width: f64) {
     let timeline = &run.timeline;
-    let bands = timeline.bands.len() + timeline.beside.as_ref().map_or(0, |run| run.bands.len());
+    let bands = timeline.bands.len() + timeline.compared.as_ref().map_or(0, |run| run.bands.len());
     let size = Size {
         width: width - 2.0 * Picture::MARGIN,
         height: (BAND * bands as f64).max(MIN_HEIGHT) + Tracks::MARKS + Tracks::AXIS + 6.0,

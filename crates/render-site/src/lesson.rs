@@ -127,7 +127,7 @@ pub(crate) fn open(fragment: &str, language: Language) -> Store {
 
 /// Finishes a seek, which the store does piece by piece.
 pub(crate) fn arrive(store: &mut Store) {
-    while store.is_seeking() || store.playback().pair().is_some_and(|pair| pair.lags) {
+    while store.is_seeking() || store.playback().pair().is_some_and(|pair| pair.is_behind) {
         store.dispatch(Msg::Tick(0.0));
     }
 }

@@ -62,7 +62,7 @@ impl Page {
 
         // The drawer and a lesson share the place of the second run.
         if is_wide && (page.lesson.is_none() || page.drawer.is_none()) {
-            page.compared = store.of_other(|other| RunView::of_compared(other, viewers));
+            page.compared = store.with_other_run(|other| RunView::of_compared(other, viewers));
         }
         page
     }

@@ -39,7 +39,7 @@ impl App {
         let (Some(second), Some(other)) = (&mut self.compared_mover, &self.page.compared) else {
             return;
         };
-        let Some(motion) = self.store.of_other(Motion::of) else { return };
+        let Some(motion) = self.store.with_other_run(Motion::of) else { return };
         let timeline = &other.timeline;
         second.show(&Scene {
             motion: &motion,

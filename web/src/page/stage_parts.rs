@@ -17,7 +17,7 @@ use yew::prelude::*;
 pub(super) fn runs(tabs: &[RunTab; 2], language: Language, dispatch: &Dispatch) -> Html {
     let tab = |tab: &RunTab| {
         let can_turn = !tab.is_shown && !tab.is_later;
-        let onclick = can_turn.then(|| on_click(dispatch, Msg::TurnPair));
+        let onclick = can_turn.then(|| on_click(dispatch, Msg::SwapPair));
         html! {
             <button aria-pressed={tab.is_shown.to_string()} disabled={tab.is_later} {onclick}>
                 <b key={tab.name.clone()}>{ &tab.name }</b>

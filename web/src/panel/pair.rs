@@ -20,7 +20,7 @@ pub(super) fn switch(names: &Names, dispatch: &Dispatch) -> Html {
 /// The button of one run: 0 is the original, and 1 the changed one.
 fn run_button(names: &Names, side: usize, dispatch: &Dispatch) -> Html {
     let is_on = names.is_changed == (side == 1);
-    let turn = if is_on { None } else { Some(on_click(dispatch, Msg::TurnPair)) };
+    let turn = if is_on { None } else { Some(on_click(dispatch, Msg::SwapPair)) };
     let name = names.sides[side].clone();
     html! {
         <button

@@ -74,7 +74,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         "panel",
         "timeline",
         timeline.is_stretched.then_some("is-stretched"),
-        timeline.beside.as_ref().map(|_| "has-pair")
+        timeline.compared.as_ref().map(|_| "has-pair")
     );
     let steps = if *is_embedded { None } else { pending.as_deref() };
 
@@ -99,7 +99,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
                         dispatch={dispatch.clone()}
                     />
                 </div>
-                if let Some(beside) = &timeline.beside { { names(&beside.names, dispatch) } }
+                if let Some(compared) = &timeline.compared { { names(&compared.names, dispatch) } }
                 <div data-name={TRACKS} class="tracks" translate="no">
                     <svg
                         ref={&surface}
@@ -170,7 +170,7 @@ fn names(names: &Names, dispatch: &Dispatch) -> Html {
 fn run_name(names: &Names, side: usize, dispatch: &Dispatch) -> Html {
     let is_on = names.is_changed == (side == 1);
     let class = classes!("run", is_on.then_some("is-on"));
-    let turn = if is_on { None } else { Some(on_click(dispatch, Msg::TurnPair)) };
+    let turn = if is_on { None } else { Some(on_click(dispatch, Msg::SwapPair)) };
     html! {
         <button
             key={names.whole(side)}

@@ -14,18 +14,18 @@ pub struct Pair {
     /// True if the run with the difference is shown.
     pub is_changed: bool,
     /// The search for the first difference.
-    pub parting: DivergenceSearch,
+    pub divergence: DivergenceSearch,
     /// True if the other run, or that search, is behind.
-    pub lags: bool,
+    pub is_behind: bool,
 }
 
 impl Pair {
     /// The branches without and with the difference; none if nothing is beside the current one.
     #[must_use]
     pub fn branches(&self, timeline: &Timeline) -> Option<[BranchId; 2]> {
-        let (beside, _) = timeline.beside()?;
+        let (compared, _) = timeline.compared()?;
         let here = timeline.current();
-        Some(if self.is_changed { [beside, here] } else { [here, beside] })
+        Some(if self.is_changed { [compared, here] } else { [here, compared] })
     }
 }
 
@@ -35,7 +35,8 @@ pub(crate) struct SavedPair {
     /// The difference, as a scenario says it.
     pub(crate) comparison: String,
     /// The branch beside the current one.
-    pub(crate) beside: usize,
+    #[serde(rename = "beside")]
+    pub(crate) compared: usize,
     /// True if the current one has the difference.
     pub(crate) is_changed: bool,
 }

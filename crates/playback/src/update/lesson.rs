@@ -51,8 +51,8 @@ impl Playback {
         }
         let pair = self.pair.as_ref()?;
         if pair.comparison == comparison && pair.is_changed != is_second {
-            self.keep_pair();
-            self.turn();
+            self.sync_pair();
+            self.swap_pair();
         }
         None
     }

@@ -141,7 +141,7 @@ impl Playback {
             StartAt::AtNote(note) => playback.go_to_note(note),
         };
 
-        playback.keep_pair();
+        playback.sync_pair();
         Opened { playback, plays, remark: remark.or(seek_remark).or(comparison_remark) }
     }
 }

@@ -15,8 +15,9 @@ impl Playback {
 
     /// The branch that the user made, and its world.
     pub(crate) fn own_run(&self) -> (&Branch, &World) {
-        let beside = self.timeline.beside().filter(|(id, _)| *id == self.own_branch());
-        let own = beside.and_then(|(id, world)| Some((self.timeline.branches().get(id.0)?, world)));
+        let compared = self.timeline.compared().filter(|(id, _)| *id == self.own_branch());
+        let own =
+            compared.and_then(|(id, world)| Some((self.timeline.branches().get(id.0)?, world)));
         own.unwrap_or((self.timeline.branch(), self.timeline.world()))
     }
 

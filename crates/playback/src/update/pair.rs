@@ -8,7 +8,7 @@ use sim::{Action, ActionError, Baseline, BranchId, DivergenceSearch, SettingActi
 
 impl Playback {
     /// The most records that the other run, and the search for the first difference, pass at once.
-    const MAX_BESIDE: usize = 20_000;
+    const MAX_CATCH_UP_RECORDS: usize = 20_000;
 
     /// Plays a second run beside this one.
     ///
@@ -25,7 +25,7 @@ impl Playback {
         let record = self.timeline.record();
         let begun = comparison.begin(&mut self.timeline).map(|since| {
             self.pair = self.pair_of(comparison, since);
-            self.unnamed = self.timeline.beside().map(|(id, _)| id);
+            self.unnamed = self.timeline.compared().map(|(id, _)| id);
         });
         self.timeline.seek_moment(now, record);
         begun
@@ -38,17 +38,17 @@ impl Playback {
     }
 
     /// The pair as a visit keeps it.
-    pub(crate) fn kept_pair(&self) -> Option<SavedPair> {
+    pub(crate) fn saved_pair(&self) -> Option<SavedPair> {
         let Pair { comparison, is_changed, .. } = self.pair.as_ref()?;
-        let (beside, _) = self.timeline.beside()?;
+        let (compared, _) = self.timeline.compared()?;
         let comparison = comparison.to_string();
-        Some(SavedPair { comparison, beside: beside.0, is_changed: *is_changed })
+        Some(SavedPair { comparison, compared: compared.0, is_changed: *is_changed })
     }
 
     /// Compares again what a visit compared. Both branches are there already.
     pub(crate) fn resume_pair(&mut self, kept: &SavedPair) {
         let Ok(comparison) = Comparison::read(&kept.comparison) else { return };
-        self.timeline.set_compared(BranchId(kept.beside));
+        self.timeline.set_compared(BranchId(kept.compared));
         if kept.is_changed {
             self.timeline.swap_compared();
         }
@@ -58,15 +58,15 @@ impl Playback {
         let since = comparison.from.map(|_| Baseline::of(self.timeline.world()));
         self.pair = self.pair_of(comparison, since.unwrap_or_default());
         if kept.is_changed {
-            self.turn();
+            self.swap_pair();
         }
     }
 
     /// The comparison of the current run with the one beside it.
     fn pair_of(&self, comparison: Comparison, since: Baseline) -> Option<Pair> {
-        let (beside, _) = self.timeline.beside()?;
-        let parting = DivergenceSearch::new(&self.timeline, [self.timeline.current(), beside])?;
-        Some(Pair { comparison, since, is_changed: false, parting, lags: true })
+        let (compared, _) = self.timeline.compared()?;
+        let parting = DivergenceSearch::new(&self.timeline, [self.timeline.current(), compared])?;
+        Some(Pair { comparison, since, is_changed: false, divergence: parting, is_behind: true })
     }
 
     /// Compares no more. Both runs stay as branches.
@@ -79,7 +79,7 @@ impl Playback {
     }
 
     /// Shows the other run of two.
-    pub fn turn(&mut self) {
+    pub fn swap_pair(&mut self) {
         if let Some(pair) = &mut self.pair {
             pair.is_changed = !pair.is_changed;
             self.timeline.swap_compared();
@@ -89,8 +89,8 @@ impl Playback {
     /// Shows this branch from the same moment.
     pub fn switch(&mut self, branch: BranchId) {
         self.leave_passage();
-        if self.timeline.beside().is_some_and(|(beside, _)| beside == branch) {
-            return self.turn();
+        if self.timeline.compared().is_some_and(|(compared, _)| compared == branch) {
+            return self.swap_pair();
         }
         if branch != self.timeline.current() {
             self.end_comparison();
@@ -100,28 +100,30 @@ impl Playback {
 
     /// Brings the other run to this moment, and searches on for the first difference.
     #[inline(never)]
-    pub fn keep_pair(&mut self) {
+    pub fn sync_pair(&mut self) {
         let Some(pair) = &mut self.pair else { return };
         let Some(branches) = pair.branches(&self.timeline) else {
             self.pair = None;
             return;
         };
-        if pair.parting.branches() != branches
+        if pair.divergence.branches() != branches
             && let Some(divergence) = DivergenceSearch::new(&self.timeline, branches)
         {
-            pair.parting = divergence;
+            pair.divergence = divergence;
         }
         // A moment that is far away is reached first.
-        let is_there = self.heading.is_none() && self.timeline.advance_compared(Self::MAX_BESIDE);
+        let is_there =
+            self.heading.is_none() && self.timeline.advance_compared(Self::MAX_CATCH_UP_RECORDS);
         let until = self.timeline.now();
-        pair.lags = !(is_there && pair.parting.advance(&self.timeline, until, Self::MAX_BESIDE));
+        pair.is_behind = !(is_there
+            && pair.divergence.advance(&self.timeline, until, Self::MAX_CATCH_UP_RECORDS));
     }
 
     /// The time of the first difference between the compared runs, which may lie up to ten seconds ahead.
     pub fn find_difference(&mut self) -> Option<Time> {
         const MAX_RECORDS: usize = 200_000;
-        self.keep_pair();
-        let mut search = self.pair.as_ref()?.parting.clone();
+        self.sync_pair();
+        let mut search = self.pair.as_ref()?.divergence.clone();
         search.advance(
             &self.timeline,
             self.timeline.now() + sim::Duration::ms(10_000),
@@ -153,18 +155,18 @@ impl Playback {
             let from = Some(self.timeline.now());
             self.begin_pair(Comparison { from, change })?;
             if is_changed {
-                self.turn();
+                self.swap_pair();
             }
             return Ok(());
         }
         let done = self.timeline.repeat_in_compared();
         let now = self.timeline.now();
         if let Some(pair) = &mut self.pair
-            && pair.parting.found().is_none_or(|found| now <= found.at)
+            && pair.divergence.found().is_none_or(|found| now <= found.at)
             && let Some(branches) = pair.branches(&self.timeline)
             && let Some(divergence) = DivergenceSearch::new(&self.timeline, branches)
         {
-            pair.parting = divergence;
+            pair.divergence = divergence;
         }
         done
     }

@@ -151,7 +151,7 @@ impl Visit {
     fn identity(&self) -> impl PartialEq {
         // Either run of a comparison may be the one that is shown.
         let base =
-            self.pair.as_ref().filter(|it| it.is_changed).map_or(self.current, |it| it.beside);
+            self.pair.as_ref().filter(|it| it.is_changed).map_or(self.current, |it| it.compared);
         let texts = [&self.lesson, &self.written].map(|it| it.as_ref().map(|it| &it.0));
         (
             base,
@@ -283,7 +283,7 @@ impl Playback {
             selected: None,
             is_on_stage: false,
             own: self.undo_stack.keep(),
-            pair: self.kept_pair(),
+            pair: self.saved_pair(),
             is_foreign: self.timeline.world().settings().own.is_some(),
             home: self.home.0,
             pins: self.chosen_pins().map(|pins| pins.iter().map(|it| it.option()).collect()),

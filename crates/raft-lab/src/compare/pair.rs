@@ -123,7 +123,7 @@ pub(super) fn play(
 
 impl Pair {
     fn of(timeline: &mut Timeline, comparison: &Comparison, baseline: &Baseline) -> Option<Self> {
-        let (other, _) = timeline.beside()?;
+        let (other, _) = timeline.compared()?;
         let branches: [BranchId; 2] = [timeline.current(), other];
         let settings = timeline.branch().script().settings;
         let mut divergence = DivergenceSearch::new(timeline, branches)?;

@@ -52,7 +52,7 @@ impl Timeline {
         };
         let current = self.add(branch)?;
         let (run, recent) = beside;
-        self.beside = Some(Box::new(ComparedPosition { current, run, recent }));
+        self.compared = Some(Box::new(ComparedPosition { current, run, recent }));
         self.advance_compared(usize::MAX);
         Ok(())
     }
@@ -65,24 +65,24 @@ impl Timeline {
         }
         let Some(branch) = self.branches().get(other.0) else { return };
         let run = Run::new(branch.script());
-        self.beside =
+        self.compared =
             Some(Box::new(ComparedPosition { current: other, run, recent: VecDeque::new() }));
         self.advance_compared(usize::MAX);
     }
 
     /// Plays the run that is beside this one, and this one beside it.
     pub fn swap_compared(&mut self) {
-        if let Some(beside) = &mut self.beside {
-            core::mem::swap(&mut self.current, &mut beside.current);
-            core::mem::swap(&mut self.run, &mut beside.run);
-            core::mem::swap(&mut self.recent, &mut beside.recent);
+        if let Some(compared) = &mut self.compared {
+            core::mem::swap(&mut self.current, &mut compared.current);
+            core::mem::swap(&mut self.run, &mut compared.run);
+            core::mem::swap(&mut self.recent, &mut compared.recent);
         }
     }
 
     /// Brings the run beside this one to this moment, over at most `max` records. True if it
     /// arrived, or if there is none.
     pub fn advance_compared(&mut self, max: usize) -> bool {
-        if self.beside.is_none() {
+        if self.compared.is_none() {
             return true;
         }
         let now = self.now();
@@ -100,7 +100,7 @@ impl Timeline {
     pub fn repeat_in_compared(&mut self) -> Result<(), ActionError> {
         let done = self.run.actions_done();
         let timed = done.checked_sub(1).and_then(|last| self.branch().script().actions.get(last));
-        let (Some(timed), true) = (timed.cloned(), self.beside.is_some()) else { return Ok(()) };
+        let (Some(timed), true) = (timed.cloned(), self.compared.is_some()) else { return Ok(()) };
         let keeps = !self.future_actions().is_empty();
         self.swap_compared();
         self.rewind_to((timed.at, timed.after));
@@ -117,7 +117,7 @@ impl Timeline {
     /// # Errors
     /// There are too many branches; then nothing changed.
     pub fn undo_in_compared(&mut self, count: usize) -> Result<(), ActionError> {
-        if self.beside.is_none() {
+        if self.compared.is_none() {
             return Ok(());
         }
         let keeps = !self.future_actions().is_empty();
@@ -137,7 +137,7 @@ impl Timeline {
 
     /// Plays no run beside this one any more. Its branch stays.
     pub fn end_comparison(&mut self) {
-        self.beside = None;
+        self.compared = None;
     }
 
     /// The actions so far that name a request by a number which stands for another request in the run beside this one.
@@ -151,7 +151,7 @@ impl Timeline {
             let (
                 Action::Caller(CallerAction::Retry(id, _) | CallerAction::Unwatch(id)),
                 Some((_, other)),
-            ) = (&timed.action, self.beside())
+            ) = (&timed.action, self.compared())
             else {
                 return false;
             };
@@ -163,7 +163,7 @@ impl Timeline {
 
     /// The branch beside this one, and its world.
     #[must_use]
-    pub fn beside(&self) -> Option<(BranchId, &World)> {
-        self.beside.as_ref().map(|beside| (beside.current, beside.run.world()))
+    pub fn compared(&self) -> Option<(BranchId, &World)> {
+        self.compared.as_ref().map(|compared| (compared.current, compared.run.world()))
     }
 }

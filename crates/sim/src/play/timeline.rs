@@ -26,7 +26,7 @@ pub struct Timeline {
     pub(super) run: Run,
     pub(super) recent: VecDeque<Record>,
     /// The run beside this one, while two are compared.
-    pub(super) beside: Option<Box<ComparedPosition>>,
+    pub(super) compared: Option<Box<ComparedPosition>>,
 }
 
 /// The reason why an action was not accepted.
@@ -50,7 +50,13 @@ impl Timeline {
         let branch = Branch::new(script);
         let run = Run::new(&branch.script);
         let current = BranchId::default();
-        Self { branches: alloc::vec![branch], current, run, recent: VecDeque::new(), beside: None }
+        Self {
+            branches: alloc::vec![branch],
+            current,
+            run,
+            recent: VecDeque::new(),
+            compared: None,
+        }
     }
 
     /// The maximum number of records that are replayed to restore a timeline.

@@ -39,7 +39,7 @@ fn the_first_difference_is_what_a_server_decided_and_both_runs_go_on() {
     let mut timeline = Timeline::new(script());
     timeline.seek(Time::ms(300));
     timeline.compare(&[(setting("raft pre-vote"), SettingValue::Switch(true))], false).unwrap();
-    let (other, _) = timeline.beside().unwrap();
+    let (other, _) = timeline.compared().unwrap();
     let mut parting = DivergenceSearch::new(&timeline, [timeline.current(), other]).unwrap();
     for ms in 301..1_500 {
         timeline.seek(Time::ms(ms));
@@ -62,7 +62,7 @@ fn the_first_difference_is_what_a_server_decided_and_both_runs_go_on() {
     assert_is_its_script(&timeline);
     timeline.seek(Time::ms(100));
     assert!(timeline.advance_compared(usize::MAX));
-    assert_eq!(timeline.beside().unwrap().1.now(), Time::ms(100));
+    assert_eq!(timeline.compared().unwrap().1.now(), Time::ms(100));
     assert_is_its_script(&timeline);
 }
 
@@ -73,7 +73,7 @@ fn a_slower_network_alone_is_no_difference_until_a_server_decides_otherwise() {
     timeline.compare(&[(setting("network latency"), slowdown)], true).unwrap();
     timeline.seek(Time::ms(1_000));
     timeline.advance_compared(usize::MAX);
-    let (other, world) = timeline.beside().unwrap();
+    let (other, world) = timeline.compared().unwrap();
     assert_ne!(world.digest(), timeline.world().digest());
     let mut parting = DivergenceSearch::new(&timeline, [timeline.current(), other]).unwrap();
     parting.advance(&timeline, Time::ms(1_000), usize::MAX);
@@ -112,12 +112,12 @@ fn what_takes_a_new_run_is_compared_from_the_beginning_only() {
         timeline.compare(&[(servers, SettingValue::Number(3))], false),
         Err(ActionError::Refused(Refusal::OnlyForANewRun(servers)))
     );
-    assert!(timeline.beside().is_none());
+    assert!(timeline.compared().is_none());
     timeline.compare(&[(servers, SettingValue::Number(3))], true).unwrap();
-    assert_eq!(timeline.beside().unwrap().1.servers().len(), 3);
+    assert_eq!(timeline.compared().unwrap().1.servers().len(), 3);
     assert_eq!(timeline.branches().len(), 2);
     timeline.end_comparison();
-    assert_eq!((timeline.branches().len(), timeline.beside().is_none()), (2, true));
+    assert_eq!((timeline.branches().len(), timeline.compared().is_none()), (2, true));
 }
 
 /// The same actions in both, from a moment between two events too, so that a link brings both back.
@@ -146,7 +146,7 @@ fn an_action_between_two_events_happens_between_them_in_both_runs() {
         let there = |timeline: &mut Timeline| {
             timeline.seek(Time::ms(900));
             timeline.advance_compared(usize::MAX);
-            timeline.beside().unwrap().1.digest()
+            timeline.compared().unwrap().1.digest()
         };
         let mut again = Timeline::new(timeline.branch().script().clone());
         again.seek(Time::ms(300));
@@ -173,7 +173,7 @@ fn undone_is_what_was_done_in_both() {
         timeline.undo_actions(record).unwrap();
         timeline.undo_in_compared(1).unwrap();
         timeline.advance_compared(usize::MAX);
-        let (other, world) = timeline.beside().unwrap();
+        let (other, world) = timeline.compared().unwrap();
         assert_eq!(timeline.branches()[other.0].script().actions.len(), left);
         assert_eq!(world.now(), timeline.now());
     }

@@ -64,17 +64,17 @@ impl TimelineDrawing {
     pub fn of(panel: &TimelinePanel, now: Time, size: Size, language: Language) -> Self {
         let timeline = &panel;
         let scale = Scale::of(timeline.from, timeline.to, size.width);
-        let measured = if timeline.beside.is_none() { panel.measured.as_ref() } else { None };
+        let measured = if timeline.compared.is_none() { panel.measured.as_ref() } else { None };
         let top = if measured.is_some() { Tracks::MARKS + BRACKET_HEIGHT } else { Tracks::MARKS };
         let (plot, other) = Plot::both(panel, scale, top, size.height);
 
         let mut leaders = Vec::new();
         let mut runs = Vec::new();
-        if let (Some(beside), Some(other)) = (&timeline.beside, &other) {
-            if let Some(first) = beside.first {
+        if let (Some(compared), Some(other)) = (&timeline.compared, &other) {
+            if let Some(first) = compared.first {
                 runs.extend([plot.divergence(first), other.divergence(first)]);
             }
-            let rows = Shape::group(other.rows(&beside.bands, &beside.flights, panel));
+            let rows = Shape::group(other.rows(&compared.bands, &compared.flights, panel));
             runs.push(rows.opacity(0.85).marked(Mark::OtherRun));
         }
         runs.extend(plot.rows(&timeline.bands, &timeline.flights, panel));
@@ -130,14 +130,14 @@ struct Plot {
 
 /// True if the shown run is the lower of two. The run without the change is above.
 fn is_below(timeline: &TimelinePanel) -> bool {
-    timeline.beside.as_ref().is_some_and(|beside| beside.names.is_changed)
+    timeline.compared.as_ref().is_some_and(|compared| compared.names.is_changed)
 }
 
 impl Plot {
     /// The area of the shown run, and that of the compared one. They share the height between `top` and the axis.
     fn both(panel: &TimelinePanel, scale: Scale, top: f64, height: f64) -> (Self, Option<Self>) {
         let timeline = &panel;
-        let runs = if timeline.beside.is_some() { 2.0 } else { 1.0 };
+        let runs = if timeline.compared.is_some() { 2.0 } else { 1.0 };
         let share = (height - top - Tracks::AXIS).max(1.0) / runs;
         let band = if panel.band.is_some() { leaders::HEIGHT + 2.0 } else { 0.0 };
         let has_rows = panel.band.is_none() || share - band >= MIN_ROWS_HEIGHT;
@@ -147,7 +147,7 @@ impl Plot {
             let room = if has_rows { share - band - 4.0 * (runs - 1.0) } else { 0.0 };
             Self { scale, top, tracks: Tracks::within(count, top + band, room, height), has_rows }
         };
-        let other = timeline.beside.as_ref().map(|it| plot(it.bands.len(), !is_below(timeline)));
+        let other = timeline.compared.as_ref().map(|it| plot(it.bands.len(), !is_below(timeline)));
         (plot(timeline.bands.len(), is_below(timeline)), other)
     }
 

@@ -244,7 +244,7 @@ pub const TABLE: &[Row] = &[
         shown: "v",
         means: line("key-turn"),
         keys: &["v"],
-        meaning: InLab(|_| Some(Msg::TurnPair)),
+        meaning: InLab(|_| Some(Msg::SwapPair)),
     },
     Row {
         shown: "d",

@@ -85,5 +85,5 @@ pub use servers::{Joint, ServerView};
 pub use sites::SiteDetails;
 pub use table::Table;
 pub use timeline::{LeaderBand, TimelinePanel};
-pub use tracks::{Band, BesideView, FlightView, MarkerKind, MarkerView, Piece};
+pub use tracks::{Band, ComparedView, FlightView, MarkerKind, MarkerView, Piece};
 pub use why::WhyPanel;

@@ -43,10 +43,10 @@ impl Names {
 pub(crate) fn runs(play: &Playback) -> Option<[(&Branch, &World); 2]> {
     let pair = play.pair()?;
     let timeline = play.timeline();
-    let (_, beside) = timeline.beside()?;
+    let (_, compared) = timeline.compared()?;
     let worlds = match pair.is_changed {
-        true => [beside, timeline.world()],
-        false => [timeline.world(), beside],
+        true => [compared, timeline.world()],
+        false => [timeline.world(), compared],
     };
     let [own, changed] = pair.branches(timeline)?.map(|id| timeline.branches().get(id.0));
     Some([(own?, worlds[0]), (changed?, worlds[1])])

@@ -6,7 +6,8 @@ use super::leadership::Leadership;
 use super::names::ServerNames;
 use super::overview::Overview;
 use super::tracks::{
-    Band, BesideView, FlightView, MarkerKind, MarkerView, Past, band, flights, markers, step_ticks,
+    Band, ComparedView, FlightView, MarkerKind, MarkerView, Past, band, flights, markers,
+    step_ticks,
 };
 use crate::state::player::Player;
 use crate::state::store::Store;
@@ -52,7 +53,7 @@ pub struct TimelinePanel {
     /// The whole run, and every branch of it.
     pub overview: Overview,
     /// The run beside this one, if two are compared.
-    pub beside: Option<BesideView>,
+    pub compared: Option<ComparedView>,
     /// The servers' names in an imported log.
     pub names: ServerNames,
     /// The server and the time of the selected step towards a violation.
@@ -121,7 +122,7 @@ impl TimelinePanel {
             },
             branches: if is_run { BranchView::all(store) } else { Vec::new() },
             overview: Overview::of(store),
-            beside: store.play.pair().and_then(|_| BesideView::of(store)),
+            compared: store.play.pair().and_then(|_| ComparedView::of(store)),
             names: ServerNames::of(store),
             selected_step: selected_step(store, shown),
             console: Vec::new(),
@@ -155,7 +156,7 @@ impl TimelinePanel {
 impl LeaderBand {
     fn of(store: &Store, history: &History, end: Time) -> Self {
         let timeline = store.timeline();
-        let other = timeline.beside().and_then(|(id, _)| timeline.branches().get(id.0));
+        let other = timeline.compared().and_then(|(id, _)| timeline.branches().get(id.0));
         Self {
             shown: Leadership::all(history, store.window, end),
             compared: other

@@ -15,7 +15,7 @@ use sim::{
 
 /// The run beside the one that is shown.
 #[derive(Clone, Debug, PartialEq)]
-pub struct BesideView {
+pub struct ComparedView {
     /// The names of both.
     pub names: Names,
     /// One band a server, ascending.
@@ -104,9 +104,9 @@ pub enum MarkerKind {
 /// The most message lines that are drawn; a wider window shows bands only.
 const MAX_FLIGHTS: usize = 2_500;
 
-impl BesideView {
+impl ComparedView {
     pub(super) fn of(store: &Store) -> Option<Self> {
-        let (id, world) = store.timeline().beside()?;
+        let (id, world) = store.timeline().compared()?;
         let branch = store.timeline().branches().get(id.0)?;
         let window = store.window;
         let seen = branch.end().min(window.to());
@@ -115,7 +115,7 @@ impl BesideView {
             names: Names::of(&store.play, store.language)?,
             bands: servers.iter().map(|id| band(id, branch.history(), window, seen)).collect(),
             flights: flights(branch.history(), window, seen),
-            first: store.play.pair()?.parting.found().map(|found| found.at),
+            first: store.play.pair()?.divergence.found().map(|found| found.at),
         })
     }
 }
@@ -318,7 +318,7 @@ pub(super) fn markers(store: &Store, window: Window) -> Vec<MarkerView> {
 }
 
 fn first_difference(store: &Store, window: Window) -> Option<MarkerView> {
-    let time = store.play.pair()?.parting.found()?.at;
+    let time = store.play.pair()?.divergence.found()?.at;
     let is_to_come = store.timeline().now() < time;
     let label = say!(store.language, "compare-first").to_owned();
     let kind = MarkerKind::Difference;

@@ -175,7 +175,7 @@ impl Msg {
             | Self::Answer(_)
             | Self::Replay
             | Self::Advance
-            | Self::TurnPair
+            | Self::SwapPair
             | Self::ToDifference
             | Self::EndComparison
             | Self::Share(_) => RUN,
@@ -287,7 +287,7 @@ impl FindMsg {
 impl CompareMsg {
     const fn class(&self) -> Class {
         match self {
-            Self::Differ(_) | Self::DifferBy(_) | Self::DifferFromStart(_) => RUN,
+            Self::Choose(_) | Self::TypeValue(_) | Self::SetFromStart(_) => RUN,
             Self::Start => CHANGES,
         }
     }

@@ -184,7 +184,7 @@ pub enum Msg {
 
     // A second run, and an imported log.
     /// Show the other one of both.
-    TurnPair,
+    SwapPair,
     /// To the first difference between them.
     ToDifference,
     /// Compare no more.

@@ -266,7 +266,7 @@ impl Store {
     pub fn needs_time(&self) -> bool {
         self.is_moving()
             || self.is_seeking()
-            || self.play.pair().is_some_and(|pair| pair.lags)
+            || self.play.pair().is_some_and(|pair| pair.is_behind)
             || self.story.pace.is_some_and(|pace| pace.is_automatic)
             || self.walkthrough.as_ref().is_some_and(|it| it.needs_time())
     }

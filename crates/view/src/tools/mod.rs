@@ -47,7 +47,7 @@ pub use compare::trials::deployment::Deployment;
 pub use compare::trials::state::TrialsMsg;
 pub use compare::trials::view::{StudyView, TrialProgress, TrialsView};
 pub use compare::trials::worker::{TrialBatch, TrialTask};
-pub use compare::view::{ChoosingView, CompareView, FirstView, PairView};
+pub use compare::view::{ChangeDraftView, CompareView, DifferenceView, PairView};
 pub use course::state::CourseMsg;
 pub use course::view::{ChapterRows, Course, LessonRow, NextLesson};
 pub use find::question::model::{Answers, Offer, SearchView};

@@ -245,8 +245,8 @@ impl Store {
                     return None;
                 }
                 self.play.arrive();
-                self.play.keep_pair();
-                self.turn_pair();
+                self.play.sync_pair();
+                self.swap_pair();
             }
             ViewOption::Lessons => self.dialogs.open(Opening::Lessons),
         }
@@ -263,7 +263,7 @@ impl Store {
         self.play.arrive();
         let remark = self.play.go_to_note(place);
         self.notices.remark(remark);
-        self.play.keep_pair();
+        self.play.sync_pair();
     }
 
     /// The selection of the cell that `S2.9` names.
@@ -392,8 +392,8 @@ mod tests {
         for lesson in scenario::lessons::ALL {
             for number in 1..=lesson.scenario().notes.len() {
                 let store = open(&format!("lesson/{};step.{number}", lesson.name));
-                let Some((_, beside)) = store.timeline().beside() else { break };
-                assert_eq!(beside.now(), store.timeline().now(), "{} {number}", lesson.name);
+                let Some((_, compared)) = store.timeline().compared() else { break };
+                assert_eq!(compared.now(), store.timeline().now(), "{} {number}", lesson.name);
             }
         }
     }

@@ -228,7 +228,7 @@ impl Store {
             self.show_notes();
         }
         if self.play.pair().is_some() {
-            self.play.keep_pair();
+            self.play.sync_pair();
         }
 
         self.follow_timeout();
@@ -325,7 +325,7 @@ impl Store {
             Msg::BeginNote => self.begin_note(),
             Msg::TypeNote(text) => self.note = text,
             Msg::SaveNote => self.save_note(),
-            Msg::TurnPair => self.turn_pair(),
+            Msg::SwapPair => self.swap_pair(),
             Msg::ToDifference => self.seek_difference(),
             Msg::EndComparison => self.play.end_comparison(),
             Msg::ShowViolation(place) => self.show_violation(place),
@@ -414,7 +414,7 @@ impl Store {
         }
         self.dialogs.open = None;
         self.player.pause();
-        if self.timeline().beside().is_some_and(|(beside, _)| beside == id) {
+        if self.timeline().compared().is_some_and(|(compared, _)| compared == id) {
             self.selected.clear();
         }
         self.play.switch(id);

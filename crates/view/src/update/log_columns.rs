@@ -14,7 +14,7 @@ impl Store {
         self.log_columns_record = record;
 
         let shown = Table::columns_to_keep(self);
-        let compared = self.of_other(Table::columns_to_keep).flatten();
+        let compared = self.with_other_run(Table::columns_to_keep).flatten();
         self.log_columns = shown.into_iter().chain(compared).collect();
     }
 }

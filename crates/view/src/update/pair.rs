@@ -55,22 +55,22 @@ impl Store {
     }
 
     /// Shows the other run.
-    pub(crate) fn turn_pair(&mut self) {
+    pub(crate) fn swap_pair(&mut self) {
         if self.play.pair().is_some() {
-            self.play.turn();
+            self.play.swap_pair();
             self.play.forget_explanation();
             self.selected.clear();
         }
     }
 
     /// The result of `see` as if the other run were shown; none without another one.
-    pub fn of_other<T>(&mut self, see: impl FnOnce(&Self) -> T) -> Option<T> {
+    pub fn with_other_run<T>(&mut self, see: impl FnOnce(&Self) -> T) -> Option<T> {
         self.play.pair()?;
         // The explanation belongs to the shown run.
         let explanation = self.play.take_explanation();
-        self.play.turn();
+        self.play.swap_pair();
         let seen = see(self);
-        self.play.turn();
+        self.play.swap_pair();
         self.play.put_explanation(explanation);
         Some(seen)
     }

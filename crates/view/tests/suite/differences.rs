@@ -72,7 +72,7 @@ fn compared(scenario: &Scenario, comparison: &str) -> Timeline {
 }
 
 fn search(timeline: &Timeline, end: Time) -> Option<Difference> {
-    let branches = [timeline.current(), timeline.beside().unwrap().0];
+    let branches = [timeline.current(), timeline.compared().unwrap().0];
     let mut search = DivergenceSearch::new(timeline, branches).unwrap();
     search.advance(timeline, end, usize::MAX);
     search.found_at_end()
@@ -187,7 +187,7 @@ fn the_first_difference_is_the_same_however_the_runs_are_played() {
         let change = CHANGES[seed as usize % CHANGES.len()];
         let timeline = compared(&scenario, change);
 
-        let branches = [timeline.current(), timeline.beside().unwrap().0];
+        let branches = [timeline.current(), timeline.compared().unwrap().0];
         let mut by_frames = DivergenceSearch::new(&timeline, branches).unwrap();
         for ms in (0..=2_500).step_by(4) {
             by_frames.advance(&timeline, Time::ms(ms), usize::MAX);

@@ -57,7 +57,7 @@ fn pair(store: &Store) -> PairView {
     view(store).pair.expect("two runs")
 }
 
-const TURN: Msg = Msg::TurnPair;
+const TURN: Msg = Msg::SwapPair;
 
 fn setting(name: &str) -> &'static Setting {
     Setting::ALL.iter().find(|setting| setting.name == name).unwrap()
@@ -71,8 +71,8 @@ fn pre_vote() -> Change {
 fn compared(ms: u64) -> Store {
     let mut store = open_paused(RUN);
     tell(&mut store, [Msg::Seek(Time::ms(300))]);
-    tell(&mut store, [pre_vote()].map(|change| Msg::Compare(CompareMsg::Differ(change))));
-    tell(&mut store, [Msg::Compare(CompareMsg::DifferFromStart(false))]);
+    tell(&mut store, [pre_vote()].map(|change| Msg::Compare(CompareMsg::Choose(change))));
+    tell(&mut store, [Msg::Compare(CompareMsg::SetFromStart(false))]);
     tell(&mut store, [Msg::Compare(CompareMsg::Start), Msg::Seek(Time::ms(ms))]);
     store
 }
@@ -86,9 +86,9 @@ fn the_same_run_with_one_difference_says_who_decided_differently_and_what_it_cos
         ("Pre-vote off".into(), "Pre-vote on".into())
     );
     assert_eq!(pair.since, "since 0:00.300");
-    let first = pair.first.unwrap();
+    let first = pair.first_difference.unwrap();
     assert_eq!(
-        first.did,
+        first.actions,
         ["S5 started an election for term 2.", "S5 requested pre-votes for term 2."]
     );
     assert_eq!(first.rule, Some(Rule::RequestsPreVotes));
@@ -180,7 +180,7 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
             .unwrap()
     };
     let (setting_of_rules, off) = row(&store).switch.unwrap();
-    tell(&mut store, [Msg::Compare(CompareMsg::Differ(Change::Setting(setting_of_rules, off)))]);
+    tell(&mut store, [Msg::Compare(CompareMsg::Choose(Change::Setting(setting_of_rules, off)))]);
     assert_eq!(row(&store).choosing.unwrap().title, "Compare with up-to-date-log off");
     tell(&mut store, [Msg::Compare(CompareMsg::Start)]);
     assert_eq!(pair(&store).names.sides, ["on", "off"]);
@@ -193,8 +193,8 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
     tell(
         &mut store,
         [
-            Msg::Compare(CompareMsg::Differ(servers.0)),
-            Msg::Compare(CompareMsg::DifferBy("3".into())),
+            Msg::Compare(CompareMsg::Choose(servers.0)),
+            Msg::Compare(CompareMsg::TypeValue("3".into())),
         ],
     );
     let open = view(&store).choosing.unwrap();
@@ -215,13 +215,13 @@ fn a_value_that_cannot_be_is_said_and_the_same_value_is_no_difference() {
     let heartbeat = setting("heartbeat");
     tell(&mut store, [Msg::OpenTool(Tool::Compare)]);
     let own = heartbeat.get(store.timeline().world().settings());
-    tell(&mut store, [Msg::Compare(CompareMsg::Differ(Change::Setting(heartbeat, own)))]);
+    tell(&mut store, [Msg::Compare(CompareMsg::Choose(Change::Setting(heartbeat, own)))]);
     assert!(!view(&store).choosing.unwrap().is_possible);
-    tell(&mut store, [Msg::Compare(CompareMsg::DifferBy("soon".into()))]);
+    tell(&mut store, [Msg::Compare(CompareMsg::TypeValue("soon".into()))]);
     let open = view(&store).choosing.unwrap();
     assert!(open.is_wrong && !open.is_possible);
     assert_eq!(open.value.unwrap().1, "soon");
-    tell(&mut store, [Msg::Compare(CompareMsg::DifferBy("80".into()))]);
+    tell(&mut store, [Msg::Compare(CompareMsg::TypeValue("80".into()))]);
     assert!(view(&store).choosing.unwrap().is_possible);
 }
 
@@ -246,9 +246,9 @@ fn a_run_that_another_one_replaced_comes_back_with_the_one_beside_it() {
     assert!(Page::of_one_run(&store).run.pair.is_none());
     tell(&mut store, [Msg::Undo]);
     assert_eq!(Page::of_one_run(&store).run.pair, before);
-    let (beside, _) = store.timeline().beside().unwrap();
-    tell(&mut store, [Msg::Branch(beside)]);
-    assert_eq!(store.timeline().current(), beside);
+    let (compared, _) = store.timeline().compared().unwrap();
+    tell(&mut store, [Msg::Branch(compared)]);
+    assert_eq!(store.timeline().current(), compared);
     assert!(Page::of_one_run(&store).run.pair.unwrap().is_changed);
 }
 
@@ -279,7 +279,7 @@ fn an_action_that_only_one_run_takes_is_announced_until_that_is_dismissed() {
 fn choosing_another_rule_keeps_the_form_open() {
     let without = |rule| {
         let off = SettingValue::Rules(raft::RuleSet::NONE.with(rule));
-        Msg::Compare(CompareMsg::Differ(Change::Setting(setting("rules off"), off)))
+        Msg::Compare(CompareMsg::Choose(Change::Setting(setting("rules off"), off)))
     };
     let mut store = open_paused("servers=3&at=1s;compare");
     tell(&mut store, [without(raft::Rule::KeepsVote), without(raft::Rule::LogNotUpToDate)]);
@@ -294,10 +294,10 @@ fn a_comparison_begins_at_the_start() {
     tell(&mut store, [Msg::Seek(Time::ms(1_000))]);
     tell(
         &mut store,
-        [Msg::Compare(CompareMsg::Differ(pre_vote())), Msg::Compare(CompareMsg::Start)],
+        [Msg::Compare(CompareMsg::Choose(pre_vote())), Msg::Compare(CompareMsg::Start)],
     );
     let pair = view(&store).pair.unwrap();
-    assert!(pair.first.is_some() && pair.since == "from the start");
+    assert!(pair.first_difference.is_some() && pair.since == "from the start");
 }
 
 #[test]
@@ -323,12 +323,12 @@ fn a_system_is_offered_only_with_its_real_times() {
 fn compared_from_start(lines: &str, change: impl FnOnce(&mut Store) -> Change) -> Store {
     let mut store = crate::support::at_end(lines);
     let change = change(&mut store);
-    tell(&mut store, [Msg::Compare(CompareMsg::Differ(change)), Msg::Compare(CompareMsg::Start)]);
+    tell(&mut store, [Msg::Compare(CompareMsg::Choose(change)), Msg::Compare(CompareMsg::Start)]);
     store
 }
 
 fn other_script(store: &Store) -> &sim::Script {
-    store.timeline().branches()[store.timeline().beside().unwrap().0.0].script()
+    store.timeline().branches()[store.timeline().compared().unwrap().0.0].script()
 }
 
 #[test]
@@ -341,7 +341,7 @@ fn a_setting_that_the_run_changes_differs_throughout_and_the_names_say_so() {
     assert_eq!(pair(&store).names.sides, ["off → on", "off"]);
     assert!(!other_script(&store).settings_at(Time::NEVER).raft.pre_vote);
     assert_eq!(
-        pair(&store).first.unwrap().did,
+        pair(&store).first_difference.unwrap().actions,
         ["S2 requested pre-votes for term 2.", "S2 started an election for term 2."]
     );
 }

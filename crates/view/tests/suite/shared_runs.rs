@@ -178,7 +178,7 @@ fn a_lesson_of_the_course_is_shared_with_the_readers_actions() {
 fn the_shown_run_of_a_comparison_is_shared() {
     let mut store = open("raft-scenario 1\ncompare raft pre-vote on\nat 400ms isolate S2\n");
     seek(&mut store, 1_500);
-    store.dispatch(Msg::TurnPair);
+    store.dispatch(Msg::SwapPair);
     assert!(received(&store).iter().all(|other| digest(other) == digest(&store)));
 }
 

@@ -87,7 +87,7 @@ fn earlier_replies_are_shown_for_both_runs_and_only_in_the_step_that_changes_the
         play(&mut store);
         for _ in 0..2 {
             assert_eq!(stage_details(&mut store).clients.unwrap().cards.len(), expected);
-            store.dispatch(Msg::TurnPair);
+            store.dispatch(Msg::SwapPair);
         }
     }
 }
@@ -153,7 +153,7 @@ fn replay_plays_the_second_run_from_the_first_difference() {
     assert!(is_second_run(&mut store) && store.timeline().now() < sim::Time::ms(500));
     play(&mut store);
     assert_eq!(store.timeline().world().digest(), end);
-    store.dispatch(Msg::TurnPair);
+    store.dispatch(Msg::SwapPair);
     assert!(!is_second_run(&mut store));
 }
 

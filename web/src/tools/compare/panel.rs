@@ -4,20 +4,22 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
 use scenario::{Change, say};
 use view::msg::Msg;
-use view::tools::{ChoosingView, CompareMsg, CompareView, FirstView, PairView, SettingsMsg};
+use view::tools::{
+    ChangeDraftView, CompareMsg, CompareView, DifferenceView, PairView, SettingsMsg,
+};
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The button beside a setting or a rule that opens the choice of a second run.
-pub(crate) fn differ(
+pub(crate) fn compare_button(
     change: Change,
     is_open: bool,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
     let says = say!(language, "compare-with");
-    let onclick = on_click(dispatch, Msg::Compare(CompareMsg::Differ(change)));
+    let onclick = on_click(dispatch, Msg::Compare(CompareMsg::Choose(change)));
     let button_class = classes!("plain", "icon", "differ", is_open.then_some("is-open"));
     html! {
         <button
@@ -33,15 +35,15 @@ pub(crate) fn differ(
 }
 
 /// The open choice: the other value, and from when on.
-pub(crate) fn choosing(view: &ChoosingView, language: Language, dispatch: &Dispatch) -> Html {
+pub(crate) fn choosing(view: &ChangeDraftView, language: Language, dispatch: &Dispatch) -> Html {
     let onchange = dispatch.reform(|event: Event| {
-        Msg::Compare(CompareMsg::DifferBy(
+        Msg::Compare(CompareMsg::TypeValue(
             event.target_unchecked_into::<HtmlInputElement>().value(),
         ))
     });
     let other_value_class = classes!("other-value", view.is_wrong.then_some("is-wrong"));
-    let from_now = Msg::Compare(CompareMsg::DifferFromStart(false));
-    let from_start = Msg::Compare(CompareMsg::DifferFromStart(true));
+    let from_now = Msg::Compare(CompareMsg::SetFromStart(false));
+    let from_start = Msg::Compare(CompareMsg::SetFromStart(true));
     html! {
         <div class="choosing" role="group" aria-label={view.title.clone()}>
             <p key={view.title.clone()} class="headline">{ &view.title }</p>
@@ -98,7 +100,7 @@ pub(super) fn one_run(view: &CompareView, language: Language, dispatch: &Dispatc
 pub(super) fn choices(view: &CompareView, language: Language, dispatch: &Dispatch) -> Html {
     let group = |(name, choices): &(&'static str, Vec<(Change, String)>)| {
         let one = |(change, says): &(Change, String)| {
-            let onclick = on_click(dispatch, Msg::Compare(CompareMsg::Differ(*change)));
+            let onclick = on_click(dispatch, Msg::Compare(CompareMsg::Choose(*change)));
             html! { <button key={says.clone()} class="small" {onclick}>{ "≠ " }{ says }</button> }
         };
         html! {
@@ -143,7 +145,7 @@ fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
                     { say!(language, "compare-stop") }
                 </button>
             </p>
-            if let Some(first) = &pair.first {
+            if let Some(first) = &pair.first_difference {
                 { difference(pair, first, language, dispatch) }
             } else {
                 <p class="hint">{ say!(language, "compare-none") }</p>
@@ -164,9 +166,14 @@ fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
 }
 
 /// The first difference: what the server did in each run, and the rule that decided.
-fn difference(pair: &PairView, first: &FirstView, language: Language, dispatch: &Dispatch) -> Html {
+fn difference(
+    pair: &PairView,
+    first: &DifferenceView,
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
     let did = |side: usize| {
-        let says = &first.did[side];
+        let says = &first.actions[side];
         html! {
             <p key={format!("{side} {says}")}>
                 <span class="whose">{ pair.names.whole(side) }</span>

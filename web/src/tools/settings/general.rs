@@ -4,7 +4,7 @@ use super::switch::switch;
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use crate::ports;
-use crate::tools::compare::panel::{choosing, differ};
+use crate::tools::compare::panel::{choosing, compare_button};
 use scenario::say;
 use sim::{Setting, SettingValue};
 use view::msg::Msg;
@@ -91,8 +91,8 @@ fn row(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
                 <span
                     class="spring"
                 />
-                if let Some(change) = row.differs {
-                    { differ(change, row.choosing.is_some(), language, dispatch) }
+                if let Some(change) = row.comparable_change {
+                    { compare_button(change, row.choosing.is_some(), language, dispatch) }
                 }
                 { control(row, language, dispatch) }
             </div>

@@ -5,7 +5,7 @@ use super::switch::switch;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
 use crate::panel::term_class;
-use crate::tools::compare::panel::{choosing, differ};
+use crate::tools::compare::panel::{choosing, compare_button};
 use scenario::say;
 use scenario::typography::colon;
 use view::choice::Listed;
@@ -147,7 +147,7 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
             <div class="rule-head">
                 <p lang="en" translate="no">{ rule.sentence() }</p>
                 if let Some(((setting, switched), change)) = row.switch.zip(row.change) {
-                    { differ(change, row.choosing.is_some(), language, dispatch) }
+                    { compare_button(change, row.choosing.is_some(), language, dispatch) }
                     { switch(!row.is_off, row.keeps, language, reset_settings(setting, switched, dispatch)) }
                 }
             </div>

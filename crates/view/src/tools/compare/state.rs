@@ -6,20 +6,20 @@ use scenario::Change;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct CompareState {
     /// The open form, if a difference is being chosen.
-    pub(crate) choosing: Option<Choosing>,
+    pub(crate) choosing: Option<ChangeDraft>,
     pub(crate) trials: TrialsState,
 }
 
 /// The difference that is being chosen.
 #[derive(Clone, Debug)]
-pub(crate) struct Choosing {
+pub(crate) struct ChangeDraft {
     pub(crate) change: Change,
     pub(crate) is_from_start: bool,
     /// The invalid value that was typed.
     pub(crate) invalid: Option<String>,
 }
 
-impl Choosing {
+impl ChangeDraft {
     /// The difference from the beginning, where the runs have had time to diverge.
     pub(crate) fn of(change: Change) -> Self {
         Self { change, is_from_start: true, invalid: None }
@@ -30,11 +30,11 @@ impl Choosing {
 #[derive(Clone, Debug, PartialEq)]
 pub enum CompareMsg {
     /// Choose this difference for a second run, or no more.
-    Differ(Change),
+    Choose(Change),
     /// The value of the setting there, as typed.
-    DifferBy(String),
+    TypeValue(String),
     /// True if the runs differ from the beginning.
-    DifferFromStart(bool),
+    SetFromStart(bool),
     /// Play the second run beside this one.
     Start,
 }

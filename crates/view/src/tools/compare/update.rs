@@ -1,6 +1,6 @@
 //! Choosing the difference between two runs.
 
-use super::state::{Choosing, CompareState};
+use super::state::{ChangeDraft, CompareState};
 use crate::tools::compare::state::CompareMsg;
 use crate::tools::settings::typed::read_value;
 use scenario::{Change, Comparison};
@@ -10,9 +10,9 @@ impl CompareState {
     /// Handles a message. Returns the comparison to start, once the user has confirmed one.
     pub(super) fn update(&mut self, msg: CompareMsg, timeline: &Timeline) -> Option<Comparison> {
         match msg {
-            CompareMsg::Differ(change) => self.toggle(change),
-            CompareMsg::DifferBy(typed) => self.choosing.as_mut()?.type_value(typed),
-            CompareMsg::DifferFromStart(is_from_start) => {
+            CompareMsg::Choose(change) => self.toggle(change),
+            CompareMsg::TypeValue(typed) => self.choosing.as_mut()?.type_value(typed),
+            CompareMsg::SetFromStart(is_from_start) => {
                 let choosing = self.choosing.as_mut()?;
                 choosing.is_from_start = is_from_start || !choosing.change.is_live();
             }
@@ -29,11 +29,11 @@ impl CompareState {
     /// Opens the form for this difference, or closes it if it was open.
     fn toggle(&mut self, change: Change) {
         let is_open = self.choosing.as_ref().is_some_and(|open| open.is_about(change));
-        self.choosing = if is_open { None } else { Some(Choosing::of(change)) };
+        self.choosing = if is_open { None } else { Some(ChangeDraft::of(change)) };
     }
 }
 
-impl Choosing {
+impl ChangeDraft {
     /// True if the form is about the subject of this difference, whatever value was typed.
     fn is_about(&self, change: Change) -> bool {
         match (self.change, change) {

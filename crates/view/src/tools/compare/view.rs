@@ -21,12 +21,12 @@ pub struct CompareView {
     /// Differences to choose from, in groups with a name.
     pub choices: Vec<(&'static str, Vec<(Change, String)>)>,
     /// The difference that is being chosen.
-    pub choosing: Option<ChoosingView>,
+    pub choosing: Option<ChangeDraftView>,
 }
 
 /// The choice of a difference.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ChoosingView {
+pub struct ChangeDraftView {
     /// `The same with pre-vote on`.
     pub title: String,
     /// `The same seed and the same 5 acts.`
@@ -52,7 +52,7 @@ pub struct PairView {
     /// `since 0:00.300`.
     pub since: String,
     /// The first difference; none if there is none yet.
-    pub first: Option<FirstView>,
+    pub first_difference: Option<DifferenceView>,
     /// Each figure with its value in both runs.
     pub stats: Vec<(&'static str, [String; 2])>,
     /// The actions that were impossible in one of the runs.
@@ -61,11 +61,11 @@ pub struct PairView {
 
 /// The first difference.
 #[derive(Clone, Debug, PartialEq)]
-pub struct FirstView {
+pub struct DifferenceView {
     /// The time.
     pub at: String,
     /// The server's action in each run.
-    pub did: [String; 2],
+    pub actions: [String; 2],
     /// The rule that decided, with its section.
     pub rule: Option<Rule>,
 }
@@ -100,7 +100,7 @@ fn compared_settings(state: &CompareState, play: &Playback) -> Settings {
     }
 }
 
-impl ChoosingView {
+impl ChangeDraftView {
     pub(crate) fn of(state: &CompareState, play: &Playback, language: Language) -> Option<Self> {
         let open = state.choosing.as_ref()?;
         let settings = &compared_settings(state, play);
@@ -160,7 +160,7 @@ impl CompareView {
         Self {
             choices: if has_choices { choices(state, play, language) } else { Vec::new() },
             pair,
-            choosing: ChoosingView::of(state, play, language),
+            choosing: ChangeDraftView::of(state, play, language),
         }
     }
 }
@@ -255,12 +255,15 @@ impl PairView {
         });
 
         // While the runs play, the slower one may be about to make the same decision.
-        let may_catch_up = store.is_moving() || pair.lags;
-        let found =
-            if may_catch_up { pair.parting.found().cloned() } else { pair.parting.found_at_end() };
+        let may_catch_up = store.is_moving() || pair.is_behind;
+        let found = if may_catch_up {
+            pair.divergence.found().cloned()
+        } else {
+            pair.divergence.found_at_end()
+        };
         Some(Self {
             since,
-            first: found.map(|found| first(&found, language)),
+            first_difference: found.map(|found| first_difference(&found, language)),
             stats: figures,
             skipped_actions: left_out.chain(renumbered(play, language)).chain(scaled).collect(),
             names,
@@ -268,13 +271,13 @@ impl PairView {
     }
 }
 
-fn first(found: &Difference, language: Language) -> FirstView {
+fn first_difference(found: &Difference, language: Language) -> DifferenceView {
     let [own, changed] = [0, 1].map(|side| found.decisions_only_in(side));
     let decision = by_weight(&changed).into_iter().chain(by_weight(&own)).next();
     let skipped = found.rule_skipped_in(0).or(found.rule_skipped_in(1));
-    FirstView {
+    DifferenceView {
         at: clock::clock(found.at),
-        did: explain_difference(found, language),
+        actions: explain_difference(found, language),
         rule: skipped.or(decision.map(Fired::rule)),
     }
 }

@@ -4,7 +4,7 @@ use crate::panel::clock;
 use crate::state::choice::Listed;
 use crate::state::store::Store;
 use crate::text::words::Language;
-use crate::tools::compare::view::ChoosingView;
+use crate::tools::compare::view::ChangeDraftView;
 use raft::{Guarantee, Rule, RuleSet, Term};
 use scenario::{Change, Word, corpus, say};
 use sim::{RuleCount, Setting, SettingValue};
@@ -63,7 +63,7 @@ pub struct RuleRow {
     /// True if it is off.
     pub is_off: bool,
     /// The choice of a second run with this rule switched, if it is open here.
-    pub choosing: Option<ChoosingView>,
+    pub choosing: Option<ChangeDraftView>,
 }
 
 impl RulesView {
@@ -249,7 +249,7 @@ fn row(store: &Store, rule: Rule, off: RuleSet) -> RuleRow {
         change,
         is_off,
         choosing: if open.is_some() && open == change {
-            ChoosingView::of(&store.compare, &store.play, store.language)
+            ChangeDraftView::of(&store.compare, &store.play, store.language)
         } else {
             None
         },

@@ -2,7 +2,7 @@
 
 use crate::state::store::Store;
 use crate::state::user_code::is_ours;
-use crate::tools::compare::view::{ChoosingView, other_value};
+use crate::tools::compare::view::{ChangeDraftView, other_value};
 use crate::tools::settings::update::next_run;
 use scenario::{Change, Profile, say, say_amount};
 use sim::{Bounds, Duration, DurationRange, Mutability, Section, Setting, SettingValue, Settings};
@@ -55,9 +55,9 @@ pub struct RowView {
     /// A fact to know about it.
     pub hint: Option<String>,
     /// A second run can have this instead.
-    pub differs: Option<Change>,
+    pub comparable_change: Option<Change>,
     /// The choice of that run, if it is open here.
-    pub choosing: Option<ChoosingView>,
+    pub choosing: Option<ChangeDraftView>,
 }
 
 /// The rules have a tool of their own.
@@ -129,9 +129,9 @@ fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowVie
             .then(|| (was, say!(language, "was", value = say_amount(was)))),
         takes_new_run: setting.mutability == Mutability::NewRun,
         hint: hint(store, setting, settings),
-        differs: Some(other_value(setting, store.timeline().world().settings())),
+        comparable_change: Some(other_value(setting, store.timeline().world().settings())),
         choosing: if chosen == Some(setting) {
-            ChoosingView::of(&store.compare, &store.play, store.language)
+            ChangeDraftView::of(&store.compare, &store.play, store.language)
         } else {
             None
         },
@@ -155,7 +155,7 @@ fn seed(store: &Store) -> RowView {
         was: None,
         takes_new_run: true,
         hint: None,
-        differs: None,
+        comparable_change: None,
         choosing: None,
     }
 }

@@ -139,7 +139,7 @@ fn open_trial(store: &mut Store, example: Example, measure: Measure) {
 
     // The trials belong to the run without the difference.
     if store.play.pair().is_some_and(|pair| pair.is_changed) {
-        store.turn_pair();
+        store.swap_pair();
     }
     let origin =
         store.compare.trials.origin.clone().unwrap_or_else(|| Box::new(store.play.visit()));
