@@ -11,9 +11,9 @@
 
 mod dispatch;
 mod downloads;
+mod exercises;
 mod flight;
 mod front;
-mod own;
 mod page;
 mod panel;
 mod ports;

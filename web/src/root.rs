@@ -6,7 +6,8 @@ use crate::ports::Listener;
 use crate::screen::{DroppedFile, Entry, OpenScreen, Screen};
 use crate::split::split;
 use crate::{
-    downloads, flight, front, own, page, ports, puzzle, shell, task, tools, whole_player, workers,
+    downloads, exercises, flight, front, page, ports, puzzle, shell, task, tools, whole_player,
+    workers,
 };
 use gloo_timers::callback::Timeout;
 use scenario::has_lessons;
@@ -50,13 +51,13 @@ split!(
 split!(
     exercises,
     fn exercises() -> Entry {
-        own::open
+        exercises::open
     }
 );
 split!(
     exercises,
     fn user_server() -> workers::Work {
-        own::work
+        exercises::work
     }
 );
 split!(

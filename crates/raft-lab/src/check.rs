@@ -3,9 +3,9 @@
 use crate::arguments::Check;
 use crate::input::Source;
 use crate::judge::{Checked, examine};
-use crate::own::Server;
 use crate::parallel::Workers;
-use crate::{FAILED, Result, UNREADABLE, junit, own, print, processors};
+use crate::user_server::Server;
+use crate::{FAILED, Result, UNREADABLE, junit, print, processors, user_server};
 use output_files::{File, Replaces};
 use scenario::Language;
 use std::collections::BTreeSet;
@@ -110,7 +110,7 @@ fn check_source(source: &Source, server: Option<&Server>) -> Checked {
             expectations: examined.scenario.expects.len(),
             took: start.elapsed(),
             remarks: examined.remarks,
-            tested: own::implementation_name(examined.server.as_ref()),
+            tested: user_server::implementation_name(examined.server.as_ref()),
         },
     }
 }

@@ -8,7 +8,7 @@ mod report;
 
 use crate::arguments::Find;
 use crate::input::Source;
-use crate::{FAILED, Result, blame, interrupt, own, print, processors};
+use crate::{FAILED, Result, blame, interrupt, print, processors, user_server};
 use campaign::Campaign;
 use finding::Finding;
 use raft::{Rule, RuleSet};
@@ -30,12 +30,12 @@ pub(crate) fn find(args: &Find) -> Result<ExitCode> {
         return merge::merge(&args.merge);
     }
 
-    let mut user_server = own::Server::load(args.server.as_deref())?;
+    let mut user_server = user_server::Server::load(args.server.as_deref())?;
     let mut script = None;
     if let Some(run) = &args.run {
         let source = Source::read_and_warn(run)?;
         let scenario = source.scenario()?;
-        user_server = own::Server::for_scenario(&source, &scenario, user_server.as_ref())?;
+        user_server = user_server::Server::for_scenario(&source, &scenario, user_server.as_ref())?;
         script = Some(scenario.script);
     }
 
@@ -72,9 +72,9 @@ pub(crate) fn find(args: &Find) -> Result<ExitCode> {
     let mut wanted = search_target(args, script.as_ref().map(|script| script.settings))?;
     check_initial_logs(&wanted.settings)?;
 
-    wanted.settings.own = session.as_ref().map(|session| session.program());
+    wanted.settings.user_servers = session.as_ref().map(|session| session.program());
     if let Some(script) = &mut script {
-        script.settings.own = wanted.settings.own;
+        script.settings.user_servers = wanted.settings.user_servers;
     }
 
     let campaign = Campaign {
@@ -149,7 +149,11 @@ fn check_initial_logs(settings: &sim::Settings) -> Result<()> {
 }
 
 /// Plays the prepared runs and then the campaign, and prints the shortest failure.
-fn search(args: &Find, mut campaign: Campaign, server: Option<&own::Server>) -> Result<ExitCode> {
+fn search(
+    args: &Find,
+    mut campaign: Campaign,
+    server: Option<&user_server::Server>,
+) -> Result<ExitCode> {
     let start = Instant::now();
     let code = server.map_or("", |server| &server.code);
 
@@ -188,7 +192,7 @@ fn search(args: &Find, mut campaign: Campaign, server: Option<&own::Server>) -> 
         note!("{}", blame::sentence(&blame, Language::ENGLISH));
     }
     if server.is_some() {
-        note!("tested: {}", own::implementation_name(server));
+        note!("tested: {}", user_server::implementation_name(server));
     }
     note!("{}", report::statistics(&result, campaign.jobs, server.is_some()));
     Ok(if result.shortest.is_some() { ExitCode::from(FAILED) } else { ExitCode::SUCCESS })

@@ -1,8 +1,8 @@
 //! The judgement of one scenario: its failed expectations and violated properties.
 
 use crate::input::Source;
-use crate::own::Server;
-use crate::{Result, blame, own};
+use crate::user_server::Server;
+use crate::{Result, blame, user_server};
 use scenario::limits::MAX_RECORDS;
 use scenario::{
     CHECKED_MOVES, Claim, Language, LineWarning, Played, Proof, Scenario, Solutions, Warning,
@@ -38,7 +38,7 @@ impl Failed {
         Self::no_verdict("only the features of Figure 2", &why)
     }
 
-    fn stopped(fault: &sim::Fault, text: String) -> Self {
+    fn stopped(fault: &sim::ProgramError, text: String) -> Self {
         if is_limit(fault) {
             return Self::no_verdict("a run within the limits of time, memory and stack", &text);
         }
@@ -151,7 +151,7 @@ pub(crate) fn examine(
         until_exception =
             Some(Scenario { end: judgement.at.0, expects: Vec::new(), ..scenario.clone() });
     }
-    let played = own::with_server(
+    let played = user_server::with_server(
         server.as_ref(),
         until_exception.as_ref().unwrap_or(&scenario),
         scenario::play,
@@ -159,7 +159,7 @@ pub(crate) fn examine(
 
     let mut failures = failed_expectations(&scenario, &played);
     let mut remarks = match until_exception {
-        None => own::with_server(server.as_ref(), &scenario, |scenario| {
+        None => user_server::with_server(server.as_ref(), &scenario, |scenario| {
             action_warnings(scenario, language)
         })?,
         Some(_) => Vec::new(),
@@ -172,7 +172,7 @@ pub(crate) fn examine(
         warnings
     }));
 
-    let solutions = own::with_server(server.as_ref(), &scenario, Solutions::of)?;
+    let solutions = user_server::with_server(server.as_ref(), &scenario, Solutions::of)?;
     remarks.extend(solutions.iter().flat_map(Solutions::remarks));
     if let Ok(proof) = Proof::of(&scenario, CHECKED_MOVES) {
         remarks.push(proof.remark());
@@ -327,7 +327,8 @@ fn unexpected_violations(
 ) -> Vec<UnexpectedViolation> {
     // Without all rules a property may break; that is what such a run shows, unless it ends with all of them on. A
     // user server has no rules to switch off.
-    let is_modified = !world.settings().raft.off.is_empty() && world.settings().own.is_none();
+    let is_modified =
+        !world.settings().raft.off.is_empty() && world.settings().user_servers.is_none();
 
     let mut unexpected: Vec<UnexpectedViolation> = Vec::new();
     for (record, violation) in world.violations() {

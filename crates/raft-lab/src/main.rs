@@ -36,7 +36,6 @@ mod junit;
 mod lessons;
 mod link;
 mod new;
-mod own;
 mod page;
 mod parallel;
 mod puzzle;
@@ -48,6 +47,7 @@ mod show;
 mod table;
 mod tla;
 mod trace;
+mod user_server;
 
 use arguments::{Arguments, Command};
 use clap::Parser;

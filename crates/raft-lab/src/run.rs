@@ -9,7 +9,7 @@ mod violations;
 use crate::arguments::Run;
 use crate::input::Source;
 use crate::judge::{Examined, Failed, examine};
-use crate::{FAILED, Result, own, print};
+use crate::{FAILED, Result, print, user_server};
 use json_types::{ClusterState, ServerState};
 use playback::messages::{Narrator, StateReport, fault_label, network_labels};
 use playback::{Destination, Forecast, Health, Playback, removed_servers};
@@ -24,7 +24,7 @@ use violations::FirstViolation;
 const MAX_PENDING: usize = 5;
 
 pub(crate) fn run(args: &Run) -> Result<ExitCode> {
-    let given = own::Server::load(args.server.as_deref())?;
+    let given = user_server::Server::load(args.server.as_deref())?;
     let language = args.language.value;
     let source = Source::of(&args.run)?;
     let examined = examine(&source, given.as_ref(), language)?;
@@ -63,7 +63,7 @@ fn print_text(
         let forecast = origin.and_then(|origin| Forecast::at(playback.timeline(), origin));
         (forecast, History::of(playback.timeline(), &played.world, language))
     } else {
-        let history = own::with_server(server.as_ref(), scenario, |scenario| {
+        let history = user_server::with_server(server.as_ref(), scenario, |scenario| {
             let mut timeline = Timeline::new(scenario.script.clone());
             timeline.play_to_record(played.world.record().number);
             History::of(&timeline, &played.world, language)
@@ -79,7 +79,7 @@ fn print_text(
     print(&(title + &summary(state, &report, &history, &played.world, language)))?;
 
     if server.is_some() {
-        print(&row("tested", own::implementation_name(server.as_ref())))?;
+        print(&row("tested", user_server::implementation_name(server.as_ref())))?;
     }
     if !played.world.console().is_empty() {
         print(&row("console", "`raft-lab trace` shows the output"))?;
@@ -134,7 +134,7 @@ fn summary(
     for departure in world.past_departures().since_start() {
         if let PastDeparture::DisabledRule(rule) = departure
             && world.rule_count(rule).skipped == 0
-            && world.settings().own.is_none()
+            && world.settings().user_servers.is_none()
         {
             text += &row("no effect", say!(language, "rule-without-effect", rule = rule.id()));
         }

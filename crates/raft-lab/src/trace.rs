@@ -3,7 +3,7 @@
 use crate::arguments::Trace;
 use crate::input::Source;
 use crate::records::too_long;
-use crate::{Result, algorithm, own, print, shiviz, tla};
+use crate::{Result, algorithm, print, shiviz, tla, user_server};
 use json_types::{LogChange, RunRecord};
 use playback::clock;
 use playback::messages::Narrator;
@@ -54,11 +54,11 @@ pub(crate) fn trace(args: &Trace) -> Result<ExitCode> {
     let line = line.transpose().map_err(|why| format!("--line: {why}"))?;
 
     let source = Source::read_and_warn(&args.run)?;
-    let given = own::Server::load(args.server.as_deref())?;
+    let given = user_server::Server::load(args.server.as_deref())?;
     let scenario = source.scenario()?;
-    let server = own::Server::for_scenario(&source, &scenario, given.as_ref())?;
+    let server = user_server::Server::for_scenario(&source, &scenario, given.as_ref())?;
 
-    own::with_server(server.as_ref(), &scenario, |scenario| {
+    user_server::with_server(server.as_ref(), &scenario, |scenario| {
         if args.shiviz {
             print(&shiviz::log(scenario)?)
         } else if args.tla {

@@ -3,21 +3,21 @@
 #![allow(clippy::float_arithmetic, reason = "a benchmark prints rates")]
 
 use raft::{NodeId, NodeSet};
-use sim::{ClientAction, Command, Own, Run, Script, Target, Time, TimedAction};
-use sim_js::{OwnServer, SERVER};
+use sim::{ClientAction, Command, Run, Script, Target, Time, TimedAction, UserServers};
+use sim_js::{SERVER, UserServer};
 use std::time::Instant;
 
 fn main() {
     let all = NodeSet::first(NodeId::MAX);
-    let told = |why: sim_js::Refused| panic!("{why}");
-    let compared = OwnServer::load(SERVER).unwrap_or_else(told).on(all);
-    let blind = OwnServer::load_blind(SERVER).unwrap_or_else(told).on(all);
+    let told = |why: sim_js::LoadError| panic!("{why}");
+    let compared = UserServer::load(SERVER).unwrap_or_else(told).on(all);
+    let blind = UserServer::load_blind(SERVER).unwrap_or_else(told).on(all);
     let kinds = [("ours", None), ("compared with ours", Some(compared)), ("alone", Some(blind))];
     let mut times = kinds.map(|_| Vec::new());
     // In turn, so that other work on the machine meets all alike.
     for _ in 0..9 {
-        for ((_, own), times) in kinds.iter().zip(&mut times) {
-            times.push(time(*own));
+        for ((_, user_servers), times) in kinds.iter().zip(&mut times) {
+            times.push(time(*user_servers));
         }
     }
     let medians = times.map(|mut times| {
@@ -30,8 +30,8 @@ fn main() {
     println!("commands: ms for the reference server, and for ours");
     let mut previous = None;
     for commands in [100, 1_000, 10_000] {
-        let median = |own| {
-            let mut times = [(); 3].map(|()| run(own, commands).0);
+        let median = |user_servers| {
+            let mut times = [(); 3].map(|()| run(user_servers, commands).0);
             times.sort_by(f64::total_cmp);
             times[1] * 1e3
         };
@@ -43,17 +43,17 @@ fn main() {
 }
 
 /// Microseconds per event with 200 writes.
-fn time(own: Option<Own>) -> f64 {
-    let (seconds, events) = run(own, 200);
+fn time(user_servers: Option<UserServers>) -> f64 {
+    let (seconds, events) = run(user_servers, 200);
     seconds * 1e6 / events as f64
 }
 
 /// The seconds and the events of a run with three servers and ten writes per second.
-fn run(own: Option<Own>, commands: u64) -> (f64, u64) {
+fn run(user_servers: Option<UserServers>, commands: u64) -> (f64, u64) {
     let end = 500 + 100 * commands;
     let mut script = Script { seed: 7, ..Script::default() };
     script.settings.servers = 3;
-    script.settings.own = own;
+    script.settings.user_servers = user_servers;
     for at in (500..end).step_by(100) {
         let command = Command::Put { key: "x".into(), value: at.to_string() };
         let action = ClientAction::from_operation(Target::Leader, command).into();

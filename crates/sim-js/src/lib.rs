@@ -1,6 +1,6 @@
 //! A user's Raft server, written in JavaScript, in the simulated cluster.
 //!
-//! [`OwnServer::load`] reads the file, and [`OwnServer::on`] makes it the program of some servers. After
+//! [`UserServer::load`] reads the file, and [`UserServer::on`] makes it the program of some servers. After
 //! each event the server's state is mirrored in its [`raft::Node`], and compared with the built-in Raft.
 //!
 //! # Layout
@@ -32,21 +32,21 @@ mod exercises;
 mod host;
 mod js;
 mod judge;
+mod load_error;
 mod prepared;
-mod refused;
 pub mod tokens;
 
 pub use exercises::{COURSE, Exercise, standalone_server};
 pub use host::difference::{Difference, Part};
-pub use host::program::OwnServer;
+pub use host::program::UserServer;
 pub use host::session::Session;
 pub use js::engine::{Definition, SERVER};
-pub use js::mistake::Mistake;
+pub use js::script_error::ScriptError;
 pub use js::source::normalized;
-pub use judge::blame::{Blame, trail};
+pub use judge::blame::{Blame, execution_path};
 pub use judge::evidence::{Ballot, Suspect};
+pub use judge::execution_path::ExecutionPath;
 pub use judge::features::unsupported;
-pub use judge::trail::Trail;
 pub use judge::verdict::{Judgement, Outcome, judge};
+pub use load_error::LoadError;
 pub use prepared::{FailedRun, first_failure};
-pub use refused::Refused;

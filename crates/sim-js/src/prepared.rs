@@ -2,7 +2,7 @@
 
 use crate::exercises::COURSE;
 use crate::host::session::Session;
-use crate::js::mistake::Mistake;
+use crate::js::script_error::ScriptError;
 use crate::judge::verdict::{Judgement, Outcome, judge};
 use scenario::Scenario;
 use sim::{Script, Time, Violation};
@@ -26,7 +26,7 @@ pub struct FailedRun {
 ///
 /// # Errors
 /// The reason why the file cannot be loaded.
-pub fn first_failure(code: &str) -> Result<Option<FailedRun>, Mistake> {
+pub fn first_failure(code: &str) -> Result<Option<FailedRun>, ScriptError> {
     let staged: Vec<_> = COURSE.iter().flat_map(|task| task.staged).collect();
     let others = COURSE.iter().flat_map(|task| task.tests).filter(|test| !staged.contains(test));
 
@@ -54,14 +54,14 @@ fn shortened(
     script: &Script,
     violation: Violation,
     at: Time,
-) -> Result<FailedRun, Mistake> {
+) -> Result<FailedRun, ScriptError> {
     let session = Session::new(code)?;
     let found =
         Found { script: session.script(script), failure: Failure::Violation(violation), at };
     let (Found { mut script, at: end, .. }, lengths) = sim_search::shrink(found, SHRINK_BUDGET);
 
     // The session ends with this function, so the script must not refer to it.
-    script.settings.own = None;
+    script.settings.user_servers = None;
     let judgement = judge(code, &script, end, MAX_RECORDS)?;
     Ok(FailedRun { run: Scenario { script, end, ..Scenario::default() }, judgement, lengths })
 }

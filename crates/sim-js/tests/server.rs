@@ -3,32 +3,32 @@
 
 use raft::{NodeId, NodeSet};
 use scenario::Scenario;
-use sim::{Fault, Own, Run, Script, Settings, Time};
-use sim_js::{OwnServer, SERVER};
+use sim::{ProgramError, Run, Script, Settings, Time, UserServers};
+use sim_js::{SERVER, UserServer};
 
-fn own(code: &str) -> Own {
-    OwnServer::load(code).unwrap().on(NodeSet::first(NodeId::MAX))
+fn own(code: &str) -> UserServers {
+    UserServer::load(code).unwrap().on(NodeSet::first(NodeId::MAX))
 }
 
 /// A busy run with crashes, cuts and writes.
-fn busy(seed: u64, own: Own) -> Script {
+fn busy(seed: u64, user_servers: UserServers) -> Script {
     let text = "raft-scenario 1\nservers 3\nat 400ms put x 1\nat 500ms crash S1\nat 700ms put x 2\n\
         at 900ms restart S1\nat 1s partition S2 | S1 S3\nat 1200ms put x 3\nat 1500ms heal\n\
         at 1600ms crash S2\nat 1700ms put x 4\nat 1800ms restart S2\n";
     let Scenario { mut script, .. } = scenario::parse(text).unwrap();
     script.seed = seed;
-    script.settings.own = Some(own);
+    script.settings.user_servers = Some(user_servers);
     script.settings.link.loss_ppm = 20_000;
     script
 }
 
 #[test]
 fn a_right_server_breaks_nothing_and_answers_as_raft_does() {
-    let own = own(SERVER);
+    let user_servers = own(SERVER);
     let storms = test_scale::count(150);
     let (mut events, mut slow) = (0, 0);
     for seed in 0..storms {
-        let script = busy(seed, own);
+        let script = busy(seed, user_servers);
         let mut run = Run::new(&script);
         while let Some(record) = run.step(&script, Time::ms(4_000)) {
             events += 1;
@@ -49,14 +49,14 @@ fn a_right_server_breaks_nothing_and_answers_as_raft_does() {
 #[test]
 fn the_same_script_gives_the_same_records_in_another_thread_and_without_the_comparison() {
     for seed in 0..10 {
-        let digest = move |own: Own| {
-            let script = busy(seed, own);
+        let digest = move |user_servers: UserServers| {
+            let script = busy(seed, user_servers);
             let mut run = Run::new(&script);
             while run.step(&script, Time::ms(3_000)).is_some() {}
             run.world().digest()
         };
         let compared = own(SERVER);
-        let blind = OwnServer::load_blind(SERVER).unwrap().on(NodeSet::first(NodeId::MAX));
+        let blind = UserServer::load_blind(SERVER).unwrap().on(NodeSet::first(NodeId::MAX));
         let here = digest(compared);
         let there = std::thread::spawn(move || digest(compared)).join().unwrap();
         assert_eq!((here, here), (there, digest(blind)));
@@ -64,12 +64,12 @@ fn the_same_script_gives_the_same_records_in_another_thread_and_without_the_comp
 }
 
 /// The mistake that ends a run with this change of the right server; or that it cannot be loaded.
-fn fault(from: &str, to: &str) -> Fault {
+fn fault(from: &str, to: &str) -> ProgramError {
     assert!(SERVER.contains(from), "{from}");
-    let server = match OwnServer::load(&SERVER.replacen(from, to, 1)) {
+    let server = match UserServer::load(&SERVER.replacen(from, to, 1)) {
         Ok(server) => server.on(NodeSet::first(NodeId::MAX)),
         Err(why) => {
-            return Fault {
+            return ProgramError {
                 handler: String::new(),
                 line: why.line,
                 kind: why.kind,
@@ -139,14 +139,14 @@ fn what_would_fail_in_silence_is_refused_with_its_line_and_a_correction() {
 
 #[test]
 fn a_text_that_does_not_parse_is_refused_with_its_line() {
-    let why = OwnServer::load("server({\n  requestVote( {\n})\n").unwrap_err();
+    let why = UserServer::load("server({\n  requestVote( {\n})\n").unwrap_err();
     assert!(0 < why.line, "{why}");
 }
 
 #[test]
 fn one_own_server_works_among_ours() {
-    let server = OwnServer::load(SERVER).unwrap().on(NodeSet::first(1));
-    let settings = Settings { own: Some(server), ..Settings::default() };
+    let server = UserServer::load(SERVER).unwrap().on(NodeSet::first(1));
+    let settings = Settings { user_servers: Some(server), ..Settings::default() };
     for seed in 0..20 {
         let script = Script { seed, ..busy(seed, server) };
         let script = Script { settings: Settings { servers: 5, ..settings }, ..script };
@@ -166,7 +166,7 @@ fn a_right_server_passes_the_corpus() {
         let files = std::fs::read_dir(format!("{corpus}/{folder}")).unwrap();
         let passes = |file: &std::path::PathBuf| {
             let mut scenario = scenario::parse(&std::fs::read_to_string(file).unwrap()).unwrap();
-            scenario.script.settings.own = Some(own(SERVER));
+            scenario.script.settings.user_servers = Some(own(SERVER));
             scenario::check(&scenario).is_empty()
         };
         let (passed, failed): (Vec<_>, Vec<_>) =

@@ -37,7 +37,7 @@ pub struct Combined {
 /// The reason why neither search can answer at the current moment.
 #[must_use]
 pub fn refusal(timeline: &Timeline, goal: Goal) -> Option<Obstacle> {
-    if timeline.world().settings().own.is_some() {
+    if timeline.world().settings().user_servers.is_some() {
         return Some(Obstacle::Program);
     }
     if let Some(reason) = meaningless_question(timeline, goal) {

@@ -134,7 +134,9 @@ impl Played {
             Failure::Violation(violation) => {
                 self.first_violation(script, Some(violation.property), end)
             }
-            Failure::Stuck if script.settings.own.is_some() => self.throws_or_stalls(script, end),
+            Failure::Stuck if script.settings.user_servers.is_some() => {
+                self.throws_or_stalls(script, end)
+            }
             Failure::Stuck if must_agree(script) => self.gets_stuck(script),
             Failure::Stuck => None,
         }
@@ -200,7 +202,7 @@ impl Played {
         match found.failure {
             Failure::Violation(_) => self.first_violation(&script, None, end).is_none(),
             Failure::Stuck => {
-                found.script.settings.own.is_some() || self.gets_stuck(&script).is_none()
+                found.script.settings.user_servers.is_some() || self.gets_stuck(&script).is_none()
             }
         }
     }
@@ -210,7 +212,7 @@ impl Played {
     /// With all rules enabled, a safety violation must not occur under other seeds. A lack of progress has many
     /// causes, so it must only be much rarer. The failure of a user server counts even if it needs this very seed.
     pub(crate) fn is_attributable(&mut self, found: &Found) -> bool {
-        if keeps_all_rules(&found.script) || found.script.settings.own.is_some() {
+        if keeps_all_rules(&found.script) || found.script.settings.user_servers.is_some() {
             return true;
         }
 
@@ -241,7 +243,7 @@ impl Played {
 
 /// True if the server reached a limit of steps, time, memory or stack. Such a run has no verdict.
 #[must_use]
-pub fn is_limit(fault: &sim::Fault) -> bool {
+pub fn is_limit(fault: &sim::ProgramError) -> bool {
     matches!(fault.kind, "loop" | "limit")
 }
 
@@ -302,7 +304,7 @@ pub(crate) fn is_stuck(world: &World) -> bool {
     // another program may learn later than they do.
     let lacks_own_term_entry =
         leader.node().log().last_position().term < leader.node().current_term();
-    let may_lag = lacks_own_term_entry || world.settings().own.is_some();
+    let may_lag = lacks_own_term_entry || world.settings().user_servers.is_some();
     members.any(|server| {
         let commit = server.node().commit_index();
         let leader_commit = leader.node().commit_index();
@@ -313,7 +315,7 @@ pub(crate) fn is_stuck(world: &World) -> bool {
 /// The same script with the built-in Raft and all rules on.
 fn with_rules(script: &Script) -> Script {
     let mut script = script.clone();
-    script.settings.own = None;
+    script.settings.user_servers = None;
     script.settings.raft.off = RuleSet::NONE;
     script.actions.retain(|timed| disabled_rules(&timed.action).is_none());
     script
@@ -322,7 +324,7 @@ fn with_rules(script: &Script) -> Script {
 /// True if the script runs the built-in Raft, and never disables a rule.
 fn keeps_all_rules(script: &Script) -> bool {
     let mut switches = script.actions.iter().filter_map(|timed| disabled_rules(&timed.action));
-    let is_built_in = script.settings.own.is_none();
+    let is_built_in = script.settings.user_servers.is_none();
     is_built_in && script.settings.raft.off.is_empty() && switches.all(RuleSet::is_empty)
 }
 

@@ -130,7 +130,9 @@ pub use play::stats::{Baseline, Disruptions, LeaderlessPeriod, RunStats, leaderl
 pub use play::timeline::{ActionError, Timeline};
 pub use play::working_leader::WorkingLeader;
 pub use play::world::{RuleCount, World};
-pub use program::{Deviation, Fault, Memory, Note, Own, Program, ProgramOut};
+pub use program::{
+    Annotation, Deviation, Program, ProgramError, ProgramOut, ProgramState, UserServers,
+};
 pub use records::digest::Digest;
 pub use records::history::{History, LeaderChange, SkippedAction};
 pub use records::mark::{Mark, MarkKind, Marker, is_routine};

@@ -169,7 +169,7 @@ fn settings(seed: u64) -> Settings {
         group_wait: Duration::ZERO,
         batch_wait: Duration::ZERO,
         sites: Sites::default(),
-        own: None,
+        user_servers: None,
         repairs_losses: false,
         revision: 0,
         manual: false,

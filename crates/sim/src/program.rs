@@ -9,10 +9,10 @@ use core::fmt::Debug;
 use raft::{Fired, Input, Message, Node, NodeSet, Out, Rule};
 
 /// The memory of a running program. A crash removes it.
-pub type Memory = Option<Arc<dyn Any + Send + Sync>>;
+pub type ProgramState = Option<Arc<dyn Any + Send + Sync>>;
 
 /// The text that a program adds to a message, because the fields of ours do not have it.
-pub type Note = Arc<str>;
+pub type Annotation = Arc<str>;
 
 /// A program that runs servers.
 pub trait Program: Sync + Debug {
@@ -20,7 +20,7 @@ pub trait Program: Sync + Debug {
     /// text that the sender of a received message added.
     fn step(
         &self,
-        memory: &mut Memory,
+        memory: &mut ProgramState,
         node: &mut Node,
         input: Input,
         note: Option<&str>,
@@ -28,7 +28,7 @@ pub trait Program: Sync + Debug {
     );
 
     /// The memory with which a crashed server restarts, given the number of its last writes that were lost.
-    fn after_crash(&self, _memory: &Memory, _lost_writes: usize) -> Memory {
+    fn after_crash(&self, _memory: &ProgramState, _lost_writes: usize) -> ProgramState {
         None
     }
 
@@ -42,18 +42,18 @@ pub trait Program: Sync + Debug {
 /// The receiver of a program's output.
 pub trait ProgramOut: Out {
     /// Sends a message with a note.
-    fn send(&mut self, message: Message, note: Note);
+    fn send(&mut self, message: Message, note: Annotation);
     /// Reports a mistake that ended the program.
-    fn fail(&mut self, fault: Fault);
+    fn fail(&mut self, fault: ProgramError);
     /// Reports that our algorithm would have done otherwise.
     fn deviate(&mut self, deviation: Deviation);
     /// Reports a line of console output.
-    fn print(&mut self, _text: Note) {}
+    fn print(&mut self, _text: Annotation) {}
 }
 
 /// A mistake that ended a program.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fault {
+pub struct ProgramError {
     /// The function that handled the event.
     pub handler: String,
     /// The line in the program, from 1; 0 if it is unknown.
@@ -81,17 +81,17 @@ pub struct Deviation {
 
 /// The servers that run another program.
 #[derive(Clone, Copy, Debug)]
-pub struct Own {
+pub struct UserServers {
     /// The program.
     pub program: &'static dyn Program,
     /// The servers that run it. All others run ours.
     pub servers: NodeSet,
 }
 
-impl PartialEq for Own {
+impl PartialEq for UserServers {
     fn eq(&self, other: &Self) -> bool {
         core::ptr::addr_eq(self.program, other.program) && self.servers == other.servers
     }
 }
 
-impl Eq for Own {}
+impl Eq for UserServers {}

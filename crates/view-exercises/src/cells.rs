@@ -107,7 +107,7 @@ fn defines(text: &str, name: &str) -> bool {
 }
 
 /// The functions of the reference server that this template leaves out. The others would reveal the solution.
-pub(crate) fn given(template: &str) -> String {
+pub(crate) fn provided_code(template: &str) -> String {
     let is_written = |line: &str| {
         let name = line.trim_start().split('(').next().unwrap_or_default();
         defines(line, name) && template.lines().any(|written| defines(written, name))

@@ -1,7 +1,7 @@
 //! Edits of the code, by typing and by buttons. No button loses what the user wrote.
 
 use crate::dots::Dots;
-use crate::state::{Phase, Request, Workshop};
+use crate::state::{Effect, ExerciseState, Phase};
 use sim_js::normalized;
 use sim_js::tokens::tokens;
 
@@ -11,41 +11,41 @@ pub const WHOLE_FILE: usize = usize::MAX;
 const LARGE_EDIT: usize = 200;
 
 /// Adds a version to those that `Msg::Undo` brings back.
-pub fn archive(workshop: &mut Workshop, code: &str) {
-    if !code.trim().is_empty() && code != workshop.exercise.template {
-        workshop.earlier.retain(|version| version != code);
-        workshop.earlier.push(code.to_owned());
+pub fn archive(state: &mut ExerciseState, code: &str) {
+    if !code.trim().is_empty() && code != state.exercise.template {
+        state.earlier.retain(|version| version != code);
+        state.earlier.push(code.to_owned());
     }
 }
 
 /// The earlier versions of the code, oldest first.
 #[must_use]
-pub fn earlier(workshop: &Workshop) -> &[String] {
-    &workshop.earlier
+pub fn earlier(state: &ExerciseState) -> &[String] {
+    &state.earlier
 }
 
 /// Takes over the code that another tab has stored. The code of a link stays in view.
-pub fn follow(workshop: &mut Workshop, code: String) -> Vec<Request> {
+pub fn follow(state: &mut ExerciseState, code: String) -> Vec<Effect> {
     let mut requests = Vec::new();
-    let is_new = workshop.kept.code.as_ref() != Some(&code);
-    workshop.kept.code = Some(code.clone());
+    let is_new = state.saved.code.as_ref() != Some(&code);
+    state.saved.code = Some(code.clone());
 
-    if is_new && !workshop.is_from_link {
+    if is_new && !state.is_from_link {
         // The other tab archives what it replaces, unless it never saw this tab's code.
-        if workshop.is_unsaved {
-            archive(workshop, &workshop.code.clone());
+        if state.is_unsaved {
+            archive(state, &state.code.clone());
         }
-        workshop.edit(&code, &mut requests);
-        workshop.edition += 1;
+        state.edit(&code, &mut requests);
+        state.revision += 1;
         // Writing it back would overwrite that tab's next keystroke.
-        requests.retain(|request| !matches!(request, Request::Keep(_)));
+        requests.retain(|request| !matches!(request, Effect::Save(_)));
     }
     requests
 }
 
 /// Notes whether the browser could store the code.
-pub const fn set_saved(workshop: &mut Workshop, is_saved: bool) {
-    workshop.is_unsaved = !is_saved;
+pub const fn set_saved(state: &mut ExerciseState, is_saved: bool) {
+    state.is_unsaved = !is_saved;
 }
 
 /// The length of the part of `old` that an edit has replaced.
@@ -55,9 +55,9 @@ fn replaced_length(old: &str, new: &str) -> usize {
     old.len().saturating_sub(head + tail)
 }
 
-impl Workshop {
+impl ExerciseState {
     /// Sets the text of the cell at this position, or of the [`WHOLE_FILE`].
-    pub(crate) fn type_into(&mut self, position: usize, text: &str, out: &mut Vec<Request>) {
+    pub(crate) fn type_into(&mut self, position: usize, text: &str, out: &mut Vec<Effect>) {
         if position == WHOLE_FILE {
             // Indenting a block is a large edit too, but loses no line.
             let is_large = replaced_length(&self.code, text) >= LARGE_EDIT;
@@ -65,7 +65,7 @@ impl Workshop {
                 archive(self, &self.code.clone());
             }
 
-            self.cells.retype(text, self.exercise.is_whole());
+            self.cells.retype(text, self.exercise.is_whole_server());
             return self.edit(text, out);
         }
 
@@ -74,9 +74,9 @@ impl Workshop {
             self.replace(&text, out);
 
             // Pasted code is the user's own, so the next replacement must archive it.
-            self.written.clear();
+            self.inserted_code.clear();
             self.cells.open(1);
-            out.push(Request::Caret(1));
+            out.push(Effect::MoveCaret(1));
         } else if let Some(cell) = self.cells.get_mut(position) {
             cell.text = text;
             self.edit(&self.cells.code(), out);
@@ -84,22 +84,22 @@ impl Workshop {
     }
 
     /// Puts an empty line before this one, and the caret into it.
-    pub(crate) fn insert(&mut self, line: u32, out: &mut Vec<Request>) {
+    pub(crate) fn insert(&mut self, line: u32, out: &mut Vec<Effect>) {
         let mut lines: Vec<&str> = self.code.split('\n').collect();
         let index = (line.saturating_sub(1) as usize).min(lines.len());
         lines.insert(index, "");
 
         self.edit(&lines.join("\n"), out);
-        self.edition += 1;
+        self.revision += 1;
         self.cells.open(line);
-        out.push(Request::Caret(line));
+        out.push(Effect::MoveCaret(line));
     }
 
     /// Sets the code, discards the results of the previous code, and saves it.
-    pub(crate) fn edit(&mut self, code: &str, out: &mut Vec<Request>) {
+    pub(crate) fn edit(&mut self, code: &str, out: &mut Vec<Effect>) {
         self.code = code.to_owned();
         self.keeps_vote = false;
-        self.cells.set_code(&self.code, self.exercise.is_whole());
+        self.cells.set_code(&self.code, self.exercise.is_whole_server());
 
         // These results describe the previous code.
         self.syntax_error = None;
@@ -111,42 +111,42 @@ impl Workshop {
         }
 
         // An empty list of jobs terminates the workers.
-        out.push(Request::Work(Vec::new()));
+        out.push(Effect::StartWorkers(Vec::new()));
 
         // Code from a link never replaces the user's saved code. If nothing is saved yet, it becomes the user's own.
-        self.is_from_link &= self.kept.code.is_some();
+        self.is_from_link &= self.saved.code.is_some();
         if self.is_from_link {
-            out.extend(self.fragment().map(Request::Address));
+            out.extend(self.fragment().map(Effect::UpdateAddress));
         } else {
-            self.kept.code = Some(self.code.clone());
+            self.saved.code = Some(self.code.clone());
             out.extend([
-                Request::Keep(self.kept.clone()),
-                Request::Address(self.exercise.address()),
+                Effect::Save(self.saved.clone()),
+                Effect::UpdateAddress(self.exercise.address()),
             ]);
         }
     }
 
     /// Replaces the code by that of a button or a file. Undo brings the old code back.
-    pub(crate) fn replace(&mut self, code: &str, out: &mut Vec<Request>) {
+    pub(crate) fn replace(&mut self, code: &str, out: &mut Vec<Effect>) {
         // Only code that the user wrote is archived, so that generated versions cannot push it out.
-        if code != self.code && self.code != self.written {
+        if code != self.code && self.code != self.inserted_code {
             archive(self, &self.code.clone());
         }
 
         self.edit(&normalized(code), out);
-        self.written.clone_from(&self.code);
-        self.edition += 1;
+        self.inserted_code.clone_from(&self.code);
+        self.revision += 1;
     }
 
     /// Brings the last earlier version back. This one becomes the oldest if the user wrote it, so that
     /// repeating the step visits all of them.
-    pub(crate) fn restore_earlier(&mut self, out: &mut Vec<Request>) {
+    pub(crate) fn restore_earlier(&mut self, out: &mut Vec<Effect>) {
         self.earlier.retain(|it| *it != self.code);
         if let Some(code) = self.earlier.pop() {
             let before = self.earlier.len();
             self.replace(&code, out);
             self.earlier.rotate_left(before);
-            self.written.clear();
+            self.inserted_code.clear();
         }
     }
 

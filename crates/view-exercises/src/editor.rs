@@ -2,7 +2,7 @@
 
 use crate::dots::Dots;
 use crate::report::{Outcome, Report};
-use crate::state::{Phase, Workshop};
+use crate::state::{ExerciseState, Phase};
 use crate::texts::row;
 use scenario::{Language, key, say};
 
@@ -26,7 +26,7 @@ pub struct CellView<'a> {
     /// The lines, each with true if the template has it.
     pub lines: Vec<(Line, bool)>,
     /// A number that grows when something other than typing changes the code.
-    pub edition: u32,
+    pub revision: u32,
     /// True if the code is shown.
     pub is_open: bool,
 }
@@ -39,12 +39,12 @@ pub struct Mark {
     /// The label at its end; may be empty.
     pub says: String,
     /// The reason.
-    pub tone: Tone,
+    pub kind: MarkKind,
 }
 
 /// The reason why a line is marked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tone {
+pub enum MarkKind {
     /// The line sends the reply.
     Answers,
     /// The line behaved correctly.
@@ -55,19 +55,19 @@ pub enum Tone {
 
 /// The sections of the code.
 #[must_use]
-pub fn cells(workshop: &Workshop, language: Language) -> Vec<CellView<'_>> {
-    let exercise = workshop.exercise;
+pub fn cells(state: &ExerciseState, language: Language) -> Vec<CellView<'_>> {
+    let exercise = state.exercise;
 
     let mut views = Vec::new();
-    for (first, cell) in workshop.cells.numbered() {
+    for (first, cell) in state.cells.numbered() {
         let name = if cell.name.is_empty() { exercise.name } else { cell.name };
-        let is_vote_saved = name == "disk" && workshop.keeps_vote;
+        let is_vote_saved = name == "disk" && state.keeps_vote;
         let note = if is_vote_saved { say!(language, "exercise.on-disk") } else { "" };
 
         let mut lines = Vec::new();
         for line in cell.text.split('\n') {
             let is_given =
-                !exercise.is_whole() && exercise.template.lines().any(|given| given == line);
+                !exercise.is_whole_server() && exercise.template.lines().any(|given| given == line);
             lines.push((vec![("", line.to_owned())], is_given));
         }
 
@@ -77,7 +77,7 @@ pub fn cells(workshop: &Workshop, language: Language) -> Vec<CellView<'_>> {
             text: &cell.text,
             first,
             lines,
-            edition: workshop.edition,
+            revision: state.revision,
             is_open: cell.is_open,
         });
     }
@@ -86,9 +86,9 @@ pub fn cells(workshop: &Workshop, language: Language) -> Vec<CellView<'_>> {
 
 /// The last lines of console output up to the moment that is shown, each with its time and server.
 #[must_use]
-pub fn console(workshop: &Workshop) -> String {
+pub fn console(state: &ExerciseState) -> String {
     const MAX_LINES: usize = 200;
-    let Some(replay) = &workshop.replay else { return String::new() };
+    let Some(replay) = &state.replay else { return String::new() };
 
     let lines = replay.play.timeline().world().console();
     let recent = lines.iter().skip(lines.len().saturating_sub(MAX_LINES));
@@ -97,34 +97,32 @@ pub fn console(workshop: &Workshop) -> String {
 
 /// The highlighted lines.
 #[must_use]
-pub fn marks(workshop: &Workshop, language: Language) -> Vec<Mark> {
-    if let Some((line, text)) = &workshop.syntax_error {
-        return vec![Mark { line: *line, says: text.clone(), tone: Tone::Wrong }];
+pub fn marks(state: &ExerciseState, language: Language) -> Vec<Mark> {
+    if let Some((line, text)) = &state.syntax_error {
+        return vec![Mark { line: *line, says: text.clone(), kind: MarkKind::Wrong }];
     }
-    match &workshop.phase {
-        Phase::Editing => template_mark(workshop, language).into_iter().collect(),
-        Phase::Showing(_) if workshop.code != workshop.tried => Vec::new(),
-        Phase::Showing(report) if workshop.failure().is_some() => {
+    match &state.phase {
+        Phase::Editing => template_mark(state, language).into_iter().collect(),
+        Phase::Showing(_) if state.code != state.tried_code => Vec::new(),
+        Phase::Showing(report) if state.failure().is_some() => {
             blame_mark(report, language).into_iter().collect()
         }
-        Phase::Showing(report) => reply_marks(workshop, report, language),
-        Phase::Passed if workshop.search.dots.count >= Dots::ENOUGH => {
-            proven_marks(workshop, language)
-        }
+        Phase::Showing(report) => reply_marks(state, report, language),
+        Phase::Passed if state.search.dots.count >= Dots::ENOUGH => proven_marks(state, language),
         Phase::Passed | Phase::Running | Phase::Searching => Vec::new(),
     }
 }
 
 /// The wrong line of the template, before the first run.
-fn template_mark(workshop: &Workshop, language: Language) -> Option<Mark> {
-    let exercise = workshop.exercise;
-    if workshop.code != exercise.template {
+fn template_mark(state: &ExerciseState, language: Language) -> Option<Mark> {
+    let exercise = state.exercise;
+    if state.code != exercise.template {
         return None;
     }
 
     let (before, _) = exercise.template.split_once(exercise.steps().next()?.old)?;
     let says = row(language, &format!("will-{}", exercise.name));
-    Some(Mark { line: before.lines().count() as u32 + 1, says, tone: Tone::Answers })
+    Some(Mark { line: before.lines().count() as u32 + 1, says, kind: MarkKind::Answers })
 }
 
 /// The line that made the mistake, labelled with the votes that it granted.
@@ -137,33 +135,34 @@ fn blame_mark(Report { blame, answers, .. }: &Report, language: Language) -> Opt
     let votes: Vec<String> =
         answers.iter().map(|answer| vote_label(answer.candidate, true, language)).collect();
     let says = votes.join(scenario::typography::comma(language));
-    Some(Mark { line: blame.line, says, tone: Tone::Wrong })
+    Some(Mark { line: blame.line, says, kind: MarkKind::Wrong })
 }
 
 /// The lines that have answered the two candidates so far.
-fn reply_marks(workshop: &Workshop, report: &Report, language: Language) -> Vec<Mark> {
-    let shown_record = match &workshop.replay {
+fn reply_marks(state: &ExerciseState, report: &Report, language: Language) -> Vec<Mark> {
+    let shown_record = match &state.replay {
         Some(replay) if replay.is_first => replay.play.record(),
         Some(_) | None => 0,
     };
-    let has_passed = report.outcome == Outcome::Passed && !workshop.is_moving();
-    let tone = if has_passed { Tone::Right } else { Tone::Answers };
+    let has_passed = report.outcome == Outcome::Passed && !state.is_moving();
+    let tone = if has_passed { MarkKind::Right } else { MarkKind::Answers };
 
     let mut marks: Vec<Mark> = Vec::new();
     for reply in report.replies.iter().filter(|reply| reply.record <= shown_record) {
         let says = vote_label(reply.candidate, reply.is_yes, language);
         match marks.iter_mut().find(|mark| mark.line == reply.line) {
             Some(mark) => mark.says.extend([", ", &says]),
-            None => marks.push(Mark { line: reply.line, says, tone }),
+            None => marks.push(Mark { line: reply.line, says, kind: tone }),
         }
     }
     marks
 }
 
 /// The lines that were seen to enforce a rule.
-fn proven_marks(workshop: &Workshop, language: Language) -> Vec<Mark> {
-    let mark = |&(line, key)| Mark { line, says: language.say(key).to_owned(), tone: Tone::Right };
-    workshop.search.proven.iter().map(mark).collect()
+fn proven_marks(state: &ExerciseState, language: Language) -> Vec<Mark> {
+    let mark =
+        |&(line, key)| Mark { line, says: language.say(key).to_owned(), kind: MarkKind::Right };
+    state.search.proven.iter().map(mark).collect()
 }
 
 /// The label for a granted or denied vote for this candidate.

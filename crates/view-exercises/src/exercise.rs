@@ -14,7 +14,7 @@ pub struct Exercise {
     /// The moment at which the first run waits for the code.
     pub(crate) opens_at: Time,
     /// The number of the server that has to answer then; 0 if it is no single one.
-    pub(crate) asked: u8,
+    pub(crate) awaited_server: u8,
     /// The staged runs. The first is that of the button.
     runs: &'static [&'static str],
     steps: &'static str,
@@ -56,7 +56,7 @@ impl Exercise {
             name: task.alias,
             template: task.template,
             opens_at: Time::ms(ms),
-            asked,
+            awaited_server: asked,
             runs: task.staged,
             steps: task.steps,
         }
@@ -80,14 +80,14 @@ impl Exercise {
 
     /// True if it is the whole server.
     #[must_use]
-    pub const fn is_whole(&self) -> bool {
+    pub const fn is_whole_server(&self) -> bool {
         self.steps.is_empty()
     }
 
     /// The functions of the server that are given.
     #[must_use]
-    pub fn given(&self) -> String {
-        crate::cells::given(self.template)
+    pub fn provided_code(&self) -> String {
+        crate::cells::provided_code(self.template)
     }
 
     /// The staged runs, parsed.

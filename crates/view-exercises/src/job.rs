@@ -5,7 +5,7 @@ use crate::trial::{play_to_end, printed, report, trial};
 use scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use sim::{Duration, Script};
-use sim_js::{Mistake, Session, first_failure};
+use sim_js::{ScriptError, Session, first_failure};
 use sim_search::{FaultMix, Phase, Search, Wanted, is_at_limit, shrink};
 
 /// The task of one worker.
@@ -31,11 +31,11 @@ pub enum Work {
 
 /// A message from a worker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum News {
+pub enum WorkerMsg {
     /// More clusters passed: each with its number of elections, and its run as a scenario.
-    Held(Vec<(u8, String)>),
+    Passed(Vec<(u8, String)>),
     /// A cluster with this many faults failed, and its run is being shrunk.
-    Shortens(u32),
+    Shrinking(u32),
     /// The result. Nothing follows it.
     Done(Box<Report>),
 }
@@ -49,22 +49,25 @@ const MAX_SHRINK_RECORDS: u64 = 60_000;
 
 impl Job {
     /// Carries out the work, as long as `notify` returns true.
-    pub fn run(&self, notify: &mut dyn FnMut(News) -> bool) {
+    pub fn run(&self, notify: &mut dyn FnMut(WorkerMsg) -> bool) {
         let report = match self.result(notify) {
             Ok(Some(report)) => report,
             Ok(None) => return,
-            Err(Mistake { error, correction, .. }) => {
+            Err(ScriptError { error, correction, .. }) => {
                 Report { correction, ..Report::error(error.kind, error.says, error.line) }
             }
         };
 
         let keeps_vote = !matches!(report.outcome, Outcome::Error(..))
             && Session::new(&self.code).is_ok_and(|session| session.definition().keeps_vote());
-        notify(News::Done(Box::new(Report { keeps_vote, ..report })));
+        notify(WorkerMsg::Done(Box::new(Report { keeps_vote, ..report })));
     }
 
     /// The report; none if `notify` has cancelled the search.
-    fn result(&self, notify: &mut dyn FnMut(News) -> bool) -> Result<Option<Report>, Mistake> {
+    fn result(
+        &self,
+        notify: &mut dyn FnMut(WorkerMsg) -> bool,
+    ) -> Result<Option<Report>, ScriptError> {
         match &self.work {
             Work::Read => {
                 Session::new(&self.code)?;
@@ -76,7 +79,7 @@ impl Job {
     }
 
     /// Plays the scenario with this text.
-    fn play(&self, text: &str) -> Result<Report, Mistake> {
+    fn play(&self, text: &str) -> Result<Report, ScriptError> {
         match scenario::parse(text) {
             Ok(run) if matches!(self.work, Work::Play(_)) => trial(&self.code, &run),
             Ok(run) => play_to_end(&self.code, run),
@@ -88,8 +91,8 @@ impl Job {
     fn find_failure(
         &self,
         seed: u32,
-        notify: &mut dyn FnMut(News) -> bool,
-    ) -> Result<Option<Report>, Mistake> {
+        notify: &mut dyn FnMut(WorkerMsg) -> bool,
+    ) -> Result<Option<Report>, ScriptError> {
         if let Some(failure) = first_failure(&self.code)? {
             let report = report(&failure.run, failure.judgement);
             return Ok(Some(Report { lengths: failure.lengths, ..report }));
@@ -112,7 +115,7 @@ impl Job {
 fn search(
     session: &Session,
     seed: u32,
-    notify: &mut dyn FnMut(News) -> bool,
+    notify: &mut dyn FnMut(WorkerMsg) -> bool,
 ) -> Option<(Scenario, Vec<u32>)> {
     let settings = session.script(&Script::default()).settings;
     let wanted =
@@ -133,7 +136,7 @@ fn search(
         }
 
         if passed.len() == BATCH {
-            let goes_on = notify(News::Held(core::mem::take(&mut passed)));
+            let goes_on = notify(WorkerMsg::Passed(core::mem::take(&mut passed)));
             if !goes_on {
                 return None;
             }
@@ -142,7 +145,7 @@ fn search(
     }
 
     let found = search.shortest()?.clone();
-    notify(News::Shortens(found.script.actions.len() as u32));
+    notify(WorkerMsg::Shrinking(found.script.actions.len() as u32));
 
     // A run that has reached a limit of time or memory is too slow to repeat.
     let max_records = if is_at_limit(&search) { 0 } else { MAX_SHRINK_RECORDS };

@@ -1,7 +1,7 @@
 //! The exercises of the page, without a browser: people write a part of a server, and the cluster runs it.
 //!
-//! A [`Msg`] changes the [`Workshop`], and a [`ViewModel`] describes the screen. A [`Job`] tests the code in a
-//! worker, which replies with [`News`].
+//! A [`Msg`] changes the [`ExerciseState`], and a [`ViewModel`] describes the screen. A [`Job`] tests the code in a
+//! worker, which replies with [`WorkerMsg`].
 //!
 //! # Layout
 //!
@@ -19,9 +19,9 @@ mod cells;
 mod dots;
 mod editing;
 mod editor;
+mod evidence;
 mod exercise;
 mod job;
-mod proof;
 mod replay;
 mod report;
 mod sentence;
@@ -34,10 +34,10 @@ mod view_model;
 
 pub use dots::Dots;
 pub use editing::{WHOLE_FILE, archive, earlier, follow, set_saved};
-pub use editor::{API, CellView, Mark, Tone, cells, console, marks};
+pub use editor::{API, CellView, Mark, MarkKind, cells, console, marks};
+pub use evidence::Evidence;
 pub use exercise::{EXERCISES, Exercise};
-pub use job::{Job, News, Work};
-pub use proof::Proof;
-pub use state::{Kept, Msg, Request, Workshop};
+pub use job::{Job, Work, WorkerMsg};
+pub use state::{Effect, ExerciseState, Msg, SavedExercise};
 pub use texts::row;
 pub use view_model::{Choice, ViewModel};

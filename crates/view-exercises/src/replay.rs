@@ -5,7 +5,7 @@ use playback::{Destination, Playback};
 use raft::NodeId;
 use scenario::Scenario;
 use sim::{Duration, Time, Violation};
-use sim_js::OwnServer;
+use sim_js::UserServer;
 
 /// A run that plays to its stop.
 #[derive(Debug)]
@@ -16,7 +16,7 @@ pub(crate) struct Replay {
     /// The time up to which it was judged.
     pub(crate) end: Time,
     /// The engine, until the lab takes it over.
-    pub(crate) server: Option<&'static OwnServer>,
+    pub(crate) server: Option<&'static UserServer>,
     /// The time at which the animation starts. Everything before it plays at full speed.
     from: Time,
     /// The time at which it stops.
@@ -42,7 +42,7 @@ impl Replay {
 
     /// The run at its beginning; none if the code does not load. `stop` is a time and a record number.
     pub(crate) fn new(code: &str, run: &Scenario, from: Time, stop: (Time, u64)) -> Option<Self> {
-        let server = OwnServer::load(code).ok()?;
+        let server = UserServer::load(code).ok()?;
 
         let (stop_time, stop_record) = stop;
         let play = Playback::new(with_server(&run.script, server));

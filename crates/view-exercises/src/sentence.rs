@@ -2,7 +2,7 @@
 
 use crate::dots::Dots;
 use crate::report::{Blame, Outcome, Report};
-use crate::state::{Phase, Workshop};
+use crate::state::{ExerciseState, Phase};
 use crate::texts::row;
 use core::fmt::Display;
 use playback::messages::search::grouped;
@@ -12,17 +12,17 @@ use sim::Property;
 use std::cmp::Ordering;
 
 /// The headline, what happened, why it matters, and the words of the button, between ` | `.
-pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
-    let name = workshop.exercise.name;
-    let passed_clusters = workshop.search.dots.count;
-    let is_shrinking = workshop.search.faults.is_some();
+pub(crate) fn sentence(state: &ExerciseState, language: Language) -> String {
+    let name = state.exercise.name;
+    let passed_clusters = state.search.dots.count;
+    let is_shrinking = state.search.faults.is_some();
     let counted = |key| {
-        let watched_cluster = grouped(workshop.search.watched);
+        let watched_cluster = grouped(state.search.watched);
         language.say_of(key, &[("n", &grouped(passed_clusters)), ("number", &watched_cluster)])
     };
 
-    match &workshop.phase {
-        Phase::Editing if workshop.code == workshop.exercise.template => {
+    match &state.phase {
+        Phase::Editing if state.code == state.exercise.template => {
             row(language, &format!("write-{name}"))
         }
         Phase::Editing => say!(language, "exercise.changed").to_owned(),
@@ -33,19 +33,19 @@ pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
         Phase::Showing(report) if report.outcome == Outcome::Passed && passed_clusters > 0 => {
             counted(key!("exercise.watch"))
         }
-        Phase::Showing(report) if !workshop.is_moving() => result_text(workshop, report, language),
+        Phase::Showing(report) if !state.is_moving() => result_text(state, report, language),
         Phase::Showing(_) | Phase::Running => say!(language, "exercise.plays").to_owned(),
     }
 }
 
 /// The text for a finished run, with its placeholders filled in.
-fn result_text(workshop: &Workshop, report: &Report, language: Language) -> String {
+fn result_text(state: &ExerciseState, report: &Report, language: Language) -> String {
     let (load_error_key, bracket) =
-        unmatched_bracket(&workshop.tried).unwrap_or((key!("exercise.error"), ""));
-    let template = outcome_template(workshop, report, load_error_key, language);
+        unmatched_bracket(&state.tried_code).unwrap_or((key!("exercise.error"), ""));
+    let template = outcome_template(state, report, load_error_key, language);
 
     // A template uses only the placeholders that its outcome has, so the others may get any value.
-    let replay = workshop.replay.as_ref();
+    let replay = state.replay.as_ref();
     let leader = replay.and_then(|replay| replay.leader).map_or(0, raft::NodeId::number);
     let first_reply = report.answers.first().copied().unwrap_or_default();
     let second_reply = report.answers.get(1).copied().unwrap_or_default();
@@ -111,13 +111,13 @@ fn difference_location(blame: &Blame) -> Line {
 
 /// The text for the outcome of a run, with its placeholders. `load_error_key` selects the text for code that does not load.
 fn outcome_template(
-    workshop: &Workshop,
+    state: &ExerciseState,
     report: &Report,
     load_error_key: Line,
     language: Language,
 ) -> String {
     let blame = &report.blame;
-    let replay = workshop.replay.as_ref();
+    let replay = state.replay.as_ref();
     let leader = replay.and_then(|replay| replay.leader);
     // The first exercise is about a voter that grants one candidate its vote, and denies the other.
     let has_elected_first = match report.answers[..] {
@@ -130,11 +130,11 @@ fn outcome_template(
 
     let say = |line| language.say(line).to_owned();
     match &report.outcome {
-        Outcome::Passed if workshop.exercise.name == "1" && is_first_run && has_elected_first => {
+        Outcome::Passed if state.exercise.name == "1" && is_first_run && has_elected_first => {
             say(key!("exercise.chose"))
         }
         Outcome::Passed if leader.is_some() && is_first_run => {
-            row(language, &format!("works-{}", workshop.exercise.name))
+            row(language, &format!("works-{}", state.exercise.name))
         }
         Outcome::Passed => say(key!("exercise.works")),
         Outcome::Error(kind, _)
@@ -150,7 +150,7 @@ fn outcome_template(
         Outcome::Violated if blame.key.is_empty() || blame.line == 0 => {
             say(key!("exercise.broken"))
         }
-        Outcome::Violated if reads_unrecorded_vote(&workshop.code, blame) => {
+        Outcome::Violated if reads_unrecorded_vote(&state.code, blame) => {
             say(key!("exercise.unrecorded"))
         }
         Outcome::Violated => row(language, &blame.key),

@@ -3,7 +3,7 @@
 use crate::cells::Cells;
 use crate::dots::Dots;
 use crate::exercise::{Exercise, Step};
-use crate::job::{Job, News};
+use crate::job::{Job, WorkerMsg};
 use crate::replay::Replay;
 use crate::report::{Outcome, Report};
 use crate::share::diff;
@@ -13,18 +13,18 @@ use view::user_code::UserCode;
 
 /// An open exercise.
 #[derive(Debug)]
-pub struct Workshop {
+pub struct ExerciseState {
     pub(crate) exercise: &'static Exercise,
     pub(crate) code: String,
     /// The same code, as the editor divides it.
     pub(crate) cells: Cells,
     /// The number of times that a button or a file replaced the code.
-    pub(crate) edition: u32,
+    pub(crate) revision: u32,
     /// The code that was tried last.
-    pub(crate) tried: String,
+    pub(crate) tried_code: String,
     /// The code that a button wrote last.
-    pub(crate) written: String,
-    pub(crate) kept: Kept,
+    pub(crate) inserted_code: String,
+    pub(crate) saved: SavedExercise,
     /// The versions of the code that were replaced, oldest first.
     pub(crate) earlier: Vec<String>,
     /// True if the browser could not store the code.
@@ -48,7 +48,7 @@ pub struct Workshop {
 
 /// The part of an exercise that the browser stores.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Kept {
+pub struct SavedExercise {
     /// The code; none until it was changed.
     pub code: Option<String>,
     /// True if a search once found nothing.
@@ -108,9 +108,9 @@ pub enum Msg {
     /// The new text of the cell at this position.
     Type(usize, String),
     /// Open a cell, or close it.
-    Fold(usize),
+    ToggleCell(usize),
     /// Nothing was typed for a second.
-    Rest,
+    Idle,
     /// The contents of a file, which replace the code.
     Open(Vec<u8>),
     /// Try the code.
@@ -140,41 +140,41 @@ pub enum Msg {
     /// Bring back the code that a button replaced.
     Undo,
     /// Save the code of a link as the user's own.
-    Adopt,
+    SaveLinkedCode,
     /// Share code, run and moment.
     Share,
     /// Show the run in the lab.
-    Lab,
+    OpenLab,
     /// Go to the next exercise.
     Next,
     /// A worker sent a result.
-    Hear(News),
+    Worker(WorkerMsg),
     /// A worker was terminated because it did not respond.
-    Silence,
+    WorkerTimedOut,
     /// A worker could not start, or crashed.
     NoThread,
 }
 
 /// A request to the browser.
 #[derive(Clone, Debug)]
-pub enum Request {
+pub enum Effect {
     /// Terminate all workers, and start one for each job.
-    Work(Vec<Job>),
+    StartWorkers(Vec<Job>),
     /// Keep this for the next visit.
-    Keep(Kept),
+    Save(SavedExercise),
     /// Put the caret into this line.
-    Caret(u32),
+    MoveCaret(u32),
     /// Put this fragment into the address.
-    Address(String),
+    UpdateAddress(String),
     /// Go to this fragment.
-    Go(String),
+    Navigate(String),
     /// Offer the link with this fragment.
     Share(String),
     /// Open the lab with this run.
-    Lab(Box<(Playback, UserCode)>),
+    OpenLab(Box<(Playback, UserCode)>),
 }
 
-impl Workshop {
+impl ExerciseState {
     /// The exercise.
     #[must_use]
     pub const fn exercise(&self) -> &'static Exercise {

@@ -4,13 +4,13 @@ use crate::report::{Blame, Outcome, Reply, Report, VoteReply};
 use raft::{Body, NodeId, NodeSet, Rule};
 use scenario::Scenario;
 use sim::{Run, Script, Time};
-use sim_js::{Ballot, Judgement, Mistake, Outcome as Judged, OwnServer, Part, Session};
+use sim_js::{Ballot, Judgement, Outcome as Judged, Part, ScriptError, Session, UserServer};
 use sim_search::Stall;
 
 /// The script with this program on all servers.
-pub(crate) fn with_server(script: &Script, server: &'static OwnServer) -> Script {
+pub(crate) fn with_server(script: &Script, server: &'static UserServer) -> Script {
     let mut script = script.clone();
-    script.settings.own = Some(server.on(NodeSet::first(NodeId::MAX)));
+    script.settings.user_servers = Some(server.on(NodeSet::first(NodeId::MAX)));
     script
 }
 
@@ -21,10 +21,10 @@ pub(crate) fn printed(mut script: Script, end: Time) -> String {
 }
 
 /// Judges one run.
-pub(crate) fn trial(code: &str, run: &Scenario) -> Result<Report, Mistake> {
+pub(crate) fn trial(code: &str, run: &Scenario) -> Result<Report, ScriptError> {
     let judgement = sim_js::judge(code, &run.script, run.end, sim_search::MAX_RECORDS)?;
 
-    let ballots = judgement.contest.into_iter().flatten();
+    let ballots = judgement.contested_ballots.into_iter().flatten();
     let replies = ballots.filter_map(|ballot| reply_to(ballot, code, &run.script)).collect();
     Ok(Report { replies, ..report(run, judgement) })
 }
@@ -32,14 +32,15 @@ pub(crate) fn trial(code: &str, run: &Scenario) -> Result<Report, Mistake> {
 /// The answer to a vote request, with the line that sent it; none if the request was not answered.
 fn reply_to(ballot: Ballot, code: &str, script: &Script) -> Option<Reply> {
     let Ballot { record, candidate, answer, .. } = ballot;
-    let (trail, _) = sim_js::trail(code, script, record, "answer")?;
+    let (trail, _) = sim_js::execution_path(code, script, record, "answer")?;
     let line = *trail.lines.last()?;
     Some(Reply { record, line, candidate: candidate.number(), is_yes: answer? })
 }
 
 /// Converts the judgement of a run into plain values.
 pub(crate) fn report(run: &Scenario, judgement: Judgement) -> Report {
-    let Judgement { outcome, at: (time, record), blame, mut ballots, contest } = judgement;
+    let Judgement { outcome, at: (time, record), blame, mut ballots, contested_ballots: contest } =
+        judgement;
     let run = printed(run.script.clone(), run.end.max(time));
 
     let outcome = match outcome {
@@ -83,7 +84,7 @@ fn vote_reply(ballot: &Ballot) -> VoteReply {
 }
 
 /// The blame with the key of its text, if the exercises have one for this mistake and number of votes.
-fn keyed_blame(sim_js::Blame { suspect, line, knew }: sim_js::Blame, votes: usize) -> Blame {
+fn keyed_blame(sim_js::Blame { suspect, line, variables }: sim_js::Blame, votes: usize) -> Blame {
     let difference = suspect.difference;
     let key = match (difference.part, difference.rule, votes) {
         (Part::Answer, Rule::VotedForAnother, 2) => "twice",
@@ -97,14 +98,21 @@ fn keyed_blame(sim_js::Blame { suspect, line, knew }: sim_js::Blame, votes: usiz
 
     let handler = difference.handler.into();
     let rule = difference.rule.id().into();
-    Blame { key: key.into(), server: difference.server.number(), handler, line, rule, knew }
+    Blame {
+        key: key.into(),
+        server: difference.server.number(),
+        handler,
+        line,
+        rule,
+        knew: variables,
+    }
 }
 
 /// Plays a run to its end, whatever fails in it.
 pub(crate) fn play_to_end(
     code: &str,
     Scenario { script, end, .. }: Scenario,
-) -> Result<Report, Mistake> {
+) -> Result<Report, ScriptError> {
     let session = Session::new(code)?;
     let script = session.script(&script);
     let mut run = Run::new(&script);
@@ -118,8 +126,8 @@ pub(crate) fn play_to_end(
 /// taken from the staged runs of the first exercise, which the code must have passed.
 pub(crate) fn proven_lines(code: &str) -> Vec<(u32, scenario::Line)> {
     let runs = sim_js::COURSE[0].staged;
-    let granted = runs.first().and_then(|run| vote_trail(code, run, 1));
-    let denied = runs.last().and_then(|run| vote_trail(code, run, 2));
+    let granted = runs.first().and_then(|run| vote_path(code, run, 1));
+    let denied = runs.last().and_then(|run| vote_path(code, run, 2));
 
     let mut lines = Vec::new();
     if let Some(line) = granted.and_then(|trail| trail.changed) {
@@ -132,7 +140,7 @@ pub(crate) fn proven_lines(code: &str) -> Vec<(u32, scenario::Line)> {
 }
 
 /// The lines that handle a candidate's first vote request in a scenario, with the one that changes `votedFor`.
-fn vote_trail(code: &str, scenario: &str, candidate: u8) -> Option<sim_js::Trail> {
+fn vote_path(code: &str, scenario: &str, candidate: u8) -> Option<sim_js::ExecutionPath> {
     let scenario = scenario::parse(scenario).ok()?;
     let session = Session::new(code).ok()?;
     let script = session.script(&scenario.script);
@@ -146,7 +154,7 @@ fn vote_trail(code: &str, scenario: &str, candidate: u8) -> Option<sim_js::Trail
             && message.from.number() == candidate
             && matches!(message.body, Body::RequestVoteRequest { .. })
         {
-            let (trail, _) = sim_js::trail(code, &script, record.number, "votedFor")?;
+            let (trail, _) = sim_js::execution_path(code, &script, record.number, "votedFor")?;
             return Some(trail);
         }
     }

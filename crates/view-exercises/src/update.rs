@@ -4,11 +4,11 @@ use crate::cells::Cells;
 use crate::dots::Dots;
 use crate::editing::archive;
 use crate::exercise::{EXERCISES, Exercise, Step};
-use crate::job::{Job, News, Work};
+use crate::job::{Job, Work, WorkerMsg};
 use crate::replay::Replay;
 use crate::report::{Outcome, Report};
 use crate::share::{MAX_CODE_BYTES, apply_diff};
-use crate::state::{Help, Kept, Msg, Notice, Phase, Request, SearchState, Workshop};
+use crate::state::{Effect, ExerciseState, Help, Msg, Notice, Phase, SavedExercise, SearchState};
 use crate::trial::{printed, proven_lines};
 use scenario::link::LinkError;
 use scenario::{OpenError, OpenedRun, Run, link};
@@ -29,26 +29,26 @@ fn name_and_link(fragment: &str) -> (&str, &str) {
     (name.trim_end_matches(|letter: char| !letter.is_alphanumeric()), link)
 }
 
-impl Workshop {
+impl ExerciseState {
     /// Opens `own`, `own/2` or `own/2/LINK`. `kept` returns what the browser has stored for an exercise.
     pub fn open(
         fragment: &str,
         threads: u32,
-        kept: impl Fn(&Exercise) -> Kept,
-    ) -> (Self, Vec<Request>) {
+        kept: impl Fn(&Exercise) -> SavedExercise,
+    ) -> (Self, Vec<Effect>) {
         let fragment = scenario::unescaped(fragment);
         let (name, link) = name_and_link(&fragment);
 
         let exercise = Exercise::named(name).unwrap_or(&EXERCISES[0]);
         let kept = kept(exercise);
-        let mut workshop = Self {
+        let mut state = Self {
             exercise,
             code: kept.code.clone().unwrap_or_else(|| exercise.template.to_owned()),
             cells: Cells::default(),
-            edition: 0,
-            tried: String::new(),
-            written: exercise.template.to_owned(),
-            kept,
+            revision: 0,
+            tried_code: String::new(),
+            inserted_code: exercise.template.to_owned(),
+            saved: kept,
             earlier: Vec::new(),
             is_unsaved: false,
             keeps_vote: false,
@@ -62,22 +62,22 @@ impl Workshop {
             notice: None,
             threads,
         };
-        workshop.rewind();
+        state.rewind();
 
         let mut requests = Vec::new();
         if !name.is_empty() && Exercise::named(name).is_none() {
-            workshop.notice = Some(Notice::Text(scenario::key!("exercise.no-such-exercise")));
+            state.notice = Some(Notice::Text(scenario::key!("exercise.no-such-exercise")));
         } else if !link.is_empty() {
-            let opened = workshop.open_link(link, &mut requests);
-            workshop.notice = opened.err().map(Notice::Link);
+            let opened = state.open_link(link, &mut requests);
+            state.notice = opened.err().map(Notice::Link);
         }
 
-        workshop.cells.set_code(&workshop.code, exercise.is_whole());
-        (workshop, requests)
+        state.cells.set_code(&state.code, exercise.is_whole_server());
+        (state, requests)
     }
 
     /// Takes over the code of a share link, and starts to play its run.
-    fn open_link(&mut self, text: &str, out: &mut Vec<Request>) -> Result<(), LinkError> {
+    fn open_link(&mut self, text: &str, out: &mut Vec<Effect>) -> Result<(), LinkError> {
         let (link, shown) = match scenario::open(text.as_bytes()) {
             Ok(OpenedRun { run: Run::Link(link), shown, .. }) => (link, shown),
             Err(OpenError::Link(error)) => return Err(error),
@@ -103,7 +103,7 @@ impl Workshop {
     }
 
     /// Handles a message, and returns the requests to the browser.
-    pub fn update(&mut self, msg: Msg) -> Vec<Request> {
+    pub fn update(&mut self, msg: Msg) -> Vec<Effect> {
         let mut requests = Vec::new();
         let out = &mut requests;
         let blamed_before = self.blamed_line();
@@ -115,18 +115,18 @@ impl Workshop {
                 }
             }
             Msg::Type(position, text) => self.type_into(position, &text, out),
-            Msg::Fold(position) => {
+            Msg::ToggleCell(position) => {
                 if let Some(cell) = self.cells.get_mut(position) {
                     cell.is_open = !cell.is_open;
                 }
             }
-            Msg::Rest if self.code == self.tried => {}
-            Msg::Rest => out.push(Request::Work(vec![self.job(Work::Read)])),
+            Msg::Idle if self.code == self.tried_code => {}
+            Msg::Idle => out.push(Effect::StartWorkers(vec![self.job(Work::Read)])),
             Msg::Open(bytes) => match scenario::decode(&bytes) {
                 Ok(code) if code.len() <= MAX_CODE_BYTES => {
                     self.replace_and_run(&code, out);
                     // A file is the user's own, so the next replacement must archive it.
-                    self.written.clear();
+                    self.inserted_code.clear();
                 }
                 Ok(_) | Err(_) => {
                     self.notice = Some(Notice::Text(scenario::key!("exercise.no-code")))
@@ -151,7 +151,7 @@ impl Workshop {
             }
             Msg::Edit(line) => {
                 self.cells.open(line);
-                out.push(Request::Caret(line));
+                out.push(Effect::MoveCaret(line));
             }
             Msg::Insert(line) => self.insert(line, out),
             Msg::Hint => self.hint(out),
@@ -168,8 +168,8 @@ impl Workshop {
             }
             Msg::StartOver => self.start_over(out),
             Msg::Undo => self.restore_earlier(out),
-            Msg::Adopt => {
-                archive(self, &self.kept.code.clone().unwrap_or_default());
+            Msg::SaveLinkedCode => {
+                archive(self, &self.saved.code.clone().unwrap_or_default());
                 self.is_from_link = false;
                 // The code stays the same, and is now saved.
                 self.edit(&self.code.clone(), out);
@@ -179,14 +179,16 @@ impl Workshop {
                 self.edit(&self.code.clone(), out);
                 self.notice = Some(Notice::Text(scenario::key!("exercise.no-thread")));
             }
-            Msg::Share => out.extend(self.fragment().map(Request::Share)),
-            Msg::Lab => {
-                out.extend(self.fragment().map(Request::Address));
+            Msg::Share => out.extend(self.fragment().map(Effect::Share)),
+            Msg::OpenLab => {
+                out.extend(self.fragment().map(Effect::UpdateAddress));
                 self.open_lab(out);
             }
-            Msg::Next => out.extend(self.exercise.next().map(|next| Request::Go(next.address()))),
-            Msg::Hear(news) => self.handle_news(news, out),
-            Msg::Silence => self.show(Report::error("silence", String::new(), 0), out),
+            Msg::Next => {
+                out.extend(self.exercise.next().map(|next| Effect::Navigate(next.address())))
+            }
+            Msg::Worker(message) => self.handle_worker_msg(message, out),
+            Msg::WorkerTimedOut => self.show(Report::error("silence", String::new(), 0), out),
         }
 
         // A new failure shows only the cell with the blamed line.
@@ -205,12 +207,7 @@ impl Workshop {
     }
 
     /// Enters a phase, and replaces the running jobs.
-    fn start(
-        &mut self,
-        phase: Phase,
-        work: impl IntoIterator<Item = Work>,
-        out: &mut Vec<Request>,
-    ) {
+    fn start(&mut self, phase: Phase, work: impl IntoIterator<Item = Work>, out: &mut Vec<Effect>) {
         if self.code.len() > MAX_CODE_BYTES {
             self.notice = Some(Notice::Text(scenario::key!("exercise.no-code")));
             return;
@@ -220,12 +217,12 @@ impl Workshop {
         self.syntax_error = None;
         self.notice = None;
         self.link = None;
-        self.tried.clone_from(&self.code);
-        out.push(Request::Work(work.into_iter().map(|work| self.job(work)).collect()));
+        self.tried_code.clone_from(&self.code);
+        out.push(Effect::StartWorkers(work.into_iter().map(|work| self.job(work)).collect()));
     }
 
     /// Tries the code in the exercise's first run, or in the run that has just failed. After a search, it searches again.
-    fn run(&mut self, out: &mut Vec<Request>) {
+    fn run(&mut self, out: &mut Vec<Effect>) {
         if self.search.has_begun {
             return self.search(out);
         }
@@ -252,14 +249,14 @@ impl Workshop {
     }
 
     /// Starts a search, with one seed for each thread.
-    fn search(&mut self, out: &mut Vec<Request>) {
+    fn search(&mut self, out: &mut Vec<Effect>) {
         self.search = SearchState { has_begun: true, ..SearchState::default() };
         self.rewind();
         self.start(Phase::Searching, (1..=self.threads).map(Work::Search), out);
     }
 
     /// Resumes a search from other seeds, so that no cluster counts twice.
-    fn resume(&mut self, out: &mut Vec<Request>) {
+    fn resume(&mut self, out: &mut Vec<Effect>) {
         if self.phase == Phase::Passed {
             let used = self.search.dots.count as u32 * self.threads;
             self.start(Phase::Searching, (used + 1..=used + self.threads).map(Work::Search), out);
@@ -267,7 +264,7 @@ impl Workshop {
     }
 
     /// Restores the template, and forgets the search and the hints.
-    fn start_over(&mut self, out: &mut Vec<Request>) {
+    fn start_over(&mut self, out: &mut Vec<Effect>) {
         self.replace(self.exercise.template, out);
         self.cells.open_only(1);
         self.phase = Phase::Editing;
@@ -276,13 +273,13 @@ impl Workshop {
         self.rewind();
     }
 
-    fn replace_and_run(&mut self, code: &str, out: &mut Vec<Request>) {
+    fn replace_and_run(&mut self, code: &str, out: &mut Vec<Effect>) {
         self.replace(code, out);
         self.run(out);
     }
 
     /// Shows the next hint. The third click writes the correct lines, and runs them.
-    fn hint(&mut self, out: &mut Vec<Request>) {
+    fn hint(&mut self, out: &mut Vec<Effect>) {
         self.help.hints += 1;
         if let Some(step) = self.help.step.as_ref()
             && self.help.hints > 2
@@ -294,31 +291,33 @@ impl Workshop {
     }
 
     /// Handles a message from a worker.
-    fn handle_news(&mut self, news: News, out: &mut Vec<Request>) {
-        if let News::Done(report) = &news {
+    fn handle_worker_msg(&mut self, message: WorkerMsg, out: &mut Vec<Effect>) {
+        if let WorkerMsg::Done(report) = &message {
             self.keeps_vote = report.keeps_vote;
         }
 
-        match news {
-            News::Done(report) if matches!(self.phase, Phase::Running | Phase::Searching) => {
+        match message {
+            WorkerMsg::Done(report) if matches!(self.phase, Phase::Running | Phase::Searching) => {
                 self.show(*report, out)
             }
             // While the user edits, a worker only parses the code.
-            News::Done(report) => {
+            WorkerMsg::Done(report) => {
                 if let Outcome::Error(_, text) = report.outcome {
                     self.cells.open(report.blame.line);
                     self.syntax_error = Some((report.blame.line, text));
                 }
             }
-            News::Shortens(faults) => self.search.faults = self.search.faults.max(Some(faults)),
+            WorkerMsg::Shrinking(faults) => {
+                self.search.faults = self.search.faults.max(Some(faults))
+            }
             // Another worker is shrinking a failure, so clusters that pass no longer count.
-            News::Held(..) if self.search.faults.is_some() => {}
-            News::Held(clusters) => self.add_passed_clusters(clusters, out),
+            WorkerMsg::Passed(..) if self.search.faults.is_some() => {}
+            WorkerMsg::Passed(clusters) => self.add_passed_clusters(clusters, out),
         }
     }
 
     /// Adds a dot for each cluster, given as its number of elections and its run.
-    fn add_passed_clusters(&mut self, clusters: Vec<(u8, String)>, out: &mut Vec<Request>) {
+    fn add_passed_clusters(&mut self, clusters: Vec<(u8, String)>, out: &mut Vec<Effect>) {
         if self.search.dots.count == 0 {
             // The prepared runs have passed, and a voter crashes in one of them.
             self.keeps_vote = true;
@@ -330,9 +329,9 @@ impl Workshop {
         }
 
         let count = self.search.dots.count;
-        if count >= Dots::ENOUGH && !self.kept.is_done && !self.is_from_link {
-            self.kept.is_done = true;
-            out.push(Request::Keep(self.kept.clone()));
+        if count >= Dots::ENOUGH && !self.saved.is_done && !self.is_from_link {
+            self.saved.is_done = true;
+            out.push(Effect::Save(self.saved.clone()));
         }
         if count == Dots::ALL {
             self.start(Phase::Passed, [], out);
@@ -340,9 +339,9 @@ impl Workshop {
     }
 
     /// Begins to play the run of a report.
-    fn show(&mut self, report: Report, out: &mut Vec<Request>) {
-        out.push(Request::Work(Vec::new()));
-        self.tried.clone_from(&self.code);
+    fn show(&mut self, report: Report, out: &mut Vec<Effect>) {
+        out.push(Effect::StartWorkers(Vec::new()));
+        self.tried_code.clone_from(&self.code);
         self.replay = self.replay_of(&report);
 
         if self.replay.is_none() {
@@ -416,7 +415,7 @@ impl Workshop {
     }
 
     /// Goes to the moment of a link, once its run has been played.
-    fn seek_to_link(&mut self, out: &mut Vec<Request>) {
+    fn seek_to_link(&mut self, out: &mut Vec<Effect>) {
         if self.report().is_none() {
             return;
         }
@@ -439,10 +438,10 @@ impl Workshop {
     }
 
     /// Hands the replay over to the lab.
-    fn open_lab(&mut self, out: &mut Vec<Request>) {
+    fn open_lab(&mut self, out: &mut Vec<Effect>) {
         let Some(replay) = &self.replay else { return };
         let code = self.user_code(&replay.code, replay);
-        out.push(Request::Lab(Box::new((replay.play.clone(), code))));
+        out.push(Effect::OpenLab(Box::new((replay.play.clone(), code))));
 
         // The lab now owns the engine, so the replay must not unload it.
         if let Some(replay) = &mut self.replay {

@@ -2,11 +2,11 @@
 
 use crate::dots::Dots;
 use crate::editor::{CellView, Mark, cells, marks};
+use crate::evidence::Evidence;
 use crate::exercise::Step;
-use crate::proof::Proof;
 use crate::report::{Blame, Outcome, Report, VoteReply};
 use crate::sentence::sentence;
-use crate::state::{Msg, Notice, Phase, Workshop};
+use crate::state::{ExerciseState, Msg, Notice, Phase};
 use crate::texts::row;
 use raft::{NodeId, Term};
 use scenario::{Language, Line, key, say};
@@ -25,7 +25,7 @@ pub struct ViewModel<'a> {
     /// The message of the button on the stage.
     pub button: Option<Msg>,
     /// The server from which an arrow points to the highlighted line.
-    pub asked: Option<NodeId>,
+    pub awaited_server: Option<NodeId>,
     /// True if the stage shows a cluster of a search.
     pub is_of_search: bool,
     /// The dots of a search, which replace the stage.
@@ -35,7 +35,7 @@ pub struct ViewModel<'a> {
     /// The highlighted lines.
     pub marks: Vec<Mark>,
     /// The evidence for a failure.
-    pub proof: Option<Proof>,
+    pub evidence: Option<Evidence>,
     /// The help in words, and as lines of code, which may be empty.
     pub hint: Option<[String; 2]>,
     /// The lines to choose from where there is no keyboard.
@@ -64,17 +64,17 @@ pub struct Choice {
 impl<'a> ViewModel<'a> {
     /// Everything that the exercise shows now.
     #[must_use]
-    pub fn of(workshop: &'a Workshop, language: Language) -> Self {
-        let [head, happened, matters, label] = parts(&sentence(workshop, language));
-        let failure = workshop.failure();
-        let help = &workshop.help;
+    pub fn of(state: &'a ExerciseState, language: Language) -> Self {
+        let [head, happened, matters, label] = parts(&sentence(state, language));
+        let failure = state.failure();
+        let help = &state.help;
         let step = if failure.is_some() { help.step.as_ref() } else { None };
 
-        let has_dots = matches!(workshop.phase, Phase::Searching | Phase::Passed);
-        let mut scene = if has_dots { None } else { scene(workshop, language) };
-        let mut buttons = buttons(workshop, label, language);
+        let has_dots = matches!(state.phase, Phase::Searching | Phase::Passed);
+        let mut scene = if has_dots { None } else { scene(state, language) };
+        let mut buttons = buttons(state, label, language);
         let action = match &mut scene {
-            Some(scene) => add_stage_button(workshop, scene, &mut buttons),
+            Some(scene) => add_stage_button(state, scene, &mut buttons),
             None => None,
         };
 
@@ -82,21 +82,21 @@ impl<'a> ViewModel<'a> {
             sentence: [head, happened, matters],
             scene,
             button: action,
-            asked: if workshop.phase == Phase::Editing {
-                NodeId::new(workshop.exercise.asked)
+            awaited_server: if state.phase == Phase::Editing {
+                NodeId::new(state.exercise.awaited_server)
             } else {
                 None
             },
-            is_of_search: workshop.search.has_begun,
-            dots: if has_dots { Some(&workshop.search.dots) } else { None },
-            cells: cells(workshop, language),
-            marks: marks(workshop, language),
-            proof: failure.map(|report| Proof::of(workshop, report, language)),
+            is_of_search: state.search.has_begun,
+            dots: if has_dots { Some(&state.search.dots) } else { None },
+            cells: cells(state, language),
+            marks: marks(state, language),
+            evidence: failure.map(|report| Evidence::of(state, report, language)),
             hint: step.and_then(|step| hint(step, help.hints, language)),
             choices: step.map(|step| choices(step, &help.tried, language)).unwrap_or_default(),
             buttons,
-            tools: tools(workshop, language),
-            notice: notice(workshop, language),
+            tools: tools(state, language),
+            notice: notice(state, language),
         }
     }
 }
@@ -129,12 +129,12 @@ fn choices(step: &Step, tried: &[usize], language: Language) -> Vec<Choice> {
     choices
 }
 
-fn notice(workshop: &Workshop, language: Language) -> String {
-    match &workshop.notice {
+fn notice(state: &ExerciseState, language: Language) -> String {
+    match &state.notice {
         Some(Notice::Text(key)) => language.say(*key).to_owned(),
         Some(Notice::Link(error)) => scenario::explain_link_error(error, language),
-        None if workshop.is_unsaved => say!(language, "exercise.unsaved").to_owned(),
-        None if workshop.is_from_link => say!(language, "exercise.borrowed").to_owned(),
+        None if state.is_unsaved => say!(language, "exercise.unsaved").to_owned(),
+        None if state.is_from_link => say!(language, "exercise.borrowed").to_owned(),
         None => String::new(),
     }
 }
@@ -142,11 +142,11 @@ fn notice(workshop: &Workshop, language: Language) -> String {
 /// Puts a button on the stage, and returns its message. That is "Run" while editing, or else "Break it"
 /// (`Msg::Search`), which moves there from `buttons`.
 fn add_stage_button(
-    workshop: &Workshop,
+    state: &ExerciseState,
     scene: &mut Scene,
     buttons: &mut Vec<(String, Msg)>,
 ) -> Option<Msg> {
-    if workshop.phase == Phase::Editing {
+    if state.phase == Phase::Editing {
         scene.offer(say!(scene.language, "exercise.run").to_owned(), Kind::Repair);
         return Some(Msg::Run);
     }
@@ -163,17 +163,17 @@ fn add_stage_button(
 }
 
 /// The stage at the shown moment. At the end of a run, it marks the blamed server and the deciding votes.
-fn scene(workshop: &Workshop, language: Language) -> Option<Scene> {
-    let replay = workshop.replay.as_ref()?;
-    let is_first_exercise = workshop.exercise.name == "1";
+fn scene(state: &ExerciseState, language: Language) -> Option<Scene> {
+    let replay = state.replay.as_ref()?;
+    let is_first_exercise = state.exercise.name == "1";
     let is_shrunk_run =
-        matches!(&workshop.phase, Phase::Showing(report) if !report.lengths.is_empty());
+        matches!(&state.phase, Phase::Showing(report) if !report.lengths.is_empty());
     let has_indexes = !is_first_exercise || is_shrunk_run;
     let rows = if has_indexes { 4 } else { 3 };
     let mut scene = Scene::of(&replay.play, Plan { has_indexes, rows, ..Plan::small(0) }, language);
 
     if replay.is_at_stop()
-        && let Some(report) = workshop.report()
+        && let Some(report) = state.report()
     {
         mark_blamed_server(&mut scene, &report.blame);
         if !report.answers.is_empty() && (report.outcome != Outcome::Passed || replay.is_first) {
@@ -219,20 +219,20 @@ fn vote_reply(position: usize, report: &Report, scene: &Scene) -> Option<Flight>
 }
 
 /// The buttons below the code. `label` is that of the main button after a failure.
-fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(String, Msg)> {
+fn buttons(state: &ExerciseState, label: String, language: Language) -> Vec<(String, Msg)> {
     let button = |key: Line, msg| Some((language.say(key).to_owned(), msg));
-    let passed_clusters = workshop.search.dots.count;
-    let next = if passed_clusters >= Dots::ENOUGH { workshop.exercise.next() } else { None };
+    let passed_clusters = state.search.dots.count;
+    let next = if passed_clusters >= Dots::ENOUGH { state.exercise.next() } else { None };
     let next = next.map(|next| {
         let name = row(language, &format!("name-{}", next.name));
         (say!(language, "exercise.next", name = name), Msg::Next)
     });
 
-    let buttons = match &workshop.phase {
-        Phase::Editing if workshop.code != workshop.exercise.template => {
+    let buttons = match &state.phase {
+        Phase::Editing if state.code != state.exercise.template => {
             [button(key!("exercise.run"), Msg::Run), None]
         }
-        Phase::Searching if workshop.search.faults.is_none() => {
+        Phase::Searching if state.search.faults.is_none() => {
             [next, button(key!("exercise.stop"), Msg::Stop)]
         }
         Phase::Passed if passed_clusters < Dots::ENOUGH => {
@@ -247,14 +247,14 @@ fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(Strin
             [next, button(key!("exercise.dots"), Msg::Stop)]
         }
         Phase::Editing | Phase::Running | Phase::Searching => [None, None],
-        Phase::Showing(_) if workshop.is_moving() => [None, None],
+        Phase::Showing(_) if state.is_moving() => [None, None],
         Phase::Showing(report) if report.outcome == Outcome::Passed => {
             [button(key!("exercise.break"), Msg::Search), None]
         }
         Phase::Showing(report) => {
-            let hint = Some((row(language, &format!("how-{}", workshop.help.hints)), Msg::Hint));
-            let hint = if workshop.help.step.is_some() { hint } else { None };
-            [Some(button_after_failure(workshop, &report.blame, label, language)), hint]
+            let hint = Some((row(language, &format!("how-{}", state.help.hints)), Msg::Hint));
+            let hint = if state.help.step.is_some() { hint } else { None };
+            [Some(button_after_failure(state, &report.blame, label, language)), hint]
         }
     };
     buttons.into_iter().flatten().collect()
@@ -262,27 +262,27 @@ fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(Strin
 
 /// The main button after a failure. It runs edited code, corrects a misspelt word, or goes to the mistake.
 fn button_after_failure(
-    workshop: &Workshop,
+    state: &ExerciseState,
     blame: &Blame,
     label: String,
     language: Language,
 ) -> (String, Msg) {
-    if workshop.code != workshop.tried {
+    if state.code != state.tried_code {
         (say!(language, "exercise.run").to_owned(), Msg::Run)
-    } else if workshop.corrected().is_some() {
+    } else if state.corrected().is_some() {
         (label, Msg::Correct)
     } else {
-        (label, place_to_fix(workshop, blame))
+        (label, place_to_fix(state, blame))
     }
 }
 
 /// The message that puts the caret where the correction belongs, which may be before the blamed line.
-fn place_to_fix(workshop: &Workshop, blame: &Blame) -> Msg {
-    let Some(step) = workshop.help.step.as_ref().filter(|step| step.key == blame.key) else {
+fn place_to_fix(state: &ExerciseState, blame: &Blame) -> Msg {
+    let Some(step) = state.help.step.as_ref().filter(|step| step.key == blame.key) else {
         return Msg::Edit(blame.line.max(1));
     };
 
-    let lines: Vec<&str> = workshop.code.lines().map(str::trim).collect();
+    let lines: Vec<&str> = state.code.lines().map(str::trim).collect();
     let index = lines.iter().position(|line| line.starts_with(step.old.trim()));
     let line = index.map_or(blame.line.max(1), |index| index as u32 + 1);
 
@@ -298,19 +298,19 @@ fn place_to_fix(workshop: &Workshop, blame: &Blame) -> Msg {
 }
 
 /// The small buttons in the footer.
-fn tools(workshop: &Workshop, language: Language) -> Vec<(String, Msg)> {
-    let has_run = workshop.report().is_some_and(|report| !report.run.is_empty());
-    let is_at_stop = workshop.replay.as_ref().is_some_and(|replay| replay.is_at_stop());
+fn tools(state: &ExerciseState, language: Language) -> Vec<(String, Msg)> {
+    let has_run = state.report().is_some_and(|report| !report.run.is_empty());
+    let is_at_stop = state.replay.as_ref().is_some_and(|replay| replay.is_at_stop());
     let all = [
-        (workshop.report().is_some(), key!("exercise.again"), Msg::Run),
+        (state.report().is_some(), key!("exercise.again"), Msg::Run),
         (has_run, key!("exercise.back"), Msg::Step(false)),
         (has_run && !is_at_stop, key!("exercise.forward"), Msg::Step(true)),
-        (has_run, key!("exercise.lab"), Msg::Lab),
+        (has_run, key!("exercise.lab"), Msg::OpenLab),
         (true, key!("exercise.share"), Msg::Share),
-        (workshop.code != workshop.exercise.template, key!("exercise.start-over"), Msg::StartOver),
-        (workshop.is_from_link, key!("exercise.adopt"), Msg::Adopt),
+        (state.code != state.exercise.template, key!("exercise.start-over"), Msg::StartOver),
+        (state.is_from_link, key!("exercise.adopt"), Msg::SaveLinkedCode),
         (
-            workshop.earlier.iter().any(|version| *version != workshop.code),
+            state.earlier.iter().any(|version| *version != state.code),
             key!("exercise.undo"),
             Msg::Undo,
         ),

@@ -6,21 +6,23 @@ use std::collections::BTreeSet;
 use view::choice::{MenuOf, Theme};
 
 use view::store::Store;
-use view_exercises::{EXERCISES, Kept, Msg, News, Request, Tone, ViewModel, Workshop};
+use view_exercises::{
+    EXERCISES, Effect, ExerciseState, MarkKind, Msg, SavedExercise, ViewModel, WorkerMsg,
+};
 
 /// An exercise with a browser around it.
 struct Page {
-    workshop: Workshop,
-    requests: Vec<Request>,
+    workshop: ExerciseState,
+    requests: Vec<Effect>,
     /// The number of clusters after which a search is left.
     clusters: usize,
 }
 
 impl Page {
     fn open(fragment: &str, code: Option<&str>) -> Self {
-        let kept = Kept { code: code.map(str::to_owned), is_done: false };
-        let (workshop, requests) = Workshop::open(fragment, 1, |_| kept.clone());
-        let mut page = Self { workshop, requests: Vec::new(), clusters: 2_000 };
+        let kept = SavedExercise { code: code.map(str::to_owned), is_done: false };
+        let (state, requests) = ExerciseState::open(fragment, 1, |_| kept.clone());
+        let mut page = Self { workshop: state, requests: Vec::new(), clusters: 2_000 };
         page.carry_out(requests);
         page
     }
@@ -32,14 +34,14 @@ impl Page {
         self.sheet().sentence.join(" ")
     }
 
-    fn carry_out(&mut self, requests: Vec<Request>) {
+    fn carry_out(&mut self, requests: Vec<Effect>) {
         for request in &requests {
-            let Request::Work(jobs) = request else { continue };
+            let Effect::StartWorkers(jobs) = request else { continue };
             let mut count = 0;
             for job in jobs {
-                job.run(&mut |news| {
-                    count += if let News::Held(more) = &news { more.len() } else { 0 };
-                    self.requests.extend(self.workshop.update(Msg::Hear(news)));
+                job.run(&mut |message| {
+                    count += if let WorkerMsg::Passed(more) = &message { more.len() } else { 0 };
+                    self.requests.extend(self.workshop.update(Msg::Worker(message)));
                     count < self.clusters
                 });
             }
@@ -62,7 +64,12 @@ impl Page {
     #[track_caller]
     fn says(&mut self, msg: Msg, text: &str) {
         let said = self.tell(msg);
-        assert!(said.contains(text), "{said}\n{:?}\n{}", self.sheet().proof, self.workshop.code());
+        assert!(
+            said.contains(text),
+            "{said}\n{:?}\n{}",
+            self.sheet().evidence,
+            self.workshop.code()
+        );
     }
 
     /// Tries both wrong choices, which fail at once or in a search.
@@ -84,7 +91,7 @@ impl Page {
 
     fn link(&mut self) -> String {
         self.tell(Msg::Share);
-        let Some(Request::Share(link)) = self.requests.pop() else {
+        let Some(Effect::Share(link)) = self.requests.pop() else {
             panic!("{}", self.sheet().notice)
         };
         link
@@ -94,9 +101,15 @@ impl Page {
         let lab = self
             .requests
             .drain(..)
-            .find_map(|it| if let Request::Lab(run) = it { Some(run) } else { None });
+            .find_map(|it| if let Effect::OpenLab(run) = it { Some(run) } else { None });
         let (play, foreign) = *lab.unwrap();
-        Store::foreign("https://a.example/", play, foreign, Language::ENGLISH, Theme::Light)
+        Store::showing_user_code(
+            "https://a.example/",
+            play,
+            foreign,
+            Language::ENGLISH,
+            Theme::Light,
+        )
     }
 }
 
@@ -120,11 +133,11 @@ fn a_check_of_a_vote_that_was_never_recorded_has_its_own_sentence() {
 fn the_vote_fails_in_three_ways_each_at_its_line() {
     let mut page = Page::open("own", None);
     page.says(Msg::Run, "Two leaders! S3 cannot say no. Your line 5 let S3 vote twice in term 1: first for S1, then for S2");
-    let knew = [
+    let variables = [
         ["candidate", "\"S2\"", "the requesting server"],
         ["this.votedFor", "null", "its earlier vote, which was never recorded"],
     ];
-    assert_eq!(page.sheet().proof.unwrap().values, knew);
+    assert_eq!(page.sheet().evidence.unwrap().values, variables);
     page.chooses_wrongly();
     page.tell(Msg::Hint);
     page.tell(Msg::Hint);
@@ -156,7 +169,7 @@ fn the_log_fails_by_a_late_message_and_without_the_consistency_check() {
     page.chooses_wrongly();
     page.says(Msg::Choose(0), "The old message did no harm.");
     page.says(Msg::Search, "though its log differs");
-    let longer = page.sheet().proof.unwrap().longer;
+    let longer = page.sheet().evidence.unwrap().longer;
     assert!(1 < longer.len() && longer.is_sorted_by(|a, b| a > b), "{longer:?}");
     page.chooses_wrongly();
     page.clusters = 100;
@@ -226,7 +239,7 @@ fn a_link_has_code_result_and_moment_and_never_replaces_ones_own_code() {
         );
         assert!(other.sheet().notice.contains("runs shared code"));
         other.tell(Msg::Type(0, "theirs".into()));
-        assert!(!other.requests.iter().any(|it| matches!(it, Request::Keep(_))));
+        assert!(!other.requests.iter().any(|it| matches!(it, Effect::Save(_))));
     }
     assert!(!Page::open(&link[..link.len() - 9], None).sheet().notice.is_empty());
 }
@@ -235,7 +248,7 @@ fn a_link_has_code_result_and_moment_and_never_replaces_ones_own_code() {
 fn the_lab_shows_the_same_run_links_to_it_and_offers_no_action_that_the_code_lacks() {
     let mut page = Page::open("own/2", None);
     page.tell(Msg::Run);
-    page.tell(Msg::Lab);
+    page.tell(Msg::OpenLab);
     let mut lab = page.lab();
     let again = Page::open(&lab.visit().fragment, None).lab();
     assert_eq!(again.timeline().world().digest(), lab.timeline().world().digest());
@@ -296,7 +309,7 @@ fn a_failure_that_is_being_shortened_is_never_called_no_failure() {
     let mut page = Page::open("own/all", None);
     page.clusters = 20;
     page.tell(Msg::Search);
-    for msg in [Msg::Hear(News::Shortens(9)), Msg::Watch(0, 0), Msg::Stop] {
+    for msg in [Msg::Worker(WorkerMsg::Shrinking(9)), Msg::Watch(0, 0), Msg::Stop] {
         page.says(msg, "One cluster failed.");
     }
 }
@@ -360,8 +373,8 @@ fn each_answer_stands_at_its_line_and_only_the_cell_that_matters_is_open() {
     };
     page.says(Msg::Run, "S3 said yes to S1 and no to S2.");
     let marks = page.sheet().marks;
-    let marks: Vec<_> = marks.iter().map(|it| (it.line, it.says.as_str(), it.tone)).collect();
-    assert_eq!(marks, [(6, "yes to S1", Tone::Right), (4, "no to S2", Tone::Right)]);
+    let marks: Vec<_> = marks.iter().map(|it| (it.line, it.says.as_str(), it.kind)).collect();
+    assert_eq!(marks, [(6, "yes to S1", MarkKind::Right), (4, "no to S2", MarkKind::Right)]);
     assert_eq!(open(&page), [(1, true), (9, false)]);
     page.tell(page.sheet().button.unwrap());
     assert_eq!(open(&page), [(1, false), (9, true)]);
@@ -388,7 +401,10 @@ fn the_given_functions_leave_out_the_solution() {
     for (exercise, name) in
         EXERCISES.iter().zip(["requestVote(", "appendEntries(", "appendEntriesReply("])
     {
-        assert!(exercise.given().contains("lastEntry() {") && !exercise.given().contains(name));
+        assert!(
+            exercise.provided_code().contains("lastEntry() {")
+                && !exercise.provided_code().contains(name)
+        );
     }
 }
 
@@ -397,7 +413,7 @@ fn the_given_functions_leave_out_the_solution() {
 fn the_main_button_puts_the_caret_where_the_correction_belongs() {
     let at_caret = |page: &mut Page| {
         page.tell(page.sheet().buttons[0].1.clone());
-        let Some(Request::Caret(line)) = page.requests.pop() else { panic!("no caret") };
+        let Some(Effect::MoveCaret(line)) = page.requests.pop() else { panic!("no caret") };
         page.workshop
             .code()
             .lines()
@@ -434,7 +450,7 @@ fn a_tick_comes_from_behaviour_and_not_from_a_comment() {
     for (field, is_ticked) in [("/* votedFor: null, */", false), ("\n    votedFor: null,", true)] {
         let code = EXERCISES[0].template.replace("disk: {", &format!("disk: {{ {field}"));
         let mut page = Page::open("own", Some(&code));
-        page.tell(Msg::Rest);
+        page.tell(Msg::Idle);
         assert_eq!(!page.sheet().cells[1].note.is_empty(), is_ticked, "{field}");
     }
 }

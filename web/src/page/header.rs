@@ -30,7 +30,7 @@ pub(crate) struct Header {
     /// True if that log violates a property.
     pub(crate) is_violated: bool,
     /// True if the servers run user code.
-    pub(crate) is_foreign: bool,
+    pub(crate) has_user_code: bool,
     /// Undo and Redo, unless they are beside Play.
     pub(crate) undo: Option<Undo>,
     /// True if the run of an earlier visit can be continued.
@@ -49,12 +49,12 @@ impl Drawing for Header {
             tool,
             is_log,
             is_editing,
-            is_foreign,
+            has_user_code,
             back_to_code,
             dispatch,
             ..
         } = self;
-        let offered = if *is_foreign { view::user_code::TOOLS } else { Tool::ALL };
+        let offered = if *has_user_code { view::user_code::TOOLS } else { Tool::ALL };
         let send = |msg: Msg| on_click(dispatch, msg);
         let can_redo = self.undo.as_ref().is_some_and(|undo| undo.can_redo);
         let opens_log = *tool == Some(Tool::Log);
@@ -64,7 +64,7 @@ impl Drawing for Header {
             "site",
             "bar",
             "has-tools",
-            (!header.is_standard && !is_log && !is_foreign).then_some("has-warning"),
+            (!header.is_standard && !is_log && !has_user_code).then_some("has-warning"),
             (can_redo || self.offers_last_run || self.offers_walkthrough).then_some("is-crowded")
         );
         html! {
@@ -72,7 +72,7 @@ impl Drawing for Header {
                 <h1 class="brand" title={say!(language, "tagline")}>{ site::brand() }</h1>
                 <div class="site-fold">{ self.site_links() }</div>
                 { site::link(Section::Search, None, "site-search", *language) }
-                if *is_foreign {
+                if *has_user_code {
                     <button class="plain" onclick={back_to_code.clone()}>
                         { say!(language, "own-back") }
                     </button>

@@ -40,7 +40,7 @@ impl App {
             is_log: run.is_log,
             is_editing: self.page.editor.is_some(),
             is_violated: self.page.chrome.is_violated,
-            is_foreign: self.page.chrome.has_user_code,
+            has_user_code: self.page.chrome.has_user_code,
             undo: if undo.is_possible() && !self.is_undo_beside_play() { Some(undo) } else { None },
             offers_last_run: self.stored.offers_last_run,
             offers_walkthrough: self.page.chrome.offers_walkthrough && !is_watch_below_headline,

@@ -63,7 +63,7 @@ pub enum Obstacle {
 impl Obstacle {
     pub(super) fn of(script: &Script) -> Option<Self> {
         let actions = || script.actions.iter().map(|timed| &timed.action);
-        if script.settings.own.is_some() {
+        if script.settings.user_servers.is_some() {
             Some(Self::UserServer)
         } else if script.settings.manual
             || actions().any(|action| action.switches_manual() == Some(true))

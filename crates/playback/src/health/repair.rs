@@ -49,7 +49,7 @@ impl Repair {
         };
         let recover = || {
             let survivor = survey.best_survivor()?;
-            if world.settings().own.is_some() || world.settings().raft.paxos {
+            if world.settings().user_servers.is_some() || world.settings().raft.paxos {
                 None
             } else {
                 Some(Self::Recover(survivor.node().id()))

@@ -45,7 +45,7 @@ impl Wait {
         if server.is_blocked() {
             return Self::Blocked(id);
         }
-        if world.settings().own.is_some() {
+        if world.settings().user_servers.is_some() {
             return Self::Reply(id);
         }
         if world.committed(request).is_some() {

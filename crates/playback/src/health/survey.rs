@@ -242,7 +242,7 @@ impl<'a> Survey<'a> {
     fn emptied(&self, leader: &Server) -> NodeSet {
         let settings = self.world.settings();
         let Role::Leader(state) = leader.node().role() else { return NodeSet::EMPTY };
-        if settings.repairs_losses || settings.own.is_some() {
+        if settings.repairs_losses || settings.user_servers.is_some() {
             return NodeSet::EMPTY;
         }
 
@@ -353,7 +353,7 @@ impl<'a> Survey<'a> {
     /// True if the servers follow every rule now, so that their next steps can be predicted.
     fn follows_all_rules(&self) -> bool {
         let settings = self.world.settings();
-        settings.raft.off.is_empty() && settings.own.is_none()
+        settings.raft.off.is_empty() && settings.user_servers.is_none()
     }
 }
 

@@ -11,7 +11,7 @@ pub fn headline(timeline: &Timeline, record: &Record, language: Language) -> Str
         return explain_edit(edit, language);
     }
 
-    if timeline.world().settings().own.is_some() {
+    if timeline.world().settings().user_servers.is_some() {
         scenario::headline_of_program(record, language)
     } else {
         scenario::headline(record, language)

@@ -37,7 +37,8 @@ pub struct Visit {
     pub(crate) pair: Option<SavedPair>,
     /// True if its servers ran user code, without which it is another run.
     #[serde(default)]
-    pub(crate) is_foreign: bool,
+    #[serde(rename = "is_foreign")]
+    pub(crate) has_user_code: bool,
     /// The branch that the notes are about.
     #[serde(default)]
     pub(crate) home: usize,
@@ -157,7 +158,7 @@ impl Visit {
             base,
             texts,
             self.pair.as_ref().map(|it| &it.comparison),
-            self.is_foreign,
+            self.has_user_code,
             self.progress.is_closed,
         )
     }
@@ -225,7 +226,7 @@ impl Visit {
     /// True if [`Playback::reloaded`] gives its run back, up to its moment.
     #[must_use]
     pub fn is_complete(&self) -> bool {
-        self.has_run() && !self.is_foreign && self.record < Timeline::MAX_RESTORED
+        self.has_run() && !self.has_user_code && self.record < Timeline::MAX_RESTORED
     }
 
     /// The approximate number of bytes in the browser's history.
@@ -284,7 +285,7 @@ impl Playback {
             is_on_stage: false,
             own: self.undo_stack.keep(),
             pair: self.saved_pair(),
-            is_foreign: self.timeline.world().settings().own.is_some(),
+            has_user_code: self.timeline.world().settings().user_servers.is_some(),
             home: self.home.0,
             pins: self.chosen_pins().map(|pins| pins.iter().map(|it| it.option()).collect()),
             text: None,
@@ -311,18 +312,18 @@ impl Playback {
     /// The same with the program that the servers of this run have, which no visit holds.
     #[must_use]
     pub fn with_branches_of(&self, visit: &Visit) -> Option<Self> {
-        Self::restored(visit, self.timeline.world().settings().own)
+        Self::restored(visit, self.timeline.world().settings().user_servers)
     }
 
-    fn restored(visit: &Visit, own: Option<sim::Own>) -> Option<Self> {
+    fn restored(visit: &Visit, user_servers: Option<sim::UserServers>) -> Option<Self> {
         let kept =
             visit.branches.iter().map(SavedBranch::kept).collect::<Option<Vec<BranchScript>>>();
-        if visit.engine != ENGINE_VERSION || visit.is_foreign != own.is_some() {
+        if visit.engine != ENGINE_VERSION || visit.has_user_code != user_servers.is_some() {
             return None;
         }
         let mut kept = kept?;
         for it in &mut kept {
-            it.script.settings.own = own;
+            it.script.settings.user_servers = user_servers;
         }
         let mut playback = Self::of(Timeline::restore(kept, BranchId(visit.current))?);
         if let Some(pair) = &visit.pair {
@@ -370,7 +371,7 @@ impl Playback {
 
     fn keep(&self, id: BranchId, branch: &Branch) -> Option<SavedBranch> {
         let BranchScript { mut script, parent, end: (time, record) } = branch.save();
-        script.settings.own = None;
+        script.settings.user_servers = None;
         let moment = Reached { time, record };
         let link = ShareLink { script, moment, engine: ENGINE_VERSION, digest: 0, lesson: None };
         Some(SavedBranch {

@@ -8,7 +8,7 @@ mod seeds;
 
 use crate::arguments::Compare;
 use crate::input::Source;
-use crate::{Result, own, print};
+use crate::{Result, print, user_server};
 use playback::failover::Options;
 use scenario::{Change, Comparison, Language, OpenedRun, Profile, Run, Scenario, UnrealProfile};
 use sim::Settings;
@@ -29,7 +29,7 @@ pub(crate) fn compare(args: &Compare) -> Result<ExitCode> {
     }
     let settings = scenario.script.settings;
 
-    let server = own::Server::for_scenario(&source, &scenario, None)?;
+    let server = user_server::Server::for_scenario(&source, &scenario, None)?;
     for change in &options.changes {
         check_servers(*change, &settings)?;
         if server.is_some() {
@@ -40,13 +40,13 @@ pub(crate) fn compare(args: &Compare) -> Result<ExitCode> {
     if let Some(seeds) = args.seeds {
         require_real_profiles(args, &source, &scenario, &options)?;
         let options = Options { seeds, ..options };
-        return own::with_server(server.as_ref(), &scenario, |scenario| {
+        return user_server::with_server(server.as_ref(), &scenario, |scenario| {
             seeds::report(args, scenario, options)
         })?;
     }
 
     let comparison = only_comparison(args, &options)?;
-    own::with_server(server.as_ref(), &scenario, |scenario| {
+    user_server::with_server(server.as_ref(), &scenario, |scenario| {
         pair::report(args, scenario, &comparison)
     })??;
     for warning in comparison.change.scale_warnings(&settings, args.language.value) {
@@ -170,7 +170,7 @@ fn check_for_user_server(change: Change, settings: &Settings) -> Result<()> {
     let changed = change.values(settings);
     let mut ignored = Vec::new();
     for (setting, _) in &changed {
-        let needs_built_in_raft = view::user_code::is_ours(setting);
+        let needs_built_in_raft = view::user_code::is_reference_only(setting);
         if needs_built_in_raft {
             ignored.push(setting.name);
         }

@@ -145,7 +145,7 @@ impl Pair {
             first: divergence.found_at_end(),
             runs,
             renumbered,
-            is_user_server: settings.own.is_some(),
+            is_user_server: settings.user_servers.is_some(),
         })
     }
 

@@ -99,7 +99,7 @@ fn as_written(
 
 fn jobs(args: &Compare, scenario: &Scenario) -> usize {
     // The interpreter of a user server belongs to the calling thread.
-    if scenario.script.settings.own.is_some() {
+    if scenario.script.settings.user_servers.is_some() {
         return 1;
     }
     args.jobs.map_or_else(processors, usize::from)

@@ -1,6 +1,6 @@
 //! A found run, replayed in a fresh engine and put into words.
 
-use crate::own::Server;
+use crate::user_server::Server;
 use crate::{Result, blame};
 use scenario::Language;
 use sim::Property;

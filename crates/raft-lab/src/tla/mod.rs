@@ -58,7 +58,7 @@ fn unmet_requirements(settings: Settings) -> Vec<&'static str> {
         revision: _,
         manual: _,
         sites: _,
-        own: _,
+        user_servers: _,
     } = settings;
 
     let requirements = [

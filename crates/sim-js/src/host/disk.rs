@@ -6,23 +6,23 @@
 
 use super::wire::{Commands, name};
 use raft::{Index, Node, Term};
-use sim::Note;
+use sim::Annotation;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// The user's own persistent fields.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Extras {
-    durable: Option<Note>,
+pub(crate) struct ExtraFields {
+    durable: Option<Annotation>,
     /// Later values of the fields, each with the number of writes that it waits for.
-    pending: VecDeque<(u64, Note)>,
+    pending: VecDeque<(u64, Annotation)>,
     /// The entries that have fields of their own, ascending.
-    entries: Arc<Vec<((Index, Term), Note)>>,
+    entries: Arc<Vec<((Index, Term), Annotation)>>,
 }
 
-impl Extras {
+impl ExtraFields {
     /// Records new values of the fields, which are durable once so many writes are.
-    pub(crate) fn write(&mut self, fields: Note, after: u64) {
+    pub(crate) fn write(&mut self, fields: Annotation, after: u64) {
         self.pending.push_back((after, fields));
     }
 

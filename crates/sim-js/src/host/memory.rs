@@ -1,6 +1,6 @@
 //! The host's state for one user server, and the effects of that server's reports.
 
-use super::disk::Extras;
+use super::disk::ExtraFields;
 use super::event::{Event, IncomingRequest, REQUEST_SEPARATOR};
 use super::received::Received;
 use super::wire::{Commands, quoted};
@@ -12,7 +12,7 @@ use raft::{
     Index, Input, Message, Node, NodeId, Payload, RequestId, Role, Round, Term, Timer, Write,
     WriteId,
 };
-use sim::{Note, ProgramOut};
+use sim::{Annotation, ProgramOut};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -24,12 +24,12 @@ pub(crate) struct Memory {
     /// The last event.
     pub(crate) last: Option<Arc<Step>>,
     /// The user's own fields on disk, beyond those of Figure 2.
-    pub(crate) extras: Extras,
+    pub(crate) extras: ExtraFields,
     pub(crate) received: Received,
     /// True if a mistake ended the process.
     pub(crate) has_stopped: bool,
     /// The messages that wait until so many writes are done: they rely on what is written.
-    pub(crate) outbox: VecDeque<(u64, Message, Note)>,
+    pub(crate) outbox: VecDeque<(u64, Message, Annotation)>,
     pub(crate) writes_requested: u64,
     pub(crate) writes_completed: u64,
     /// The term and the vote that the disk was last asked to hold.
@@ -273,7 +273,7 @@ impl Memory {
     }
 
     /// Sends a message once all writes so far are durable.
-    fn send(&mut self, message: Message, note: Note, out: &mut dyn ProgramOut) {
+    fn send(&mut self, message: Message, note: Annotation, out: &mut dyn ProgramOut) {
         if self.writes_completed == self.writes_requested {
             out.send(message, note);
         } else {

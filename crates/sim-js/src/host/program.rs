@@ -6,18 +6,18 @@ use super::event::Event;
 use super::memory::Memory;
 use super::wire::Commands;
 use crate::js::engine::Definition;
-use crate::js::mistake::Mistake;
 use crate::js::process::{Machine, Process};
+use crate::js::script_error::ScriptError;
 use crate::js::source::{line_with, normalized};
-use crate::refused::Refused;
+use crate::load_error::LoadError;
 use raft::{Answer, Effect, Input, Node, NodeSet, Request, Role, Timer};
-use sim::{Deviation, Fault, Own, Program, ProgramOut};
+use sim::{Deviation, Program, ProgramError, ProgramOut, UserServers};
 use std::cell::RefCell;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// A user server.
 #[derive(Debug)]
-pub struct OwnServer {
+pub struct UserServer {
     code: Mutex<String>,
     pub(crate) definition: Definition,
     commands: Commands,
@@ -39,24 +39,24 @@ pub(crate) enum Mode {
 #[derive(Debug, Default)]
 pub(crate) struct Findings {
     pub(crate) differences: Vec<Difference>,
-    pub(crate) mistake: Option<Mistake>,
+    pub(crate) error: Option<ScriptError>,
 }
 
 thread_local! {
     /// The engines of this thread. A program is never freed, so its address identifies it.
-    static MACHINES: RefCell<Vec<(*const OwnServer, Machine)>> = const { RefCell::new(Vec::new()) };
+    static MACHINES: RefCell<Vec<(*const UserServer, Machine)>> = const { RefCell::new(Vec::new()) };
 }
 
 fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-impl OwnServer {
+impl UserServer {
     /// Loads a server. It is kept as long as the process runs, so that settings stay plain values.
     ///
     /// # Errors
     /// The first mistake, with its line.
-    pub fn load(code: &str) -> Result<&'static Self, Refused> {
+    pub fn load(code: &str) -> Result<&'static Self, LoadError> {
         Self::read(code, Mode::Compared).map_err(|mistake| mistake.error)
     }
 
@@ -64,12 +64,12 @@ impl OwnServer {
     ///
     /// # Errors
     /// The first mistake, with its line.
-    pub fn load_blind(code: &str) -> Result<&'static Self, Refused> {
+    pub fn load_blind(code: &str) -> Result<&'static Self, LoadError> {
         Self::read(code, Mode::Plain).map_err(|mistake| mistake.error)
     }
 
     /// Loads a server, and keeps its engine for this thread.
-    pub(crate) fn read(code: &str, mode: Mode) -> Result<&'static Self, Mistake> {
+    pub(crate) fn read(code: &str, mode: Mode) -> Result<&'static Self, ScriptError> {
         let code = normalized(code);
         let machine = Machine::load(&code)?;
         let definition = machine.engine.definition;
@@ -85,8 +85,8 @@ impl OwnServer {
 
     /// Returns the setting that makes these servers run the program.
     #[must_use]
-    pub const fn on(&'static self, servers: NodeSet) -> Own {
-        Own { program: self, servers }
+    pub const fn on(&'static self, servers: NodeSet) -> UserServers {
+        UserServers { program: self, servers }
     }
 
     /// Frees its engine in this thread. A run that continues loads it again.
@@ -107,7 +107,7 @@ impl OwnServer {
     pub(crate) fn with_machine<T>(
         &self,
         work: impl FnOnce(&mut Machine) -> T,
-    ) -> Result<T, Mistake> {
+    ) -> Result<T, ScriptError> {
         MACHINES.with_borrow_mut(|machines| {
             if let Some((_, machine)) =
                 machines.iter_mut().rfind(|(server, _)| std::ptr::eq(*server, self))
@@ -128,10 +128,10 @@ impl OwnServer {
     }
 }
 
-impl Program for OwnServer {
+impl Program for UserServer {
     fn step(
         &self,
-        memory: &mut sim::Memory,
+        memory: &mut sim::ProgramState,
         node: &mut Node,
         input: Input,
         note: Option<&str>,
@@ -152,7 +152,7 @@ impl Program for OwnServer {
         *memory = Some(shared);
     }
 
-    fn after_crash(&self, memory: &sim::Memory, lost_writes: usize) -> sim::Memory {
+    fn after_crash(&self, memory: &sim::ProgramState, lost_writes: usize) -> sim::ProgramState {
         let state = memory.as_ref()?.downcast_ref::<Memory>()?;
         let extras =
             state.extras.after_crash(state.writes_requested.saturating_sub(lost_writes as u64));
@@ -164,7 +164,7 @@ impl Program for OwnServer {
     }
 }
 
-impl OwnServer {
+impl UserServer {
     /// Calls the user's handler for an input, if it has one in the server's role.
     fn dispatch(
         &self,
@@ -328,18 +328,18 @@ impl OwnServer {
         &self,
         memory: &mut Memory,
         handler: &str,
-        mistake: &Mistake,
+        mistake: &ScriptError,
         out: &mut dyn ProgramOut,
     ) {
         memory.has_stopped = true;
         out.effect(Effect::Stop(Timer::Election));
         out.effect(Effect::Stop(Timer::Heartbeat));
 
-        let Refused { kind, line, says } = mistake.error.clone();
+        let LoadError { kind, line, says } = mistake.error.clone();
         let says = says.replace(char::is_control, " ");
-        out.fail(Fault { handler: handler.to_owned(), line, kind, says });
+        out.fail(ProgramError { handler: handler.to_owned(), line, kind, says });
         if self.mode == Mode::Judged {
-            locked(&self.findings).mistake = Some(mistake.clone());
+            locked(&self.findings).error = Some(mistake.clone());
         }
     }
 }

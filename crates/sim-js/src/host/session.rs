@@ -1,22 +1,22 @@
 //! A fresh engine for one play or one search.
 
-use super::program::{Mode, OwnServer};
+use super::program::{Mode, UserServer};
 use crate::js::engine::Definition;
-use crate::js::mistake::Mistake;
+use crate::js::script_error::ScriptError;
 use raft::{NodeId, NodeSet};
-use sim::{Own, Script};
+use sim::{Script, UserServers};
 
 /// A loaded server, which is freed on drop.
 #[derive(Debug)]
-pub struct Session(pub(crate) &'static OwnServer);
+pub struct Session(pub(crate) &'static UserServer);
 
 impl Session {
     /// Loads a file.
     ///
     /// # Errors
     /// The first mistake, with its line.
-    pub fn new(code: &str) -> Result<Self, Mistake> {
-        OwnServer::read(code, Mode::Plain).map(Self)
+    pub fn new(code: &str) -> Result<Self, ScriptError> {
+        UserServer::read(code, Mode::Plain).map(Self)
     }
 
     /// The parts that the file defines.
@@ -27,7 +27,7 @@ impl Session {
 
     /// The setting that makes all servers run the file. It is valid while the session lasts.
     #[must_use]
-    pub fn program(&self) -> Own {
+    pub fn program(&self) -> UserServers {
         self.0.on(NodeSet::first(NodeId::MAX))
     }
 
@@ -35,7 +35,7 @@ impl Session {
     #[must_use]
     pub fn script(&self, script: &Script) -> Script {
         let mut script = script.clone();
-        script.settings.own = Some(self.program());
+        script.settings.user_servers = Some(self.program());
         script
     }
 }

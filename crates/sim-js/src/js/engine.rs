@@ -3,9 +3,9 @@
 #[cfg(target_arch = "wasm32")]
 use super::browser::QuickJs;
 use super::interpreter::{Interpreter, Thrown};
-use super::mistake::{Mistake, USER_FILE};
 #[cfg(not(target_arch = "wasm32"))]
 use super::native::QuickJs;
+use super::script_error::{ScriptError, USER_FILE};
 use super::source::script;
 use scenario::HANDLERS;
 
@@ -69,10 +69,10 @@ pub(crate) struct Engine {
 
 impl Engine {
     /// Runs the user's file in a new interpreter, and notes what it defines.
-    pub(crate) fn load(code: &str) -> Result<Self, Mistake> {
+    pub(crate) fn load(code: &str) -> Result<Self, ScriptError> {
         let script = script(code)?;
         let (interpreter, description) =
-            start_interpreter(&script).map_err(|thrown| Mistake::of(thrown, code, "", &[]))?;
+            start_interpreter(&script).map_err(|thrown| ScriptError::of(thrown, code, "", &[]))?;
 
         // The description has three lines: the handlers, the fields on disk, and all members.
         let [handlers, on_disk, members] = [0, 1, 2].map(|number| {
@@ -97,9 +97,9 @@ impl Engine {
         function: &str,
         text: &str,
         handler: &str,
-    ) -> Result<String, Mistake> {
+    ) -> Result<String, ScriptError> {
         let result = self.interpreter.call(function, text);
-        result.map_err(|thrown| Mistake::of(thrown, &self.code, handler, &self.members))
+        result.map_err(|thrown| ScriptError::of(thrown, &self.code, handler, &self.members))
     }
 }
 

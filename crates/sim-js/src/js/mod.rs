@@ -4,9 +4,9 @@
 mod browser;
 pub(crate) mod engine;
 mod interpreter;
-pub(crate) mod mistake;
 #[cfg(not(target_arch = "wasm32"))]
 mod native;
 pub(crate) mod process;
 pub(crate) mod report;
+pub(crate) mod script_error;
 pub(crate) mod source;

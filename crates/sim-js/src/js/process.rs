@@ -5,11 +5,11 @@
 //! a different event branches off, and replays the journal into a new instance.
 
 use super::engine::Engine;
-use super::mistake::Mistake;
 use super::report::{Report, printable};
-use crate::refused::Refused;
+use super::script_error::ScriptError;
+use crate::load_error::LoadError;
 use raft::NodeId;
-use sim::Note;
+use sim::Annotation;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 
 /// The number of instances of one server that an engine keeps for branches and earlier moments.
@@ -25,12 +25,12 @@ pub(crate) struct Step {
     handler: &'static str,
     arguments: String,
     /// The report, or the exception with the console output before it.
-    pub(crate) result: Result<Report, (Mistake, Vec<Note>)>,
+    pub(crate) result: Result<Report, (ScriptError, Vec<Annotation>)>,
 }
 
 impl Step {
     /// The console output of the handler.
-    pub(crate) fn printed(&self) -> &[Note] {
+    pub(crate) fn printed(&self) -> &[Annotation] {
         match &self.result {
             Ok(report) => &report.printed,
             Err((_, printed)) => printed,
@@ -127,7 +127,7 @@ pub(crate) struct Machine {
 }
 
 impl Machine {
-    pub(crate) fn load(code: &str) -> Result<Self, Mistake> {
+    pub(crate) fn load(code: &str) -> Result<Self, ScriptError> {
         Ok(Self { engine: Engine::load(code)?, instances: Vec::new(), calls: 0 })
     }
 
@@ -138,7 +138,7 @@ impl Machine {
         past: &[Arc<Step>],
         handler: &str,
         arguments: &str,
-    ) -> Result<Report, Mistake> {
+    ) -> Result<Report, ScriptError> {
         let live = self
             .instances
             .iter()
@@ -162,12 +162,17 @@ impl Machine {
         Report::read(&text).ok_or_else(|| {
             let message =
                 "The server's state cannot be read. Leave the built-in functions unchanged.";
-            Refused::new("type", message.into()).into()
+            LoadError::new("type", message.into()).into()
         })
     }
 
     /// Calls a handler of the instance in this slot, and returns the text of its report.
-    fn call_handler(&self, slot: usize, handler: &str, arguments: &str) -> Result<String, Mistake> {
+    fn call_handler(
+        &self,
+        slot: usize,
+        handler: &str,
+        arguments: &str,
+    ) -> Result<String, ScriptError> {
         let event = format!(r#"[{slot},"{handler}",[{arguments}]]"#);
         self.engine.call("__event", &event, handler)
     }
@@ -188,7 +193,7 @@ impl Machine {
     }
 
     /// Starts an instance for a journal, and returns its slot.
-    fn start(&mut self, journal: &Arc<Journal>) -> Result<usize, Mistake> {
+    fn start(&mut self, journal: &Arc<Journal>) -> Result<usize, ScriptError> {
         let server = journal.server;
         let slot = self.reusable_slot(server).unwrap_or(self.instances.len());
         let arguments = format!("[{slot},{},{}]", server.number(), journal.start);

@@ -2,7 +2,7 @@
 //! per line. A list begins with its length.
 
 use raft::{Index, LogPosition, NodeId, NodeSet, Term};
-use sim::Note;
+use sim::Annotation;
 
 /// The role of a user server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -33,8 +33,8 @@ pub(crate) struct Report {
     pub(crate) reply: Option<Reply>,
     pub(crate) restarts_timer: bool,
     /// The user's own fields on disk, if they changed.
-    pub(crate) extras: Option<Note>,
-    pub(crate) printed: Vec<Note>,
+    pub(crate) extras: Option<Annotation>,
+    pub(crate) printed: Vec<Annotation>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -52,7 +52,7 @@ pub(crate) struct Request {
     pub(crate) term: Term,
     /// The last entry of a candidate, or the entry before those that a leader sends.
     pub(crate) position: LogPosition,
-    pub(crate) json: Note,
+    pub(crate) json: Annotation,
     /// None in a RequestVote.
     pub(crate) append: Option<Append>,
 }
@@ -122,7 +122,7 @@ impl<'a> Lines<'a> {
 }
 
 /// A line of console output, without the control characters that would reach a terminal.
-pub(super) fn printable(line: &str) -> Note {
+pub(super) fn printable(line: &str) -> Annotation {
     line.replace(char::is_control, " ").into()
 }
 

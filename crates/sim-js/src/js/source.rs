@@ -1,6 +1,6 @@
 //! The user's file as a script. Every rewrite keeps the line numbers.
 
-use crate::refused::Refused;
+use crate::load_error::LoadError;
 use crate::tokens::{Token, tokens};
 
 /// The text with Unix line ends, and with straight quotes where a word processor has curled those of
@@ -17,7 +17,7 @@ pub fn normalized(text: &str) -> String {
 }
 
 /// The file without module syntax. A default export becomes `module.exports`.
-pub(super) fn script(code: &str) -> Result<String, Refused> {
+pub(super) fn script(code: &str) -> Result<String, LoadError> {
     let code = match code.strip_prefix("#!") {
         Some(rest) => format!("//{rest}"),
         None => code.to_owned(),
@@ -43,7 +43,7 @@ pub(super) fn script(code: &str) -> Result<String, Refused> {
             let line = pieces[..positions[index]].concat().matches('\n').count() as u32 + 1;
             let text = "`import` is not available. Put all code into one file; `server`, `send`, \
                  `restartElectionTimer` and `each` are globals.";
-            return Err(Refused { kind: "error", line, says: text.into() });
+            return Err(LoadError { kind: "error", line, says: text.into() });
         }
 
         if let Some(export) = Export::at_start(&words[index..]) {

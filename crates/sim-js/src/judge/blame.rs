@@ -1,10 +1,10 @@
 //! Finds the line of a difference or an exception, by replaying the run with marked statements.
 
 use super::evidence::Suspect;
-use super::trail::Trail;
+use super::execution_path::ExecutionPath;
 use crate::host::difference::{Difference, Part};
 use crate::host::session::Session;
-use crate::js::mistake::Mistake;
+use crate::js::script_error::ScriptError;
 use crate::js::source::line_with;
 use crate::tokens::{Token, tokens};
 use raft::{Fired, Rule};
@@ -18,20 +18,25 @@ pub struct Blame {
     /// The line, from 1.
     pub line: u32,
     /// The arguments and fields that the handler saw, with their values.
-    pub knew: Vec<(String, String)>,
+    pub variables: Vec<(String, String)>,
 }
 
 /// The statements of one record, in a fresh engine, and the line of its exception.
-pub fn trail(code: &str, script: &Script, record: u64, field: &str) -> Option<(Trail, u32)> {
+pub fn execution_path(
+    code: &str,
+    script: &Script,
+    record: u64,
+    field: &str,
+) -> Option<(ExecutionPath, u32)> {
     let session = Session::new(code).ok()?;
-    Trail::with_exception(code, &session.script(script), record, field)
+    ExecutionPath::with_exception(code, &session.script(script), record, field)
 }
 
 impl Blame {
     /// The blame for a suspect; none if no line of the user's ran in its event.
     pub(super) fn of(mut suspect: Suspect, code: &str, script: &Script) -> Option<Self> {
         let watched = watched_field(&suspect.difference);
-        let (trail, _) = trail(code, script, suspect.record, &watched)?;
+        let (trail, _) = execution_path(code, script, suspect.record, &watched)?;
         let path = Path { code, lines: &trail.lines, changed: trail.changed };
 
         let Difference { part, handler, .. } = suspect.difference;
@@ -40,7 +45,7 @@ impl Blame {
         } else if trail.lines.is_empty() {
             // The handler is empty, or it is the reference server's.
             empty_function(code, handler)?
-        } else if was_cleared(&suspect.difference, &trail.knew) {
+        } else if was_cleared(&suspect.difference, &trail.variables) {
             // The handler saw no earlier vote, so the mistake is the line that cleared `votedFor`, and not the reply.
             suspect.difference = Difference {
                 part: Part::Vote,
@@ -53,7 +58,7 @@ impl Blame {
             path.blamed_line(&suspect.difference)?
         };
 
-        Some(Self { suspect, line, knew: trail.knew })
+        Some(Self { suspect, line, variables: trail.variables })
     }
 }
 
@@ -158,9 +163,9 @@ fn watched_field(difference: &Difference) -> String {
 }
 
 /// True if the server had voted before the event, and `everyMessage` hid that from the handler.
-fn was_cleared(difference: &Difference, knew: &[(String, String)]) -> bool {
+fn was_cleared(difference: &Difference, variables: &[(String, String)]) -> bool {
     matches!(difference.fired, Some(Fired::VotedForAnother { .. }))
-        && knew.iter().any(|(name, value)| name == "this.votedFor" && value == "null")
+        && variables.iter().any(|(name, value)| name == "this.votedFor" && value == "null")
 }
 
 /// True if the line has an assignment to the field, which a condition may have skipped.
@@ -207,7 +212,7 @@ fn declaration(code: &str, field: &str) -> Option<u32> {
 
 /// The exact line of the exception in a record; none if the replay cannot tell.
 pub(super) fn exception_line(
-    mistake: &Mistake,
+    mistake: &ScriptError,
     code: &str,
     script: &Script,
     record: u64,
@@ -216,7 +221,7 @@ pub(super) fn exception_line(
     let is_invalid_state = ["type", "field"].contains(&mistake.error.kind);
     let field =
         if is_invalid_state && mistake.subject != "command" { &mistake.subject } else { "log" };
-    let (trail, thrown_at) = trail(code, script, record, field)?;
+    let (trail, thrown_at) = execution_path(code, script, record, field)?;
 
     // The runtime checks the state and the reply after the handler, so its stack has no line of the user's.
     let last_line = trail.lines.last().copied();

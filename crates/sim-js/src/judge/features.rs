@@ -85,7 +85,7 @@ impl Feature {
             manual: _,
             start: _,
             sites: _,
-            own: _,
+            user_servers: _,
         } = settings;
 
         if raft.snapshot_every > 0 {

@@ -2,8 +2,8 @@
 
 pub(crate) mod blame;
 pub(crate) mod evidence;
+pub(crate) mod execution_path;
 pub(crate) mod features;
 mod marks;
 mod stall;
-pub(crate) mod trail;
 pub(crate) mod verdict;

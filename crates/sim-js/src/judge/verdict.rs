@@ -3,12 +3,12 @@
 use super::blame::{Blame, exception_line};
 use super::evidence::{Ballot, Evidence, Suspect};
 use super::features::unsupported;
-use crate::host::program::{Mode, OwnServer};
+use crate::host::program::{Mode, UserServer};
 use crate::host::session::Session;
-use crate::js::mistake::Mistake;
+use crate::js::script_error::ScriptError;
 use crate::js::source::normalized;
 use raft::NodeId;
-use sim::{Action, Duration, Fault, Property, Run, Script, ServerAction, Time, Violation};
+use sim::{Action, Duration, ProgramError, Property, Run, Script, ServerAction, Time, Violation};
 use sim_search::{Liveness, LivenessWatch, Stall, is_limit};
 
 /// The time for which a run continues after a second vote, because two leaders show the consequence better.
@@ -28,7 +28,7 @@ pub enum Outcome {
         /// The server.
         server: NodeId,
         /// The exception, with its exact line.
-        fault: Fault,
+        fault: ProgramError,
         /// A misspelt word and the intended one.
         correction: Option<(String, String)>,
     },
@@ -50,7 +50,7 @@ pub struct Judgement {
     /// The votes that show that cause.
     pub ballots: Vec<Ballot>,
     /// The answers of the first voter that had two candidates to choose from.
-    pub contest: Option<[Ballot; 2]>,
+    pub contested_ballots: Option<[Ballot; 2]>,
 }
 
 /// True if the outcome says nothing about the user's code after this action. A new server has no
@@ -71,9 +71,9 @@ pub fn judge(
     script: &Script,
     end: Time,
     max_records: u64,
-) -> Result<Judgement, Mistake> {
+) -> Result<Judgement, ScriptError> {
     let code = &normalized(code);
-    let session = Session(OwnServer::read(code, Mode::Judged)?);
+    let session = Session(UserServer::read(code, Mode::Judged)?);
     let mut script = session.script(script);
     script.actions.retain(|timed| timed.at <= end);
 
@@ -82,7 +82,7 @@ pub fn judge(
         script: &script,
         run: Run::new(&script),
         evidence: Evidence::default(),
-        mistake: None,
+        error: None,
         watch: None,
         liveness: None,
     };
@@ -102,7 +102,7 @@ pub fn judge(
     // An exception gets its exact line and its correction.
     if let Outcome::Stopped { fault, correction, .. } = &mut outcome
         && !is_at_limit
-        && let Some(mistake) = trial.mistake.take()
+        && let Some(mistake) = trial.error.take()
     {
         fault.line = exception_line(&mistake, code, &script, stop_record).unwrap_or(fault.line);
         *correction = mistake.correction;
@@ -114,7 +114,7 @@ pub fn judge(
         at,
         blame: suspect.and_then(|suspect| Blame::of(suspect, code, &script)),
         ballots: ballots.unwrap_or_default(),
-        contest: trial
+        contested_ballots: trial
             .evidence
             .rival_ballots(|ballot| ballot.answer.is_some() && ballot.record <= stop_record),
     })
@@ -126,7 +126,7 @@ struct Trial<'a> {
     script: &'a Script,
     run: Run,
     evidence: Evidence,
-    mistake: Option<Mistake>,
+    error: Option<ScriptError>,
     /// The progress check and its first record, once all actions are done.
     watch: Option<(u64, LivenessWatch)>,
     liveness: Option<Liveness>,
@@ -224,7 +224,7 @@ impl Trial<'_> {
         let Some(record) = self.run.step(self.script, until) else { return false };
         let findings = self.session.0.take_findings();
         self.evidence.add(record, findings.differences);
-        self.mistake = findings.mistake;
+        self.error = findings.error;
         self.observe();
         true
     }

@@ -204,7 +204,7 @@ fn missing_feature(timeline: &Timeline) -> Option<Obstacle> {
         manual: _,
         start: _,
         sites: _,
-        own: _,
+        user_servers: _,
     } = world.settings();
 
     let features = [

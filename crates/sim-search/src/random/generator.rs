@@ -73,7 +73,7 @@ impl Generator {
 
     /// Plays a random run until it violates a wanted property, or ends.
     pub(crate) fn play(&mut self, played: &mut Played) -> Option<Found> {
-        if self.wanted.settings.own.is_some() {
+        if self.wanted.settings.user_servers.is_some() {
             return self.play_user_server(played);
         }
 
@@ -181,7 +181,7 @@ impl Generator {
     /// A new cluster with a random theme, or a copy of the run that all others continue.
     fn fresh(&mut self) -> Opening {
         let Wanted { mut settings, property, varies_settings, .. } = self.wanted;
-        let is_user_server = settings.own.is_some();
+        let is_user_server = settings.user_servers.is_some();
         let theme = if is_user_server {
             Theme::basic(&mut self.rng)
         } else if settings.raft.variants.early_vote && self.rng.once_in(2) {

@@ -154,7 +154,7 @@ pub const fn is_at_limit(search: &Search) -> bool {
 #[must_use]
 pub fn half_shortened(search: &Search) -> Option<&Found> {
     let best = &search.shrinker.as_ref()?.best;
-    if best.script.settings.own.is_some() { Some(best) } else { None }
+    if best.script.settings.user_servers.is_some() { Some(best) } else { None }
 }
 
 /// The order of failing runs: a shorter one has fewer actions, then fewer servers, then an earlier end.

@@ -61,7 +61,7 @@ fn with_fewer_servers(script: &Script) -> Option<Script> {
     }
 
     // A user server may need a reply to be elected, so it keeps at least one peer.
-    let minimum = if settings.own.is_some() { 2 } else { 1 };
+    let minimum = if settings.user_servers.is_some() { 2 } else { 1 };
     if settings.servers <= minimum {
         return None;
     }

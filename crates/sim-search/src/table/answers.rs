@@ -96,7 +96,7 @@ fn unsupported_feature(world: &World) -> Option<Unsupported> {
         index > Index::ZERO
     });
 
-    if settings.own.is_some() {
+    if settings.user_servers.is_some() {
         Some(Unsupported::Program)
     } else if settings.raft.paxos {
         Some(Unsupported::Paxos)

@@ -120,8 +120,12 @@ impl ServerAction {
             Self::Crash(id) => crash(cluster, *id, consequences),
             Self::CrashTorn(id) => {
                 let position = cluster.index_of(*id).ok_or(Refusal::NoSuchServer(*id))?;
-                let user_code = cluster.settings.own.filter(|own| own.servers.contains(*id));
-                let can_tear = user_code.is_none_or(|own| !own.program.needs_atomic_writes());
+                let user_code = cluster
+                    .settings
+                    .user_servers
+                    .filter(|user_servers| user_servers.servers.contains(*id));
+                let can_tear = user_code
+                    .is_none_or(|user_servers| !user_servers.program.needs_atomic_writes());
                 if can_tear {
                     cluster.servers[position].disk.tear();
                 }
@@ -178,8 +182,11 @@ fn crash(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     {
         CachedMachine::keep(&mut server.cached_machine, &server.node, &running.machine);
     }
-    if let (Some(own), Status::Up(running)) = (cluster.settings.own, &server.status) {
-        server.restarts_with = own.program.after_crash(&running.memory, server.disk.waiting());
+    if let (Some(user_servers), Status::Up(running)) =
+        (cluster.settings.user_servers, &server.status)
+    {
+        server.restarts_with =
+            user_servers.program.after_crash(&running.memory, server.disk.waiting());
     }
     server.commit_at_crash = server.saved_commit_index();
 

@@ -102,7 +102,9 @@ impl LeaderWatch {
 /// True if the healthy servers could elect a leader, and may have been unlucky with their timeouts so far.
 fn may_split_by_chance(cluster: &ClusterView<'_>, healthy: &[&Server]) -> bool {
     // A user server gets a longer time limit, which rules out bad luck.
-    if cluster.settings.own.is_some() || cluster.settings.elects_reliably(cluster.servers.len()) {
+    if cluster.settings.user_servers.is_some()
+        || cluster.settings.elects_reliably(cluster.servers.len())
+    {
         return false;
     }
 

@@ -5,7 +5,7 @@ use crate::client::request::Outcome;
 use crate::machine::watch::WatchEvent;
 use crate::network::flight::Flight;
 use crate::network::message::MessageId;
-use crate::program::{Deviation, Fault};
+use crate::program::{Deviation, ProgramError};
 use crate::server::role_kind::RoleChange;
 use crate::time::Time;
 use alloc::vec::Vec;
@@ -103,7 +103,7 @@ pub struct Consequences {
     /// The sums behind some of the rules, if the rule's own numbers do not explain it.
     pub counted: Vec<(Rule, JointCount)>,
     /// The error that stopped a user server.
-    pub fault: Option<Fault>,
+    pub fault: Option<ProgramError>,
     /// The first deviation of a user server from the built-in Raft.
     pub deviation: Option<Deviation>,
 }

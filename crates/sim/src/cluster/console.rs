@@ -1,6 +1,6 @@
 //! The console output and the exceptions of user servers. Output is not part of the digest.
 
-use crate::program::{Fault, Note};
+use crate::program::{Annotation, ProgramError};
 use crate::time::Time;
 use alloc::vec::Vec;
 use raft::NodeId;
@@ -22,15 +22,15 @@ pub struct Stamped<T> {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Console {
     /// The most recent lines, oldest first.
-    pub(crate) lines: Vec<Stamped<Note>>,
-    pub(crate) faults: Vec<Stamped<Fault>>,
+    pub(crate) lines: Vec<Stamped<Annotation>>,
+    pub(crate) faults: Vec<Stamped<ProgramError>>,
 }
 
 impl Console {
     /// The number of recent lines that are always kept. Every keyframe holds a copy.
     const MIN_RETAINED_LINES: usize = 1_000;
 
-    pub(crate) fn print(&mut self, line: Stamped<Note>) {
+    pub(crate) fn print(&mut self, line: Stamped<Annotation>) {
         if self.lines.len() == 2 * Self::MIN_RETAINED_LINES {
             self.lines.drain(..Self::MIN_RETAINED_LINES);
         }

@@ -29,7 +29,8 @@ impl Cluster {
             }
         }
 
-        let mut results = StepResults { note: self.notes.take(id), ..StepResults::default() };
+        let mut results =
+            StepResults { annotation: self.annotations.take(id), ..StepResults::default() };
         self.step_server_with(id.to, Input::Receive(flight.message), &mut results, consequences);
         Ok(())
     }

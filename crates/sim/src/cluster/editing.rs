@@ -24,7 +24,7 @@ impl Cluster {
 
     /// The value that an edit would replace, or the reason why it is refused.
     pub(crate) fn check_edit(&self, edit: Edit) -> Result<u64, EditRefusal> {
-        if self.settings.raft.paxos || self.settings.own.is_some() {
+        if self.settings.raft.paxos || self.settings.user_servers.is_some() {
             return Err(EditRefusal::OtherAlgorithm);
         }
 

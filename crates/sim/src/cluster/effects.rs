@@ -55,12 +55,12 @@ impl Cluster {
         let now = server.clock.read(self.now);
         let output = &mut self.output;
 
-        // A server in `own` runs the user's program instead of `raft::Node::step`.
-        match (self.settings.own, &mut server.status) {
-            (Some(own), Status::Up(running)) if own.servers.contains(id) => {
-                let note = results.note.take();
+        // A server in `user_servers` runs the user's program instead of `raft::Node::step`.
+        match (self.settings.user_servers, &mut server.status) {
+            (Some(user_servers), Status::Up(running)) if user_servers.servers.contains(id) => {
+                let note = results.annotation.take();
                 let memory = &mut running.memory;
-                own.program.step(memory, &mut server.node, input, note.as_deref(), output);
+                user_servers.program.step(memory, &mut server.node, input, note.as_deref(), output);
             }
             _ => {
                 if let Some(steps) = &mut self.captured {
@@ -129,7 +129,7 @@ impl Cluster {
         consequences.rules.append(&mut output.rules);
         output.skipped = RuleSet::NONE;
         consequences.counted.append(&mut output.counted);
-        if self.settings.own.is_some() {
+        if self.settings.user_servers.is_some() {
             self.collect_program_output(id, &mut output, consequences);
         }
 

@@ -1,6 +1,6 @@
 //! The output of a server's step.
 
-use crate::program::{Deviation, Fault, Note, ProgramOut};
+use crate::program::{Annotation, Deviation, ProgramError, ProgramOut};
 use alloc::vec::Vec;
 use raft::{Effect, Fired, JointCount, Message, Out, Rule, RuleSet};
 
@@ -12,9 +12,9 @@ pub(crate) struct StepOutput {
     pub(crate) skipped: RuleSet,
     pub(crate) counted: Vec<(Rule, JointCount)>,
     /// The messages of a user server, with their notes.
-    pub(crate) annotated_messages: Vec<(Message, Note)>,
-    pub(crate) printed: Vec<Note>,
-    pub(crate) fault: Option<Fault>,
+    pub(crate) annotated_messages: Vec<(Message, Annotation)>,
+    pub(crate) printed: Vec<Annotation>,
+    pub(crate) fault: Option<ProgramError>,
     pub(crate) deviation: Option<Deviation>,
 }
 
@@ -55,15 +55,15 @@ impl Out for StepOutput {
 }
 
 impl ProgramOut for StepOutput {
-    fn send(&mut self, message: Message, note: Note) {
+    fn send(&mut self, message: Message, note: Annotation) {
         self.annotated_messages.push((message, note));
     }
 
-    fn print(&mut self, text: Note) {
+    fn print(&mut self, text: Annotation) {
         self.printed.push(text);
     }
 
-    fn fail(&mut self, fault: Fault) {
+    fn fail(&mut self, fault: ProgramError) {
         self.fault = Some(fault);
     }
 

@@ -1,7 +1,7 @@
 //! Values that one part of a server's step hands to a later one.
 
 use crate::machine::response::Response;
-use crate::program::Note;
+use crate::program::Annotation;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::{Index, RequestId};
@@ -16,5 +16,5 @@ pub(crate) struct StepResults {
     /// The requests whose clients have received their sessions, and can be sent.
     pub(crate) unblocked_requests: Vec<RequestId>,
     /// The note of the received message.
-    pub(crate) note: Option<Note>,
+    pub(crate) annotation: Option<Annotation>,
 }

@@ -5,7 +5,7 @@ use crate::cluster::state::Cluster;
 use crate::draw::Purpose;
 use crate::network::flight::{Flight, MessageKind, bytes_of};
 use crate::network::message::{Fate, InFlight, MessageId};
-use crate::program::Note;
+use crate::program::Annotation;
 use crate::settings::link::Link;
 use crate::time::{Duration, Time};
 use raft::Message;
@@ -15,7 +15,7 @@ impl Cluster {
     pub(crate) fn send(
         &mut self,
         message: Message,
-        note: Option<Note>,
+        note: Option<Annotation>,
         consequences: &mut Consequences,
     ) {
         self.checks.on_sent(&message, &mut consequences.violations);
@@ -26,7 +26,7 @@ impl Cluster {
         traffic.sent += 1;
         let id = MessageId { from, to, number: traffic.sent };
         if let Some(note) = note {
-            self.attach_note(id, note);
+            self.attach_annotation(id, note);
         }
 
         let link = *self.links.of(from, to, &self.settings);
@@ -121,16 +121,16 @@ impl Cluster {
 
         self.edits.on_duplicate(flight.id, id);
         let copy = InFlight { id, arrives_at, ..flight.clone() };
-        if let Some(note) = self.notes.of(flight.id).cloned() {
-            self.attach_note(id, note);
+        if let Some(note) = self.annotations.of(flight.id).cloned() {
+            self.attach_annotation(id, note);
         }
 
         let bytes = bytes_of(&copy.message);
         self.enqueue(copy, bytes, consequences);
     }
 
-    fn attach_note(&mut self, id: MessageId, note: Note) {
-        let Self { notes, queue, .. } = self;
+    fn attach_annotation(&mut self, id: MessageId, note: Annotation) {
+        let Self { annotations: notes, queue, .. } = self;
         notes.add(id, note, |id| queue.find(id).is_some());
     }
 

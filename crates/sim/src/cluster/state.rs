@@ -16,9 +16,9 @@ use crate::cluster::queue::Queue;
 use crate::cluster::recovery::PastRecovery;
 use crate::cluster::refusal::Refusal;
 use crate::draw::Draws;
+use crate::network::annotations::Annotations;
 use crate::network::links::Links;
 use crate::network::message::{InFlight, MessageId, Partition};
-use crate::network::notes::Notes;
 use crate::network::traffic::Traffic;
 use crate::server::role_kind::RoleKind;
 use crate::server::state::{Running, Server, Status};
@@ -44,7 +44,7 @@ pub(crate) struct Cluster {
     pub(crate) partition: Partition,
     pub(crate) links: Links,
     pub(crate) traffic: Traffic,
-    pub(crate) notes: Notes,
+    pub(crate) annotations: Annotations,
     pub(crate) console: Option<Arc<Console>>,
     pub(crate) requests: Requests,
     pub(crate) sessions: ClientSessions,
@@ -97,7 +97,7 @@ impl Cluster {
             partition: Partition::default(),
             links: Links::default(),
             traffic: Traffic::between(usize::from(settings.servers)),
-            notes: Notes::default(),
+            annotations: Annotations::default(),
             console: None,
             requests: Requests::default(),
             sessions: ClientSessions::default(),
@@ -122,7 +122,7 @@ impl Cluster {
             cluster.start(id, consequences);
         }
         // A user server cannot start as a leader.
-        if settings.start.has_details() && settings.own.is_none() {
+        if settings.start.has_details() && settings.user_servers.is_none() {
             cluster.load_initial_roles();
         }
         cluster

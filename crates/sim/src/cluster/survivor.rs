@@ -15,7 +15,7 @@ impl Cluster {
         if self.settings.raft.paxos {
             return Err(Refusal::NotInPaxos);
         }
-        let runs_user_code = self.settings.own.is_some();
+        let runs_user_code = self.settings.user_servers.is_some();
         if runs_user_code {
             return Err(Refusal::UserServer);
         }

@@ -1,8 +1,8 @@
 //! The network: messages in flight, links that are cut or differ from the default, and traffic.
 
+pub(crate) mod annotations;
 pub(crate) mod fault;
 pub(crate) mod flight;
 pub(crate) mod links;
 pub(crate) mod message;
-pub(crate) mod notes;
 pub(crate) mod traffic;

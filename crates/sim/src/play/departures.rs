@@ -137,7 +137,7 @@ impl Reversible {
             manual: _,
             start: _,
             sites: _,
-            own: _,
+            user_servers: _,
         } = cluster.settings;
 
         // A rule that the first action enables at once was never off for any server.

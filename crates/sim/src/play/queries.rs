@@ -7,20 +7,20 @@ use crate::cluster::console::Stamped;
 use crate::cluster::edit::{EditTarget, PastEdit};
 use crate::cluster::recovery::PastRecovery;
 use crate::play::departures::PastDepartures;
-use crate::program::{Fault, Note};
+use crate::program::{Annotation, ProgramError};
 use crate::server::state::Server;
 use crate::time::{Duration, Time};
 
 impl World {
     /// The recent console output of user servers, oldest first.
     #[must_use]
-    pub fn console(&self) -> &[Stamped<Note>] {
+    pub fn console(&self) -> &[Stamped<Annotation>] {
         self.cluster.console.as_ref().map_or(&[], |it| &it.lines)
     }
 
     /// The console output of one record.
     #[must_use]
-    pub fn printed_in(&self, record: u64) -> &[Stamped<Note>] {
+    pub fn printed_in(&self, record: u64) -> &[Stamped<Annotation>] {
         let lines = self.console();
         let before = |record| lines.partition_point(|it| it.record < record);
         &lines[before(record)..before(record + 1)]
@@ -28,7 +28,7 @@ impl World {
 
     /// The exceptions that have stopped user servers so far.
     #[must_use]
-    pub fn program_faults(&self) -> &[Stamped<Fault>] {
+    pub fn program_faults(&self) -> &[Stamped<ProgramError>] {
         self.cluster.console.as_ref().map_or(&[], |it| &it.faults)
     }
 

@@ -38,7 +38,7 @@ pub fn step_world(world: &mut World, input: WorldInput) -> Vec<ServerStep> {
 /// Ends the capture. A run with user servers has no steps, because those do not run the core.
 fn take_steps(world: &mut World) -> Vec<ServerStep> {
     let steps = world.cluster.captured.take().unwrap_or_default();
-    if world.settings().own.is_some() { Vec::new() } else { steps }
+    if world.settings().user_servers.is_some() { Vec::new() } else { steps }
 }
 
 /// Adds a branch that plays this script from the beginning.

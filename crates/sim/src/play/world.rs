@@ -60,7 +60,7 @@ impl World {
         let violations = if settings.start.is_empty() { Vec::new() } else { cluster.check_start() };
 
         // The initial state's servers that are down stop without a record.
-        if settings.own.is_none() {
+        if settings.user_servers.is_none() {
             for id in settings.start.down().intersection(settings.all_servers()).iter() {
                 let crash = Action::from(crate::act::ServerAction::Crash(id));
                 let result = crash.perform(&mut cluster, &mut Consequences::default());

@@ -2,7 +2,7 @@
 
 use crate::machine::key_values::KeyValues;
 use crate::machine::state::StateMachine;
-use crate::program::Memory;
+use crate::program::ProgramState;
 use crate::server::cached::CachedMachine;
 use crate::server::clock::Clock;
 use crate::server::disk::Disk;
@@ -28,7 +28,7 @@ pub struct Server {
     /// The state machine of the stopped server.
     pub(crate) cached_machine: Option<CachedMachine>,
     /// The memory with which a crashed user server restarts.
-    pub(crate) restarts_with: Memory,
+    pub(crate) restarts_with: ProgramState,
     /// [`Self::saved_commit_index`] at the last crash.
     pub(crate) commit_at_crash: Index,
     /// The last time at which it was started by an action, or was known to be cut off from the leader.
@@ -72,7 +72,7 @@ pub struct Running {
     /// The time since which it is frozen, and the waiting inputs; none while it runs.
     pub(crate) frozen: Option<Frozen>,
     /// The memory of another program.
-    pub(crate) memory: Memory,
+    pub(crate) memory: ProgramState,
     /// True if an exception stopped that program.
     pub(crate) is_stopped: bool,
 }

@@ -427,7 +427,7 @@ mod tests {
             revision: _,
             manual: _,
             start: _,
-            own: _,
+            user_servers: _,
             raft:
                 Config {
                     fast_backtracking: _,

@@ -1,7 +1,7 @@
 //! A cluster's settings.
 
 use crate::machine::command::Command;
-use crate::program::Own;
+use crate::program::UserServers;
 use crate::settings::initial::InitialLogs;
 use crate::settings::link::Link;
 use crate::settings::sites::Sites;
@@ -9,7 +9,7 @@ use crate::time::{Duration, DurationRange};
 use alloc::vec::Vec;
 use raft::{Config, LocalSpan, Node, NodeId, NodeSet, Persistent, Variants};
 
-/// The settings of a world. Each field except `start`, `sites` and `own` has a row, a `Setting`.
+/// The settings of a world. Each field except `start`, `sites` and `user_servers` has a row, a `Setting`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// The number of servers: S1, S2, …
@@ -56,7 +56,7 @@ pub struct Settings {
     /// The sites. If there are any, they have exactly the initial servers.
     pub sites: Sites,
     /// The servers that run another program, if any do. No link holds it.
-    pub own: Option<Own>,
+    pub user_servers: Option<UserServers>,
 }
 
 /// The behaviour of clients. By default they wait forever, never retry, and have no sessions.
@@ -94,7 +94,7 @@ impl Default for Settings {
             strict_reconfig: false,
             start: InitialLogs::default(),
             sites: Sites::default(),
-            own: None,
+            user_servers: None,
         }
     }
 }
@@ -192,7 +192,7 @@ impl Settings {
             revision: _,
             manual: _,
             start: _,
-            own: _,
+            user_servers: _,
         } = self;
 
         let is_reliable =
@@ -209,7 +209,7 @@ impl Settings {
 
     /// The factor for all bounds of time. Another program may step back by one entry at a time.
     pub(crate) const fn liveness_factor(&self) -> u64 {
-        if self.own.is_some() { 10 } else { 1 }
+        if self.user_servers.is_some() { 10 } else { 1 }
     }
 
     /// The settings of each server.

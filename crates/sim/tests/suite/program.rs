@@ -7,7 +7,7 @@ use raft::{
     Round, Term, Timer, Write, WriteId,
 };
 use sim::{
-    LinkAction, Own, Program, ProgramOut, Run, Script, ServerAction, Settings, Target, Time,
+    LinkAction, Program, ProgramOut, Run, Script, ServerAction, Settings, Target, Time, UserServers,
 };
 use std::sync::Arc;
 
@@ -27,7 +27,7 @@ struct Waits {
 impl Program for Small {
     fn step(
         &self,
-        memory: &mut sim::Memory,
+        memory: &mut sim::ProgramState,
         node: &mut Node,
         input: Input,
         _: Option<&str>,
@@ -281,8 +281,8 @@ impl Turn<'_> {
 
 /// A busy run with crashes and cuts, then quiet.
 fn storm(seed: u64, servers: NodeSet) -> (Run, Script) {
-    let own = Some(Own { program: &Small, servers });
-    let settings = Settings { own, ..Settings::default() };
+    let user_servers = Some(UserServers { program: &Small, servers });
+    let settings = Settings { user_servers, ..Settings::default() };
     let mut script = Script { seed, settings, ..Script::default() };
     let mut dice = Dice(seed);
     for turn in 0..20 {

@@ -16,7 +16,7 @@ use crate::panel::{Band, FlightView};
 use playback::failover::Period;
 use raft::{NodeId, Term};
 use scenario::Language;
-use sim::{Note, RoleKind, SortedMap, Stamped, Time};
+use sim::{Annotation, RoleKind, SortedMap, Stamped, Time};
 use std::fmt::Write as _;
 
 const FONT: Font = Font::SMALL.anchored(Anchor::Start);
@@ -324,7 +324,7 @@ impl Plot {
     }
 
     /// The record of these lines, and a dot for them on their server's band.
-    fn console_dot(&self, lines: &[Stamped<Note>]) -> (u64, Shape) {
+    fn console_dot(&self, lines: &[Stamped<Annotation>]) -> (u64, Shape) {
         let Stamped { record, time, server, .. } = lines[0];
         let title =
             lines.iter().fold(format!("{time} {server}"), |text, it| text + "\n" + &it.value);

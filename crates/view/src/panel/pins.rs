@@ -84,8 +84,8 @@ impl Pinned {
                 pinned.cards.push(reply(store, number));
             }
         }
-        let is_pipelined =
-            pins.contains(&Pin::Variable(Variable::NextIndex)) && world.settings().own.is_none();
+        let is_pipelined = pins.contains(&Pin::Variable(Variable::NextIndex))
+            && world.settings().user_servers.is_none();
         Self { pins, footnote: is_pipelined.then(|| say!(language, "pin-pipelined")), ..pinned }
     }
 }

@@ -14,7 +14,7 @@ use crate::state::store::Store;
 use playback::failover::Period;
 use playback::messages::failover::bracket_label;
 use playback::{Observed, is_harmful};
-use sim::{Duration, History, Mark, Note, Stamped, Time};
+use sim::{Annotation, Duration, History, Mark, Stamped, Time};
 
 /// The most lines of console output on the timeline.
 const MAX_CONSOLE_LINES: usize = 300;
@@ -59,7 +59,7 @@ pub struct TimelinePanel {
     /// The server and the time of the selected step towards a violation.
     pub selected_step: Option<(raft::NodeId, sim::Time)>,
     /// The recent console output of user servers, within the window.
-    pub console: Vec<Stamped<Note>>,
+    pub console: Vec<Stamped<Annotation>>,
     /// The period that an open trial has measured, with its label.
     pub measured: Option<(Period, String)>,
     /// The band of who leads. Only the lab has it, and not for an imported log, which cannot prove a majority.
@@ -186,7 +186,7 @@ fn is_repair(marker: &MarkerView, store: &Store, history: &History) -> bool {
     })
 }
 
-fn console(store: &Store) -> Vec<Stamped<Note>> {
+fn console(store: &Store) -> Vec<Stamped<Annotation>> {
     let lines = store.timeline().world().console();
     let start = lines.partition_point(|line| line.time < store.window.from);
     let end = lines.partition_point(|line| line.time < store.window.to());

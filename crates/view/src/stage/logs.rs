@@ -79,7 +79,7 @@ pub(super) fn shown(
         index,
         term: entry.term,
         is_safe: world.is_committed(LogPosition { term: entry.term, index }),
-        is_writing: world.settings().own.is_none() && node.durable_index() < index,
+        is_writing: world.settings().user_servers.is_none() && node.durable_index() < index,
         conflicts: leader.is_some_and(|leader| conflicts(world, leader, index, entry)),
         ..EntryView::default()
     };

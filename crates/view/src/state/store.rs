@@ -114,7 +114,7 @@ pub struct Store {
     pub(crate) embedded: Option<Embedded>,
     pub(crate) staging: Staging,
     /// The user code with which the lab was opened.
-    pub(crate) foreign: Option<UserCode>,
+    pub(crate) user_code: Option<UserCode>,
 }
 
 /// The part of a tool that changes the store. The player calls it only through this trait, so that the page can download it later.
@@ -238,7 +238,7 @@ impl Store {
             find: FindState::default(),
             share: ShareState::default(),
             import: ImportState::default(),
-            foreign: None,
+            user_code: None,
             staging: Staging::default(),
         }
     }
@@ -410,7 +410,7 @@ impl Store {
     pub(crate) fn act_all(&mut self, actions: impl IntoIterator<Item = Action>) -> bool {
         let actions: Vec<Action> = actions.into_iter().collect();
         // Refused here and not by the engine, so that old links with such an action keep their run.
-        if let Some(why) = actions.iter().find_map(|action| self.objection(action)) {
+        if let Some(why) = actions.iter().find_map(|action| self.unsupported_reason(action)) {
             self.notices.show(Notice::Refused(why));
             return false;
         }

@@ -42,7 +42,7 @@ impl UserCode {
     /// What of it no link can hold.
     pub fn link(&self, script: &Script, world: Option<&World>) -> Result<String, LinkError> {
         let mut script = script.clone();
-        script.settings.own = None;
+        script.settings.user_servers = None;
         let mut link = match world {
             Some(world) => ShareLink::to(script, world),
             None => ShareLink {
@@ -61,15 +61,15 @@ impl UserCode {
 
 /// True if only our algorithm reads this setting.
 #[must_use]
-pub fn is_ours(setting: &Setting) -> bool {
+pub fn is_reference_only(setting: &Setting) -> bool {
     setting.name.starts_with("raft ") || setting.name.starts_with("rules ")
 }
 
 /// True if the action needs something that only our algorithm has.
-pub(crate) fn lacks(action: &Action) -> bool {
+pub(crate) fn needs_reference_server(action: &Action) -> bool {
     match action {
         Action::Member(_) | Action::Recovery(_) | Action::Edit(_) => true,
-        Action::Setting(SettingAction::Set((setting, _))) => is_ours(setting),
+        Action::Setting(SettingAction::Set((setting, _))) => is_reference_only(setting),
         Action::Server(action) => {
             matches!(action, ServerAction::Transfer(_) | ServerAction::Compact(_))
         }

@@ -11,7 +11,7 @@ impl Store {
     /// True if this run's servers follow the pseudocode.
     pub(crate) fn has_handlers(&self) -> bool {
         let settings = self.timeline().world().settings();
-        self.play.log().is_none() && settings.own.is_none() && !settings.raft.paxos
+        self.play.log().is_none() && settings.user_servers.is_none() && !settings.raft.paxos
     }
 
     pub(crate) fn shows_algorithm(&self) -> bool {

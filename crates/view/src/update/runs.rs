@@ -162,7 +162,7 @@ impl Store {
         self.story.wants_records = old.story.wants_records;
         self.embedded = old.embedded;
         self.learned = old.learned;
-        self.foreign = old.foreign;
+        self.user_code = old.user_code;
         self.drawer = old.drawer;
         self.find = old.find;
         // The last forecast's words may still hold, as after an Undo.

@@ -3,7 +3,7 @@
 use crate::state::choice::Theme;
 use crate::state::msg::Msg;
 use crate::state::store::{Store, Toolbox};
-use crate::state::user_code::{UserCode, lacks};
+use crate::state::user_code::{UserCode, needs_reference_server};
 use crate::text::words::Language;
 use crate::tools::list::ToolSet;
 use playback::Playback;
@@ -13,7 +13,7 @@ use sim::{Action, Duration};
 impl Store {
     /// Shows a run of user code, standing at its moment.
     #[must_use]
-    pub fn foreign(
+    pub fn showing_user_code(
         address: &str,
         play: Playback,
         user_code: UserCode,
@@ -33,7 +33,7 @@ impl Store {
         tools: Toolbox,
     ) -> Self {
         let mut store = Self::playing(play, address.to_owned(), language, theme, tools);
-        store.foreign = Some(user_code);
+        store.user_code = Some(user_code);
         store.player.pause();
         store.dispatch(Msg::Fit);
         // Most failures come within the first election, which the usual window would squeeze.
@@ -44,7 +44,11 @@ impl Store {
 
     /// The code that the servers of this run have in the place of ours.
     pub(crate) fn code(&self) -> Option<&UserCode> {
-        if self.timeline().world().settings().own.is_some() { self.foreign.as_ref() } else { None }
+        if self.timeline().world().settings().user_servers.is_some() {
+            self.user_code.as_ref()
+        } else {
+            None
+        }
     }
 
     /// The scenario with the code that its servers run, as `raft-lab` takes it.
@@ -58,15 +62,15 @@ impl Store {
     /// A typed scenario with the engine of this run, if its program is the one that runs here.
     pub(crate) fn with_engine(&self, mut scenario: Scenario) -> Scenario {
         if self.code().is_some_and(|it| it.code.trim() == scenario.program.trim()) {
-            scenario.script.settings.own = self.timeline().world().settings().own;
+            scenario.script.settings.user_servers = self.timeline().world().settings().user_servers;
             scenario.program.clear();
         }
         scenario
     }
 
     /// The reason why an action would come to nothing, though the engine would take it.
-    pub(crate) fn objection(&self, action: &Action) -> Option<String> {
-        if self.code().is_some() && lacks(action) {
+    pub(crate) fn unsupported_reason(&self, action: &Action) -> Option<String> {
+        if self.code().is_some() && needs_reference_server(action) {
             return Some(scenario::say!(self.language, "own-lacks").to_owned());
         }
         // A bare refusal would lose the remedy of an edit.

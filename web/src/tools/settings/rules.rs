@@ -140,7 +140,7 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
         section if is_quoted => section,
         section => say!(language, "see", section = section),
     };
-    let is_foreign = language != Language::ENGLISH;
+    let has_user_code = language != Language::ENGLISH;
     let rule_class = classes!("rule", row.is_off.then_some("is-rule-off"));
     html! {
         <div key={rule.id()} class={rule_class}>
@@ -151,7 +151,7 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
                     { switch(!row.is_off, row.keeps, language, reset_settings(setting, switched, dispatch)) }
                 }
             </div>
-            if is_foreign && !row.keeps.is_empty() { <p>{ row.keeps }</p> }
+            if has_user_code && !row.keeps.is_empty() { <p>{ row.keeps }</p> }
             if let Some(open) = &row.choosing { { choosing(open, language, dispatch) } }
             if !row.instead.is_empty() {
                 <p class={row.is_off.then_some("is-modified")}>

@@ -24,7 +24,7 @@ pub(super) struct Props {
     pub(super) view: Rc<ShareView>,
     pub(super) picture: Rc<Picture>,
     /// True if user code runs, for which embeds and files have no engine.
-    pub(super) is_foreign: bool,
+    pub(super) has_user_code: bool,
     pub(super) engine: String,
     pub(super) language: Language,
     pub(super) dispatch: Dispatch,
@@ -67,7 +67,7 @@ pub(super) fn ShareDialog(props: &Props) -> Html {
                 <div class="share-columns">
                     { link(props, &link_form) }
                     { still(props) }
-                    if !props.is_foreign { { embed(props, &embed_form) } }
+                    if !props.has_user_code { { embed(props, &embed_form) } }
                 </div>
             }
             if view.has_walkthrough && view.film.is_none() { { walkthrough(*language, dispatch) } }
@@ -295,7 +295,7 @@ fn files(props: &Props) -> Html {
             } else {
                 <span>{ say!(language, "share-files") }</span>
             }
-            if !props.is_foreign {
+            if !props.has_user_code {
                 <button
                     class={if is_local { "primary" } else { "link" }}
                     title={say!(language, "page-hint")}

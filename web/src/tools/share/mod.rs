@@ -30,7 +30,7 @@ impl Tool for Share {
             <ShareDialog
                 view={Rc::clone(view)}
                 picture={self.drawn.borrow().picture()?}
-                is_foreign={has_user_code}
+                has_user_code={has_user_code}
                 engine={engine.to_owned()}
                 {language}
                 dispatch={dispatch.clone()}

@@ -22,7 +22,7 @@ impl Origin {
     #[must_use]
     pub(crate) fn of(timeline: &Timeline) -> Option<Self> {
         let settings = timeline.world().settings();
-        if settings.manual || settings.own.is_some() {
+        if settings.manual || settings.user_servers.is_some() {
             return None;
         }
 

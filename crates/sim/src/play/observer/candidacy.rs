@@ -32,7 +32,7 @@ impl Candidacy {
         let is_campaigning = matches!(server.role(), RoleKind::Candidate | RoleKind::PreCandidate);
         let Some(message) = &consequences.message else {
             // An edit can end a candidacy too, and a user server does not show its denials.
-            let has_user_servers = report.world.settings().own.is_some();
+            let has_user_servers = report.world.settings().user_servers.is_some();
             if !is_campaigning || report.edit().is_some() || has_user_servers {
                 return Defeat::Unknown;
             }

@@ -84,7 +84,7 @@ fn first_change(old: &Log, new: &Log, report: &Report<'_>) -> Index {
 
     // A user server may change any entry, and ours say where they do.
     let mut first = old.last_index().min(new.last_index()).next();
-    if report.world.settings().own.is_some() {
+    if report.world.settings().user_servers.is_some() {
         let mut entries = old.iter_from(start);
         return entries.find(|(index, it)| new.entry(*index) != Some(it)).map_or(first, |it| it.0);
     }

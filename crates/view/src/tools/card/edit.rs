@@ -80,7 +80,7 @@ fn target(store: &Store) -> Option<EditTarget> {
 /// The editable fields of the card; none where nothing can ever be edited.
 pub(super) fn editable(store: &Store) -> Vec<Editable> {
     let world = store.timeline().world();
-    let is_raft = !world.settings().raft.paxos && world.settings().own.is_none();
+    let is_raft = !world.settings().raft.paxos && world.settings().user_servers.is_none();
     match target(store) {
         Some(target) if is_raft && store.play.log().is_none() => {
             Field::ALL.into_iter().filter_map(|field| present(world, target, field)).collect()

@@ -7,7 +7,7 @@ use crate::state::choice::{Composed, MenuOf};
 use crate::state::msg::Msg;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
-use crate::state::user_code::lacks;
+use crate::state::user_code::needs_reference_server;
 use crate::text::fields::message_field_list;
 use crate::tools::settings::state::SettingsMsg;
 use playback::{ServerState, removed_servers};
@@ -215,7 +215,7 @@ impl MenuBuilder<'_> {
             ],
         };
         if self.store.code().is_some() {
-            let is_ours = |item: &Item| matches!(&item.message, Msg::Act(action) if lacks(action));
+            let is_ours = |item: &Item| matches!(&item.message, Msg::Act(action) if needs_reference_server(action));
             menu.sections.retain(|it| !it.rows.iter().flat_map(|row| &row.items).any(is_ours));
         }
         menu

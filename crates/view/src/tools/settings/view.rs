@@ -1,7 +1,7 @@
 //! The settings tool, generated from the rows of settings.
 
 use crate::state::store::Store;
-use crate::state::user_code::is_ours;
+use crate::state::user_code::is_reference_only;
 use crate::tools::compare::view::{ChangeDraftView, other_value};
 use crate::tools::settings::update::next_run;
 use scenario::{Change, Profile, say, say_amount};
@@ -75,7 +75,11 @@ impl SettingsView {
     /// True if profiles can be chosen: they need the settings of our algorithm.
     #[must_use]
     pub fn has_profiles(&self) -> bool {
-        self.groups.iter().flat_map(|it| &it.rows).filter_map(|it| it.setting).any(is_ours)
+        self.groups
+            .iter()
+            .flat_map(|it| &it.rows)
+            .filter_map(|it| it.setting)
+            .any(is_reference_only)
     }
 
     pub(crate) fn of(store: &Store) -> Self {
@@ -86,7 +90,7 @@ impl SettingsView {
             let rows = Setting::ALL.iter().filter(|row| row.section == *section);
             // A new run always has the newest revision.
             let rows = rows.filter(|row| row.name != "revision");
-            let rows = rows.filter(|row| store.code().is_none() || !is_ours(row));
+            let rows = rows.filter(|row| store.code().is_none() || !is_reference_only(row));
             let rows = rows.filter(|row| row.name != "servers" || settings.sites.is_empty());
             let mut rows: Vec<RowView> = rows.map(|row| view(store, row, &settings)).collect();
             if *section == Section::Cluster {

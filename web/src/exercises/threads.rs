@@ -15,7 +15,7 @@ extern "C" {
     type Scripts;
 
     #[wasm_bindgen(catch, js_name = loadOwn)]
-    async fn load_own() -> Result<JsValue, JsValue>;
+    async fn load_exercises() -> Result<JsValue, JsValue>;
     #[wasm_bindgen(method, getter)]
     fn engine(this: &Scripts) -> JsValue;
     #[wasm_bindgen(method)]
@@ -35,20 +35,20 @@ pub(crate) struct Engine {
 impl Engine {
     /// Loads it. `on_msg` gets the messages of the threads and the editor.
     pub(super) async fn load(on_msg: impl Fn(Msg) + Clone + 'static) -> Option<Self> {
-        let scripts = load_own().await.ok()?.unchecked_into();
+        let scripts = load_exercises().await.ok()?.unchecked_into();
         let edited = on_msg.clone();
         let edits = Closure::new(move |input: JsValue| {
             edited(match input.as_string() {
                 Some(code) => Msg::Type(view_exercises::WHOLE_FILE, code),
-                None => Msg::Fold(input.as_f64().unwrap_or_default() as usize),
+                None => Msg::ToggleCell(input.as_f64().unwrap_or_default() as usize),
             });
         });
         let on_event = Rc::new(move |event| {
             on_msg(match event {
                 WorkerEvent::Message(message) => {
-                    serde_wasm_bindgen::from_value(message).map_or(Msg::NoThread, Msg::Hear)
+                    serde_wasm_bindgen::from_value(message).map_or(Msg::NoThread, Msg::Worker)
                 }
-                WorkerEvent::Silent => Msg::Silence,
+                WorkerEvent::Silent => Msg::WorkerTimedOut,
                 WorkerEvent::Failed => Msg::NoThread,
             });
         });

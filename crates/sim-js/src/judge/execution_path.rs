@@ -7,16 +7,16 @@ use sim::{Run, Script, Time};
 
 /// The path of one event through the user's file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Trail {
+pub struct ExecutionPath {
     /// The lines at which a statement began, in their order.
     pub lines: Vec<u32>,
     /// The last line that changed the watched field.
     pub changed: Option<u32>,
     /// The arguments and the fields before the event: `this.votedFor`, `null`. The sender is `from`.
-    pub knew: Vec<(String, String)>,
+    pub variables: Vec<(String, String)>,
 }
 
-impl Trail {
+impl ExecutionPath {
     /// Replays a script with a marker before each statement, and watches a field during this record. Returns `None`
     /// if the markers change the run.
     ///
@@ -63,8 +63,8 @@ impl Trail {
         let lines = parts.next()?.split(' ').filter_map(|line| line.parse().ok()).collect();
 
         let values = parts.filter_map(|part| part.split_once(' '));
-        let knew = values.map(|(name, value)| (name.into(), value.into())).collect();
-        Some(Self { lines, changed, knew })
+        let variables = values.map(|(name, value)| (name.into(), value.into())).collect();
+        Some(Self { lines, changed, variables })
     }
 }
 

@@ -8,7 +8,7 @@ use std::fs;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use view_exercises::{Kept, Msg, Request, ViewModel, Workshop};
+use view_exercises::{Effect, ExerciseState, Msg, SavedExercise, ViewModel};
 
 /// The exit code, the output and the errors of a command in this folder.
 fn lab(folder: &Path, words: &[&str]) -> (i32, String, String) {
@@ -152,18 +152,23 @@ fn a_trace_has_the_console_output_by_server_and_time() {
 
 /// The violated property, the line and the rule that a search in the page shows.
 fn verdict_of_the_page(code: &str) -> (Option<&'static str>, u32, String) {
-    let (mut page, _) =
-        Workshop::open("own/all", 1, |_| Kept { code: Some(code.into()), is_done: false });
-    let Some(Request::Work(jobs)) = page.update(Msg::Search).pop() else { panic!("no job") };
+    let (mut page, _) = ExerciseState::open("own/all", 1, |_| SavedExercise {
+        code: Some(code.into()),
+        is_done: false,
+    });
+    let Some(Effect::StartWorkers(jobs)) = page.update(Msg::Search).pop() else { panic!("no job") };
     jobs[0].run(&mut |news| {
-        page.update(Msg::Hear(news)).iter().all(|it| !matches!(it, Request::Work(_)))
+        page.update(Msg::Worker(news)).iter().all(|it| !matches!(it, Effect::StartWorkers(_)))
     });
     while page.is_moving() {
         page.update(Msg::Tick(1_000.0));
     }
-    let (rule, _) =
-        ViewModel::of(&page, scenario::Language::ENGLISH).proof.unwrap().rule.unwrap_or_default();
-    let Some(Request::Lab(run)) = page.update(Msg::Lab).pop() else { panic!("no run") };
+    let (rule, _) = ViewModel::of(&page, scenario::Language::ENGLISH)
+        .evidence
+        .unwrap()
+        .rule
+        .unwrap_or_default();
+    let Some(Effect::OpenLab(run)) = page.update(Msg::OpenLab).pop() else { panic!("no run") };
     let violation = run.0.timeline().world().record().consequences.violations.first();
     (violation.map(|it| it.property.id()), page.blamed_line().unwrap(), rule)
 }

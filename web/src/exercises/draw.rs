@@ -1,22 +1,22 @@
 //! An exercise: sentence, stage, code, and the evidence below it.
 
-use super::kept;
+use super::storage;
 use crate::ports;
 use crate::scene::scene;
 use scenario::say;
 use scenario::typography::needs_space;
 use view::stage::Press;
 use view::words::Language;
-use view_exercises::{Choice, Dots, Exercise, Msg, Proof, ViewModel, Workshop};
+use view_exercises::{Choice, Dots, Evidence, Exercise, ExerciseState, Msg, ViewModel};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The links to all exercises.
 pub(super) fn exercises(open: &Exercise, language: Language) -> Html {
     let link = |it: &Exercise| {
-        let sign = if kept::is_done(it) {
+        let sign = if storage::is_done(it) {
             "✓"
-        } else if it.is_whole() {
+        } else if it.is_whole_server() {
             "{ }"
         } else {
             it.name
@@ -36,7 +36,7 @@ pub(super) fn exercises(open: &Exercise, language: Language) -> Html {
 
 /// Everything below the header. `shared` is a link, and true if it was copied.
 pub(super) fn exercise(
-    workshop: &Workshop,
+    state: &ExerciseState,
     sheet: &ViewModel<'_>,
     shared: Option<&(String, bool)>,
     language: Language,
@@ -44,7 +44,7 @@ pub(super) fn exercise(
 ) -> Html {
     let [head, happened, matters] = &sheet.sentence;
     let action = sheet.button.clone();
-    let console = view_exercises::console(workshop);
+    let console = view_exercises::console(state);
     let press = notify
         .filter_reform(move |press| if press == Press::Button { action.clone() } else { None });
     let button = |(place, (says, msg)): (usize, &(String, Msg))| {
@@ -91,8 +91,8 @@ pub(super) fn exercise(
                         <p>{ words }</p>
                         if !lines.is_empty() { <pre>{ lines }</pre> }
                     </div>
-                } else if let Some(evidence) = &sheet.proof {
-                    { proof(evidence, language, notify) }
+                } else if let Some(evidence) = &sheet.evidence {
+                    { evidence_panel(evidence, language, notify) }
                 }
                 <div class="own-buttons">{ for sheet.buttons.iter().enumerate().map(button) }</div>
                 if let Some((url, is_copied)) = shared {
@@ -112,9 +112,9 @@ pub(super) fn exercise(
                         />
                     </label>
                 }
-                { reference(workshop, language) }
+                { reference(state, language) }
             </div>
-            if let Some(id) = sheet.asked {
+            if let Some(id) = sheet.awaited_server {
                 <svg
                     class="own-wire"
                     data-place={(id.number() - 1).to_string()}
@@ -123,13 +123,13 @@ pub(super) fn exercise(
                     <path />
                 </svg>
             }
-            { foot(workshop, sheet, language, notify) }
+            { foot(state, sheet, language, notify) }
         </main>
     }
 }
 
 fn foot(
-    workshop: &Workshop,
+    state: &ExerciseState,
     sheet: &ViewModel<'_>,
     language: Language,
     notify: &Callback<Msg>,
@@ -141,7 +141,7 @@ fn foot(
             </button>
         }
     };
-    let code = workshop.code().to_owned();
+    let code = state.code().to_owned();
     let opened = notify.clone();
     let save = move |_: MouseEvent| ports::save("server.js", &code, "text/javascript");
     let onchange = move |event: Event| {
@@ -218,7 +218,7 @@ fn choices(all: &[Choice], language: Language, notify: &Callback<Msg>) -> Html {
     }
 }
 
-fn proof(proof: &Proof, language: Language, notify: &Callback<Msg>) -> Html {
+fn evidence_panel(proof: &Evidence, language: Language, notify: &Callback<Msg>) -> Html {
     let handler = |(name, line): &(&'static str, Option<u32>)| match line {
         Some(line) => {
             html! {
@@ -246,7 +246,7 @@ fn proof(proof: &Proof, language: Language, notify: &Callback<Msg>) -> Html {
     let longer = |actions: &u32| {
         html! { <p><>{ for (0..*actions).map(|_| html! { <i /> }) }</>{ actions.to_string() }</p> }
     };
-    if *proof == Proof::default() {
+    if *proof == Evidence::default() {
         return Html::default();
     }
     html! {
@@ -282,7 +282,7 @@ fn on_click(notify: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
 }
 
 /// The shortcut, the given code and the API, below the editor.
-fn reference(workshop: &Workshop, language: Language) -> Html {
+fn reference(state: &ExerciseState, language: Language) -> Html {
     html! {
         <div class="own-rest">
             <span>
@@ -292,10 +292,10 @@ fn reference(workshop: &Workshop, language: Language) -> Html {
                 { " " }
                 { say!(language, "exercise.runs-it") }
             </span>
-            if !workshop.exercise().is_whole() {
+            if !state.exercise().is_whole_server() {
                 <details>
                     <summary>{ say!(language, "exercise.given") }</summary>
-                    <pre tabindex="0" translate="no">{ workshop.exercise().given() }</pre>
+                    <pre tabindex="0" translate="no">{ state.exercise().provided_code() }</pre>
                 </details>
             }
             <details>

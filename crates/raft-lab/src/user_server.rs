@@ -4,8 +4,8 @@ use crate::input::Source;
 use crate::{Context, Result};
 use raft::NodeId;
 use scenario::{HANDLERS, Scenario};
-use sim::{Fault, Time};
-use sim_js::{Definition, Judgement, Mistake, Session};
+use sim::{ProgramError, Time};
+use sim_js::{Definition, Judgement, ScriptError, Session};
 use std::fs;
 use std::path::Path;
 
@@ -44,7 +44,7 @@ impl Server {
         Self::new(format!("the program in {}", source.name), scenario.program.clone()).map(Some)
     }
 
-    pub(crate) fn load_error(&self, why: &Mistake) -> String {
+    pub(crate) fn load_error(&self, why: &ScriptError) -> String {
         format!("{}: {}", self.name, why.error)
     }
 
@@ -71,7 +71,12 @@ impl Server {
     }
 
     /// The sentence about an exception: `S1 stopped at 120ms in line 4, requestVote: …`.
-    pub(crate) fn exception_sentence(&self, server: NodeId, time: Time, fault: &Fault) -> String {
+    pub(crate) fn exception_sentence(
+        &self,
+        server: NodeId,
+        time: Time,
+        fault: &ProgramError,
+    ) -> String {
         format!(
             "{server} stopped at {time} in {}: {}",
             self.location(fault.line, &fault.handler),

@@ -4,7 +4,7 @@ use std::fmt;
 
 /// The reason why a server was refused.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Refused {
+pub struct LoadError {
     /// The kind, as a short name.
     pub kind: &'static str,
     /// The line, from 1; 0 if it is unknown.
@@ -13,13 +13,13 @@ pub struct Refused {
     pub says: String,
 }
 
-impl Refused {
+impl LoadError {
     pub(crate) fn new(kind: &'static str, says: String) -> Self {
         Self { kind, line: 0, says }
     }
 }
 
-impl fmt::Display for Refused {
+impl fmt::Display for LoadError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.line > 0 {
             write!(f, "line {}: ", self.line)?;
@@ -28,4 +28,4 @@ impl fmt::Display for Refused {
     }
 }
 
-impl std::error::Error for Refused {}
+impl std::error::Error for LoadError {}

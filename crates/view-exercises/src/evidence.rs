@@ -1,14 +1,14 @@
 //! The evidence below the code: the server's variables, the faults of the run, and the rule.
 
 use crate::report::{Blame, Outcome, Report};
-use crate::state::Workshop;
+use crate::state::ExerciseState;
 use crate::texts::row;
 use raft::Rule;
 use scenario::{HANDLERS, Language, say};
 
 /// The evidence for a failure. Parts that it does not have are empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Proof {
+pub struct Evidence {
     /// The heading of the values.
     pub title: String,
     /// The names that the code could have used, each with its value and its meaning, which may be empty.
@@ -37,10 +37,10 @@ fn longer_runs(lengths: &[u32]) -> Vec<u32> {
     longer.iter().copied().step_by(step).collect()
 }
 
-impl Proof {
-    pub(crate) fn of(workshop: &Workshop, report: &Report, language: Language) -> Self {
+impl Evidence {
+    pub(crate) fn of(state: &ExerciseState, report: &Report, language: Language) -> Self {
         if let Outcome::Error(kind, message) = &report.outcome {
-            return Self::of_error(workshop, kind, message);
+            return Self::of_error(state, kind, message);
         }
 
         let blame = &report.blame;
@@ -48,12 +48,12 @@ impl Proof {
             title: say!(language, "exercise.knew", server = format!("S{}", blame.server)),
             values: values(blame, language),
             longer: longer_runs(&report.lengths),
-            faults: faults(workshop, report, language),
+            faults: faults(state, report, language),
             rule: Rule::from_id(&blame.rule)
                 .map(|rule| (rule_heading(rule, language), rule.sentence())),
             handlers: HANDLERS
                 .into_iter()
-                .filter(|handler| workshop.exercise.is_whole() && *handler == blame.handler)
+                .filter(|handler| state.exercise.is_whole_server() && *handler == blame.handler)
                 .map(|handler| (handler, Some(blame.line)))
                 .collect(),
             ..Self::default()
@@ -61,8 +61,8 @@ impl Proof {
     }
 
     /// The evidence for an exception or a syntax error.
-    fn of_error(workshop: &Workshop, kind: &str, message: &str) -> Self {
-        let correction = corrected_line(workshop);
+    fn of_error(state: &ExerciseState, kind: &str, message: &str) -> Self {
+        let correction = corrected_line(state);
         let is_explained = correction.is_some() || kind == "loop";
         let error = if is_explained { String::new() } else { message.to_owned() };
         Self { error, correction, ..Self::default() }
@@ -70,20 +70,20 @@ impl Proof {
 }
 
 /// The first line that the suggested correction changes, before and after it.
-fn corrected_line(workshop: &Workshop) -> Option<[String; 2]> {
-    let corrected = workshop.corrected()?;
-    let (old, new) = workshop.code.lines().zip(corrected.lines()).find(|(old, new)| old != new)?;
+fn corrected_line(state: &ExerciseState) -> Option<[String; 2]> {
+    let corrected = state.corrected()?;
+    let (old, new) = state.code.lines().zip(corrected.lines()).find(|(old, new)| old != new)?;
     Some([old, new].map(|line| line.trim().to_owned()))
 }
 
 /// The heading and the faults of a run that the search has found and shrunk.
 fn faults(
-    workshop: &Workshop,
+    state: &ExerciseState,
     report: &Report,
     language: Language,
 ) -> Option<(String, Vec<String>)> {
     let original_length = report.lengths.first()?;
-    let actions = &workshop.replay.as_ref()?.play.timeline().branch().script().actions;
+    let actions = &state.replay.as_ref()?.play.timeline().branch().script().actions;
 
     let heading = say!(language, "exercise.faults", before = original_length, n = actions.len());
     Some((heading, actions.iter().map(|timed| scenario::mark(&timed.action, language)).collect()))

@@ -2,29 +2,29 @@
 
 use super::interpreter::Thrown;
 use super::source::line_with;
-use crate::refused::Refused;
+use crate::load_error::LoadError;
 
 /// The name of the user's file in stack traces.
 pub(super) const USER_FILE: &str = "server.js";
 
 /// An exception, or the reason why a file cannot be loaded.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mistake {
+pub struct ScriptError {
     /// The kind, the line and the message.
-    pub error: Refused,
+    pub error: LoadError,
     /// A misspelt word and the intended one.
     pub correction: Option<(String, String)>,
     /// The field or function that the message is about; may be empty.
     pub(crate) subject: String,
 }
 
-impl From<Refused> for Mistake {
-    fn from(error: Refused) -> Self {
+impl From<LoadError> for ScriptError {
+    fn from(error: LoadError) -> Self {
         Self { error, correction: None, subject: String::new() }
     }
 }
 
-impl Mistake {
+impl ScriptError {
     /// Describes an exception in this handler. `members` are the server's fields and functions.
     pub(super) fn of(mut thrown: Thrown, code: &str, handler: &str, members: &[String]) -> Self {
         let mut correction =
@@ -47,7 +47,7 @@ impl Mistake {
 /// Finds the line of an exception in the user's file.
 ///
 /// The line may be approximate. It is part of the run's digest, so the judge finds the exact one separately.
-fn located(thrown: Thrown, code: &str, handler: &str) -> Refused {
+fn located(thrown: Thrown, code: &str, handler: &str) -> LoadError {
     let Thrown { message, stack, near, kind, .. } = thrown;
     let handler_line =
         if handler.is_empty() { None } else { line_with(code, &format!("{handler}(")) };
@@ -59,7 +59,7 @@ fn located(thrown: Thrown, code: &str, handler: &str) -> Refused {
         );
         // The stack of an interrupt does not name the loop. If there are several, blame the handler.
         let line = only_loop(code).or(handler_line);
-        return Refused { line: line.unwrap_or(0), ..Refused::new("loop", text) };
+        return LoadError { line: line.unwrap_or(0), ..LoadError::new("loop", text) };
     }
 
     let stack_line = line_of(&stack);
@@ -69,7 +69,7 @@ fn located(thrown: Thrown, code: &str, handler: &str) -> Refused {
 
     let is_limit = LIMITS.iter().any(|limit| message.contains(limit));
     let kind = if is_limit { "limit" } else { kind_of(&kind) };
-    Refused { line: line.unwrap_or(0), ..Refused::new(kind, message) }
+    LoadError { line: line.unwrap_or(0), ..LoadError::new(kind, message) }
 }
 
 /// The line of the file's loop, if it has exactly one.

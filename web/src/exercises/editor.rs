@@ -3,7 +3,7 @@
 use scenario::say;
 use serde::Serialize;
 use view::words::Language;
-use view_exercises::{CellView, Mark, Tone, Workshop};
+use view_exercises::{CellView, ExerciseState, Mark, MarkKind};
 
 #[derive(Serialize)]
 pub(super) struct Contents<'a> {
@@ -26,10 +26,10 @@ struct Section {
 }
 
 impl<'a> Contents<'a> {
-    pub(super) fn of(workshop: &'a Workshop, language: Language) -> Self {
-        let cells = view_exercises::cells(workshop, language);
-        let marked = view_exercises::marks(workshop, language);
-        let description = marked.iter().find(|it| it.tone == Tone::Wrong).map_or_else(
+    pub(super) fn of(state: &'a ExerciseState, language: Language) -> Self {
+        let cells = view_exercises::cells(state, language);
+        let marked = view_exercises::marks(state, language);
+        let description = marked.iter().find(|it| it.kind == MarkKind::Wrong).map_or_else(
             || say!(language, "exercise.keys").to_owned(),
             |it| format!("{} {}: {}", say!(language, "exercise.line"), it.line, it.says),
         );
@@ -37,12 +37,14 @@ impl<'a> Contents<'a> {
         let given = lines
             .filter(|((_, is_given), line)| *is_given && marked.iter().all(|it| it.line != *line));
         let mut marks: Vec<_> = given.map(|(_, line)| (line, "is-given", String::new())).collect();
-        marks.extend(marked.into_iter().map(|Mark { line, says, tone }| (line, class(tone), says)));
+        marks.extend(
+            marked.into_iter().map(|Mark { line, says, kind: tone }| (line, class(tone), says)),
+        );
         let section =
             |CellView { title, note, first, is_open, .. }| Section { title, note, first, is_open };
         Self {
-            code: workshop.code(),
-            edition: cells.first().map_or(0, |it| it.edition),
+            code: state.code(),
+            edition: cells.first().map_or(0, |it| it.revision),
             description,
             api: view_exercises::API,
             sections: cells.into_iter().map(section).collect(),
@@ -51,10 +53,10 @@ impl<'a> Contents<'a> {
     }
 }
 
-const fn class(tone: Tone) -> &'static str {
+const fn class(tone: MarkKind) -> &'static str {
     match tone {
-        Tone::Answers => "is-next",
-        Tone::Right => "is-proven",
-        Tone::Wrong => "is-blamed",
+        MarkKind::Answers => "is-next",
+        MarkKind::Right => "is-proven",
+        MarkKind::Wrong => "is-blamed",
     }
 }

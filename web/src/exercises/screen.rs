@@ -2,7 +2,7 @@
 
 use super::editor::Contents;
 use super::threads::Engine;
-use super::{draw, kept};
+use super::{draw, storage};
 use crate::ports::Listener;
 use crate::preferences::{colours, languages};
 use crate::shell::Shell;
@@ -14,7 +14,7 @@ use view::choice::Theme;
 use view::user_code::UserCode;
 use view::words::Language;
 use view::{Route, Section};
-use view_exercises::{Msg, Request, ViewModel, Workshop};
+use view_exercises::{Effect, ExerciseState, Msg, ViewModel};
 use yew::prelude::*;
 
 /// The time after the last key at which the code is read, in milliseconds.
@@ -29,7 +29,7 @@ pub(crate) struct Props {
 }
 
 /// A message to the screen.
-pub(crate) enum OwnMsg {
+pub(crate) enum ExerciseMsg {
     /// The engine is there, or cannot be had.
     Loaded(Option<Engine>),
     Input(Msg),
@@ -43,9 +43,9 @@ pub(crate) enum OwnMsg {
 }
 
 /// The screen of an exercise.
-pub(crate) struct Own {
+pub(crate) struct ExerciseScreen {
     /// The exercise, or the reason why it is not there.
-    open: Result<(Workshop, Engine), Line>,
+    open: Result<(ExerciseState, Engine), Line>,
     language: Language,
     theme: Theme,
     /// The link that was asked for, and true if it is in the clipboard.
@@ -56,28 +56,28 @@ pub(crate) struct Own {
     caret: Option<u32>,
     drawn_at: f64,
     shell: Shell,
-    rest: Option<Timeout>,
-    stored: kept::Stored,
+    idle_timer: Option<Timeout>,
+    stored: storage::Stored,
     _storage: Listener,
 }
 
-impl Component for Own {
-    type Message = OwnMsg;
+impl Component for ExerciseScreen {
+    type Message = ExerciseMsg;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
         let news = ctx.link().clone();
         let keys = ctx.link().clone();
-        let on_news = move |msg| news.send_message(OwnMsg::Input(msg));
+        let on_news = move |msg| news.send_message(ExerciseMsg::Input(msg));
         let loaded = ctx.link().clone();
         let stored = ctx.link().clone();
         wasm_bindgen_futures::spawn_local(async move {
-            loaded.send_message(OwnMsg::Loaded(Engine::load(on_news).await))
+            loaded.send_message(ExerciseMsg::Loaded(Engine::load(on_news).await))
         });
         let on_key = move |event: KeyboardEvent| {
             if (event.ctrl_key() || event.meta_key()) && event.key() == "Enter" {
                 event.prevent_default();
-                keys.send_message(OwnMsg::Input(Msg::Run));
+                keys.send_message(ExerciseMsg::Input(Msg::Run));
             }
         };
         let language = crate::downloads::language();
@@ -92,56 +92,58 @@ impl Component for Own {
             shown_line: None,
             caret: None,
             drawn_at: 0.0,
-            shell: Shell::new(ctx.link().callback(OwnMsg::Frame), on_key.into()),
-            rest: None,
-            stored: kept::Stored::default(),
+            shell: Shell::new(ctx.link().callback(ExerciseMsg::Frame), on_key.into()),
+            idle_timer: None,
+            stored: storage::Stored::default(),
             _storage: Listener::new(ports::window().into(), "storage", move |_: Event| {
-                stored.send_message(OwnMsg::Stored)
+                stored.send_message(ExerciseMsg::Stored)
             }),
         }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: OwnMsg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: ExerciseMsg) -> bool {
         match msg {
-            OwnMsg::Loaded(None) => self.open = Err(key!("exercise.not-loaded")),
-            OwnMsg::Loaded(Some(engine)) => {
+            ExerciseMsg::Loaded(None) => self.open = Err(key!("exercise.not-loaded")),
+            ExerciseMsg::Loaded(Some(engine)) => {
                 let threads = crate::workers::count();
-                let (mut workshop, mut requests) =
-                    Workshop::open(&ports::address().1, threads, kept::recall);
+                let (mut state, mut requests) =
+                    ExerciseState::open(&ports::address().1, threads, storage::load);
                 let has_link = !requests.is_empty();
-                requests.extend(self.stored.follow(&mut workshop));
-                requests.extend(kept::restore_unsaved(&mut workshop, has_link));
-                self.open = Ok((workshop, engine));
+                requests.extend(self.stored.follow(&mut state));
+                requests.extend(storage::restore_unsaved(&mut state, has_link));
+                self.open = Ok((state, engine));
                 self.perform(ctx, requests);
             }
-            OwnMsg::Stored => {
-                let Ok((workshop, _)) = &mut self.open else { return false };
-                let requests = self.stored.follow(workshop);
+            ExerciseMsg::Stored => {
+                let Ok((state, _)) = &mut self.open else { return false };
+                let requests = self.stored.follow(state);
                 self.perform(ctx, requests);
             }
-            OwnMsg::Input(msg) => return self.handle(ctx, msg),
-            OwnMsg::Frame(now) => {
+            ExerciseMsg::Input(msg) => return self.handle(ctx, msg),
+            ExerciseMsg::Frame(now) => {
                 let elapsed = self.shell.elapsed(now);
                 let ms = if ports::prefers_reduced_motion() { 60_000.0 } else { elapsed };
                 return self.handle(ctx, Msg::Tick(ms));
             }
-            OwnMsg::Preferences(language, theme) => {
+            ExerciseMsg::Preferences(language, theme) => {
                 self.language = language;
                 self.theme = theme;
                 ports::remember(language, theme);
                 ports::apply_preferences(language, theme);
             }
-            OwnMsg::Copied => self.shared.iter_mut().for_each(|(_, is_copied)| *is_copied = true),
+            ExerciseMsg::Copied => {
+                self.shared.iter_mut().for_each(|(_, is_copied)| *is_copied = true)
+            }
         }
         true
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        let Ok((workshop, engine)) = &self.open else { return };
+        let Ok((state, engine)) = &self.open else { return };
         self.drawn_at = js_sys::Date::now();
-        self.shell.animate(workshop.is_moving());
-        engine.draw(&Contents::of(workshop, self.language));
-        let line = workshop.blamed_line();
+        self.shell.animate(state.is_moving());
+        engine.draw(&Contents::of(state, self.language));
+        let line = state.blamed_line();
         if line != self.shown_line
             && let Some(line) = line
         {
@@ -157,13 +159,13 @@ impl Component for Own {
         let (link, Self { language, theme, .. }) = (ctx.link(), self);
         let language = *language;
         let theme = *theme;
-        let workshop = self.open.as_ref().map(|(workshop, _)| workshop);
-        let is_whole = workshop.is_ok_and(|it| it.exercise().is_whole());
+        let state = self.open.as_ref().map(|(state, _)| state);
+        let is_whole = state.is_ok_and(|it| it.exercise().is_whole_server());
         let page_class = classes!("front", "own", is_whole.then_some("is-all"));
-        let on_language = link.callback(move |it| OwnMsg::Preferences(it, theme));
-        let on_theme = link.callback(move |it| OwnMsg::Preferences(language, it));
-        let on_input = link.callback(OwnMsg::Input);
-        let main = match workshop {
+        let on_language = link.callback(move |it| ExerciseMsg::Preferences(it, theme));
+        let on_theme = link.callback(move |it| ExerciseMsg::Preferences(language, it));
+        let on_input = link.callback(ExerciseMsg::Input);
+        let main = match state {
             Ok(it) => draw::exercise(
                 it,
                 &ViewModel::of(it, language),
@@ -185,8 +187,8 @@ impl Component for Own {
                 <header class="site front-bar has-tools has-tabs">
                     { site::navigation(Some(Section::Practice), preferences, language) }
                     { site::practice_tabs(Route::Exercise, language) }
-                    if let Ok(workshop) = workshop {
-                        { draw::exercises(workshop.exercise(), language) }
+                    if let Ok(state) = state {
+                        { draw::exercises(state.exercise(), language) }
                     }
                     <span
                         class="front-spring"
@@ -199,46 +201,47 @@ impl Component for Own {
     }
 }
 
-impl Own {
+impl ExerciseScreen {
     /// Passes a message to the workshop. True if the screen must be redrawn.
     fn handle(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let Ok((workshop, _)) = &mut self.open else { return false };
+        let Ok((state, _)) = &mut self.open else { return false };
         if matches!(msg, Msg::Type(..)) {
             let link = ctx.link().clone();
-            self.rest =
-                Some(Timeout::new(REST_MS, move || link.send_message(OwnMsg::Input(Msg::Rest))));
+            self.idle_timer = Some(Timeout::new(REST_MS, move || {
+                link.send_message(ExerciseMsg::Input(Msg::Idle))
+            }));
         }
-        if !matches!(msg, Msg::Tick(_) | Msg::Hear(_) | Msg::Rest) {
+        if !matches!(msg, Msg::Tick(_) | Msg::Worker(_) | Msg::Idle) {
             self.shared = None;
         }
         if matches!(msg, Msg::Run | Msg::Search | Msg::Choose(_) | Msg::Correct) {
             // In one column the picture stands above the code.
             ports::window().scroll_to_with_x_and_y(0.0, 0.0);
         }
-        let counts = matches!(msg, Msg::Hear(view_exercises::News::Held(..)));
-        let requests = workshop.update(msg);
+        let counts = matches!(msg, Msg::Worker(view_exercises::WorkerMsg::Passed(..)));
+        let requests = state.update(msg);
         let redraws =
             !counts || !requests.is_empty() || REDRAW_MS < js_sys::Date::now() - self.drawn_at;
         self.perform(ctx, requests);
         redraws
     }
 
-    fn perform(&mut self, ctx: &Context<Self>, requests: Vec<Request>) {
-        let Ok((workshop, engine)) = &mut self.open else { return };
+    fn perform(&mut self, ctx: &Context<Self>, requests: Vec<Effect>) {
+        let Ok((state, engine)) = &mut self.open else { return };
         for request in requests {
             match request {
-                Request::Work(jobs) => engine.work(&jobs),
-                Request::Keep(kept) => self.stored.keep(workshop, &kept),
-                Request::Caret(line) => self.caret = Some(line),
-                Request::Address(fragment) => ports::replace_fragment(&fragment),
-                Request::Go(fragment) => ports::go_to(&fragment),
-                Request::Share(fragment) => {
+                Effect::StartWorkers(jobs) => engine.work(&jobs),
+                Effect::Save(kept) => self.stored.keep(state, &kept),
+                Effect::MoveCaret(line) => self.caret = Some(line),
+                Effect::UpdateAddress(fragment) => ports::replace_fragment(&fragment),
+                Effect::Navigate(fragment) => ports::go_to(&fragment),
+                Effect::Share(fragment) => {
                     let url = format!("{}#{fragment}", ports::share_address());
                     let link = ctx.link().clone();
-                    ports::copy(&url, move || link.send_message(OwnMsg::Copied), || {});
+                    ports::copy(&url, move || link.send_message(ExerciseMsg::Copied), || {});
                     self.shared = Some((url, false));
                 }
-                Request::Lab(run) => ctx.props().lab.emit(run),
+                Effect::OpenLab(run) => ctx.props().lab.emit(run),
             }
         }
     }

@@ -2,8 +2,8 @@
 
 mod draw;
 mod editor;
-mod kept;
 mod screen;
+mod storage;
 mod threads;
 
 pub(crate) use threads::work;
@@ -11,7 +11,7 @@ pub(crate) use threads::work;
 use crate::screen::{OpenScreen, Screen};
 use crate::{downloads, page, ports};
 use playback::Playback;
-use screen::{Own, Props};
+use screen::{ExerciseScreen, Props};
 use view::store::Store;
 use view::user_code::UserCode;
 use view::{Route, Toolbox};
@@ -24,7 +24,9 @@ pub(crate) fn open(element: &Element, replace: Callback<OpenScreen>) -> Box<dyn 
         let store = store_for_lab(run.0, run.1);
         Box::new(|element| page::open(element, Some(store)))
     });
-    Box::new(Renderer::<Own>::with_root_and_props(element.clone(), Props { lab }).render())
+    Box::new(
+        Renderer::<ExerciseScreen>::with_root_and_props(element.clone(), Props { lab }).render(),
+    )
 }
 
 /// The state in which the lab shows a run of the user's code.
@@ -47,7 +49,7 @@ fn store_for_lab(play: Playback, code: UserCode) -> Box<Store> {
     store
 }
 
-impl Screen for AppHandle<Own> {
+impl Screen for AppHandle<ExerciseScreen> {
     fn follow(&self, _: Route) -> bool {
         // Each address of an exercise opens anew.
         false
