@@ -2,7 +2,7 @@
 
 use crate::ports;
 use js_sys::{Array, Reflect};
-use scenario::{has_lessons, install_language, install_lessons, is_installed, say};
+use scenario::{has_lessons, install_language, install_lessons, is_installed, text};
 use std::cell::RefCell;
 use std::pin::Pin;
 use std::rc::Rc;
@@ -191,18 +191,18 @@ impl Component for Notice {
             None => {
                 return html! {
                     <p class="download is-waiting" role="status">
-                        { say!(language, "download-waiting") }
+                        { text!(language, "download-waiting") }
                     </p>
                 };
             }
             Some(Failure::Network) => (
-                say!(language, "download-failed"),
-                say!(language, "download-retry"),
+                text!(language, "download-failed"),
+                text!(language, "download-retry"),
                 ctx.link().callback(|_| Msg::Start),
             ),
             Some(Failure::Outdated) => (
-                say!(language, "download-outdated"),
-                say!(language, "download-reload"),
+                text!(language, "download-outdated"),
+                text!(language, "download-reload"),
                 Callback::from(|_| drop(ports::window().location().reload())),
             ),
         };
@@ -211,7 +211,7 @@ impl Component for Notice {
                 <span>{ text }</span>
                 <button class="primary" {onclick}>{ label }</button>
                 <button onclick={ctx.props().done.reform(|_| false)}>
-                    { say!(language, "download-cancel") }
+                    { text!(language, "download-cancel") }
                 </button>
             </div>
         }

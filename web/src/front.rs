@@ -5,7 +5,7 @@ use crate::scene::{AGAIN, PAUSE, PLAY, glyph, scene};
 use crate::shell::Shell;
 use crate::{ports, site};
 use scenario::typography::{needs_space, period};
-use scenario::{key, say};
+use scenario::{key, text};
 use std::cell::RefCell;
 use view::stage::{Press, unbroken};
 use view::start::{Door, Msg, Start, View};
@@ -132,7 +132,7 @@ impl Component for Front {
         let [before, after] = &view.head;
         let [happened, matters] = &view.sentence.each_ref().map(|it| unbroken(it, view.language));
         let pause =
-            language.say(if view.is_paused { key!("scene.play") } else { key!("scene.pause") });
+            language.text(if view.is_paused { key!("scene.play") } else { key!("scene.pause") });
         let [course, lessons] = view.course();
         let is_open = view.value.is_some_and(|(_, is_saved)| !is_saved);
         let value_class = classes!("value", "term-0", is_open.then_some("is-open"));
@@ -176,8 +176,8 @@ impl Component for Front {
                             if view.doors.iter().any(|door| door.is_open) {
                                 <button
                                     class="plain leave"
-                                    aria-label={say!(language, "scene.leave")}
-                                    title={say!(language, "scene.leave")}
+                                    aria-label={text!(language, "scene.leave")}
+                                    title={text!(language, "scene.leave")}
                                     onclick={send(Msg::Leave)}
                                 >
                                     { "×" }
@@ -191,10 +191,10 @@ impl Component for Front {
                                     { glyph(if view.is_paused { PLAY } else { PAUSE }) }
                                     { pause }
                                 </button>
-                                <span>{ say!(language, "scene.slow") }</span>
+                                <span>{ text!(language, "scene.slow") }</span>
                             }
                             if view.button.as_ref().is_some_and(|button| button.address.is_some()) {
-                                <a href="#own">{ say!(language, "own-rules") }</a>
+                                <a href="#own">{ text!(language, "own-rules") }</a>
                             }
                             <span class="front-spring" />
                             <a class="front-learn" href={course_address(language)} data-page={Section::Learn.page()}>
@@ -203,13 +203,13 @@ impl Component for Front {
                             if view.is_touched {
                                 <button class="plain" onclick={send(Msg::Again)}>
                                     { glyph(AGAIN) }
-                                    { say!(language, "scene.again") }
+                                    { text!(language, "scene.again") }
                                 </button>
                             }
                         </footer>
                     </section>
                     <nav class="doors">
-                        <h2>{ say!(language, "scene.ask") }</h2>
+                        <h2>{ text!(language, "scene.ask") }</h2>
                         <ol>
                             { for view.doors.iter().enumerate().map(|(number, door)| question(number, door, &send)) }
                         </ol>
@@ -218,7 +218,7 @@ impl Component for Front {
                             <span aria-hidden="true">{ "→" }</span>
                         </a>
                         <a class="front-deployment" href={DEPLOYMENT}>
-                            { say!(language, "scene.deployment") }
+                            { text!(language, "scene.deployment") }
                         </a>
                     </nav>
                 </main>
@@ -358,8 +358,8 @@ fn top_bar(view: &View, has_last_run: bool, link: &html::Scope<Front>) -> Html {
     let on_theme = link.callback(|it| FrontMsg::Input(Msg::Paint(it)));
     let preferences = html! {
         <>
-            { languages(language, say!(language, "scene.language"), &on_language) }
-            { colours(view.theme, say!(language, "scene.colours"), &on_theme) }
+            { languages(language, text!(language, "scene.language"), &on_language) }
+            { colours(view.theme, text!(language, "scene.colours"), &on_theme) }
         </>
     };
 
@@ -382,11 +382,11 @@ fn top_bar(view: &View, has_last_run: bool, link: &html::Scope<Front>) -> Html {
             <span class="front-spring" />
             if has_last_run {
                 <a class="continue-run" href={format!("#{}", ports::CONTINUE)}>
-                    { say!(language, "scene.continue-run") }
+                    { text!(language, "scene.continue-run") }
                 </a>
             }
             <button class="lab" onclick={link.callback(|_: MouseEvent| FrontMsg::Lab)}>
-                { say!(language, "scene.lab") }
+                { text!(language, "scene.lab") }
             </button>
         </header>
     }

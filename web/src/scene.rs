@@ -5,7 +5,7 @@
 
 use crate::panel::term_class;
 use raft::Index;
-use scenario::{key, say};
+use scenario::{key, text};
 use sim::{MessageKind, RoleKind};
 use view::geometry::Round;
 use view::shapes::{CROWN, shape_id};
@@ -465,7 +465,7 @@ fn flight(number: usize, flight: &Flight, details: &[FlightMark<'_>]) -> Html {
 /// The place between two servers, where the network can be cut.
 fn between(view: &Scene, place: usize, notify: &Callback<Press>) -> Html {
     let press = notify.reform(move |_: MouseEvent| Press::Between(place));
-    let label = view.language.say(if view.stage.cuts.is_empty() {
+    let label = view.language.text(if view.stage.cuts.is_empty() {
         key!("scene.cut-here")
     } else {
         key!("scene.mend-here")
@@ -506,7 +506,7 @@ fn act(view: &Scene, notify: &Callback<Press>) -> Html {
             key="act"
             class={classes!("front-act", look, place)}
             tabindex={is_away.then_some("-1")}
-            aria-label={is_away.then_some(say!(view.language, "scene.watch"))}
+            aria-label={is_away.then_some(text!(view.language, "scene.watch"))}
             aria-disabled={is_away.then_some("true")}
             onclick={press}
         >

@@ -1,7 +1,7 @@
 //! The header of the website. `crates/render-site/src/course/header.rs` writes the same for the static pages.
 
 use crate::ports;
-use scenario::say;
+use scenario::text;
 use view::words::Language;
 use view::{Route, Section};
 use yew::prelude::*;
@@ -12,7 +12,7 @@ pub(crate) fn navigation(current: Option<Section>, preferences: Html, language: 
         <>
             { brand() }
             <details class="site-menu">
-                <summary aria-label={say!(language, "scene.site-menu")} />
+                <summary aria-label={text!(language, "scene.site-menu")} />
             </details>
             <div class="site-fold">
                 { links(Section::MAIN.map(|section| link(section, current, "", language)), language) }
@@ -30,7 +30,7 @@ pub(crate) fn brand() -> Html {
 
 /// The row with a link for each of the main sections.
 pub(crate) fn links(links: [Html; Section::MAIN.len()], language: Language) -> Html {
-    html! { <nav class="site-links" aria-label={say!(language, "scene.site")}>{ for links }</nav> }
+    html! { <nav class="site-links" aria-label={text!(language, "scene.site")}>{ for links }</nav> }
 }
 
 /// The two parts of Practice.
@@ -38,10 +38,10 @@ pub(crate) fn practice_tabs(current: Route, language: Language) -> Html {
     html! {
         <div class="site-tabs">
             <a href="#puzzle" aria-current={(current == Route::Puzzle).then_some("true")}>
-                { say!(language, "practice-puzzles") }
+                { text!(language, "practice-puzzles") }
             </a>
             <a href="#own" aria-current={(current == Route::Exercise).then_some("true")}>
-                { say!(language, "practice-exercises") }
+                { text!(language, "practice-exercises") }
             </a>
         </div>
     }
@@ -85,7 +85,7 @@ pub(crate) fn manual_link(part: &str, language: Language) -> Html {
         return Html::default();
     };
 
-    let label = say!(language, "in-manual");
+    let label = text!(language, "in-manual");
     html! {
         <a class="manual-link" href={manual + part} target="_blank" aria-label={label} title={label}>{ "?" }</a>
     }

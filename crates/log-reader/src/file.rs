@@ -1,7 +1,7 @@
 //! The text of a log, the file that each line came from, and what was skipped.
 
 use crate::format::pattern::Pattern;
-use crate::line::Unread;
+use crate::line::LineSkipReason;
 use crate::text::calendar::DateDoubt;
 use crate::text::grep::Prefix;
 use crate::text::plain::Decoder;
@@ -23,10 +23,10 @@ pub(crate) struct File {
     pub(crate) spans: Vec<Span>,
     pub(crate) inputs: Vec<Input>,
     pub(crate) sources: Vec<Source>,
-    pub(crate) left_out: Vec<LeftOut>,
+    pub(crate) skipped_lines: Vec<SkippedLines>,
     /// The user's patterns, followed by the guessed ones, and the number of the user's.
     pub(crate) patterns: Vec<Pattern>,
-    pub(crate) own_patterns: usize,
+    pub(crate) user_patterns: usize,
     /// The pairs of names that a line ties to one server.
     pub(crate) aliases: Vec<(String, String)>,
     pub(crate) unit: Option<Unit>,
@@ -38,7 +38,7 @@ pub(crate) struct File {
     pub(crate) unread: Vec<u32>,
     /// True if a line states a term.
     pub(crate) has_terms: bool,
-    pub(crate) notes: Vec<Note>,
+    pub(crate) notes: Vec<SkippedFile>,
     pub(crate) limit: Option<Limit>,
     /// The whole log, if this one is its export.
     pub(crate) original: Option<Original>,
@@ -104,9 +104,9 @@ pub(crate) struct Source {
 
 /// Lines that were left out for one reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LeftOut {
+pub struct SkippedLines {
     /// The reason.
-    pub why: Unread,
+    pub reason: LineSkipReason,
     /// The number of lines.
     pub count: usize,
     /// The first ones, from 0.
@@ -115,16 +115,16 @@ pub struct LeftOut {
 
 /// A file that was not read, or not completely.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Note {
+pub struct SkippedFile {
     /// The path of the file.
     pub path: String,
     /// The reason.
-    pub why: Skipped,
+    pub reason: FileSkipReason,
 }
 
 /// The reason why a file or a part of it was skipped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Skipped {
+pub enum FileSkipReason {
     /// The name is not that of a log.
     Name,
     /// The file is not text.
@@ -240,21 +240,24 @@ impl File {
     }
 
     /// Records once that a file, or a part of it, was skipped.
-    pub(crate) fn note(&mut self, path: &str, why: Skipped) {
+    pub(crate) fn note(&mut self, path: &str, why: FileSkipReason) {
         // Only these can be noted again and again for one file.
-        let is_repeated = matches!(why, Skipped::LongLine | Skipped::CutLine | Skipped::Unreadable);
-        if !is_repeated || !self.notes.iter().any(|note| note.why == why && note.path == path) {
-            self.notes.push(Note { path: path.into(), why });
+        let is_repeated = matches!(
+            why,
+            FileSkipReason::LongLine | FileSkipReason::CutLine | FileSkipReason::Unreadable
+        );
+        if !is_repeated || !self.notes.iter().any(|note| note.reason == why && note.path == path) {
+            self.notes.push(SkippedFile { path: path.into(), reason: why });
         }
     }
 }
 
 /// Counts a line that was left out. True if it is one of the first for its reason.
-pub(crate) fn leave_out(all: &mut Vec<LeftOut>, why: Unread, line: u32) -> bool {
+pub(crate) fn skip_line(all: &mut Vec<SkippedLines>, why: LineSkipReason, line: u32) -> bool {
     const MAX_EXAMPLES: usize = 3;
-    let position = all.partition_point(|left_out| left_out.why < why);
-    if all.get(position).is_none_or(|left_out| left_out.why != why) {
-        all.insert(position, LeftOut { why, count: 0, first: Vec::new() });
+    let position = all.partition_point(|left_out| left_out.reason < why);
+    if all.get(position).is_none_or(|left_out| left_out.reason != why) {
+        all.insert(position, SkippedLines { reason: why, count: 0, first: Vec::new() });
     }
 
     let left_out = &mut all[position];

@@ -16,7 +16,7 @@ use alloc::vec::Vec;
 /// The end of a process, with the line that reports it.
 #[derive(Clone, Copy)]
 struct Ending {
-    place: LineNumber,
+    line: LineNumber,
     stamp: Option<Timestamp>,
     exit: Exit,
     /// True if the line may be about another process of the same unit.
@@ -25,7 +25,7 @@ struct Ending {
 
 impl Ending {
     const fn reboot(place: LineNumber, stamp: Option<Timestamp>) -> Self {
-        Self { place, stamp, exit: Exit::Reboot, is_doubtful: false }
+        Self { line: place, stamp, exit: Exit::Reboot, is_doubtful: false }
     }
 }
 
@@ -39,14 +39,14 @@ impl Reader {
         above: &str,
     ) -> Option<&'a str> {
         let place = LineNumber { source: self.parts.source(), line: file.count };
-        if self.journal.boot.as_ref().is_some_and(|marker| marker.place.source != place.source) {
+        if self.journal.boot.as_ref().is_some_and(|marker| marker.line.source != place.source) {
             self.read_final_reboot(file);
         }
         if let Some((id, rest)) = boot_marker(line) {
             // A marker within a line comes from the journal's JSON, whose boot ids have been compared already.
             let previous = if rest.is_empty() { Prefix::of(above) } else { None };
             let previous_host = previous.map(|prefix| prefix.host.into());
-            self.journal.boot = Some(BootMarker { place, id: id.into(), previous_host });
+            self.journal.boot = Some(BootMarker { line: place, id: id.into(), previous_host });
             if rest.is_empty() {
                 return None;
             }
@@ -63,7 +63,7 @@ impl Reader {
         if let Some(marker) = self.journal.boot.take()
             && let Some(prefix) = Prefix::of(line)
         {
-            let ending = Ending::reboot(marker.place, Date::of_line(line));
+            let ending = Ending::reboot(marker.line, Date::of_line(line));
             let stream = self.parts.stream(place.source).index();
             let is_banner = prefix.program == "kernel" && line.contains(": Linux version ");
             if self.journal.is_reboot(marker, stream, prefix.host) || is_banner {
@@ -88,7 +88,7 @@ impl Reader {
 
     /// Reads a reboot marker that no line follows. It counts if its file has the servers of only one host.
     pub(crate) fn read_final_reboot(&mut self, file: &File) {
-        let Some(BootMarker { place: marker, previous_host, .. }) = self.journal.boot.take() else {
+        let Some(BootMarker { line: marker, previous_host, .. }) = self.journal.boot.take() else {
             return;
         };
         self.examine_reports(file);
@@ -123,7 +123,7 @@ impl Reader {
         }
 
         let Some((target, exit)) = exit_in(prefix) else { return false };
-        let ending = Ending { place, stamp: Date::of_line(line), exit, is_doubtful };
+        let ending = Ending { line: place, stamp: Date::of_line(line), exit, is_doubtful };
         let is_of_server = self.end_processes(file, prefix.host, &target, ending);
         match target {
             Target::Service(service) => self.journal.on_service_ended(&service),
@@ -146,7 +146,7 @@ impl Reader {
         target: &Target<'_>,
         ending: Ending,
     ) -> bool {
-        let Ending { place, stamp, exit, is_doubtful } = ending;
+        let Ending { line: place, stamp, exit, is_doubtful } = ending;
         self.examine_reports(file);
 
         let stream = self.parts.stream(place.source).index();

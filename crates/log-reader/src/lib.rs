@@ -12,7 +12,7 @@
 //! ```
 //!
 //! [`Trace::read`] takes any text. It reads each line about a server, as JSON, as `key=value` or as free-form
-//! text, and [`Trace::left_out`] lists the others with a reason. Its other two arguments are [`Pattern`]s for
+//! text, and [`Trace::skipped_lines`] lists the others with a reason. Its other two arguments are [`Pattern`]s for
 //! free-form lines and the [`Unit`] of numeric timestamps; the example lets it guess both.
 //!
 //! [`Trace::leaders`] says who led when. [`diagnosis`] explains an outage, as `raft-lab show` prints it, and
@@ -85,7 +85,7 @@ mod samples;
 mod text;
 
 pub use cluster::check::{Cause, Evidence, Fact, LogViolation, Suspect};
-pub use cluster::entries::Place;
+pub use cluster::entries::EntryId;
 pub use cluster::findings::{Finding, Quote};
 pub use cluster::leaders::Leadership;
 pub use cluster::opening::Opening;
@@ -96,11 +96,11 @@ pub use cluster::state::{State, StateAt};
 pub use cluster::status::Status;
 pub use cluster::trace::{Counts, Entry, Trace};
 pub use export::Export;
-pub use file::{LeftOut, Limit, Note, Skipped};
-pub use format::pattern::{NoPattern, Pattern};
+pub use file::{FileSkipReason, Limit, SkippedFile, SkippedLines};
+pub use format::pattern::{Pattern, PatternError};
 pub use format::symptom::{ConnectionError, Exit, Symptom};
 pub use format::{Format, lines as pattern_lines};
-pub use line::Unread;
+pub use line::LineSkipReason;
 pub use log::{Log, most_notable};
 pub use text::calendar::{DateDoubt, DateOrder};
 pub use text::field::Field;

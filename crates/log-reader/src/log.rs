@@ -3,12 +3,14 @@
 use crate::cluster::assembly::Assembly;
 use crate::cluster::options::Options;
 use crate::cluster::trace::Trace;
-use crate::file::{File, Input, LeftOut, Limit, Original, Passage, Skipped, Source, leave_out};
+use crate::file::{
+    File, FileSkipReason, Input, Limit, Original, Passage, SkippedLines, Source, skip_line,
+};
 use crate::format::pattern::{MAX_MATCHED, Pattern};
 use crate::format::suggest;
 use crate::line::prose::may_have_event;
 use crate::line::report::Report;
-use crate::line::{Reader, Unread};
+use crate::line::{LineSkipReason, Reader};
 use crate::text::grep::{Excerpt, Prefix};
 use crate::text::heading::{self, Heading, heading};
 use crate::text::path::labels;
@@ -33,7 +35,7 @@ pub struct Log {
     assembly: Assembly,
     /// The number of lines that are not empty.
     lines: usize,
-    left_out: Vec<LeftOut>,
+    skipped_lines: Vec<SkippedLines>,
     /// The sources below headings, by their input and path.
     parts: SortedMap<(usize, String), usize>,
     /// The source of the last line that was stored.
@@ -79,7 +81,7 @@ impl Log {
             file: Arc::default(),
             assembly: Assembly::default(),
             lines: 0,
-            left_out: Vec::new(),
+            skipped_lines: Vec::new(),
             parts: SortedMap::new(),
             last_source: None,
             is_shared: false,
@@ -156,7 +158,7 @@ impl Log {
     }
 
     /// Records that a file, or a part of it, was skipped.
-    pub fn skip(&mut self, path: &str, why: Skipped) {
+    pub fn skip(&mut self, path: &str, why: FileSkipReason) {
         self.file().note(path, why);
     }
 
@@ -255,11 +257,11 @@ impl Log {
 
         let patterns = &self.options.patterns;
         file.patterns = [patterns.as_slice(), &self.reader.guessed].concat();
-        file.own_patterns = patterns.len();
+        file.user_patterns = patterns.len();
         file.aliases.extend_from_slice(&self.reader.aliases[file.aliases.len()..]);
 
         self.assembly.update(&self.reader, file, &self.options);
-        file.left_out.clone_from(&self.left_out);
+        file.skipped_lines.clone_from(&self.skipped_lines);
         self.assembly.attach_file(&mut self.file, self.lines);
         self.is_shared = true;
         &self.assembly.traces
@@ -306,7 +308,7 @@ impl Log {
 
     /// Parses and stores decoded lines, the first of which has this number. Returns how many there were.
     pub(crate) fn parse(&mut self, source: usize, text: &str, first: u32) -> u32 {
-        let Self { file, reader, options, left_out, lines, last_source, .. } = self;
+        let Self { file, reader, options, skipped_lines: left_out, lines, last_source, .. } = self;
         let file = Arc::make_mut(file);
         let Source { path, input, above: previous_above, .. } = &file.sources[source];
         let path = path.clone();
@@ -336,11 +338,11 @@ impl Log {
             let has_break = line.len() < whole.len();
             let was_cut = reader.retract_cut_line(line, file.count, has_break);
             if was_cut {
-                file.note(&path, Skipped::CutLine);
-                leave_out(left_out, Unread::Print, file.count);
+                file.note(&path, FileSkipReason::CutLine);
+                skip_line(left_out, LineSkipReason::UnknownText, file.count);
             }
             if line.len() > MAX_MATCHED && !line.contains('{') && may_have_event(line) {
-                file.note(&path, Skipped::LongLine);
+                file.note(&path, FileSkipReason::LongLine);
             }
 
             if is_kept {
@@ -387,7 +389,7 @@ fn file_headings(text: &str) -> Vec<(Range<usize>, &str)> {
 fn read_line(
     reader: &mut Reader,
     file: &mut File,
-    left_out: &mut Vec<LeftOut>,
+    left_out: &mut Vec<SkippedLines>,
     line: &str,
     above: &str,
 ) -> bool {
@@ -396,7 +398,7 @@ fn read_line(
         reader.parts.apply_heading(heading, &mut reader.names, reader.reports.len());
     }
     // Only the heading that begins a test can have output on the same line.
-    if matches!(heading, Some(Heading::File(_) | Heading::Again(_) | Heading::End(_))) {
+    if matches!(heading, Some(Heading::File(_) | Heading::Resumed(_) | Heading::End(_))) {
         return true;
     }
 
@@ -410,7 +412,7 @@ fn read_line(
     };
 
     // A line that was not understood is kept as an example of its reason, or to suggest a pattern for it.
-    let is_example = leave_out(left_out, why, file.count);
+    let is_example = skip_line(left_out, why, file.count);
     let has_room = file.unread.len() < MAX_UNREAD && reader.examines_all_lines();
     let needs_pattern = heading.is_none() && has_room && may_need_pattern(line, why);
     if needs_pattern {
@@ -422,8 +424,8 @@ fn read_line(
 }
 
 /// True if a line names a role, and was left out because its wording is unknown.
-fn may_need_pattern(line: &str, why: Unread) -> bool {
-    let is_unknown_wording = matches!(why, Unread::Print | Unread::Nothing);
+fn may_need_pattern(line: &str, why: LineSkipReason) -> bool {
+    let is_unknown_wording = matches!(why, LineSkipReason::UnknownText | LineSkipReason::NoFacts);
     is_unknown_wording && may_have_event(line) && suggest::role(line).is_some()
 }
 

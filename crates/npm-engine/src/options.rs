@@ -91,14 +91,14 @@ impl Options {
             pairs.push((name.clone(), value.clone()));
         }
 
-        let fresh = scenario::fresh(&pairs).map_err(|error| error.say(Language::ENGLISH))?;
+        let fresh = scenario::fresh(&pairs).map_err(|error| error.text(Language::ENGLISH))?;
         Ok(run_of_script(fresh.script))
     }
 }
 
 fn open_link(link: &str) -> Result<InitialRun, String> {
     let opened = scenario::open_built_in(link.as_bytes());
-    let opened = opened.map_err(|error| error.say(Language::ENGLISH))?;
+    let opened = opened.map_err(|error| error.text(Language::ENGLISH))?;
 
     match opened.run {
         Run::Greeting => Err(format!("expected a link, found \"{link}\"")),
@@ -123,6 +123,6 @@ fn run_of_script(script: sim::Script) -> InitialRun {
 
 /// A scenario's text, at its beginning.
 fn parse_scenario(text: &str) -> Result<InitialRun, String> {
-    let scenario = scenario::parse_built_in(text).map_err(|mistakes| mistakes.first.to_string())?;
+    let scenario = scenario::parse_built_in(text).map_err(|errors| errors.first.to_string())?;
     Ok(InitialRun::Scenario(Box::new(scenario)))
 }

@@ -3,7 +3,7 @@
 use crate::options::{InitialRun, Options};
 use crate::time::{ms, time};
 use json_types::{ClusterState, RunRecord};
-use playback::{Opened, Playback, Remark};
+use playback::{Opened, Playback, RunNotice};
 use scenario::link::ShareLink;
 use scenario::{Language, Run, Scenario, described};
 use serde::Serialize;
@@ -97,11 +97,11 @@ impl Playground {
         let scenario = Scenario { script: link.script.clone(), ..Scenario::default() };
         // The package shows no lessons, so it opens only the run.
         let link = ShareLink { lesson: None, ..link };
-        let Opened { mut playback, remark, .. } = Playback::open(Run::Link(Box::new(link)));
+        let Opened { mut playback, notice, .. } = Playback::open(Run::Link(Box::new(link)));
 
         // Opening replays only a part of a long run, and the digest is compared at the link's moment.
-        let remark = if remark.is_some() { remark } else { playback.arrive() };
-        let differs = matches!(remark, Some(Remark::RunDiffers { .. }));
+        let notice = if notice.is_some() { notice } else { playback.arrive() };
+        let differs = matches!(notice, Some(RunNotice::RunDiffers { .. }));
         Self { timeline: playback.into_timeline(), scenario, language, differs }
     }
 

@@ -22,8 +22,8 @@ pub mod clock;
 pub mod failover;
 mod health;
 pub mod messages;
+mod notice;
 mod playback;
-mod remark;
 mod shown;
 mod state;
 mod update;
@@ -33,8 +33,8 @@ pub use health::{
     Condition, Health, Repair, ServerState, Wait, clusters, deciding_configuration, failed_sites,
     founder, is_cut_off, removed_servers,
 };
+pub use notice::{RunNotice, refusal};
 pub use playback::Playback;
-pub use remark::{Remark, refusal};
 pub use shown::{Gaps, Observed, Seen};
 pub use state::explanation::Explanation;
 pub use state::lesson::{Answered, Lesson, Passage};

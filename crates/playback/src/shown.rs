@@ -177,7 +177,7 @@ fn of_log(log: &OpenLog) -> Observed<'_> {
         history: log.trace.history(),
         record: log.record,
         now: log.now,
-        checked_properties: log.trace.judged(),
+        checked_properties: log.trace.checked_properties(),
         world: None,
         log: Some(log),
     }

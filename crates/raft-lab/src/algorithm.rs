@@ -19,7 +19,7 @@ pub(crate) fn text(world: &World, listings: &[Listing], language: Language) -> S
     }
 
     for fired in &record.consequences.rules {
-        if listings.iter().all(|listing| !listing.told.contains(fired)) {
+        if listings.iter().all(|listing| !listing.fired.contains(fired)) {
             let explained = scenario::explain_in(record, fired, language);
             lines.push(format!(
                 "  {} -> {} ({})",
@@ -39,10 +39,10 @@ fn add_listing(lines: &mut Vec<String>, listing: &Listing) {
         listing.input.iter().map(|(name, value)| format!(" {name}={value}")).collect();
     lines.push(format!("  {} on {}{input}", listing.server, listing.handler.id()));
 
-    for Row { line, state, says, .. } in &listing.rows {
+    for Row { line, state, formula: text, .. } in &listing.rows {
         let state = if *state == State::Skipped { "" } else { state.id() };
         let code = "  ".repeat(usize::from(line.depth)) + line.text;
-        lines.push(format!("  {state:>6} {:12} {code:47} {says}", line.id).trim_end().to_owned());
+        lines.push(format!("  {state:>6} {:12} {code:47} {text}", line.id).trim_end().to_owned());
     }
 
     for change in &listing.changes {
@@ -87,13 +87,13 @@ pub(crate) fn json(listing: &Listing) -> serde_json::Value {
     })
 }
 
-fn row_json(Row { line, state, values, says, .. }: &Row) -> serde_json::Value {
+fn row_json(Row { line, state, values, formula: text, .. }: &Row) -> serde_json::Value {
     let mut row = json!({ "id": line.id, "text": line.text, "depth": line.depth, "state": state.id(), "values": object(values) });
-    if line.can_be_struck {
+    if line.can_be_disabled {
         row["rule"] = line.rule.id().into();
     }
-    if !says.is_empty() {
-        row["says"] = says.as_str().into();
+    if !text.is_empty() {
+        row["says"] = text.as_str().into();
     }
     row
 }

@@ -45,7 +45,7 @@ pub(crate) fn check(args: &Check) -> Result<ExitCode> {
         }
     }
 
-    print_remarks(checked.iter().filter(|case| !case.has_passed()))?;
+    print_warnings(checked.iter().filter(|case| !case.has_passed()))?;
     write_junit(args, &checked, start)?;
     print(&totals(&checked, start))?;
 
@@ -55,7 +55,7 @@ pub(crate) fn check(args: &Check) -> Result<ExitCode> {
     for implementation in tested {
         print(&format!("tested: {implementation}\n"))?;
     }
-    print_remarks(checked.iter().filter(|case| case.has_passed()))?;
+    print_warnings(checked.iter().filter(|case| case.has_passed()))?;
 
     if checked.iter().any(|case| case.result.is_err()) {
         Ok(ExitCode::from(UNREADABLE))
@@ -91,9 +91,9 @@ fn totals(checked: &[Checked], start: Instant) -> String {
     format!("{passed} passed, {failed} failed{undecided}; {count} {noun} in {seconds:.1} s\n")
 }
 
-fn print_remarks<'a>(cases: impl Iterator<Item = &'a Checked>) -> Result<()> {
+fn print_warnings<'a>(cases: impl Iterator<Item = &'a Checked>) -> Result<()> {
     for case in cases {
-        for remark in &case.remarks {
+        for remark in &case.warnings {
             print(&format!("{}: {remark}\n", case.name))?;
         }
     }
@@ -109,7 +109,7 @@ fn check_source(source: &Source, server: Option<&Server>) -> Checked {
             result: Ok(examined.failures),
             expectations: examined.scenario.expects.len(),
             took: start.elapsed(),
-            remarks: examined.remarks,
+            warnings: examined.warnings,
             tested: user_server::implementation_name(examined.server.as_ref()),
         },
     }

@@ -73,7 +73,7 @@ impl Summary {
             finished: result.finished.iter().copied().map(by_name).collect(),
             found_by: if found { Some(method) } else { None },
             random_runs: result.random_runs,
-            assumptions: scenario::say!(Language::ENGLISH, "search-assumes"),
+            assumptions: scenario::text!(Language::ENGLISH, "search-assumes"),
             unfinished_writes: playback::messages::search::is_writing(world),
             seconds: took.as_secs_f64(),
         }

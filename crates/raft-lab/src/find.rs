@@ -26,7 +26,7 @@ const SEED_STRIDE: u64 = 1_000;
 /// Runs the search that the arguments select. A finding makes the exit code a failure, except with `--all-rules`.
 pub(crate) fn find(args: &Find) -> Result<ExitCode> {
     if !args.merge.is_empty() {
-        warn_of_options_beside_merge(args);
+        warn_of_options_with_merge(args);
         return merge::merge(&args.merge);
     }
 
@@ -101,7 +101,7 @@ pub(crate) fn find(args: &Find) -> Result<ExitCode> {
 }
 
 /// Warns of the options that seem to filter or format the merged runs, but apply only to a search.
-fn warn_of_options_beside_merge(args: &Find) {
+fn warn_of_options_with_merge(args: &Find) {
     let options = [
         ("--property", args.property.is_some()),
         ("--server", args.server.is_some()),
@@ -143,7 +143,7 @@ fn check_initial_logs(settings: &sim::Settings) -> Result<()> {
         ));
     }
     if sim::table::needs_unknown_logs(settings) {
-        return Err(scenario::say!(Language::ENGLISH, "unsupported-unknown").to_owned());
+        return Err(scenario::text!(Language::ENGLISH, "unsupported-unknown").to_owned());
     }
     Ok(())
 }

@@ -47,11 +47,11 @@ pub(crate) fn format(args: &Fmt) -> Result<ExitCode> {
 fn tidied(source: &Source) -> Result<String> {
     let name = &source.name;
     let text = scenario::decode(&source.bytes)
-        .map_err(|error| error.say_in_full(Language::ENGLISH))
+        .map_err(|error| error.full_text(Language::ENGLISH))
         .context(name)?;
 
-    scenario::tidy(&text).map_err(|mistakes| {
-        let lines: Vec<String> = mistakes.iter().map(|error| format!("{name}: {error}")).collect();
+    scenario::tidy(&text).map_err(|errors| {
+        let lines: Vec<String> = errors.iter().map(|error| format!("{name}: {error}")).collect();
         lines.join("\n")
     })
 }

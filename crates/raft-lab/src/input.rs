@@ -127,7 +127,7 @@ impl Source {
             );
         }
 
-        let lines = error.say_all(Language::ENGLISH);
+        let lines = error.texts(Language::ENGLISH);
         let prefix = if is_inline { String::new() } else { format!("{}: ", self.name) };
         lines.iter().map(|text| format!("{prefix}{text}")).collect::<Vec<_>>().join("\n")
     }
@@ -144,9 +144,9 @@ fn resembles_link(argument: &str) -> bool {
 
 /// The run, played to its moment.
 pub(crate) fn open_at_moment(run: Run) -> Result<Playback> {
-    let Opened { mut playback, remark, .. } = Playback::open(run);
-    match remark.or_else(|| playback.arrive()) {
-        Some(remark) => Err(remark.say(Language::ENGLISH)),
+    let Opened { mut playback, notice, .. } = Playback::open(run);
+    match notice.or_else(|| playback.arrive()) {
+        Some(notice) => Err(notice.text(Language::ENGLISH)),
         None => Ok(playback),
     }
 }

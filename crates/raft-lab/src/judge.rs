@@ -71,7 +71,7 @@ fn action_warnings(scenario: &Scenario, language: Language) -> Vec<String> {
     for Warning { position, action, is_idle, why, .. } in scenario::warnings(scenario, language) {
         let at = scenario::Moment::new(scenario.script.actions[position].at);
         let effect = if is_idle { "no effect, " } else { "" };
-        lines.push(format!("at {at} {}: {effect}{why}", scenario::written(&action)));
+        lines.push(format!("at {at} {}: {effect}{why}", scenario::action_text(&action)));
     }
     lines
 }
@@ -86,7 +86,7 @@ pub(crate) struct Checked {
     pub(crate) expectations: usize,
     pub(crate) took: Duration,
     /// The actions that did nothing, and what is known of a failure.
-    pub(crate) remarks: Vec<String>,
+    pub(crate) warnings: Vec<String>,
     /// The implementation that ran; empty if none did.
     pub(crate) tested: String,
 }
@@ -100,7 +100,7 @@ impl Checked {
             result: Err(why),
             expectations: 0,
             took,
-            remarks: Vec::new(),
+            warnings: Vec::new(),
             tested: String::new(),
         }
     }
@@ -123,7 +123,7 @@ pub(crate) struct Examined {
     pub(crate) played: Played,
     pub(crate) failures: Vec<Failed>,
     /// The actions without effect, and the cause of a failure.
-    pub(crate) remarks: Vec<String>,
+    pub(crate) warnings: Vec<String>,
 }
 
 /// Plays and judges a scenario, for both `run` and `check`.
@@ -135,7 +135,7 @@ pub(crate) fn examine(
     let scenario = source.scenario()?;
     let server = Server::for_scenario(source, &scenario, given)?;
     if server.is_some() && !scenario.script.settings.start.is_empty() {
-        return Err(format!("{}: {}", source.name, scenario::say!(language, "table-needs-core")));
+        return Err(format!("{}: {}", source.name, scenario::text!(language, "table-needs-core")));
     }
 
     let judgement = match &server {
@@ -184,12 +184,12 @@ pub(crate) fn examine(
     for UnexpectedViolation { property, sentence } in violations {
         failures.push(Failed::new(None, &format!("always {}", property.id()), sentence));
         if server.is_none() {
-            remarks.push(scenario::say!(language, "unlisted-violation", property = property.id()));
+            remarks.push(scenario::text!(language, "unlisted-violation", property = property.id()));
         }
     }
-    remarks.extend(setting_remarks(&scenario, &played.world, language));
+    remarks.extend(setting_warnings(&scenario, &played.world, language));
 
-    let mut examined = Examined { scenario, server, played, failures, remarks };
+    let mut examined = Examined { scenario, server, played, failures, warnings: remarks };
     if let Some(judgement) = judgement {
         examined.apply_judgement(judgement, given.is_some(), language);
     }
@@ -201,7 +201,8 @@ impl Examined {
     /// Adds the judgement of a user server. If the run could not finish, that replaces the other failures, which
     /// may only be its result.
     fn apply_judgement(&mut self, judgement: Judgement, is_server_given: bool, language: Language) {
-        let Self { scenario, server: Some(server), played, failures, remarks } = self else {
+        let Self { scenario, server: Some(server), played, failures, warnings: remarks } = self
+        else {
             return;
         };
         let expects_violation =
@@ -246,7 +247,7 @@ impl Examined {
 }
 
 /// The remarks on initial logs and settings under which Raft's guarantees may not hold.
-fn setting_remarks(scenario: &Scenario, world: &World, language: Language) -> Vec<String> {
+fn setting_warnings(scenario: &Scenario, world: &World, language: Language) -> Vec<String> {
     let settings = &scenario.script.settings;
     let mut remarks = Vec::new();
     if let Some((logs, flaw)) = sim::table::impossible_start(settings) {
@@ -258,13 +259,13 @@ fn setting_remarks(scenario: &Scenario, world: &World, language: Language) -> Ve
         remarks.push(format!("{start} {flaw}"));
     }
     if sim::table::needs_unknown_logs(settings) {
-        remarks.push(scenario::say!(language, "start-needs-unknown").to_owned());
+        remarks.push(scenario::text!(language, "start-needs-unknown").to_owned());
     }
     remarks.extend(playback::messages::table::unknown_logs(settings, language));
 
     let raft = world.settings().raft;
     if raft.lease_reads && !raft.stickiness {
-        remarks.push(scenario::say!(language, "lease-needs-stickiness").to_owned());
+        remarks.push(scenario::text!(language, "lease-needs-stickiness").to_owned());
     }
     remarks
 }

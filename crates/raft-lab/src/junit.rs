@@ -33,7 +33,7 @@ pub(crate) fn report(checked: &[Checked], took: Duration) -> String {
 
         if !case.tested.is_empty() {
             let mut output = format!("tested: {}", case.tested);
-            for remark in &case.remarks {
+            for remark in &case.warnings {
                 output += &format!("\n{remark}");
             }
             let _ = write!(text, "<system-out>{}</system-out>", escaped(&output));
@@ -85,7 +85,7 @@ mod tests {
             result,
             expectations: 1,
             took: Duration::ZERO,
-            remarks: Vec::new(),
+            warnings: Vec::new(),
             tested: odd.into(),
         });
         let text = report(&checked, Duration::from_millis(1_500));

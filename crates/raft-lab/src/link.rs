@@ -51,8 +51,8 @@ fn fragment_at(run: &str, moment: Moment) -> Result<String> {
     let at = moment.time_in(&opened)?;
 
     let mut playback = input::open_at_moment(opened.run)?;
-    if let Some(remark) = playback.go(Destination::Time(at)).or_else(|| playback.arrive()) {
-        return Err(remark.say(Language::ENGLISH));
+    if let Some(notice) = playback.go(Destination::Time(at)).or_else(|| playback.arrive()) {
+        return Err(notice.text(Language::ENGLISH));
     }
     playback.show_note_at(at);
     playback.link().map_err(|error| scenario::explain_link_error(&error, Language::ENGLISH))

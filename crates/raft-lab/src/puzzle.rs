@@ -5,7 +5,7 @@ use crate::input::Source;
 use crate::table::aligned;
 use crate::{Context, Result, print};
 use scenario::typography::join;
-use scenario::{Game, Language, Level, Move, say};
+use scenario::{Game, Language, Level, Move, text};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::ExitCode;
@@ -18,7 +18,7 @@ pub(crate) fn puzzle(args: &Puzzle) -> Result<ExitCode> {
     let (level, linked_moves) = open(argument, language)?;
     let mut game = Game::new(level.into());
     for moves in [&linked_moves].into_iter().chain(&args.moves) {
-        game.play_list(moves).map_err(|bad_move| bad_move.say(language))?;
+        game.play_list(moves).map_err(|bad_move| bad_move.text(language))?;
     }
 
     let output = if args.json { as_json(&game).to_string() } else { as_text(&game, language) };
@@ -88,7 +88,10 @@ fn as_text(game: &Game, language: Language) -> String {
     let mut rows = vec![
         row("goal", game.attempt.goal.text.read(language)),
         row("rule off", rule),
-        row("effect", say!(language, "algorithm-without", instead = language.part("off", rule, 0))),
+        row(
+            "effect",
+            text!(language, "algorithm-without", instead = language.part("off", rule, 0)),
+        ),
         row("par", level.par()),
     ];
     if let Some(note) = level.scenario.notes.iter().rfind(|note| !note.text.is_empty()) {

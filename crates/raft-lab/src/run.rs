@@ -14,7 +14,7 @@ use json_types::{ClusterState, ServerState};
 use playback::messages::{Narrator, StateReport, fault_label, network_labels};
 use playback::{Destination, Forecast, Health, Playback, removed_servers};
 use scenario::typography::join;
-use scenario::{Language, Played, described, say};
+use scenario::{Language, Played, described, text};
 use sim::{PastDeparture, RequestStatus, Server, ServerFault, Timeline, World};
 use std::process::ExitCode;
 use text::{row, scenario_lines};
@@ -33,7 +33,7 @@ pub(crate) fn run(args: &Run) -> Result<ExitCode> {
     if args.json {
         let json = serde_json::to_string_pretty(&state).map_err(|why| why.to_string())?;
         print(&format!("{json}\n"))?;
-        for remark in &examined.remarks {
+        for remark in &examined.warnings {
             note!("{remark}");
         }
         for failed in &examined.failures {
@@ -52,7 +52,7 @@ fn print_text(
     state: &ClusterState,
     language: Language,
 ) -> Result<()> {
-    let Examined { scenario, server, played, failures, remarks } = examined;
+    let Examined { scenario, server, played, failures, warnings: remarks } = examined;
     let title = scenario.title.read(language);
     let title = if title.is_empty() { String::new() } else { format!("{title}\n\n") };
 
@@ -136,7 +136,7 @@ fn summary(
             && world.rule_count(rule).skipped == 0
             && world.settings().user_servers.is_none()
         {
-            text += &row("no effect", say!(language, "rule-without-effect", rule = rule.id()));
+            text += &row("no effect", text!(language, "rule-without-effect", rule = rule.id()));
         }
     }
     text += &row("state", join([&report.sentence, &report.second_line()]));

@@ -91,7 +91,7 @@ fn print_story(scenario: &Scenario, language: Language) -> Result<()> {
     }
 
     if let Some(list) = scenario::modifications(timeline.world(), language) {
-        note!("{}", scenario::say!(language, "non-standard", list = list));
+        note!("{}", scenario::text!(language, "non-standard", list = list));
     }
     if sim::table::impossible_start(&scenario.script.settings).is_some() {
         let start = sim_search::Unsupported::ImpossibleStart;
@@ -127,7 +127,12 @@ fn print_json(scenario: &Scenario, args: &Trace, line: Option<LineId>) -> Result
         let line = Line {
             record: RunRecord { log, ..described::last_record(world, language) },
             console: printed.iter().map(|line| &*line.value).collect(),
-            exception: world.record().consequences.fault.as_ref().map(|fault| fault.says.as_str()),
+            exception: world
+                .record()
+                .consequences
+                .fault
+                .as_ref()
+                .map(|fault| fault.message.as_str()),
             handlers: if args.algorithm {
                 Some(listings.iter().map(algorithm::json).collect())
             } else {

@@ -80,7 +80,7 @@ impl Server {
         format!(
             "{server} stopped at {time} in {}: {}",
             self.location(fault.line, &fault.handler),
-            fault.says
+            fault.message
         )
     }
 }
@@ -97,7 +97,7 @@ pub(crate) fn with_server<T>(
 
     // Stored scenarios with only `log` and `term` lines must keep playing, although `examine` does not judge them.
     if scenario.script.settings.start.has_details() {
-        return Err(scenario::say!(scenario::Language::ENGLISH, "table-needs-core").to_owned());
+        return Err(scenario::text!(scenario::Language::ENGLISH, "table-needs-core").to_owned());
     }
     Ok(play(&Scenario { script: session.script(&scenario.script), ..scenario.clone() }))
 }

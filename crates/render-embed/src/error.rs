@@ -30,7 +30,7 @@ impl Error {
 
 impl From<&ParseError> for Error {
     fn from(error: &ParseError) -> Self {
-        let message = error.say_with_hint(scenario::Language::ENGLISH);
+        let message = error.text_with_hint(scenario::Language::ENGLISH);
         Self {
             line: error.line as usize,
             column: error.column as usize,

@@ -20,7 +20,7 @@ pub(crate) fn with_task(picture: &str, task: &TaskView, language: &str) -> Strin
 
     let goal = escape(&task.goal);
     let conclusion = escape(&task.conclusion);
-    let again = escape(task.again);
+    let again = escape(task.restart_label);
     format!(
         "{picture}<span class=\"{TASK_CLASS}\" slot=\"task\" role=\"group\" lang=\"{language}\" aria-label=\"{goal}\">\
          <span class=\"raft-lines\" data-goal=\"{goal}\"><span class=\"raft-says\" role=\"status\">{goal}</span> \

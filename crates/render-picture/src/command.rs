@@ -178,12 +178,12 @@ fn opened(name: &str, language: Language) -> Result<OpenedRun, String> {
     }
     scenario::open_built_in(&bytes).map_err(|error| {
         if name.as_bytes() != bytes {
-            let lines = error.say_all(language);
+            let lines = error.texts(language);
             lines.iter().map(|text| format!("{name}: {text}")).collect::<Vec<_>>().join("\n")
         } else if matches!(error, OpenError::Link(_)) && is_file_name(name) {
             format!("{name}: expected a file or a link, found no such file")
         } else {
-            error.say(language)
+            error.text(language)
         }
     })
 }

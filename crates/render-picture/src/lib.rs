@@ -349,7 +349,7 @@ fn in_words(store: &Store, run: &RunView) -> String {
     let language = run.language;
     let servers = run.cluster.servers.iter().map(|server| {
         let role = run.cluster.state_name(server, language);
-        let term = scenario::say!(language, "term", term = server.term.0);
+        let term = scenario::text!(language, "term", term = server.term.0);
         let mut lines = vec![format!("{}: {role}, {term}", server.id)];
         lines.extend(server.role_details(language));
         lines.extend(server.activities(language));
@@ -417,7 +417,7 @@ pub fn open(
     at: Option<sim::Time>,
     language: Language,
 ) -> Result<Store, String> {
-    let opened = scenario::open_built_in(run.as_ref()).map_err(|error| error.say(language))?;
+    let opened = scenario::open_built_in(run.as_ref()).map_err(|error| error.text(language))?;
     show(opened, at, language)
 }
 

@@ -202,7 +202,7 @@ fn body(store: &Store, chrome: &Chrome, options: Responsive, width: f64) -> Resu
     let (mut pen, header, run) = picture.body(store, stage);
     let palette = pen.palette();
     if let Some(violation) = &run.why.violation {
-        let text = format!("✗ {}: {}", violation.title, violation.says);
+        let text = format!("✗ {}: {}", violation.title, violation.text);
         paragraph(&mut pen, &text, palette.danger, width);
     }
     let has_note = panels.contains(&Panel::Tab(Tab::Lesson));

@@ -121,12 +121,12 @@ fn events(store: &Store) -> Vec<Time> {
 /// The playground at an address, once it has reached its moment.
 pub(crate) fn open(fragment: &str, language: Language) -> Store {
     let mut store = Store::open("", fragment, language, Theme::Light);
-    arrive(&mut store);
+    finish_seek(&mut store);
     store
 }
 
 /// Finishes a seek, which the store does piece by piece.
-pub(crate) fn arrive(store: &mut Store) {
+pub(crate) fn finish_seek(store: &mut Store) {
     while store.is_seeking() || store.playback().pair().is_some_and(|pair| pair.is_behind) {
         store.dispatch(Msg::Tick(0.0));
     }

@@ -60,7 +60,7 @@ pub use explain::difference::explain_difference;
 pub use explain::edit::{edit_label, explain_edit};
 pub use explain::recovery::explain_cost;
 pub use explain::rejection::rejection_in;
-pub use explain::rules::{Explained, did, did_in, explain, explain_in};
+pub use explain::rules::{RuleExplanation, decision, decision_in, explain, explain_in};
 pub use explain::sentences::{
     bounds, by_weight, explain_link_error, explain_named, explain_violation, headline,
     headline_of_program, links_text, mark, verb, why_not,
@@ -72,7 +72,7 @@ pub use format::complete::{Completion, complete};
 pub use format::default_end::default_end;
 pub use format::outline::Outline;
 pub use format::parameters::{Fresh, ParameterError, fresh, moment, parameters};
-pub use format::parse::{Mistakes, outline, parse, parse_all, parse_built_in, requirements};
+pub use format::parse::{ParseErrors, outline, parse, parse_all, parse_built_in, requirements};
 pub use format::print::{print, written_among};
 pub use format::tidy::tidy;
 pub use format::unreal_profile::UnrealProfile;
@@ -89,7 +89,7 @@ pub use judge::text_warnings::{
 };
 pub use judge::trace::{response_text, trace};
 pub use judge::warnings::{Warning, stays_silent, warnings};
-pub use language::glossary::Word;
+pub use language::glossary::GlossaryTerm;
 pub use language::text::Text;
 pub use language::{Language, Line, exercise_text, fill, line, missing_text, row_text, typography};
 #[cfg(feature = "fetched-texts")]
@@ -121,8 +121,8 @@ pub use syntax::group::actions;
 pub use syntax::limits;
 pub use syntax::percent::{decoded, unescaped};
 pub use syntax::profile::{KnownSetting, Profile, etcd_differences};
-pub use syntax::setting::{read as amount, say as say_amount};
+pub use syntax::setting::{print_value as say_amount, read as amount};
 pub use syntax::value::duration;
-pub use syntax::verb::{parse_action, written};
+pub use syntax::verb::{action_text, parse_action};
 pub use syntax::words::distance;
 pub use view_option::ViewOption;

@@ -5,7 +5,7 @@
 //! or a full stop, and break lines. What can still have only one meaning is read as that.
 
 use crate::format::parameters::{Fresh, ParameterError, parameters};
-use crate::format::parse::{Mistakes, line_keywords, parse_all, parse_built_in};
+use crate::format::parse::{ParseErrors, line_keywords, parse_all, parse_built_in};
 use crate::language::Language;
 use crate::library::lessons::{self, Lesson};
 use crate::link::{self, LinkError, ShareLink};
@@ -51,7 +51,7 @@ pub enum Run {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OpenError {
     /// The text of a scenario has mistakes.
-    Scenario(Box<Mistakes>),
+    Scenario(Box<ParseErrors>),
     /// The text is no valid link.
     Link(LinkError),
     /// A parameter of the address cannot be read.
@@ -63,33 +63,33 @@ pub enum OpenError {
 impl OpenError {
     /// The reason as a sentence.
     #[must_use]
-    pub fn say(&self, language: Language) -> String {
+    pub fn text(&self, language: Language) -> String {
         match self {
-            Self::Scenario(mistakes) => {
-                let first = format!("{}.", mistakes.first.say_in_full(language));
-                match mistakes.others.len() {
+            Self::Scenario(errors) => {
+                let first = format!("{}.", errors.first.full_text(language));
+                match errors.others.len() {
                     0 => first,
                     count => {
-                        [first, crate::say!(language, "mistakes-more", count = count)].join(" ")
+                        [first, crate::text!(language, "mistakes-more", count = count)].join(" ")
                     }
                 }
             }
             Self::Link(error) => crate::explain_link_error(error, language),
             Self::Parameter(error) => {
-                crate::say!(language, "bad-parameter", mistake = error.say(language))
+                crate::text!(language, "bad-parameter", mistake = error.text(language))
             }
-            Self::NoSuchLesson(name) => crate::say!(language, "no-such-lesson", name = name),
+            Self::NoSuchLesson(name) => crate::text!(language, "no-such-lesson", name = name),
         }
     }
     /// A sentence for each mistake.
     #[must_use]
-    pub fn say_all(&self, language: Language) -> Vec<String> {
+    pub fn texts(&self, language: Language) -> Vec<String> {
         match self {
-            Self::Scenario(mistakes) => {
-                mistakes.iter().map(|mistake| mistake.say_in_full(language)).collect()
+            Self::Scenario(errors) => {
+                errors.iter().map(|mistake| mistake.full_text(language)).collect()
             }
             Self::Link(_) | Self::Parameter(_) | Self::NoSuchLesson(_) => {
-                alloc::vec![self.say(language)]
+                alloc::vec![self.text(language)]
             }
         }
     }
@@ -147,7 +147,7 @@ fn own_scenario(run: Run) -> Option<Scenario> {
 }
 
 /// A reader of scenario text.
-type Parser = fn(&str) -> Result<Scenario, Mistakes>;
+type Parser = fn(&str) -> Result<Scenario, ParseErrors>;
 
 fn open_with(bytes: &[u8], parse: Parser) -> Result<OpenedRun, OpenError> {
     let text = decode(bytes)?;
@@ -171,7 +171,7 @@ fn open_with(bytes: &[u8], parse: Parser) -> Result<OpenedRun, OpenError> {
 }
 
 fn open_scenario(text: &str, parse: Parser) -> Result<OpenedRun, OpenError> {
-    let scenario = parse(text).map_err(|mistakes| OpenError::Scenario(Box::new(mistakes)))?;
+    let scenario = parse(text).map_err(|errors| OpenError::Scenario(Box::new(errors)))?;
     let run = Run::Scenario(Box::new(scenario));
     Ok(OpenedRun { run, shown: Vec::new(), text: Some(text.to_owned()) })
 }

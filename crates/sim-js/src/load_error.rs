@@ -10,12 +10,12 @@ pub struct LoadError {
     /// The line, from 1; 0 if it is unknown.
     pub line: u32,
     /// The mistake, and how to correct it.
-    pub says: String,
+    pub message: String,
 }
 
 impl LoadError {
-    pub(crate) fn new(kind: &'static str, says: String) -> Self {
-        Self { kind, line: 0, says }
+    pub(crate) fn new(kind: &'static str, text: String) -> Self {
+        Self { kind, line: 0, message: text }
     }
 }
 
@@ -24,7 +24,7 @@ impl fmt::Display for LoadError {
         if self.line > 0 {
             write!(f, "line {}: ", self.line)?;
         }
-        f.write_str(&self.says)
+        f.write_str(&self.message)
     }
 }
 

@@ -135,7 +135,7 @@ fn module_syntax_and_curly_quotes_define_the_same_server() {
 
 #[test]
 fn an_exception_has_its_exact_line_and_a_fix() {
-    for (line, says) in [
+    for (line, text) in [
         ("if (votedFor) return", "`this.votedFor`"),
         ("this.commitIndex = NaN", "a whole number"),
         ("this.logs?.length", "`log`"),
@@ -148,7 +148,7 @@ fn an_exception_has_its_exact_line_and_a_fix() {
         let Outcome::Stopped { fault, .. } = judged(&code, &run("")).outcome else {
             panic!("{line}")
         };
-        assert!(fault.line == 4 && fault.says.contains(says), "{line}: {fault:?}");
+        assert!(fault.line == 4 && fault.message.contains(text), "{line}: {fault:?}");
     }
 }
 

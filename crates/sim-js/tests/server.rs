@@ -73,7 +73,7 @@ fn fault(from: &str, to: &str) -> ProgramError {
                 handler: String::new(),
                 line: why.line,
                 kind: why.kind,
-                says: why.says,
+                message: why.message,
             };
         }
     };
@@ -124,11 +124,11 @@ fn what_would_fail_in_silence_is_refused_with_its_line_and_a_correction() {
             "did not return within",
         ),
     ];
-    for (from, to, kind, says) in rows {
+    for (from, to, kind, text) in rows {
         let fault = fault(from, to);
-        assert_eq!(fault.kind, kind, "{to}: {}", fault.says);
-        assert!(fault.says.contains(says), "{to}: {}", fault.says);
-        assert!(0 < fault.line || kind == "loop", "{to}: {}", fault.says);
+        assert_eq!(fault.kind, kind, "{to}: {}", fault.message);
+        assert!(fault.message.contains(text), "{to}: {}", fault.message);
+        assert!(0 < fault.line || kind == "loop", "{to}: {}", fault.message);
         // The mistake stands in the text that was changed, or in the function around it.
         let changed = SERVER.replacen(from, to, 1);
         let begin = changed.find(to).map_or(0, |at| changed[..at].lines().count());
@@ -192,6 +192,6 @@ fn a_field_that_nobody_declared_is_refused_whatever_its_name() {
             &format!("{set}    return {{ voteGranted: true }}"),
         );
         assert_eq!((fault.kind, fault.handler.as_str()), ("field", "requestVote"), "{name}");
-        assert!(fault.says.contains(&name) && 0 < fault.line, "{}", fault.says);
+        assert!(fault.message.contains(&name) && 0 < fault.line, "{}", fault.message);
     }
 }

@@ -51,8 +51,8 @@ pub(crate) fn evidence(handler: Handler, row: &Row) -> Option<Rule> {
     let id = row.line.id.trim_end_matches("-off");
     match (handler, id, row.state) {
         (Handler::InstallSnapshot, "news", State::No) => Some(Rule::HasSnapshot),
-        (_, _, State::No | State::Skipped | State::Struck) => None,
-        (_, "grant" | "ack", State::Waits) => Some(Rule::WaitsForDisk),
+        (_, _, State::No | State::Skipped | State::Disabled) => None,
+        (_, "grant" | "ack", State::Waiting) => Some(Rule::WaitsForDisk),
         (_, "ack" | "early", _) => Some(Rule::Acknowledges),
         (_, "shorter", _) => Some(Rule::LogNotUpToDate),
         (_, "transfer", _) => Some(Rule::RejectsClient),
@@ -115,7 +115,7 @@ fn compare_disabled_rules(rows: &[Row], real: &StepResult) -> Agreement {
         }
     }
 
-    for row in rows.iter().filter(|row| row.state == State::Struck) {
+    for row in rows.iter().filter(|row| row.state == State::Disabled) {
         decisive = decisive.without(row.line.rule);
     }
     require(decisive.is_empty(), "a disabled rule without a line")

@@ -26,7 +26,7 @@ pub struct Listing {
     /// The log before and after the step, if it changed, with the first index that may differ.
     pub logs: Option<(Index, [Log; 2])>,
     /// The fired rules that the lines tell.
-    pub told: Vec<Fired>,
+    pub fired: Vec<Fired>,
 }
 
 /// A variable that a step changed.
@@ -89,7 +89,7 @@ impl Listing {
         let real = step.result();
 
         let mut walk = Walk::of(step, &real);
-        let mut rows = Row::along(&walk.path, handler, &situation(step, before.role));
+        let mut rows = Row::for_path(&walk.path, handler, &situation(step, before.role));
         for row in &mut rows {
             row.fired = evidence(handler, row);
         }
@@ -118,7 +118,7 @@ impl Listing {
             rows,
             changes,
             logs,
-            told,
+            fired: told,
         };
         listing.add_compaction(&before.log, log);
         Ok(listing)

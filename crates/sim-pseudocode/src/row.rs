@@ -16,12 +16,12 @@ pub enum State {
     /// The line ran.
     Ran,
     /// The line continues in a later step.
-    Waits,
+    Waiting,
     /// The step did not reach it.
     #[default]
     Skipped,
     /// Its rule is disabled.
-    Struck,
+    Disabled,
 }
 
 impl State {
@@ -32,22 +32,22 @@ impl State {
             Self::Yes => "yes",
             Self::No => "no",
             Self::Ran => "ran",
-            Self::Waits => "waits",
+            Self::Waiting => "waits",
             Self::Skipped => "skipped",
-            Self::Struck => "struck",
+            Self::Disabled => "struck",
         }
     }
 
     /// True if the line ran, or its condition held.
     #[must_use]
     pub const fn is_hit(self) -> bool {
-        matches!(self, Self::Yes | Self::Ran | Self::Waits)
+        matches!(self, Self::Yes | Self::Ran | Self::Waiting)
     }
 
     /// True if the step's path passes through the line.
     #[must_use]
     pub const fn is_reached(self) -> bool {
-        !matches!(self, Self::Skipped | Self::Struck)
+        !matches!(self, Self::Skipped | Self::Disabled)
     }
 }
 
@@ -61,7 +61,7 @@ pub struct Row {
     /// The variables of its formulas, as it read them.
     pub values: Vec<(&'static str, Value)>,
     /// The formula with those values: `min(5, 4) = 4`. May be empty.
-    pub says: String,
+    pub formula: String,
     /// The entries that it reads or writes.
     pub cells: Vec<(NodeId, RangeInclusive<Index>)>,
     /// The role that the server leaves in this line, and the one that it takes.
@@ -72,11 +72,11 @@ pub struct Row {
 
 /// A line on a step's path, with the fields of its [`Row`].
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Visit {
+pub(crate) struct PathLine {
     pub(crate) id: &'static str,
     pub(crate) state: State,
     pub(crate) values: Vec<(&'static str, Value)>,
-    pub(crate) says: String,
+    pub(crate) formula: String,
     pub(crate) cells: Vec<(NodeId, RangeInclusive<Index>)>,
     pub(crate) transition: Option<(RoleKind, RoleKind)>,
 }
@@ -91,11 +91,15 @@ impl Row {
             is_compacted: false,
             is_read_by_lease: settings.raft.lease_reads,
         };
-        Self::along(&[], handler, &situation)
+        Self::for_path(&[], handler, &situation)
     }
 
     /// The rows that a handler shows for a path.
-    pub(crate) fn along(path: &[Visit], handler: Handler, situation: &Situation) -> Vec<Self> {
+    pub(crate) fn for_path(
+        path: &[PathLine],
+        handler: Handler,
+        situation: &Situation,
+    ) -> Vec<Self> {
         let mut rows = Vec::new();
         let mut hidden_block = None;
         for line in handler.lines(situation.config.pre_vote) {
@@ -103,7 +107,7 @@ impl Row {
                 continue;
             }
             let visit = path.iter().find(|visit| visit.id == line.id).cloned().unwrap_or_default();
-            let is_struck = line.can_be_struck && situation.config.off.contains(line.rule);
+            let is_struck = line.can_be_disabled && situation.config.off.contains(line.rule);
 
             // A rare line is of interest if it hits, or counts a candidate's own vote. Without a step, it must be struck out.
             let counts_votes = line.rule == Rule::WinsElection && visit.state.is_reached();
@@ -117,11 +121,11 @@ impl Row {
                 continue;
             }
 
-            let Visit { mut state, values, says, cells, transition, .. } = visit;
+            let PathLine { mut state, values, formula: text, cells, transition, .. } = visit;
             if is_struck {
-                state = State::Struck;
+                state = State::Disabled;
             }
-            rows.push(Self { line, state, values, says, cells, transition, fired: None });
+            rows.push(Self { line, state, values, formula: text, cells, transition, fired: None });
         }
         rows
     }

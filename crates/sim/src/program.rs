@@ -61,7 +61,7 @@ pub struct ProgramError {
     /// The kind, as a short name.
     pub kind: &'static str,
     /// The mistake, and how to correct it.
-    pub says: String,
+    pub message: String,
 }
 
 /// The first part of an answer in which our algorithm differs, given the same state and the same input.

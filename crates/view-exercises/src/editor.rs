@@ -4,7 +4,7 @@ use crate::dots::Dots;
 use crate::report::{Outcome, Report};
 use crate::state::{ExerciseState, Phase};
 use crate::texts::row;
-use scenario::{Language, key, say};
+use scenario::{Language, key, text};
 
 /// The reference of the server API. The editor completes the names that begin its indented lines.
 pub const API: &str = include_str!("api.txt");
@@ -37,7 +37,7 @@ pub struct Mark {
     /// The number, from 1.
     pub line: u32,
     /// The label at its end; may be empty.
-    pub says: String,
+    pub label: String,
     /// The reason.
     pub kind: MarkKind,
 }
@@ -62,7 +62,7 @@ pub fn cells(state: &ExerciseState, language: Language) -> Vec<CellView<'_>> {
     for (first, cell) in state.cells.numbered() {
         let name = if cell.name.is_empty() { exercise.name } else { cell.name };
         let is_vote_saved = name == "disk" && state.keeps_vote;
-        let note = if is_vote_saved { say!(language, "exercise.on-disk") } else { "" };
+        let note = if is_vote_saved { text!(language, "exercise.on-disk") } else { "" };
 
         let mut lines = Vec::new();
         for line in cell.text.split('\n') {
@@ -99,7 +99,7 @@ pub fn console(state: &ExerciseState) -> String {
 #[must_use]
 pub fn marks(state: &ExerciseState, language: Language) -> Vec<Mark> {
     if let Some((line, text)) = &state.syntax_error {
-        return vec![Mark { line: *line, says: text.clone(), kind: MarkKind::Wrong }];
+        return vec![Mark { line: *line, label: text.clone(), kind: MarkKind::Wrong }];
     }
     match &state.phase {
         Phase::Editing => template_mark(state, language).into_iter().collect(),
@@ -121,8 +121,8 @@ fn template_mark(state: &ExerciseState, language: Language) -> Option<Mark> {
     }
 
     let (before, _) = exercise.template.split_once(exercise.steps().next()?.old)?;
-    let says = row(language, &format!("will-{}", exercise.name));
-    Some(Mark { line: before.lines().count() as u32 + 1, says, kind: MarkKind::Answers })
+    let text = row(language, &format!("will-{}", exercise.name));
+    Some(Mark { line: before.lines().count() as u32 + 1, label: text, kind: MarkKind::Answers })
 }
 
 /// The line that made the mistake, labelled with the votes that it granted.
@@ -134,8 +134,8 @@ fn blame_mark(Report { blame, answers, .. }: &Report, language: Language) -> Opt
     let answers = if blame.key == "forgot" { &[] } else { &answers[..] };
     let votes: Vec<String> =
         answers.iter().map(|answer| vote_label(answer.candidate, true, language)).collect();
-    let says = votes.join(scenario::typography::comma(language));
-    Some(Mark { line: blame.line, says, kind: MarkKind::Wrong })
+    let text = votes.join(scenario::typography::comma(language));
+    Some(Mark { line: blame.line, label: text, kind: MarkKind::Wrong })
 }
 
 /// The lines that have answered the two candidates so far.
@@ -149,10 +149,10 @@ fn reply_marks(state: &ExerciseState, report: &Report, language: Language) -> Ve
 
     let mut marks: Vec<Mark> = Vec::new();
     for reply in report.replies.iter().filter(|reply| reply.record <= shown_record) {
-        let says = vote_label(reply.candidate, reply.is_yes, language);
+        let text = vote_label(reply.candidate, reply.is_yes, language);
         match marks.iter_mut().find(|mark| mark.line == reply.line) {
-            Some(mark) => mark.says.extend([", ", &says]),
-            None => marks.push(Mark { line: reply.line, says, kind: tone }),
+            Some(mark) => mark.label.extend([", ", &text]),
+            None => marks.push(Mark { line: reply.line, label: text, kind: tone }),
         }
     }
     marks
@@ -161,12 +161,12 @@ fn reply_marks(state: &ExerciseState, report: &Report, language: Language) -> Ve
 /// The lines that were seen to enforce a rule.
 fn proven_marks(state: &ExerciseState, language: Language) -> Vec<Mark> {
     let mark =
-        |&(line, key)| Mark { line, says: language.say(key).to_owned(), kind: MarkKind::Right };
+        |&(line, key)| Mark { line, label: language.text(key).to_owned(), kind: MarkKind::Right };
     state.search.proven.iter().map(mark).collect()
 }
 
 /// The label for a granted or denied vote for this candidate.
 fn vote_label(candidate: u8, is_yes: bool, language: Language) -> String {
     let key = if is_yes { key!("exercise.yes-to") } else { key!("exercise.no-to") };
-    language.say_of(key, &[("server", &format!("S{candidate}"))])
+    language.format(key, &[("server", &format!("S{candidate}"))])
 }

@@ -4,7 +4,7 @@ use crate::report::{Blame, Outcome, Report};
 use crate::state::ExerciseState;
 use crate::texts::row;
 use raft::Rule;
-use scenario::{HANDLERS, Language, say};
+use scenario::{HANDLERS, Language, text};
 
 /// The evidence for a failure. Parts that it does not have are empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -45,7 +45,7 @@ impl Evidence {
 
         let blame = &report.blame;
         Self {
-            title: say!(language, "exercise.knew", server = format!("S{}", blame.server)),
+            title: text!(language, "exercise.knew", server = format!("S{}", blame.server)),
             values: values(blame, language),
             longer: longer_runs(&report.lengths),
             faults: faults(state, report, language),
@@ -85,13 +85,13 @@ fn faults(
     let original_length = report.lengths.first()?;
     let actions = &state.replay.as_ref()?.play.timeline().branch().script().actions;
 
-    let heading = say!(language, "exercise.faults", before = original_length, n = actions.len());
+    let heading = text!(language, "exercise.faults", before = original_length, n = actions.len());
     Some((heading, actions.iter().map(|timed| scenario::mark(&timed.action, language)).collect()))
 }
 
 fn rule_heading(rule: Rule, language: Language) -> String {
     let section = view::sources::cited(rule.section(), language);
-    format!("{} {} ({section})", say!(language, "exercise.rule"), rule.id())
+    format!("{} {} ({section})", text!(language, "exercise.rule"), rule.id())
 }
 
 /// The variables that matter for a mistake that the exercises know; none for any other.

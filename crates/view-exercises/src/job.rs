@@ -54,7 +54,7 @@ impl Job {
             Ok(Some(report)) => report,
             Ok(None) => return,
             Err(ScriptError { error, correction, .. }) => {
-                Report { correction, ..Report::error(error.kind, error.says, error.line) }
+                Report { correction, ..Report::error(error.kind, error.message, error.line) }
             }
         };
 

@@ -7,7 +7,7 @@ use crate::texts::row;
 use core::fmt::Display;
 use playback::messages::search::grouped;
 use raft::Rule;
-use scenario::{Language, Line, fill, key, say};
+use scenario::{Language, Line, fill, key, text};
 use sim::Property;
 use std::cmp::Ordering;
 
@@ -18,15 +18,15 @@ pub(crate) fn sentence(state: &ExerciseState, language: Language) -> String {
     let is_shrinking = state.search.faults.is_some();
     let counted = |key| {
         let watched_cluster = grouped(state.search.watched);
-        language.say_of(key, &[("n", &grouped(passed_clusters)), ("number", &watched_cluster)])
+        language.format(key, &[("n", &grouped(passed_clusters)), ("number", &watched_cluster)])
     };
 
     match &state.phase {
         Phase::Editing if state.code == state.exercise.template => {
             row(language, &format!("write-{name}"))
         }
-        Phase::Editing => say!(language, "exercise.changed").to_owned(),
-        Phase::Searching if is_shrinking => say!(language, "exercise.shortens").to_owned(),
+        Phase::Editing => text!(language, "exercise.changed").to_owned(),
+        Phase::Searching if is_shrinking => text!(language, "exercise.shortens").to_owned(),
         Phase::Searching => counted(key!("exercise.search")),
         Phase::Passed if passed_clusters < Dots::ENOUGH => counted(key!("exercise.stopped")),
         Phase::Passed => counted(key!("exercise.holds")),
@@ -34,7 +34,7 @@ pub(crate) fn sentence(state: &ExerciseState, language: Language) -> String {
             counted(key!("exercise.watch"))
         }
         Phase::Showing(report) if !state.is_moving() => result_text(state, report, language),
-        Phase::Showing(_) | Phase::Running => say!(language, "exercise.plays").to_owned(),
+        Phase::Showing(_) | Phase::Running => text!(language, "exercise.plays").to_owned(),
     }
 }
 
@@ -74,11 +74,11 @@ fn result_text(state: &ExerciseState, report: &Report, language: Language) -> St
         ("first", &server_name(first_reply.candidate)),
         ("second", &server_name(second_reply.candidate)),
         ("term", &term),
-        ("two", &language.say(consequence)),
+        ("two", &language.text(consequence)),
         ("property", &property),
         ("violation", &explanation),
-        ("stopped", &language.say_of(error_location(blame), &location)),
-        ("differs", &language.say_of(difference_location(blame), &location)),
+        ("stopped", &language.format(error_location(blame), &location)),
+        ("differs", &language.format(difference_location(blame), &location)),
         ("wrong", &misspelt),
         ("right", &intended),
     ];
@@ -128,7 +128,7 @@ fn outcome_template(
     };
     let is_first_run = replay.is_some_and(|replay| replay.is_first);
 
-    let say = |line| language.say(line).to_owned();
+    let say = |line| language.text(line).to_owned();
     match &report.outcome {
         Outcome::Passed if state.exercise.name == "1" && is_first_run && has_elected_first => {
             say(key!("exercise.chose"))

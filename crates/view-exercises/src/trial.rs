@@ -58,7 +58,7 @@ pub(crate) fn report(run: &Scenario, judgement: Judgement) -> Report {
             // The page must not play an event that reached a limit. Others show their console output.
             let last_record = if sim_search::is_limit(&fault) { record - 1 } else { record };
 
-            let mut report = Report::error(fault.kind, fault.says, fault.line);
+            let mut report = Report::error(fault.kind, fault.message, fault.line);
             report.blame.server = server.number();
             return Report { run, stop: (time.0, last_record), correction, ..report };
         }

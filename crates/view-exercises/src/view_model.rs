@@ -9,7 +9,7 @@ use crate::sentence::sentence;
 use crate::state::{ExerciseState, Msg, Notice, Phase};
 use crate::texts::row;
 use raft::{NodeId, Term};
-use scenario::{Language, Line, key, say};
+use scenario::{Language, Line, key, text};
 use sim::{MessageId, MessageKind};
 use view::panel::Moving;
 use view::stage::{Flight, Kind, Plan, Ring, Scene};
@@ -54,7 +54,7 @@ pub struct Choice {
     /// The lines.
     pub code: String,
     /// The meaning.
-    pub means: String,
+    pub description: String,
     /// True if they were tried, and failed.
     pub has_failed: bool,
     /// The message that writes and tries them.
@@ -114,11 +114,11 @@ fn hint(step: &Step, clicks: u8, language: Language) -> Option<[String; 2]> {
 fn choices(step: &Step, tried: &[usize], language: Language) -> Vec<Choice> {
     let meanings: [String; 3] = parts(&row(language, &format!("choose-{}", step.key)));
     let mut choices = Vec::new();
-    for (position, means) in meanings.into_iter().enumerate() {
+    for (position, description) in meanings.into_iter().enumerate() {
         let has_failed = position != Step::CORRECT && tried.contains(&position);
         choices.push(Choice {
             code: step.added_lines(position),
-            means,
+            description,
             has_failed,
             msg: Msg::Choose(position),
         });
@@ -131,10 +131,10 @@ fn choices(step: &Step, tried: &[usize], language: Language) -> Vec<Choice> {
 
 fn notice(state: &ExerciseState, language: Language) -> String {
     match &state.notice {
-        Some(Notice::Text(key)) => language.say(*key).to_owned(),
+        Some(Notice::Text(key)) => language.text(*key).to_owned(),
         Some(Notice::Link(error)) => scenario::explain_link_error(error, language),
-        None if state.is_unsaved => say!(language, "exercise.unsaved").to_owned(),
-        None if state.is_from_link => say!(language, "exercise.borrowed").to_owned(),
+        None if state.is_unsaved => text!(language, "exercise.unsaved").to_owned(),
+        None if state.is_from_link => text!(language, "exercise.borrowed").to_owned(),
         None => String::new(),
     }
 }
@@ -147,7 +147,7 @@ fn add_stage_button(
     buttons: &mut Vec<(String, Msg)>,
 ) -> Option<Msg> {
     if state.phase == Phase::Editing {
-        scene.offer(say!(scene.language, "exercise.run").to_owned(), Kind::Repair);
+        scene.offer(text!(scene.language, "exercise.run").to_owned(), Kind::Repair);
         return Some(Msg::Run);
     }
 
@@ -192,7 +192,7 @@ fn mark_blamed_server(scene: &mut Scene, blame: &Blame) {
 
     server.ring = Some(Ring::Wrong);
     if blame.key == "forgot" {
-        server.notes = vec![say!(scene.language, "exercise.crashed-between").to_owned()];
+        server.notes = vec![text!(scene.language, "exercise.crashed-between").to_owned()];
     }
 }
 
@@ -215,17 +215,17 @@ fn vote_reply(position: usize, report: &Report, scene: &Scene) -> Option<Flight>
     } else {
         key!("exercise.no")
     };
-    Some(Flight { label: scene.language.say(label).to_owned(), is_wrong, ..flight })
+    Some(Flight { label: scene.language.text(label).to_owned(), is_invalid: is_wrong, ..flight })
 }
 
 /// The buttons below the code. `label` is that of the main button after a failure.
 fn buttons(state: &ExerciseState, label: String, language: Language) -> Vec<(String, Msg)> {
-    let button = |key: Line, msg| Some((language.say(key).to_owned(), msg));
+    let button = |key: Line, msg| Some((language.text(key).to_owned(), msg));
     let passed_clusters = state.search.dots.count;
     let next = if passed_clusters >= Dots::ENOUGH { state.exercise.next() } else { None };
     let next = next.map(|next| {
         let name = row(language, &format!("name-{}", next.name));
-        (say!(language, "exercise.next", name = name), Msg::Next)
+        (text!(language, "exercise.next", name = name), Msg::Next)
     });
 
     let buttons = match &state.phase {
@@ -268,7 +268,7 @@ fn button_after_failure(
     language: Language,
 ) -> (String, Msg) {
     if state.code != state.tried_code {
-        (say!(language, "exercise.run").to_owned(), Msg::Run)
+        (text!(language, "exercise.run").to_owned(), Msg::Run)
     } else if state.corrected().is_some() {
         (label, Msg::Correct)
     } else {
@@ -318,6 +318,6 @@ fn tools(state: &ExerciseState, language: Language) -> Vec<(String, Msg)> {
 
     all.into_iter()
         .filter(|(is_offered, ..)| *is_offered)
-        .map(|(_, key, msg)| (language.say(key).to_owned(), msg))
+        .map(|(_, key, msg)| (language.text(key).to_owned(), msg))
         .collect()
 }

@@ -208,7 +208,7 @@ fn the_whole_server_holds_and_an_edit_ends_what_the_search_said() {
 
 #[test]
 fn a_mistake_in_the_code_is_marked_at_its_line() {
-    for (line, says) in [
+    for (line, text) in [
         ("while (!this.votedFor) {}", "S3 stopped at your line 4. A loop never ends."),
         ("this.requestVote({ term })", "no verdict"),
         ("if (this.votedFor) { // }", "A “}” is missing."),
@@ -218,7 +218,7 @@ fn a_mistake_in_the_code_is_marked_at_its_line() {
         ("this.votedfor = candidate", "line 4. There is no “votedfor”. Did you mean “votedFor”?"),
     ] {
         let mut page = Page::open("own", Some(&with_line(line)));
-        page.says(Msg::Run, says);
+        page.says(Msg::Run, text);
         page.tell(Msg::Correct);
         assert!(!page.workshop.code().contains("votedfor"));
     }
@@ -373,7 +373,7 @@ fn each_answer_stands_at_its_line_and_only_the_cell_that_matters_is_open() {
     };
     page.says(Msg::Run, "S3 said yes to S1 and no to S2.");
     let marks = page.sheet().marks;
-    let marks: Vec<_> = marks.iter().map(|it| (it.line, it.says.as_str(), it.kind)).collect();
+    let marks: Vec<_> = marks.iter().map(|it| (it.line, it.label.as_str(), it.kind)).collect();
     assert_eq!(marks, [(6, "yes to S1", MarkKind::Right), (4, "no to S2", MarkKind::Right)]);
     assert_eq!(open(&page), [(1, true), (9, false)]);
     page.tell(page.sheet().button.unwrap());

@@ -64,7 +64,7 @@ mod update;
 pub use geometry::shapes;
 pub use host::task::{ButtonView, TaskView};
 pub use host::{events, queries};
-pub use log_reader::{DateOrder, Limit, Note, Skipped, Unit, is_log};
+pub use log_reader::{DateOrder, FileSkipReason, Limit, SkippedFile, Unit, is_log};
 pub use page::Page;
 pub use panel::keys;
 pub use playback::Visit;

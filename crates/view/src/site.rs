@@ -5,7 +5,7 @@
 //! attribute, and so omits the links to those.
 
 use crate::text::words::Language;
-use scenario::say;
+use scenario::text;
 
 /// The first word in the address of a puzzle.
 pub const PUZZLES: &str = "puzzle";
@@ -36,12 +36,12 @@ impl Section {
     #[must_use]
     pub fn label(self, language: Language) -> &'static str {
         match self {
-            Self::Learn => say!(language, "scene.site-learn"),
-            Self::Lab => say!(language, "scene.site-lab"),
-            Self::Practice => say!(language, "scene.site-practice"),
-            Self::Import => say!(language, "scene.site-import"),
-            Self::Manual => say!(language, "scene.site-manual"),
-            Self::Search => say!(language, "scene.site-search"),
+            Self::Learn => text!(language, "scene.site-learn"),
+            Self::Lab => text!(language, "scene.site-lab"),
+            Self::Practice => text!(language, "scene.site-practice"),
+            Self::Import => text!(language, "scene.site-import"),
+            Self::Manual => text!(language, "scene.site-manual"),
+            Self::Search => text!(language, "scene.site-search"),
         }
     }
 

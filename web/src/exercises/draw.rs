@@ -3,7 +3,7 @@
 use super::storage;
 use crate::ports;
 use crate::scene::scene;
-use scenario::say;
+use scenario::text;
 use scenario::typography::needs_space;
 use view::stage::Press;
 use view::words::Language;
@@ -47,10 +47,10 @@ pub(super) fn exercise(
     let console = view_exercises::console(state);
     let press = notify
         .filter_reform(move |press| if press == Press::Button { action.clone() } else { None });
-    let button = |(place, (says, msg)): (usize, &(String, Msg))| {
+    let button = |(place, (text, msg)): (usize, &(String, Msg))| {
         let look = if place == 0 && *msg != Msg::Stop { "primary" } else { "plain" };
         let class = classes!(look, (*msg == Msg::Search).then_some("is-breaking"));
-        html! { <button {class} onclick={on_click(notify, msg.clone())}>{ says }</button> }
+        html! { <button {class} onclick={on_click(notify, msg.clone())}>{ text }</button> }
     };
     let section_class = classes!("front-play", sheet.is_of_search.then_some("is-of-search"));
     html! {
@@ -77,7 +77,7 @@ pub(super) fn exercise(
                 if !console.is_empty() {
                     <section
                         class="own-console"
-                        aria-label={say!(language, "exercise.console")}
+                        aria-label={text!(language, "exercise.console")}
                         tabindex="0"
                     >
                         <pre translate="no">{ console }</pre>
@@ -97,12 +97,12 @@ pub(super) fn exercise(
                 <div class="own-buttons">{ for sheet.buttons.iter().enumerate().map(button) }</div>
                 if let Some((url, is_copied)) = shared {
                     <label class="own-link">
-                        { say!(language, "exercise.link") }
+                        { text!(language, "exercise.link") }
                         if *is_copied {
-                            <b role="status">{ " · " }{ say!(language, "exercise.copied") }</b>
+                            <b role="status">{ " · " }{ text!(language, "exercise.copied") }</b>
                         }
                         if view::tools::is_local(url) {
-                            { " " }{ say!(language, "link-local") }
+                            { " " }{ text!(language, "link-local") }
                         }
                         <input
                             type="text"
@@ -134,10 +134,10 @@ fn foot(
     language: Language,
     notify: &Callback<Msg>,
 ) -> Html {
-    let tool = |(says, msg): &(String, Msg)| {
+    let tool = |(text, msg): &(String, Msg)| {
         html! {
-            <button key={says.clone()} class="plain" onclick={on_click(notify, msg.clone())}>
-                { says }
+            <button key={text.clone()} class="plain" onclick={on_click(notify, msg.clone())}>
+                { text }
             </button>
         }
     };
@@ -156,13 +156,13 @@ fn foot(
     html! {
         <footer>
             <>{ for sheet.tools.iter().map(tool) }</>
-            if sheet.tools.len() < 3 { <span>{ say!(language, "exercise.private") }</span> }
+            if sheet.tools.len() < 3 { <span>{ text!(language, "exercise.private") }</span> }
             <span class="front-spring" />
             <label>
-                { say!(language, "exercise.open") }
+                { text!(language, "exercise.open") }
                 <input class="unseen" type="file" {onchange} />
             </label>
-            <button class="plain" onclick={save}>{ say!(language, "exercise.save") }</button>
+            <button class="plain" onclick={save}>{ text!(language, "exercise.save") }</button>
         </footer>
     }
 }
@@ -176,7 +176,7 @@ fn dots(all: &Dots, language: Language, notify: &Callback<Msg>) -> Html {
             >
                 { for all.paths.iter().map(|path| html! { <path d={path.clone()} /> }) }
             </svg>
-            <span>{ say!(language, "exercise.watch-one") }</span>
+            <span>{ text!(language, "exercise.watch-one") }</span>
         </button>
     }
 }
@@ -205,14 +205,14 @@ fn choices(all: &[Choice], language: Language, notify: &Callback<Msg>) -> Html {
                 class={it.has_failed.then_some("has-failed")}
                 onclick={on_click(notify, it.msg.clone())}
             >
-                <b>if it.has_failed { { "✗ " } }{ &it.means }</b>
+                <b>if it.has_failed { { "✗ " } }{ &it.description }</b>
                 <code translate="no">{ &it.code }</code>
             </button>
         }
     };
     html! {
         <div class="own-choices">
-            <h2>{ say!(language, "exercise.choose") }</h2>
+            <h2>{ text!(language, "exercise.choose") }</h2>
             { for all.iter().map(choice) }
         </div>
     }
@@ -232,13 +232,13 @@ fn evidence_panel(proof: &Evidence, language: Language, notify: &Callback<Msg>) 
         }
         None => html! { <li>{ "✓ " }{ *name }</li> },
     };
-    let value = |[name, value, means]: &[String; 3]| {
+    let value = |[name, value, description]: &[String; 3]| {
         html! {
             <div>
                 <dt translate="no">{ name }</dt>
                 <dd>
                     <span translate="no">{ value }</span>
-                    if !means.is_empty() { { " " }<i>{ means }</i> }
+                    if !description.is_empty() { { " " }<i>{ description }</i> }
                 </dd>
             </div>
         }
@@ -259,8 +259,8 @@ fn evidence_panel(proof: &Evidence, language: Language, notify: &Callback<Msg>) 
                 <h2>{ &proof.title }</h2>
                 <dl>{ for proof.values.iter().map(value) }</dl>
             }
-            if let Some((name, says)) = &proof.rule {
-                <p><b>{ name }</b>{ " " }<span lang="en">{ *says }</span></p>
+            if let Some((name, text)) = &proof.rule {
+                <p><b>{ name }</b>{ " " }<span lang="en">{ *text }</span></p>
             }
             if let Some((title, faults)) = &proof.faults {
                 <h2>{ title }</h2>
@@ -270,7 +270,7 @@ fn evidence_panel(proof: &Evidence, language: Language, notify: &Callback<Msg>) 
                 </ul>
             }
             if !proof.handlers.is_empty() {
-                <h2>{ say!(language, "exercise.handlers") }</h2>
+                <h2>{ text!(language, "exercise.handlers") }</h2>
                 <ul>{ for proof.handlers.iter().map(handler) }</ul>
             }
         </div>
@@ -290,16 +290,16 @@ fn reference(state: &ExerciseState, language: Language) -> Html {
                 { " " }
                 <kbd>{ "Enter" }</kbd>
                 { " " }
-                { say!(language, "exercise.runs-it") }
+                { text!(language, "exercise.runs-it") }
             </span>
             if !state.exercise().is_whole_server() {
                 <details>
-                    <summary>{ say!(language, "exercise.given") }</summary>
+                    <summary>{ text!(language, "exercise.given") }</summary>
                     <pre tabindex="0" translate="no">{ state.exercise().provided_code() }</pre>
                 </details>
             }
             <details>
-                <summary>{ say!(language, "exercise.api") }</summary>
+                <summary>{ text!(language, "exercise.api") }</summary>
                 <pre tabindex="0" lang="en" translate="no">{ view_exercises::API }</pre>
             </details>
         </div>

@@ -1,6 +1,6 @@
 //! The contents of the editor, as plain values for `web/editor`.
 
-use scenario::say;
+use scenario::text;
 use serde::Serialize;
 use view::words::Language;
 use view_exercises::{CellView, ExerciseState, Mark, MarkKind};
@@ -30,15 +30,17 @@ impl<'a> Contents<'a> {
         let cells = view_exercises::cells(state, language);
         let marked = view_exercises::marks(state, language);
         let description = marked.iter().find(|it| it.kind == MarkKind::Wrong).map_or_else(
-            || say!(language, "exercise.keys").to_owned(),
-            |it| format!("{} {}: {}", say!(language, "exercise.line"), it.line, it.says),
+            || text!(language, "exercise.keys").to_owned(),
+            |it| format!("{} {}: {}", text!(language, "exercise.line"), it.line, it.label),
         );
         let lines = cells.iter().flat_map(|cell| cell.lines.iter().zip(cell.first..));
         let given = lines
             .filter(|((_, is_given), line)| *is_given && marked.iter().all(|it| it.line != *line));
         let mut marks: Vec<_> = given.map(|(_, line)| (line, "is-given", String::new())).collect();
         marks.extend(
-            marked.into_iter().map(|Mark { line, says, kind: tone }| (line, class(tone), says)),
+            marked
+                .into_iter()
+                .map(|Mark { line, label: text, kind: tone }| (line, class(tone), text)),
         );
         let section =
             |CellView { title, note, first, is_open, .. }| Section { title, note, first, is_open };

@@ -9,7 +9,7 @@ use crate::shell::Shell;
 use crate::{ports, site};
 use gloo_timers::callback::Timeout;
 use playback::Playback;
-use scenario::{Line, key, say};
+use scenario::{Line, key, text};
 use view::choice::Theme;
 use view::user_code::UserCode;
 use view::words::Language;
@@ -83,7 +83,7 @@ impl Component for ExerciseScreen {
         let language = crate::downloads::language();
         let theme = ports::theme();
         ports::apply_preferences(language, theme);
-        ports::document().set_title(&format!("{} · Raft Playground", say!(language, "own-rules")));
+        ports::document().set_title(&format!("{} · Raft Playground", text!(language, "own-rules")));
         Self {
             open: Err(key!("exercise.loading")),
             language,
@@ -173,12 +173,12 @@ impl Component for ExerciseScreen {
                 language,
                 &on_input,
             ),
-            Err(why) => html! { <main><p role="status">{ language.say(*why) }</p></main> },
+            Err(why) => html! { <main><p role="status">{ language.text(*why) }</p></main> },
         };
         let preferences = html! {
             <>
-                { languages(language, say!(language, "language"), &on_language) }
-                { colours(theme, say!(language, "colours"), &on_theme) }
+                { languages(language, text!(language, "language"), &on_language) }
+                { colours(theme, text!(language, "colours"), &on_theme) }
             </>
         };
 

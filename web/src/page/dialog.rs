@@ -6,7 +6,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, sign_button};
 use crate::tools::tool::{Slot, Tools};
 use crate::{ports, site};
-use scenario::say;
+use scenario::text;
 use std::rc::Rc;
 use view::Section;
 use view::choice::{Opening, Tab, Theme, Tool};
@@ -89,7 +89,7 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
                     <header>
                         <h2 key={heading(open, language)}>{ heading(open, language) }</h2>
                         if matches!(open, Dialog::Share(_)) { { site::manual_link("playground.html#share-a-run", language) } }
-                        { sign_button("plain icon", say!(language, "close"), "×", Msg::Close, dispatch) }
+                        { sign_button("plain icon", text!(language, "close"), "×", Msg::Close, dispatch) }
                     </header>
                     { inside(open, props, language) }
                 </div>
@@ -100,12 +100,12 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
 
 fn heading(dialog: &Dialog, language: Language) -> &'static str {
     match dialog {
-        Dialog::Lessons(_) => say!(language, "lessons-title"),
-        Dialog::Share(_) => say!(language, "share-title"),
-        Dialog::Text(_) => say!(language, "copy"),
-        Dialog::Help(_) => say!(language, "help-title"),
-        Dialog::Branches => say!(language, "branches"),
-        Dialog::Menu => say!(language, "menu"),
+        Dialog::Lessons(_) => text!(language, "lessons-title"),
+        Dialog::Share(_) => text!(language, "share-title"),
+        Dialog::Text(_) => text!(language, "copy"),
+        Dialog::Help(_) => text!(language, "help-title"),
+        Dialog::Branches => text!(language, "branches"),
+        Dialog::Menu => text!(language, "menu"),
     }
 }
 
@@ -145,9 +145,9 @@ fn menu(props: &Props) -> Html {
     let others = Language::ALL.iter().filter(|other| *other != language);
     let is_log = props.is_log;
     let other_mode = if props.is_manual {
-        say!(language, "mode-to-auto")
+        text!(language, "mode-to-auto")
     } else {
-        say!(language, "mode-to-manual")
+        text!(language, "mode-to-manual")
     };
     let tools = if is_log {
         &[]
@@ -171,21 +171,21 @@ fn menu(props: &Props) -> Html {
             <ul class="choices for-phones">
                 if !is_log {
                     { for mode_item }
-                    { item(say!(language, "note-add"), None, Msg::BeginNote) }
+                    { item(text!(language, "note-add"), None, Msg::BeginNote) }
                 }
                 { for tool_items }
             </ul>
             <ul class="choices">
-                { item(say!(language, "fresh"), None, Msg::Restart(ports::short_seed())) }
-                { item(say!(language, "log-open"), None, Msg::OpenTool(Tool::Log)) }
+                { item(text!(language, "fresh"), None, Msg::Restart(ports::short_seed())) }
+                { item(text!(language, "log-open"), None, Msg::OpenTool(Tool::Log)) }
                 if !is_log {
-                    { item(say!(language, "branches"), None, Msg::Open(Opening::Branches)) }
+                    { item(text!(language, "branches"), None, Msg::Open(Opening::Branches)) }
                 }
-                { item(say!(language, "zoom-in"), None, Msg::Zoom(1.0 / ZOOM)) }
-                { item(say!(language, "colours"), None, Msg::Paint(ports::other_theme(theme))) }
-                { item(say!(language, "help-title"), None, Msg::Open(Opening::Help)) }
+                { item(text!(language, "zoom-in"), None, Msg::Zoom(1.0 / ZOOM)) }
+                { item(text!(language, "colours"), None, Msg::Paint(ports::other_theme(theme))) }
+                { item(text!(language, "help-title"), None, Msg::Open(Opening::Help)) }
                 <li>
-                    <a class="choice" href="#start">{ say!(language, "new-here") }</a>
+                    <a class="choice" href="#start">{ text!(language, "new-here") }</a>
                 </li>
             </ul>
             <ul class="choices is-row">
@@ -210,9 +210,9 @@ fn refused(text: &str, language: Language) -> Html {
     };
     html! {
         <div class="share">
-            <p>{ say!(language, "copy-refused") }</p>
+            <p>{ text!(language, "copy-refused") }</p>
             <textarea
-                aria-label={say!(language, "copy")}
+                aria-label={text!(language, "copy")}
                 readonly=true
                 autofocus=true
                 rows="12"
@@ -225,8 +225,8 @@ fn refused(text: &str, language: Language) -> Html {
 }
 
 fn help(keys: &[(&'static str, String)]) -> Html {
-    let row = |(keys, means): &(&'static str, String)| {
-        html! { <tr><th scope="row"><kbd>{ *keys }</kbd></th><td>{ means }</td></tr> }
+    let row = |(keys, description): &(&'static str, String)| {
+        html! { <tr><th scope="row"><kbd>{ *keys }</kbd></th><td>{ description }</td></tr> }
     };
     html! { <table class="keys"><tbody>{ for keys.iter().map(row) }</tbody></table> }
 }
@@ -239,9 +239,9 @@ fn rename(branch: &BranchView, language: Language, dispatch: &Dispatch) -> Html 
     });
     html! {
         <div key={id.0} class="share">
-            <span>{ say!(language, "branch-name") }</span>
+            <span>{ text!(language, "branch-name") }</span>
             <input
-                aria-label={say!(language, "branch-name")}
+                aria-label={text!(language, "branch-name")}
                 type="text"
                 maxlength="40"
                 autocomplete="off"
@@ -272,7 +272,7 @@ fn branches(branches: &[BranchView], language: Language, dispatch: &Dispatch) ->
                 >
                     { &branch.label }
                     if branch.is_current {
-                        <span class="badge">{ say!(language, "branch-current") }</span>
+                        <span class="badge">{ text!(language, "branch-current") }</span>
                     }
                 </button>
             </li>
@@ -282,7 +282,7 @@ fn branches(branches: &[BranchView], language: Language, dispatch: &Dispatch) ->
         branches.iter().filter(|branch| branch.is_current).map(|it| rename(it, language, dispatch));
     html! {
         <>
-            <p class="hint">{ say!(language, "branches-hint") }</p>
+            <p class="hint">{ text!(language, "branches-hint") }</p>
             { for name_field }
             <ul class="choices">{ for branches.iter().map(branch) }</ul>
         </>

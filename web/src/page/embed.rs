@@ -11,7 +11,7 @@ use crate::panel::pins::pinned;
 use crate::panel::scrubber::{EMBED, Scrubber};
 use crate::panel::why::why_line;
 use crate::scene::scene;
-use scenario::say;
+use scenario::text;
 use std::rc::Rc;
 use view::choice::{Panel, Tab};
 use view::msg::Msg;
@@ -150,7 +150,7 @@ impl App {
         let onclick = on_click(&self.dispatch, Msg::Figure(FigureMsg::StartAgain));
         html! {
             <button class="small start-again" {onclick}>
-                { say!(self.page.chrome.language, "start-again") }
+                { text!(self.page.chrome.language, "start-again") }
             </button>
         }
     }
@@ -180,7 +180,7 @@ impl App {
     /// The link to the full playground. The run pauses before the reader follows it, so that it
     /// shows this moment.
     fn playground_link(&self, embed: &EmbedView) -> Html {
-        let says = say!(self.page.chrome.language, "open-in-playground");
+        let text = text!(self.page.chrome.language, "open-in-playground");
         let is_playing = self.page.run.timeline.is_playing;
         let stop = move |dispatch: Dispatch| {
             if is_playing {
@@ -200,7 +200,7 @@ impl App {
                     if event.key() == "Enter" { stop(focused.clone()) }
                 }}
             >
-                { says }
+                { text }
                 <svg viewBox="0 0 12 12" aria-hidden="true">
                     <path d="M5 2H2v8h8V7M7 1h4v4M11 1 5.500 6.500" />
                 </svg>

@@ -9,7 +9,7 @@ use crate::panel::headline::watch_button;
 use crate::panel::undo::Undo;
 use crate::preferences::{colours, languages};
 use crate::{ports, site};
-use scenario::say;
+use scenario::text;
 use std::rc::Rc;
 use view::Section;
 use view::choice::{Opening, Theme, Tool};
@@ -58,7 +58,7 @@ impl Drawing for Header {
         let send = |msg: Msg| on_click(dispatch, msg);
         let can_redo = self.undo.as_ref().is_some_and(|undo| undo.can_redo);
         let opens_log = *tool == Some(Tool::Log);
-        let needs_engine = is_log.then_some(say!(language, "log-needs-engine"));
+        let needs_engine = is_log.then_some(text!(language, "log-needs-engine"));
         let button_class = classes!("plain", "tool", "open-log", opens_log.then_some("is-open"));
         let bar_class = classes!(
             "site",
@@ -69,12 +69,12 @@ impl Drawing for Header {
         );
         html! {
             <header class={bar_class}>
-                <h1 class="brand" title={say!(language, "tagline")}>{ site::brand() }</h1>
+                <h1 class="brand" title={text!(language, "tagline")}>{ site::brand() }</h1>
                 <div class="site-fold">{ self.site_links() }</div>
                 { site::link(Section::Search, None, "site-search", *language) }
                 if *has_user_code {
                     <button class="plain" onclick={back_to_code.clone()}>
-                        { say!(language, "own-back") }
+                        { text!(language, "own-back") }
                     </button>
                 }
                 if *is_log {
@@ -83,7 +83,7 @@ impl Drawing for Header {
                         class={button_class}
                         onclick={send(Msg::OpenTool(Tool::Log))}
                     >
-                        { say!(language, "log-open") }
+                        { text!(language, "log-open") }
                     </button>
                 }
                 if self.offers_walkthrough {
@@ -92,7 +92,7 @@ impl Drawing for Header {
                 if let Some(undo) = &self.undo { { undo.buttons(false, *language, dispatch) } }
                 if self.offers_last_run && header.title.is_empty() && !self.offers_walkthrough {
                     <a class="continue-run" href={format!("#{}", ports::CONTINUE)}>
-                        { say!(language, "scene.continue-run") }
+                        { text!(language, "scene.continue-run") }
                     </a>
                 }
                 if !header.title.is_empty() {
@@ -110,16 +110,16 @@ impl Drawing for Header {
                 <button
                     class="share-run"
                     disabled={*is_log}
-                    title={is_log.then_some(say!(language, "log-no-link"))}
+                    title={is_log.then_some(text!(language, "log-no-link"))}
                     onclick={send(Msg::Open(Opening::Share))}
                 >
-                    { say!(language, "share") }
+                    { text!(language, "share") }
                 </button>
                 <button
                     data-name={button_of(Tool::Log)}
                     class="plain icon more"
-                    aria-label={say!(language, "menu")}
-                    title={say!(language, "menu")}
+                    aria-label={text!(language, "menu")}
+                    title={text!(language, "menu")}
                     onclick={send(Msg::Open(Opening::Menu))}
                 >
                     <svg viewBox="0 0 16 14" aria-hidden="true">
@@ -186,8 +186,8 @@ fn items(badge: &str) -> impl Iterator<Item = Html> {
 pub(super) fn preferences(language: Language, theme: Theme, dispatch: &Dispatch) -> Html {
     html! {
         <>
-            { languages(language, say!(language, "language"), &dispatch.reform(Msg::Speak)) }
-            { colours(theme, say!(language, "colours"), &dispatch.reform(Msg::Paint)) }
+            { languages(language, text!(language, "language"), &dispatch.reform(Msg::Speak)) }
+            { colours(theme, text!(language, "colours"), &dispatch.reform(Msg::Paint)) }
         </>
     }
 }

@@ -108,7 +108,7 @@ impl Host {
     /// Accepts a port, and reports why there is no run.
     pub(crate) fn connect_without_run(&mut self, port: MessagePort, why: &str) {
         self.accept(port, String::new(), 0.0);
-        self.say(&Told::Error { says: why.to_owned() });
+        self.post(&Told::Error { message: why.to_owned() });
     }
 
     /// Replaces any earlier port, and reports that the player is ready.
@@ -120,9 +120,9 @@ impl Host {
         self.teller = Teller::default();
         self.task = TaskView::default();
 
-        self.say(&Told::Ready { title, end });
+        self.post(&Told::Ready { title, end });
         if self.height > 0.0 {
-            self.say(&Told::Resize { height: self.height });
+            self.post(&Told::Resize { height: self.height });
         }
     }
 
@@ -130,7 +130,7 @@ impl Host {
     pub(crate) fn send_events(&mut self, store: &Store, chrome: &Chrome) {
         let task = TaskView::of(store).unwrap_or_default();
         if task != self.task {
-            self.say(&task);
+            self.post(&task);
             self.task = task;
         }
 
@@ -141,7 +141,7 @@ impl Host {
         }
         self.reported_at = now;
         for news in self.teller.news(store, chrome.notice.as_ref()) {
-            self.say(&news);
+            self.post(&news);
         }
     }
 
@@ -149,7 +149,7 @@ impl Host {
     pub(crate) fn report_height(&mut self, height: f64) {
         if height != self.height {
             self.height = height;
-            self.say(&Told::Resize { height });
+            self.post(&Told::Resize { height });
         }
     }
 
@@ -159,7 +159,7 @@ impl Host {
             Ok(value) => (value, None),
             Err(error) => (None, Some(error)),
         };
-        self.say(&Answer { id, value, error });
+        self.post(&Answer { id, value, error });
     }
 
     /// Accepts a query to open a run that this screen cannot show. The next screen greets the host anew.
@@ -173,7 +173,7 @@ impl Host {
             .forget();
     }
 
-    fn say(&self, what: &impl Serialize) {
+    fn post(&self, what: &impl Serialize) {
         // A port that was closed hears nothing, and a value made of numbers and texts is one that can
         // be said.
         if let (Some(port), Ok(value)) = (&self.port, serde_wasm_bindgen::to_value(what)) {

@@ -11,7 +11,7 @@ use crate::panel::undo::Undo;
 use crate::panel::why::why_line;
 use crate::ports;
 use crate::tools::tool::Slot;
-use scenario::say;
+use scenario::text;
 use std::rc::Rc;
 use view::Page;
 use view::choice::{Panel, Tab, Tool};
@@ -144,6 +144,6 @@ impl App {
 
     /// The name of the panel that has the tab of Why, if another one does.
     fn instead_of_why(&self) -> Option<&'static str> {
-        self.page.pending.as_ref().map(|_| say!(self.page.chrome.language, "pending-tab"))
+        self.page.pending.as_ref().map(|_| text!(self.page.chrome.language, "pending-tab"))
     }
 }

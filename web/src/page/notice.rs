@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::sign_button;
-use scenario::say;
+use scenario::text;
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
@@ -21,7 +21,7 @@ pub(crate) fn notice(
             if let Some(notice) = notice {
                 <div class={notice_class}>
                     <p key={notice.text.clone()}>{ &notice.text }</p>
-                    { sign_button("plain icon", say!(language, "dismiss"), "×", Msg::Dismiss, dispatch) }
+                    { sign_button("plain icon", text!(language, "dismiss"), "×", Msg::Dismiss, dispatch) }
                 </div>
             }
         </div>

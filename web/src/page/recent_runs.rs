@@ -1,7 +1,7 @@
 //! The list of saved runs in the menu.
 
 use crate::ports;
-use scenario::say;
+use scenario::text;
 use view::RecentRun;
 use view::words::Language;
 use wasm_bindgen::JsValue;
@@ -34,7 +34,7 @@ pub(super) fn RecentRuns(&Props { language }: &Props) -> Html {
 
     html! {
         <section class="recent-runs">
-            <h3>{ say!(language, "recent-runs") }</h3>
+            <h3>{ text!(language, "recent-runs") }</h3>
             <ul class="choices">
                 { for runs.into_iter().enumerate().map(|(position, run)| item(position, run, &deleted, language)) }
             </ul>
@@ -51,7 +51,7 @@ fn item(
     let id = run.id;
     let (name, size) = run.describe(language);
     let time = if ports::unsaved_runs().contains(&id) {
-        say!(language, "recent-unsaved").to_owned()
+        text!(language, "recent-unsaved").to_owned()
     } else if run.changed_at > 0 {
         let date = js_sys::Date::new(&JsValue::from(run.changed_at as f64));
         date.to_locale_string(language.code(), &JsValue::UNDEFINED).into()
@@ -61,9 +61,9 @@ fn item(
 
     let is_deleted = deleted.iter().any(|(_, other)| other.id == id);
     let (label, sign) = if is_deleted {
-        (say!(language, "course-undo", title = name), "↺")
+        (text!(language, "course-undo", title = name), "↺")
     } else {
-        (say!(language, "recent-delete", title = name), "×")
+        (text!(language, "recent-delete", title = name), "×")
     };
     let href = if is_deleted { None } else { Some(format!("#{}/{id}", ports::CONTINUE)) };
     let deleted = deleted.clone();

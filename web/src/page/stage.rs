@@ -12,7 +12,7 @@ use crate::panel::word::{Reach, definition, with_glossary};
 use crate::scene::{AGAIN, glyph, scene};
 use crate::site;
 use scenario::typography::colon;
-use scenario::{Word, say};
+use scenario::{GlossaryTerm, text};
 use view::Section;
 use view::choice::Opening;
 use view::msg::Msg;
@@ -62,7 +62,7 @@ impl App {
                         </h1>
                         if let Some(list) = &stage.modifications {
                             <p key={list.clone()} class="telling-modified">
-                                { say!(language, "modified-raft") }
+                                { text!(language, "modified-raft") }
                                 { colon(language) }
                                 { list }
                             </p>
@@ -77,7 +77,7 @@ impl App {
                         }
                         if lesson.is_last && panel.offers_log_editor && !presents && stage.walkthrough.is_none() {
                             <p>
-                                { button("small", say!(language, "table-edit-these"), edit_logs, dispatch) }
+                                { button("small", text!(language, "table-edit-these"), edit_logs, dispatch) }
                             </p>
                         }
                         { exercise_link(lesson, panel.exercise.as_ref(), language) }
@@ -89,20 +89,20 @@ impl App {
                                 disabled={lesson.place <= 1 && !lesson.is_left}
                                 onclick={on_click(dispatch, Msg::PreviousNote)}
                             >
-                                { say!(language, "back") }
+                                { text!(language, "back") }
                             </button>
                             <span>
-                                { say!(language, "note-of", place = lesson.place, of = lesson.of) }
+                                { text!(language, "note-of", place = lesson.place, of = lesson.of) }
                             </span>
                             if !presents { { self.article_link(lesson) } }
                             if lesson.is_last && stage.walkthrough.is_some() {
-                                { button("primary", say!(language, "watch-done"), Msg::CloseLesson, dispatch) }
+                                { button("primary", text!(language, "watch-done"), Msg::CloseLesson, dispatch) }
                             } else {
                                 { onward(lesson, language, dispatch) }
                             }
                             if presents {
                                 <button
-                                    aria-label={say!(language, "stage-leave")}
+                                    aria-label={text!(language, "stage-leave")}
                                     onclick={go(Screen::Stage)}
                                 >
                                     { "×" }
@@ -124,14 +124,14 @@ impl App {
                 { site::navigation(Some(Section::Learn), preferences, language) }
                 <span class="front-spring" />
                 if stage.walkthrough.is_some() {
-                    { button("lab", say!(language, "close"), Msg::CloseLesson, dispatch) }
+                    { button("lab", text!(language, "close"), Msg::CloseLesson, dispatch) }
                 } else {
                     if crate::ports::reachable_course(language).is_none() {
-                        { button("plain", say!(language, "stage-lessons"), Msg::Open(Opening::Lessons), dispatch) }
+                        { button("plain", text!(language, "stage-lessons"), Msg::Open(Opening::Lessons), dispatch) }
                     }
-                    { button("plain is-wide", say!(language, "stage-present"), Msg::Screen(Screen::Present), dispatch) }
-                    { button("plain is-wide", say!(language, "share"), Msg::Open(Opening::Share), dispatch) }
-                    { button("lab", say!(language, "stage-open-lab"), Msg::Screen(Screen::Lab), dispatch) }
+                    { button("plain is-wide", text!(language, "stage-present"), Msg::Screen(Screen::Present), dispatch) }
+                    { button("plain is-wide", text!(language, "share"), Msg::Open(Opening::Share), dispatch) }
+                    { button("lab", text!(language, "stage-open-lab"), Msg::Screen(Screen::Lab), dispatch) }
                 }
             </header>
         }
@@ -156,7 +156,7 @@ impl App {
         if lesson.place > 1 {
             href += &format!("#step-{}", lesson.place);
         }
-        html! { <a {href}>{ say!(language, "stage-article") }</a> }
+        html! { <a {href}>{ text!(language, "stage-article") }</a> }
     }
 
     /// The same with what may lie over it.
@@ -172,15 +172,15 @@ impl App {
         let language = self.page.chrome.language;
         let dispatch = &self.dispatch;
         let is_playing = stage.walkthrough.unwrap_or(self.store.is_moving());
-        let plays = if is_playing { say!(language, "pause") } else { say!(language, "play") };
+        let plays = if is_playing { text!(language, "pause") } else { text!(language, "play") };
         html! {
             <footer>
                 if lesson.goal.is_some() {
-                    { button("plain", say!(language, "start-again"), Msg::StartAgain, dispatch) }
+                    { button("plain", text!(language, "start-again"), Msg::StartAgain, dispatch) }
                 } else if lesson.place > 1 && stage.walkthrough.is_none() {
                     <button class="plain" onclick={on_click(&self.dispatch, Msg::Replay)}>
                         { glyph(AGAIN) }
-                        { say!(language, "stage-replay") }
+                        { text!(language, "stage-replay") }
                     </button>
                 }
                 if is_playing || stage.walkthrough.is_some() || !self.store.playback().is_at_note() {
@@ -195,15 +195,16 @@ impl App {
         let narration = &stage.narration;
         let lesson = &panel;
         let language = self.page.chrome.language;
-        let is_large = |word: &&Word| word.find(&narration.large, language).is_some();
-        let (large, rest): (Vec<Word>, Vec<Word>) = panel.words.iter().partition(is_large);
+        let is_large = |word: &&GlossaryTerm| word.find(&narration.large, language).is_some();
+        let (large, rest): (Vec<GlossaryTerm>, Vec<GlossaryTerm>) =
+            panel.words.iter().partition(is_large);
         // A question follows its setup, which scrolls if both do not fit.
         let is_asking = lesson.question.as_ref().is_some_and(|it| !it.text.is_empty());
         let setup = is_asking.then_some("is-setup");
         let tabindex = is_asking.then_some("0");
         // While a step plays, the text is about an earlier picture.
         let described = if lesson.is_passing { None } else { Some(&narration.scene) };
-        let told = |text: &str, words: &[Word]| {
+        let told = |text: &str, words: &[GlossaryTerm]| {
             let between = |plain: &str| with_servers(plain, described);
             with_glossary(&unbroken(text, language), words, language, &between)
         };
@@ -213,7 +214,7 @@ impl App {
                     <p key={asked.id()} class={classes!("telling-word", setup)}>
                         { definition(asked, &format!("× {}", asked.forms(language).next().unwrap_or_default()), Reach::Tab, language) }
                         { colon(language) }
-                        { asked.says(language) }
+                        { asked.definition(language) }
                     </p>
                 } else {
                     <p
@@ -234,7 +235,7 @@ impl App {
                 aria-live="polite"
                 tabindex="0"
                 role="group"
-                aria-label={say!(language, "panel.lesson")}
+                aria-label={text!(language, "panel.lesson")}
             >
                 if !narration.above.is_empty() {
                     <p key={narration.above.clone()} class="telling-above">
@@ -251,7 +252,7 @@ impl App {
                     <div class="goal">
                         { aims(goal) }
                         if goal.reached.is_none() {
-                            <small>{ say!(language, "stage-crash") }</small>
+                            <small>{ text!(language, "stage-crash") }</small>
                         }
                     </div>
                 } else if let Some(question) = &lesson.question {
@@ -265,7 +266,7 @@ impl App {
                     <p>{ button("small", label, Msg::Violation(ViolationMsg::Replay), &self.dispatch) }</p>
                 }
                 if lesson.is_left {
-                    <p class="telling-above">{ say!(language, "lesson-left") }</p>
+                    <p class="telling-above">{ text!(language, "lesson-left") }</p>
                 }
                 if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) {
                     <p class="telling-above is-aside">
@@ -292,7 +293,7 @@ impl App {
                     <span {class}>
                         { sign }
                         { &it.label }
-                        if it.is_yours { <small>{ " · " }{ say!(language, "stage-yours") }</small> }
+                        if it.is_yours { <small>{ " · " }{ text!(language, "stage-yours") }</small> }
                     </span>
                 }
             }

@@ -6,7 +6,7 @@ use crate::panel::client::outcome_class;
 use crate::panel::term_class;
 use crate::scene::{at, percent};
 use raft::Term;
-use scenario::say;
+use scenario::text;
 use view::msg::Msg;
 use view::shapes::CLIENT;
 use view::stage::{ClientCard, Clients, Lane, RunTab, Scene, server_names};
@@ -23,7 +23,7 @@ pub(super) fn runs(tabs: &[RunTab; 2], language: Language, dispatch: &Dispatch) 
                 <b key={tab.name.clone()}>{ &tab.name }</b>
                 <small class={tab.is_violated.then_some("is-violated")}>
                     if tab.is_violated {
-                        <span role="img" aria-label={say!(language, "broken")}>{ "✕ " }</span>
+                        <span role="img" aria-label={text!(language, "broken")}>{ "✕ " }</span>
                     }
                     { &tab.summary }
                 </small>
@@ -32,7 +32,7 @@ pub(super) fn runs(tabs: &[RunTab; 2], language: Language, dispatch: &Dispatch) 
         }
     };
     html! {
-        <div class="run-switch" role="group" aria-label={say!(language, "stage-runs")}>
+        <div class="run-switch" role="group" aria-label={text!(language, "stage-runs")}>
             { for tabs.iter().map(tab) }
         </div>
     }

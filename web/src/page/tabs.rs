@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
-use scenario::say;
+use scenario::text;
 use view::Page;
 use view::choice::Tab;
 use view::msg::Msg;
@@ -38,7 +38,7 @@ pub(crate) fn tabs(page: &Page, why: Option<&'static str>, dispatch: &Dispatch) 
         Tab::Why | Tab::Logs | Tab::Roles => true,
     });
     html! {
-        <nav class="tabs" aria-label={say!(language, "panels")}>
+        <nav class="tabs" aria-label={text!(language, "panels")}>
             { for there.map(tab) }
         </nav>
     }

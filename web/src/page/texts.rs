@@ -5,7 +5,7 @@ use super::events::AppMsg;
 use super::host::FromHost;
 use super::opening::names_lesson;
 use crate::downloads::{self, Failure, Request};
-use scenario::{has_lessons, say};
+use scenario::{has_lessons, text};
 use view::msg::Msg;
 use view::queries::{Asked, Question};
 use view::words::{self, Language};
@@ -94,7 +94,7 @@ impl App {
             if let Some(AppMsg::Host(FromHost::Query(query))) = failed
                 && let Some(host) = &self.host
             {
-                host.answer(query.id, Err(say!(self.store.language(), "download-failed")));
+                host.answer(query.id, Err(text!(self.store.language(), "download-failed")));
             }
         }
 

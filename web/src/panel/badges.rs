@@ -2,7 +2,7 @@
 
 use super::button::on_click;
 use crate::dispatch::Dispatch;
-use scenario::say;
+use scenario::text;
 use sim::Property;
 use view::msg::Msg;
 use view::panel::PropertyBadge;
@@ -25,7 +25,7 @@ pub(crate) fn badges(
     let holding: Vec<Property> = named.chain(properties.others.iter().copied()).collect();
 
     html! {
-        <ul class="lamps" aria-label={say!(language, "properties")}>
+        <ul class="lamps" aria-label={text!(language, "properties")}>
             { for properties.named.iter().filter_map(|badge| violated_badge(badge, language, dispatch)) }
             if !holding.is_empty() { <li>{ holding_badge(&holding, is_crowded, language) }</li> }
         </ul>
@@ -33,13 +33,13 @@ pub(crate) fn badges(
 }
 
 fn violated_badge(badge: &PropertyBadge, language: Language, dispatch: &Dispatch) -> Option<Html> {
-    let (record, says) = badge.violation.as_ref()?;
+    let (record, text) = badge.violation.as_ref()?;
     let name = language.part("property", badge.property.id(), 0);
     Some(html! {
         <li>
             <button
                 class="lamp is-broken"
-                title={says.clone()}
+                title={text.clone()}
                 onclick={on_click(dispatch, Msg::SeekRecord(*record))}
             >
                 <span class="brief" aria-hidden="true">
@@ -47,7 +47,7 @@ fn violated_badge(badge: &PropertyBadge, language: Language, dispatch: &Dispatch
                     { language.part("property", badge.property.id(), 1) }
                 </span>
                 <span class="unseen">
-                    { format!("{name}: {}. {says}", say!(language, "broken")) }
+                    { format!("{name}: {}. {text}", text!(language, "broken")) }
                 </span>
             </button>
         </li>
@@ -58,8 +58,8 @@ fn violated_badge(badge: &PropertyBadge, language: Language, dispatch: &Dispatch
 fn holding_badge(holding: &[Property], is_crowded: bool, language: Language) -> Html {
     let names = holding.iter().map(|property| language.part("property", property.id(), 0));
     let count = match holding.len() {
-        1 => say!(language, "property-holds").to_owned(),
-        count => say!(language, "properties-hold", count = count),
+        1 => text!(language, "property-holds").to_owned(),
+        count => text!(language, "properties-hold", count = count),
     };
     let text = if is_crowded { holding.len().to_string() } else { count.clone() };
 

@@ -5,7 +5,7 @@ use super::drawing::Drawing;
 use crate::dispatch::Dispatch;
 use crate::panel::button::button;
 use raft::{NodeId, NodeSet};
-use scenario::{Pin, say};
+use scenario::{Pin, text};
 use sim::{Action, ReadMethod};
 use std::rc::Rc;
 use view::msg::Msg;
@@ -53,35 +53,35 @@ impl Drawing for Client {
 
         let has_notes = client.reads.is_some() || client.error.is_some();
         let to_leader = match self.named_leader {
-            Some(server) => say!(language, "to-named-leader", server = server),
-            None => say!(language, "to-leader").to_owned(),
+            Some(server) => text!(language, "to-named-leader", server = server),
+            None => text!(language, "to-leader").to_owned(),
         };
 
         html! {
-            <section class="panel client" aria-label={say!(language, "panel.client")}>
-                <div class="panel-head"><h2>{ say!(language, "panel.client") }</h2></div>
+            <section class="panel client" aria-label={text!(language, "panel.client")}>
+                <div class="panel-head"><h2>{ text!(language, "panel.client") }</h2></div>
                 <form {onsubmit}>
                     <input
                         data-name={INPUT}
                         type="text"
-                        aria-label={say!(language, "panel.client")}
+                        aria-label={text!(language, "panel.client")}
                         value={client.input.clone()}
                         {oninput}
-                        placeholder={say!(language, "client-example")}
-                        title={say!(language, "client-hint")}
+                        placeholder={text!(language, "client-example")}
+                        title={text!(language, "client-hint")}
                         autocomplete="off"
                         autocapitalize="off"
                         spellcheck="false"
                         maxlength="140"
                         aria-invalid={client.error.is_some().to_string()}
                     />
-                    <select aria-label={say!(language, "client-target")} {onchange}>
+                    <select aria-label={text!(language, "client-target")} {onchange}>
                         <option key={to_leader.clone()} value="" selected={client.target.is_none()}>
                             { to_leader }
                         </option>
                         { for NodeSet::first(*servers).iter().map(|id| target_option(id, client.target, *language)) }
                     </select>
-                    <button type="submit">{ say!(language, "send") }</button>
+                    <button type="submit">{ text!(language, "send") }</button>
                 </form>
                 <div class={classes!("about-command", has_notes.then_some("is-shown"))}>
                     if let Some(by) = client.reads { { reads(by, *language, dispatch) } }
@@ -89,7 +89,7 @@ impl Drawing for Client {
                         if let Some(error) = &client.error { <span key={error.clone()}>{ error }</span> }
                     </p>
                 </div>
-                <ul class="requests" tabindex="0" aria-label={say!(language, "requests")}>
+                <ul class="requests" tabindex="0" aria-label={text!(language, "requests")}>
                     { for client.requests.iter().map(|it| request(it, panel, *language, dispatch)) }
                 </ul>
             </section>
@@ -100,7 +100,7 @@ impl Drawing for Client {
 fn target_option(id: NodeId, target: Option<NodeId>, language: Language) -> Html {
     html! {
         <option value={id.number().to_string()} selected={target == Some(id)}>
-            { say!(language, "to-server", server = id) }
+            { text!(language, "to-server", server = id) }
         </option>
     }
 }
@@ -111,14 +111,14 @@ fn reads(chosen: Option<ReadMethod>, language: Language, dispatch: &Dispatch) ->
     let buttons = methods.map(|method| {
         let label = match method {
             Some(method) => language.part("choice", method.id(), 0),
-            None => say!(language, "through-log"),
+            None => text!(language, "through-log"),
         };
         choice("", label, method == chosen, Msg::SetReadMethod(method), dispatch)
     });
 
     html! {
         <div class="seek reads">
-            <div role="group" aria-label={say!(language, "answered-by")}>{ for buttons }</div>
+            <div role="group" aria-label={text!(language, "answered-by")}>{ for buttons }</div>
         </div>
     }
 }
@@ -165,7 +165,7 @@ fn request(
                 { &request.outcome }
                 if let Some(msg) = overwrite {
                     { "; " }
-                    { button("plain overwritten", say!(language, "story-trace"), Msg::Story(msg), dispatch) }
+                    { button("plain overwritten", text!(language, "story-trace"), Msg::Story(msg), dispatch) }
                 }
             </span>
             if !request.took.is_empty() {
@@ -174,10 +174,10 @@ fn request(
                 </span>
             }
             if let Some(retry) = &request.retry {
-                { action(retry, "↻", say!(language, "ask-again"), dispatch) }
+                { action(retry, "↻", text!(language, "ask-again"), dispatch) }
             }
             if let Some(unwatch) = &request.unwatch {
-                { action(unwatch, "×", say!(language, "unwatch"), dispatch) }
+                { action(unwatch, "×", text!(language, "unwatch"), dispatch) }
             }
             if let Some(reason) = visible_hint(request, panel) {
                 <p key={reason.clone()} class="reason">{ reason }</p>
@@ -185,7 +185,7 @@ fn request(
             if let Some(detail) = &request.detail {
                 <p class="detail">{ detail }</p>
                 <span class="pin-it">
-                    { button("plain small", say!(language, "pin"), pin, dispatch) }
+                    { button("plain small", text!(language, "pin"), pin, dispatch) }
                 </span>
             }
         </li>

@@ -18,7 +18,7 @@ use super::pair::{label, run_label, switch};
 use dock::dock;
 use message::{message_of, nearest, parse_id};
 use raft::NodeId;
-use scenario::say;
+use scenario::text;
 use server::Server;
 use sim::{LinkAction, RoleKind, ServerAction};
 use std::rc::Rc;
@@ -108,17 +108,17 @@ impl Drawing for Cluster {
         html! {
             <section
                 class={panel_class}
-                aria-label={label(say!(language, "panel.cluster"), pair.as_deref())}
+                aria-label={label(text!(language, "panel.cluster"), pair.as_deref())}
             >
                 <div class={panel_head_class}>
-                    <h2>{ say!(language, "panel.cluster") }</h2>
+                    <h2>{ text!(language, "panel.cluster") }</h2>
                     if *has_both {
                         { run_label(pair.as_deref()) }
                     } else if let Some(names) = pair {
                         { switch(names, dispatch) }
                     }
                     if *is_log {
-                        <p class="hint">{ say!(language, "log-readonly") }</p>
+                        <p class="hint">{ text!(language, "log-readonly") }</p>
                         if self.has_legend { { legend::menu(cluster, true, *language) } }
                     } else {
                         { head(cluster, self.next_write.as_ref(), *language, dispatch) }
@@ -132,7 +132,7 @@ impl Drawing for Cluster {
                         onpointermove={drag::on_move(ring.clone(), *language)}
                         onpointerup={drag::end(ring.clone(), dispatch)}
                         onpointercancel={drag::cancel}
-                        aria-label={say!(language, "panel.cluster")}
+                        aria-label={text!(language, "panel.cluster")}
                     >
                         { drawn("network", network) }
                         { drawn("links", targets) }
@@ -164,7 +164,7 @@ fn head(
         return compose(composer, language, dispatch);
     }
     if cluster.asks {
-        return html! { <p key="asks" class="asks">{ say!(language, "press-server") }</p> };
+        return html! { <p key="asks" class="asks">{ text!(language, "press-server") }</p> };
     }
 
     let groups: Vec<String> = cluster.groups.iter().map(ToString::to_string).collect();
@@ -185,12 +185,12 @@ fn head(
                 disabled={crash.is_none()}
                 onclick={crash}
             >
-                { say!(language, "scene.do-crash") }
+                { text!(language, "scene.do-crash") }
             </button>
             if cluster.can_heal {
                 <button
                     class="primary heal"
-                    aria-label={say!(language, "heal")}
+                    aria-label={text!(language, "heal")}
                     onclick={on_click(dispatch, Msg::Act(LinkAction::Heal().into()))}
                 >
                     { language.part("act", "heal", 0) }
@@ -201,8 +201,8 @@ fn head(
             <button
                 data-name={MENU_BUTTON}
                 class="icon cluster-menu"
-                aria-label={say!(language, "cluster-menu")}
-                title={say!(language, "cluster-menu")}
+                aria-label={text!(language, "cluster-menu")}
+                title={text!(language, "cluster-menu")}
                 onclick={on_click(dispatch, Msg::ToggleClusterMenu)}
             >
                 { "⋯" }
@@ -216,14 +216,14 @@ fn compose(composer: &view::panel::Composer, language: Language, dispatch: &Disp
     let name = match composer.of {
         Composed::Partition => language.part("act", "partition", 0),
         Composed::Members => language.part("act", "members", 0),
-        Composed::Servers => say!(language, "several"),
+        Composed::Servers => text!(language, "several"),
     };
 
     html! {
         <div key="composing" data-name={COMPOSER} class="composer" tabindex="-1" role="group" aria-label={name}>
             <span role="status">{ composer.hint }</span>
             { for composer.makes.iter().map(|item| composed_action(item, dispatch)) }
-            { button("small", say!(language, "cancel"), Msg::GiveUpComposed, dispatch) }
+            { button("small", text!(language, "cancel"), Msg::GiveUpComposed, dispatch) }
         </div>
     }
 }
@@ -308,7 +308,7 @@ impl LinkTargets {
                 d={format!("M{} {}h{}v{}H{}Z", x.px(), y.px(), width.px(), height.px(), x.px())}
                 role="button"
                 tabindex="0"
-                aria-label={say!(self.language, "story-site", site = site)}
+                aria-label={text!(self.language, "story-site", site = site)}
                 onclick={on_click(&self.dispatch, Msg::SelectSite(position))}
                 {onkeydown}
             />

@@ -5,7 +5,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, sign_button};
 use crate::site;
 use crate::tools::tool::{Slot, Tools};
-use scenario::say;
+use scenario::text;
 use std::rc::Rc;
 use view::choice::Tool;
 use view::msg::Msg;
@@ -42,7 +42,7 @@ pub(crate) fn tools(
         // A second click closes the drawer, whichever tool of the group it shows.
         let shown = open.filter(|tool| group.contains(tool));
         let name = if group.contains(&Tool::Find) {
-            say!(language, "analyze")
+            text!(language, "analyze")
         } else {
             language.part("panel", group[0].id(), 0)
         };
@@ -143,13 +143,13 @@ impl Drawing for Drawer {
                     <button
                         class="plain icon widen"
                         aria-pressed={is_wide.to_string()}
-                        aria-label={say!(language, "widen")}
-                        title={say!(language, "widen")}
+                        aria-label={text!(language, "widen")}
+                        title={text!(language, "widen")}
                         onclick={on_click(dispatch, Msg::WidenDrawer(!is_wide))}
                     >
                         { "⇔" }
                     </button>
-                    { sign_button("plain icon", say!(language, "close-drawer"), "×", close, dispatch) }
+                    { sign_button("plain icon", text!(language, "close-drawer"), "×", close, dispatch) }
                 </header>
                 { content(panel.is_readonly && tool != Tool::Status, tools.view(Slot::Drawer(panel), *language, dispatch)) }
             </section>

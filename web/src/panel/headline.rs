@@ -3,7 +3,7 @@
 use super::button::button;
 use crate::dispatch::Dispatch;
 use crate::ports;
-use scenario::say;
+use scenario::text;
 use scenario::typography::join;
 use sim::LinkAction;
 use std::rc::Rc;
@@ -47,7 +47,7 @@ pub(crate) fn panel(
             hidden={headline.is_none()}
             aria-busy={headline.as_ref().is_some_and(|it| it.is_interim).then_some("true")}
             tabindex="-1"
-            aria-label={say!(language, "health-title")}
+            aria-label={text!(language, "health-title")}
         >
             if let Some(headline) = headline { <Contents {headline} {watch} {dispatch} /> }
         </section>
@@ -57,7 +57,7 @@ pub(crate) fn panel(
 /// The button Watch what happened.
 pub(crate) fn watch_button(class: &'static str, language: Language, dispatch: &Dispatch) -> Html {
     let watch = Msg::Story(StoryMsg::Watch(!ports::prefers_reduced_motion()));
-    button(class, say!(language, "watch"), watch, dispatch)
+    button(class, text!(language, "watch"), watch, dispatch)
 }
 
 #[derive(Properties, PartialEq)]

@@ -2,7 +2,7 @@
 
 use super::shape;
 use super::word::{Reach, named};
-use scenario::say;
+use scenario::text;
 use sim::MessageKind;
 use view::drawing::icons;
 use view::panel::{ClusterPanel, Mark};
@@ -14,14 +14,14 @@ use yew::prelude::*;
 pub(super) fn menu(cluster: &ClusterPanel, is_log: bool, language: Language) -> Html {
     html! {
         <details class="dropdown legend-menu">
-            <summary>{ say!(language, "legend-title") }</summary>
+            <summary>{ text!(language, "legend-title") }</summary>
             <div>
                 if !is_log {
                     { shapes(&cluster.marks(), cluster.has_snapshots, language) }
-                    <p>{ say!(language, "arc-hint") }</p>
+                    <p>{ text!(language, "arc-hint") }</p>
                 }
                 <p class="legend term-0">{ entries(language, is_log) }</p>
-                <p>{ say!(language, "legend-term") }</p>
+                <p>{ text!(language, "legend-term") }</p>
             </div>
         </details>
     }
@@ -33,13 +33,13 @@ fn entries(language: Language, is_log: bool) -> Html {
         <>
             <span>
                 { swatch("is-committed") }
-                { named("committed", say!(language, "legend-solid"), Reach::Tab, language) }
+                { named("committed", text!(language, "legend-solid"), Reach::Tab, language) }
             </span>
-            <span>{ swatch("is-dashed") }{ say!(language, "legend-dashed") }</span>
+            <span>{ swatch("is-dashed") }{ text!(language, "legend-dashed") }</span>
             if !is_log {
-                <span>{ swatch("is-writing") }{ say!(language, "legend-hatched") }</span>
+                <span>{ swatch("is-writing") }{ text!(language, "legend-hatched") }</span>
             }
-            <span>{ swatch("is-conflict") }{ say!(language, "legend-conflict") }</span>
+            <span>{ swatch("is-conflict") }{ text!(language, "legend-conflict") }</span>
         </>
     }
 }

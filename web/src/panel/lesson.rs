@@ -6,7 +6,7 @@ use super::question::{goal, question};
 use super::word::glossary_text;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
-use scenario::say;
+use scenario::text;
 use std::rc::Rc;
 use view::msg::Msg;
 use view::panel::{LessonPanel, Pinned};
@@ -37,11 +37,11 @@ impl Drawing for Lesson {
 
         let note_class = classes!("note", lesson.is_passing.then_some("is-passing"));
         let (screen, screen_label) = if panel.fits_stage {
-            (Screen::Stage, say!(language, "stage-return"))
+            (Screen::Stage, text!(language, "stage-return"))
         } else if panel.is_presented {
-            (Screen::Lab, say!(language, "stage-leave"))
+            (Screen::Lab, text!(language, "stage-leave"))
         } else {
-            (Screen::Present, say!(language, "stage-present"))
+            (Screen::Present, text!(language, "stage-present"))
         };
         let sign = if screen == Screen::Lab { "⤡" } else { "⤢" };
         let screen_class =
@@ -49,24 +49,24 @@ impl Drawing for Lesson {
         let edit_logs = Msg::EditTable(Edit::OpenInitial);
 
         html! {
-            <section class="panel lesson" aria-label={say!(language, "panel.lesson")}>
+            <section class="panel lesson" aria-label={text!(language, "panel.lesson")}>
                 <div class="panel-head">
-                    <h2>{ say!(language, "panel.lesson") }</h2>
+                    <h2>{ text!(language, "panel.lesson") }</h2>
                     <span key={lesson.title.clone()} class="name">{ &lesson.title }</span>
                     <span key={lesson.place} class="place">
-                        { say!(language, "note-of", place = lesson.place, of = lesson.of) }
+                        { text!(language, "note-of", place = lesson.place, of = lesson.of) }
                     </span>
                     <span class="turn">
                         <button
                             disabled={lesson.place <= 1 && !lesson.is_left}
                             onclick={on_click(dispatch, Msg::PreviousNote)}
                         >
-                            { say!(language, "back") }
+                            { text!(language, "back") }
                         </button>
                         { onward(lesson, *language, dispatch) }
                     </span>
                     { sign_button(screen_class, screen_label, sign, Msg::Screen(screen), dispatch) }
-                    { sign_button("plain icon small", say!(language, "leave-lesson"), "×", Msg::CloseLesson, dispatch) }
+                    { sign_button("plain icon small", text!(language, "leave-lesson"), "×", Msg::CloseLesson, dispatch) }
                 </div>
                 { steps(lesson) }
                 <div
@@ -75,7 +75,7 @@ impl Drawing for Lesson {
                     aria-live="polite"
                     tabindex="0"
                     role="group"
-                    aria-label={say!(language, "panel.lesson")}
+                    aria-label={text!(language, "panel.lesson")}
                 >
                     if !lesson.note.is_empty() {
                         <p key={lesson.note.clone()}>{ glossary_text(&lesson.note, &panel.words, *language) }</p>
@@ -92,12 +92,12 @@ impl Drawing for Lesson {
                     }
                     if lesson.is_last && panel.offers_log_editor {
                         <p>
-                            { button("small", say!(language, "table-edit-these"), edit_logs, dispatch) }
+                            { button("small", text!(language, "table-edit-these"), edit_logs, dispatch) }
                         </p>
                     }
                     if lesson.is_last && panel.asks_figure_8 { { figure_8(*language, dispatch) } }
                     { exercise_link(lesson, panel.exercise.as_ref(), *language) }
-                    if lesson.is_left { <p class="left">{ say!(language, "lesson-left") }</p> }
+                    if lesson.is_left { <p class="left">{ text!(language, "lesson-left") }</p> }
                 </div>
             </section>
         }
@@ -115,7 +115,7 @@ pub(crate) fn exercise_link(
     }
     html! {
         if let Some(address) = exercise {
-            <p><a class="write-it" href={address.clone()}>{ say!(language, "own-write") }</a></p>
+            <p><a class="write-it" href={address.clone()}>{ text!(language, "own-write") }</a></p>
         }
     }
 }
@@ -135,10 +135,10 @@ pub(crate) fn steps(lesson: &LessonPanel) -> Html {
 
 /// The button that leads to the next note. At the last one, it opens the next article or lesson, or lets the run play on.
 pub(crate) fn onward(lesson: &LessonPanel, language: Language, dispatch: &Dispatch) -> Html {
-    let (key, says, msg) = match lesson.next_lesson {
-        _ if !lesson.is_last || lesson.is_left => ("next", say!(language, "next"), Msg::NextNote),
-        Some(name) => ("next-lesson", say!(language, "next-lesson"), Msg::OpenLesson(name)),
-        None => ("play-on", say!(language, "play-on"), Msg::CloseLesson),
+    let (key, text, msg) = match lesson.next_lesson {
+        _ if !lesson.is_last || lesson.is_left => ("next", text!(language, "next"), Msg::NextNote),
+        Some(name) => ("next-lesson", text!(language, "next-lesson"), Msg::OpenLesson(name)),
+        None => ("play-on", text!(language, "play-on"), Msg::CloseLesson),
     };
 
     // While something is to be answered or done, going on is not the first thing to do.
@@ -153,7 +153,7 @@ pub(crate) fn onward(lesson: &LessonPanel, language: Language, dispatch: &Dispat
         }
         _ => dispatch.emit(msg.clone()),
     };
-    html! { <button {key} {class} {onclick}>{ says }</button> }
+    html! { <button {key} {class} {onclick}>{ text }</button> }
 }
 
 /// The buttons with which the lesson on Figure 8 ends.
@@ -162,7 +162,7 @@ pub(crate) fn figure_8(language: Language, dispatch: &Dispatch) -> Html {
         let onclick = on_click(dispatch, Msg::Search(SearchMsg::Figure8(is_later)));
         html! {
             <button class="small" title={figure_8_title(is_later, language)} {onclick}>
-                { say!(language, "search-ask-figure", part = part) }
+                { text!(language, "search-ask-figure", part = part) }
             </button>
         }
     });

@@ -1,7 +1,7 @@
 //! The parts of a handler's listing, for the algorithm in Why and for the puzzles.
 
 use super::term_class;
-use scenario::say;
+use scenario::text;
 use view::State;
 use view::panel::{Fact, FactPart, ListingLine};
 use view::words::Language;
@@ -21,16 +21,16 @@ pub(crate) fn line_class(line: &ListingLine, ends_path: bool) -> Classes {
 /// The pseudocode of a line, and its values.
 pub(crate) fn line_text(line: &ListingLine, has_values: bool, language: Language) -> Html {
     let spoken_state = match line.state {
-        State::Struck => say!(language, "algorithm-struck"),
-        State::Skipped if has_values => say!(language, "algorithm-skipped"),
-        State::Skipped | State::Yes | State::No | State::Ran | State::Waits => "",
+        State::Disabled => text!(language, "algorithm-struck"),
+        State::Skipped if has_values => text!(language, "algorithm-skipped"),
+        State::Skipped | State::Yes | State::No | State::Ran | State::Waiting => "",
     };
 
     let [keyword, evaluated, not_run] = line.parts();
     html! {
         <>
             <code lang="en"><b>{ keyword }</b>{ evaluated }<i>{ not_run }</i></code>
-            <samp><b>{ &line.verdict }</b>{ &line.says }<span class="unseen">{ spoken_state }</span></samp>
+            <samp><b>{ &line.verdict }</b>{ &line.values }<span class="unseen">{ spoken_state }</span></samp>
         </>
     }
 }

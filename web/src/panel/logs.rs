@@ -10,7 +10,7 @@ use super::pair::{label, run_label};
 use super::pins;
 use crate::dispatch::Dispatch;
 use raft::NodeId;
-use scenario::say;
+use scenario::text;
 use std::rc::Rc;
 use table::Selection;
 use view::drawing::{LanesDrawing, LogsDrawing, RowSize};
@@ -68,17 +68,17 @@ impl Drawing for Logs {
         html! {
             <section
                 class={classes!("panel", "logs", (is_violated || table.is_opened).then_some("needs-head"))}
-                aria-label={label(say!(language, "panel.logs"), pair.as_deref())}
+                aria-label={label(text!(language, "panel.logs"), pair.as_deref())}
             >
                 <div class="panel-head">
-                    <h2>{ say!(language, "panel.logs") }</h2>
+                    <h2>{ text!(language, "panel.logs") }</h2>
                     { run_label(pair.as_deref()) }
                     if exception.is_none() {
                         { super::badges::badges(badges, is_crowded, *language, dispatch) }
                     }
                     <span class="spring" />
                     if table.is_opened {
-                        { button("newest", say!(language, "newest"), Msg::CloseStack, dispatch) }
+                        { button("newest", text!(language, "newest"), Msg::CloseStack, dispatch) }
                     }
                     if let (Some(next), true) = (&controls.next_write, self.has_write) {
                         { write::stale_leader(next, *language, dispatch) }
@@ -92,16 +92,16 @@ impl Drawing for Logs {
                     onmousedown={keep_focus}
                     tabindex="0"
                     role="group"
-                    aria-label={say!(language, "panel.logs")}
+                    aria-label={text!(language, "panel.logs")}
                 >
                     { table::draw(&drawing, size, selection, on_table_click(table, controls.can_ask, dispatch), dispatch) }
                     { for pinned.as_ref().map(|it| pins::cards(it, *language, Some(dispatch))) }
                 </div>
-                if let Some(says) = exception {
+                if let Some(text) = exception {
                     <div class="lamps" role="alert">
                         <button class="lamp is-broken" onclick={back_to_code.clone()}>
                             { "✗ " }
-                            { says }
+                            { text }
                         </button>
                     </div>
                 }
@@ -117,12 +117,12 @@ impl Logs {
         let items = html! {
             <>
                 if panel.controls.can_ask {
-                    { command(say!(language, "table-edit"), Msg::EditTable(Edit::Open), dispatch) }
+                    { command(text!(language, "table-edit"), Msg::EditTable(Edit::Open), dispatch) }
                 }
                 { pins::choices(pinned.as_ref().map_or(&[], |it| &it.pins), *language, dispatch) }
             </>
         };
-        overflow_menu(EDIT_LOGS, say!(language, "logs-menu"), items)
+        overflow_menu(EDIT_LOGS, text!(language, "logs-menu"), items)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::button::button;
 use crate::dispatch::Dispatch;
-use scenario::say;
+use scenario::text;
 use view::msg::Msg;
 use view::words::Language;
 use web_sys::HtmlTextAreaElement;
@@ -31,20 +31,20 @@ pub(crate) fn note_form(
     });
 
     html! {
-        <section class="note-form" aria-label={say!(language, "note-text")}>
+        <section class="note-form" aria-label={text!(language, "note-text")}>
             <textarea
                 data-name={FIELD}
-                aria-label={say!(language, "note-text")}
-                placeholder={say!(language, "note-text")}
+                aria-label={text!(language, "note-text")}
+                placeholder={text!(language, "note-text")}
                 rows="3"
                 value={text.to_owned()}
                 {oninput}
                 {onkeydown}
             />
-            { button("primary", say!(language, "note-save"), Msg::SaveNote, dispatch) }
-            { button("", say!(language, "note-cancel"), Msg::TypeNote(None), dispatch) }
+            { button("primary", text!(language, "note-save"), Msg::SaveNote, dispatch) }
+            { button("", text!(language, "note-cancel"), Msg::TypeNote(None), dispatch) }
             <span key={moment.clone()} class="hint">
-                { say!(language, "note-moment", moment = moment) }
+                { text!(language, "note-moment", moment = moment) }
             </span>
         </section>
     }

@@ -7,7 +7,7 @@ use super::term_class;
 use crate::dispatch::Dispatch;
 use crate::tools::tool::{Slot, Tools};
 use raft::{NodeId, Timer};
-use scenario::{Pin, say};
+use scenario::{Pin, text};
 use sim::{MessageAction, ServerAction};
 use std::rc::Rc;
 use view::msg::Msg;
@@ -20,7 +20,7 @@ use yew::prelude::*;
 
 /// The switch between automatic and manual mode.
 pub(crate) fn mode(is_manual: bool, language: Language, dispatch: &Dispatch) -> Html {
-    let modes = [(false, say!(language, "mode-auto")), (true, say!(language, "mode-manual"))];
+    let modes = [(false, text!(language, "mode-auto")), (true, text!(language, "mode-manual"))];
     let buttons =
         modes.map(|(selects_manual, label)| match sim::Action::set_manual(selects_manual) {
             Some(action) if selects_manual != is_manual => {
@@ -31,7 +31,7 @@ pub(crate) fn mode(is_manual: bool, language: Language, dispatch: &Dispatch) -> 
 
     html! {
         <div class="seek mode">
-            <div role="group" aria-label={say!(language, "mode")}>{ for buttons }</div>
+            <div role="group" aria-label={text!(language, "mode")}>{ for buttons }</div>
         </div>
     }
 }
@@ -52,17 +52,17 @@ impl Drawing for PendingList {
     fn draw(&self) -> Html {
         let Self { pending, language, dispatch, .. } = self;
         let hint = if pending.messages.is_empty() {
-            say!(language, "pending-none")
+            text!(language, "pending-none")
         } else {
-            say!(language, "pending-hint")
+            text!(language, "pending-hint")
         };
         html! {
-            <section class="panel pending" aria-label={say!(language, "pending-title")}>
+            <section class="panel pending" aria-label={text!(language, "pending-title")}>
                 <div class="panel-head">
-                    <h2>{ say!(language, "pending-tab") }</h2>
+                    <h2>{ text!(language, "pending-tab") }</h2>
                     { self.filter() }
                     if !pending.deliver_all.is_empty() {
-                        { button("plain small", say!(language, "pending-deliver-all"), Msg::ActAll(pending.deliver_all.clone()), dispatch) }
+                        { button("plain small", text!(language, "pending-deliver-all"), Msg::ActAll(pending.deliver_all.clone()), dispatch) }
                     }
                     if !pending.drop_all.is_empty() {
                         { button("plain small", language.part("act", "drop-all", 0), Msg::ActAll(pending.drop_all.clone()), dispatch) }
@@ -72,13 +72,13 @@ impl Drawing for PendingList {
                     class="pending-messages"
                     tabindex="0"
                     role="group"
-                    aria-label={say!(language, "pending-title")}
+                    aria-label={text!(language, "pending-title")}
                 >
                     if pending.preview.is_none() { { self.listing() } }
                     <ul>{ for pending.messages.iter().map(|it| self.message(it)) }</ul>
                     if pending.more > 0 {
                         <p key={pending.more} class="hint">
-                            { say!(language, "pending-more", count = pending.more) }
+                            { text!(language, "pending-more", count = pending.more) }
                         </p>
                     }
                     <p
@@ -91,9 +91,9 @@ impl Drawing for PendingList {
                 <div
                     class="pending-timers"
                     role="group"
-                    aria-label={say!(language, "pending-timers")}
+                    aria-label={text!(language, "pending-timers")}
                 >
-                    <span class="hint">{ say!(language, "pending-time-out") }</span>
+                    <span class="hint">{ text!(language, "pending-time-out") }</span>
                     { for pending.timers.iter().map(|it| self.timer(*it)) }
                 </div>
             </section>
@@ -119,8 +119,8 @@ impl PendingList {
         });
 
         html! {
-            <select aria-label={say!(self.language, "pending-filter")} {onchange}>
-                <option selected={filter.is_none()}>{ say!(self.language, "pending-all") }</option>
+            <select aria-label={text!(self.language, "pending-filter")} {onchange}>
+                <option selected={filter.is_none()}>{ text!(self.language, "pending-all") }</option>
                 { for options }
             </select>
         }
@@ -148,15 +148,15 @@ impl PendingList {
                     </span>
                 </button>
                 <span class="acts">
-                    if message.is_deliverable { { self.action("small", say!(language, "pending-deliver"), MessageAction::Deliver(id)) } }
+                    if message.is_deliverable { { self.action("small", text!(language, "pending-deliver"), MessageAction::Deliver(id)) } }
                     { self.action("plain small", language.part("act", "drop", 0), MessageAction::Drop(id)) }
                     { self.action("plain small", language.part("act", "duplicate", 0), MessageAction::Duplicate(id)) }
                 </span>
                 <p class="fields" translate="no">{ &message.fields }</p>
                 if let Some(text) = preview {
                     <p class="preview" role="status">
-                        <b>{ say!(language, "pending-preview") }</b>{ " " }{ text }{ " " }
-                        { choice("small", say!(language, "pin"), is_pinned, Msg::TogglePin(Pin::Message(id)), dispatch) }
+                        <b>{ text!(language, "pending-preview") }</b>{ " " }{ text }{ " " }
+                        { choice("small", text!(language, "pin"), is_pinned, Msg::TogglePin(Pin::Message(id)), dispatch) }
                     </p>
                     { self.listing() }
                 }
@@ -170,8 +170,8 @@ impl PendingList {
 
     fn timer(&self, (id, timer): (NodeId, Timer)) -> Html {
         let name = match timer {
-            Timer::Election => say!(self.language, "pending-election"),
-            Timer::Heartbeat => say!(self.language, "pending-heartbeat"),
+            Timer::Election => text!(self.language, "pending-election"),
+            Timer::Heartbeat => text!(self.language, "pending-heartbeat"),
         };
         let onclick = on_click(&self.dispatch, Msg::Act(ServerAction::timeout(id, timer).into()));
         html! {

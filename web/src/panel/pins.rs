@@ -3,7 +3,7 @@
 use super::button::{choice, sign_button};
 use super::client::outcome_class;
 use crate::dispatch::Dispatch;
-use scenario::{Pin, Variable, say};
+use scenario::{Pin, Variable, text};
 use view::msg::Msg;
 use view::panel::{Pinned, PinnedCard, PinnedVariable};
 use view::shapes::CLIENT;
@@ -14,7 +14,7 @@ use yew::prelude::*;
 pub(crate) fn pinned(pinned: &Pinned, language: Language) -> Html {
     let heads = pinned.servers.iter().map(|id| html! { <th scope="col">{ id.to_string() }</th> });
     html! {
-        <div class="pinned" tabindex="0" role="group" aria-label={say!(language, "pins")}>
+        <div class="pinned" tabindex="0" role="group" aria-label={text!(language, "pins")}>
             if !pinned.variables.is_empty() {
                 <table translate="no">
                     <thead><tr><td />{ for heads }</tr></thead>
@@ -62,7 +62,7 @@ fn pinned_card(card: &PinnedCard, language: Language, dispatch: Option<&Dispatch
     let unpin = dispatch.map(|dispatch| {
         sign_button(
             "plain icon small",
-            say!(language, "unpin"),
+            text!(language, "unpin"),
             "×",
             Msg::TogglePin(card.pin),
             dispatch,
@@ -88,14 +88,14 @@ fn pinned_card(card: &PinnedCard, language: Language, dispatch: Option<&Dispatch
 /// The values that can be pinned.
 pub(crate) fn choices(pins: &[Pin], language: Language, dispatch: &Dispatch) -> Html {
     let variables = Variable::ALL.iter().map(|it| (Pin::Variable(*it), it.name()));
-    let all = variables.chain([(Pin::Reply(None), say!(language, "pin-reply"))]);
+    let all = variables.chain([(Pin::Reply(None), text!(language, "pin-reply"))]);
     let items = all.map(|(pin, name)| {
         choice("plain", name, pins.contains(&pin), Msg::TogglePin(pin), dispatch)
     });
 
     html! {
-        <div class="pin-choices" role="group" aria-label={say!(language, "pins")}>
-            <p class="hint">{ say!(language, "pin") }</p>
+        <div class="pin-choices" role="group" aria-label={text!(language, "pins")}>
+            <p class="hint">{ text!(language, "pin") }</p>
             { for items }
         </div>
     }

@@ -2,7 +2,7 @@
 
 use super::button::{button, on_click};
 use crate::dispatch::Dispatch;
-use scenario::say;
+use scenario::text;
 use view::msg::Msg;
 use view::panel::{AimView, AnswerView, GoalView, QuestionView};
 use view::words::Language;
@@ -31,7 +31,7 @@ pub(crate) fn question(question: &QuestionView, language: Language, dispatch: &D
             >
                 { sign }
                 <b>{ &answer.label }</b>
-                if answer.is_yours { <small>{ say!(language, "yours") }</small> }
+                if answer.is_yours { <small>{ text!(language, "yours") }</small> }
             </button>
         }
     });
@@ -60,9 +60,9 @@ pub(crate) fn verdict(
 ) -> (Option<&'static str>, Html) {
     let is_decided = question.answers.iter().any(|answer| answer.is_right);
     let (class, sign, label) = if answer.is_right {
-        ("is-right", "✓ ", say!(language, "is-right"))
+        ("is-right", "✓ ", text!(language, "is-right"))
     } else if answer.is_yours && is_decided {
-        ("is-wrong", "✕ ", say!(language, "is-wrong"))
+        ("is-wrong", "✕ ", text!(language, "is-wrong"))
     } else {
         return (None, Html::default());
     };
@@ -72,13 +72,13 @@ pub(crate) fn verdict(
 /// A task: the facts that must hold, and the number of faults that it took.
 pub(crate) fn goal(goal: &GoalView, language: Language, dispatch: &Dispatch) -> Html {
     let faults = match goal.reached {
-        None => say!(language, "faults-so-far", faults = goal.faults),
-        Some(_) => say!(language, "goal-reached", faults = goal.faults),
+        None => text!(language, "faults-so-far", faults = goal.faults),
+        Some(_) => text!(language, "goal-reached", faults = goal.faults),
     };
     html! {
         <div class="goal">
             <p key={goal.text.clone()}>
-                <b>{ say!(language, "your-turn") }</b>
+                <b>{ text!(language, "your-turn") }</b>
                 { " " }
                 { &goal.text }
             </p>
@@ -91,7 +91,7 @@ pub(crate) fn goal(goal: &GoalView, language: Language, dispatch: &Dispatch) -> 
                 >
                     { faults }
                 </span>
-                { button("small", say!(language, "start-again"), Msg::StartAgain, dispatch) }
+                { button("small", text!(language, "start-again"), Msg::StartAgain, dispatch) }
             </div>
             if let Some(reason) = goal.reached.as_ref().filter(|reason| !reason.is_empty()) {
                 <p key={reason.clone()}>{ reason }</p>
@@ -108,9 +108,9 @@ pub(crate) fn aims(goal: &GoalView) -> Html {
 fn aim_item(aim: &AimView) -> Html {
     let (sign, class) = if aim.is_reached { ("✓", "holds") } else { ("◌", "waits") };
     html! {
-        <li key={format!("{} {} {}", aim.says, aim.state, aim.is_reached)} {class}>
+        <li key={format!("{} {} {}", aim.text, aim.state, aim.is_reached)} {class}>
             <span aria-hidden="true">{ sign }</span>
-            <span>{ &aim.says }</span>
+            <span>{ &aim.text }</span>
             <small>{ &aim.state }</small>
         </li>
     }

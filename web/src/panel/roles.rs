@@ -6,7 +6,7 @@ use super::shape;
 use super::walk::walk;
 use super::word::{Reach, named};
 use crate::dispatch::Dispatch;
-use scenario::say;
+use scenario::text;
 use std::rc::Rc;
 use view::drawing::{ArrowDrawing, RoleBox, RolesDrawing};
 use view::geometry::{Round, Size};
@@ -35,9 +35,9 @@ impl Drawing for Roles {
             RolesDrawing::of(panel, *room, *language);
         let majority = &panel.majority;
         html! {
-            <section class="panel roles" aria-label={say!(language, "panel.roles")}>
+            <section class="panel roles" aria-label={text!(language, "panel.roles")}>
                 <div class="panel-head">
-                    <h2>{ say!(language, "panel.roles") }</h2>
+                    <h2>{ text!(language, "panel.roles") }</h2>
                     if !majority.is_empty() {
                         <span key={majority.clone()} class="majority">
                             { named("majority", majority, Reach::Arrows, *language) }
@@ -49,7 +49,7 @@ impl Drawing for Roles {
                         viewBox={view_box}
                         onkeydown={walk}
                         role="group"
-                        aria-label={say!(language, "panel.roles")}
+                        aria-label={text!(language, "panel.roles")}
                     >
                         { for arrows.into_iter().enumerate().map(|(place, it)| arrow(it, place == 0, dispatch)) }
                         { for boxes.into_iter().map(|it| role_box(it, panel, dispatch)) }

@@ -6,7 +6,7 @@ use super::timeline::{
 };
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
-use scenario::say;
+use scenario::text;
 use std::rc::Rc;
 use view::geometry::{Round, Scale, Size};
 use view::msg::Msg;
@@ -53,15 +53,15 @@ impl Drawing for Scrubber {
         let scale = scale(embed, *size);
 
         let (play_icon, play) = if timeline.is_playing {
-            (PAUSE, say!(language, "pause"))
+            (PAUSE, text!(language, "pause"))
         } else {
-            (FORWARD, say!(language, "play"))
+            (FORWARD, text!(language, "play"))
         };
 
         html! {
-            <div class="scrub" role="group" aria-label={say!(language, "panel.timeline")}>
-                { icon_button("start", TO_START, say!(language, "to-start"), Msg::ToStart, dispatch) }
-                { icon_button("back", BACK, say!(language, "step-back"), Msg::StepBack, dispatch) }
+            <div class="scrub" role="group" aria-label={text!(language, "panel.timeline")}>
+                { icon_button("start", TO_START, text!(language, "to-start"), Msg::ToStart, dispatch) }
+                { icon_button("back", BACK, text!(language, "step-back"), Msg::StepBack, dispatch) }
                 <button
                     class="primary icon play"
                     aria-label={play}
@@ -70,7 +70,7 @@ impl Drawing for Scrubber {
                 >
                     { icon(play_icon) }
                 </button>
-                { icon_button("", FORWARD, say!(language, "step-forward"), Msg::StepForward, dispatch) }
+                { icon_button("", FORWARD, text!(language, "step-forward"), Msg::StepForward, dispatch) }
                 <span data-name={CLOCK} class="clock" role="timer" aria-live="off" translate="no" />
                 <div data-name={SCRUBBER} class="rail" translate="no">
                     <svg
@@ -101,7 +101,7 @@ impl Drawing for Scrubber {
                             data-name={KNOB}
                             role="slider"
                             tabindex="0"
-                            aria-label={say!(language, "moment")}
+                            aria-label={text!(language, "moment")}
                             aria-orientation="horizontal"
                             aria-valuemin={(embed.from.0 / 1_000).to_string()}
                             aria-valuemax={(embed.to.0 / 1_000).to_string()}

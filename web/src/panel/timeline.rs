@@ -21,7 +21,7 @@ use super::overflow::{command, overflow_menu};
 pub(crate) use gestures::pointer_x;
 use gestures::{Phase, Pointers, pointer_handler, use_wheel};
 use overview::Overview;
-use scenario::say;
+use scenario::text;
 use sim::Time;
 use transport::{jumps, transport};
 use view::choice::Opening;
@@ -79,9 +79,9 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     let steps = if *is_embedded { None } else { pending.as_deref() };
 
     html! {
-        <section class={panel_class} aria-label={say!(language, "panel.timeline")}>
-            <h2 class="unseen">{ say!(language, "panel.timeline") }</h2>
-            { handle(timeline.is_stretched, say!(language, "whole-timeline"), dispatch) }
+        <section class={panel_class} aria-label={text!(language, "panel.timeline")}>
+            <h2 class="unseen">{ text!(language, "panel.timeline") }</h2>
+            { handle(timeline.is_stretched, text!(language, "whole-timeline"), dispatch) }
             <div class="deck">
                 { transport(panel, steps, *language, dispatch) }
                 if !*is_embedded { { run_controls(props) } }
@@ -89,9 +89,9 @@ pub(crate) fn Timeline(props: &Props) -> Html {
             <div class="time-sheet">
                 <div class="reach">
                     { jumps(*language, dispatch) }
-                    { sign_button("icon", say!(language, "zoom-out"), "−", Msg::Zoom(ZOOM), dispatch) }
-                    { sign_button("icon", say!(language, "zoom-in"), "+", Msg::Zoom(1.0 / ZOOM), dispatch) }
-                    { sign_button("icon", say!(language, "zoom-fit"), "↔", Msg::Fit, dispatch) }
+                    { sign_button("icon", text!(language, "zoom-out"), "−", Msg::Zoom(ZOOM), dispatch) }
+                    { sign_button("icon", text!(language, "zoom-in"), "+", Msg::Zoom(1.0 / ZOOM), dispatch) }
+                    { sign_button("icon", text!(language, "zoom-fit"), "↔", Msg::Fit, dispatch) }
                     <Overview
                         timeline={Rc::clone(panel)}
                         size={*strip}
@@ -106,7 +106,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
                         viewBox={format!("0 0 {} {}", width.px(), height.px())}
                         preserveAspectRatio="none"
                         role="group"
-                        aria-label={say!(language, "panel.timeline")}
+                        aria-label={text!(language, "panel.timeline")}
                         {onpointerdown}
                         {onpointermove}
                         onpointercancel={onpointerup.clone()}
@@ -129,14 +129,14 @@ pub(crate) fn Timeline(props: &Props) -> Html {
 fn run_controls(Props { panel, is_log, undo, pending, language, dispatch, .. }: &Props) -> Html {
     let is_stretched = panel.is_stretched;
     let label = match panel.branches.len() {
-        0 => say!(language, "whole-timeline").to_owned(),
-        1 => say!(language, "branches-one").to_owned(),
-        count => say!(language, "branches-of", count = count),
+        0 => text!(language, "whole-timeline").to_owned(),
+        1 => text!(language, "branches-one").to_owned(),
+        count => text!(language, "branches-of", count = count),
     };
     let items = html! {
         <>
-            { command(say!(language, "note-add"), Msg::BeginNote, dispatch) }
-            { command(say!(language, "branches"), Msg::Open(Opening::Branches), dispatch) }
+            { command(text!(language, "note-add"), Msg::BeginNote, dispatch) }
+            { command(text!(language, "branches"), Msg::Open(Opening::Branches), dispatch) }
         </>
     };
 
@@ -146,13 +146,13 @@ fn run_controls(Props { panel, is_log, undo, pending, language, dispatch, .. }: 
             if let Some(undo) = undo { { undo.buttons(true, *language, dispatch) } }
             <button
                 class="branches"
-                title={say!(language, "whole-timeline")}
+                title={text!(language, "whole-timeline")}
                 aria-expanded={is_stretched.to_string()}
                 onclick={on_click(dispatch, Msg::Stretch(!is_stretched))}
             >
                 <span key={label.clone()}>{ label }</span>
             </button>
-            if !*is_log { { overflow_menu(note::BUTTON, say!(language, "timeline-menu"), items) } }
+            if !*is_log { { overflow_menu(note::BUTTON, text!(language, "timeline-menu"), items) } }
         </div>
     }
 }

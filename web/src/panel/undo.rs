@@ -2,7 +2,7 @@
 
 use super::button::{button, on_click};
 use crate::dispatch::Dispatch;
-use scenario::say;
+use scenario::text;
 use view::msg::Msg;
 use view::panel::Chrome;
 use view::words::Language;
@@ -41,20 +41,20 @@ impl Undo {
                     disabled={self.last_change.is_none()}
                     onclick={on_click(dispatch, Msg::Undo)}
                 >
-                    { say!(language, "undo") }
+                    { text!(language, "undo") }
                 </button>
                 if is_beside_play {
                     <button
                         class="icon redo"
-                        aria-label={say!(language, "redo")}
-                        title={say!(language, "redo")}
+                        aria-label={text!(language, "redo")}
+                        title={text!(language, "redo")}
                         disabled={!self.can_redo}
                         onclick={on_click(dispatch, Msg::Redo)}
                     >
                         { "↷" }
                     </button>
                 } else if self.can_redo {
-                    { button("plain redo", say!(language, "redo"), Msg::Redo, dispatch) }
+                    { button("plain redo", text!(language, "redo"), Msg::Redo, dispatch) }
                 }
             </>
         }

@@ -7,7 +7,7 @@ use super::reason::paragraph;
 use super::term_class;
 use crate::dispatch::Dispatch;
 use crate::tools::tool::{Slot, Tools};
-use scenario::say;
+use scenario::text;
 use std::rc::Rc;
 use view::Page;
 use view::msg::Msg;
@@ -51,26 +51,26 @@ impl Drawing for Why {
         let Self { contents, pair, is_log, language, dispatch, .. } = self;
         let is_story = matches!(contents, Contents::Story(_));
         let records = if self.has_handlers {
-            say!(language, "why-algorithm")
+            text!(language, "why-algorithm")
         } else {
-            say!(language, "why-every-event")
+            text!(language, "why-every-event")
         };
         let show_records = |does| Msg::Story(StoryMsg::ShowRecords(does));
 
         html! {
             <section
                 class={classes!("panel", "why", is_log.then_some("of-log"))}
-                aria-label={label(say!(language, "panel.why"), pair.as_deref())}
+                aria-label={label(text!(language, "panel.why"), pair.as_deref())}
             >
                 <div class="panel-head">
-                    <h2>{ say!(language, "panel.why") }</h2>
+                    <h2>{ text!(language, "panel.why") }</h2>
                     { run_label(pair.as_deref()) }
                     if let (&Contents::Records(_, Some(is_on)), false) = (contents, self.has_listing()) {
-                        { choice("plain small losses", say!(language, "why-losses"), is_on, Msg::ShowLosses(!is_on), dispatch) }
+                        { choice("plain small losses", text!(language, "why-losses"), is_on, Msg::ShowLosses(!is_on), dispatch) }
                     }
                     <div class="seek why-views">
                         <div>
-                            { choice("", say!(language, "why-story"), is_story, show_records(false), dispatch) }
+                            { choice("", text!(language, "why-story"), is_story, show_records(false), dispatch) }
                             { choice("", records, !is_story, show_records(true), dispatch) }
                         </div>
                     </div>
@@ -141,7 +141,7 @@ fn in_full(why: &view::panel::Why, is_log: bool, language: Language, dispatch: &
             if is_log {
                 { detail }
             } else if !why.detail.is_empty() {
-                <details><summary>{ say!(language, "why-fields") }</summary>{ detail }</details>
+                <details><summary>{ text!(language, "why-fields") }</summary>{ detail }</details>
             }
         </article>
     }
@@ -157,7 +157,7 @@ pub(crate) fn why_line(page: &Page) -> Html {
         return html! {
             <p class="panel why-line is-broken" key={violation.title.clone()} {tabindex}>
                 <b class="headline">{ "✗ " }{ &violation.title }</b>
-                <span>{ &violation.says }</span>
+                <span>{ &violation.text }</span>
             </p>
         };
     }
@@ -170,7 +170,7 @@ pub(crate) fn why_line(page: &Page) -> Html {
     };
     html! {
         <p class={classes!("panel", "why-line", term_class(term))} key={headline.clone()} {tabindex}>
-            <span class="heading">{ say!(language, "panel.why") }</span>
+            <span class="heading">{ text!(language, "panel.why") }</span>
             <b class="headline">{ headline }</b>
             if let Some(Reason { text, section, .. }) = reason {
                 <span>

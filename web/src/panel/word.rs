@@ -1,7 +1,7 @@
 //! Words that explain themselves: pointed at, or clicked.
 
 use super::walk::walk;
-use scenario::Word;
+use scenario::GlossaryTerm;
 use scenario::typography::closing_length;
 use view::words::Language;
 use yew::prelude::*;
@@ -15,8 +15,8 @@ pub(crate) enum Reach {
 
 /// The name of something, with its meaning. The label has both, or a screen reader would take
 /// the word "next" for the button Next.
-pub(crate) fn definition(word: Word, text: &str, reach: Reach, language: Language) -> Html {
-    let meaning = word.says(language);
+pub(crate) fn definition(word: GlossaryTerm, text: &str, reach: Reach, language: Language) -> Html {
+    let meaning = word.definition(language);
     html! {
         <button
             key={word.id()}
@@ -34,21 +34,21 @@ pub(crate) fn definition(word: Word, text: &str, reach: Reach, language: Languag
 
 /// The word of this id with its meaning; the plain text if there is none.
 pub(crate) fn named(id: &str, text: &str, reach: Reach, language: Language) -> Html {
-    match Word::named(id) {
+    match GlossaryTerm::named(id) {
         Some(known) => definition(known, text, reach, language),
         None => html! { { text.to_owned() } },
     }
 }
 
 /// A text in which the first of each of these words has its meaning.
-pub(crate) fn glossary_text(text: &str, words: &[Word], language: Language) -> Html {
+pub(crate) fn glossary_text(text: &str, words: &[GlossaryTerm], language: Language) -> Html {
     with_glossary(text, words, language, &|plain| html! { { plain.to_owned() } })
 }
 
 /// The same with another way to draw the text between those words.
 pub(crate) fn with_glossary(
     text: &str,
-    words: &[Word],
+    words: &[GlossaryTerm],
     language: Language,
     between: &dyn Fn(&str) -> Html,
 ) -> Html {
@@ -63,7 +63,7 @@ pub(crate) fn with_glossary(
         if from <= place.start {
             parts.push(between(&text[from..place.start]));
             let button = html! {
-                <button class="word" title={known.says(language)} data-word={known.id()}>
+                <button class="word" title={known.definition(language)} data-word={known.id()}>
                     { text[place.clone()].to_owned() }
                 </button>
             };
@@ -80,7 +80,7 @@ pub(crate) fn with_glossary(
 }
 
 /// The word that a click was on, if it was on one.
-pub(crate) fn pressed(event: &Event) -> Option<Word> {
+pub(crate) fn pressed(event: &Event) -> Option<GlossaryTerm> {
     let target = event.target_dyn_into::<web_sys::Element>()?;
-    Word::named(&target.closest(".word").ok()??.get_attribute("data-word")?)
+    GlossaryTerm::named(&target.closest(".word").ok()??.get_attribute("data-word")?)
 }

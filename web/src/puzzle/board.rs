@@ -6,7 +6,7 @@ use crate::panel::drawing::drawn;
 use crate::panel::logs::table::Selection;
 use crate::panel::{cluster, logs, shape};
 use raft::NodeId;
-use scenario::say;
+use scenario::text;
 use view::RunView;
 use view::drawing::RingDrawing;
 use view::geometry::{Round, Size, translate};
@@ -67,11 +67,11 @@ fn log_table(view: &PuzzleView, dispatch: &Dispatch) -> Html {
     let drawing = run.logs_drawing(run.pinned.as_ref().map_or(&[], |pinned| &pinned.variables));
 
     html! {
-        <section class="panel logs" aria-label={say!(language, "panel.logs")}>
+        <section class="panel logs" aria-label={text!(language, "panel.logs")}>
             <div data-name={logs::TABLE} class="log-scroll">
                 { logs::table::draw(&drawing, drawing.natural_size(), Selection::default(), logs::on_table_click(table, false, dispatch), dispatch) }
             </div>
-            if table.is_opened { { button("small", say!(language, "newest"), Msg::CloseStack, dispatch) } }
+            if table.is_opened { { button("small", text!(language, "newest"), Msg::CloseStack, dispatch) } }
         </section>
     }
 }

@@ -12,7 +12,7 @@ use crate::ports::Listener;
 use crate::preferences::{colours, languages};
 use crate::shell::Shell;
 use crate::{downloads, ports, site};
-use scenario::say;
+use scenario::text;
 use view::choice::Theme;
 use view::embed::Embed;
 use view::geometry::Size;
@@ -169,9 +169,9 @@ impl Component for Puzzle {
                 if self.host.is_none() { { self.header(ctx) } }
                 if let Some((url, is_copied)) = &self.shared {
                     <label class="puzzle-shared">
-                        <b role="status">{ if *is_copied { say!(language, "copied") } else { say!(language, "share") } }</b>
+                        <b role="status">{ if *is_copied { text!(language, "copied") } else { text!(language, "share") } }</b>
                         <input type="text" readonly=true value={url.clone()} />
-                        if is_local(url) { { say!(language, "link-local") } }
+                        if is_local(url) { { text!(language, "link-local") } }
                     </label>
                 }
                 { self.main(ctx) }
@@ -271,12 +271,12 @@ impl Puzzle {
                 Ok(None)
             }
             (Question::Reset, _) => Ok(None),
-            (Question::Press, _) => Err(say!(self.language, "puzzle-only-moves")),
+            (Question::Press, _) => Err(text!(self.language, "puzzle-only-moves")),
             (_, Err(why)) => Err(why.as_str()),
             (Question::State, Ok((session, _))) => Ok(Some(State::of(session.store()))),
             (Question::Play | Question::Pause, Ok(_)) => Ok(None),
             (Question::Seek | Question::Act, Ok(_)) => {
-                Err(say!(self.language, "puzzle-only-moves"))
+                Err(text!(self.language, "puzzle-only-moves"))
             }
         };
         host.answer(query.id, response);
@@ -299,8 +299,8 @@ impl Puzzle {
         let link = ctx.link();
         let preferences = html! {
             <>
-                { languages(language, say!(language, "language"), &link.callback(move |it| Msg::Preferences(it, theme))) }
-                { colours(theme, say!(language, "colours"), &link.callback(move |it| Msg::Preferences(language, it))) }
+                { languages(language, text!(language, "language"), &link.callback(move |it| Msg::Preferences(it, theme))) }
+                { colours(theme, text!(language, "colours"), &link.callback(move |it| Msg::Preferences(language, it))) }
             </>
         };
 
@@ -310,7 +310,7 @@ impl Puzzle {
                 { site::practice_tabs(Route::Puzzle, language) }
                 <span class="puzzle-spring" />
                 if self.open.is_ok() {
-                    <button class="plain" onclick={link.callback(|_| Msg::Share)}>{ say!(language, "share") }</button>
+                    <button class="plain" onclick={link.callback(|_| Msg::Share)}>{ text!(language, "share") }</button>
                 }
                 { site::manual_link("puzzles.html", language) }
             </header>

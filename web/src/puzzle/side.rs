@@ -3,7 +3,7 @@
 use super::progress;
 use crate::panel::listing::{facts, line_class, line_text};
 use crate::ports;
-use scenario::say;
+use scenario::text;
 use view::panel::ListingView;
 use view::puzzle::{Address, LEVELS, Phase, PuzzleMsg, PuzzleView};
 use view::words::Language;
@@ -31,7 +31,7 @@ impl Side<'_> {
                 <div class="puzzle-name">
                     <p>
                         if let Some(position) = view.position {
-                            { say!(language, "puzzle-number", number = position + 1) }{ " · " }
+                            { text!(language, "puzzle-number", number = position + 1) }{ " · " }
                         }
                         { &view.chrome.header.title }
                     </p>
@@ -58,9 +58,9 @@ impl Side<'_> {
         let tabindex = if self.is_embedded { None } else { Some("0") };
         html! {
             <div class="puzzle-game">
-                <h2>{ say!(language, "puzzle-moves") }</h2>
+                <h2>{ text!(language, "puzzle-moves") }</h2>
                 <p class="puzzle-score">{ &view.score }</p>
-                <div class="puzzle-history" role="log" {tabindex} aria-label={say!(language, "puzzle-moves")}>
+                <div class="puzzle-history" role="log" {tabindex} aria-label={text!(language, "puzzle-moves")}>
                     if view.moves.is_empty() { { self.instructions() } }
                     <ol>
                         for (number, (name, story)) in (1..).zip(&view.moves) {
@@ -99,7 +99,7 @@ impl Side<'_> {
         let buttons = self.view.servers.last().into_iter().flat_map(|(_, buttons)| buttons);
         html! {
             <div class="puzzle-help">
-                <p>{ say!(self.language, "puzzle-how") }</p>
+                <p>{ text!(self.language, "puzzle-how") }</p>
                 <dl>
                     for button in buttons {
                         <dt>{ &button.label }</dt>
@@ -115,10 +115,10 @@ impl Side<'_> {
         html! {
             <div class="puzzle-switch">
                 <button aria-pressed={(!is_correct).to_string()} onclick={self.on_click(PuzzleMsg::ShowViolation)}>
-                    { say!(self.language, "puzzle-broken") }
+                    { text!(self.language, "puzzle-broken") }
                 </button>
                 <button aria-pressed={is_correct.to_string()} onclick={self.on_click(PuzzleMsg::ShowCorrect)}>
-                    { say!(self.language, "puzzle-correct") }
+                    { text!(self.language, "puzzle-correct") }
                 </button>
             </div>
         }
@@ -128,9 +128,9 @@ impl Side<'_> {
         let Self { view, language, .. } = self;
         html! {
             <div class="puzzle-controls">
-                { self.button(say!(language, "undo"), PuzzleMsg::Undo, view.can_undo) }
-                { self.button(say!(language, "start-again"), PuzzleMsg::StartAgain, !view.moves.is_empty()) }
-                { self.button(say!(language, "puzzle-hint"), PuzzleMsg::Hint, view.has_next_hint) }
+                { self.button(text!(language, "undo"), PuzzleMsg::Undo, view.can_undo) }
+                { self.button(text!(language, "start-again"), PuzzleMsg::StartAgain, !view.moves.is_empty()) }
+                { self.button(text!(language, "puzzle-hint"), PuzzleMsg::Hint, view.has_next_hint) }
             </div>
         }
     }
@@ -144,14 +144,14 @@ impl Side<'_> {
 
         html! {
             <div class="puzzle-links">
-                <a href={lab} {target}>{ say!(language, "puzzle-lab") }</a>
+                <a href={lab} {target}>{ text!(language, "puzzle-lab") }</a>
                 if let (Some(position), false) = (view.position, is_embedded) {
-                    <a href={article(LEVELS[position].lesson, language)}>{ say!(language, "puzzle-article") }</a>
+                    <a href={article(LEVELS[position].lesson, language)}>{ text!(language, "puzzle-article") }</a>
                     if view.phase == Phase::Replay { { onward(position, language) } }
                 }
                 if view.phase == Phase::Won {
                     <button class="primary puzzle-onward" onclick={self.on_click(PuzzleMsg::ShowCorrect)}>
-                        { say!(language, "puzzle-replay") }
+                        { text!(language, "puzzle-replay") }
                     </button>
                 }
             </div>
@@ -170,8 +170,10 @@ impl Side<'_> {
 /// The link to the next level, and from the last one to the exercises.
 fn onward(position: usize, language: Language) -> Html {
     let (href, label) = match LEVELS.get(position + 1) {
-        Some(next) => (format!("#{}", Address::new(next.name, &[])), say!(language, "puzzle-next")),
-        None => ("#own".to_owned(), say!(language, "own-rules")),
+        Some(next) => {
+            (format!("#{}", Address::new(next.name, &[])), text!(language, "puzzle-next"))
+        }
+        None => ("#own".to_owned(), text!(language, "own-rules")),
     };
     html! { <a class="puzzle-onward" {href}>{ label }</a> }
 }
@@ -190,9 +192,9 @@ pub(super) fn levels(current: Option<usize>, titles: &[String], language: Langua
     for (position, (level, title)) in LEVELS.iter().zip(titles).enumerate() {
         let is_solved = progress::is_solved(level.name);
         let mut label =
-            format!("{} · {title}", say!(language, "puzzle-number", number = position + 1));
+            format!("{} · {title}", text!(language, "puzzle-number", number = position + 1));
         if is_solved {
-            label += &format!(" · {}", say!(language, "puzzle-solved"));
+            label += &format!(" · {}", text!(language, "puzzle-solved"));
         }
 
         links.push(html! {
@@ -207,7 +209,7 @@ pub(super) fn levels(current: Option<usize>, titles: &[String], language: Langua
             </a>
         });
     }
-    html! { <nav class="puzzle-levels" aria-label={say!(language, "puzzle-list")}>{ for links }</nav> }
+    html! { <nav class="puzzle-levels" aria-label={text!(language, "puzzle-list")}>{ for links }</nav> }
 }
 
 fn handler(listing: &ListingView, language: Language) -> Html {

@@ -80,7 +80,7 @@ pub(crate) fn buttons(task: &TaskView, send: &Callback<Msg>) -> Html {
             for (position, own) in task.buttons.iter().enumerate() {
                 { button(&own.label, own.disabled, FigureMsg::Click(position), send) }
             }
-            { button(task.again, task.clicks == 0, FigureMsg::StartAgain, send) }
+            { button(task.restart_label, task.clicks == 0, FigureMsg::StartAgain, send) }
         </div>
     }
 }

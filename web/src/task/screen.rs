@@ -4,7 +4,7 @@ use super::figure::{buttons, stage, use_task};
 use crate::preferences::{colours, languages};
 use crate::puzzle::ring;
 use crate::{downloads, ports, site};
-use scenario::say;
+use scenario::text;
 use view::TaskView;
 use view::choice::Theme;
 use view::geometry::Size;
@@ -60,15 +60,15 @@ fn bar(
 ) -> Html {
     let preferences = html! {
         <>
-            { languages(language, say!(language, "language"), &choose.reform(move |it| (it, theme))) }
-            { colours(theme, say!(language, "colours"), &choose.reform(move |it| (language, it))) }
+            { languages(language, text!(language, "language"), &choose.reform(move |it| (it, theme))) }
+            { colours(theme, text!(language, "colours"), &choose.reform(move |it| (language, it))) }
         </>
     };
 
     html! {
         <header class="site front-bar has-tools">
             { site::navigation(None, preferences, language) }
-            <a class="lab" href={format!("#{lab_link}")}>{ say!(language, "puzzle-lab") }</a>
+            <a class="lab" href={format!("#{lab_link}")}>{ text!(language, "puzzle-lab") }</a>
         </header>
     }
 }
@@ -77,10 +77,10 @@ fn bar(
 fn outcome(task: &TaskView) -> Html {
     let class =
         classes!("task-outcome", task.won.then_some("is-won"), task.missed.then_some("is-missed"));
-    let has_outcome = task.won || task.says != task.goal;
+    let has_outcome = task.won || task.status != task.goal;
     html! {
         <p {class} role="status">
-            if has_outcome { { &task.says } }
+            if has_outcome { { &task.status } }
         </p>
     }
 }

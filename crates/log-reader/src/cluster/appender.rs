@@ -49,7 +49,7 @@ impl Appender {
             sort(events);
         }
 
-        trace.ahead = clock_offsets
+        trace.clock_offsets = clock_offsets
             .iter()
             .filter_map(|(server, by)| Some((builder.roster.id(*server)?, *by)))
             .collect();

@@ -12,10 +12,10 @@ use crate::cluster::runs;
 use crate::cluster::status::Status;
 use crate::cluster::times::Times;
 use crate::cluster::trace::Trace;
-use crate::file::{File, Limit, leave_out};
+use crate::file::{File, Limit, skip_line};
 use crate::line::names::NameId;
 use crate::line::report::{LineKind, Report};
-use crate::line::{Reader, Unread};
+use crate::line::{LineSkipReason, Reader};
 use alloc::rc::Rc;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -105,9 +105,9 @@ impl Assembly {
 
     /// Gives the traces their file. `lines` is the number of its lines that are not empty.
     pub(crate) fn attach_file(&mut self, file: &mut Arc<File>, lines: usize) {
-        let File { left_out, original, .. } = Arc::make_mut(file);
+        let File { skipped_lines: left_out, original, .. } = Arc::make_mut(file);
         if let Some(first) = self.dropped.first() {
-            leave_out(left_out, Unread::Print, *first);
+            skip_line(left_out, LineSkipReason::UnknownText, *first);
             left_out[0].count += self.dropped.len() - 1;
         }
 

@@ -138,8 +138,8 @@ impl Builder {
                 // New entries remember this server and record, which a violation of Log Matching later quotes.
                 trace.entries.holder = (Some(server), record);
                 log.read(&mut trace.entries, context.text, range, report.from.index());
-                new.log = log.place;
-                new.last = trace.entries.last(log.place);
+                new.log = log.last;
+                new.last = trace.entries.last(log.last);
             }
         }
 
@@ -308,8 +308,8 @@ impl Builder {
 
     /// Sorts what the checks have found into violations and warnings.
     fn record_suspects(&mut self, trace: &mut Trace, context: Context<'_>, now: &StateAt) {
-        if trace.judged.len() != self.checks.judged.len() {
-            trace.judged.clone_from(&self.checks.judged);
+        if trace.checked_properties.len() != self.checks.checked_properties.len() {
+            trace.checked_properties.clone_from(&self.checks.checked_properties);
         }
 
         for Suspect { violation, mut assumptions } in self.checks.found.drain(..) {

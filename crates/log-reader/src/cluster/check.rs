@@ -3,7 +3,7 @@
 //! Each check relies on the order of one server's own lines, or on no order at all, so clock skew cannot cause a
 //! violation. A check uses only values whose source is known; see [`Proof`].
 
-use crate::cluster::entries::{Entries, Place};
+use crate::cluster::entries::{Entries, EntryId};
 use crate::cluster::leaders::ByTerm;
 use crate::cluster::proof::{Assumption, Proof, Support};
 use crate::cluster::state::{State, StateAt};
@@ -130,7 +130,7 @@ impl Cause {
 /// A committed entry.
 #[derive(Clone, Copy, Debug)]
 struct Committed {
-    entry: Place,
+    entry: EntryId,
     /// The term in which the first server learned of it, and its record.
     term: Term,
     record: u64,
@@ -165,7 +165,7 @@ pub(crate) struct Checks {
     /// The violations of the last record, with the assumptions about their values.
     pub(crate) found: Vec<Suspect>,
     /// The properties for which the log has enough data.
-    pub(crate) judged: Vec<Property>,
+    pub(crate) checked_properties: Vec<Property>,
 }
 
 impl Checks {
@@ -209,8 +209,8 @@ impl Checks {
     }
 
     fn mark_checked(&mut self, property: Property) {
-        if !self.judged.contains(&property) {
-            self.judged.push(property);
+        if !self.checked_properties.contains(&property) {
+            self.checked_properties.push(property);
         }
     }
 
@@ -367,7 +367,7 @@ impl Checks {
         let new = &now.state;
         let still_leads =
             old.role == RoleKind::Leader && new.role == RoleKind::Leader && old.term == new.term;
-        if !still_leads || old.log == Place::EMPTY {
+        if !still_leads || old.log == EntryId::EMPTY {
             return;
         }
 
@@ -401,7 +401,7 @@ impl Checks {
     /// and the evidence has the index at which the logs differ.
     fn check_log_matching(&mut self, entries: &Entries, old: &State, now: &StateAt) {
         let log = now.state.log;
-        if log == old.log || log == Place::EMPTY {
+        if log == old.log || log == EntryId::EMPTY {
             return;
         }
 
@@ -504,7 +504,7 @@ impl Checks {
     ) {
         let log = now.state.log;
         let is_new = old.role != RoleKind::Leader || old.term != now.state.term;
-        if now.state.role != RoleKind::Leader || !is_new || log == Place::EMPTY {
+        if now.state.role != RoleKind::Leader || !is_new || log == EntryId::EMPTY {
             return;
         }
 
@@ -545,7 +545,7 @@ const fn violation_at(
 }
 
 /// The entry of a log at this index, as a fact.
-fn entry_fact(entries: &Entries, log: Place, index: Index) -> Fact {
+fn entry_fact(entries: &Entries, log: EntryId, index: Index) -> Fact {
     match entries.at(log, index) {
         Some(entry) => Fact::Holds(index, entries.get(entry).term),
         None => Fact::Lacks(index),

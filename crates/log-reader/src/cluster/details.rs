@@ -4,7 +4,7 @@ use super::check::Suspect;
 use super::findings::Finding;
 use super::outage::Outage;
 use super::trace::Trace;
-use crate::file::{Note, Skipped};
+use crate::file::{FileSkipReason, SkippedFile};
 use crate::format::pattern::Pattern;
 use crate::text::calendar::DateDoubt;
 use crate::text::field::Field;
@@ -90,14 +90,14 @@ impl Trace {
 
     /// The patterns that the user gave, without the guessed ones.
     #[must_use]
-    pub fn own_patterns(&self) -> &[Pattern] {
-        &self.file.patterns[..self.file.own_patterns]
+    pub fn user_patterns(&self) -> &[Pattern] {
+        &self.file.patterns[..self.file.user_patterns]
     }
 
     /// The patterns that show how free-form lines were read.
     #[must_use]
     pub fn guessed_patterns(&self) -> &[Pattern] {
-        &self.file.patterns[self.file.own_patterns..]
+        &self.file.patterns[self.file.user_patterns..]
     }
 
     /// True if the unit of the timestamps is a guess.
@@ -140,7 +140,7 @@ impl Trace {
 
     /// The files that were skipped, wholly or in part.
     #[must_use]
-    pub fn notes(&self) -> Vec<Note> {
+    pub fn notes(&self) -> Vec<SkippedFile> {
         let file = &self.file;
         let mut has_events = alloc::vec![file.inputs.len() == 1; file.inputs.len()];
         for source in &file.sources {
@@ -148,8 +148,10 @@ impl Trace {
         }
 
         let silent = file.inputs.iter().zip(has_events).filter(|(_, has_events)| !has_events);
-        let silent =
-            silent.map(|(input, _)| Note { path: input.path.clone(), why: Skipped::NoEvents });
+        let silent = silent.map(|(input, _)| SkippedFile {
+            path: input.path.clone(),
+            reason: FileSkipReason::NoEvents,
+        });
         file.notes.iter().cloned().chain(silent).collect()
     }
 }

@@ -10,9 +10,9 @@ use sim::SortedMap;
 
 /// The position of a stored entry. It also identifies the log that ends with this entry.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Place(u32);
+pub struct EntryId(u32);
 
-impl Place {
+impl EntryId {
     /// The log without an entry.
     pub(crate) const EMPTY: Self = Self(0);
 }
@@ -26,9 +26,9 @@ pub(crate) struct StoredEntry {
     pub(crate) command: Range<u32>,
     /// The server that had it first, and its record.
     pub(crate) holder: Holder,
-    before: Place,
+    before: EntryId,
     /// A skip pointer to a much earlier entry.
-    skip: Place,
+    skip: EntryId,
 }
 
 /// A server, and one of its records.
@@ -39,9 +39,9 @@ pub(crate) type Holder = (Option<NodeId>, u64);
 pub(crate) struct Entries {
     all: Vec<StoredEntry>,
     /// The first entry of each index and term, in the order of appearance.
-    first: SortedMap<(Index, Term), Place>,
+    first: SortedMap<(Index, Term), EntryId>,
     /// The entries that have the index and the term of another, by the entry before them.
-    others: SortedMap<(Place, Term), Vec<Place>>,
+    others: SortedMap<(EntryId, Term), Vec<EntryId>>,
     /// The server whose entries are read.
     pub(crate) holder: Holder,
     /// The number of unknown entries that may still be inserted before known ones.
@@ -51,8 +51,8 @@ pub(crate) struct Entries {
 impl Entries {
     pub(crate) fn new() -> Self {
         let holder = (None, 0);
-        let before = Place::EMPTY;
-        let skip = Place::EMPTY;
+        let before = EntryId::EMPTY;
+        let skip = EntryId::EMPTY;
         let none =
             StoredEntry { index: Index(0), term: Term(0), command: 0..0, holder, before, skip };
         Self {
@@ -64,17 +64,17 @@ impl Entries {
         }
     }
 
-    pub(crate) fn get(&self, place: Place) -> &StoredEntry {
+    pub(crate) fn get(&self, place: EntryId) -> &StoredEntry {
         &self.all[place.0 as usize]
     }
 
     /// The last index of a log.
-    pub(crate) fn last(&self, log: Place) -> Index {
+    pub(crate) fn last(&self, log: EntryId) -> Index {
         self.get(log).index
     }
 
     /// The log up to this index; the whole one if it ends before.
-    pub(crate) fn up_to(&self, log: Place, index: Index) -> Place {
+    pub(crate) fn up_to(&self, log: EntryId, index: Index) -> EntryId {
         let mut here = log;
         while self.last(here) > index {
             let skip = self.get(here).skip;
@@ -84,14 +84,14 @@ impl Entries {
     }
 
     /// The entry of a log at this index.
-    pub(crate) fn at(&self, log: Place, index: Index) -> Option<Place> {
+    pub(crate) fn at(&self, log: EntryId, index: Index) -> Option<EntryId> {
         let found = self.up_to(log, index);
         if index > Index(0) && self.last(found) == index { Some(found) } else { None }
     }
 
     /// The first index at which two logs differ, up to the end of the shorter; none if they do not, or
     /// if one of them is not known there.
-    pub(crate) fn first_conflict(&self, one: Place, other: Place) -> Option<Index> {
+    pub(crate) fn first_conflict(&self, one: EntryId, other: EntryId) -> Option<Index> {
         let index = self.first_difference(one, other)?;
         if self.is_known_at(one, index) && self.is_known_at(other, index) {
             Some(index)
@@ -101,12 +101,12 @@ impl Entries {
     }
 
     /// True if a line has stated the entry of a log at this index.
-    fn is_known_at(&self, log: Place, index: Index) -> bool {
+    fn is_known_at(&self, log: EntryId, index: Index) -> bool {
         self.at(log, index).is_some_and(|entry| self.get(entry).term > Term(0))
     }
 
     /// The first index at which two logs have different stored entries, up to the end of the shorter.
-    fn first_difference(&self, one: Place, other: Place) -> Option<Index> {
+    fn first_difference(&self, one: EntryId, other: EntryId) -> Option<Index> {
         let shared = self.last(one).min(self.last(other));
         let mut one = self.up_to(one, shared);
         let mut other = self.up_to(other, shared);
@@ -127,11 +127,11 @@ impl Entries {
     /// Returns the log with one more entry, which is stored only if no equal log exists. `command` is a range of `text`.
     pub(crate) fn append(
         &mut self,
-        log: Place,
+        log: EntryId,
         term: Term,
         command: Range<u32>,
         text: &str,
-    ) -> Place {
+    ) -> EntryId {
         let index = self.last(log).next();
         let first = self.first(index, term);
         let others = self.others.get(&(log, term)).into_iter().flatten().copied();
@@ -142,7 +142,7 @@ impl Entries {
             }
         }
 
-        let place = Place(self.all.len() as u32);
+        let place = EntryId(self.all.len() as u32);
         let skip = self.skip(log);
         let holder = self.holder;
         self.all.push(StoredEntry { index, term, command, holder, before: log, skip });
@@ -158,24 +158,24 @@ impl Entries {
     /// entry (Log Matching).
     pub(crate) fn append_or_adopt(
         &mut self,
-        log: Place,
+        log: EntryId,
         term: Term,
         command: Range<u32>,
         text: &str,
-    ) -> Place {
-        let is_unknown = log != Place::EMPTY && self.get(log).term == Term(0);
+    ) -> EntryId {
+        let is_unknown = log != EntryId::EMPTY && self.get(log).term == Term(0);
         let known = if is_unknown { self.first(self.last(log).next(), term) } else { None };
         known.unwrap_or_else(|| self.append(log, term, command, text))
     }
 
     /// The first entry of this index and term that any server had.
-    pub(crate) fn first(&self, index: Index, term: Term) -> Option<Place> {
+    pub(crate) fn first(&self, index: Index, term: Term) -> Option<EntryId> {
         self.first.get(&(index, term)).copied()
     }
 
     /// Finds the last entry of `log` after index `shared` that differs from the first one with its index and term.
     /// Returns that first one, and the entry.
-    pub(crate) fn last_duplicate(&self, log: Place, shared: Index) -> Option<(Place, Place)> {
+    pub(crate) fn last_duplicate(&self, log: EntryId, shared: Index) -> Option<(EntryId, EntryId)> {
         let mut here = log;
         while !self.others.is_empty() && self.last(here) > shared {
             let entry = self.get(here);
@@ -190,9 +190,9 @@ impl Entries {
 
     /// The skip pointer of the entry after `before`. Two skips of equal length merge into one, so an entry among a
     /// million is found in about forty steps.
-    fn skip(&self, before: Place) -> Place {
+    fn skip(&self, before: EntryId) -> EntryId {
         let near = self.get(before).skip;
-        let length = |from: Place, to: Place| self.last(from).0 - self.last(to).0;
+        let length = |from: EntryId, to: EntryId| self.last(from).0 - self.last(to).0;
         let farther = self.get(near).skip;
         if length(before, near) == length(near, farther) { farther } else { before }
     }
@@ -207,14 +207,14 @@ pub(crate) fn slice<'a>(text: &'a str, range: &Range<u32>) -> &'a str {
 mod tests {
     use super::*;
 
-    fn log(entries: &mut Entries, from: Place, terms: &[u64]) -> Place {
+    fn log(entries: &mut Entries, from: EntryId, terms: &[u64]) -> EntryId {
         terms.iter().fold(from, |log, term| entries.append(log, Term(*term), 0..0, ""))
     }
 
     #[test]
     fn an_entry_is_found_in_few_steps_however_long_the_log_is() {
         let mut entries = Entries::new();
-        let long = log(&mut entries, Place::EMPTY, &[1; 10_000]);
+        let long = log(&mut entries, EntryId::EMPTY, &[1; 10_000]);
         for index in 1..=10_000 {
             let found = entries.at(long, Index(index)).expect("an entry");
             assert_eq!(entries.last(found), Index(index));
@@ -222,7 +222,7 @@ mod tests {
         assert_eq!(entries.at(long, Index(0)), None);
         assert_eq!(entries.at(long, Index(10_001)), None);
         let (mut here, mut steps) = (long, 0);
-        while here != Place::EMPTY {
+        while here != EntryId::EMPTY {
             (here, steps) = (entries.get(here).skip, steps + 1);
         }
         assert!(steps < 30, "{steps}");
@@ -231,7 +231,7 @@ mod tests {
     #[test]
     fn equal_logs_are_one_and_others_part_where_they_differ() {
         let mut entries = Entries::new();
-        let shared = log(&mut entries, Place::EMPTY, &[1; 100]);
+        let shared = log(&mut entries, EntryId::EMPTY, &[1; 100]);
         for (ours, theirs) in [(3_usize, 3_usize), (1, 50), (60, 1), (0, 0), (0, 5)] {
             let one = log(&mut entries, shared, &alloc::vec![2; ours]);
             let other = log(&mut entries, shared, &alloc::vec![3; theirs]);
@@ -245,11 +245,11 @@ mod tests {
     fn an_entry_with_another_command_is_another() {
         let mut entries = Entries::new();
         let text = "x=1 x=2 x=1";
-        let one = entries.append(Place::EMPTY, Term(1), 0..3, text);
-        let other = entries.append(Place::EMPTY, Term(1), 4..7, text);
+        let one = entries.append(EntryId::EMPTY, Term(1), 0..3, text);
+        let other = entries.append(EntryId::EMPTY, Term(1), 4..7, text);
         assert_ne!(one, other);
-        assert_eq!(entries.append(Place::EMPTY, Term(1), 8..11, text), one);
-        assert_eq!(entries.append(Place::EMPTY, Term(1), 4..7, text), other);
+        assert_eq!(entries.append(EntryId::EMPTY, Term(1), 8..11, text), one);
+        assert_eq!(entries.append(EntryId::EMPTY, Term(1), 4..7, text), other);
         assert_eq!(entries.first_conflict(one, other), Some(Index(1)));
     }
 }

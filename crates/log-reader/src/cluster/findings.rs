@@ -24,7 +24,7 @@ pub struct Quote {
 /// A symptom that a server reports, possibly many times.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// The symptom. For [`Symptom::Asked`], only the requests since the last answer count.
+    /// The symptom. For [`Symptom::VoteRequested`], only the requests since the last answer count.
     pub symptom: Symptom,
     /// The last error that these lines state.
     pub error: Option<ConnectionError>,
@@ -155,7 +155,7 @@ impl Finding {
 
     /// True if the peer is unreachable, or has left several vote requests without an answer.
     pub(crate) fn is_unanswered(&self) -> bool {
-        self.is_failure() || (self.symptom == Symptom::Asked && self.count > 1)
+        self.is_failure() || (self.symptom == Symptom::VoteRequested && self.count > 1)
     }
 
     /// True if the peer is still unreachable, as far as the lines say.
@@ -175,7 +175,9 @@ pub(super) fn end_failures(findings: &mut [Finding], peer: &str, reporter: Optio
 
 /// Drops the unanswered vote requests of a server that has won. A leader does not log the answers that come later.
 pub(super) fn end_requests(findings: &mut Vec<Finding>, winner: NodeId) {
-    findings.retain(|finding| finding.symptom != Symptom::Asked || finding.server != Some(winner));
+    findings.retain(|finding| {
+        finding.symptom != Symptom::VoteRequested || finding.server != Some(winner)
+    });
 }
 
 impl Statement<'_> {
@@ -243,7 +245,7 @@ impl Statement<'_> {
         }
         if symptom.is_answer() {
             findings.retain(|finding| {
-                !(finding.symptom == Symptom::Asked && self.has_servers_of(finding))
+                !(finding.symptom == Symptom::VoteRequested && self.has_servers_of(finding))
             });
         }
 

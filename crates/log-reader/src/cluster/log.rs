@@ -1,6 +1,6 @@
 //! Parses the log entries that a line lists.
 
-use crate::cluster::entries::{Entries, Place, slice};
+use crate::cluster::entries::{Entries, EntryId, slice};
 use crate::text::field::Field;
 use crate::text::scan::{Members, Value, elements};
 use crate::text::words::{is_one_of, offset_in};
@@ -14,7 +14,7 @@ const MAX_MISSING: u64 = 100_000;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownLog {
     /// The last entry, which identifies the log.
-    pub(crate) place: Place,
+    pub(crate) last: EntryId,
     /// The bytes of the last list in the text, if it was the whole log.
     last_whole_list: Option<Range<u32>>,
 }
@@ -58,7 +58,7 @@ impl KnownLog {
 
         // Some programs keep a dummy entry at index 0, which is not part of the log.
         if is_whole_log && first.is_some_and(Element::is_placeholder) {
-            self.place = Place::EMPTY;
+            self.last = EntryId::EMPTY;
             self.extend(entries, text, listed.skip(1));
             return;
         }
@@ -67,27 +67,27 @@ impl KnownLog {
         let stated_index = first.and_then(|first| first.index).map(Index);
         if let Some(prefix) = self.prefix_before(entries, stated_index.or(from).unwrap_or(Index(1)))
         {
-            self.place = prefix;
+            self.last = prefix;
             self.extend(entries, text, listed);
         }
     }
 
     fn extend(&mut self, entries: &mut Entries, text: &str, listed: impl Iterator<Item = Element>) {
         for element in listed {
-            self.place = entries.append_or_adopt(self.place, element.term, element.command, text);
+            self.last = entries.append_or_adopt(self.last, element.term, element.command, text);
         }
     }
 
     /// The log up to the entry before `first`. Unknown entries get term 0; none if there are too many.
-    fn prefix_before(&self, entries: &mut Entries, first: Index) -> Option<Place> {
+    fn prefix_before(&self, entries: &mut Entries, first: Index) -> Option<EntryId> {
         let end = Index(first.0.saturating_sub(1));
-        let missing = end.0.saturating_sub(entries.last(self.place).0);
+        let missing = end.0.saturating_sub(entries.last(self.last).0);
         if missing > MAX_MISSING {
             return None;
         }
 
         entries.spare = entries.spare.checked_sub(missing as usize)?;
-        let known = entries.up_to(self.place, end);
+        let known = entries.up_to(self.last, end);
         Some((0..missing).fold(known, |log, _| entries.append(log, Term(0), 0..0, "")))
     }
 }

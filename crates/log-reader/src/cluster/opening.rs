@@ -75,7 +75,7 @@ fn compare_term(leader: Option<Current>, report: &Report) -> Option<Ordering> {
 /// True if the line belongs to an election after that of the last leader.
 fn shows_election(leader: Option<Current>, report: &Report) -> bool {
     let is_about_votes = report.symptom.is_some_and(|symptom| {
-        matches!(symptom, Symptom::Asked | Symptom::ElectionLost) || symptom.is_denial()
+        matches!(symptom, Symptom::VoteRequested | Symptom::ElectionLost) || symptom.is_denial()
     });
     if is_about_votes && leader.is_none() {
         return true;

@@ -445,7 +445,7 @@ impl Outages {
         let time = finding.last.time;
         let is_old = time.0 + SETTLING_TIME < start.time.0;
 
-        if symptom == Symptom::Asked || symptom.is_answer() {
+        if symptom == Symptom::VoteRequested || symptom.is_answer() {
             // Earlier vote requests belong to an election that is over.
             finding.last.line != start.line
         } else if symptom.is_rejection() {

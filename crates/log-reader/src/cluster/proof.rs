@@ -61,24 +61,24 @@ impl Assumption {
 pub(crate) struct Support {
     pub(crate) record: u64,
     /// One bit for each assumption.
-    needs: u8,
+    assumptions: u8,
 }
 
 impl Support {
     const fn certain(record: u64) -> Self {
-        Self { record, needs: 0 }
+        Self { record, assumptions: 0 }
     }
 
     /// The same support, which also needs this assumption if `is_needed`.
     fn assuming(self, is_needed: bool, assumption: Assumption) -> Self {
-        Self { needs: self.needs | u8::from(is_needed) << assumption as u8, ..self }
+        Self { assumptions: self.assumptions | u8::from(is_needed) << assumption as u8, ..self }
     }
 
     /// The assumptions that it needs.
     pub(crate) fn assumptions(self) -> impl Iterator<Item = Assumption> {
         Assumption::ALL
             .into_iter()
-            .filter(move |assumption| self.needs & 1 << *assumption as u8 != 0)
+            .filter(move |assumption| self.assumptions & 1 << *assumption as u8 != 0)
     }
 }
 

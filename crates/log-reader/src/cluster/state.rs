@@ -1,7 +1,7 @@
 //! The known state of a server at a moment.
 
 use super::findings::Quote;
-use crate::cluster::entries::Place;
+use crate::cluster::entries::EntryId;
 use crate::line::report::{LineKind, Report};
 use crate::text::field::Field;
 use raft::{Index, NodeId, Term};
@@ -21,7 +21,7 @@ pub struct State {
     /// `lastApplied`.
     pub applied: Index,
     /// The log.
-    pub log: Place,
+    pub log: EntryId,
     /// The last index of the log, also where only that is known.
     pub last: Index,
 }
@@ -34,7 +34,7 @@ impl State {
         vote: None,
         commit: Index(0),
         applied: Index(0),
-        log: Place::EMPTY,
+        log: EntryId::EMPTY,
         last: Index(0),
     };
 

@@ -200,8 +200,12 @@ fn shows_no_leader(finding: &Finding, outage: &Outage) -> bool {
     const LASTING: [Symptom; 4] =
         [Symptom::LostQuorum, Symptom::NotMember, Symptom::FewAnswers, Symptom::NoQuorum];
     // One of these may have been followed by a heartbeat, which no product logs.
-    const MOMENTARY: [Symptom; 4] =
-        [Symptom::LostLeader, Symptom::ElectionLost, Symptom::ElectionTimeout, Symptom::Asked];
+    const MOMENTARY: [Symptom; 4] = [
+        Symptom::LostLeader,
+        Symptom::ElectionLost,
+        Symptom::ElectionTimeout,
+        Symptom::VoteRequested,
+    ];
 
     let is_repeated = finding.count > 1 && finding.last != outage.since;
     LASTING.contains(&finding.symptom) || (MOMENTARY.contains(&finding.symptom) && is_repeated)

@@ -1,6 +1,6 @@
 //! The story of an imported log: the events that two successive states of a server prove.
 
-use crate::cluster::entries::{Place, slice};
+use crate::cluster::entries::{EntryId, slice};
 use crate::cluster::state::{State, StateAt};
 use crate::cluster::trace::Trace;
 use crate::text::field::Field;
@@ -147,7 +147,7 @@ impl Line<'_> {
     }
 
     /// The entry of a log at this index, if a line has stated it.
-    fn entry(&self, log: Place, index: Index) -> Option<Entry> {
+    fn entry(&self, log: EntryId, index: Index) -> Option<Entry> {
         let written = self.trace.entries.get(self.trace.entries.at(log, index)?);
         if written.term == Term(0) {
             return None;

@@ -1,12 +1,12 @@
 //! A parsed cluster: the states of its servers, its history and its violations.
 
 use crate::cluster::check::{LogViolation, Suspect};
-use crate::cluster::entries::{Entries, Place};
+use crate::cluster::entries::{Entries, EntryId};
 use crate::cluster::findings::Finding;
 use crate::cluster::leaders::Leadership;
 use crate::cluster::outage::Outage;
 use crate::cluster::state::{StateAt, Stated};
-use crate::file::{File, LeftOut};
+use crate::file::{File, SkippedLines};
 use crate::format::pattern::Pattern;
 use crate::format::suggest::{role, suggest};
 use crate::line::values::MAX_DEPTH;
@@ -38,9 +38,9 @@ pub struct Trace {
     pub(crate) names: Vec<(NodeId, String)>,
     pub(crate) leaders: Vec<Leadership>,
     pub(crate) violations: Vec<LogViolation>,
-    pub(crate) judged: Vec<Property>,
+    pub(crate) checked_properties: Vec<Property>,
     pub(crate) counts: Counts,
-    pub(crate) ahead: Vec<(NodeId, i64)>,
+    pub(crate) clock_offsets: Vec<(NodeId, i64)>,
     pub(crate) suspects: Vec<Suspect>,
     pub(crate) outages: Vec<Outage>,
     /// The symptoms of the whole log.
@@ -97,7 +97,7 @@ pub struct Counts {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry<'a> {
     /// The identity of the entry. It is the same in all logs that are equal up to it.
-    pub place: Place,
+    pub id: EntryId,
     /// The term; 0 if the file does not say it.
     pub term: Term,
     /// The command as the file writes it; empty if it does not.
@@ -118,9 +118,9 @@ impl Trace {
             names: Vec::new(),
             leaders: Vec::new(),
             violations: Vec::new(),
-            judged: Vec::new(),
+            checked_properties: Vec::new(),
             counts: Counts::default(),
-            ahead: Vec::new(),
+            clock_offsets: Vec::new(),
             suspects: Vec::new(),
             outages: Vec::new(),
             symptoms: Vec::new(),
@@ -207,11 +207,11 @@ impl Trace {
 
     /// The entry of a log at this index.
     #[must_use]
-    pub fn entry(&self, log: Place, index: Index) -> Option<Entry<'_>> {
+    pub fn entry(&self, log: EntryId, index: Index) -> Option<Entry<'_>> {
         let place = self.entries.at(log, index)?;
         let entry = self.entries.get(place);
         let command = &self.file.text[entry.command.start as usize..entry.command.end as usize];
-        Some(Entry { place, term: entry.term, command })
+        Some(Entry { id: place, term: entry.term, command })
     }
 
     /// Roles, elections, faults and violations over time.
@@ -228,8 +228,8 @@ impl Trace {
 
     /// The properties for which the log has enough data.
     #[must_use]
-    pub fn judged(&self) -> &[Property] {
-        &self.judged
+    pub fn checked_properties(&self) -> &[Property] {
+        &self.checked_properties
     }
 
     /// The number of lines, by what they say.
@@ -240,8 +240,8 @@ impl Trace {
 
     /// The lines that were left out, by reason.
     #[must_use]
-    pub fn left_out(&self) -> &[LeftOut] {
-        &self.file.left_out
+    pub fn skipped_lines(&self) -> &[SkippedLines] {
+        &self.file.skipped_lines
     }
 
     /// The patterns that were used to read free-form lines.
@@ -258,8 +258,8 @@ impl Trace {
 
     /// The skewed clocks, and by how many microseconds each was ahead. The trace's times are corrected.
     #[must_use]
-    pub fn ahead(&self) -> &[(NodeId, i64)] {
-        &self.ahead
+    pub fn clock_offsets(&self) -> &[(NodeId, i64)] {
+        &self.clock_offsets
     }
 
     /// In a cluster without a known leader: the first line that names a role and was not understood, with a

@@ -197,11 +197,12 @@ fn lost_quorum<'a>(
 fn unanswered_requests(outage: &Outage, candidate: NodeId) -> Option<OutageCause<'_>> {
     let own = outage.findings.iter().filter(|finding| finding.server == Some(candidate));
     // Answers alone show only some of the voters.
-    let request = own.clone().find(|finding| finding.symptom == Symptom::Asked)?;
+    let request = own.clone().find(|finding| finding.symptom == Symptom::VoteRequested)?;
 
     let mut peers: Vec<&str> = Vec::new();
     for finding in own.clone() {
-        let is_about_vote = finding.symptom == Symptom::Asked || finding.symptom.is_answer();
+        let is_about_vote =
+            finding.symptom == Symptom::VoteRequested || finding.symptom.is_answer();
         if is_about_vote
             && let Some(peer) = finding.peer.as_deref()
             && !peers.contains(&peer)
@@ -247,7 +248,7 @@ fn best_symptom<'a>(outage: &Outage, all: &[&'a Finding]) -> Option<OutageCause<
 fn is_weak(finding: &Finding, outage: &Outage) -> bool {
     const OLD: Duration = Duration::ms(30_000);
     let is_old = finding.quote.time + OLD < outage.start.time;
-    finding.count == 1 && (is_old || finding.symptom == Symptom::Asked)
+    finding.count == 1 && (is_old || finding.symptom == Symptom::VoteRequested)
 }
 
 /// The most telling symptom of the leader, and that of any other server, at the end of a log without an open period.
@@ -327,7 +328,7 @@ fn cause_of<'a>(rank: Rank, finding: &'a Finding, all: &[&'a Finding]) -> Outage
         failures: Vec::new(),
     };
 
-    let is_single_request = finding.symptom == Symptom::Asked && finding.count == 1;
+    let is_single_request = finding.symptom == Symptom::VoteRequested && finding.count == 1;
     let is_answer = matches!(finding.symptom, Symptom::Denied | Symptom::ErrorResponse);
     if finding.peer.is_some() && (is_single_request || is_answer) {
         let mut same = all.to_vec();

@@ -29,7 +29,7 @@ pub fn missing(trace: &Trace) -> Option<Missing<'_>> {
 
     let unconfirmed_leader = open.and_then(|outage| super::silent_leader(trace, outage));
     let about_peers = all.iter().filter(|finding| {
-        let is_request = matches!(finding.symptom, Symptom::Asked | Symptom::ErrorResponse);
+        let is_request = matches!(finding.symptom, Symptom::VoteRequested | Symptom::ErrorResponse);
         finding.is_failure() || is_request || finding.lost_leader().is_some()
     });
     let mut peers: Vec<&str> = about_peers

@@ -31,7 +31,7 @@ fn is_notable_in(outage: &Outage, finding: &Finding) -> bool {
     }
 
     // The last request of a won election may not have been needed.
-    if finding.symptom == Symptom::Asked {
+    if finding.symptom == Symptom::VoteRequested {
         let is_rejected = outage.findings.iter().any(|other| other.is_rejection_of(finding));
         return finding.count > 1 || (is_open && !is_rejected);
     }
@@ -53,7 +53,8 @@ pub fn symptoms(trace: &Trace) -> impl Iterator<Item = &Finding> {
 
 /// True if the periods or the list of leaders tell this finding already.
 fn is_routine(finding: &Finding, trace: &Trace) -> bool {
-    if matches!(finding.symptom, Symptom::Asked | Symptom::HigherVote | Symptom::HigherTerm) {
+    if matches!(finding.symptom, Symptom::VoteRequested | Symptom::HigherVote | Symptom::HigherTerm)
+    {
         // Each election has these, so they are notable only within one period.
         !trace.outages.is_empty()
     } else if finding.symptom == Symptom::LostLeader {
@@ -115,7 +116,7 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
         | Symptom::ErrorResponse
         | Symptom::StaleLeader
         | Symptom::SnapshotFailed
-        | Symptom::Asked
+        | Symptom::VoteRequested
         | Symptom::FewAnswers
         | Symptom::RejectedLog
         | Symptom::RejectedVoted

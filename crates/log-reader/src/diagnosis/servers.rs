@@ -57,7 +57,7 @@ pub fn servers(trace: &Trace) -> Vec<ServerRow<'_>> {
 /// while they have a leader.
 fn has_reached_peer(trace: &Trace, requests: &Finding) -> bool {
     const CLOCK_SKEW: Duration = Duration::ms(500);
-    requests.symptom == Symptom::Asked
+    requests.symptom == Symptom::VoteRequested
         && trace.symptoms.iter().any(|refusal| {
             refusal.is_rejection_of(requests)
                 && refusal.last.time + CLOCK_SKEW >= requests.last.time

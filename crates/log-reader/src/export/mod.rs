@@ -21,7 +21,7 @@ mod selection;
 use crate::cluster::options::Options;
 use crate::cluster::proof::Assumption;
 use crate::cluster::trace::Trace;
-use crate::file::{File, Limit, Original, Skipped};
+use crate::file::{File, FileSkipReason, Limit, Original};
 use crate::format::pattern::Pattern;
 use crate::log::Log;
 use crate::text::calendar::DateOrder;
@@ -34,11 +34,11 @@ use selection::Selection;
 use sim::SortedMap;
 
 /// The reasons for which only a part of a file is read, with their names in the format.
-const PARTLY_SKIPPED: [(Skipped, &str); 4] = [
-    (Skipped::Damaged, "damaged"),
-    (Skipped::CutLine, "cut-line"),
-    (Skipped::LongLine, "long-line"),
-    (Skipped::Unreadable, "unreadable"),
+const PARTLY_SKIPPED: [(FileSkipReason, &str); 4] = [
+    (FileSkipReason::Damaged, "damaged"),
+    (FileSkipReason::CutLine, "cut-line"),
+    (FileSkipReason::LongLine, "long-line"),
+    (FileSkipReason::Unreadable, "unreadable"),
 ];
 
 /// An exported log.
@@ -215,7 +215,7 @@ fn write_files(text: &mut String, file: &File, sources: &[usize], names: &FileNa
         };
         let is_exported = sources.iter().any(|source| is_about(&file.sources[*source].path));
         if is_exported
-            && let Some((_, reason)) = PARTLY_SKIPPED.iter().find(|(why, _)| *why == note.why)
+            && let Some((_, reason)) = PARTLY_SKIPPED.iter().find(|(why, _)| *why == note.reason)
         {
             let name = note.path.rsplit(['/', '\\']).next().unwrap_or_default();
             let input =

@@ -218,7 +218,7 @@ impl<'a> Selector<'a> {
             };
             match heading(text) {
                 Some(Heading::File(_)) => _ = open.insert((source, false), position),
-                Some(Heading::Test(name) | Heading::Again(name) | Heading::End(name)) => {
+                Some(Heading::Test(name) | Heading::Resumed(name) | Heading::End(name)) => {
                     open.insert((source, true), position);
 
                     // A test's name may also come after its lines, or before those of a parallel test.
@@ -388,7 +388,7 @@ fn origin<'a>(line: &'a str, formats: &Formats) -> &'a str {
 
     let facts = |text: &'a str| {
         let process = Prefix::of(text).map(|prefix| (prefix.host, prefix.program, prefix.pid));
-        (Date::of_line(text), writer(text), process, formats.around(text))
+        (Date::of_line(text), writer(text), process, formats.context(text))
     };
     let expected = facts(line);
 

@@ -11,7 +11,7 @@ pub(crate) mod symptom;
 use crate::format::pattern::{Captured, MAX_MATCHED, Pattern};
 use crate::text::words::start;
 use alloc::vec::Vec;
-use shape::{MAX_AROUND, Reading};
+use shape::{MAX_CONTEXT_PATTERNS, Reading};
 
 /// The files, in the order in which their patterns are tried.
 const FILES: [&str; 28] = [
@@ -81,7 +81,7 @@ pub fn lines(text: &str) -> impl Iterator<Item = &str> {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Formats {
     sentences: Patterns,
-    around: Patterns,
+    context: Patterns,
 }
 
 impl Formats {
@@ -93,7 +93,7 @@ impl Formats {
     }
 
     pub(crate) fn of(patterns: impl Iterator<Item = Pattern>) -> Self {
-        let (around, sentences): (Vec<_>, Vec<_>) = patterns.partition(Pattern::is_around);
+        let (around, sentences): (Vec<_>, Vec<_>) = patterns.partition(Pattern::is_context);
 
         // A pattern that names the server or a symptom says more than one that fits the same words without it.
         // The patterns are grouped by hand, because the standard stable sort costs the page some kilobytes.
@@ -105,7 +105,7 @@ impl Formats {
         }
 
         let sentences = ranks.into_iter().flatten().collect();
-        Self { sentences: Patterns::of(sentences), around: Patterns::of(around) }
+        Self { sentences: Patterns::of(sentences), context: Patterns::of(around) }
     }
 
     /// The captures of the first pattern that matches `message_text`, the message text of this line.
@@ -118,8 +118,8 @@ impl Formats {
     }
 
     /// The captures of all context patterns that match a line.
-    pub(crate) fn around<'a>(&self, line: &'a str) -> Captured<'a> {
-        self.around.fitting(line, line).flat_map(|(_, captured)| captured).collect()
+    pub(crate) fn context<'a>(&self, line: &'a str) -> Captured<'a> {
+        self.context.fitting(line, line).flat_map(|(_, captured)| captured).collect()
     }
 
     /// Finds the patterns that match a line. If none does, it calls `try_general_reader`.
@@ -135,11 +135,11 @@ impl Formats {
             return Reading::default();
         }
 
-        let mut around = [None; MAX_AROUND];
-        for (slot, (index, _)) in around.iter_mut().zip(self.around.fitting(line, line)) {
+        let mut around = [None; MAX_CONTEXT_PATTERNS];
+        for (slot, (index, _)) in around.iter_mut().zip(self.context.fitting(line, line)) {
             *slot = Some(index);
         }
-        Reading { sentence, is_event, around, says_nothing: false }
+        Reading { sentence, is_event, context: around, is_uninformative: false }
     }
 
     /// The same as [`Formats::sentence`], for a line whose pattern is known.
@@ -154,11 +154,11 @@ impl Formats {
             .or_else(|| self.sentence(line, message_text))
     }
 
-    /// The same as [`Formats::around`], for a line whose patterns are known.
-    pub(crate) fn around_by<'a>(&self, reading: Reading, line: &'a str) -> Captured<'a> {
-        let indexes = reading.around.into_iter().flatten();
+    /// The same as [`Formats::context`], for a line whose patterns are known.
+    pub(crate) fn context_by<'a>(&self, reading: Reading, line: &'a str) -> Captured<'a> {
+        let indexes = reading.context.into_iter().flatten();
         indexes
-            .filter_map(|index| self.around.all[usize::from(index)].captures(line))
+            .filter_map(|index| self.context.all[usize::from(index)].captures(line))
             .flatten()
             .collect()
     }
@@ -174,7 +174,7 @@ impl Formats {
     }
 
     pub(crate) fn is_empty(&self) -> bool {
-        self.sentences.all.is_empty() && self.around.all.is_empty()
+        self.sentences.all.is_empty() && self.context.all.is_empty()
     }
 }
 
@@ -301,7 +301,7 @@ mod tests {
             assert!(0 < format.patterns().count(), "{format:?}");
             for text in format.patterns() {
                 let pattern = Pattern::read_with_optional_captures(text).expect(text);
-                assert!(pattern.is_around() || !pattern.words().is_empty(), "{text}");
+                assert!(pattern.is_context() || !pattern.words().is_empty(), "{text}");
             }
         }
     }

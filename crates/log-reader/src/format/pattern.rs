@@ -15,11 +15,11 @@ use sim::RoleKind;
 pub struct Pattern {
     parts: Vec<Part>,
     /// True if it matches the context around any message, such as the name of a group.
-    is_around: bool,
+    is_context: bool,
 }
 
 /// The prefix of a context pattern.
-const AROUND: &str = "around: ";
+const CONTEXT: &str = "around: ";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Part {
@@ -116,7 +116,7 @@ pub(crate) type Captured<'a> = Vec<(Capture, Value<'a>)>;
 
 /// The reason why a pattern is invalid.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum NoPattern {
+pub enum PatternError {
     /// The name in braces is not a field.
     Unknown(String),
     /// A brace is unmatched.
@@ -150,11 +150,11 @@ impl Pattern {
     ///
     /// # Errors
     /// The reason why the pattern is invalid.
-    pub fn read(text: &str) -> Result<Self, NoPattern> {
+    pub fn read(text: &str) -> Result<Self, PatternError> {
         let pattern = Self::read_with_optional_captures(text)?;
 
         let is_informative = |part: &Part| match part {
-            Part::Word(Capture::Group) => pattern.is_around,
+            Part::Word(Capture::Group) => pattern.is_context,
             Part::Word(capture) => {
                 matches!(capture, Capture::Field(_) | Capture::Leader | Capture::Alias)
             }
@@ -165,16 +165,16 @@ impl Pattern {
         if pattern.parts.iter().any(is_informative) {
             Ok(pattern)
         } else {
-            Err(NoPattern::NoServer)
+            Err(PatternError::NoServer)
         }
     }
 
     /// Parses a pattern that may capture nothing. Such a pattern keeps the general reader from misreading a line.
-    pub fn read_with_optional_captures(text: &str) -> Result<Self, NoPattern> {
+    pub fn read_with_optional_captures(text: &str) -> Result<Self, PatternError> {
         let mut parts: Vec<Part> = Vec::new();
         let mut pending_text = String::new();
         let text = text.trim();
-        let around = text.strip_prefix(AROUND);
+        let around = text.strip_prefix(CONTEXT);
         let mut rest = around.unwrap_or(text);
 
         while let Some(at) = rest.find(['{', '}']) {
@@ -189,13 +189,13 @@ impl Pattern {
                 continue;
             }
 
-            let (name, after) = rest.split_once('}').ok_or(NoPattern::OpenBrace)?;
+            let (name, after) = rest.split_once('}').ok_or(PatternError::OpenBrace)?;
             if brace == "}" || name.contains('{') {
-                return Err(NoPattern::OpenBrace);
+                return Err(PatternError::OpenBrace);
             }
 
             let name = name.trim();
-            let part = Part::named(name).ok_or_else(|| NoPattern::Unknown(name.to_owned()))?;
+            let part = Part::named(name).ok_or_else(|| PatternError::Unknown(name.to_owned()))?;
             if !pending_text.is_empty() {
                 parts.push(Part::Text(core::mem::take(&mut pending_text)));
             }
@@ -203,7 +203,7 @@ impl Pattern {
             // Two placeholders need text between them, or their boundary would be ambiguous.
             let last = parts.iter().rfind(|part| !part.matches_no_text());
             if matches!(last, Some(Part::Word(_) | Part::Words)) && !part.matches_no_text() {
-                return Err(NoPattern::NothingBetween);
+                return Err(PatternError::NothingBetween);
             }
             parts.push(part);
             rest = after;
@@ -213,7 +213,7 @@ impl Pattern {
         if !pending_text.is_empty() {
             parts.push(Part::Text(pending_text));
         }
-        Ok(Self { parts, is_around: around.is_some() })
+        Ok(Self { parts, is_context: around.is_some() })
     }
 
     pub(crate) fn names_server(&self) -> bool {
@@ -235,8 +235,8 @@ impl Pattern {
     }
 
     /// True for a context pattern.
-    pub(crate) fn is_around(&self) -> bool {
-        self.is_around
+    pub(crate) fn is_context(&self) -> bool {
+        self.is_context
     }
 
     /// The fields in this line; none if it does not fit.
@@ -411,7 +411,7 @@ fn strip_text<'a>(mut line: &'a str, text: &str) -> Option<&'a str> {
 
 impl fmt::Display for Pattern {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(if self.is_around { AROUND } else { "" })?;
+        f.write_str(if self.is_context { CONTEXT } else { "" })?;
         for part in &self.parts {
             match part {
                 Part::Text(text) => f.write_str(&text.replace('{', "{{").replace('}', "}}"))?,
@@ -453,15 +453,18 @@ mod tests {
 
     #[test]
     fn what_is_no_pattern_is_told_why() {
-        assert_eq!(Pattern::read("{server} {rolle}"), Err(NoPattern::Unknown("rolle".to_owned())));
-        assert_eq!(Pattern::read("{server} {role"), Err(NoPattern::OpenBrace));
-        assert_eq!(Pattern::read("{_} is {group}"), Err(NoPattern::NoServer));
+        assert_eq!(
+            Pattern::read("{server} {rolle}"),
+            Err(PatternError::Unknown("rolle".to_owned()))
+        );
+        assert_eq!(Pattern::read("{server} {role"), Err(PatternError::OpenBrace));
+        assert_eq!(Pattern::read("{_} is {group}"), Err(PatternError::NoServer));
         assert_eq!(
             Pattern::read("{server} {role=boss}"),
-            Err(NoPattern::Unknown("role=boss".to_owned()))
+            Err(PatternError::Unknown("role=boss".to_owned()))
         );
-        assert_eq!(Pattern::read("{server}{role}"), Err(NoPattern::NothingBetween));
-        assert_eq!(Pattern::read(""), Err(NoPattern::NoServer));
+        assert_eq!(Pattern::read("{server}{role}"), Err(PatternError::NothingBetween));
+        assert_eq!(Pattern::read(""), Err(PatternError::NoServer));
     }
 
     #[test]
@@ -469,7 +472,7 @@ mod tests {
         for text in
             ["{server} state} is {role}", "{server is {role}", "{server} is }role}", "{role}}"]
         {
-            assert_eq!(Pattern::read(text), Err(NoPattern::OpenBrace), "{text}");
+            assert_eq!(Pattern::read(text), Err(PatternError::OpenBrace), "{text}");
         }
     }
 
@@ -481,7 +484,7 @@ mod tests {
             fields(pattern, line).expect("it fits").into_iter().map(|(_, word)| word).collect();
         assert_eq!(read, ["127.0.0.1:9002:0", "leader", "3"]);
         let around = Pattern::read("around: [{group}]").expect("a pattern");
-        assert_eq!((around.is_around(), around.to_string().as_str()), (true, "around: [{group}]"));
+        assert_eq!((around.is_context(), around.to_string().as_str()), (true, "around: [{group}]"));
         let read = Pattern::read(pattern).expect("a pattern");
         assert_eq!(read.to_string(), pattern);
         assert_eq!(read.words().into_iter().max_by_key(|it| it.len()), Some("term"));

@@ -31,13 +31,13 @@ pub(crate) struct Reading {
     /// True if the general reader understands its sentence.
     pub(crate) is_event: bool,
     /// True if neither its words nor its fields say anything.
-    pub(crate) says_nothing: bool,
+    pub(crate) is_uninformative: bool,
     /// The indexes of the patterns that fit what stands around the sentence.
-    pub(crate) around: [Option<u16>; MAX_AROUND],
+    pub(crate) context: [Option<u16>; MAX_CONTEXT_PATTERNS],
 }
 
 /// The most patterns that fit what stands around a sentence.
-pub(crate) const MAX_AROUND: usize = 3;
+pub(crate) const MAX_CONTEXT_PATTERNS: usize = 3;
 
 /// A direct-mapped cache of the readings of recent shapes.
 #[derive(Clone, Debug, Default)]

@@ -30,7 +30,7 @@ pub enum Symptom {
     /// The server could not send its snapshot to the peer.
     SnapshotFailed,
     /// The server asked the peer for its vote.
-    Asked,
+    VoteRequested,
     /// Too few servers answered the server's vote requests.
     FewAnswers,
     /// The server rejected the peer as a candidate, because the peer's log is behind.
@@ -103,7 +103,7 @@ impl Symptom {
         (Self::ErrorResponse, "error-response"),
         (Self::StaleLeader, "stale-leader"),
         (Self::SnapshotFailed, "snapshot-failed"),
-        (Self::Asked, "asked"),
+        (Self::VoteRequested, "asked"),
         (Self::FewAnswers, "few-answers"),
         (Self::RejectedLog, "rejected-log"),
         (Self::RejectedVoted, "rejected-voted"),
@@ -189,7 +189,9 @@ impl Symptom {
 
     /// True if a vote was refused or not answered.
     pub(crate) const fn is_about_vote(self) -> bool {
-        self.is_rejection() || self.is_denial() || matches!(self, Self::Asked | Self::FewAnswers)
+        self.is_rejection()
+            || self.is_denial()
+            || matches!(self, Self::VoteRequested | Self::FewAnswers)
     }
 
     /// True if the server refused to vote for the peer.

@@ -1,6 +1,6 @@
 //! Turns the values that were found in a line into a report, and adds it to the reader.
 
-use super::{Line, Reader, Unread, symptom, timestamp_line_above};
+use super::{Line, LineSkipReason, Reader, symptom, timestamp_line_above};
 use crate::line::message::Message;
 use crate::line::names::{NameId, Names};
 use crate::line::parts::LineContext;
@@ -28,7 +28,7 @@ impl Reader {
         values: &Values<'_>,
         line_kind: LineKind,
         writer: Option<&str>,
-    ) -> Result<(), Unread> {
+    ) -> Result<(), LineSkipReason> {
         let certain_name =
             values.get(Field::Server).map(Value::text).filter(|name| !Names::is_nobody(name));
         let server = certain_name.or(values.possible_server.map(Value::text));
@@ -39,7 +39,7 @@ impl Reader {
             && values.message_text.is_none()
             && values.symptom.is_none();
         if is_record && server.is_none() && writer.is_none() {
-            return Err(Unread::NoServer);
+            return Err(LineSkipReason::NoServer);
         }
 
         let server = server.map(|name| self.names.intern(name));
@@ -92,7 +92,7 @@ impl Reader {
 
         let has_messages = self.add_messages(values, server.or(writer), context.term.term());
         if !has_messages && !report.has_information() && report.symptom.is_none() {
-            return Err(Unread::Nothing);
+            return Err(LineSkipReason::NoFacts);
         }
         self.add_report(report);
         Ok(())
@@ -218,7 +218,7 @@ fn log_range(line: Line<'_>, values: &Values<'_>) -> Option<Range<u32>> {
         return None;
     }
 
-    let start = line.begins + offset_in(line.text, log.0);
+    let start = line.offset + offset_in(line.text, log.0);
     Some(start as u32..(start + log.0.len()) as u32)
 }
 

@@ -39,13 +39,13 @@ use sim::{RoleKind, SortedMap};
 
 /// The reason why a line was left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Unread {
+pub enum LineSkipReason {
     /// Free-form text that matches no pattern, or a line of another program.
-    Print,
+    UnknownText,
     /// No server is named.
     NoServer,
     /// A server is named, and nothing is said about it.
-    Nothing,
+    NoFacts,
     /// More servers than fit into a set. Such a log is refused, so no line has this reason.
     TooMany,
 }
@@ -107,7 +107,7 @@ struct Line<'a> {
     number: u32,
     text: &'a str,
     /// The offset of its first byte in the text.
-    begins: usize,
+    offset: usize,
     /// The line before.
     above: &'a str,
 }
@@ -124,18 +124,18 @@ impl Reader {
         text: &str,
         above: &str,
         begins: usize,
-    ) -> Result<(), Unread> {
-        let mut line = Line { number, text, begins, above };
+    ) -> Result<(), LineSkipReason> {
+        let mut line = Line { number, text, offset: begins, above };
         self.read_java_exception(line);
 
         // A line may have several objects. It counts as read if one of them is.
-        let mut result = Err(Unread::Nothing);
+        let mut result = Err(LineSkipReason::NoFacts);
         while let Some((prefix, object)) = split_at_object(line.text) {
             let (outcome, rest) = self.read_object(line, prefix, object);
             result = result.or(outcome);
 
             let Some(rest) = rest.filter(|rest| starts_with_object(rest)) else { return result };
-            line.begins += line.text.len() - rest.len();
+            line.offset += line.text.len() - rest.len();
             line.text = rest;
         }
         result.or(self.read_text(line))
@@ -169,9 +169,9 @@ impl Reader {
         line: Line<'a>,
         prefix: &'a str,
         object: &'a str,
-    ) -> (Result<(), Unread>, Option<&'a str>) {
+    ) -> (Result<(), LineSkipReason>, Option<&'a str>) {
         let Some(mut members) = Value(object).members() else {
-            return (Err(Unread::Nothing), None);
+            return (Err(LineSkipReason::NoFacts), None);
         };
         let mut values = Values::default();
         values.take_all(&mut members);
@@ -187,15 +187,15 @@ impl Reader {
     }
 
     /// Reads a line that is no object: a sentence, `key=value` pairs, or both.
-    fn read_text(&mut self, line: Line<'_>) -> Result<(), Unread> {
+    fn read_text(&mut self, line: Line<'_>) -> Result<(), LineSkipReason> {
         let text = line.text;
         let shape = Shape::of(text);
 
         // In a long log, a line is skipped if an earlier one of the same shape said nothing.
         if !self.examines_all_lines()
-            && self.readings.get(shape).is_some_and(|reading| reading.says_nothing)
+            && self.readings.get(shape).is_some_and(|reading| reading.is_uninformative)
         {
-            return Err(Unread::Print);
+            return Err(LineSkipReason::UnknownText);
         }
 
         let mut values = Values::default();
@@ -215,8 +215,8 @@ impl Reader {
 
         let message_text = values.message_text.unwrap_or(rest);
         let result = self.read_fields(line, &values, Some(message_text), is_prose);
-        if result == Err(Unread::Print) && self.user_formats.is_empty() {
-            self.readings.set(shape, Reading { says_nothing: true, ..Reading::default() });
+        if result == Err(LineSkipReason::UnknownText) && self.user_formats.is_empty() {
+            self.readings.set(shape, Reading { is_uninformative: true, ..Reading::default() });
         }
         result
     }
@@ -234,7 +234,7 @@ impl Reader {
         values: &Values<'a>,
         message_text: Option<&'a str>,
         is_prose: bool,
-    ) -> Result<(), Unread> {
+    ) -> Result<(), LineSkipReason> {
         self.unit = values.unit.or(self.unit);
         self.is_paxos |= values.is_paxos;
         self.is_simulated |= values.is_simulated;
@@ -260,7 +260,11 @@ impl Reader {
         if !has_state_fields {
             let names_server = values.has_any(&[Field::Server]) && !has_message_field;
             self.record_silent_server(line, values, message_text);
-            return Err(if names_server { Unread::Nothing } else { Unread::Print });
+            return Err(if names_server {
+                LineSkipReason::NoFacts
+            } else {
+                LineSkipReason::UnknownText
+            });
         }
         if message_text.is_none() || is_only_fields {
             return self.report_fields(line, values, LineKind::State);
@@ -269,7 +273,7 @@ impl Reader {
         // In an unknown sentence, fields count only if a role is among them.
         if is_prose && !values.has_any(&[Field::Role]) {
             self.record_silent_server(line, values, message_text);
-            return Err(Unread::Print);
+            return Err(LineSkipReason::UnknownText);
         }
 
         // Beside a text, a term may be that of a message; a role is the server's own.
@@ -324,8 +328,8 @@ impl Reader {
         line: Line<'_>,
         values: &Values<'a>,
         servers: impl Iterator<Item = Value<'a>>,
-    ) -> Result<(), Unread> {
-        let mut result = Err(Unread::Nothing);
+    ) -> Result<(), LineSkipReason> {
+        let mut result = Err(LineSkipReason::NoFacts);
         for server in servers {
             let mut state = Values::default();
             match server.members() {
@@ -350,7 +354,7 @@ impl Reader {
         line: Line<'a>,
         values: &Values<'a>,
         line_kind: LineKind,
-    ) -> Result<(), Unread> {
+    ) -> Result<(), LineSkipReason> {
         if values.has_any(&[Field::Server]) || line.text.contains('{') {
             return self.build_report(line, values, line_kind, None);
         }

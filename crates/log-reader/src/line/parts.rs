@@ -174,7 +174,7 @@ impl Parts {
                 self.tests[test] = self.tests[test].or(name);
                 self.begin_test(None, reports);
             }
-            Heading::Again(name) => {
+            Heading::Resumed(name) => {
                 let known = self.uses_mut(names.intern(name)).test;
                 if known > 0 {
                     self.current().test = known;

@@ -48,7 +48,7 @@ pub(crate) struct Succession {
 /// A line that says that the next one has another boot id than the previous one.
 #[derive(Clone, Debug)]
 pub(crate) struct BootMarker {
-    pub(crate) place: LineNumber,
+    pub(crate) line: LineNumber,
     /// The new id; empty if the marker has none.
     pub(crate) id: String,
     /// The host of the previous line, if that has one.

@@ -1,6 +1,6 @@
 //! The sentence in a line: matched against the user's patterns, the built-in ones, and then read in general.
 
-use super::{Line, Reader, Unread, symptom, timestamp_line_above, writer_of};
+use super::{Line, LineSkipReason, Reader, symptom, timestamp_line_above, writer_of};
 use crate::format::Formats;
 use crate::format::pattern::{Capture, Captured, Pattern};
 use crate::format::shape::{Reading, Shape};
@@ -32,11 +32,11 @@ impl Reader {
         line: Line<'a>,
         values: &Values<'a>,
         message_text: &'a str,
-    ) -> Option<Result<(), Unread>> {
+    ) -> Option<Result<(), LineSkipReason>> {
         // The user's patterns come first.
         let mut context = Captured::new();
         if !self.user_formats.is_empty() {
-            context = self.user_formats.around(line.text);
+            context = self.user_formats.context(line.text);
             let captured = self.user_formats.sentence(message_text, message_text);
             if let Some(sentence) =
                 captured.or_else(|| self.user_formats.sentence(line.text, line.text))
@@ -54,8 +54,8 @@ impl Reader {
         // The built-in patterns add to the context, whichever reader takes the sentence.
         let formats = self.formats.get_or_insert_with(Formats::known);
         let user_captures = context.len();
-        let in_line = formats.around_by(reading, line.text).into_iter();
-        let in_line_above = formats.around(timestamp_line_above(line));
+        let in_line = formats.context_by(reading, line.text).into_iter();
+        let in_line_above = formats.context(timestamp_line_above(line));
 
         // Without a line to compare with, only modules and common words are rejected as servers.
         context.extend(in_line.chain(in_line_above).filter(|capture| is_plausible(capture, "")));
@@ -92,14 +92,14 @@ impl Reader {
         values: &Values<'a>,
         message_text: &'a str,
         mut matched: Match<'a>,
-    ) -> Result<(), Unread> {
+    ) -> Result<(), LineSkipReason> {
         let Match { sentence, context, origin } = &mut matched;
         let is_product = *origin == Origin::Product;
         let is_symptom = sentence.iter().any(|(capture, _)| matches!(capture, Capture::Symptom(_)));
 
         // A pattern matches anywhere in a line, also after another program's `not`.
         if !is_product && !is_symptom && is_negated(sentence, message_text) {
-            return Err(Unread::Nothing);
+            return Err(LineSkipReason::NoFacts);
         }
 
         // A pattern without captures marks a line to ignore. Free-form text can match it by chance, so a symptom in
@@ -159,7 +159,7 @@ impl Reader {
         line: Line<'a>,
         fields: &Values<'a>,
         matched: Match<'a>,
-    ) -> Result<(), Unread> {
+    ) -> Result<(), LineSkipReason> {
         if let Some(alias) = matched.get(Capture::Alias) {
             let name = matched.get(Capture::Peer).map(String::from);
             if let Some(name) = name.or_else(|| self.server_of_writer(line)) {
@@ -172,7 +172,7 @@ impl Reader {
         let symptom = symptom::of(&matched.sentence);
         let error = symptom.and_then(|symptom| ConnectionError::of(symptom, line.text));
         if symptom == Some(Symptom::RejectedConnection) && error != Some(ConnectionError::Tls) {
-            return Err(Unread::Nothing);
+            return Err(LineSkipReason::NoFacts);
         }
 
         let mut values = matched.into_values(line.text, fields, symptom);
@@ -189,7 +189,7 @@ impl Reader {
             return self.read_symptom(line, values, symptom, line_kind);
         }
         if !has_state && values.leader.is_none() {
-            return Err(Unread::Nothing);
+            return Err(LineSkipReason::NoFacts);
         }
 
         let writer_in_fields = fill_in_server(&mut values, fields);
@@ -203,7 +203,7 @@ impl Reader {
         mut values: Values<'a>,
         symptom: Symptom,
         line_kind: LineKind,
-    ) -> Result<(), Unread> {
+    ) -> Result<(), LineSkipReason> {
         let symptom::Servers { own, peer, leader, member } =
             symptom::Servers::of(line.text, symptom);
         values.set(Field::Server, values.get(Field::Server).or(own.map(Value)));
@@ -231,7 +231,7 @@ impl Reader {
 
         // Each listed voter gets one report. An iteration reports the previous voter, and the call after the loop
         // reports the last.
-        if matches!(symptom, Symptom::Denied | Symptom::Asked) {
+        if matches!(symptom, Symptom::Denied | Symptom::VoteRequested) {
             for (position, voter) in symptom::listed_voters(line.text).enumerate() {
                 if position > 0 {
                     self.build_report(line, &values, line_kind, writer)?;
@@ -294,12 +294,12 @@ impl Reader {
         fields: &Values<'a>,
         context: &Captured<'a>,
         event: Event<'a>,
-    ) -> Result<(), Unread> {
+    ) -> Result<(), LineSkipReason> {
         let event = event.as_third_party_claim(self.parts.has_several());
         let (mut values, line_kind) = merge_event(line.text, fields, context, &event);
 
         if !self.is_informative(&event, &values, line_kind) {
-            return Err(Unread::Nothing);
+            return Err(LineSkipReason::NoFacts);
         }
 
         // A structured field that names the writer overrides any guess. Otherwise the sentence's subject is the best

@@ -10,7 +10,7 @@ pub(crate) enum Heading<'a> {
     /// A test begins, and with it a new cluster.
     Test(&'a str),
     /// The following lines belong to an earlier test.
-    Again(&'a str),
+    Resumed(&'a str),
     /// The end of a test, with its name if the line has one.
     End(&'a str),
 }
@@ -53,7 +53,7 @@ fn after_equals_signs(text: &str) -> Option<Heading<'_>> {
     let (verb, name) = text.split_once(' ').unwrap_or((text, ""));
     match verb {
         "RUN" => Some(Heading::Test(name.trim())),
-        "CONT" | "NAME" => Some(Heading::Again(name.trim())),
+        "CONT" | "NAME" => Some(Heading::Resumed(name.trim())),
         _ => named_heading(text.strip_suffix(" ===")?.trim()),
     }
 }
@@ -230,7 +230,7 @@ mod tests {
             ("==> logs/node1.log <==", Heading::File("logs/node1.log")),
             ("### member b", Heading::File("member b")),
             ("=== RUN   TestElection", Heading::Test("TestElection")),
-            ("    === CONT  TestElection", Heading::Again("TestElection")),
+            ("    === CONT  TestElection", Heading::Resumed("TestElection")),
             ("Test (3A): initial election ...", Heading::Test("initial election")),
             ("TEST 3.2: Single client (20pts)", Heading::Test("Single client (20pts)")),
             ("test raft::elects ... S1 became leader", Heading::Test("raft::elects")),
@@ -259,7 +259,7 @@ mod tests {
             "# of servers: 3",
             "# limits of the runtime are set below",
         ] {
-            let is_test = matches!(heading(line), Some(Heading::Test(_) | Heading::Again(_)));
+            let is_test = matches!(heading(line), Some(Heading::Test(_) | Heading::Resumed(_)));
             assert!(!is_test, "{line}: {:?}", heading(line));
         }
     }

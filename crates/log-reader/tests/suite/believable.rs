@@ -270,7 +270,7 @@ fn no_print_makes_it_panic() {
         }
         for trace in read(&text) {
             let counts = trace.counts();
-            let left_out: usize = trace.left_out().iter().map(|it| it.count).sum();
+            let left_out: usize = trace.skipped_lines().iter().map(|it| it.count).sum();
             assert_eq!(counts.read + left_out, counts.lines, "{text}");
         }
     }

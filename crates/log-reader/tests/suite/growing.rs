@@ -132,7 +132,7 @@ proptest! {
     fn damaged_logs_and_patterns_never_panic(text in damaged(), pattern in damaged()) {
         let patterns: Vec<Pattern> = pattern.lines().filter_map(|line| Pattern::read(line).ok()).collect();
         for trace in Trace::read_all("a.log", text, &patterns, None) {
-            let left_out: usize = trace.left_out().iter().map(|it| it.count).sum();
+            let left_out: usize = trace.skipped_lines().iter().map(|it| it.count).sum();
             prop_assert_eq!(trace.counts().read + left_out, trace.counts().lines);
             let _ = (trace.nearest(), trace.status());
             for moment in (1..=trace.records()).filter_map(|record| trace.moment(record)) {

@@ -1,6 +1,6 @@
 //! Logs as programs write them: what is read of them, and what broke in them.
 
-use log_reader::{Cause, Fact, Pattern, State, Trace, Unit, Unread};
+use log_reader::{Cause, Fact, LineSkipReason, Pattern, State, Trace, Unit};
 use raft::{Index, NodeId, Term};
 use sim::{Property, RoleKind, Time};
 
@@ -49,7 +49,7 @@ const WELL: &str = r#"{"t":0,"node":1,"role":"follower","term":0}
 fn a_log_without_a_fault_is_read_whole() {
     let trace = read(WELL);
     assert_eq!(trace.violations(), []);
-    assert_eq!(trace.left_out(), []);
+    assert_eq!(trace.skipped_lines(), []);
     assert_eq!(trace.records(), 11);
     assert_eq!(trace.end(), Time::ms(180));
     assert_eq!(trace.unit(), Some(Unit::Milliseconds));
@@ -59,7 +59,7 @@ fn a_log_without_a_fault_is_read_whole() {
     assert_eq!(leader.log, last(&trace, 3).log, "equal logs are one");
     assert_eq!(last(&trace, 1).vote, Some(server(2)));
     for property in [Property::ElectionSafety, Property::OneVotePerTerm, Property::LogMatching] {
-        assert!(trace.judged().contains(&property), "{property:?}");
+        assert!(trace.checked_properties().contains(&property), "{property:?}");
     }
 }
 
@@ -186,7 +186,7 @@ fn the_file_of_etcds_state_trace_is_read() {
         line("BecomeLeader", 1, 1, 1, "Leader", 3, ""),
     ];
     let trace = read(&text.concat());
-    assert_eq!(trace.left_out(), []);
+    assert_eq!(trace.skipped_lines(), []);
     let leader = last(&trace, 1);
     assert_eq!((leader.role, leader.term, leader.last), (RoleKind::Leader, Term(1), Index(3)));
     let follower = last(&trace, 2);
@@ -204,10 +204,10 @@ fn plain_prints_are_read_by_a_guessed_pattern_or_by_ones_own() {
     assert_eq!(trace.patterns().len(), 1);
     assert_eq!((trace.records(), last(&trace, 1).role), (2, RoleKind::Leader));
     assert_eq!(trace.moment(2).expect("a record").time, Time::ms(50));
-    let left_out = &trace.left_out()[0];
+    let left_out = &trace.skipped_lines()[0];
     assert_eq!(
-        (left_out.why, left_out.count, left_out.first.clone()),
-        (Unread::Print, 2, vec![1, 3])
+        (left_out.reason, left_out.count, left_out.first.clone()),
+        (LineSkipReason::UnknownText, 2, vec![1, 3])
     );
     let own = [
         trace.patterns()[0].clone(),
@@ -296,7 +296,10 @@ fn the_prints_of_a_course_are_read_without_any_pattern() {
         000207 TIMR S0 Leader, checking heartbeats\n\
         000408 LEAD S2 Achieved Majority for T1 (2), converting to Leader\n";
     let trace = read(text);
-    assert_eq!((trace.records(), trace.left_out()[0].count, trace.end()), (4, 1, Time::ms(408)));
+    assert_eq!(
+        (trace.records(), trace.skipped_lines()[0].count, trace.end()),
+        (4, 1, Time::ms(408))
+    );
     assert_eq!(trace.servers()[2], (server(3), "S0".to_owned()), "the others keep their numbers");
     assert_eq!(trace.violations()[0].violation.property, Property::ElectionSafety);
 }
@@ -324,7 +327,7 @@ fn clocks_that_differ_by_seconds_are_set_right() {
         }
     }
     let trace = read(&text);
-    let [(ahead, by)] = trace.ahead() else { panic!("{:?}", trace.ahead()) };
+    let [(ahead, by)] = trace.clock_offsets() else { panic!("{:?}", trace.clock_offsets()) };
     assert_eq!(*ahead, server(3));
     assert!((1_799_000..=1_802_000).contains(by), "{by}");
     let servers: Vec<u8> =
@@ -340,7 +343,7 @@ fn a_line_may_tell_of_all_servers() {
 {"time":5.5,"servers":[{"id":"S1","standing":"leader","term":1,"log":{"compacted":0,"entries":[{"term":1}]}},
 {"id":"S2","standing":"down","term":1}]}"#;
     let trace = read(&text.replace("},\n", "},"));
-    assert_eq!((trace.records(), trace.left_out().len()), (4, 0));
+    assert_eq!((trace.records(), trace.skipped_lines().len()), (4, 0));
     assert_eq!((last(&trace, 1).last, last(&trace, 2).role), (Index(1), RoleKind::Down));
 }
 
@@ -362,7 +365,7 @@ fn a_message_is_known_by_its_two_lines_or_by_one_that_tells_its_end() {
         {'t':4,'node':2,'term':2,'received':{'from':1,'type':'AppendEntries'}}\n\
         {'t':5,'node':3,'term':2,'sent':{'to':2,'type':'AppendEntries'}}\n";
     let trace = read(text);
-    assert_eq!((trace.left_out(), trace.counts().messages), (&[][..], 2));
+    assert_eq!((trace.skipped_lines(), trace.counts().messages), (&[][..], 2));
     let told: Vec<_> = trace
         .history()
         .flights()
@@ -376,12 +379,12 @@ fn a_message_is_known_by_its_two_lines_or_by_one_that_tells_its_end() {
 #[test]
 fn a_file_that_tells_of_no_server_says_why() {
     for (text, why) in [
-        ("hello\nworld", Unread::Print),
-        ("{\"term\":1}", Unread::NoServer),
-        ("{\"node\":1,\"color\":\"red\"}", Unread::Nothing),
+        ("hello\nworld", LineSkipReason::UnknownText),
+        ("{\"term\":1}", LineSkipReason::NoServer),
+        ("{\"node\":1,\"color\":\"red\"}", LineSkipReason::NoFacts),
     ] {
         let trace = read(text);
-        assert_eq!((trace.records(), trace.left_out()[0].why), (0, why), "{text}");
+        assert_eq!((trace.records(), trace.skipped_lines()[0].reason), (0, why), "{text}");
         assert_eq!(trace.end(), Time::ZERO);
     }
     assert_eq!(read("").counts().lines, 0);
@@ -421,7 +424,7 @@ fn no_text_makes_it_panic() {
         }
         let text: String = text.into_iter().collect();
         let trace = read(&text);
-        let left_out: usize = trace.left_out().iter().map(|it| it.count).sum();
+        let left_out: usize = trace.skipped_lines().iter().map(|it| it.count).sum();
         assert_eq!(trace.counts().read + left_out, trace.counts().lines, "{text}");
         for record in 1..=trace.records() {
             let moment = trace.moment(record).expect("a record");

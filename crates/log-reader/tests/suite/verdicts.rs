@@ -469,7 +469,7 @@ fn candidates_that_do_not_hear_each_other_say_nothing_about_clocks() {
             })
             .collect()
     };
-    assert_eq!(merged(&[&lines(1), &lines(2)]).ahead(), []);
+    assert_eq!(merged(&[&lines(1), &lines(2)]).clock_offsets(), []);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::health::{absent, list};
 use crate::health::removed_servers;
 use raft::{Log, NodeSet};
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::quorum::{is_running, passes, servers_where};
 use sim::{RoleKind, Server, World};
 
@@ -17,10 +17,12 @@ pub fn activity(world: &World, has_user_code: bool, language: Language) -> Strin
         let leader = leader.node().id();
         match servers.len() {
             0 => {}
-            1 => return say!(language, "health-repairing-one", leader = leader, servers = servers),
+            1 => {
+                return text!(language, "health-repairing-one", leader = leader, servers = servers);
+            }
             _ => {
                 let servers = list(servers, language);
-                return say!(language, "health-repairing", leader = leader, servers = servers);
+                return text!(language, "health-repairing", leader = leader, servers = servers);
             }
         }
     }

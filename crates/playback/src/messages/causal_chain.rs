@@ -6,7 +6,7 @@ use super::{entry, lines, record, table};
 use crate::clock;
 use crate::playback::Playback;
 use raft::{Fired, Index, NodeId, Term};
-use scenario::{Language, did, did_in, explain_difference, say};
+use scenario::{Language, decision, decision_in, explain_difference, text};
 use sim::table::{impossible_start, needs_unknown_logs};
 use sim::{Action, CausalChain, Difference, Flight, PastDeparture, SkippedRule, Step};
 
@@ -29,24 +29,24 @@ impl ViolationSummary {
         let entries = index(playback).map(|index| entries(playback, chain, index, language));
         let world = playback.timeline().world();
         let narrator = Narrator::until(playback, chain.record, language);
-        let mut says = narrator.violation(chain.record, &chain.violation);
+        let mut text = narrator.violation(chain.record, &chain.violation);
         if let Some((logs, flaw)) = impossible_start(world.settings()) {
-            says = format!(
-                "{says} {} {}",
-                say!(language, "table-start-cause"),
+            text = format!(
+                "{text} {} {}",
+                text!(language, "table-start-cause"),
                 table::flaw(&logs, flaw, language)
             );
         }
         if needs_unknown_logs(world.settings()) {
-            says = format!("{says} {}", say!(language, "start-needs-unknown"));
+            text = format!("{text} {}", text!(language, "start-needs-unknown"));
         }
         Some(Self {
-            title: say!(language, "broke-at", property = name, time = time),
-            says,
+            title: text!(language, "broke-at", property = name, time = time),
+            text,
             sentence: language.part("property", id, 3),
             section: chain.violation.property.section(),
             entries: entries.unwrap_or_default(),
-            summary: say!(language, "broke-steps", steps = steps.len(), records = chain.record),
+            summary: text!(language, "broke-steps", steps = steps.len(), records = chain.record),
             steps,
             can_replay: playback.edit_count() > 0
                 || world.past_departures().since_start().any(is_undone_by_replay),
@@ -77,10 +77,10 @@ fn view(
 ) -> StepView {
     let told = step.rule.as_ref().zip(step.server);
     let mut headline = match (told, step.sent) {
-        (Some((fired, server)), _) => did_in(&step.record, server, fired, language),
+        (Some((fired, server)), _) => decision_in(&step.record, server, fired, language),
         (None, Some(Flight { id, kind, term, .. })) => {
             let message = language.part("message", kind.id(), 2);
-            say!(
+            text!(
                 language,
                 "story-sent",
                 server = id.from,
@@ -123,20 +123,20 @@ fn skipped_rule_view(step: &Step, language: Language) -> Option<SkippedRuleView>
     let [actual, with_rule] = explain_difference(&difference, language);
 
     // Some decisions have a sentence of their own for this disabled rule, which names what is wrong with them.
-    let wording = |fired: &Fired| did_in(&step.record, server, fired, language);
-    let is_telling = |fired: &&Fired| wording(fired) != did(server, fired, language);
+    let wording = |fired: &Fired| decision_in(&step.record, server, fired, language);
+    let is_telling = |fired: &&Fired| wording(fired) != decision(server, fired, language);
     let telling = step.record.decisions().find(is_telling).map(wording);
 
     let mut with = String::new();
     if !difference.decisions_only_in(1).is_empty() {
-        with = say!(language, "broke-with-rule", sentence = with_rule);
+        with = text!(language, "broke-with-rule", sentence = with_rule);
     }
     let instead = language.part("off", rule.id(), 0);
     Some(SkippedRuleView {
         rule: *rule,
         names_mistake: telling.is_some(),
         sentence: telling.unwrap_or(actual),
-        without: say!(language, "story-why-off", rule = rule.id(), instead = instead),
+        without: text!(language, "story-why-off", rule = rule.id(), instead = instead),
         with,
     })
 }
@@ -167,7 +167,7 @@ fn entries(
                 let entry = entry::label(node, index, &held.payload, entry::short);
                 let term = held.term;
                 if disk.log.contains(index, term) {
-                    say!(
+                    text!(
                         language,
                         "broke-entry",
                         server = server,
@@ -176,7 +176,7 @@ fn entries(
                         index = index
                     )
                 } else {
-                    say!(
+                    text!(
                         language,
                         "broke-unwritten",
                         server = server,
@@ -187,9 +187,9 @@ fn entries(
                 }
             }
             None if index <= node.log().compacted().index => {
-                say!(language, "broke-compacted", server = server, index = index)
+                text!(language, "broke-compacted", server = server, index = index)
             }
-            None => say!(language, "broke-no-entry", server = server, index = index),
+            None => text!(language, "broke-no-entry", server = server, index = index),
         })
     };
     chain.involved_servers().iter().filter_map(holds).collect()

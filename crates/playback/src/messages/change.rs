@@ -1,7 +1,7 @@
 //! The difference between compared runs, in words.
 
 use raft::Rule;
-use scenario::{Change, Comparison, Language, Profile, say, say_amount};
+use scenario::{Change, Comparison, Language, Profile, say_amount, text};
 use sim::{Schedule, Script, Setting, SettingValue, Settings, Time};
 
 /// The subject of a difference, and the names of the runs without and with it.
@@ -19,7 +19,7 @@ pub fn run_names(comparison: &Comparison, scripts: [&Script; 2], language: Langu
     let (subject, mut names) =
         change_names(comparison.change, &scripts[0].settings_at(from), language);
     if comparison.varies_in(scripts[0]) {
-        names[0] = say!(language, "compare-own").to_owned();
+        names[0] = text!(language, "compare-own").to_owned();
     }
     (subject, names)
 }
@@ -46,8 +46,8 @@ fn setting_names(setting: &Setting, mut schedules: [Schedule; 2], language: Lang
     let name = |(_, value): &(Time, SettingValue)| match *value {
         SettingValue::Switch(true) if is_paxos => "Paxos".to_owned(),
         SettingValue::Switch(false) if is_paxos => "Raft".to_owned(),
-        SettingValue::Switch(true) => say!(language, "is-on").to_owned(),
-        SettingValue::Switch(false) => say!(language, "is-off").to_owned(),
+        SettingValue::Switch(true) => text!(language, "is-on").to_owned(),
+        SettingValue::Switch(false) => text!(language, "is-off").to_owned(),
         SettingValue::Number(_)
         | SettingValue::Fraction(_)
         | SettingValue::Duration(_)
@@ -83,7 +83,7 @@ pub fn change_names(change: Change, settings: &Settings, language: Language) -> 
             (
                 "",
                 [
-                    own.map_or_else(|| say!(language, "compare-own").to_owned(), name),
+                    own.map_or_else(|| text!(language, "compare-own").to_owned(), name),
                     name(profile.resolve_for(settings)),
                 ],
             )
@@ -98,6 +98,6 @@ pub fn profile_name(profile: &Profile, language: Language) -> String {
         language.part("profile", profile.id, 0).to_owned()
     } else {
         let timeout = profile.known_settings().find(|figure| figure.setting == "election timeout");
-        say!(language, "profile-unnamed", range = timeout.map_or("", |figure| figure.value))
+        text!(language, "profile-unnamed", range = timeout.map_or("", |figure| figure.value))
     }
 }

@@ -7,7 +7,7 @@ use crate::clock::duration_text;
 use log_reader::diagnosis::{findings, lost_contact, symptoms};
 use log_reader::{Exit, Finding, Opening, Outage, Status, Symptom, Trace};
 use scenario::typography::{comma, parenthesized};
-use scenario::{Language, lessons, say};
+use scenario::{Language, lessons, text};
 use sim::Duration;
 
 /// The diagnosis of one cluster.
@@ -84,7 +84,7 @@ impl Diagnosis {
             let mut period = Period::of(trace, outage, MAX_FINDINGS, language);
             period
                 .notes
-                .extend((1 < count).then(|| say!(language, "outage-repeats", count = count)));
+                .extend((1 < count).then(|| text!(language, "outage-repeats", count = count)));
             period
         };
         let nouns = &Nouns::of(trace, language);
@@ -96,7 +96,7 @@ impl Diagnosis {
             symptoms: other_symptoms(trace, &listed, MAX_FINDINGS, language),
             is_leaderless: trace.status() == Status::NoLeader,
             periods: kinds.into_iter().map(period).collect(),
-            omitted: (0 < omitted).then(|| say!(language, "outage-omitted", count = omitted)),
+            omitted: (0 < omitted).then(|| text!(language, "outage-omitted", count = omitted)),
         }
     }
 
@@ -109,7 +109,7 @@ impl Diagnosis {
         Self {
             symptoms: other_symptoms(trace, &listed, usize::MAX, language),
             periods: recent.map(|it| Period::of(trace, it, usize::MAX, language)).collect(),
-            omitted: (0 < omitted).then(|| say!(language, "outage-omitted", count = omitted)),
+            omitted: (0 < omitted).then(|| text!(language, "outage-omitted", count = omitted)),
             ..Self::of(trace, language)
         }
     }
@@ -178,9 +178,9 @@ impl Period {
         if is_only_election(trace, outage) {
             let is_failover = outage.end.is_some() && !outage.opening.is_confirmed();
             let note = if is_failover {
-                say!(language, "outage-only-election")
+                text!(language, "outage-only-election")
             } else {
-                say!(language, "outage-began-earlier")
+                text!(language, "outage-began-earlier")
             };
             notes.push(note.to_owned());
         }
@@ -209,7 +209,7 @@ fn other_symptoms(
     let others = symptoms(trace).filter(|it| !is_listed(it)).collect();
     let (others, notes) = select(others, max, language);
     (!others.is_empty()).then(|| Period {
-        title: say!(language, "log-symptoms").to_owned(),
+        title: text!(language, "log-symptoms").to_owned(),
         findings: others.iter().map(|it| quoted(trace, it, nouns)).collect(),
         lesson: None,
         notes,
@@ -225,10 +225,12 @@ fn title(trace: &Trace, outage: &Outage, nouns: &Nouns<'_>) -> String {
     let server = nouns.server(trace, outage.server);
     let is_only_server = outage.end.is_none() && (outage.is_partial || trace.cut_off().is_some());
     let mut lines = Vec::from([match outage.end {
-        Some(_) if outage.has_gap => say!(language, "outage-between-unknown", from = from, to = to),
-        Some(_) => say!(language, "outage-between", from = from, to = to),
-        None if is_only_server => say!(language, "outage-since-on", server = server, from = from),
-        None => say!(language, "outage-since", from = from),
+        Some(_) if outage.has_gap => {
+            text!(language, "outage-between-unknown", from = from, to = to)
+        }
+        Some(_) => text!(language, "outage-between", from = from, to = to),
+        None if is_only_server => text!(language, "outage-since-on", server = server, from = from),
+        None => text!(language, "outage-since", from = from),
     }]);
 
     let end = outage.end.map_or(trace.end(), |(end, _)| end.time);
@@ -244,10 +246,10 @@ fn title(trace: &Trace, outage: &Outage, nouns: &Nouns<'_>) -> String {
         if !began_earlier {
             lines.push(duration(length, is_rough, language));
         } else if !is_rough {
-            lines.push(say!(language, "outage-at-least", time = duration_text(length)));
+            lines.push(text!(language, "outage-at-least", time = duration_text(length)));
         } else if length.0 >= 2 * SECOND {
             let time = whole_seconds(Duration(length.0 - SECOND));
-            lines.push(say!(language, "outage-at-least", time = time));
+            lines.push(text!(language, "outage-at-least", time = time));
         }
     }
     if let Some(lost) = lost_contact(trace, outage)
@@ -255,16 +257,16 @@ fn title(trace: &Trace, outage: &Outage, nouns: &Nouns<'_>) -> String {
     {
         let time = duration(end.since(lost.time), is_rough(lost.line), language);
         let from = when(trace, lost.line, language);
-        lines.push(say!(language, "outage-from-contact", time = time, from = from));
+        lines.push(text!(language, "outage-from-contact", time = time, from = from));
     }
 
     match outage.elections {
         0 => {}
-        1 => lines.push(say!(language, "outage-elections.one").to_owned()),
-        count => lines.push(say!(language, "outage-elections", count = count)),
+        1 => lines.push(text!(language, "outage-elections.one").to_owned()),
+        count => lines.push(text!(language, "outage-elections", count = count)),
     }
     if !is_only_server && (outage.is_partial || trace.servers().len() == 1) {
-        lines.push(say!(language, "outage-partial", server = server));
+        lines.push(text!(language, "outage-partial", server = server));
     }
     let first = lines.remove(0);
     if lines.is_empty() {
@@ -280,7 +282,7 @@ fn duration(length: Duration, is_rough: bool, language: Language) -> String {
         return duration_text(length);
     }
     let rounded = Duration((length.0 + SECOND / 2).max(SECOND));
-    say!(language, "outage-about", time = whole_seconds(rounded))
+    text!(language, "outage-about", time = whole_seconds(rounded))
 }
 
 /// A duration without its fraction of a second.
@@ -297,7 +299,7 @@ pub fn lesson(trace: &Trace, outage: &Outage) -> Option<&'static str> {
     let is_cut_off = is_open && trace.cut_off().is_some();
     let silent = findings(outage).filter(|it| {
         it.server == Some(outage.server)
-            && (it.is_failure() || it.symptom == Symptom::Asked && 1 < it.count)
+            && (it.is_failure() || it.symptom == Symptom::VoteRequested && 1 < it.count)
     });
     let mut silent = silent.filter_map(|it| it.peer.as_deref());
     let first = silent.next();

@@ -5,7 +5,7 @@ use crate::health::Repair;
 use crate::health::forecast::{Fault, Remedy};
 use raft::{NodeId, NodeSet};
 use scenario::typography::comma;
-use scenario::{Language, say, say_amount};
+use scenario::{Language, say_amount, text};
 use sim::{
     DiskState, Duration, LinkAction, LinkFault, LinkSelector, NetworkFault, ServerFault, Setting,
     SettingValue, Site, Sites, World,
@@ -21,19 +21,19 @@ const MAX_LINK_SETTINGS: usize = 2;
 pub fn fault_label(fault: ServerFault, language: Language) -> Option<String> {
     Some(match fault {
         ServerFault::Down => return None,
-        ServerFault::Frozen => say!(language, "frozen").to_owned(),
-        ServerFault::Blocked => say!(language, "blocked").to_owned(),
-        ServerFault::CorruptDisk(index) => say!(language, "corrupt-at", index = index),
-        ServerFault::SlowDisk => say!(language, "mark.disk-slow").to_owned(),
-        ServerFault::StalledDisk => say!(language, "mark.disk-stalled").to_owned(),
-        ServerFault::FullDisk => say!(language, "mark.disk-full").to_owned(),
-        ServerFault::TornWrite => say!(language, "mark.disk-torn").to_owned(),
-        ServerFault::WipedDisk => say!(language, "mark.disk-wiped").to_owned(),
+        ServerFault::Frozen => text!(language, "frozen").to_owned(),
+        ServerFault::Blocked => text!(language, "blocked").to_owned(),
+        ServerFault::CorruptDisk(index) => text!(language, "corrupt-at", index = index),
+        ServerFault::SlowDisk => text!(language, "mark.disk-slow").to_owned(),
+        ServerFault::StalledDisk => text!(language, "mark.disk-stalled").to_owned(),
+        ServerFault::FullDisk => text!(language, "mark.disk-full").to_owned(),
+        ServerFault::TornWrite => text!(language, "mark.disk-torn").to_owned(),
+        ServerFault::WipedDisk => text!(language, "mark.disk-wiped").to_owned(),
         ServerFault::ClockRate(rate) => {
-            say!(language, "clock-rate", rate = say_amount(SettingValue::Fraction(rate)))
+            text!(language, "clock-rate", rate = say_amount(SettingValue::Fraction(rate)))
         }
         ServerFault::ClockJump(by) => {
-            say!(language, "clock-jump", sign = sign(by), by = Duration(by.unsigned_abs()))
+            text!(language, "clock-jump", sign = sign(by), by = Duration(by.unsigned_abs()))
         }
     })
 }
@@ -52,10 +52,10 @@ pub fn network_labels(world: &World, server: Option<NodeId>, language: Language)
         let label = match fault {
             LinkFault::Partition => {
                 let groups: Vec<String> = world.groups().iter().map(ToString::to_string).collect();
-                labels.push(say!(language, "network-partition", groups = groups.join(" | ")));
+                labels.push(text!(language, "network-partition", groups = groups.join(" | ")));
                 continue;
             }
-            LinkFault::Cut => say!(language, "stage-link-cut").to_owned(),
+            LinkFault::Cut => text!(language, "stage-link-cut").to_owned(),
             LinkFault::Setting(setting, value) => setting_label(setting, value, language),
         };
 
@@ -79,7 +79,7 @@ pub fn network_labels(world: &World, server: Option<NodeId>, language: Language)
 
     for (setting, value) in NetworkFault::shared(world) {
         let label = setting_label(setting, value, language);
-        labels.push(say!(language, "network-shared", fault = label));
+        labels.push(text!(language, "network-shared", fault = label));
     }
     labels
 }
@@ -125,31 +125,33 @@ pub(super) fn phrases(faults: &[Fault], world: &World, language: Language) -> St
         .collect();
     if faults.len() > MAX_FAULTS && down.len() > 1 {
         faults.retain(|fault| !matches!(fault, Fault::Server(_, ServerFault::Down)));
-        names.push(say!(language, "fault-all-down", servers = list(down, language)));
+        names.push(text!(language, "fault-all-down", servers = list(down, language)));
     }
 
     let room = MAX_FAULTS - names.len();
     names.extend(faults.iter().take(room).map(|fault| phrase(*fault, world, language)));
     if faults.len() > room {
-        names.push(say!(language, "fault-more", count = faults.len() - room));
+        names.push(text!(language, "fault-more", count = faults.len() - room));
     }
     names.join(comma(language))
 }
 
 fn phrase(fault: Fault, world: &World, language: Language) -> String {
     match fault {
-        Fault::Network(NetworkFault::Partition) => say!(language, "fault-partition").to_owned(),
+        Fault::Network(NetworkFault::Partition) => text!(language, "fault-partition").to_owned(),
         Fault::Network(NetworkFault::Cuts(ends)) => match ends.len() {
-            0 => say!(language, "fault-cuts").to_owned(),
-            1 => say!(language, "fault-cuts-of", server = ends),
-            _ => say!(language, "fault-cut-between", servers = list(ends, language)),
+            0 => text!(language, "fault-cuts").to_owned(),
+            1 => text!(language, "fault-cuts-of", server = ends),
+            _ => text!(language, "fault-cut-between", servers = list(ends, language)),
         },
         Fault::Network(NetworkFault::LinkSettings) => links_phrase(world, language),
         Fault::Server(id, fault) => server_phrase(id, fault, language),
-        Fault::Site(site, ServerFault::Frozen) => say!(language, "fault-site-frozen", site = site),
-        Fault::Site(site, _) => say!(language, "fault-site-down", site = site),
-        Fault::ShortTimeout(round_trip) => say!(language, "fault-short-timeout", time = round_trip),
-        Fault::FixedTimeout(timeout) => say!(language, "fault-fixed-timeout", timeout = timeout),
+        Fault::Site(site, ServerFault::Frozen) => text!(language, "fault-site-frozen", site = site),
+        Fault::Site(site, _) => text!(language, "fault-site-down", site = site),
+        Fault::ShortTimeout(round_trip) => {
+            text!(language, "fault-short-timeout", time = round_trip)
+        }
+        Fault::FixedTimeout(timeout) => text!(language, "fault-fixed-timeout", timeout = timeout),
         Fault::Rule(rule) => format!("{} off", rule.id()),
         Fault::Network(NetworkFault::Shared(setting, value)) | Fault::Setting(setting, value) => {
             scenario::setting(setting, value)
@@ -167,24 +169,24 @@ fn links_phrase(world: &World, language: Language) -> String {
     }
 
     if settings.len() > MAX_LINK_SETTINGS {
-        return say!(language, "fault-links").to_owned();
+        return text!(language, "fault-links").to_owned();
     }
-    say!(language, "fault-links-with", settings = with_and(settings, language))
+    text!(language, "fault-links-with", settings = with_and(settings, language))
 }
 
 fn server_phrase(id: NodeId, fault: ServerFault, language: Language) -> String {
     match fault {
-        ServerFault::Down => say!(language, "fault-down", server = id),
-        ServerFault::Frozen => say!(language, "fault-frozen", server = id),
-        ServerFault::Blocked => say!(language, "fault-blocked", server = id),
-        ServerFault::CorruptDisk(_) => say!(language, "fault-corrupt", server = id),
+        ServerFault::Down => text!(language, "fault-down", server = id),
+        ServerFault::Frozen => text!(language, "fault-frozen", server = id),
+        ServerFault::Blocked => text!(language, "fault-blocked", server = id),
+        ServerFault::CorruptDisk(_) => text!(language, "fault-corrupt", server = id),
         ServerFault::SlowDisk => disk_phrase(id, DiskState::Slow, language),
         ServerFault::StalledDisk => disk_phrase(id, DiskState::Stalled, language),
         ServerFault::FullDisk => disk_phrase(id, DiskState::Full, language),
-        ServerFault::TornWrite => say!(language, "fault-torn", server = id),
-        ServerFault::WipedDisk => say!(language, "fault-wiped", server = id),
+        ServerFault::TornWrite => text!(language, "fault-torn", server = id),
+        ServerFault::WipedDisk => text!(language, "fault-wiped", server = id),
         ServerFault::ClockRate(rate) => {
-            say!(
+            text!(
                 language,
                 "fault-clock",
                 server = id,
@@ -192,7 +194,7 @@ fn server_phrase(id: NodeId, fault: ServerFault, language: Language) -> String {
             )
         }
         ServerFault::ClockJump(by) => {
-            say!(
+            text!(
                 language,
                 "fault-jump",
                 server = id,
@@ -204,7 +206,7 @@ fn server_phrase(id: NodeId, fault: ServerFault, language: Language) -> String {
 }
 
 fn disk_phrase(id: NodeId, state: DiskState, language: Language) -> String {
-    say!(language, "fault-disk", server = id, state = language.part("choice", state.id(), 0))
+    text!(language, "fault-disk", server = id, state = language.part("choice", state.id(), 0))
 }
 
 const fn sign(number: i64) -> &'static str {
@@ -218,7 +220,7 @@ pub(super) fn remedy_label(remedy: &Remedy, language: Language) -> String {
         Some(setting_name(setting, language))
     });
     if let Some(names) = enabled.collect() {
-        return say!(language, "repair-enable", name = with_and(names, language));
+        return text!(language, "repair-enable", name = with_and(names, language));
     }
 
     let is_of_links = remedy.faults.iter().all(|fault| {
@@ -229,20 +231,20 @@ pub(super) fn remedy_label(remedy: &Remedy, language: Language) -> String {
     }
 
     let [fault] = remedy.faults[..] else {
-        return say!(language, "repair-several", count = remedy.faults.len());
+        return text!(language, "repair-several", count = remedy.faults.len());
     };
     match fault {
-        Fault::Network(NetworkFault::Partition) => say!(language, "repair-partition").to_owned(),
-        Fault::Network(NetworkFault::Cuts(_)) => say!(language, "repair-cuts").to_owned(),
-        Fault::Network(NetworkFault::LinkSettings) => say!(language, "repair-links").to_owned(),
+        Fault::Network(NetworkFault::Partition) => text!(language, "repair-partition").to_owned(),
+        Fault::Network(NetworkFault::Cuts(_)) => text!(language, "repair-cuts").to_owned(),
+        Fault::Network(NetworkFault::LinkSettings) => text!(language, "repair-links").to_owned(),
         Fault::Server(id, fault) => server_remedy_label(id, fault, language),
-        Fault::Site(site, ServerFault::Frozen) => say!(language, "repair-unfreeze", server = site),
+        Fault::Site(site, ServerFault::Frozen) => text!(language, "repair-unfreeze", server = site),
         Fault::Site(site, _) => Repair::RestartSite(site).label(language),
-        Fault::ShortTimeout(_) => say!(language, "repair-longer-timeout").to_owned(),
-        Fault::FixedTimeout(_) => say!(language, "repair-timeout").to_owned(),
-        Fault::Rule(_) => say!(language, "repair-rule").to_owned(),
+        Fault::ShortTimeout(_) => text!(language, "repair-longer-timeout").to_owned(),
+        Fault::FixedTimeout(_) => text!(language, "repair-timeout").to_owned(),
+        Fault::Rule(_) => text!(language, "repair-rule").to_owned(),
         Fault::Network(NetworkFault::Shared(setting, _)) | Fault::Setting(setting, _) => {
-            say!(language, "repair-reset", name = setting_name(setting, language))
+            text!(language, "repair-reset", name = setting_name(setting, language))
         }
     }
 }
@@ -259,7 +261,7 @@ fn server_remedy_label(id: NodeId, fault: ServerFault, language: Language) -> St
         | ServerFault::TornWrite
         | ServerFault::WipedDisk => Repair::Disk(id).label(language),
         ServerFault::ClockRate(_) | ServerFault::ClockJump(_) => {
-            say!(language, "repair-clock", server = id)
+            text!(language, "repair-clock", server = id)
         }
     }
 }

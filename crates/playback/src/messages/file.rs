@@ -2,10 +2,12 @@
 
 use super::verdict::{file_notes, guesses, warnings};
 use crate::state::log::OpenLog;
-use log_reader::{DateDoubt, DateOrder, LeftOut, NoPattern, Symptom, Trace, Unit, Unread};
+use log_reader::{
+    DateDoubt, DateOrder, LineSkipReason, PatternError, SkippedLines, Symptom, Trace, Unit,
+};
 use raft::NodeId;
 use scenario::typography::{comma, period};
-use scenario::{Language, say};
+use scenario::{Language, text};
 
 /// A file that was read.
 #[derive(Clone, Debug, PartialEq)]
@@ -23,11 +25,11 @@ pub struct LogFile {
     /// Sentences about names, times and clocks.
     pub notes: Vec<String>,
     /// The lines that were left out, by reason.
-    pub left_out: Vec<LeftOutView>,
+    pub skipped_lines: Vec<SkippedLinesView>,
     /// The patterns for plain prints, as typed.
     pub patterns: String,
     /// The mistake in them.
-    pub wrong: Option<String>,
+    pub pattern_error: Option<String>,
     /// `2 properties broken`.
     pub violation_count: String,
     /// True if any is.
@@ -36,11 +38,11 @@ pub struct LogFile {
 
 /// Lines that were left out for one reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LeftOutView {
+pub struct SkippedLinesView {
     /// The number of lines.
     pub count: usize,
     /// The reason.
-    pub why: &'static str,
+    pub reason: &'static str,
     /// The number of the first: `from line 88 on`.
     pub from: String,
     /// The first one.
@@ -61,17 +63,17 @@ impl LogFile {
 fn file(log: &OpenLog, language: Language) -> LogFile {
     let counts = log.trace.counts();
     let rows = [
-        (say!(language, "log-roles"), counts.roles),
-        (say!(language, "log-entries"), counts.logs),
-        (say!(language, "log-votes"), counts.votes),
-        (say!(language, "log-commits"), counts.commits),
-        (say!(language, "log-starts"), counts.starts),
-        (say!(language, "log-messages"), counts.messages),
+        (text!(language, "log-roles"), counts.roles),
+        (text!(language, "log-entries"), counts.logs),
+        (text!(language, "log-votes"), counts.votes),
+        (text!(language, "log-commits"), counts.commits),
+        (text!(language, "log-starts"), counts.starts),
+        (text!(language, "log-messages"), counts.messages),
     ];
     let broken = log.trace.violations().len();
     LogFile {
         name: log.name.clone(),
-        read: say!(language, "log-lines-of", count = counts.read, of = counts.lines),
+        read: text!(language, "log-lines-of", count = counts.read, of = counts.lines),
         counts: rows.into_iter().map(|(name, count)| (name, count.to_string())).collect(),
         unit: log.trace.unit(),
         date_order: match log.trace.date_doubt() {
@@ -79,9 +81,14 @@ fn file(log: &OpenLog, language: Language) -> LogFile {
             Some(DateDoubt::Misfit { .. }) | None => log.date_order,
         },
         notes: notes(log, language),
-        left_out: log.trace.left_out().iter().map(|it| left_out(log, it, language)).collect(),
+        skipped_lines: log
+            .trace
+            .skipped_lines()
+            .iter()
+            .map(|it| skipped_lines(log, it, language))
+            .collect(),
         patterns: log.patterns.clone(),
-        wrong: log.wrong.as_ref().map(|wrong| pattern_error(wrong, language)),
+        pattern_error: log.pattern_error.as_ref().map(|wrong| pattern_error(wrong, language)),
         violation_count: summary(&log.trace, language),
         has_violation: 0 < broken,
     }
@@ -92,15 +99,15 @@ fn notes(log: &OpenLog, language: Language) -> Vec<String> {
     let mut notes = Vec::new();
     let others = log.clusters.len() - 1;
     if 0 < others {
-        let name = trace.name().unwrap_or(say!(language, "log-cluster-unnamed"));
-        notes.push(say!(language, "log-clusters", name = name, count = others));
+        let name = trace.name().unwrap_or(text!(language, "log-cluster-unnamed"));
+        notes.push(text!(language, "log-clusters", name = name, count = others));
     }
     if !trace.has_terms() && !trace.leaders().is_empty() {
-        notes.push(say!(language, "log-no-terms").to_owned());
+        notes.push(text!(language, "log-no-terms").to_owned());
     }
-    let renamed = trace.servers().iter().filter(|(id, name)| !is_usual(*id, name));
+    let renamed = trace.servers().iter().filter(|(id, name)| !is_named_by_number(*id, name));
     let renamed: Vec<String> =
-        renamed.map(|(id, name)| say!(language, "log-named", server = id, name = name)).collect();
+        renamed.map(|(id, name)| text!(language, "log-named", server = id, name = name)).collect();
     if !renamed.is_empty() {
         notes.push(renamed.join(comma(language)) + period(language));
     }
@@ -108,24 +115,24 @@ fn notes(log: &OpenLog, language: Language) -> Vec<String> {
     notes.extend(file_notes(trace, 20, language));
     match trace.counts().timeless {
         0 => {}
-        1 => notes.push(say!(language, "log-timeless.one").to_owned()),
-        count => notes.push(say!(language, "log-timeless", count = count)),
+        1 => notes.push(text!(language, "log-timeless.one").to_owned()),
+        count => notes.push(text!(language, "log-timeless", count = count)),
     }
     notes
 }
 
-fn left_out(log: &OpenLog, it: &LeftOut, language: Language) -> LeftOutView {
-    let id = match it.why {
-        Unread::Print => "print",
-        Unread::NoServer => "no-server",
-        Unread::Nothing => "nothing",
-        Unread::TooMany => "too-many",
+fn skipped_lines(log: &OpenLog, it: &SkippedLines, language: Language) -> SkippedLinesView {
+    let id = match it.reason {
+        LineSkipReason::UnknownText => "print",
+        LineSkipReason::NoServer => "no-server",
+        LineSkipReason::NoFacts => "nothing",
+        LineSkipReason::TooMany => "too-many",
     };
     let first = it.first.first().copied().unwrap_or_default();
-    LeftOutView {
+    SkippedLinesView {
         count: it.count,
-        why: language.part("unread", id, 0),
-        from: say!(language, "log-from-line", line = log.trace.origin(first).1),
+        reason: language.part("unread", id, 0),
+        from: text!(language, "log-from-line", line = log.trace.origin(first).1),
         example: log.trace.line(first).chars().take(MAX_LETTERS).collect(),
     }
 }
@@ -134,9 +141,9 @@ const ROLES: [&str; 6] = ["leader", "candidate", "pre-candidate", "follower", "l
 
 /// The mistake in a pattern, in a sentence.
 #[must_use]
-pub fn pattern_error(wrong: &NoPattern, language: Language) -> String {
+pub fn pattern_error(wrong: &PatternError, language: Language) -> String {
     match wrong {
-        NoPattern::Unknown(name) => {
+        PatternError::Unknown(name) => {
             let values: Vec<String> = match name.split_once('=').map(|(key, _)| key.trim()) {
                 Some("role") => ROLES.iter().map(|it| format!("{{role={it}}}")).collect(),
                 Some("event") => {
@@ -151,12 +158,12 @@ pub fn pattern_error(wrong: &NoPattern, language: Language) -> String {
                         .collect()
                 }
             };
-            say!(language, "pattern.unknown", name = name, fields = values.join(" "))
+            text!(language, "pattern.unknown", name = name, fields = values.join(" "))
         }
-        NoPattern::OpenBrace => say!(language, "pattern.open-brace", example = "{server}"),
-        NoPattern::NoServer => say!(language, "pattern.no-server", example = "{server} {role}"),
-        NoPattern::NothingBetween => {
-            say!(language, "pattern.nothing-between", example = "{server} {role}")
+        PatternError::OpenBrace => text!(language, "pattern.open-brace", example = "{server}"),
+        PatternError::NoServer => text!(language, "pattern.no-server", example = "{server} {role}"),
+        PatternError::NothingBetween => {
+            text!(language, "pattern.nothing-between", example = "{server} {role}")
         }
     }
 }
@@ -167,23 +174,25 @@ pub fn summary(trace: &Trace, language: Language) -> String {
     let verdict = verdict(trace, language);
     let mut parts = Vec::new();
     if trace.is_leaderless() {
-        parts.push(say!(language, "log-leaderless"));
+        parts.push(text!(language, "log-leaderless"));
     }
     if !trace.is_leaderless() || !trace.suspects().is_empty() {
         parts.push(&verdict);
     }
     if trace.is_guessed() {
-        parts.push(say!(language, "log-guessed-badge"));
+        parts.push(text!(language, "log-guessed-badge"));
     }
     parts.join(" · ")
 }
 
 fn verdict(trace: &Trace, language: Language) -> String {
     match (trace.violations().len(), warnings(trace).count()) {
-        _ if trace.records() == 0 => say!(language, "log-nothing").to_owned(),
-        (0, 0) if trace.judged().is_empty() => say!(language, "log-unchecked").to_owned(),
-        (0, 1) => say!(language, "log-warned.one").to_owned(),
-        (0, count @ 2..) => say!(language, "log-warned", count = count),
+        _ if trace.records() == 0 => text!(language, "log-nothing").to_owned(),
+        (0, 0) if trace.checked_properties().is_empty() => {
+            text!(language, "log-unchecked").to_owned()
+        }
+        (0, 1) => text!(language, "log-warned.one").to_owned(),
+        (0, count @ 2..) => text!(language, "log-warned", count = count),
         (broken, _) => violation_count(broken, language),
     }
 }
@@ -192,14 +201,14 @@ fn verdict(trace: &Trace, language: Language) -> String {
 #[must_use]
 pub fn violation_count(count: usize, language: Language) -> String {
     match count {
-        0 => say!(language, "log-none-broken").to_owned(),
-        1 => say!(language, "log-broken.one").to_owned(),
-        _ => say!(language, "log-broken", count = count),
+        0 => text!(language, "log-none-broken").to_owned(),
+        1 => text!(language, "log-broken.one").to_owned(),
+        _ => text!(language, "log-broken", count = count),
     }
 }
 
 /// True if the file names the server by its number alone.
 #[must_use]
-pub fn is_usual(id: NodeId, name: &str) -> bool {
+pub fn is_named_by_number(id: NodeId, name: &str) -> bool {
     name == id.to_string() || name == id.number().to_string()
 }

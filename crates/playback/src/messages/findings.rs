@@ -3,13 +3,13 @@
 use super::quote::{Nouns, Quoted, range};
 use log_reader::{Exit, Finding, Opening, Outage, Symptom, Trace};
 use scenario::typography::{comma, join};
-use scenario::{Language, key, say};
+use scenario::{Language, key, text};
 
 /// The server that reports a finding, as the subject of a sentence.
 pub(super) fn reporter(finding: &Finding, nouns: &Nouns<'_>) -> String {
     let language = nouns.language;
     let name = finding.reporter.as_deref();
-    name.map_or_else(|| say!(language, "finding-server").to_owned(), |it| nouns.noun(it))
+    name.map_or_else(|| text!(language, "finding-server").to_owned(), |it| nouns.noun(it))
 }
 
 /// The sentence about the event that started a period.
@@ -17,11 +17,11 @@ pub(super) fn opening(trace: &Trace, outage: &Outage, nouns: &Nouns<'_>) -> Stri
     let language = nouns.language;
     let server = nouns.server(trace, outage.server);
     match outage.opening {
-        Opening::SteppedDown => say!(language, "opening-stepped-down", server = server),
-        Opening::Stopped => say!(language, "opening-stopped", server = server),
-        Opening::Election => say!(language, "opening-election", server = server),
-        Opening::TimedOut => say!(language, "opening-timed-out", server = server),
-        Opening::NewTerm => say!(language, "opening-new-term", server = server),
+        Opening::SteppedDown => text!(language, "opening-stepped-down", server = server),
+        Opening::Stopped => text!(language, "opening-stopped", server = server),
+        Opening::Election => text!(language, "opening-election", server = server),
+        Opening::TimedOut => text!(language, "opening-timed-out", server = server),
+        Opening::NewTerm => text!(language, "opening-new-term", server = server),
     }
 }
 
@@ -37,7 +37,7 @@ pub(super) fn sentence_for(finding: &Finding, peer: Option<String>, nouns: &Noun
     let symptom = finding.symptom;
     let server = reporter(finding, nouns);
     let is_named = peer.is_some();
-    let peer = peer.unwrap_or_else(|| say!(language, "finding-peer").to_owned());
+    let peer = peer.unwrap_or_else(|| text!(language, "finding-peer").to_owned());
     // A refusal with a reason reads the same, whether the voter or the candidate has logged it.
     let (symptom, server, peer) = if symptom == Symptom::DeniedLog {
         (Symptom::RejectedLog, peer, server)
@@ -48,10 +48,10 @@ pub(super) fn sentence_for(finding: &Finding, peer: Option<String>, nouns: &Noun
     };
     if let Some(leader) = &finding.leader {
         let leader = nouns.noun(leader);
-        return say!(language, "finding-follows", server = server, peer = peer, leader = leader);
+        return text!(language, "finding-follows", server = server, peer = peer, leader = leader);
     }
-    if (symptom, finding.count) == (Symptom::Asked, 1) {
-        return say!(language, "finding-unanswered", server = server, peer = peer);
+    if (symptom, finding.count) == (Symptom::VoteRequested, 1) {
+        return text!(language, "finding-unanswered", server = server, peer = peer);
     }
     if let Some(exit) = finding.exit {
         let line = match exit {
@@ -62,13 +62,13 @@ pub(super) fn sentence_for(finding: &Finding, peer: Option<String>, nouns: &Noun
             Exit::Killed => key!("finding-killed"),
             Exit::OutOfMemory => key!("finding-out-of-memory"),
         };
-        return language.say_of(line, &[("server", &server)]);
+        return language.format(line, &[("server", &server)]);
     }
     if symptom == Symptom::Stop && finding.is_free_form {
-        return say!(language, "finding-down", server = server);
+        return text!(language, "finding-down", server = server);
     }
     if finding.lost_leader().is_some() {
-        return say!(language, "finding-lost-named", server = server, leader = peer);
+        return text!(language, "finding-lost-named", server = server, leader = peer);
     }
     let text = language.part("finding", symptom.id(), 0);
     let text =
@@ -86,7 +86,7 @@ pub(super) fn with_errors(text: String, findings: &[&Finding], language: Languag
     if errors.is_empty() {
         return text;
     }
-    join([text, say!(language, "finding-error", errors = errors.join(comma(language)))])
+    join([text, text!(language, "finding-error", errors = errors.join(comma(language)))])
 }
 
 /// The sentence about a finding, with the number and the time range of its lines, and the first of them.
@@ -97,11 +97,11 @@ pub(super) fn quoted(trace: &Trace, finding: &Finding, nouns: &Nouns<'_>) -> Quo
         let [from, to] = range(trace, finding.quote.line, finding.last.line, language);
         let count = finding.count;
         text =
-            say!(language, "finding-times", sentence = text, count = count, from = from, to = to);
+            text!(language, "finding-times", sentence = text, count = count, from = from, to = to);
     }
     let is_back = finding.symptom == Symptom::Unreachable && finding.is_over;
     if is_back && let Some(peer) = finding.peer.as_deref() {
-        text = join([text, say!(language, "finding-back", peer = nouns.noun(peer))]);
+        text = join([text, text!(language, "finding-back", peer = nouns.noun(peer))]);
     }
     Quoted::of(trace, text, finding.quote, language)
 }
@@ -116,5 +116,5 @@ pub(super) fn select(
     let omitted = all.len().saturating_sub(max);
     all.truncate(max);
     sim::sort_by_key(&mut all, |it| (it.quote.time, it.quote.line));
-    (all, Vec::from_iter((0 < omitted).then(|| say!(language, "outage-more", count = omitted))))
+    (all, Vec::from_iter((0 < omitted).then(|| text!(language, "outage-more", count = omitted))))
 }

@@ -7,7 +7,7 @@ use crate::health::forecast::{Fate, Fault, Forecast, Outcome, PROBES, Premises};
 use crate::health::{Condition, Health, removed_servers};
 use raft::{NodeSet, RequestId};
 use scenario::typography::join;
-use scenario::{Circumstances, Language, say};
+use scenario::{Circumstances, Language, text};
 use sim::quorum::servers_where;
 use sim::{Duration, NetworkFault, ServerFault, World};
 
@@ -98,7 +98,7 @@ impl Forecast {
             && self.seen.outcome == Outcome::Works
             && premises.adds_only_stops_to(&self.premises)
         {
-            report.outlook = say!(language, "forecast-works");
+            report.outlook = text!(language, "forecast-works");
             report.outcome = Some(Outcome::Works);
         }
         report
@@ -125,16 +125,16 @@ impl Wording<'_> {
         let can_commit = leader.is_some_and(|leader| !leader.is_frozen())
             && !self.health.conditions.iter().any(Condition::stops_commits);
         if can_commit && !has_failure_ahead {
-            return (say!(language, "forecast-works"), String::new());
+            return (text!(language, "forecast-works"), String::new());
         }
 
         // A bound in whole seconds does not count down while it is read.
         let bound = Duration(seen.recovery.0.max(1).next_multiple_of(SECOND));
-        let figures = say!(language, "forecast-recovers", time = self.seconds(bound));
+        let figures = text!(language, "forecast-recovers", time = self.seconds(bound));
         if can_commit {
-            (say!(language, "forecast-interrupted"), figures)
+            (text!(language, "forecast-interrupted"), figures)
         } else {
-            (say!(language, "forecast-paused"), figures)
+            (text!(language, "forecast-paused"), figures)
         }
     }
 
@@ -146,16 +146,16 @@ impl Wording<'_> {
 
         match seen.failed {
             0 if leaders > 1 => (
-                say!(language, "unstable-leaders"),
-                say!(language, "forecast-leaders", time = time, leaders = leaders),
+                text!(language, "unstable-leaders"),
+                text!(language, "forecast-leaders", time = time, leaders = leaders),
             ),
             0 => (
-                say!(language, "unstable-at-risk"),
-                say!(language, "forecast-loses-leader", time = self.seconds(seen.idle_horizon)),
+                text!(language, "unstable-at-risk"),
+                text!(language, "forecast-loses-leader", time = self.seconds(seen.idle_horizon)),
             ),
             failed if leaders > 1 => (
-                say!(language, "unstable-flaps"),
-                say!(
+                text!(language, "unstable-flaps"),
+                text!(
                     language,
                     "forecast-flaps",
                     time = time,
@@ -164,10 +164,10 @@ impl Wording<'_> {
                     of = PROBES
                 ),
             ),
-            PROBES => (say!(language, "unstable-unanswered"), String::new()),
+            PROBES => (text!(language, "unstable-unanswered"), String::new()),
             failed => (
-                say!(language, "unstable-fails"),
-                say!(language, "forecast-fails", time = time, failed = failed, of = PROBES),
+                text!(language, "unstable-fails"),
+                text!(language, "forecast-fails", time = time, failed = failed, of = PROBES),
             ),
         }
     }
@@ -176,15 +176,15 @@ impl Wording<'_> {
         let language = self.language;
         let seen = &self.forecast.seen;
         if self.obstacle().is_some() {
-            return (say!(language, "forecast-no-commit"), String::new());
+            return (text!(language, "forecast-no-commit"), String::new());
         }
 
         // Without an obstacle, the experiment is the only evidence, so its length matters.
-        let figures = say!(language, "forecast-stuck", time = self.seconds(seen.horizon));
+        let figures = text!(language, "forecast-stuck", time = self.seconds(seen.horizon));
         if seen.leaders > 1 {
-            (say!(language, "forecast-stuck-flaps"), figures)
+            (text!(language, "forecast-stuck-flaps"), figures)
         } else {
-            (say!(language, "forecast-no-commit"), figures)
+            (text!(language, "forecast-no-commit"), figures)
         }
     }
 
@@ -235,11 +235,11 @@ impl Wording<'_> {
         match servers.len() {
             0 => String::new(),
             1 if servers.without(removed_servers(self.world)).is_empty() => {
-                say!(language, "forecast-removed", servers = servers)
+                text!(language, "forecast-removed", servers = servers)
             }
-            1 => say!(language, "forecast-candidate", servers = servers),
-            2 => say!(language, "forecast-candidates", servers = list(servers, language)),
-            count => say!(language, "forecast-many-candidates", count = count),
+            1 => text!(language, "forecast-candidate", servers = servers),
+            2 => text!(language, "forecast-candidates", servers = list(servers, language)),
+            count => text!(language, "forecast-many-candidates", count = count),
         }
     }
 
@@ -270,10 +270,10 @@ impl Wording<'_> {
 
         let faults = phrases(&causes, self.world, language);
         let sentence = match (repair.faults.len(), causes.len() - repair.faults.len()) {
-            (_, 0) => say!(language, "forecast-cause", faults = faults),
-            (1, 1) => say!(language, "forecast-either-cause", faults = faults),
-            (1, _) => say!(language, "forecast-any-cause", faults = faults),
-            (count, _) => say!(language, "forecast-joint-causes", faults = faults, count = count),
+            (_, 0) => text!(language, "forecast-cause", faults = faults),
+            (1, 1) => text!(language, "forecast-either-cause", faults = faults),
+            (1, _) => text!(language, "forecast-any-cause", faults = faults),
+            (count, _) => text!(language, "forecast-joint-causes", faults = faults, count = count),
         };
         join([sentence, self.other_faults(others)])
     }
@@ -305,27 +305,31 @@ impl Wording<'_> {
         let servers = removed_servers(self.world);
         match servers.len() {
             _ if servers.intersection(down).is_empty() => String::new(),
-            1 => say!(self.language, "forecast-was-removed", servers = servers),
+            1 => text!(self.language, "forecast-was-removed", servers = servers),
             _ => {
-                say!(self.language, "forecast-were-removed", servers = list(servers, self.language))
+                text!(
+                    self.language,
+                    "forecast-were-removed",
+                    servers = list(servers, self.language)
+                )
             }
         }
     }
 
     fn active_faults(&self, faults: Vec<Fault>) -> String {
         let Some(faults) = self.injected(faults) else { return String::new() };
-        say!(self.language, "forecast-faults", faults = faults)
+        text!(self.language, "forecast-faults", faults = faults)
     }
 
     fn other_faults(&self, faults: Vec<Fault>) -> String {
         let Some(faults) = self.injected(faults) else { return String::new() };
-        say!(self.language, "forecast-other-faults", faults = faults)
+        text!(self.language, "forecast-other-faults", faults = faults)
     }
 
     /// All faults, in words that do not blame them for an earlier event.
     fn present_faults(&self) -> String {
         let Some(faults) = self.injected(Fault::all(self.world)) else { return String::new() };
-        say!(self.language, "forecast-present-faults", faults = faults)
+        text!(self.language, "forecast-present-faults", faults = faults)
     }
 
     /// The list of the injected faults among these, if there are any.
@@ -361,12 +365,12 @@ impl Wording<'_> {
                 continue;
             };
             let phrase = match fate {
-                Fate::Succeeds => say!(language, "fate-succeeds").to_owned(),
-                Fate::CommitsUnanswered => say!(language, "fate-commits").to_owned(),
-                Fate::Overwritten => say!(language, "fate-overwritten").to_owned(),
-                Fate::Rejected => say!(language, "fate-rejected").to_owned(),
+                Fate::Succeeds => text!(language, "fate-succeeds").to_owned(),
+                Fate::CommitsUnanswered => text!(language, "fate-commits").to_owned(),
+                Fate::Overwritten => text!(language, "fate-overwritten").to_owned(),
+                Fate::Rejected => text!(language, "fate-rejected").to_owned(),
                 Fate::Unanswered => {
-                    say!(language, "fate-unanswered", time = self.seconds(seen.horizon))
+                    text!(language, "fate-unanswered", time = self.seconds(seen.horizon))
                 }
             };
             fates.push((request.id, phrase));
@@ -381,7 +385,7 @@ impl Wording<'_> {
             0 => (tenths / 10).to_string(),
             rest => format!("{}.{rest}", tenths / 10),
         };
-        say!(self.language, "forecast-seconds", number = number)
+        text!(self.language, "forecast-seconds", number = number)
     }
 }
 

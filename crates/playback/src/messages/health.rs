@@ -2,9 +2,9 @@
 
 use crate::health::{Condition, Repair, ServerState, Wait};
 use raft::{NodeId, NodeSet, Term};
-use scenario::counts::{group, share};
+use scenario::counts::{count_of, group};
 use scenario::typography::{comma, join};
-use scenario::{Language, key, say};
+use scenario::{Language, key, text};
 use sim::Site;
 use sim::quorum::{Count, Group};
 
@@ -14,54 +14,54 @@ impl Condition {
     pub fn sentence(&self, language: Language) -> String {
         let list = |servers: &NodeSet| list(*servers, language);
         let shortfall = |line, leader: &NodeId, count: &Count| {
-            let share = share(*count, language);
+            let share = count_of(*count, language);
             language
-                .say_of(line, &[("leader", leader), ("count", &share), ("needed", &count.needed())])
+                .format(line, &[("leader", leader), ("count", &share), ("needed", &count.needed())])
         };
 
         match self {
             Self::Violated { property, .. } => {
                 let property = language.part("property", property.id(), 0);
-                say!(language, "health-violated", property = property)
+                text!(language, "health-violated", property = property)
             }
             Self::Separate { leaders } if 1 < leaders.len() => {
-                say!(language, "health-separate-leaders", servers = list(leaders))
+                text!(language, "health-separate-leaders", servers = list(leaders))
             }
-            Self::Separate { .. } => say!(language, "health-separate").to_owned(),
+            Self::Separate { .. } => text!(language, "health-separate").to_owned(),
             Self::Clusters(clusters) => {
                 let clusters: Vec<String> = clusters.iter().map(ToString::to_string).collect();
-                say!(language, "health-clusters", clusters = clusters.join(" | "))
+                text!(language, "health-clusters", clusters = clusters.join(" | "))
             }
             Self::NoQuorum(up) => no_quorum(*up, language),
             Self::Deposed { leader, term, stale } => deposed(*leader, *term, *stale, language),
             Self::CutOff { leader, reach, write: None } => {
                 shortfall(key!("health-cut-off"), leader, reach)
             }
-            Self::CutOff { leader, write: Some((command, copies)), .. } => say!(
+            Self::CutOff { leader, write: Some((command, copies)), .. } => text!(
                 language,
                 "health-cut-off-write",
                 leader = leader,
                 command = shortened(command),
-                count = share(*copies, language),
+                count = count_of(*copies, language),
                 needed = copies.needed()
             ),
             Self::NoMajority { leader, reach } => {
                 shortfall(key!("health-no-majority"), leader, reach)
             }
             Self::Deaf { leader, heard } => shortfall(key!("health-deaf"), leader, heard),
-            Self::StillHeard => say!(language, "health-still-heard").to_owned(),
-            Self::Split => say!(language, "health-split").to_owned(),
-            Self::Stalled(servers) => say!(language, "health-stalled", servers = list(servers)),
+            Self::StillHeard => text!(language, "health-still-heard").to_owned(),
+            Self::Split => text!(language, "health-split").to_owned(),
+            Self::Stalled(servers) => text!(language, "health-stalled", servers = list(servers)),
             Self::Emptied(servers) => {
-                say!(language, "health-emptied", servers = list(servers))
+                text!(language, "health-emptied", servers = list(servers))
             }
             Self::BackedOff { leader, servers, .. } => {
-                say!(language, "health-backed-off", leader = leader, servers = list(servers))
+                text!(language, "health-backed-off", leader = leader, servers = list(servers))
             }
-            Self::Wiped(servers) => say!(language, "health-wiped", servers = list(servers)),
-            Self::Outdated(servers) => say!(language, "health-outdated", servers = list(servers)),
+            Self::Wiped(servers) => text!(language, "health-wiped", servers = list(servers)),
+            Self::Outdated(servers) => text!(language, "health-outdated", servers = list(servers)),
             Self::Disagree([(one, first), (other, second)]) => {
-                say!(
+                text!(
                     language,
                     "health-disagree",
                     one = one,
@@ -71,32 +71,32 @@ impl Condition {
                 )
             }
             Self::Joint { old, new } => {
-                let old = share(Count::majority(*old, Group::Old), language);
-                let new = share(Count::majority(*new, Group::New), language);
-                say!(language, "health-joint", old = old, new = new)
+                let old = count_of(Count::majority(*old, Group::Old), language);
+                let new = count_of(Count::majority(*new, Group::New), language);
+                text!(language, "health-joint", old = old, new = new)
             }
-            Self::Manual(0) => say!(language, "health-manual-none").to_owned(),
-            Self::Manual(1) => say!(language, "health-manual-one").to_owned(),
-            Self::Manual(count) => say!(language, "health-manual", count = count),
+            Self::Manual(0) => text!(language, "health-manual-none").to_owned(),
+            Self::Manual(1) => text!(language, "health-manual-one").to_owned(),
+            Self::Manual(count) => text!(language, "health-manual", count = count),
             Self::Leaderless(up) => {
-                say!(language, "health-leaderless", count = share(*up, language))
+                text!(language, "health-leaderless", count = count_of(*up, language))
             }
             Self::Apart { leader, servers } if servers.len() == 1 => {
-                say!(language, "health-apart-one", servers = list(servers), leader = leader)
+                text!(language, "health-apart-one", servers = list(servers), leader = leader)
             }
             Self::Apart { leader, servers } => {
-                say!(language, "health-apart", servers = list(servers), leader = leader)
+                text!(language, "health-apart", servers = list(servers), leader = leader)
             }
             Self::Leads { leader, term, up } if up.of == 1 => {
-                say!(language, "stage-leads", server = leader, term = term)
+                text!(language, "stage-leads", server = leader, term = term)
             }
             Self::Leads { leader, term, up } => {
-                say!(
+                text!(
                     language,
                     "health-leads",
                     leader = leader,
                     term = term,
-                    count = share(*up, language)
+                    count = count_of(*up, language)
                 )
             }
             Self::Absent { down, frozen, blocked, sites } => {
@@ -104,12 +104,12 @@ impl Condition {
                 if blocked.is_empty() {
                     return others;
                 }
-                join([others, say!(language, "health-blocked", servers = list(blocked))])
+                join([others, text!(language, "health-blocked", servers = list(blocked))])
             }
-            Self::LocalMajority(site) => say!(language, "health-local-majority", site = site),
+            Self::LocalMajority(site) => text!(language, "health-local-majority", site = site),
             Self::RemoteMajority(sites, round_trip) => {
                 let site = with_or(sites.iter().map(ToString::to_string).collect(), language);
-                say!(language, "health-remote-majority", site = site, time = round_trip)
+                text!(language, "health-remote-majority", site = site, time = round_trip)
             }
         }
     }
@@ -128,15 +128,15 @@ impl Repair {
     #[must_use]
     pub fn label(self, language: Language) -> String {
         match self {
-            Self::Show(_) => say!(language, "repair-show").to_owned(),
-            Self::Rewind(_) => say!(language, "repair-rewind").to_owned(),
-            Self::Restart(id) => say!(language, "repair-restart", server = id),
-            Self::RestartSite(site) => say!(language, "repair-restart", server = site),
-            Self::Unfreeze(id) => say!(language, "repair-unfreeze", server = id),
-            Self::Heal => say!(language, "repair-heal").to_owned(),
-            Self::Disk(id) => say!(language, "repair-disk", server = id),
-            Self::Recover(_) => format!("{}…", say!(language, "recovery-title")),
-            Self::Deliver(_) => say!(language, "repair-deliver").to_owned(),
+            Self::Show(_) => text!(language, "repair-show").to_owned(),
+            Self::Rewind(_) => text!(language, "repair-rewind").to_owned(),
+            Self::Restart(id) => text!(language, "repair-restart", server = id),
+            Self::RestartSite(site) => text!(language, "repair-restart", server = site),
+            Self::Unfreeze(id) => text!(language, "repair-unfreeze", server = id),
+            Self::Heal => text!(language, "repair-heal").to_owned(),
+            Self::Disk(id) => text!(language, "repair-disk", server = id),
+            Self::Recover(_) => format!("{}…", text!(language, "recovery-title")),
+            Self::Deliver(_) => text!(language, "repair-deliver").to_owned(),
         }
     }
 }
@@ -146,32 +146,32 @@ impl Wait {
     #[must_use]
     pub fn phrase(self, language: Language) -> String {
         match self {
-            Self::Frozen(id) => say!(language, "wait-frozen", server = id),
-            Self::Blocked(id) => say!(language, "fault-blocked", server = id),
+            Self::Frozen(id) => text!(language, "wait-frozen", server = id),
+            Self::Blocked(id) => text!(language, "fault-blocked", server = id),
             Self::Copies(it) => {
-                say!(language, "wait-copies", count = share(it, language), needed = it.needed())
+                text!(language, "wait-copies", count = count_of(it, language), needed = it.needed())
             }
             Self::Acknowledgements(it) => {
-                say!(language, "wait-acknowledgements", count = share(it, language))
+                text!(language, "wait-acknowledgements", count = count_of(it, language))
             }
-            Self::Apply(id) => say!(language, "wait-apply", server = id),
-            Self::Superseded => say!(language, "wait-doomed").to_owned(),
-            Self::OwnCommit(id) => say!(language, "wait-own-commit", server = id),
-            Self::CatchUp(id) => say!(language, "wait-catch-up", server = id),
-            Self::Session => say!(language, "wait-session").to_owned(),
-            Self::ReadIndex(id) => say!(language, "wait-read-index", server = id),
-            Self::Append(id) => say!(language, "wait-append", server = id),
-            Self::Reply(id) => say!(language, "wait-reply", server = id),
+            Self::Apply(id) => text!(language, "wait-apply", server = id),
+            Self::Superseded => text!(language, "wait-doomed").to_owned(),
+            Self::OwnCommit(id) => text!(language, "wait-own-commit", server = id),
+            Self::CatchUp(id) => text!(language, "wait-catch-up", server = id),
+            Self::Session => text!(language, "wait-session").to_owned(),
+            Self::ReadIndex(id) => text!(language, "wait-read-index", server = id),
+            Self::Append(id) => text!(language, "wait-append", server = id),
+            Self::Reply(id) => text!(language, "wait-reply", server = id),
         }
     }
 }
 
 fn no_quorum(up: Count, language: Language) -> String {
-    let count = share(up, language);
+    let count = count_of(up, language);
     match up.have {
-        0 => say!(language, "health-no-quorum-none", group = group(up.group, language)),
-        1 => say!(language, "health-no-quorum-one", count = count, needed = up.needed()),
-        _ => say!(language, "health-no-quorum", count = count, needed = up.needed()),
+        0 => text!(language, "health-no-quorum-none", group = group(up.group, language)),
+        1 => text!(language, "health-no-quorum-one", count = count, needed = up.needed()),
+        _ => text!(language, "health-no-quorum", count = count, needed = up.needed()),
     }
 }
 
@@ -180,19 +180,19 @@ pub(super) fn absent(down: NodeSet, frozen: NodeSet, sites: &[Site], language: L
     let names = with_and(sites.iter().map(ToString::to_string).collect(), language);
     let sites = match sites.len() {
         0 => String::new(),
-        1 => say!(language, "health-site-down", site = names),
-        _ => say!(language, "health-sites-down", sites = names),
+        1 => text!(language, "health-site-down", site = names),
+        _ => text!(language, "health-sites-down", sites = names),
     };
 
     let down = match down.len() {
         0 => String::new(),
-        1 => say!(language, "health-down-one", servers = down),
-        _ => say!(language, "health-down", servers = list(down, language)),
+        1 => text!(language, "health-down-one", servers = down),
+        _ => text!(language, "health-down", servers = list(down, language)),
     };
     let frozen = match frozen.len() {
         0 => String::new(),
-        1 => say!(language, "health-frozen-one", servers = frozen),
-        _ => say!(language, "health-frozen", servers = list(frozen, language)),
+        1 => text!(language, "health-frozen-one", servers = frozen),
+        _ => text!(language, "health-frozen", servers = list(frozen, language)),
     };
     join([sites, down, frozen])
 }
@@ -200,9 +200,9 @@ pub(super) fn absent(down: NodeSet, frozen: NodeSet, sites: &[Site], language: L
 fn deposed(leader: NodeId, term: Term, stale: NodeSet, language: Language) -> String {
     let servers = list(stale, language);
     if stale.len() == 1 {
-        say!(language, "health-deposed-one", leader = leader, term = term, servers = servers)
+        text!(language, "health-deposed-one", leader = leader, term = term, servers = servers)
     } else {
-        say!(language, "health-deposed", leader = leader, term = term, servers = servers)
+        text!(language, "health-deposed", leader = leader, term = term, servers = servers)
     }
 }
 
@@ -218,7 +218,7 @@ pub fn with_and(mut names: Vec<String>, language: Language) -> String {
     if names.is_empty() {
         return last;
     }
-    say!(language, "health-and", others = names.join(comma(language)), last = last)
+    text!(language, "health-and", others = names.join(comma(language)), last = last)
 }
 
 /// `b, c or d`.
@@ -227,7 +227,7 @@ pub(super) fn with_or(mut names: Vec<String>, language: Language) -> String {
     if names.is_empty() {
         return last;
     }
-    say!(language, "health-or", others = names.join(comma(language)), last = last)
+    text!(language, "health-or", others = names.join(comma(language)), last = last)
 }
 
 fn shortened(command: &str) -> String {

@@ -3,7 +3,7 @@
 use super::quote::{Nouns, when};
 use log_reader::{Leadership, Trace};
 use scenario::typography::comma;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::SortedMap;
 
 /// The most leaders that a short list has.
@@ -32,8 +32,8 @@ impl LeaderRow {
         let Leadership { term, server, record } = leader;
         let server = Nouns::of(trace, language).noun(server);
         let sentence = match term {
-            Some(term) => say!(language, "tells.leads", server = server, term = term),
-            None => say!(language, "log-led", server = server),
+            Some(term) => text!(language, "tells.leads", server = server, term = term),
+            None => text!(language, "log-led", server = server),
         };
 
         let line = trace.moment(*record).map_or(0, |moment| moment.line);
@@ -67,7 +67,7 @@ impl LeaderRow {
             .collect();
         let servers = servers.join(comma(language));
         let summary =
-            say!(language, "log-leaders-omitted", count = omitted.len(), servers = servers);
+            text!(language, "log-leaders-omitted", count = omitted.len(), servers = servers);
 
         let row = |leader| Self::of(trace, leader, language);
         first.iter().map(row).chain([Self::Omitted(summary)]).chain(last.iter().map(row)).collect()

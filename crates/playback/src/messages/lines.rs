@@ -1,14 +1,14 @@
 //! The lines that show how a property broke, and the line that is shown, in words.
 
-use super::file::is_usual;
-use super::quote::{name, place, sentence};
+use super::file::is_named_by_number;
+use super::quote::{location, name, sentence};
 use super::verdict::violation;
 use super::violation::{Concern, LineView, StepKind, StepView, ViolationSummary};
 use crate::clock;
 use crate::state::log::OpenLog;
 use log_reader::{Evidence, Fact, Field, StateAt, Trace};
 use raft::NodeId;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::RoleKind;
 
 /// The explanation of the violation at the log's current position.
@@ -24,12 +24,12 @@ pub(crate) fn causal_chain(log: &OpenLog, language: Language) -> Option<Violatio
     let next = next.and_then(|place| Some((place, log.trace.violations().get(place)?)));
     let next = next.map(|(place, next)| (place, next.violation.property.id()));
     Some(ViolationSummary {
-        title: say!(language, "broke-at", property = name, time = time),
-        says: violation(&log.trace, broken, &|id| drawn(&log.trace, id), language),
+        title: text!(language, "broke-at", property = name, time = time),
+        text: violation(&log.trace, broken, &|id| server_name(&log.trace, id), language),
         sentence: language.part("property", id, 3),
         section: broken.violation.property.section(),
         entries: Vec::new(),
-        summary: say!(language, "log-shown-by").to_owned(),
+        summary: text!(language, "log-shown-by").to_owned(),
         steps: steps.filter_map(|(number, it)| step(log, number, it, language)).collect(),
         can_replay: false,
         cause: broken.cause.map(|it| (language.part("cause", it.id(), 0), it.section())),
@@ -47,7 +47,7 @@ fn step(log: &OpenLog, number: usize, it: &Evidence, language: Language) -> Opti
         server: Some(moment.server),
         term: moment.state.term,
         kind: kind(log, it),
-        headline: sentence(moment, it.fact, &|id| drawn(&log.trace, id), language),
+        headline: sentence(moment, it.fact, &|id| server_name(&log.trace, id), language),
         section: "",
         skipped_rule: None,
         line: Some(line(&log.trace, moment.line, it.fact, language)),
@@ -98,18 +98,18 @@ fn line(trace: &Trace, number: u32, fact: Fact, language: Language) -> LineView 
     if end.len() < after.len() {
         end.push('…');
     }
-    let number = place(trace, number, language);
+    let number = location(trace, number, language);
     let middle = text[part].chars().take(2 * AROUND).collect();
     LineView { number, text: [start, middle, end] }
 }
 
 /// The most notable fact of a line: that which changed in its server.
 #[must_use]
-pub fn says(log: &OpenLog, now: &StateAt, language: Language) -> String {
+pub fn notable_fact(log: &OpenLog, now: &StateAt, language: Language) -> String {
     let before = log.trace.state(now.server, now.record - 1).map(|before| before.state);
     let old = before.as_ref();
     let new = &now.state;
-    let server = drawn(&log.trace, now.server);
+    let server = server_name(&log.trace, now.server);
     let is_stated = |field| log.trace.is_stated(now.server, field, now.record);
     let was = |same: &dyn Fn(&log_reader::State) -> bool| old.is_some_and(same);
     let role = || match new.role {
@@ -143,18 +143,20 @@ pub fn says(log: &OpenLog, now: &StateAt, language: Language) -> String {
     if is_role && !is_stated(Field::Term) || fact == Fact::Follows && !is_stated(Field::Role) {
         let role = language.part("standing", new.role.id(), 0);
         return match (is_stated(Field::Role), is_stated(Field::Term)) {
-            (true, _) => say!(language, "tells.role", server = server, role = role),
-            (false, true) => say!(language, "tells.in-term", server = server, term = new.term),
-            (false, false) => say!(language, "tells.line", server = server),
+            (true, _) => text!(language, "tells.role", server = server, role = role),
+            (false, true) => text!(language, "tells.in-term", server = server, term = new.term),
+            (false, false) => text!(language, "tells.line", server = server),
         };
     }
     if fact == Fact::Follows && new.role == RoleKind::PreCandidate {
-        return say!(language, "tells.pre-candidate", server = server, term = new.term);
+        return text!(language, "tells.pre-candidate", server = server, term = new.term);
     }
-    sentence(now, fact, &|id| drawn(&log.trace, id), language)
+    sentence(now, fact, &|id| server_name(&log.trace, id), language)
 }
 
 /// The name of a server in the log. A plain number gets the `S` with which the page draws it.
-pub(super) fn drawn(trace: &Trace, id: NodeId) -> String {
-    Some(name(trace, id)).filter(|name| !is_usual(id, name)).unwrap_or_else(|| id.to_string())
+pub(super) fn server_name(trace: &Trace, id: NodeId) -> String {
+    Some(name(trace, id))
+        .filter(|name| !is_named_by_number(id, name))
+        .unwrap_or_else(|| id.to_string())
 }

@@ -27,18 +27,20 @@ pub(crate) mod verdict;
 mod violation;
 mod voters;
 
-pub use crate::remark::refusal;
+pub use crate::notice::refusal;
 pub use activity::activity;
 pub use causal_chain::{concern, index, selected_step};
 pub use change::{change_names, profile_name, run_names};
 pub use diagnosis::{Diagnosis, Period, lesson};
 pub use fault::{fault_label, network_labels, setting_label};
-pub use file::{LeftOutView, LogFile, is_usual, pattern_error, summary, violation_count};
+pub use file::{
+    LogFile, SkippedLinesView, is_named_by_number, pattern_error, summary, violation_count,
+};
 pub use findings::sentence;
 pub use health::with_and;
 pub use leaders::LeaderRow;
-pub use lines::says;
-pub use quote::{Nouns, Quoted, named, place};
+pub use lines::notable_fact;
+pub use quote::{Nouns, Quoted, location, named};
 pub use record::headline;
 pub use report::StateReport;
 pub use status::cause;

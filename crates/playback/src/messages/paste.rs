@@ -1,6 +1,6 @@
 //! The readings and the errors of a pasted table, in words.
 
-use scenario::{Doubt, Language, NoTable, TableReading, say};
+use scenario::{Doubt, Language, NoTable, TableReading, text};
 use sim::{InitialLogs, InitialRow};
 
 /// A table with one line for each server.
@@ -33,12 +33,12 @@ pub fn rows(rows: &[InitialRow]) -> String {
 #[must_use]
 pub fn doubts(reading: &TableReading, language: Language) -> Vec<String> {
     let say = |doubt: &Doubt| match doubt {
-        Doubt::Unclear(line) => say!(language, "table-paste-unclear", line = line),
+        Doubt::Unclear(line) => text!(language, "table-paste-unclear", line = line),
         Doubt::Ignored(line, text) => {
-            say!(language, "table-paste-ignored", line = line, text = text)
+            text!(language, "table-paste-ignored", line = line, text = text)
         }
-        Doubt::Padded(index) => say!(language, "table-paste-padded", index = index),
-        Doubt::Renumbered(index) => say!(language, "table-paste-renumbered", index = index),
+        Doubt::Padded(index) => text!(language, "table-paste-padded", index = index),
+        Doubt::Renumbered(index) => text!(language, "table-paste-renumbered", index = index),
     };
     reading.doubts.iter().map(say).collect()
 }
@@ -47,17 +47,17 @@ pub fn doubts(reading: &TableReading, language: Language) -> Vec<String> {
 #[must_use]
 pub fn error(error: &NoTable, language: Language) -> String {
     match error {
-        NoTable::Empty => say!(language, "table-paste-empty").to_owned(),
+        NoTable::Empty => text!(language, "table-paste-empty").to_owned(),
         NoTable::Word(line, word) if word.is_empty() => {
-            say!(language, "table-paste-gap", line = line)
+            text!(language, "table-paste-gap", line = line)
         }
-        NoTable::Word(line, word) => say!(language, "table-paste-word", line = line, word = word),
-        NoTable::Start(line) => say!(language, "table-paste-start", line = line),
-        NoTable::Row(line) => say!(language, "table-paste-row", line = line),
-        NoTable::Cells(line) => say!(language, "table-paste-cells", line = line),
-        NoTable::Commit(line) => say!(language, "table-paste-commit", line = line),
-        NoTable::Leaders(line) => say!(language, "table-paste-leaders", line = line),
-        NoTable::TooLarge => say!(
+        NoTable::Word(line, word) => text!(language, "table-paste-word", line = line, word = word),
+        NoTable::Start(line) => text!(language, "table-paste-start", line = line),
+        NoTable::Row(line) => text!(language, "table-paste-row", line = line),
+        NoTable::Cells(line) => text!(language, "table-paste-cells", line = line),
+        NoTable::Commit(line) => text!(language, "table-paste-commit", line = line),
+        NoTable::Leaders(line) => text!(language, "table-paste-leaders", line = line),
+        NoTable::TooLarge => text!(
             language,
             "table-paste-large",
             servers = InitialLogs::MAX_SERVERS,

@@ -3,7 +3,7 @@
 use log_reader::{Fact, Quote, StateAt, Trace};
 use raft::NodeId;
 use scenario::typography::comma;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::Time;
 
 /// A sentence with the line that it rests on.
@@ -12,7 +12,7 @@ pub struct Quoted {
     /// The sentence.
     pub sentence: String,
     /// The location of the line: `line 7` or `n1.log:7`.
-    pub place: String,
+    pub location: String,
     /// The line, shortened if it is long.
     pub text: String,
     /// The time on the timeline.
@@ -28,7 +28,7 @@ impl Quoted {
         let mut text: String = letters.by_ref().take(MAX_LETTERS).collect();
         text.extend(letters.next().map(|_| '…'));
 
-        Self { sentence, place: place(trace, quote.line, language), text, time: quote.time }
+        Self { sentence, location: location(trace, quote.line, language), text, time: quote.time }
     }
 }
 
@@ -63,7 +63,11 @@ impl<'a> Nouns<'a> {
         let member = self.members.iter().find(|(id, _)| *id == name);
         let shown = member.map_or(name, |(_, member)| member);
         let is_number = name.bytes().all(|it| it.is_ascii_digit());
-        if is_number { say!(self.language, "finding-node", name = shown) } else { shown.to_owned() }
+        if is_number {
+            text!(self.language, "finding-node", name = shown)
+        } else {
+            shown.to_owned()
+        }
     }
 
     /// The same for a server of the log.
@@ -89,24 +93,24 @@ pub fn named(trace: &Trace, server: NodeId, language: Language) -> String {
 
 /// The location of a line: `line 7`, or `n1.log:7` if there are several files.
 #[must_use]
-pub fn place(trace: &Trace, line: u32, language: Language) -> String {
+pub fn location(trace: &Trace, line: u32, language: Language) -> String {
     match trace.origin(line) {
         (Some(file), line) => format!("{file}:{line}"),
-        (None, line) => say!(language, "log-line", line = line),
+        (None, line) => text!(language, "log-line", line = line),
     }
 }
 
 /// The timestamp of a line as it is written, or its location if it has none.
 #[must_use]
 pub(crate) fn when(trace: &Trace, line: u32, language: Language) -> String {
-    trace.timestamp(line).map_or_else(|| place(trace, line, language), str::to_owned)
+    trace.timestamp(line).map_or_else(|| location(trace, line, language), str::to_owned)
 }
 
 /// The timestamps of two lines, or the locations of both if one has none.
 pub(super) fn range(trace: &Trace, from: u32, to: u32, language: Language) -> [String; 2] {
     match (trace.timestamp(from), trace.timestamp(to)) {
         (Some(from), Some(to)) => [from.to_owned(), to.to_owned()],
-        (None, _) | (_, None) => [place(trace, from, language), place(trace, to, language)],
+        (None, _) | (_, None) => [location(trace, from, language), location(trace, to, language)],
     }
 }
 
@@ -120,20 +124,20 @@ pub(super) fn sentence(
     let server = name(now.server);
     let term = now.state.term;
     match fact {
-        Fact::Leads => say!(language, "tells.leads", server = server, term = term),
-        Fact::Campaigns => say!(language, "tells.stands", server = server, term = term),
+        Fact::Leads => text!(language, "tells.leads", server = server, term = term),
+        Fact::Campaigns => text!(language, "tells.stands", server = server, term = term),
         Fact::VotesFor(other) => {
-            say!(language, "tells.votes-for", server = server, other = name(other), term = term)
+            text!(language, "tells.votes-for", server = server, other = name(other), term = term)
         }
-        Fact::Follows => say!(language, "tells.follows", server = server, term = term),
-        Fact::Starts => say!(language, "tells.starts", server = server),
-        Fact::Stops => say!(language, "tells.stops", server = server),
-        Fact::InTerm(term) => say!(language, "tells.in-term", server = server, term = term),
-        Fact::Commits(index) => say!(language, "tells.commits", server = server, index = index),
-        Fact::Applies(index) => say!(language, "tells.applies", server = server, index = index),
+        Fact::Follows => text!(language, "tells.follows", server = server, term = term),
+        Fact::Starts => text!(language, "tells.starts", server = server),
+        Fact::Stops => text!(language, "tells.stops", server = server),
+        Fact::InTerm(term) => text!(language, "tells.in-term", server = server, term = term),
+        Fact::Commits(index) => text!(language, "tells.commits", server = server, index = index),
+        Fact::Applies(index) => text!(language, "tells.applies", server = server, index = index),
         Fact::Holds(index, term) => {
-            say!(language, "tells.holds", server = server, term = term, index = index)
+            text!(language, "tells.holds", server = server, term = term, index = index)
         }
-        Fact::Lacks(index) => say!(language, "tells.lacks", server = server, index = index),
+        Fact::Lacks(index) => text!(language, "tells.lacks", server = server, index = index),
     }
 }

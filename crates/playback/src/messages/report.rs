@@ -4,7 +4,7 @@ use crate::health::forecast::Outcome;
 use crate::health::{Health, Repair, Wait};
 use raft::RequestId;
 use scenario::typography::join;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::{Action, ClientRequest, World};
 
 /// The maximum number of buttons.
@@ -72,7 +72,7 @@ impl StateReport {
         let wait = Wait::of(world, request);
         match self.fates.iter().find(|(id, _)| *id == request.id) {
             Some((_, fate)) if wait != Wait::Superseded => {
-                say!(language, "wait-with-fate", wait = wait.phrase(language), fate = fate)
+                text!(language, "wait-with-fate", wait = wait.phrase(language), fate = fate)
             }
             Some(_) | None => wait.phrase(language),
         }

@@ -1,7 +1,7 @@
 //! The answers of the searches from a moment, in words.
 
 use scenario::typography::comma;
-use scenario::{Language, key, say};
+use scenario::{Language, key, text};
 use sim::World;
 use sim_search::{Answer, Bound, Bounds, Goal, Halt, Obstacle, Report, requirement};
 
@@ -31,9 +31,11 @@ pub(crate) fn bounds(bounds: Bounds, language: Language) -> String {
 #[must_use]
 pub fn scope<T>(report: &Report<T>, language: Language) -> Option<String> {
     match report.answer {
-        Answer::Found(_) if report.is_random => {
-            Some(say!(language, "search-found-random", runs = grouped(report.random_runs as usize)))
-        }
+        Answer::Found(_) if report.is_random => Some(text!(
+            language,
+            "search-found-random",
+            runs = grouped(report.random_runs as usize)
+        )),
         Answer::Found(_) => {
             let line = match report.depth {
                 _ if !report.is_shortest => key!("search-found-within"),
@@ -42,9 +44,9 @@ pub fn scope<T>(report: &Report<T>, language: Language) -> Option<String> {
             };
             let bounds = bounds(report.bounds, language);
             let count = report.depth.unwrap_or(0);
-            Some(language.say_of(line, &[("bounds", &bounds), ("count", &count)]))
+            Some(language.format(line, &[("bounds", &bounds), ("count", &count)]))
         }
-        Answer::NoneWithin(within, states) => Some(say!(
+        Answer::NoneWithin(within, states) => Some(text!(
             language,
             "search-checked",
             bounds = bounds(within, language),
@@ -59,7 +61,7 @@ pub fn scope<T>(report: &Report<T>, language: Language) -> Option<String> {
 pub fn also_finished<T>(report: &Report<T>, language: Language) -> Vec<String> {
     let Answer::NoneWithin(last, _) = report.answer else { return Vec::new() };
     let others = report.finished.iter().filter(|it| **it != last);
-    others.map(|it| say!(language, "search-finished", bounds = bounds(*it, language))).collect()
+    others.map(|it| text!(language, "search-finished", bounds = bounds(*it, language))).collect()
 }
 
 /// The bounds that have no answer, and why.
@@ -75,7 +77,7 @@ pub fn rest<T>(report: &Report<T>, is_running: bool, language: Language) -> Opti
     };
     let bounds = bounds(report.bounds, language);
     let states = grouped(report.states);
-    Some(language.say_of(line, &[("bounds", &bounds), ("states", &states)]))
+    Some(language.format(line, &[("bounds", &bounds), ("states", &states)]))
 }
 
 /// True if a disk has unfinished writes.
@@ -92,8 +94,10 @@ pub fn hints(world: &World, language: Language) -> Vec<String> {
         let instead = language.part("off", rule.id(), 0);
         let unmet = requirement(rule).filter(|it| !it.is_met(settings));
         let unmet =
-            unmet.map(|it| say!(language, "search-hint", rule = rule.id(), line = it.line()));
-        [say!(language, "found-rule", rule = rule.id(), instead = instead)].into_iter().chain(unmet)
+            unmet.map(|it| text!(language, "search-hint", rule = rule.id(), line = it.line()));
+        [text!(language, "found-rule", rule = rule.id(), instead = instead)]
+            .into_iter()
+            .chain(unmet)
     };
     settings.raft.off.iter().flat_map(hint).collect()
 }
@@ -112,28 +116,28 @@ pub fn obstacle(obstacle: Obstacle, language: Language) -> (String, bool) {
         Obstacle::Edited => key!("search-no-edits"),
         Obstacle::CorruptDisk => key!("search-no-corruption"),
         Obstacle::Servers => key!("search-no-servers"),
-        Obstacle::Rule(it) => return (say!(language, "search-no-rule", rule = it.id()), true),
+        Obstacle::Rule(it) => return (text!(language, "search-no-rule", rule = it.id()), true),
         Obstacle::Property(it) => {
-            return (say!(language, "search-no-property", property = name(it)), true);
+            return (text!(language, "search-no-property", property = name(it)), true);
         }
         Obstacle::Violated(it) => {
-            return (say!(language, "search-violated", property = name(it)), false);
+            return (text!(language, "search-violated", property = name(it)), false);
         }
         Obstacle::ImpossibleStart => {
-            return (say!(language, "unsupported-start").to_owned(), false);
+            return (text!(language, "unsupported-start").to_owned(), false);
         }
-        Obstacle::UnknownLogs => return (say!(language, "unsupported-unknown").to_owned(), false),
-        Obstacle::TooLong => return (say!(language, "search-too-long").to_owned(), false),
+        Obstacle::UnknownLogs => return (text!(language, "unsupported-unknown").to_owned(), false),
+        Obstacle::TooLong => return (text!(language, "search-too-long").to_owned(), false),
     };
-    (language.say(feature).to_owned(), true)
+    (language.text(feature).to_owned(), true)
 }
 
 /// The question that a search answers.
 #[must_use]
 pub fn question(goal: Goal, language: Language) -> String {
     match goal {
-        Goal::Violation(_) => say!(language, "search-violation").to_owned(),
-        Goal::Loss(it) => say!(language, "search-loss", index = it.index, term = it.term),
-        Goal::Election(id) => say!(language, "search-election", server = id),
+        Goal::Violation(_) => text!(language, "search-violation").to_owned(),
+        Goal::Loss(it) => text!(language, "search-loss", index = it.index, term = it.term),
+        Goal::Election(id) => text!(language, "search-election", server = id),
     }
 }

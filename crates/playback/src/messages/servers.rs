@@ -4,7 +4,7 @@ use super::quote::{Nouns, when};
 use log_reader::Trace;
 use log_reader::diagnosis::{ServerRow, servers};
 use scenario::typography::{comma, parenthesized};
-use scenario::{Language, say};
+use scenario::{Language, text};
 
 /// The text in the place of a value that no line states.
 const NONE: &str = "–";
@@ -12,10 +12,10 @@ const NONE: &str = "–";
 /// The heads of the columns, followed by a row for each server.
 pub(super) fn table(trace: &Trace, language: Language) -> Vec<[String; 4]> {
     let heads = [
-        say!(language, "log-server"),
-        say!(language, "log-last-role"),
-        say!(language, "log-last-time"),
-        say!(language, "log-unreachable-from"),
+        text!(language, "log-server"),
+        text!(language, "log-last-role"),
+        text!(language, "log-last-time"),
+        text!(language, "log-unreachable-from"),
     ];
     let mut rows = vec![heads.map(str::to_owned)];
     rows.extend(servers(trace).iter().map(|it| cells(trace, it, language)));
@@ -29,13 +29,13 @@ fn cells(trace: &Trace, row: &ServerRow<'_>, language: Language) -> [String; 4] 
     }
     let mut parts =
         Vec::from_iter(row.role.map(|it| language.part("standing", it.id(), 0).to_owned()));
-    parts.extend(row.term.map(|it| say!(language, "term", term = it.0)));
+    parts.extend(row.term.map(|it| text!(language, "term", term = it.0)));
     if row.is_gone {
-        parts.push(say!(language, "log-then-unknown").to_owned());
+        parts.push(text!(language, "log-then-unknown").to_owned());
     }
     let last = match row.last {
         Some(last) => when(trace, last.line, language),
-        None => say!(language, "log-no-lines").to_owned(),
+        None => text!(language, "log-no-lines").to_owned(),
     };
     let or_none = |text: String| if text.is_empty() { NONE.to_owned() } else { text };
     let unreachable_from =

@@ -4,7 +4,7 @@ use super::findings::{opening, reporter, sentence, sentence_for, with_errors};
 use super::quote::{Nouns, when};
 use log_reader::diagnosis::{CauseKind, Missing, OutageCause, Rank, open, refusals};
 use log_reader::{Finding, Outage, Status, Symptom, Trace, diagnosis};
-use scenario::say;
+use scenario::text;
 use scenario::typography::join;
 
 /// The state at the end of the log, and its causes.
@@ -15,7 +15,7 @@ pub(super) fn status(trace: &Trace, nouns: &Nouns<'_>) -> String {
     if let Some(refusal) = trace.cut_off() {
         let peers = nouns.list(&mut refusals(trace, refusal).filter_map(Finding::refused));
         if !peers.is_empty() {
-            lines.push(say!(language, "log-status-cut-off", server = peers));
+            lines.push(text!(language, "log-status-cut-off", server = peers));
         }
     } else if let Some(outage) = open(trace) {
         lines.extend(about_outage(trace, outage, &causes, nouns));
@@ -26,7 +26,7 @@ pub(super) fn status(trace: &Trace, nouns: &Nouns<'_>) -> String {
     let losses = diagnosis::repeated_losses(trace);
     if let Some(first) = losses.first() {
         let time = when(trace, first.start.line, language);
-        lines.push(say!(language, "log-status-unstable", count = losses.len(), time = time));
+        lines.push(text!(language, "log-status-unstable", count = losses.len(), time = time));
     }
     join(lines)
 }
@@ -44,17 +44,17 @@ fn about_outage(
     if outage.is_partial {
         let server = nouns.server(trace, outage.server);
         let time = when(trace, outage.start.line, language);
-        lines.push(say!(language, "log-status-partial", server = server, time = time));
+        lines.push(text!(language, "log-status-partial", server = server, time = time));
     }
     if outage.has_gap && is_leaderless {
-        lines.push(say!(language, "log-status-gap").to_owned());
+        lines.push(text!(language, "log-status-gap").to_owned());
     }
     if !causes.is_empty() {
         lines.extend(causes.iter().map(|it| cause(it, nouns)));
     } else if is_leaderless && outage.elections == 1 {
-        lines.push(say!(language, "log-status-electing").to_owned());
+        lines.push(text!(language, "log-status-electing").to_owned());
     } else if is_leaderless && 1 < outage.elections {
-        lines.push(say!(language, "log-status-elections", count = outage.elections));
+        lines.push(text!(language, "log-status-elections", count = outage.elections));
     } else if lines.is_empty() {
         lines.push(opening(trace, outage, nouns));
     }
@@ -63,12 +63,12 @@ fn about_outage(
         && !names_leader
         && !outage.is_partial
     {
-        lines.insert(0, say!(language, "log-status-previous", server = nouns.noun(server)));
+        lines.insert(0, text!(language, "log-status-previous", server = nouns.noun(server)));
     }
     if let [(_, server)] = trace.servers()
         && is_leaderless
     {
-        lines.push(say!(language, "log-status-one-server", server = nouns.noun(server)));
+        lines.push(text!(language, "log-status-one-server", server = nouns.noun(server)));
     }
     lines
 }
@@ -83,16 +83,16 @@ pub fn cause(cause: &OutageCause<'_>, nouns: &Nouns<'_>) -> String {
         CauseKind::Stated if peers.is_empty() => sentence(cause.finding, nouns),
         CauseKind::Stated => sentence_for(cause.finding, Some(peers), nouns),
         CauseKind::NoQuorum(voters) => {
-            say!(language, "finding-no-quorum", server = server, peers = peers, voters = voters)
+            text!(language, "finding-no-quorum", server = server, peers = peers, voters = voters)
         }
         CauseKind::Unreachable => {
             let voters = 2 * cause.peers.len() + 1;
-            say!(language, "finding-no-majority", server = server, peers = peers, voters = voters)
+            text!(language, "finding-no-majority", server = server, peers = peers, voters = voters)
         }
     };
     let text = with_errors(text, &cause.failures, language);
     if cause.rank == Rank::Past {
-        say!(language, "log-status-before", sentence = text)
+        text!(language, "log-status-before", sentence = text)
     } else {
         text
     }
@@ -107,39 +107,39 @@ fn headline(trace: &Trace, nouns: &Nouns<'_>) -> String {
             let time = when(trace, trace.moment(leader.record).map_or(0, |it| it.line), language);
             match leader.term {
                 Some(term) => {
-                    say!(language, "log-status-leader", server = server, term = term, time = time)
+                    text!(language, "log-status-leader", server = server, term = term, time = time)
                 }
-                None => say!(language, "log-status-leader-no-term", server = server, time = time),
+                None => text!(language, "log-status-leader-no-term", server = server, time = time),
             }
         }
         (Status::Followed, _, Some(refusal))
             if refusal.symptom == Symptom::DeniedLeader && refusal.peer.is_none() =>
         {
-            say!(language, "log-status-majority").to_owned()
+            text!(language, "log-status-majority").to_owned()
         }
         (Status::Followed, _, Some(refusal)) => {
             let mut witnesses = refusals(trace, refusal).filter_map(Finding::voter);
             let witnesses = nouns.list(&mut witnesses);
             match refusal.leader.as_deref().map(|it| nouns.noun(it)) {
-                Some(it) => say!(language, "log-status-named", leader = it, servers = witnesses),
-                None => say!(language, "log-status-unnamed", servers = witnesses),
+                Some(it) => text!(language, "log-status-named", leader = it, servers = witnesses),
+                None => text!(language, "log-status-unnamed", servers = witnesses),
             }
         }
         (Status::NoLeader, Some(open), _) => {
-            say!(language, "log-status-none", time = when(trace, open.since.line, language))
+            text!(language, "log-status-none", time = when(trace, open.since.line, language))
         }
         (_, Some(open), _) => {
-            say!(language, "log-status-unknown", time = when(trace, open.start.line, language))
+            text!(language, "log-status-unknown", time = when(trace, open.start.line, language))
         }
         (_, None, _) => {
             let named = trace.symptoms().iter().filter_map(|it| Some((it, it.leader.as_deref()?)));
             let Some((it, leader)) = named.max_by_key(|(it, _)| it.last.time) else {
-                return say!(language, "log-no-leader").to_owned();
+                return text!(language, "log-no-leader").to_owned();
             };
             let server = it.voter().map_or_else(|| reporter(it, nouns), |it| nouns.noun(it));
             let time = when(trace, it.last.line, language);
             let leader = nouns.noun(leader);
-            say!(language, "log-status-once", time = time, server = server, leader = leader)
+            text!(language, "log-status-once", time = time, server = server, leader = leader)
         }
     }
 }
@@ -149,19 +149,19 @@ pub(super) fn missing(trace: &Trace, nouns: &Nouns<'_>) -> Option<String> {
     let language = nouns.language;
     let logs = diagnosis::missing(trace).map(|missing| match missing {
         Missing::DistantLeader(it) => {
-            say!(language, "log-missing-why", server = nouns.noun(it))
+            text!(language, "log-missing-why", server = nouns.noun(it))
         }
         Missing::PossibleLeader(it) => {
-            say!(language, "log-missing-leader", server = nouns.noun(it))
+            text!(language, "log-missing-leader", server = nouns.noun(it))
         }
         Missing::Peers(peers) => {
-            say!(language, "log-missing-peers", servers = nouns.list(&mut peers.into_iter()))
+            text!(language, "log-missing-peers", servers = nouns.list(&mut peers.into_iter()))
         }
-        Missing::Others => say!(language, "log-missing-others").to_owned(),
+        Missing::Others => text!(language, "log-missing-others").to_owned(),
     });
     let mut sentences = Vec::from_iter(logs);
     if diagnosis::lacks_roles(trace) {
-        sentences.push(say!(language, "log-missing-level").to_owned());
+        sentences.push(text!(language, "log-missing-level").to_owned());
     }
     if sentences.is_empty() { None } else { Some(join(sentences)) }
 }

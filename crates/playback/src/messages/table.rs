@@ -3,7 +3,7 @@
 use super::voters;
 use raft::{LogPosition, NodeId, NodeSet};
 use scenario::typography::{comma, join};
-use scenario::{Language, Moment, Scenario, Text, key, say};
+use scenario::{Language, Moment, Scenario, Text, key, text};
 use sim::table::{Flaw, Leadership, Logs, Vote, row};
 use sim::{RoleKind, Run, Script, Settings, Time, World};
 use sim_search::{Fate, Occurrence, Question, Unsupported, Witness};
@@ -16,7 +16,7 @@ pub fn flaw(logs: &Logs, flaw: Flaw, language: Language) -> String {
         Flaw::Decreases(server, index) => {
             let before = term(server, index - 1);
             let term = term(server, index);
-            say!(
+            text!(
                 language,
                 "flaw-decreases",
                 server = server,
@@ -27,7 +27,7 @@ pub fn flaw(logs: &Logs, flaw: Flaw, language: Language) -> String {
         }
         Flaw::Mismatch([server, other], index, earlier) => {
             let term = term(server, index);
-            say!(
+            text!(
                 language,
                 "flaw-mismatch",
                 server = server,
@@ -38,7 +38,7 @@ pub fn flaw(logs: &Logs, flaw: Flaw, language: Language) -> String {
             )
         }
         Flaw::StartsTwice(term, [(server, index), (other, later)]) => {
-            say!(
+            text!(
                 language,
                 "flaw-starts-twice",
                 term = term,
@@ -48,22 +48,22 @@ pub fn flaw(logs: &Logs, flaw: Flaw, language: Language) -> String {
                 later = later
             )
         }
-        Flaw::NoWinner(term) => say!(language, "flaw-no-winner", term = term),
-        Flaw::TermsTooLow(term) => say!(language, "flaw-terms-too-low", term = term),
-        Flaw::TermBelowLog(server) => say!(language, "flaw-term-below", server = server),
-        Flaw::NoMajority(term) => say!(language, "flaw-no-majority", term = term),
-        Flaw::NeedsLaterTerm(term) => say!(language, "flaw-later-term", term = term),
+        Flaw::NoWinner(term) => text!(language, "flaw-no-winner", term = term),
+        Flaw::TermsTooLow(term) => text!(language, "flaw-terms-too-low", term = term),
+        Flaw::TermBelowLog(server) => text!(language, "flaw-term-below", server = server),
+        Flaw::NoMajority(term) => text!(language, "flaw-no-majority", term = term),
+        Flaw::NeedsLaterTerm(term) => text!(language, "flaw-later-term", term = term),
         Flaw::Commands([server, other], index) => {
-            say!(language, "flaw-commands", server = server, other = other, index = index)
+            text!(language, "flaw-commands", server = server, other = other, index = index)
         }
         Flaw::LeaderLacks([server, other], index) => {
-            say!(language, "flaw-leader-lacks", server = server, other = other, index = index)
+            text!(language, "flaw-leader-lacks", server = server, other = other, index = index)
         }
         Flaw::NotElected(server, term) => {
-            say!(language, "flaw-not-elected", server = server, term = term)
+            text!(language, "flaw-not-elected", server = server, term = term)
         }
         Flaw::NotCommitted(server, index) => {
-            say!(language, "flaw-not-committed", server = server, index = index)
+            text!(language, "flaw-not-committed", server = server, index = index)
         }
     }
 }
@@ -75,32 +75,34 @@ pub fn occurrence(question: &Question<'_>, answer: &Occurrence, language: Langua
     match answer {
         // The present logs may be possible, as after a repair.
         Occurrence::Impossible(why) if *logs != question.logs => {
-            join([say!(language, "table-start-impossible"), &flaw(logs, *why, language)])
+            join([text!(language, "table-start-impossible"), &flaw(logs, *why, language)])
         }
         Occurrence::Possible(witness)
             if witness.reigns.last().is_some_and(|(_, it)| logs.highest() < it.term) =>
         {
-            say!(language, "table-possible-later", term = logs.highest())
+            text!(language, "table-possible-later", term = logs.highest())
         }
-        Occurrence::Possible(_) => say!(language, "table-possible").to_owned(),
+        Occurrence::Possible(_) => text!(language, "table-possible").to_owned(),
         Occurrence::Impossible(why) if why.depends_on_size() => {
-            let verdict = say!(language, "table-impossible-with", count = logs.0.len());
+            let verdict = text!(language, "table-impossible-with", count = logs.0.len());
             let larger = question.larger_cluster().map(|(count, log)| {
                 let log = log.iter().map(u64::to_string).collect::<Vec<_>>().join(" ");
                 match log.is_empty() {
-                    true => say!(language, "table-possible-with", count = count),
-                    false => say!(language, "table-possible-with-copies", count = count, log = log),
+                    true => text!(language, "table-possible-with", count = count),
+                    false => {
+                        text!(language, "table-possible-with-copies", count = count, log = log)
+                    }
                 }
             });
             let all = [verdict, flaw(logs, *why, language)].into_iter().chain(larger);
             join(all)
         }
         Occurrence::Impossible(why) => {
-            let verdict = say!(language, "table-impossible");
-            let size = say!(language, "table-any-size");
+            let verdict = text!(language, "table-impossible");
+            let size = text!(language, "table-any-size");
             join([verdict, &flaw(logs, *why, language), size])
         }
-        Occurrence::Unknown => say!(language, "table-unknown").to_owned(),
+        Occurrence::Unknown => text!(language, "table-unknown").to_owned(),
     }
 }
 
@@ -115,12 +117,12 @@ pub fn followers(question: &Question<'_>, answer: &Occurrence, language: Languag
     let all =
         if matches!(answer, Occurrence::Impossible(_)) { question.followers() } else { Vec::new() };
     let line = |(server, answer): &(NodeId, Occurrence)| match answer {
-        Occurrence::Possible(_) => say!(language, "table-follower-possible", server = server),
+        Occurrence::Possible(_) => text!(language, "table-follower-possible", server = server),
         Occurrence::Impossible(why) => {
-            let verdict = say!(language, "table-follower-impossible", server = server);
+            let verdict = text!(language, "table-follower-impossible", server = server);
             join([verdict, flaw(&question.table().logs, *why, language)])
         }
-        Occurrence::Unknown => say!(language, "table-follower-unknown", server = server),
+        Occurrence::Unknown => text!(language, "table-follower-unknown", server = server),
     };
     if all.len() < 2 {
         return Vec::new();
@@ -134,17 +136,17 @@ pub fn assumptions(question: &Question<'_>, answer: &Occurrence, language: Langu
     let table = question.table();
     let all = question.logs.servers();
     let leads =
-        |id: NodeId| say!(language, "assumes-leader", server = id, term = table.terms[row(id)]);
+        |id: NodeId| text!(language, "assumes-leader", server = id, term = table.terms[row(id)]);
     let sentences = [
-        Some(say!(language, "assumes-size", count = all.len())),
+        Some(text!(language, "assumes-size", count = all.len())),
         matches!(answer, Occurrence::Possible(_))
-            .then(|| say!(language, "assumes-larger").to_owned()),
+            .then(|| text!(language, "assumes-larger").to_owned()),
         table.leader.map(leads),
         table
             .commit_indexes
             .iter()
             .any(|it| 0 < *it)
-            .then(|| say!(language, "assumes-commits").to_owned()),
+            .then(|| text!(language, "assumes-commits").to_owned()),
     ];
     join(sentences.into_iter().flatten().chain(server_assumptions(question.world(), language)))
 }
@@ -153,7 +155,7 @@ pub fn assumptions(question: &Question<'_>, answer: &Occurrence, language: Langu
 #[must_use]
 pub fn unknown_logs(settings: &Settings, language: Language) -> Option<String> {
     let unknown = settings.start.unknown().intersection(settings.all_servers());
-    (!unknown.is_empty()).then(|| say!(language, "table-unknown-badge", servers = names(unknown)))
+    (!unknown.is_empty()).then(|| text!(language, "table-unknown-badge", servers = names(unknown)))
 }
 
 /// An election that a table needs, and that its leader cannot win.
@@ -183,12 +185,12 @@ pub fn failed_election(
     let voters = before.voters(candidate, logs.servers());
     let is_copy = |id: &NodeId| *id != candidate && logs.of(*id) != before.of(*id);
     let copies: NodeSet = all.iter().filter(is_copy).collect();
-    let copied = (true, copies.to_string(), say!(language, "elect-copy"));
+    let copied = (true, copies.to_string(), text!(language, "elect-copy"));
     let others = votes_of(all.without(copies), &before, candidate, language);
     Some(FailedElection {
         candidate,
         voters,
-        sentence: say!(
+        sentence: text!(
             language,
             "elect-failed",
             term = logs.highest(),
@@ -208,7 +210,7 @@ pub fn failed_election(
 /// The reason why the logs alone do not answer.
 #[must_use]
 pub fn unsupported(reason: Unsupported, language: Language) -> &'static str {
-    language.say(match reason {
+    language.text(match reason {
         Unsupported::ImpossibleStart => key!("unsupported-start"),
         Unsupported::UnknownLogs => key!("unsupported-unknown"),
         Unsupported::RuleOff => key!("unsupported-rule"),
@@ -226,19 +228,19 @@ pub fn unsupported(reason: Unsupported, language: Language) -> &'static str {
 pub fn election(question: &Question<'_>, server: NodeId, language: Language) -> String {
     let Question { logs, up, .. } = question;
     if !up.contains(server) {
-        return say!(language, "elect-stays-down", server = server);
+        return text!(language, "elect-stays-down", server = server);
     }
     let Some(can_win) = question.can_be_elected(server) else {
-        return say!(language, "elect-depends", server = server);
+        return text!(language, "elect-depends", server = server);
     };
     let count = logs.voters(server, *up).len();
     let all = logs.0.len();
     let line = if can_win { key!("elect-yes") } else { key!("elect-no") };
     let last = match logs.of(server).last() {
-        Some(term) => say!(language, "elect-last", term = term, index = logs.of(server).len()),
-        None => say!(language, "elect-empty").to_owned(),
+        Some(term) => text!(language, "elect-last", term = term, index = logs.of(server).len()),
+        None => text!(language, "elect-empty").to_owned(),
     };
-    let answer = language.say_of(line, &[("server", &server), ("count", &count), ("all", &all)]);
+    let answer = language.format(line, &[("server", &server), ("count", &count), ("all", &all)]);
     if question.unknown().contains(server) { answer } else { join([answer, last]) }
 }
 
@@ -253,7 +255,7 @@ pub fn votes(
         return Vec::new();
     }
     let down = Some(logs.servers().without(*up)).filter(|it| !it.is_empty());
-    let down = down.map(|it| (false, it.to_string(), say!(language, "elect-down")));
+    let down = down.map(|it| (false, it.to_string(), text!(language, "elect-down")));
     votes_of(*up, logs, candidate, language).into_iter().chain(down).collect()
 }
 
@@ -274,7 +276,7 @@ fn votes_of(
             Vote::Longer => (false, key!("elect-longer")),
             Vote::HigherTerm => (false, key!("elect-higher")),
         };
-        (!voters.is_empty()).then(|| (is_granted, voters.to_string(), language.say(line)))
+        (!voters.is_empty()).then(|| (is_granted, voters.to_string(), language.text(line)))
     };
     Vote::ALL.into_iter().filter_map(group).collect()
 }
@@ -286,8 +288,8 @@ pub fn committed(
     LogPosition { index, term }: LogPosition,
     language: Language,
 ) -> String {
-    let entry = say!(language, "fate-entry", server = server, index = index, term = term);
-    say!(language, "fate-committed", entry = entry)
+    let entry = text!(language, "fate-entry", server = server, index = index, term = term);
+    text!(language, "fate-committed", entry = entry)
 }
 
 /// The answer to whether an entry can still be lost.
@@ -299,19 +301,19 @@ pub fn fate(
     language: Language,
 ) -> String {
     let term = question.logs.of(server).get(index - 1).copied().unwrap_or_default();
-    let entry = say!(language, "fate-entry", server = server, index = index, term = term);
+    let entry = text!(language, "fate-entry", server = server, index = index, term = term);
     let (first, more) = match answer {
-        Fate::Committed => (say!(language, "fate-committed", entry = entry), None),
-        Fate::Safe => (say!(language, "fate-safe", entry = entry), None),
-        Fate::NoQuorum => (say!(language, "fate-no-quorum", entry = entry), None),
-        Fate::OnlyDown => (say!(language, "fate-only-down", entry = entry), None),
+        Fate::Committed => (text!(language, "fate-committed", entry = entry), None),
+        Fate::Safe => (text!(language, "fate-safe", entry = entry), None),
+        Fate::NoQuorum => (text!(language, "fate-no-quorum", entry = entry), None),
+        Fate::OnlyDown => (text!(language, "fate-only-down", entry = entry), None),
         Fate::Lost(witness) => {
             let leader =
                 witness.reigns.last().map(|(_, it)| it.leader.to_string()).unwrap_or_default();
             let first = match witness.reigns.len() - 1 {
-                0 => say!(language, "fate-lost", entry = entry, leader = leader),
+                0 => text!(language, "fate-lost", entry = entry, leader = leader),
                 count => {
-                    let lost = say!(
+                    let lost = text!(
                         language,
                         "fate-lost-later",
                         entry = entry,
@@ -320,7 +322,7 @@ pub fn fate(
                     );
                     // One election overwrites the entry with any batch size.
                     if witness.limits_batch {
-                        join([&lost, say!(language, "fate-batch")])
+                        join([&lost, text!(language, "fate-batch")])
                     } else {
                         lost
                     }
@@ -328,15 +330,15 @@ pub fn fate(
             };
             let has_unknown = !question.unknown().intersection(question.up).is_empty();
             let first =
-                if has_unknown { join([&first, say!(language, "fate-if-empty")]) } else { first };
-            (first, witness.skips_noop.then(|| say!(language, "fate-no-noop")))
+                if has_unknown { join([&first, text!(language, "fate-if-empty")]) } else { first };
+            (first, witness.skips_noop.then(|| text!(language, "fate-no-noop")))
         }
         Fate::Unknown => {
-            let busy = (!question.is_at_rest()).then(|| say!(language, "fate-not-at-rest"));
+            let busy = (!question.is_at_rest()).then(|| text!(language, "fate-not-at-rest"));
             let busy = busy
-                .or((!question.unknown().is_empty()).then(|| say!(language, "fate-unknown-logs")));
+                .or((!question.unknown().is_empty()).then(|| text!(language, "fate-unknown-logs")));
             (
-                say!(language, "fate-unknown", entry = entry),
+                text!(language, "fate-unknown", entry = entry),
                 question.doubt().map(|it| unsupported(it, language)).or(busy),
             )
         }
@@ -351,25 +353,25 @@ pub fn reign(leadership: &Leadership, language: Language) -> String {
 }
 
 fn reign_with_votes(leadership: &Leadership, votes: &str, language: Language) -> String {
-    let wins = say!(language, "witness-wins", server = leadership.leader, term = leadership.term);
+    let wins = text!(language, "witness-wins", server = leadership.leader, term = leadership.term);
     let mut lines = vec![wins, votes.to_owned()];
     match leadership.appends {
         0 => {}
-        1 => lines.push(say!(language, "witness-appends.one").to_owned()),
-        count => lines.push(say!(language, "witness-appends", count = count)),
+        1 => lines.push(text!(language, "witness-appends.one").to_owned()),
+        count => lines.push(text!(language, "witness-appends", count = count)),
     }
     let copies: Vec<String> = leadership
         .copies
         .iter()
-        .map(|it| say!(language, "witness-copy", server = it.0, index = it.1))
+        .map(|it| text!(language, "witness-copy", server = it.0, index = it.1))
         .collect();
     lines.extend(
         (!copies.is_empty())
-            .then(|| say!(language, "witness-copies", copies = copies.join(comma(language)))),
+            .then(|| text!(language, "witness-copies", copies = copies.join(comma(language)))),
     );
     lines.extend(
         (0 < leadership.commits)
-            .then(|| say!(language, "witness-commits", index = leadership.commits)),
+            .then(|| text!(language, "witness-commits", index = leadership.commits)),
     );
     join(lines)
 }
@@ -407,7 +409,7 @@ pub fn narrated(
     let mut scenario = Scenario { title, script, ..Scenario::default() };
     let notes = notes.iter().map(|(at, note)| (*at, note));
     for (at, note) in [(begin, first)].into_iter().chain(notes).chain([(end, last)]) {
-        scenario.say(Moment::new(at), language, note);
+        scenario.add_note(Moment::new(at), language, note);
     }
     scenario.end = scenario.default_end();
     scenario
@@ -419,7 +421,7 @@ pub fn server_assumptions(world: &World, language: Language) -> Vec<String> {
     let down = world.stay_down();
     let unknown = world.settings().start.unknown().intersection(world.all_servers());
     let line = |(line, servers): (_, NodeSet)| {
-        (!servers.is_empty()).then(|| language.say_of(line, &[("servers", &names(servers))]))
+        (!servers.is_empty()).then(|| language.format(line, &[("servers", &names(servers))]))
     };
     [(key!("assumes-down"), down), (key!("assumes-unknown"), unknown)]
         .into_iter()

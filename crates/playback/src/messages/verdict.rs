@@ -4,11 +4,12 @@ use super::health::with_or;
 use super::quote::{Nouns, Quoted, named, sentence, when};
 use crate::clock::duration_text;
 use log_reader::{
-    DateDoubt, DateOrder, Fact, Limit, LogViolation, Note, Quote, Skipped, Suspect, Trace,
+    DateDoubt, DateOrder, Fact, FileSkipReason, Limit, LogViolation, Quote, SkippedFile, Suspect,
+    Trace,
 };
 use raft::NodeId;
 use scenario::typography::comma;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::{Duration, Property};
 
 /// The properties that a log can show.
@@ -58,9 +59,9 @@ impl Claim {
         };
         Self {
             title: if assumptions.is_empty() {
-                say!(language, "broke-at", property = property, time = time)
+                text!(language, "broke-at", property = property, time = time)
             } else {
-                say!(language, "log-warning", property = property, time = time)
+                text!(language, "log-warning", property = property, time = time)
             },
             sentence: violation(trace, broken, &name, language),
             lines: broken.evidence.iter().filter_map(line).collect(),
@@ -102,7 +103,7 @@ pub fn violation(
         {
             let term = trace.entry(now.state.log, index).map_or(term, |entry| entry.term);
             if violation.violation.other == Some(server) {
-                return say!(
+                return text!(
                     language,
                     "log-prefix-changed",
                     server = this,
@@ -111,7 +112,7 @@ pub fn violation(
                     differs = differs
                 );
             }
-            say!(
+            text!(
                 language,
                 "log-mismatch",
                 server = this,
@@ -122,16 +123,16 @@ pub fn violation(
             )
         }
         (Property::LogMatching, ..) if other == Some(server) => {
-            say!(language, "log-entry-changed", server = this, index = index)
+            text!(language, "log-entry-changed", server = this, index = index)
         }
         (Property::StateMachineSafety, ..) if other == Some(server) => {
-            say!(language, "log-commit-changed", server = this, index = index)
+            text!(language, "log-commit-changed", server = this, index = index)
         }
         (Property::StateMachineSafety, _, Some(other)) => {
-            say!(language, "log-commits-differ", server = this, other = other, index = index)
+            text!(language, "log-commits-differ", server = this, other = other, index = index)
         }
         (Property::ElectionSafety, ..) if other == Some(server) => {
-            say!(language, "log-won-twice", server = this, term = term)
+            text!(language, "log-won-twice", server = this, term = term)
         }
         // The earlier leader is named first, as in the evidence.
         (Property::ElectionSafety, _, Some(other)) => {
@@ -145,15 +146,16 @@ pub fn violation(
 #[must_use]
 pub fn checked(trace: &Trace, language: Language) -> String {
     let names = |is_judged: bool| {
-        let all = PROPERTIES.iter().filter(|it| trace.judged().contains(it) == is_judged);
+        let all =
+            PROPERTIES.iter().filter(|it| trace.checked_properties().contains(it) == is_judged);
         all.map(|it| language.part("property", it.id(), 0))
             .collect::<Vec<_>>()
             .join(comma(language))
     };
     match (names(true), names(false)) {
-        (judged, _) if judged.is_empty() => say!(language, "log-checked-none").to_owned(),
-        (_, others) if others.is_empty() => say!(language, "log-checked-all").to_owned(),
-        (judged, _) => say!(language, "log-checked", properties = judged),
+        (judged, _) if judged.is_empty() => text!(language, "log-checked-none").to_owned(),
+        (_, others) if others.is_empty() => text!(language, "log-checked-all").to_owned(),
+        (judged, _) => text!(language, "log-checked", properties = judged),
     }
 }
 
@@ -162,23 +164,23 @@ pub fn checked(trace: &Trace, language: Language) -> String {
 pub fn guesses(trace: &Trace, language: Language) -> Vec<String> {
     let mut notes = Vec::new();
     if let Some((run, first)) = trace.run().filter(|run| 1 < *run).zip(trace.moment(1)) {
-        let place = super::quote::place(trace, first.line, language);
-        notes.push(say!(language, "log-new-run", run = run, place = place));
+        let place = super::quote::location(trace, first.line, language);
+        notes.push(text!(language, "log-new-run", run = run, place = place));
     }
-    for (id, ahead) in trace.ahead() {
+    for (id, ahead) in trace.clock_offsets() {
         let server = named(trace, *id, language);
         let time = duration_text(Duration(ahead.unsigned_abs()));
         notes.push(if 0 < *ahead {
-            say!(language, "log-ahead", server = server, time = time)
+            text!(language, "log-ahead", server = server, time = time)
         } else {
-            say!(language, "log-behind", server = server, time = time)
+            text!(language, "log-behind", server = server, time = time)
         });
     }
     if trace.has_word_names() {
-        notes.push(say!(language, "log-word-names").to_owned());
+        notes.push(text!(language, "log-word-names").to_owned());
     }
     if trace.has_file_names() {
-        notes.push(say!(language, "log-file-names").to_owned());
+        notes.push(text!(language, "log-file-names").to_owned());
     }
     notes
 }
@@ -190,14 +192,14 @@ pub fn file_notes(trace: &Trace, max: usize, language: Language) -> Vec<String> 
     if let Some(unit) = trace.unit()
         && trace.is_unit_guessed()
     {
-        notes.push(say!(language, "log-unit-guessed", unit = unit.id()));
+        notes.push(text!(language, "log-unit-guessed", unit = unit.id()));
     }
     if trace.is_date_guessed() {
-        notes.push(say!(language, "log-date-guessed").to_owned());
+        notes.push(text!(language, "log-date-guessed").to_owned());
     }
     notes.extend(trace.date_doubt().map(|doubt| date_doubt(doubt, language)));
     if trace.is_exported() {
-        notes.push(say!(language, "log-exported").to_owned());
+        notes.push(text!(language, "log-exported").to_owned());
     }
     notes.extend(skipped_files(trace.notes(), max, language));
     notes
@@ -205,36 +207,36 @@ pub fn file_notes(trace: &Trace, max: usize, language: Language) -> Vec<String> 
 
 /// One sentence for each reason, which names at most `max` files.
 #[must_use]
-pub fn skipped_files(mut all: Vec<Note>, max: usize, language: Language) -> Vec<String> {
+pub fn skipped_files(mut all: Vec<SkippedFile>, max: usize, language: Language) -> Vec<String> {
     let mut notes = Vec::new();
-    while let Some(why) = all.first().map(|note| note.why) {
+    while let Some(why) = all.first().map(|note| note.reason) {
         let paths: Vec<&str> =
-            all.iter().filter(|it| it.why == why).map(|it| it.path.as_str()).collect();
+            all.iter().filter(|it| it.reason == why).map(|it| it.path.as_str()).collect();
         let mut files = paths[..paths.len().min(max)].join(", ");
         if max < paths.len() {
-            files = say!(language, "log-and-more", files = files, count = paths.len() - max);
+            files = text!(language, "log-and-more", files = files, count = paths.len() - max);
         }
         notes.push(scenario::fill(
             language.part("skipped", skipped_id(why), 0),
             &[("files", &files)],
         ));
-        all.retain(|it| it.why != why);
+        all.retain(|it| it.reason != why);
     }
     notes
 }
 
 /// The name of a reason in the language files and in JSON.
 #[must_use]
-pub const fn skipped_id(why: Skipped) -> &'static str {
+pub const fn skipped_id(why: FileSkipReason) -> &'static str {
     match why {
-        Skipped::Name => "name",
-        Skipped::Binary => "binary",
-        Skipped::Archive => "archive",
-        Skipped::Unreadable => "unreadable",
-        Skipped::Damaged => "damaged",
-        Skipped::CutLine => "cut-line",
-        Skipped::LongLine => "long-line",
-        Skipped::NoEvents => "no-events",
+        FileSkipReason::Name => "name",
+        FileSkipReason::Binary => "binary",
+        FileSkipReason::Archive => "archive",
+        FileSkipReason::Unreadable => "unreadable",
+        FileSkipReason::Damaged => "damaged",
+        FileSkipReason::CutLine => "cut-line",
+        FileSkipReason::LongLine => "long-line",
+        FileSkipReason::NoEvents => "no-events",
     }
 }
 
@@ -244,10 +246,10 @@ fn date_doubt(doubt: &DateDoubt, language: Language) -> String {
         DateDoubt::Guess { order, others } => {
             let flags = others.iter().map(|other| format!("--dates {}", other.id()));
             let others = with_or(flags.collect(), language);
-            say!(language, "log-order-guessed", order = name(order), others = others)
+            text!(language, "log-order-guessed", order = name(order), others = others)
         }
         DateDoubt::Misfit { chosen, order } => {
-            say!(language, "log-order-misfit", chosen = name(chosen), order = name(order))
+            text!(language, "log-order-misfit", chosen = name(chosen), order = name(order))
         }
     }
 }
@@ -257,11 +259,11 @@ fn date_doubt(doubt: &DateDoubt, language: Language) -> String {
 pub fn log_refusal(limit: Limit, language: Language) -> String {
     let max = limit.max();
     match limit {
-        Limit::Bytes => say!(language, "log-limit-bytes", most = max >> 20),
-        Limit::Events => say!(language, "log-limit-events", most = max),
+        Limit::Bytes => text!(language, "log-limit-bytes", most = max >> 20),
+        Limit::Events => text!(language, "log-limit-events", most = max),
         Limit::Servers => {
-            say!(language, "log-limit-servers", most = max, example = "around: [{group}]")
+            text!(language, "log-limit-servers", most = max, example = "around: [{group}]")
         }
-        Limit::Clusters => say!(language, "log-limit-clusters", most = max),
+        Limit::Clusters => text!(language, "log-limit-clusters", most = max),
     }
 }

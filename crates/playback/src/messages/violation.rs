@@ -9,7 +9,7 @@ pub struct ViolationSummary {
     /// `Broken at 0.718 s: Leader Completeness`.
     pub title: String,
     /// The consequence in one sentence.
-    pub says: String,
+    pub text: String,
     /// The statement of the property.
     pub sentence: &'static str,
     /// The section of the paper that states it.

@@ -2,7 +2,7 @@
 
 use raft::{Index, Node, NodeId, Term};
 use scenario::typography::{comma, join};
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::{Server, World};
 
 /// The sentences about the voters of a leader that has just won, and their logs. Empty if it needed no other vote.
@@ -25,13 +25,13 @@ pub(super) fn sentences(world: &World, leader: NodeId, language: Language) -> St
     }
 
     let own_log = if own_end.1 == Index::ZERO {
-        say!(language, "witness-log-empty").to_owned()
+        text!(language, "witness-log-empty").to_owned()
     } else {
-        say!(language, "witness-log", position = position(own_end, language))
+        text!(language, "witness-log", position = position(own_end, language))
     };
-    let votes = say!(language, "witness-votes", voters = voters.join(comma(language)));
+    let votes = text!(language, "witness-votes", voters = voters.join(comma(language)));
     // With a rule disabled, a server may vote for a worse log than its own.
-    let reason = if is_most_up_to_date { say!(language, "witness-votes-why") } else { "" };
+    let reason = if is_most_up_to_date { text!(language, "witness-votes-why") } else { "" };
     join([&own_log, &votes, reason])
 }
 
@@ -47,8 +47,8 @@ fn log_end(node: &Node, election: Term) -> (Term, Index) {
 
 fn position((term, index): (Term, Index), language: Language) -> String {
     if index == Index::ZERO {
-        say!(language, "witness-position-empty").to_owned()
+        text!(language, "witness-position-empty").to_owned()
     } else {
-        say!(language, "witness-position", index = index, term = term)
+        text!(language, "witness-position", index = index, term = term)
     }
 }

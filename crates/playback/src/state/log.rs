@@ -1,7 +1,7 @@
 //! The log of another cluster, at a moment.
 
 use log_reader::{
-    Assumption, DateOrder, Export, Log, LogViolation, NoPattern, Options, Pattern, Trace, Unit,
+    Assumption, DateOrder, Export, Log, LogViolation, Options, Pattern, PatternError, Trace, Unit,
     most_notable,
 };
 use sim::Time;
@@ -31,7 +31,7 @@ pub struct OpenLog {
     /// The patterns for plain prints, as typed.
     pub patterns: String,
     /// The first mistake in them.
-    pub wrong: Option<NoPattern>,
+    pub pattern_error: Option<PatternError>,
 }
 
 impl OpenLog {
@@ -50,7 +50,7 @@ impl OpenLog {
     /// The choices with which it was read.
     #[must_use]
     pub fn options(&self) -> Options {
-        let patterns = self.trace.own_patterns().into();
+        let patterns = self.trace.user_patterns().into();
         Options {
             patterns,
             unit: self.unit,
@@ -99,7 +99,7 @@ impl OpenLog {
             date_order: None,
             assumed: Vec::new(),
             patterns: patterns.join("\n"),
-            wrong: None,
+            pattern_error: None,
         };
         log.seek_record(record);
         log
@@ -115,12 +115,12 @@ impl OpenLog {
                 let texts =
                     |all: &[Pattern]| all.iter().map(ToString::to_string).collect::<Vec<_>>();
                 if texts(&patterns) == texts(self.trace.patterns()) {
-                    patterns.truncate(self.trace.own_patterns().len());
+                    patterns.truncate(self.trace.user_patterns().len());
                 }
                 let options = Options { patterns, ..self.options() };
                 Self::of_log(self.name, &mut Log::resume(&self.trace, options))
             }
-            Err(wrong) => Self { wrong: Some(wrong), ..self },
+            Err(wrong) => Self { pattern_error: Some(wrong), ..self },
         }
     }
 
@@ -166,7 +166,7 @@ pub struct Position {
     violation_count: usize,
     clusters: usize,
     unit: Option<Unit>,
-    typed: (String, Option<NoPattern>),
+    typed: (String, Option<PatternError>),
 }
 
 impl Position {
@@ -180,7 +180,7 @@ impl Position {
             violation_count: log.trace.violations().len(),
             clusters: log.clusters.len(),
             unit: log.unit,
-            typed: (log.patterns.clone(), log.wrong.clone()),
+            typed: (log.patterns.clone(), log.pattern_error.clone()),
         }
     }
 
@@ -197,7 +197,7 @@ impl Position {
             (None, violation) => log.seek_record(violation.unwrap_or(log.trace.records())),
         }
         let (patterns, wrong) = self.typed;
-        OpenLog { unit: self.unit, patterns, wrong, ..log }
+        OpenLog { unit: self.unit, patterns, pattern_error: wrong, ..log }
     }
 }
 

@@ -1,7 +1,7 @@
 //! Log files as bytes, which may still be written.
 
 use crate::state::log::{OpenLog, title};
-use log_reader::{Export, Limit, Log, Note, Options, Skipped, Trace, oldest_first};
+use log_reader::{Export, FileSkipReason, Limit, Log, Options, SkippedFile, Trace, oldest_first};
 use std::borrow::Cow;
 
 /// New bytes of a log file.
@@ -50,7 +50,7 @@ const MAX_WAITING: usize = 16 << 20;
 impl Reading {
     /// Reads the first chunk of each file. `skipped` are the files that the caller has left out.
     #[must_use]
-    pub fn new(mut chunks: Vec<Chunk>, skipped: &[Note], options: Options) -> Self {
+    pub fn new(mut chunks: Vec<Chunk>, skipped: &[SkippedFile], options: Options) -> Self {
         if let [Chunk { path, bytes, .. }] = chunks.as_slice()
             && bytes.starts_with(Export::HEADER.as_bytes())
             && let Some(log) = Export::open(&String::from_utf8_lossy(bytes), options.clone())
@@ -68,13 +68,14 @@ impl Reading {
         {
             chunk.path = format!("{number}/{}", chunk.path);
         }
-        let refusals: Vec<Option<Skipped>> = chunks.iter().map(|it| refusal(&it.bytes)).collect();
+        let refusals: Vec<Option<FileSkipReason>> =
+            chunks.iter().map(|it| refusal(&it.bytes)).collect();
         let kept = chunks.iter().zip(&refusals).filter(|(_, refusal)| refusal.is_none());
         let paths: Vec<&str> = kept.map(|(chunk, _)| chunk.path.as_str()).collect();
         let name = title(&paths);
         let mut log = Log::new(&paths, options);
         for note in skipped {
-            log.skip(&note.path, note.why);
+            log.skip(&note.path, note.reason);
         }
         let mut files = Vec::new();
         let mut inputs = 0..;
@@ -120,8 +121,8 @@ impl Reading {
     }
 
     /// Records that a file could not be read.
-    pub fn skip(&mut self, note: &Note) {
-        self.log.skip(&note.path, note.why);
+    pub fn skip(&mut self, note: &SkippedFile) {
+        self.log.skip(&note.path, note.reason);
     }
 
     /// Parses the log of this cluster again with other options, and continues with that.
@@ -140,16 +141,17 @@ impl Reading {
 }
 
 /// The reason why these bytes are no log, if there is one.
-fn refusal(bytes: &[u8]) -> Option<Skipped> {
+fn refusal(bytes: &[u8]) -> Option<FileSkipReason> {
     // zip, xz, zstd, bzip2 and gzip.
     const ARCHIVES: [&[u8]; 5] =
         [b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh9", b"\x1f\x8b"];
     if ARCHIVES.iter().any(|magic| bytes.starts_with(magic)) || is_tar(bytes) {
-        return Some(Skipped::Archive);
+        return Some(FileSkipReason::Archive);
     }
     let start = &bytes[..bytes.len().min(1_024)];
     let controls = start.iter().filter(|it| matches!(it, 1..=6 | 14..=26 | 28..=31)).count();
-    (byte_order(bytes).is_empty() && 8 + start.len() / 32 < controls).then_some(Skipped::Binary)
+    (byte_order(bytes).is_empty() && 8 + start.len() / 32 < controls)
+        .then_some(FileSkipReason::Binary)
 }
 
 /// True if the bytes are a tar archive.

@@ -21,7 +21,10 @@ impl Deeds {
     /// For the browser's history.
     pub(crate) fn keep(&self) -> SavedActions {
         let written = |actions: &Vec<(u64, Action)>| {
-            actions.iter().map(|(record, action)| (*record, scenario::written(action))).collect()
+            actions
+                .iter()
+                .map(|(record, action)| (*record, scenario::action_text(action)))
+                .collect()
         };
         let together = self.together.iter().map(written).collect();
         SavedActions { count: self.count, together, questions: self.questions.clone() }

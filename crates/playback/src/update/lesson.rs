@@ -1,7 +1,7 @@
 //! Reading a lesson: its notes, questions and goals.
 
+use crate::notice::RunNotice;
 use crate::playback::Playback;
-use crate::remark::Remark;
 use crate::state::lesson::{Answered, Passage};
 use crate::update::open::Opening;
 use scenario::{Choice, Goal, Language, Moment, Question, progress};
@@ -11,7 +11,7 @@ use sim::{Action, MarkKind, Time};
 #[derive(Clone, Debug, PartialEq)]
 pub enum Next {
     /// The run is at the next note.
-    AtNote(Option<Remark>),
+    AtNote(Option<RunNotice>),
     /// The run is to play to the next note.
     Playing,
 }
@@ -22,7 +22,7 @@ const HARMLESS: [&str; 9] =
 
 impl Playback {
     /// Goes to a note of the lesson, on the lesson's own run.
-    pub fn go_to_note(&mut self, place: usize) -> Option<Remark> {
+    pub fn go_to_note(&mut self, place: usize) -> Option<RunNotice> {
         let lesson = self.lesson.as_mut()?;
         let at = lesson.scenario.notes.get(place)?.moment.at;
         lesson.place = place;
@@ -32,12 +32,12 @@ impl Playback {
             self.end_comparison();
             self.timeline.switch(self.home);
         }
-        let remark = self.show_run_of(place);
-        self.start_seek(at).or(remark)
+        let notice = self.show_run_of(place);
+        self.start_seek(at).or(notice)
     }
 
     /// Shows the run that this note is about, at the same time.
-    pub fn show_run_of(&mut self, place: usize) -> Option<Remark> {
+    pub fn show_run_of(&mut self, place: usize) -> Option<RunNotice> {
         let lesson = self.lesson.as_ref()?;
         let is_second = lesson.is_second_run_at(place)?;
         let comparison = lesson.scenario.teaching.comparison?;
@@ -45,8 +45,8 @@ impl Playback {
         if is_second && !is_compared {
             // The reader has ended the lesson's comparison, or replaced it.
             self.end_comparison();
-            if let Some(remark) = self.begin_comparison() {
-                return Some(remark);
+            if let Some(notice) = self.begin_comparison() {
+                return Some(notice);
             }
         }
         let pair = self.pair.as_ref()?;
@@ -83,7 +83,7 @@ impl Playback {
     }
 
     /// Goes back to the current note, or from there to the one before.
-    pub fn previous_note(&mut self) -> Option<Remark> {
+    pub fn previous_note(&mut self) -> Option<RunNotice> {
         let place = self.lesson.as_ref()?.place;
         self.go_to_note(if self.is_at_note() { place.saturating_sub(1) } else { place })
     }
@@ -155,7 +155,7 @@ impl Playback {
     }
 
     /// Shows the panel of the reader's own scenario again, at the note where it was closed.
-    pub fn reopen_lesson(&mut self) -> Option<Remark> {
+    pub fn reopen_lesson(&mut self) -> Option<RunNotice> {
         let lesson = self.lesson.as_mut()?;
         lesson.is_closed = false;
         let place = lesson.place;

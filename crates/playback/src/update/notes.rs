@@ -95,7 +95,7 @@ impl Playback {
         let mut scenario = self.scenario();
         for (time, text, marks) in notes {
             let moment = Moment::new(time);
-            scenario.say(moment, language, text);
+            scenario.add_note(moment, language, text);
             let all = &mut scenario.teaching.marks;
             let place = all.partition_point(|(at, _)| *at <= moment);
             all.splice(place..place, marks.into_iter().map(|mark| (moment, mark)));
@@ -111,7 +111,7 @@ impl Playback {
         let mut scenario = self.scenario();
         let had_usual_end =
             self.lesson.as_ref().is_none_or(|it| it.scenario.end == it.scenario.default_end());
-        scenario.say(moment, language, "");
+        scenario.add_note(moment, language, "");
         let place = scenario.notes.partition_point(|it| it.moment < moment);
         let note = &mut scenario.notes[place];
         note.text = core::mem::take(&mut note.text).with(language, text);

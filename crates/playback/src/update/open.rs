@@ -1,7 +1,7 @@
 //! Opening a run: its timeline, its first moment, and the lesson beside it.
 
+use crate::notice::RunNotice;
 use crate::playback::Playback;
-use crate::remark::Remark;
 use crate::state::lesson::Lesson;
 use scenario::link::ShareLink;
 use scenario::{Run, Scenario};
@@ -16,7 +16,7 @@ pub struct Opening {
     timeline: Timeline,
     lesson: Option<Lesson>,
     start: StartAt,
-    remark: Option<Remark>,
+    notice: Option<RunNotice>,
 }
 
 /// The moment at which an opened run is shown.
@@ -40,7 +40,7 @@ pub struct Opened {
     /// True if it is meant to play from there.
     pub plays: bool,
     /// Something that the user should know about it.
-    pub remark: Option<Remark>,
+    pub notice: Option<RunNotice>,
 }
 
 impl From<Run> for Opening {
@@ -92,7 +92,7 @@ impl Opening {
     #[must_use]
     pub fn scenario_at(scenario: Scenario, note: usize) -> Self {
         if !scenario.program.is_empty() {
-            return Self { remark: Some(Remark::HoldsProgram), ..Self::greeting(GREETING_SEED) };
+            return Self { notice: Some(RunNotice::HoldsProgram), ..Self::greeting(GREETING_SEED) };
         }
 
         let timeline = Timeline::new(scenario.script.clone());
@@ -103,13 +103,13 @@ impl Opening {
     /// The run of a share link, with the lesson that it names or the notes that it carries.
     fn link(link: ShareLink) -> Self {
         let mut lesson = None;
-        let mut remark = None;
+        let mut notice = None;
         if let Some(reading) = &link.lesson {
             let note = reading.note as usize;
             lesson = Lesson::open_for(&reading.name, &link.script, note)
                 .or_else(|| Lesson::written(&reading.text, &link.script, note));
             if lesson.is_none() {
-                remark = Some(Remark::LessonGone(reading.name.clone()));
+                notice = Some(RunNotice::LessonGone(reading.name.clone()));
             }
         }
 
@@ -117,11 +117,11 @@ impl Opening {
             Some(lesson) => lesson.timeline_with(&link.script, link.moment),
             None => Timeline::new(link.script.clone()),
         };
-        Self { lesson, remark, ..Self::starting_at(timeline, StartAt::AtLink(Box::new(link))) }
+        Self { lesson, notice, ..Self::starting_at(timeline, StartAt::AtLink(Box::new(link))) }
     }
 
     const fn starting_at(timeline: Timeline, start: StartAt) -> Self {
-        Self { timeline, lesson: None, start, remark: None }
+        Self { timeline, lesson: None, start, notice: None }
     }
 }
 
@@ -129,7 +129,7 @@ impl Playback {
     /// Opens a run at its moment.
     #[must_use]
     pub fn open(opening: impl Into<Opening>) -> Opened {
-        let Opening { timeline, lesson, start, remark } = opening.into();
+        let Opening { timeline, lesson, start, notice } = opening.into();
         let mut playback = Self { lesson, ..Self::of(timeline) };
         let comparison_remark = playback.begin_comparison();
         let plays = matches!(start, StartAt::Plays);
@@ -142,6 +142,6 @@ impl Playback {
         };
 
         playback.sync_pair();
-        Opened { playback, plays, remark: remark.or(seek_remark).or(comparison_remark) }
+        Opened { playback, plays, notice: notice.or(seek_remark).or(comparison_remark) }
     }
 }

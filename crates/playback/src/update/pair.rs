@@ -1,7 +1,7 @@
 //! Playing a second run beside the one that is shown.
 
+use crate::notice::RunNotice;
 use crate::playback::Playback;
-use crate::remark::Remark;
 use crate::state::pair::{Pair, SavedPair};
 use scenario::Comparison;
 use sim::{Action, ActionError, Baseline, BranchId, DivergenceSearch, SettingAction, Time};
@@ -181,8 +181,8 @@ impl Playback {
     }
 
     /// The comparison with which a lesson begins.
-    pub(crate) fn begin_comparison(&mut self) -> Option<Remark> {
+    pub(crate) fn begin_comparison(&mut self) -> Option<RunNotice> {
         let comparison = self.lesson.as_ref()?.scenario.teaching.comparison?;
-        self.begin_pair(comparison).err().map(Remark::ActionFailed)
+        self.begin_pair(comparison).err().map(RunNotice::ActionFailed)
     }
 }

@@ -1,8 +1,8 @@
 //! Moving in time. A moment that is far away is reached over several calls, and anything else that is
 //! asked for stops that.
 
+use crate::notice::RunNotice;
 use crate::playback::Playback;
-use crate::remark::Remark;
 use crate::state::seek_target::SeekTarget;
 use scenario::limits::MAX_RECORDS;
 use scenario::link::{Replay, ShareLink};
@@ -33,7 +33,7 @@ impl Playback {
     const MAX_PER_FRAME: usize = 10_000;
 
     /// Goes to a moment: at once if it is near, otherwise [`Playback::go_on`] continues.
-    pub fn go(&mut self, to: Destination) -> Option<Remark> {
+    pub fn go(&mut self, to: Destination) -> Option<RunNotice> {
         if self.log.is_some() {
             return self.seek_in_log(to);
         }
@@ -53,7 +53,7 @@ impl Playback {
                 let found = if is_forward { self.next(kind, here) } else { self.last(kind, here) };
                 match found {
                     Some(record) => self.timeline.seek_record(record),
-                    None => return Some(Remark::Nowhere),
+                    None => return Some(RunNotice::Nowhere),
                 }
             }
         }
@@ -72,7 +72,7 @@ impl Playback {
     }
 
     /// Starts a seek to a time, but not beyond this record, and continues it for one frame.
-    pub fn head_for(&mut self, time: Time, record: u64) -> Option<Remark> {
+    pub fn head_for(&mut self, time: Time, record: u64) -> Option<RunNotice> {
         self.leave_passage();
         self.heading = Some(SeekTarget { time, record, link: None });
         self.go_on()
@@ -84,13 +84,13 @@ impl Playback {
         self.heading.as_ref().map_or((self.now(), self.record()), |it| (it.time, it.record))
     }
 
-    pub(crate) fn start_seek(&mut self, time: Time) -> Option<Remark> {
+    pub(crate) fn start_seek(&mut self, time: Time) -> Option<RunNotice> {
         self.heading = Some(SeekTarget { time, record: u64::MAX, link: None });
         self.advance_seek(Self::MAX_AT_ONCE)
     }
 
     /// Goes to the moment of a link, and reports if its run differs.
-    pub(crate) fn start_seek_to_link(&mut self, link: ShareLink) -> Option<Remark> {
+    pub(crate) fn start_seek_to_link(&mut self, link: ShareLink) -> Option<RunNotice> {
         let time = link.moment.time;
         let record = link.moment.record;
         self.heading = Some(SeekTarget { time, record, link: Some(Box::new(link)) });
@@ -104,15 +104,15 @@ impl Playback {
     }
 
     /// Continues to a distant moment, for as long as a frame of the screen has time.
-    pub fn go_on(&mut self) -> Option<Remark> {
+    pub fn go_on(&mut self) -> Option<RunNotice> {
         self.advance_seek(Self::MAX_PER_FRAME)
     }
 
     /// Continues until the moment is reached.
-    pub fn arrive(&mut self) -> Option<Remark> {
+    pub fn arrive(&mut self) -> Option<RunNotice> {
         while self.heading.is_some() {
-            if let Some(remark) = self.advance_seek(Self::MAX_AT_ONCE) {
-                return Some(remark);
+            if let Some(notice) = self.advance_seek(Self::MAX_AT_ONCE) {
+                return Some(notice);
             }
         }
         None
@@ -123,13 +123,13 @@ impl Playback {
         self.heading.take().is_some()
     }
 
-    fn advance_seek(&mut self, max: usize) -> Option<Remark> {
+    fn advance_seek(&mut self, max: usize) -> Option<RunNotice> {
         let heading = self.heading.as_ref()?;
         if !self.timeline.seek_within(heading.time, heading.record, max) {
             let is_too_far = MAX_RECORDS <= self.timeline.record();
             return is_too_far.then(|| {
                 self.heading = None;
-                Remark::TooFar
+                RunNotice::TooFar
             });
         }
         let link = self.heading.take()?.link?;
@@ -139,7 +139,7 @@ impl Playback {
             self.show_note_at(link.moment.time);
         }
         match link.judge(self.timeline.world()) {
-            Replay::Differs { engine } => Some(Remark::RunDiffers { engine }),
+            Replay::Differs { engine } => Some(RunNotice::RunDiffers { engine }),
             Replay::Same => None,
         }
     }
@@ -178,7 +178,7 @@ impl Playback {
         Some(found)
     }
 
-    fn seek_in_log(&mut self, to: Destination) -> Option<Remark> {
+    fn seek_in_log(&mut self, to: Destination) -> Option<RunNotice> {
         let log = self.log.as_mut()?;
         let record = match to {
             Destination::Time(time) => {
@@ -195,7 +195,7 @@ impl Playback {
                 let place = if is_forward { Some(before) } else { before.checked_sub(1) };
                 match place.and_then(|place| history.mark_of(kind, place)) {
                     Some(marker) => marker.record,
-                    None => return Some(Remark::Nowhere),
+                    None => return Some(RunNotice::Nowhere),
                 }
             }
         };

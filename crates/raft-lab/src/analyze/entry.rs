@@ -69,7 +69,7 @@ impl EntryReport {
         if let Some(initial) = rows.get(row(id))
             && !initial.label.is_empty()
         {
-            sentences.push(scenario::say!(
+            sentences.push(scenario::text!(
                 language,
                 "analyze-label",
                 server = id,

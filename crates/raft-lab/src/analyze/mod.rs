@@ -150,9 +150,9 @@ fn open(args: &Analyze) -> Result<Playback> {
 
     let mut playback = open_at_moment(run)?;
     if let Some(at) = at
-        && let Some(remark) = playback.go(Destination::Time(at)).or_else(|| playback.arrive())
+        && let Some(notice) = playback.go(Destination::Time(at)).or_else(|| playback.arrive())
     {
-        return Err(remark.say(args.language.value));
+        return Err(notice.text(args.language.value));
     }
     Ok(playback)
 }
@@ -220,14 +220,14 @@ impl Analysis {
 
         let mut summary = vec![self.reason.clone()];
         if !self.history.is_empty() {
-            summary.push(scenario::say!(language, "table-history").to_owned());
+            summary.push(scenario::text!(language, "table-history").to_owned());
         }
         summary.extend(self.history.iter().chain(&self.followers).map(|line| format!("  {line}")));
         summary.push(self.assumptions.clone());
         if let Some(reason) = self.unsupported {
             summary.push(reason.to_owned());
             if self.can_search {
-                summary.push(scenario::say!(language, "analyze-ask").to_owned());
+                summary.push(scenario::text!(language, "analyze-ask").to_owned());
             }
         }
         summary.retain(|line| !line.is_empty());
@@ -277,7 +277,7 @@ impl Server {
             sentences.push(table::election(question, id, language));
             sentences.extend(table::votes(question, id, language).iter().map(vote_line));
             if question.is_disrupted() {
-                sentences.push(scenario::say!(language, "elect-assumes").to_owned());
+                sentences.push(scenario::text!(language, "elect-assumes").to_owned());
             }
             let is_up = question.up.contains(id);
             voters = Some(if is_up { names(logs.voters(id, question.up)) } else { Vec::new() });

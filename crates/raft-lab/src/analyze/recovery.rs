@@ -1,7 +1,7 @@
 //! `analyze --recovery`: the cost of a forced recovery, for each survivor and style.
 
 use scenario::typography::{colon, join, period};
-use scenario::{Language, explain_cost, say};
+use scenario::{Language, explain_cost, text};
 use serde::Serialize;
 use sim::{AffectedWrite, CostError, Recovery, RecoveryStyle, Refusal, World};
 
@@ -67,7 +67,7 @@ fn recovery_row(
         lost: known_cost.map(|cost| writes(&cost.lost)),
         forced: known_cost.map(|cost| writes(&cost.forced)),
         sentence: if is_unknown {
-            say!(language, "fate-unknown-logs").to_owned()
+            text!(language, "fate-unknown-logs").to_owned()
         } else {
             explain_cost(&result, MAX_WRITES, language)
         },
@@ -93,32 +93,32 @@ pub(super) fn is_needed(world: &World, costs: &[RecoveryRow]) -> bool {
 }
 
 pub(super) fn text(world: &World, costs: &[RecoveryRow], language: Language) -> String {
-    let title = say!(language, "recovery-title");
-    let means = say!(language, "recovery-means");
-    let mut lines = vec![join([&format!("{title}{}", period(language)), means])];
+    let title = text!(language, "recovery-title");
+    let description = text!(language, "recovery-means");
+    let mut lines = vec![join([&format!("{title}{}", period(language)), description])];
     for id in RecoveryStyle::IDS {
         lines.push(format!("  {id}{}{}", colon(language), language.part("choice", id, 1)));
     }
 
     if !world.settings().start.is_empty() {
-        lines.push(say!(language, "recovery-initial-logs").to_owned());
+        lines.push(text!(language, "recovery-initial-logs").to_owned());
     }
     for earlier in world.recoveries() {
         let server = earlier.recovery.server;
-        lines.push(say!(language, "recovery-earlier", server = server, time = earlier.time));
+        lines.push(text!(language, "recovery-earlier", server = server, time = earlier.time));
     }
-    lines.push(say!(language, "recovery-at", time = world.now()));
+    lines.push(text!(language, "recovery-at", time = world.now()));
 
     for cost in costs {
         // Each server has one heading, above the first of its styles.
         if cost.style == RecoveryStyle::IDS[0] {
             lines.push(if cost.is_up {
-                say!(language, "recovery-server-up", server = cost.server)
+                text!(language, "recovery-server-up", server = cost.server)
             } else {
-                say!(language, "recovery-server-down", server = cost.server)
+                text!(language, "recovery-server-down", server = cost.server)
             });
         }
-        let kept = cost.kept_through.map(|index| say!(language, "recovery-keeps", index = index));
+        let kept = cost.kept_through.map(|index| text!(language, "recovery-keeps", index = index));
         let sentences = join(kept.iter().chain([&cost.sentence]));
         lines.push(format!("  {}{}{sentences}", cost.style, colon(language)));
     }

@@ -128,7 +128,7 @@ fn require_real_profiles(
 
 fn read_change(text: &str) -> Result<Change> {
     Change::read(text).map_err(|error| {
-        format!("--with: column {}: {}", error.column, error.say_with_hint(Language::ENGLISH))
+        format!("--with: column {}: {}", error.column, error.text_with_hint(Language::ENGLISH))
     })
 }
 

@@ -5,8 +5,8 @@ use crate::records::seek_within_limit;
 use crate::table::aligned;
 use crate::{Result, print};
 use scenario::{
-    Change, Comparison, Language, Scenario, described, edit_label, explain_difference, why_not,
-    written,
+    Change, Comparison, Language, Scenario, action_text, described, edit_label, explain_difference,
+    why_not,
 };
 use serde_json::{Value, json};
 use sim::{
@@ -59,8 +59,9 @@ impl RunResult {
         let mut left_out = Vec::new();
         for SkippedAction { time, action, refusal, .. } in &self.skipped_actions {
             let why = why_not(refusal, language);
-            left_out
-                .push(json!({ "act": written(action), "time": described::ms(*time), "why": why }));
+            left_out.push(
+                json!({ "act": action_text(action), "time": described::ms(*time), "why": why }),
+            );
         }
 
         let stats = &self.stats;
@@ -89,10 +90,10 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, comparison: &Compariso
     print(&text)?;
 
     for TimedAction { at, action, .. } in &pair.renumbered {
-        let warning = scenario::say!(
+        let warning = scenario::text!(
             args.language.value,
             "compare-renumbered",
-            act = written(action),
+            act = action_text(action),
             clock = at
         );
         note!("warning: {warning}");
@@ -185,7 +186,7 @@ impl Pair {
             }
             for SkippedAction { time, action, refusal, .. } in &run.skipped_actions {
                 let why = why_not(refusal, language);
-                let action = written(action);
+                let action = action_text(action);
                 text.push_str(&format!("skipped with {name}: {action} at {time}: {why}\n"));
             }
         }

@@ -88,12 +88,12 @@ fn as_written(
 
     let replays = match Replays::play(scenario, &study.options, end, workers) {
         Ok(replays) => replays,
-        Err(why) => return Some(scenario::say!(language, "trials-plain-too-long", reason = why)),
+        Err(why) => return Some(scenario::text!(language, "trials-plain-too-long", reason = why)),
     };
     if replays.lack_leader() {
         return None;
     }
-    let heading = scenario::say!(language, "trials-plain", time = end);
+    let heading = scenario::text!(language, "trials-plain", time = end);
     Some(format!("{heading}\n{}", replays.table()))
 }
 
@@ -143,7 +143,7 @@ fn text(
 
     let mut rows = table(report.subject, &report.variants, report, language);
     if !report.sites.is_empty() {
-        let heading = scenario::say!(language, "trials-column-site");
+        let heading = scenario::text!(language, "trials-column-site");
         rows.push(Vec::new());
         rows.extend(table(heading, &report.sites, report, language));
     }
@@ -159,7 +159,7 @@ fn text(
     let mut notes: Vec<String> = report.notes.iter().map(|note| note.text.clone()).collect();
     notes.push(report.footer.clone());
     if let Some(fragment) = study.fragment() {
-        notes.push(format!("{} {home}#{fragment}", scenario::say!(language, "trials-plot-link")));
+        notes.push(format!("{} {home}#{fragment}", scenario::text!(language, "trials-plot-link")));
     }
 
     let mut paragraphs = vec![answer.join("\n"), tables, notes.join("\n")];

@@ -137,7 +137,7 @@ fn answer_text(result: &Report, world: &World) -> String {
             lines.push(scope);
             lines.extend(sentences::also_finished(result, ENGLISH));
             lines.extend(playback::messages::table::server_assumptions(world, ENGLISH));
-            lines.push(format!("Assumptions: {}", scenario::say!(ENGLISH, "search-assumes")));
+            lines.push(format!("Assumptions: {}", scenario::text!(ENGLISH, "search-assumes")));
             lines.extend(sentences::hints(world, ENGLISH));
         }
         Answer::NotFinished => {}

@@ -4,7 +4,7 @@ use super::text::row;
 use playback::clock;
 use playback::messages::{Narrator, with_and};
 use raft::Configuration;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::story::WriteState;
 use sim::{
     ClientOperation, ClientRequest, Command, Outcome, Property, RequestStatus, Response, World,
@@ -175,7 +175,7 @@ pub(super) fn results(world: &World, narrator: &Narrator<'_>, language: Language
             text += &row(label, &result.sentence);
         }
         if results.len() > MAX_ROWS {
-            text += &row(label, say!(language, "fault-more", count = results.len() - MAX_ROWS));
+            text += &row(label, text!(language, "fault-more", count = results.len() - MAX_ROWS));
         }
     }
     text

@@ -20,7 +20,7 @@ pub(super) fn scenario_lines(actions: &[Action], world: &World) -> Vec<String> {
     while let Some(first) = rest.first() {
         let (line, count) = match SiteAction::fold(rest, &sites).filter(|fold| fold.is_complete) {
             Some(fold) => (fold.action.to_string(), fold.count),
-            None => (scenario::written(first), 1),
+            None => (scenario::action_text(first), 1),
         };
         lines.push(line);
         rest = &rest[count..];

@@ -2,7 +2,7 @@
 
 use crate::{Context, Result};
 use flate2::read::MultiGzDecoder;
-use log_reader::{Limit, Note, Skipped, is_log};
+use log_reader::{FileSkipReason, Limit, SkippedFile, is_log};
 use playback::messages::log_refusal;
 use playback::{Chunk, is_tar};
 use scenario::Language;
@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 /// The files that were read, and those that were not.
 pub(super) struct LogFiles {
     pub(super) chunks: Vec<Chunk>,
-    pub(super) skipped: Vec<Note>,
+    pub(super) skipped: Vec<SkippedFile>,
     /// The number of bytes that may still be read or unpacked.
     bytes_left: u64,
     language: Language,
@@ -106,22 +106,22 @@ impl LogFiles {
             // `file_type` does not follow symbolic links, so a cycle of links cannot recurse.
             if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
                 if self.list_folder(&path, paths).is_err() {
-                    self.skip(&path_text, Skipped::Unreadable);
+                    self.skip(&path_text, FileSkipReason::Unreadable);
                 }
             } else if !is_log(&path_text) {
-                self.skip(&path_text, Skipped::Name);
+                self.skip(&path_text, FileSkipReason::Name);
             } else if path.is_file() && File::open(&path_text).is_ok() {
                 // A name that is not Unicode cannot be opened by its text, and is skipped below.
                 paths.push(path_text);
             } else {
-                self.skip(&path_text, Skipped::Unreadable);
+                self.skip(&path_text, FileSkipReason::Unreadable);
             }
         }
         Ok(())
     }
 
-    fn skip(&mut self, path: &str, why: Skipped) {
-        self.skipped.push(Note { path: path.to_owned(), why });
+    fn skip(&mut self, path: &str, why: FileSkipReason) {
+        self.skipped.push(SkippedFile { path: path.to_owned(), reason: why });
     }
 
     /// Reads a file or the standard input to its end.
@@ -178,7 +178,7 @@ impl LogFiles {
         let (mut text, error) =
             self.read_within_limit(path, MultiGzDecoder::new(bytes.as_slice()), UNKNOWN_SIZE)?;
         if error.is_some_and(|why| padding < 8 || why.kind() == ErrorKind::UnexpectedEof) {
-            self.skip(path, Skipped::Damaged);
+            self.skip(path, FileSkipReason::Damaged);
             if !is_tar(&text) {
                 drop_partial_line(&mut text);
             }
@@ -192,7 +192,7 @@ impl LogFiles {
         let mut archive = tar::Archive::new(bytes);
         for entry in archive.entries().map_err(|why| format!("{path}: {why}"))? {
             let Ok(entry) = entry else {
-                self.skip(path, Skipped::Damaged);
+                self.skip(path, FileSkipReason::Damaged);
                 break;
             };
 
@@ -204,7 +204,7 @@ impl LogFiles {
                 continue;
             }
             if !is_log(&name) {
-                self.skip(&name, Skipped::Name);
+                self.skip(&name, FileSkipReason::Name);
                 continue;
             }
 

@@ -5,10 +5,10 @@ use super::tail::Tail;
 use super::text;
 use crate::arguments::Show;
 use crate::{Result, interrupt, print};
-use log_reader::{Skipped, Status, Trace};
-use playback::messages::{Diagnosis, Nouns, guesses, place, sentence, skipped_files};
+use log_reader::{FileSkipReason, Status, Trace};
+use playback::messages::{Diagnosis, Nouns, guesses, location, sentence, skipped_files};
 use playback::{OpenLog, Reading, is_tar};
-use scenario::{Language, say};
+use scenario::{Language, text};
 use std::collections::HashSet;
 use std::io::Read;
 use std::process::ExitCode;
@@ -101,8 +101,12 @@ impl Reported {
     fn unreported_text(&mut self, log: &OpenLog, args: &Show) -> String {
         let language = args.language.value;
         // A file that has no events yet may get some.
-        let skipped =
-            log.trace.notes().into_iter().filter(|note| note.why != Skipped::NoEvents).collect();
+        let skipped = log
+            .trace
+            .notes()
+            .into_iter()
+            .filter(|note| note.reason != FileSkipReason::NoEvents)
+            .collect();
         let mut notes = skipped_files(skipped, text::MAX_FILES, language);
         notes.retain(|note| self.keys.insert(note.clone()));
 
@@ -134,7 +138,7 @@ impl Reported {
 
         let mut lines = guesses(trace, language);
         if trace.is_guessed() {
-            lines.insert(0, say!(language, "log-guessed").to_owned());
+            lines.insert(0, text!(language, "log-guessed").to_owned());
         }
         lines.retain(|note| self.keys.insert(note.clone()));
 
@@ -144,7 +148,7 @@ impl Reported {
             0
         };
         if omitted > 0 {
-            lines.push(say!(language, "log-leaders-earlier", count = omitted));
+            lines.push(text!(language, "log-leaders-earlier", count = omitted));
         }
 
         // A late line may have inserted a leader before the known ones.
@@ -201,7 +205,7 @@ impl Reported {
         for finding in log_reader::diagnosis::findings(outage) {
             let key = (finding.symptom, &finding.reporter, &finding.peer);
             if self.keys.insert(format!("{} {key:?}", outage.start.line)) {
-                let location = place(trace, finding.quote.line, language);
+                let location = location(trace, finding.quote.line, language);
                 lines.push(format!(
                     "  {} ({location})",
                     sentence(finding, &Nouns::as_logged(language))

@@ -47,8 +47,10 @@ struct Cluster<'a> {
     violations: Vec<ViolationJson<'a>>,
     warnings: Vec<ViolationJson<'a>>,
     /// The properties that the log says enough about, and the others.
-    judged: Vec<&'static str>,
-    unjudged: Vec<&'static str>,
+    #[serde(rename = "judged")]
+    checked_properties: Vec<&'static str>,
+    #[serde(rename = "unjudged")]
+    unchecked_properties: Vec<&'static str>,
     notes: Vec<String>,
 }
 
@@ -176,7 +178,7 @@ pub(super) fn report(log: &OpenLog, language: Language) -> Result<String> {
         .trace
         .notes()
         .into_iter()
-        .map(|note| Skipped { file: note.path, reason: skipped_id(note.why) });
+        .map(|note| Skipped { file: note.path, reason: skipped_id(note.reason) });
 
     let is_guessed = clusters.iter().any(|cluster| cluster.guessed);
     let patterns = if is_guessed { log.trace.guessed_patterns() } else { &[] };
@@ -233,10 +235,14 @@ fn cluster(trace: &Trace, language: Language) -> Cluster<'_> {
                 violation_json(trace, &suspect.violation, &suspect.assumptions, language)
             })
             .collect(),
-        judged: trace.judged().iter().map(|property| property.id()).collect(),
-        unjudged: PROPERTIES
+        checked_properties: trace
+            .checked_properties()
             .iter()
-            .filter(|property| !trace.judged().contains(property))
+            .map(|property| property.id())
+            .collect(),
+        unchecked_properties: PROPERTIES
+            .iter()
+            .filter(|property| !trace.checked_properties().contains(property))
             .map(|property| property.id())
             .collect(),
         notes: guesses(trace, language),

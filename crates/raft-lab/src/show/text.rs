@@ -5,11 +5,11 @@ use crate::table::aligned;
 use log_reader::{Status, Suspect, Trace};
 use playback::OpenLog;
 use playback::messages::{
-    Claim, Diagnosis, LeaderRow, LogFile, Period, Quoted, checked, file_notes, guesses, place,
+    Claim, Diagnosis, LeaderRow, LogFile, Period, Quoted, checked, file_notes, guesses, location,
     warnings,
 };
 use scenario::typography::{comma, join};
-use scenario::{Language, say};
+use scenario::{Language, text};
 
 /// The most clusters, and the most skipped files that are listed without `--verbose`.
 const MAX_CLUSTERS: usize = 12;
@@ -21,7 +21,7 @@ pub(super) fn report(log: &OpenLog, args: &Show) -> String {
     let mut lines = Vec::new();
     let is_guessed = clusters.iter().any(|trace| trace.is_guessed());
     if is_guessed {
-        lines.push(say!(language, "log-guessed").to_owned());
+        lines.push(text!(language, "log-guessed").to_owned());
     }
     if clusters.len() > 1 {
         lines.push(overview(log, language) + "\n");
@@ -36,13 +36,13 @@ pub(super) fn report(log: &OpenLog, args: &Show) -> String {
 
     for trace in shown.iter().map(|position| &clusters[*position]) {
         if clusters.len() > 1 {
-            let name = trace.name().unwrap_or(say!(language, "log-cluster-unnamed"));
-            lines.push(format!("== {}", say!(language, "log-cluster", name = name)));
+            let name = trace.name().unwrap_or(text!(language, "log-cluster-unnamed"));
+            lines.push(format!("== {}", text!(language, "log-cluster", name = name)));
         }
         lines.push(cluster(trace, args));
     }
     if shown.len() < clusters.len() {
-        lines.push(say!(language, "log-clusters-omitted", count = clusters.len() - shown.len()));
+        lines.push(text!(language, "log-clusters-omitted", count = clusters.len() - shown.len()));
     }
 
     if is_guessed {
@@ -60,7 +60,7 @@ fn overview(log: &OpenLog, language: Language) -> String {
     let broken = clusters.iter().filter(|trace| !trace.violations().is_empty()).count();
     let without_leader = clusters.iter().filter(|trace| trace.status() == Status::NoLeader);
     let leaderless = without_leader.clone().count();
-    let mut sentences = vec![say!(
+    let mut sentences = vec![text!(
         language,
         "log-summary",
         count = count,
@@ -71,12 +71,12 @@ fn overview(log: &OpenLog, language: Language) -> String {
     let names: Vec<_> = without_leader.filter_map(|trace| trace.name()).collect();
     let names = names.join(comma(language));
     if !names.is_empty() && leaderless < count && leaderless <= MAX_CLUSTERS {
-        sentences.push(say!(language, "log-summary-leaderless", names = names));
+        sentences.push(text!(language, "log-summary-leaderless", names = names));
     }
 
     let unknown = clusters.iter().filter(|trace| trace.status() == Status::Unknown).count();
     if unknown > 0 {
-        sentences.push(say!(language, "log-summary-unknown", count = unknown));
+        sentences.push(text!(language, "log-summary-unknown", count = unknown));
     }
     join(sentences)
 }
@@ -94,9 +94,9 @@ fn guessed_patterns(trace: &Trace, language: Language) -> String {
     let mut lines: Vec<String> =
         trace.guessed_patterns().iter().map(|pattern| format!("  {pattern}")).collect();
     if !lines.is_empty() {
-        lines.insert(0, say!(language, "log-guessed-patterns").to_owned());
+        lines.insert(0, text!(language, "log-guessed-patterns").to_owned());
     }
-    lines.push(say!(language, "log-guessed-confirm").to_owned());
+    lines.push(text!(language, "log-guessed-confirm").to_owned());
     lines.join("\n") + "\n"
 }
 
@@ -104,7 +104,7 @@ fn guessed_patterns(trace: &Trace, language: Language) -> String {
 pub(super) fn no_events_error(log: &OpenLog, args: &Show) -> String {
     let mut lines = vec![format!("{}: no Raft events found", args.log.join(" "))];
     if log.trace.has_only_headings() {
-        lines.push(say!(args.language.value, "log-only-headings").to_owned());
+        lines.push(text!(args.language.value, "log-only-headings").to_owned());
     }
     lines.extend(hint(&log.trace, args));
     lines.extend(footer(log, args));
@@ -117,7 +117,7 @@ fn hint(trace: &Trace, args: &Show) -> Vec<String> {
     let language = args.language.value;
     let text: String = trace.line(line).trim().chars().take(260).collect();
     let mut lines =
-        vec![say!(language, "log-nearest", place = place(trace, line, language), text = text)];
+        vec![text!(language, "log-nearest", place = location(trace, line, language), text = text)];
 
     if !pattern.is_empty() {
         let mut files = Vec::new();
@@ -127,7 +127,7 @@ fn hint(trace: &Trace, args: &Show) -> Vec<String> {
         }
         let command =
             format!("raft-lab show {} --pattern {}", files.join(" "), shell_quoted(&pattern));
-        lines.push(say!(language, "log-try", command = command));
+        lines.push(text!(language, "log-try", command = command));
     }
     lines
 }
@@ -143,17 +143,17 @@ fn footer(log: &OpenLog, args: &Show) -> Vec<String> {
     let mut lines =
         file_notes(&log.trace, if args.verbose { usize::MAX } else { MAX_FILES }, language);
     if !args.verbose {
-        lines.push(say!(language, "log-statistics", count = counts.read, of = counts.lines));
+        lines.push(text!(language, "log-statistics", count = counts.read, of = counts.lines));
         return lines;
     }
 
     let file = LogFile::of(log, language);
     lines.push(file.read);
     lines.extend(file.counts.iter().map(|(name, count)| format!("{count:>8}  {name}")));
-    for group in &file.left_out {
+    for group in &file.skipped_lines {
         lines.push(format!(
             "{:>8}  – {}, {}: {}",
-            group.count, group.why, group.from, group.example
+            group.count, group.reason, group.from, group.example
         ));
     }
     lines
@@ -198,25 +198,25 @@ fn verdict(trace: &Trace, language: Language) -> String {
         .map(|violation| language.part("property", violation.violation.property.id(), 0));
     let mut lines = Vec::new();
     if !trace.violations().is_empty() {
-        lines.push(say!(
+        lines.push(text!(
             language,
             "log-verdict-broken",
             properties = names.collect::<Vec<_>>().join(comma(language))
         ));
-    } else if !trace.judged().is_empty() && trace.suspects().is_empty() {
-        lines.push(say!(language, "log-verdict-clean").to_owned());
+    } else if !trace.checked_properties().is_empty() && trace.suspects().is_empty() {
+        lines.push(text!(language, "log-verdict-clean").to_owned());
     }
 
     let count = warnings(trace).count();
     if count > 0 {
-        lines.push(say!(language, "log-warnings", count = count));
+        lines.push(text!(language, "log-warnings", count = count));
     }
     lines.push(checked(trace, language));
     join(lines)
 }
 
 fn quoted(quote: &Quoted) -> String {
-    format!("  {}\n      {}: {}", quote.sentence, quote.place, quote.text)
+    format!("  {}\n      {}: {}", quote.sentence, quote.location, quote.text)
 }
 
 /// A violation or a warning, with its lines.
@@ -229,7 +229,7 @@ pub(super) fn claim(trace: &Trace, suspect: &Suspect, language: Language) -> Str
     if claim.assumptions.is_empty()
         && let Some(cause) = suspect.violation.cause
     {
-        let label = say!(language, "log-cause");
+        let label = text!(language, "log-cause");
         let text = language.part("cause", cause.id(), 0);
         lines.push(format!("→ {label} {text} ({})", cause.section()));
     }
@@ -244,7 +244,8 @@ pub(super) fn period(period: &Period, language: Language) -> String {
     lines.extend(period.findings.iter().map(quoted));
     lines.extend(period.notes.iter().map(|note| format!("  {note}")));
     if let Some((name, title)) = &period.lesson {
-        lines.push(format!("  {} (lesson/{name})", say!(language, "outage-lesson", title = title)));
+        lines
+            .push(format!("  {} (lesson/{name})", text!(language, "outage-lesson", title = title)));
     }
     lines.join("\n")
 }
@@ -257,7 +258,7 @@ fn leaders(trace: &Trace, args: &Show) -> String {
         LeaderRow::short_list(trace, language)
     };
 
-    let mut lines = vec![say!(language, "log-leaders").to_owned()];
+    let mut lines = vec![text!(language, "log-leaders").to_owned()];
     lines.extend(rows.iter().map(LeaderRow::text));
     lines.join("\n  ")
 }

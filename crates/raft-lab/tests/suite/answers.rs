@@ -67,9 +67,9 @@ fn a_read_without_a_lease_says_what_a_lease_needs() {
         on(&["check", "-"], &format!("{run}\nexpect at 1001ms request 1 acknowledged")).0 == 0
     };
     assert!(is_answered_at_once(&sticky) && !is_answered_at_once(run));
-    for (command, says) in [("trace", "leader stickiness"), ("check", "raft stickiness on")] {
-        assert!(on(&[command, "-"], run).1.contains(says), "{command}");
-        assert!(!on(&[command, "-"], &sticky).1.contains(says), "{command}");
+    for (command, text) in [("trace", "leader stickiness"), ("check", "raft stickiness on")] {
+        assert!(on(&[command, "-"], run).1.contains(text), "{command}");
+        assert!(!on(&[command, "-"], &sticky).1.contains(text), "{command}");
     }
 }
 

@@ -94,7 +94,7 @@ fn prepared(name: &str, code: &str, lines: &str) -> PathBuf {
 #[test]
 fn an_absent_or_stopped_server_never_passes_in_the_terminal_or_in_junit() {
     let throws = "server({\nheartbeat() { throw new Error('todo') } })";
-    for (code, lines, exit, element, says) in [
+    for (code, lines, exit, element, text) in [
         (throws, "end 1ms", 1, "<failure", "todo"),
         ("", "", 2, "<error", "never calls `server`"),
         (throws, "", 1, "<failure", "line 2, requestVoteReply: todo"),
@@ -112,8 +112,8 @@ fn an_absent_or_stopped_server_never_passes_in_the_terminal_or_in_junit() {
         let (code, told, why) =
             lab(&folder, &["check", "a.raft", "--server", "s.js", "--junit", "r.xml"]);
         let report = fs::read_to_string(folder.join("r.xml")).unwrap();
-        assert!(code == exit && report.contains(element) && report.contains(says), "{report}");
-        assert!((told + &why).contains(says));
+        assert!(code == exit && report.contains(element) && report.contains(text), "{report}");
+        assert!((told + &why).contains(text));
         assert_eq!(lab(&folder, &["run", "a.raft", "--server", "s.js"]).0, exit);
     }
 }

@@ -9,7 +9,7 @@ use messages::{Ending, Sent};
 use playback::messages::Narrator;
 use raft::NodeSet;
 use scenario::typography::colon;
-use scenario::{Language, modifications, say};
+use scenario::{Language, modifications, text};
 use sim::story::{EventKind, Step};
 use sim::{ClientOperation, Command, Mark, Marker, MessageKind, PastEdit, Time};
 use std::collections::BTreeSet;
@@ -103,7 +103,7 @@ pub fn mermaid(store: &Store, from: Time, until: Time, all: bool) -> Result<Stri
         let _ = writeln!(text, "    participant {id}");
     }
     if let (Some(list), Some(all)) = (modifications(&world, language), range(servers)) {
-        let note = [say!(language, "modified-raft"), colon(language), &list].concat();
+        let note = [text!(language, "modified-raft"), colon(language), &list].concat();
         let _ = writeln!(text, "    Note over {all}: {}", plain(&note));
     }
     for line in lines {
@@ -135,22 +135,22 @@ fn select(messages: &[Sent], from: Time, with_heartbeats: bool) -> BTreeSet<usiz
 fn arrow(message: &Sent, language: Language) -> Line {
     let flight = message.flight;
     let kind = language.part("message", flight.kind.id(), 0);
-    let mut label = format!("{kind}, {}", say!(language, "term", term = flight.term));
+    let mut label = format!("{kind}, {}", text!(language, "term", term = flight.term));
     if flight.id.as_copy().is_some() {
-        label = say!(language, "mermaid-duplicate", message = label);
+        label = text!(language, "mermaid-duplicate", message = label);
     }
     if message.is_edited {
-        label = say!(language, "mermaid-edited", message = label);
+        label = text!(language, "mermaid-edited", message = label);
     }
     if message.has_sender_crashed {
-        label = say!(language, "mermaid-before-crash", message = label);
+        label = text!(language, "mermaid-before-crash", message = label);
     }
 
     let (record, arrow) = match message.ending {
         Some(Ending { record, is_delivered: true, .. }) => (record, "->>"),
         Some(Ending { record, is_delivered: false, .. }) => (record, "-x"),
         None => {
-            label = say!(language, "mermaid-in-flight", message = label);
+            label = text!(language, "mermaid-in-flight", message = label);
             (u64::MAX, "--)")
         }
     };
@@ -197,12 +197,12 @@ fn note(marker: &Marker, edits: &[PastEdit], servers: NodeSet, language: Languag
             (Phase::Action, all, sentence)
         }
         Mark::Election(server, term) => {
-            let sentence = say!(language, "leads", server = server, term = term);
+            let sentence = text!(language, "leads", server = server, term = term);
             (Phase::Election, server.to_string(), sentence)
         }
         Mark::Violation(property) => {
             let property = language.part("property", property.id(), 0);
-            (Phase::Violation, all, say!(language, "stage-violated", property = property))
+            (Phase::Violation, all, text!(language, "stage-violated", property = property))
         }
         Mark::Commit(_) => return None,
     };

@@ -40,7 +40,7 @@ type Change = (&'static str, fn(&mut Scene));
 const CHANGES: &[Change] = &[
     ("nothing", |_| {}),
     ("lost", |it| it.stage.flights[0].will_be_lost = true),
-    ("wrong", |it| it.stage.flights[0].is_wrong = true),
+    ("wrong", |it| it.stage.flights[0].is_invalid = true),
     ("label", |it| it.stage.flights[0].label = "no".into()),
     ("cut", |it| it.stage.cuts = vec![1]),
     ("planned cut", |it| {

@@ -59,9 +59,9 @@ fn what_it_cannot_do_it_refuses_with_a_sentence() {
         (vec!["lesson/clean-election", "--mermaid", "2s..1s"], "expected the earlier time first"),
         (vec!["one", "two"], "unexpected argument 'two'"),
     ];
-    for (words, says) in refused {
+    for (words, text) in refused {
         let why = told(&words).unwrap_err();
-        assert!(why.contains(says), "{words:?}: {why}");
+        assert!(why.contains(text), "{words:?}: {why}");
     }
     assert!(told(&["--help"]).unwrap().contains("--mermaid"));
 }

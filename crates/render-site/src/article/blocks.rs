@@ -109,7 +109,7 @@ impl Article {
     }
 
     /// The file that a relative link names.
-    pub(crate) fn beside(&self, link: &str) -> PathBuf {
+    pub(crate) fn resolve_path(&self, link: &str) -> PathBuf {
         self.path().parent().unwrap_or(Path::new("")).join(decoded(link))
     }
 

@@ -9,7 +9,7 @@ const OPTIONS: Options =
     Options::ENABLE_TABLES.union(Options::ENABLE_STRIKETHROUGH).union(Options::ENABLE_FOOTNOTES);
 
 /// A line, and what is wrong there.
-pub(super) type Mistake = (usize, &'static str);
+pub(super) type SourceError = (usize, &'static str);
 
 /// A Markdown text without its comments.
 pub(super) struct Source {
@@ -21,7 +21,7 @@ pub(super) struct Source {
 
 impl Source {
     /// Takes a text that starts in this line of its file.
-    pub(super) fn new(markdown: &str, first_line: usize) -> Result<Self, Mistake> {
+    pub(super) fn new(markdown: &str, first_line: usize) -> Result<Self, SourceError> {
         let line_starts = markdown.match_indices('\n').map(|(at, _)| at + 1).collect();
         let mut source = Self { markdown: markdown.to_owned(), first_line, line_starts };
 
@@ -51,7 +51,7 @@ impl Source {
         })
     }
 
-    fn remove_comment(&mut self, start: usize) -> Result<(), Mistake> {
+    fn remove_comment(&mut self, start: usize) -> Result<(), SourceError> {
         let Some((_, mut rest)) = self.markdown[start + "<!".len()..].split_once("-->") else {
             return Err((self.line_at(start), "expected --> at the end of this comment"));
         };
@@ -70,7 +70,7 @@ impl Source {
     }
 
     /// The outermost blocks, each with its source.
-    pub(super) fn blocks(&self) -> Result<Vec<(&str, Text)>, Mistake> {
+    pub(super) fn blocks(&self) -> Result<Vec<(&str, Text)>, SourceError> {
         let mut blocks = Vec::new();
         let mut events = Vec::new();
         let mut open = Vec::new();

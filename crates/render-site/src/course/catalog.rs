@@ -84,7 +84,7 @@ impl Edition {
     pub(super) fn read(folder: &Path, language: Language) -> Outcome<Self> {
         let texts = Texts::read(language)?;
         let mut entries = Vec::new();
-        if let Some(article) = written(&folder.join(file_name(OVERVIEW, language)))? {
+        if let Some(article) = read_article(&folder.join(file_name(OVERVIEW, language)))? {
             let chapter = texts.get("start-here").to_owned();
             entries.push(Entry { name: OVERVIEW, chapter, lesson: None, article });
         }
@@ -92,14 +92,14 @@ impl Edition {
         for (number, listed) in (1..).zip(lessons::ALL) {
             let name = listed.name;
             let lesson = Lesson::built_in(name)?;
-            let article = written(&folder.join(file_name(name, language)))?
+            let article = read_article(&folder.join(file_name(name, language)))?
                 .unwrap_or_else(|| Article::of_notes(&lesson.scenario, &texts));
             let chapter = heading_of(listed, language).to_owned();
             entries.push(Entry { name, chapter, lesson: Some((number, lesson)), article });
         }
 
         let chapter = texts.get("reference").to_owned();
-        if let Some(article) = written(&folder.join(file_name(REFERENCE, language)))? {
+        if let Some(article) = read_article(&folder.join(file_name(REFERENCE, language)))? {
             entries.push(Entry {
                 name: REFERENCE,
                 chapter: chapter.clone(),
@@ -122,7 +122,7 @@ impl Edition {
 }
 
 /// The article in a file, if that exists.
-fn written(file: &Path) -> Outcome<Option<Article>> {
+fn read_article(file: &Path) -> Outcome<Option<Article>> {
     if !file.exists() {
         return Ok(None);
     }

@@ -6,7 +6,7 @@ use crate::article::{Article, Block, Heading, Kind, Text};
 use crate::render::term_name;
 use crate::texts::Texts;
 use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
-use scenario::{Language, Word};
+use scenario::{GlossaryTerm, Language};
 
 /// The glossary for readers of the repository. A test writes its Raft terms from the same table.
 pub(super) const FILE: &str = "glossary.md";
@@ -17,11 +17,11 @@ const FURTHER_TERMS: [&str; 4] = ["commit index", "quorum", "lease", "linearizab
 pub(super) fn article(texts: &Texts) -> Outcome<Article> {
     let language = texts.language;
     let mut terms = Vec::new();
-    for word in Word::ALL {
+    for word in GlossaryTerm::ALL {
         terms.push((
             term_name(*word, Language::ENGLISH),
             term_name(*word, language),
-            word.says(language),
+            word.definition(language),
         ));
     }
     for english in FURTHER_TERMS {

@@ -5,7 +5,7 @@ use crate::article::Article;
 use crate::texts::Texts;
 use maud::{Markup, html};
 use pulldown_cmark::HeadingLevel;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use view::Section;
 
 /// The place of a page in the website.
@@ -26,9 +26,9 @@ impl Header<'_> {
         html! {
             header.site {
                 a.site-brand href={ (self.home) "#start" } { "Raft Playground" }
-                details.site-menu { summary aria-label=(say!(language, "scene.site-menu")) {} }
+                details.site-menu { summary aria-label=(text!(language, "scene.site-menu")) {} }
                 div.site-fold {
-                    nav.site-links aria-label=(say!(language, "scene.site")) {
+                    nav.site-links aria-label=(text!(language, "scene.site")) {
                         @for section in Section::MAIN {
                             a href=(self.address(section)) aria-current=[(section == self.section).then_some("true")] {
                                 (section.label(language))
@@ -59,7 +59,7 @@ impl Header<'_> {
                     a href={ (self.home) (address) } lang=(other.code()) hreflang=(other.code())
                         aria-current=[(*other == language).then_some("page")] { (other.name()) }
                 }
-                button.theme type="button" aria-label=(say!(language, "scene.colours")) {}
+                button.theme type="button" aria-label=(text!(language, "scene.colours")) {}
             }
         }
     }
@@ -73,7 +73,7 @@ impl Header<'_> {
                 data-count=(texts.get("search-count")) data-failed=(texts.get("search-failed")) {
                 div.search-field {
                     input type="text" enterkeyhint="search" aria-label=(label) placeholder=(label) autocomplete="off";
-                    button type="button" { (say!(texts.language, "close")) }
+                    button type="button" { (text!(texts.language, "close")) }
                 }
                 p role="status" { (texts.get("search-loading")) }
                 div.search-results {}

@@ -4,7 +4,7 @@ use super::catalog::{Edition, Entry};
 use super::site::HOME;
 use crate::texts::Texts;
 use maud::{Markup, html};
-use scenario::say;
+use scenario::text;
 
 pub(super) fn index(Edition { texts, entries }: &Edition, description: &str) -> Markup {
     html! {
@@ -23,7 +23,7 @@ pub(super) fn index(Edition { texts, entries }: &Edition, description: &str) -> 
                 }
             }
         }
-        p.guide { a href={ (HOME) "#lab;lessons" } { (say!(texts.language, "course-own")) } }
+        p.guide { a href={ (HOME) "#lab;lessons" } { (text!(texts.language, "course-own")) } }
     }
 }
 

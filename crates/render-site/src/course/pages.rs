@@ -290,7 +290,7 @@ mod tests {
         let embed = view::embed::Embed::of(&format!("embed{query}")).unwrap();
         let mut store =
             view::store::Store::embedded("", attribute("src").unwrap(), embed, Language::ENGLISH);
-        crate::lesson::arrive(&mut store);
+        crate::lesson::finish_seek(&mut store);
 
         store.dispatch(view::msg::Msg::PlayOrPause);
         let mut ms = 0;

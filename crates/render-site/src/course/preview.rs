@@ -28,7 +28,7 @@ pub(crate) fn of_lesson(lesson: &Lesson, corner: &str) -> Outcome<Vec<u8>> {
 
     let mut corner = corner.to_owned();
     if *is_modified {
-        corner = format!("{} · {corner}", scenario::say!(Language::ENGLISH, "modified-raft"));
+        corner = format!("{} · {corner}", scenario::text!(Language::ENGLISH, "modified-raft"));
     }
 
     let room = f64::from(HEIGHT) - HEADER - MARGIN / 2.0;

@@ -152,7 +152,7 @@ fn attachment(link: &str, article: &Article) -> Outcome<Option<(String, Vec<u8>)
     if lowercase == "index.html" || lowercase.starts_with(HOME) {
         return Err(format!("{path} would replace the article or its player; rename it"));
     }
-    Ok(Some((path, files::read(&article.beside(file))?)))
+    Ok(Some((path, files::read(&article.resolve_path(file))?)))
 }
 
 /// The files of the playground without the course. They replace those of an earlier copy.

@@ -8,7 +8,7 @@ use crate::Outcome;
 use crate::article::{Block, Heading, Kind, Span, Text};
 use crate::lesson::Lesson;
 use maud::{Markup, PreEscaped, html};
-use scenario::say;
+use scenario::text;
 use sim::Time;
 
 /// Draws an article, with this line above its title. The error lists all its mistakes.
@@ -168,13 +168,13 @@ fn ending(lesson: &Lesson, context: Context<'_>) -> Markup {
         section.try {
             div { h2 { (texts.get("try")) } p { (texts.get("try-how")) } }
             a.button href=(context.playground(&lab)) { (texts.get("open-lab")) }
-            a.button.play href=(context.playground(&lesson.address)) { (say!(language, "stage-present")) }
+            a.button.play href=(context.playground(&lesson.address)) { (text!(language, "stage-present")) }
             @if let Some(exercise) = exercise {
-                a.button href={ (context.home) (exercise) } { (say!(language, "own-write")) }
+                a.button href={ (context.home) (exercise) } { (text!(language, "own-write")) }
             }
             @if has_initial_logs {
                 a.button href={ (context.playground(&lesson.address)) ";edit" } {
-                    (say!(language, "table-edit-these"))
+                    (text!(language, "table-edit-these"))
                 }
             }
         }

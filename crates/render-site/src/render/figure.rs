@@ -9,7 +9,7 @@ use crate::article::Span;
 use crate::lesson::{Lesson, Step};
 use maud::{Markup, PreEscaped, html};
 use render_picture::{BareStage, FIGURE_CLASS};
-use scenario::say;
+use scenario::text;
 use scenario::typography::colon;
 use sim::Time;
 use std::ops::Range;
@@ -71,7 +71,7 @@ pub(super) fn step(
             @if let Some(caption) = caption { figcaption { (caption) } }
         }
         @if let Some([task, conclusion]) = &step.goal {
-            p { b { (say!(texts.language, "your-turn")) } " " a href=(address) { (task) } }
+            p { b { (text!(texts.language, "your-turn")) } " " a href=(address) { (task) } }
             @if !conclusion.is_empty() {
                 details.fold { summary { (texts.get("reveal")) } p { (conclusion) } }
             }
@@ -121,7 +121,7 @@ fn heading(step: &Step, scene: &Scene) -> Markup {
     html! {
         @if let Some(run) = shown_run { (run_name(run)) }
         @if let Some(list) = &step.modifications {
-            p.modified { (say!(scene.language, "modified-raft")) (colon(scene.language)) (list) }
+            p.modified { (text!(scene.language, "modified-raft")) (colon(scene.language)) (list) }
         }
     }
 }

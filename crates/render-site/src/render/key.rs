@@ -3,7 +3,7 @@
 use crate::texts::Texts;
 use maud::{Markup, PreEscaped, html};
 use render_picture::message_symbol;
-use scenario::say;
+use scenario::text;
 use view::stage::Scene;
 
 pub(super) fn key(scene: &Scene, texts: &Texts) -> Markup {
@@ -26,7 +26,7 @@ pub(super) fn key(scene: &Scene, texts: &Texts) -> Markup {
             @if !stage.cuts.is_empty() { span { i.cut {} (texts.get("key-partition")) } }
             @if entries().any(|entry| entry.is_writing) { span { i.hatched {} (texts.get("key-writing")) } }
             @if entries().any(|entry| entry.conflicts) {
-                span { s { (texts.get("key-entry")) } " " (say!(language, "legend-conflict")) }
+                span { s { (texts.get("key-entry")) } " " (text!(language, "legend-conflict")) }
             }
         }
     }

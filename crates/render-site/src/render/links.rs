@@ -45,7 +45,7 @@ pub(super) fn markup(text: &Text, context: Context<'_>) -> Outcome<Markup> {
 fn for_manual(mut html: String, text: &Text, context: Context<'_>) -> String {
     for (event, _) in &text.0 {
         if let Event::Start(Tag::Image { dest_url, .. }) = event
-            && let Ok(size) = imagesize::size(context.article.beside(dest_url))
+            && let Ok(size) = imagesize::size(context.article.resolve_path(dest_url))
         {
             let source = format!(" src=\"{dest_url}\"");
             let lazy =
@@ -96,7 +96,7 @@ fn destination(link: &str, context: Context<'_>) -> Outcome<String> {
         return Ok(context.playground(fragment));
     }
     if lowercase.ends_with(".raft") {
-        return Ok(context.playground(&runs::opening(&context.article.beside(link))?));
+        return Ok(context.playground(&runs::opening(&context.article.resolve_path(link))?));
     }
     let Some(id) = link.strip_prefix('#') else { return (context.pages)(link) };
 
@@ -133,7 +133,7 @@ fn image(link: &str, context: Context<'_>) -> Outcome<String> {
         "svg" => "svg+xml",
         _ => return Err(expected()),
     };
-    let bytes = files::read(&context.article.beside(link))?;
+    let bytes = files::read(&context.article.resolve_path(link))?;
     if context.is_manual {
         return Ok(link.to_owned());
     }

@@ -16,7 +16,7 @@ static STUDIES: Mutex<Vec<(Scenario, u32, Arc<Study>)>> = Mutex::new(Vec::new())
 
 /// The figure for a scenario file. Its `compare` line gives a second curve.
 pub(super) fn figure(file: &str, caption: Option<Markup>, context: Context<'_>) -> Outcome<Markup> {
-    let path = context.article.beside(file);
+    let path = context.article.resolve_path(file);
     let text = read_text(&path)?;
     checked_scenario(&text, &path, 0)?;
     of_text(&text, Options::default().seeds, caption, context)

@@ -21,7 +21,7 @@ pub(super) fn embed(
 ) -> Outcome<Markup> {
     let article = context.article;
     let read = |src: &str| {
-        let file = article.beside(src);
+        let file = article.resolve_path(src);
         let text = read_text(&file)?;
         checked_scenario(&text, &file, 0)?;
         Ok(Some((src.to_owned(), text.into_bytes())))
@@ -71,6 +71,6 @@ pub(super) fn opening(file: &Path) -> Outcome<String> {
 
     let mut store = lesson::open(&run.address, Language::ENGLISH);
     store.dispatch(Msg::Seek(clip::opening(&run.scenario.script)));
-    lesson::arrive(&mut store);
+    lesson::finish_seek(&mut store);
     Ok(store.link().unwrap_or(run.address))
 }

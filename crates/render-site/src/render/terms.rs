@@ -2,7 +2,7 @@
 
 use crate::texts::Texts;
 use maud::{Markup, html};
-use scenario::{Language, Word};
+use scenario::{GlossaryTerm, Language};
 
 /// A fold with each word of the glossary that the text or the pictures of this HTML use.
 pub(super) fn glossary(page: &str, texts: &Texts) -> Markup {
@@ -14,16 +14,16 @@ pub(super) fn glossary(page: &str, texts: &Texts) -> Markup {
             summary { (texts.get("terms")) }
             p { (texts.get("how-to-read")) }
             dl {
-                @for word in Word::ALL.iter().filter(|word| is_used(**word, &text, language)) {
+                @for word in GlossaryTerm::ALL.iter().filter(|word| is_used(**word, &text, language)) {
                     dt { (name(*word, language)) }
-                    dd { (word.says(language)) }
+                    dd { (word.definition(language)) }
                 }
             }
         }
     }
 }
 
-fn is_used(word: Word, text: &str, language: Language) -> bool {
+fn is_used(word: GlossaryTerm, text: &str, language: Language) -> bool {
     // The other forms of these are everyday words, which only the lab's labels use as terms.
     if matches!(word.id(), "next" | "match" | "store") {
         return text.contains(name(word, language));
@@ -32,7 +32,7 @@ fn is_used(word: Word, text: &str, language: Language) -> bool {
 }
 
 /// The headword of a term.
-pub(crate) fn name(word: Word, language: Language) -> &'static str {
+pub(crate) fn name(word: GlossaryTerm, language: Language) -> &'static str {
     let mut forms = word.forms(language);
     let name = if word.id() == "store" { forms.last() } else { forms.next() };
     name.unwrap_or_default()

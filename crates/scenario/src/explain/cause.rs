@@ -7,7 +7,7 @@ use super::edit::edit_label;
 use super::sentences::explain_violation;
 use crate::language::Language;
 use crate::language::typography::{comma, join};
-use crate::say;
+use crate::text;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -102,7 +102,7 @@ impl Circumstances {
         if self.disabled_rules.is_empty() && self.damaged_disks.is_empty() {
             return explain_violation(violation, language);
         }
-        say!(language, "non-standard", list = self.list(language))
+        text!(language, "non-standard", list = self.list(language))
     }
 
     /// The sentence about the cause alone. It is the only place that blames a forced recovery or an edit.
@@ -115,12 +115,12 @@ impl Circumstances {
         let is_to_blame = self.would_otherwise_hold(property);
         Some(match (&self.recoveries[..], &self.edits[..]) {
             ([], [past]) if is_to_blame => {
-                say!(language, "edit-cause", edit = edit_label(past), time = past.time)
+                text!(language, "edit-cause", edit = edit_label(past), time = past.time)
             }
             ([past], []) if is_to_blame => {
-                say!(language, "recovery-cause", server = past.recovery.server, time = past.time)
+                text!(language, "recovery-cause", server = past.recovery.server, time = past.time)
             }
-            _ => say!(language, "non-standard", list = self.list(language)),
+            _ => text!(language, "non-standard", list = self.list(language)),
         })
     }
 
@@ -138,7 +138,7 @@ impl Circumstances {
     fn list(&self, language: Language) -> String {
         let mut all = Vec::new();
         for PastRecovery { recovery, time, .. } in &self.recoveries {
-            all.push(say!(
+            all.push(text!(
                 language,
                 "non-standard-recovery",
                 server = recovery.server,
@@ -146,10 +146,10 @@ impl Circumstances {
             ));
         }
         if 0 < self.more_recoveries {
-            all.push(say!(language, "non-standard-more", count = self.more_recoveries));
+            all.push(text!(language, "non-standard-more", count = self.more_recoveries));
         }
         for past in &self.edits {
-            all.push(say!(
+            all.push(text!(
                 language,
                 "non-standard-edit",
                 edit = edit_label(past),
@@ -157,10 +157,10 @@ impl Circumstances {
             ));
         }
         if self.more_edits > 0 {
-            all.push(say!(language, "non-standard-more-edits", count = self.more_edits));
+            all.push(text!(language, "non-standard-more-edits", count = self.more_edits));
         }
         for id in self.damaged_disks.iter() {
-            all.push(say!(language, "non-standard-disk", server = id));
+            all.push(text!(language, "non-standard-disk", server = id));
         }
         all.extend(self.disabled_rules.iter().copied().map(rule_off));
         all.extend(self.variants.iter().cloned());
@@ -198,14 +198,14 @@ pub fn modifications(world: &World, language: Language) -> Option<String> {
         }
     }
 
-    all.extend(ended.iter().map(|what| say!(language, "modified-earlier", what = what)));
+    all.extend(ended.iter().map(|what| text!(language, "modified-earlier", what = what)));
     if !recovered.is_empty() {
-        all.push(say!(language, "modified-recovery", servers = recovered));
+        all.push(text!(language, "modified-recovery", servers = recovered));
     }
     match edit_count {
         0 => {}
-        1 => all.push(say!(language, "modified-edit").into()),
-        count => all.push(say!(language, "modified-edits", count = count)),
+        1 => all.push(text!(language, "modified-edit").into()),
+        count => all.push(text!(language, "modified-edits", count = count)),
     }
 
     if all.is_empty() { None } else { Some(all.join(comma(language))) }

@@ -1,26 +1,26 @@
 //! Counts of servers, in words.
 
 use crate::language::Language;
-use crate::say;
+use crate::text;
 use alloc::string::String;
 use raft::{Configuration, NodeSet};
 use sim::quorum::{Count, Group};
 
 /// `2 of 5 servers`.
 #[must_use]
-pub fn share(count: Count, language: Language) -> String {
+pub fn count_of(count: Count, language: Language) -> String {
     let group = group(count.group, language);
-    say!(language, "health-count", have = count.have, of = count.of, group = group)
+    text!(language, "health-count", have = count.have, of = count.of, group = group)
 }
 
 /// `old voters`.
 #[must_use]
 pub fn group(group: Group, language: Language) -> &'static str {
     match group {
-        Group::Servers => say!(language, "health-servers"),
-        Group::Voters => say!(language, "health-voters"),
-        Group::Old => say!(language, "health-old-voters"),
-        Group::New => say!(language, "health-new-voters"),
+        Group::Servers => text!(language, "health-servers"),
+        Group::Voters => text!(language, "health-voters"),
+        Group::Old => text!(language, "health-old-voters"),
+        Group::New => text!(language, "health-new-voters"),
     }
 }
 
@@ -29,9 +29,9 @@ pub fn group(group: Group, language: Language) -> &'static str {
 pub fn majority(configuration: &Configuration, language: Language) -> String {
     let Some([old, new]) = Count::of_joint(configuration, NodeSet::EMPTY) else {
         let voters = Count::majority(configuration.voters.len(), Group::Voters);
-        return say!(language, "majority", needed = voters.have, of = voters.of);
+        return text!(language, "majority", needed = voters.have, of = voters.of);
     };
-    say!(
+    text!(
         language,
         "majority-joint",
         old_needed = old.needed(),

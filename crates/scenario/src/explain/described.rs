@@ -66,7 +66,7 @@ pub fn last_record(world: &World, language: Language) -> RunRecord {
 pub fn record(record: &Record, language: Language) -> RunRecord {
     let consequences = &record.consequences;
     let (action, event) = match &record.input {
-        WorldInput::Action(action) => (Some(crate::syntax::verb::written(action)), None),
+        WorldInput::Action(action) => (Some(crate::syntax::verb::action_text(action)), None),
         WorldInput::Event(event) => (None, Some(*event)),
     };
     let changes = consequences.watch_events.iter().map(|(request, _)| (request, "change"));

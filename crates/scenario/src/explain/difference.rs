@@ -1,10 +1,10 @@
 //! The first difference between two runs, in words.
 
-use super::rules::did_in;
+use super::rules::decision_in;
 use super::sentences::{by_weight, headline};
 use crate::language::Language;
 use crate::language::typography::join;
-use crate::say;
+use crate::text;
 use alloc::string::String;
 use raft::{Fired, NodeSet};
 use sim::Difference;
@@ -29,13 +29,13 @@ pub fn explain_difference(difference: &Difference, language: Language) -> [Strin
 fn decision(difference: &Difference, side: usize, language: Language) -> String {
     let server = difference.server;
     let Some(record) = &difference.records[side] else {
-        return say!(language, "compare-nothing", server = server);
+        return text!(language, "compare-nothing", server = server);
     };
 
     let own = difference.decisions_only_in(side);
     let sentence = match by_weight(&own).first() {
         Some(fired) if record.consequences.server == Some(server) => {
-            let sentence = did_in(record, server, fired, language);
+            let sentence = decision_in(record, server, fired, language);
             match shared_decision(difference, 1 - side, language) {
                 Some(shared) => join([shared.as_str(), &sentence]),
                 None => sentence,
@@ -46,7 +46,7 @@ fn decision(difference: &Difference, side: usize, language: Language) -> String 
     if record.time == difference.at {
         return sentence;
     }
-    say!(language, "compare-later", time = record.time, sentence = sentence)
+    text!(language, "compare-later", time = record.time, sentence = sentence)
 }
 
 /// The sentence of a run whose decisions the other one makes too. It would read as a contrast if it stood on one side
@@ -66,12 +66,12 @@ fn detail(difference: &Difference, side: usize, language: Language) -> Option<St
     let server = difference.server;
     let record = difference.records[side].as_ref()?;
     if let Some(rule) = difference.rule_skipped_in(side) {
-        return Some(did_in(record, server, &Fired::SkipsDisabledRule { rule }, language));
+        return Some(decision_in(record, server, &Fired::SkipsDisabledRule { rule }, language));
     }
 
     let messages = difference.messages_only_in(side);
     let (kind, _) = *messages.first()?;
     let receivers: NodeSet = messages.iter().filter(|it| it.0 == kind).map(|it| it.1).collect();
     let message = language.part("message", kind.id(), 2);
-    Some(say!(language, "compare-sent", server = server, message = message, servers = receivers))
+    Some(text!(language, "compare-sent", server = server, message = message, servers = receivers))
 }

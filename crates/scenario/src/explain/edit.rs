@@ -2,7 +2,7 @@
 
 use crate::language::Language;
 use crate::syntax::value::with_roles;
-use crate::{key, say};
+use crate::{key, text};
 use alloc::format;
 use alloc::string::{String, ToString};
 use sim::{Edit, EditRefusal, EditTarget, Field, PastEdit};
@@ -27,9 +27,9 @@ pub fn explain_edit(past: &PastEdit, language: Language) -> String {
     let change = past.change();
     match past.edit.target {
         EditTarget::Message(id) => {
-            say!(language, "edited-message", from = id.from, to = id.to, change = change)
+            text!(language, "edited-message", from = id.from, to = id.to, change = change)
         }
-        EditTarget::Server(id) => say!(language, "edited-server", server = id, change = change),
+        EditTarget::Server(id) => text!(language, "edited-server", server = id, change = change),
     }
 }
 
@@ -66,7 +66,7 @@ pub(super) fn why_not_edit(edit: Edit, refusal: EditRefusal, language: Language)
         EditRefusal::Unchanged => key!("edit-unchanged"),
     };
     with_roles(
-        language.say_of(
+        language.format(
             line,
             &[("server", &subject), ("field", &edit.field.name()), ("limit", &limit)],
         ),

@@ -3,7 +3,7 @@
 use super::sentences::why_not;
 use crate::language::Language;
 use crate::language::typography::{comma, join};
-use crate::say;
+use crate::text;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -19,11 +19,11 @@ pub fn explain_cost(
     let cost = match cost {
         Ok(cost) => cost,
         Err(CostError::Refused(refusal)) => {
-            return say!(language, "recovery-impossible", reason = why_not(refusal, language));
+            return text!(language, "recovery-impossible", reason = why_not(refusal, language));
         }
         Err(CostError::Diverged(property)) => {
             let property = language.part("property", property.id(), 0);
-            return say!(language, "recovery-unknown", property = property);
+            return text!(language, "recovery-unknown", property = property);
         }
     };
     let list = |writes: &[AffectedWrite]| {
@@ -32,15 +32,15 @@ pub fn explain_cost(
         listed.chain(more).collect::<Vec<String>>().join(comma(language))
     };
     let loss = match (cost.lost.len(), cost.lost_entries) {
-        (0, None) => say!(language, "recovery-loses-nothing").into(),
-        (0, Some((first, _))) => say!(language, "recovery-loses-entries", index = first),
-        (count, _) => say!(language, "recovery-loses", count = count, writes = list(&cost.lost)),
+        (0, None) => text!(language, "recovery-loses-nothing").into(),
+        (0, Some((first, _))) => text!(language, "recovery-loses-entries", index = first),
+        (count, _) => text!(language, "recovery-loses", count = count, writes = list(&cost.lost)),
     };
     match cost.forced.len() {
         0 => loss,
         count => {
             let writes = list(&cost.forced);
-            join([loss, say!(language, "recovery-forces", count = count, writes = writes)])
+            join([loss, text!(language, "recovery-forces", count = count, writes = writes)])
         }
     }
 }

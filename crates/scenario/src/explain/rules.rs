@@ -13,7 +13,7 @@ use sim::{Caveat, ClientOperation, ReadMethod, Record};
 
 /// The reason why a rule fired, and its consequence.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Explained {
+pub struct RuleExplanation {
     /// The reason: the values that the server compared.
     pub reason: String,
     /// The consequence.
@@ -24,15 +24,15 @@ pub struct Explained {
 
 /// The reason why this rule fired, and its consequence, without a full stop.
 #[must_use]
-pub fn explain(fired: &Fired, language: Language) -> Explained {
+pub fn explain(fired: &Fired, language: Language) -> RuleExplanation {
     explain_with(None, fired, language)
 }
 
-fn explain_with(record: Option<&Record>, fired: &Fired, language: Language) -> Explained {
+fn explain_with(record: Option<&Record>, fired: &Fired, language: Language) -> RuleExplanation {
     let (line, values) = template(record, fired, language);
     let (reason, rest) = line.split_once(" -> ").unwrap_or((line, ""));
     let (consequence, _) = rest.split_once(" = ").unwrap_or((rest, ""));
-    Explained {
+    RuleExplanation {
         reason: values.fill(reason),
         consequence: values.fill(consequence),
         section: fired.rule().section(),
@@ -42,7 +42,7 @@ fn explain_with(record: Option<&Record>, fired: &Fired, language: Language) -> E
 /// The same with what the record of the rule knows: a disabled rule was skipped, two configurations decide
 /// together, or a server does not count itself.
 #[must_use]
-pub fn explain_in(record: &Record, fired: &Fired, language: Language) -> Explained {
+pub fn explain_in(record: &Record, fired: &Fired, language: Language) -> RuleExplanation {
     let rule = fired.rule();
     let counted = record.consequences.counted.iter().find(|(of, _)| *of == rule);
     let Some((_, counts)) = counted else { return explain_with(Some(record), fired, language) };
@@ -51,7 +51,7 @@ pub fn explain_in(record: &Record, fired: &Fired, language: Language) -> Explain
     let reason = match old {
         Some(old) => {
             let describe = |count: QuorumCount| {
-                crate::say!(language, "sum", agree = count.votes, of = count.needed)
+                crate::text!(language, "sum", agree = count.votes, of = count.needed)
             };
             let line = language.part("both", rule.id(), 0);
             let values = template(None, fired, language).1;
@@ -61,10 +61,10 @@ pub fn explain_in(record: &Record, fired: &Fired, language: Language) -> Explain
             let server = record.consequences.server.map(|server| server.to_string());
             let reason = &explained.reason;
             let server = server.unwrap_or_default();
-            crate::say!(language, "not-itself", reason = reason, server = server)
+            crate::text!(language, "not-itself", reason = reason, server = server)
         }
     };
-    Explained { reason, ..explained }
+    RuleExplanation { reason, ..explained }
 }
 
 /// The same rule with the number of those that count.
@@ -80,13 +80,13 @@ const fn with_count(fired: Fired, count: u32) -> Fired {
 
 /// The action of a server by this rule, in one sentence.
 #[must_use]
-pub fn did(server: NodeId, fired: &Fired, language: Language) -> String {
+pub fn decision(server: NodeId, fired: &Fired, language: Language) -> String {
     sentence(server, template(None, fired, language))
 }
 
 /// The same with what the record of the rule knows.
 #[must_use]
-pub fn did_in(record: &Record, server: NodeId, fired: &Fired, language: Language) -> String {
+pub fn decision_in(record: &Record, server: NodeId, fired: &Fired, language: Language) -> String {
     sentence(server, template(Some(record), fired, language))
 }
 
@@ -117,7 +117,7 @@ fn template(record: Option<&Record>, fired: &Fired, language: Language) -> (&'st
         Operand::Rule(rule) => {
             values.add(name, rule);
             let instead = language.find("off", rule, "");
-            values.add("instead", instead.unwrap_or(crate::say!(language, "does-not-apply")));
+            values.add("instead", instead.unwrap_or(crate::text!(language, "does-not-apply")));
         }
         Operand::Change(error) => values.add(name, language.part("change", error.id(), 0)),
     });
@@ -154,39 +154,39 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
         return Some(line);
     }
     if rule == Rule::StaleRequest && record.consequences.sent.is_empty() {
-        return Some(crate::say!(language, "stale-ignored"));
+        return Some(crate::text!(language, "stale-ignored"));
     }
     if matches!(fired, Fired::SendsHeartbeat { .. }) && record.consequences.sent.is_empty() {
-        return Some(crate::say!(language, "heartbeat-unsent"));
+        return Some(crate::text!(language, "heartbeat-unsent"));
     }
     if let Fired::VotedForAnother { voted_for, .. } = fired
         && record.consequences.server == Some(*voted_for)
     {
-        return Some(crate::say!(language, "voted-for-itself"));
+        return Some(crate::text!(language, "voted-for-itself"));
     }
     if let Fired::Commits { copies: 1, .. } = fired {
-        return Some(crate::say!(language, "commits-alone"));
+        return Some(crate::text!(language, "commits-alone"));
     }
     if let Fired::RemovedLeaderStepsDown { index: removal } = fired
         && !all.iter().any(|it| matches!(it, Fired::Commits { index, .. } if removal <= index))
     {
-        return Some(crate::say!(language, "steps-down-early"));
+        return Some(crate::text!(language, "steps-down-early"));
     }
 
     let caveats = &record.consequences.caveats;
     if rule == Rule::LosesQuorum && caveats.contains(&Caveat::FastStepDown) {
-        return Some(crate::say!(language, "steps-down-fast"));
+        return Some(crate::text!(language, "steps-down-fast"));
     }
     if let Fired::HeardFromLeader { leader, .. } = fired {
         let is_leader = record.consequences.server == Some(*leader);
         let request = record.consequences.message.as_ref().map(|it| &it.body);
         match (is_leader, matches!(request, Some(Body::PreVoteRequest { .. }))) {
-            (true, true) => return Some(crate::say!(language, "sticky-leader-pre-vote")),
-            (true, false) => return Some(crate::say!(language, "sticky-leader")),
+            (true, true) => return Some(crate::text!(language, "sticky-leader-pre-vote")),
+            (true, false) => return Some(crate::text!(language, "sticky-leader")),
             (false, _) if caveats.contains(&Caveat::Polling) => {
-                return Some(crate::say!(language, "sticky-polling"));
+                return Some(crate::text!(language, "sticky-polling"));
             }
-            (false, true) => return Some(crate::say!(language, "sticky-pre-vote")),
+            (false, true) => return Some(crate::text!(language, "sticky-pre-vote")),
             (false, false) => {}
         }
     }
@@ -196,12 +196,12 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
     if rule == Rule::ConfirmsLeadership
         && matches!(operation(), Some(ClientOperation::Read(_, ReadMethod::Lease)))
     {
-        return Some(crate::say!(language, "no-lease"));
+        return Some(crate::text!(language, "no-lease"));
     }
     if let Fired::SkipsDisabledRule { rule } = fired
         && !record.consequences.decisive.contains(*rule)
     {
-        return Some(crate::say!(language, "skipped-without-effect"));
+        return Some(crate::text!(language, "skipped-without-effect"));
     }
     record
         .consequences
@@ -215,9 +215,9 @@ fn exception_line(record: &Record, fired: &Fired, language: Language) -> Option<
     let rule = fired.rule();
     if record.is_about_lost_entries(fired) {
         return Some(if rule == Rule::Backtracks {
-            crate::say!(language, "rejection-repaired")
+            crate::text!(language, "rejection-repaired")
         } else {
-            crate::say!(language, "rejection-ignored")
+            crate::text!(language, "rejection-ignored")
         });
     }
 
@@ -227,9 +227,9 @@ fn exception_line(record: &Record, fired: &Fired, language: Language) -> Option<
         return None;
     }
     Some(if rule == Rule::CountsVote {
-        crate::say!(language, "vote-repeated")
+        crate::text!(language, "vote-repeated")
     } else {
-        crate::say!(language, "pre-vote-repeated")
+        crate::text!(language, "pre-vote-repeated")
     })
 }
 

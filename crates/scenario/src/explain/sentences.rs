@@ -1,7 +1,7 @@
 //! Records, actions, refusals and violations in words. The texts are lines of the language files.
 
 use super::edit::why_not_edit;
-use super::rules::{did_in, one};
+use super::rules::{decision_in, one};
 use super::values::Values;
 use crate::language::typography::{comma, join};
 use crate::language::{Language, fill, nth, row_text};
@@ -72,7 +72,7 @@ pub fn headline(record: &Record, language: Language) -> String {
     };
     let sentence = text.filter(|text| !text.is_empty()).unwrap_or_else(|| {
         match (server.zip(main_rule), message) {
-            (Some((server, fired)), _) => did_in(record, server, fired, language),
+            (Some((server, fired)), _) => decision_in(record, server, fired, language),
             (None, Some(message)) if server.is_none() => message_fate("unheard", message, language),
             (None, Some(message)) => message_fate("heard", message, language),
             (None, None) => language.part("event", "nothing", 0).into(),
@@ -81,7 +81,7 @@ pub fn headline(record: &Record, language: Language) -> String {
 
     // The sentence trusts the message, whose sender may have said the opposite.
     if record.consequences.is_edited {
-        return join([sentence.as_str(), crate::say!(language, "edited-delivery")]);
+        return join([sentence.as_str(), crate::text!(language, "edited-delivery")]);
     }
     sentence
 }
@@ -93,7 +93,7 @@ fn lossy_crash(record: &Record, language: Language) -> Option<String> {
 
     let mut sentences = Vec::new();
     if let Some((term, candidate)) = vote {
-        sentences.push(crate::say!(
+        sentences.push(crate::text!(
             language,
             "crash-lost-vote",
             candidate = candidate,
@@ -101,13 +101,13 @@ fn lossy_crash(record: &Record, language: Language) -> Option<String> {
         ));
     }
     if let Some(index) = first_entry {
-        sentences.push(crate::say!(language, "crash-lost-entries", index = index));
+        sentences.push(crate::text!(language, "crash-lost-entries", index = index));
     }
     if sentences.is_empty() {
         return None;
     }
 
-    sentences.insert(0, crate::say!(language, "story-crashed", server = server));
+    sentences.insert(0, crate::text!(language, "story-crashed", server = server));
     Some(join(sentences))
 }
 
@@ -129,7 +129,7 @@ pub fn headline_of_program(record: &Record, language: Language) -> String {
         |(id, server)| Values::default().with("server", server).fill(language.part("event", id, 0)),
     );
     match &record.consequences.fault {
-        Some(fault) => join([text.as_str(), &fault.says]),
+        Some(fault) => join([text.as_str(), &fault.message]),
         None => text,
     }
 }
@@ -328,7 +328,7 @@ pub(crate) fn refusal_in(record: &Record, language: Language) -> Option<String> 
     let refusal = record.refused.as_ref()?;
     Some(match (&record.input, refusal) {
         (WorldInput::Action(_), Refusal::NothingToSync(server)) => {
-            crate::say!(language, "torn-idle", server = server)
+            crate::text!(language, "torn-idle", server = server)
         }
         (_, _) => why_not(refusal, language),
     })
@@ -340,8 +340,10 @@ pub fn why_not(refusal: &Refusal, language: Language) -> String {
     let mut values = Values::default();
     match refusal {
         Refusal::Edit(edit, why) => return why_not_edit(*edit, *why, language),
-        Refusal::UserServer => return crate::say!(language, "recovery-user-server").into(),
-        Refusal::Blocked(server) => return crate::say!(language, "fault-blocked", server = server),
+        Refusal::UserServer => return crate::text!(language, "recovery-user-server").into(),
+        Refusal::Blocked(server) => {
+            return crate::text!(language, "fault-blocked", server = server);
+        }
         Refusal::NoSuchServer(server)
         | Refusal::Down(server)
         | Refusal::Up(server)
@@ -460,7 +462,7 @@ pub fn explain_link_error(error: &LinkError, language: Language) -> String {
     match error {
         LinkError::NotBase64 { at } => values.add("at", at),
         LinkError::NewerFormat(version) => values.add("version", version),
-        LinkError::Newer { what, number } => {
+        LinkError::Newer { kind: what, number } => {
             values.add("what", what);
             values.add("number", number);
         }
@@ -468,7 +470,7 @@ pub fn explain_link_error(error: &LinkError, language: Language) -> String {
             values.add("setting", why.setting);
             values.add("bounds", bounds(why.bounds, true, language));
         }
-        LinkError::Bad { what, action } => {
+        LinkError::Bad { value: what, action } => {
             values.add("what", what);
             values.add("act", action);
         }

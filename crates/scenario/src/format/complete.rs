@@ -15,7 +15,7 @@ pub struct Completion {
     /// The word.
     pub word: &'static str,
     /// The meaning, if it is short.
-    pub means: String,
+    pub description: String,
 }
 
 /// The words that could complete the last word of `line`. Empty if no row determines the next word, or if
@@ -63,19 +63,19 @@ pub fn complete(line: &str, language: Language) -> Vec<Completion> {
 
 /// Completions without a description.
 fn keywords(words: impl IntoIterator<Item = &'static str>) -> Vec<Completion> {
-    words.into_iter().map(|word| Completion { word, means: String::new() }).collect()
+    words.into_iter().map(|word| Completion { word, description: String::new() }).collect()
 }
 
 /// A completion with the text `TABLE.WORD` of the language files as its description.
 fn described(table: &str, word: &'static str, language: Language) -> Completion {
-    Completion { word, means: language.part(table, word, 0).into() }
+    Completion { word, description: language.part(table, word, 0).into() }
 }
 
 fn verbs(language: Language) -> Vec<Completion> {
     let mut verbs = Vec::new();
     for verb in Action::verbs().filter(|verb| verb.suffix.is_none()) {
-        let means = language.part("act", &verb.id(), 3).into();
-        verbs.push(Completion { word: verb.name, means });
+        let description = language.part("act", &verb.id(), 3).into();
+        verbs.push(Completion { word: verb.name, description });
     }
     verbs.dedup_by_key(|verb| verb.word);
     verbs
@@ -96,9 +96,9 @@ fn settings(prefix: &[&str], only_live: bool, language: Language) -> Vec<Complet
 
         // A word that several settings begin with means none of them.
         let is_whole = words.next().is_none();
-        let means = if is_whole { language.part("setting", &setting.id(), 1) } else { "" };
+        let description = if is_whole { language.part("setting", &setting.id(), 1) } else { "" };
         if completions.iter().all(|completion| completion.word != word) {
-            completions.push(Completion { word, means: means.into() });
+            completions.push(Completion { word, description: description.into() });
         }
     }
     completions

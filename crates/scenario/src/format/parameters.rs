@@ -47,8 +47,8 @@ impl ParameterError {
 
     /// The mistake: `servers=many: expected a number, found "many"`.
     #[must_use]
-    pub fn say(&self, language: Language) -> String {
-        format!("{}: {}", self.parameter, self.mismatch.say(language))
+    pub fn text(&self, language: Language) -> String {
+        format!("{}: {}", self.parameter, self.mismatch.text(language))
     }
 }
 
@@ -207,7 +207,7 @@ mod tests {
     fn what_cannot_be_says_which_what_was_expected_and_what_was_found() {
         let many = error_of("seed=7&servers=many");
         assert_eq!(
-            (&*many.parameter, &*many.mismatch.found.say(Language::ENGLISH)),
+            (&*many.parameter, &*many.mismatch.found.text(Language::ENGLISH)),
             ("servers=many", "\"many\"")
         );
         for (text, found) in [
@@ -220,8 +220,8 @@ mod tests {
             ("seed=1%0aat+1ms+crash+S1", "more than one"),
             ("at=1s+2s", "\"2s\""),
         ] {
-            assert_eq!(error_of(text).mismatch.found.say(Language::ENGLISH), found, "{text}");
+            assert_eq!(error_of(text).mismatch.found.text(Language::ENGLISH), found, "{text}");
         }
-        assert!(error_of(&"x".repeat(1 << 17)).say(Language::ENGLISH).contains("at most"));
+        assert!(error_of(&"x".repeat(1 << 17)).text(Language::ENGLISH).contains("at most"));
     }
 }

@@ -40,19 +40,19 @@ pub(crate) const PROGRAM_KEYWORD: &str = "program";
 /// # Errors
 /// The first mistake; [`parse_all`] has them all.
 pub fn parse(text: &str) -> Result<Scenario, ParseError> {
-    parse_all(text).map_err(|mistakes| mistakes.first)
+    parse_all(text).map_err(|errors| errors.first)
 }
 
 /// The mistakes of a text, in the order of its lines: one at least.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mistakes {
+pub struct ParseErrors {
     /// The first.
     pub first: ParseError,
     /// All others.
     pub others: Vec<ParseError>,
 }
 
-impl Mistakes {
+impl ParseErrors {
     /// The maximum number of mistakes that are reported for one text.
     pub const MAX: usize = 50;
 
@@ -62,7 +62,7 @@ impl Mistakes {
     }
 }
 
-impl From<ParseError> for Mistakes {
+impl From<ParseError> for ParseErrors {
     fn from(first: ParseError) -> Self {
         Self { first, others: Vec::new() }
     }
@@ -71,8 +71,8 @@ impl From<ParseError> for Mistakes {
 /// Reads a scenario.
 ///
 /// # Errors
-/// Every mistake, [`Mistakes::MAX`] at most.
-pub fn parse_all(text: &str) -> Result<Scenario, Mistakes> {
+/// Every mistake, [`ParseErrors::MAX`] at most.
+pub fn parse_all(text: &str) -> Result<Scenario, ParseErrors> {
     let reader = read_lines(text)?;
     let has_end = reader.end.is_some();
     let mut scenario = reader.finish()?;
@@ -86,7 +86,7 @@ pub fn parse_all(text: &str) -> Result<Scenario, Mistakes> {
 ///
 /// # Errors
 /// Every mistake, or else the line from which the scenario has a program: its notes would describe another run.
-pub fn parse_built_in(text: &str) -> Result<Scenario, Mistakes> {
+pub fn parse_built_in(text: &str) -> Result<Scenario, ParseErrors> {
     let scenario = parse_all(text)?;
     if scenario.program.is_empty() {
         return Ok(scenario);
@@ -131,9 +131,9 @@ pub fn outline(text: &str) -> Outline {
     read_lines(text).map(|reader| reader.outline).unwrap_or_default()
 }
 
-/// Reads the lines, up to `MAX_LINES` of them or `Mistakes::MAX` mistakes. Only a text of more than `MAX_BYTES`
+/// Reads the lines, up to `MAX_LINES` of them or `ParseErrors::MAX` mistakes. Only a text of more than `MAX_BYTES`
 /// fails here; other mistakes are in the reader.
-fn read_lines(text: &str) -> Result<Reader, Mistakes> {
+fn read_lines(text: &str) -> Result<Reader, ParseErrors> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     if text.len() > MAX_BYTES {
         let error = Words::new(1, "").error(None, phrase!("wants-text", most = MAX_BYTES));
@@ -148,7 +148,7 @@ fn read_lines(text: &str) -> Result<Reader, Mistakes> {
     let mut lines = text.lines().zip(1..).map(|(line, number)| Words::new(number, line));
     let first = lines.find(|words| words.peek().is_some()).unwrap_or_else(|| Words::new(1, ""));
     if let Err(error) = check_header(first.clone()) {
-        reader.mistakes.push(error);
+        reader.errors.push(error);
 
         // A text that only lacks its header is still read, for its other mistakes.
         let word = first.peek().map_or("", |word| word.text);
@@ -159,7 +159,7 @@ fn read_lines(text: &str) -> Result<Reader, Mistakes> {
 
     for words in lines {
         if words.line() > MAX_LINES {
-            reader.mistakes.push(too_many_error(&words, phrase!("wants-lines", most = MAX_LINES)));
+            reader.errors.push(too_many_error(&words, phrase!("wants-lines", most = MAX_LINES)));
             break;
         }
         reader.read_line(words);
@@ -190,7 +190,7 @@ fn check_header(mut words: Words<'_>) -> Result<(), ParseError> {
     if !has_keyword {
         let error = words.error(words.peek(), phrase!("wants-first-line"));
         let with = format!("{KEYWORD} {TEXT_VERSION}\n");
-        return Err(error.with_correction(Correction { column: 1, length: 0, with }));
+        return Err(error.with_correction(Correction { column: 1, length: 0, replacement: with }));
     }
 
     let word = words.peek();
@@ -297,7 +297,7 @@ struct Reader {
     /// The error of a line `compare servers`, which applies if there are sites.
     compare_servers_error: Option<ParseError>,
     /// The mistakes so far.
-    mistakes: Vec<ParseError>,
+    errors: Vec<ParseError>,
     /// The warnings about lines that were read leniently, by line number.
     leniency_warnings: Vec<(u32, Phrase, Severity)>,
     progress: Progress,
@@ -336,7 +336,7 @@ impl Default for Reader {
             end: None,
             profile: None,
             compare_servers_error: None,
-            mistakes: Vec::new(),
+            errors: Vec::new(),
             leniency_warnings: Vec::new(),
             progress: Progress::default(),
             outline: Outline::default(),
@@ -348,13 +348,13 @@ impl Default for Reader {
 impl Reader {
     /// Reads a line, or records its mistake.
     fn read_line(&mut self, words: Words<'_>) {
-        if self.mistakes.len() >= Mistakes::MAX {
+        if self.errors.len() >= ParseErrors::MAX {
             return;
         }
 
         let actions_before = self.scenario.script.actions.len();
         if let Err(error) = self.read_in_any_width(&words) {
-            self.mistakes.push(error);
+            self.errors.push(error);
         }
         self.outline.add(&words, self.progress.moment, &self.scenario, actions_before);
     }
@@ -406,29 +406,29 @@ impl Reader {
     }
 
     /// Checks the lines against each other, and returns the scenario or all its mistakes.
-    fn finish(mut self) -> Result<Scenario, Mistakes> {
+    fn finish(mut self) -> Result<Scenario, ParseErrors> {
         self.scenario.end = self.finish_end();
 
         if !self.progress.servers_unknown && !self.sites.is_incomplete() {
             let mut errors = self.finish_sites();
             errors.extend(self.initial.finish(&mut self.scenario.script.settings));
             for error in errors {
-                insert_by_line(&mut self.mistakes, error);
+                insert_by_line(&mut self.errors, error);
             }
         }
 
-        self.scenario.teaching = self.lesson.finish(&mut self.mistakes);
+        self.scenario.teaching = self.lesson.finish(&mut self.errors);
         let mut errors = self.buttons.finish(&mut self.scenario);
         errors.extend(self.puzzle.finish(&mut self.scenario));
         errors.extend(self.wrong_choices.finish(&mut self.scenario.teaching));
         for error in errors {
-            insert_by_line(&mut self.mistakes, error);
+            insert_by_line(&mut self.errors, error);
         }
 
-        let mut mistakes = self.mistakes.into_iter().take(Mistakes::MAX);
+        let mut mistakes = self.errors.into_iter().take(ParseErrors::MAX);
         match mistakes.next() {
             None => Ok(self.scenario),
-            Some(first) => Err(Mistakes { first, others: mistakes.collect() }),
+            Some(first) => Err(ParseErrors { first, others: mistakes.collect() }),
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::model::scenario::Scenario;
 use crate::model::teaching::{Choice, Goal, Question, Teaching};
 use crate::syntax::setting::ValueText;
 use crate::syntax::value;
-use crate::syntax::verb::Written;
+use crate::syntax::verb::ActionText;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -32,9 +32,9 @@ pub fn written_among(action: &Action, sites: &Sites) -> String {
         && sites.added().contains(server)
         && let Some(site) = sites.of(server)
     {
-        return format!("{} to {site}", Written(action));
+        return format!("{} to {site}", ActionText(action));
     }
-    Written(action).to_string()
+    ActionText(action).to_string()
 }
 
 /// The width at which a note continues on another line. A character outside ASCII counts as two.

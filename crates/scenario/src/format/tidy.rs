@@ -2,7 +2,7 @@
 //! of its author.
 
 use crate::format::parse::{
-    Mistakes, TEXT_VERSION, parse, parse_all, parse_for_warnings, with_line_feeds,
+    ParseErrors, TEXT_VERSION, parse, parse_all, parse_for_warnings, with_line_feeds,
 };
 use crate::format::print::print;
 use crate::syntax::error::Severity;
@@ -17,7 +17,7 @@ use sim::Setting;
 ///
 /// # Errors
 /// The mistakes of the text.
-pub fn tidy(text: &str) -> Result<String, Mistakes> {
+pub fn tidy(text: &str) -> Result<String, ParseErrors> {
     let scenario = parse_all(text)?;
 
     let mut tidied = String::new();

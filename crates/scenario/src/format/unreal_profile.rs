@@ -4,8 +4,8 @@
 use crate::format::parse::{Parsed, parse_for_warnings, with_line_feeds};
 use crate::language::Language;
 use crate::model::comparison::Change;
-use crate::say;
 use crate::syntax::profile::Profile;
+use crate::text;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -55,7 +55,7 @@ impl UnrealProfile {
     #[must_use]
     pub fn refusal(&self, language: Language) -> String {
         let reason = self.profile.unreal_reason(language).unwrap_or_default();
-        say!(language, "trials-not-real", reason = reason)
+        text!(language, "trials-not-real", reason = reason)
     }
 
     /// The text with the corrected line, which keeps its comment.

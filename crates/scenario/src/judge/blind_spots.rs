@@ -6,8 +6,8 @@ use crate::language::Language;
 use crate::model::expect::Claim;
 use crate::model::moment::Moment;
 use crate::model::scenario::Scenario;
-use crate::say;
-use crate::syntax::verb::written;
+use crate::syntax::verb::action_text;
+use crate::text;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -39,9 +39,9 @@ fn violation_without_win(
 
         let mut lines = Vec::new();
         for timed in &attempt.script.actions[scenario.script.actions.len()..] {
-            lines.push(format!("at {} {}", Moment::from(timed), written(&timed.action)));
+            lines.push(format!("at {} {}", Moment::from(timed), action_text(&timed.action)));
         }
-        let warning = say!(
+        let warning = text!(
             language,
             "warn-losing-clicks",
             clicks = clicks,

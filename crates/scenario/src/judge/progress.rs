@@ -1,11 +1,11 @@
 //! The progress towards a goal.
 
-use crate::explain::counts::share;
+use crate::explain::counts::count_of;
 use crate::judge::detail::is_put;
 use crate::judge::facts::is_so;
 use crate::language::Language;
 use crate::model::aim::Aim;
-use crate::say;
+use crate::text;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use sim::quorum::{Count, Group, servers_where};
@@ -57,10 +57,10 @@ fn copies(key: &str, value: &str, world: &World, language: Language) -> Progress
     let stands = match count.group {
         _ if holders.is_empty() => String::new(),
         Group::Servers | Group::Voters => {
-            say!(language, "aim-copies", on = count.have, of = count.of, needed = needed)
+            text!(language, "aim-copies", on = count.have, of = count.of, needed = needed)
         }
         Group::Old | Group::New => {
-            say!(language, "wait-copies", count = share(count, language), needed = needed)
+            text!(language, "wait-copies", count = count_of(count, language), needed = needed)
         }
     };
     Progress { is_reached: false, state: stands }

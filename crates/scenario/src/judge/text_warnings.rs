@@ -9,7 +9,7 @@ use crate::model::expect::{Claim, Fact};
 use crate::model::scenario::Scenario;
 use crate::syntax::error::Severity;
 use crate::syntax::profile::Profile;
-use crate::{Marked, say};
+use crate::{Marked, text};
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -33,7 +33,7 @@ pub fn graded_warnings(text: &str, language: Language) -> Vec<(LineWarning, Seve
     let lines = outline(text).actions;
     for Warning { position, is_idle, why, .. } in warnings(&scenario, language) {
         let Some(&line) = lines.get(position) else { continue };
-        let why = if is_idle { say!(language, "editor-no-effect", why = why) } else { why };
+        let why = if is_idle { text!(language, "editor-no-effect", why = why) } else { why };
         all.push(((line, why), Severity::Strict));
     }
 
@@ -69,7 +69,7 @@ fn graded_line_warnings(text: &str, language: Language) -> Vec<(LineWarning, Sev
     };
     let mut all = Vec::new();
     for (line, reading, severity) in leniency_warnings {
-        all.push(((line, reading.say(language)), severity));
+        all.push(((line, reading.text(language)), severity));
     }
 
     if let Some((line, profile)) = profile
@@ -98,7 +98,7 @@ fn about_timeouts(text: &str, scenario: &Scenario, language: Language) -> Option
 
     let (word, why) = if min == max && (has_sites || min >= Duration::ms(1_000)) {
         let range = DurationRange { min, max: Duration(2 * min.0) };
-        ("election", say!(language, "warn-fixed-timeout", range = range))
+        ("election", text!(language, "warn-fixed-timeout", range = range))
     } else if has_sites {
         ("profile", Profile::scaled_in(settings)?.unreal_reason(language)?)
     } else {
@@ -120,7 +120,7 @@ fn about_second_run(text: &str, scenario: &Scenario, language: Language) -> Opti
         line.starts_with("mark") && line.contains("second-run")
     };
     let (number, _) = (1..).zip(text.lines()).find(|(_, line)| is_mark(line))?;
-    Some((number, say!(language, "warn-no-second-run").to_string()))
+    Some((number, text!(language, "warn-no-second-run").to_string()))
 }
 
 fn about_initial_state(initial: &InitialReader, language: Language) -> Vec<LineWarning> {
@@ -142,7 +142,7 @@ fn run_together(row: &InitialRow, language: Language) -> Option<String> {
     if !digits.is_sorted() || has_commands || row.term.is_some() {
         return None;
     }
-    Some(say!(language, "warn-one-entry", term = term, terms = digits.join(" ")))
+    Some(text!(language, "warn-one-entry", term = term, terms = digits.join(" ")))
 }
 
 /// The doubt about a log such as `1:1 2:1 3:2`, whose terms count like indexes.
@@ -153,7 +153,7 @@ fn pairs(row: &InitialRow, language: Language) -> Option<String> {
         return None;
     }
     let terms: Vec<&str> = row.entries.iter().map(|it| it.1.as_str()).collect();
-    Some(say!(language, "warn-pairs", terms = terms.join(" ")))
+    Some(text!(language, "warn-pairs", terms = terms.join(" ")))
 }
 
 /// The doubt about the command of an initial entry, in which one assignment sign is in its place.
@@ -183,7 +183,7 @@ fn about_expectations(scenario: &Scenario, language: Language) -> Vec<LineWarnin
         if let Some(why) = punctuation(key, language).or_else(|| punctuation(value, language)) {
             all.push((expect.line.0, why));
         } else if !written.contains(key) {
-            all.push((expect.line.0, say!(language, "warn-unwritten", key = key)));
+            all.push((expect.line.0, text!(language, "warn-unwritten", key = key)));
         }
     }
     all

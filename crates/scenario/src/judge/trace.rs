@@ -7,7 +7,7 @@ use crate::model::moment::Moment;
 use crate::model::scenario::{Note, Scenario};
 use crate::play::Play;
 use crate::syntax::limits::MAX_RECORDS;
-use crate::syntax::verb::Written;
+use crate::syntax::verb::ActionText;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -71,8 +71,11 @@ pub fn trace(scenario: &Scenario) -> String {
                     writeln!(text, "{} {}console: {}", clock(time), who(line.server), line.value);
             }
             if let Some(fault) = &record.consequences.fault {
-                let _ =
-                    writeln!(text, "{:REASONS$}STOPPED in {}: {}", "", fault.handler, fault.says);
+                let _ = writeln!(
+                    text,
+                    "{:REASONS$}STOPPED in {}: {}",
+                    "", fault.handler, fault.message
+                );
             }
         }
     }
@@ -141,7 +144,7 @@ fn write_record(f: &mut String, world: &World) -> fmt::Result {
         writeln!(f, "{:REASONS$} {text}", "")?;
     }
     if record.consequences.is_edited {
-        writeln!(f, "{:REASONS$} {}", "", crate::say!(Language::ENGLISH, "edited-delivery"))?;
+        writeln!(f, "{:REASONS$} {}", "", crate::text!(Language::ENGLISH, "edited-delivery"))?;
     }
     if record.consequences.corrupt.is_some() {
         let text = crate::headline(record, Language::ENGLISH);
@@ -197,7 +200,7 @@ fn write_action(f: &mut String, world: &World) -> fmt::Result {
             (Event::Lose(id), None) => writeln!(f, "{:4}lose {id}", ""),
             (Event::Sync(server), _) => writeln!(f, "{}disk completes a write", who(*server)),
             (Event::RandomFault, _) => match &record.injected_fault {
-                Some(action) => writeln!(f, "{:4}random fault: {}", "", Written(action)),
+                Some(action) => writeln!(f, "{:4}random fault: {}", "", ActionText(action)),
                 None => writeln!(f, "{:4}random fault skipped", ""),
             },
             (Event::Batch(server), _) => {
@@ -214,7 +217,7 @@ fn write_action(f: &mut String, world: &World) -> fmt::Result {
                 lost(f, id, "dropped", message)
             }
             (Action::Message(MessageAction::Deliver(_)), Some(message)) => {
-                writeln!(f, "{:4}{}", "", Written(action))?;
+                writeln!(f, "{:4}{}", "", ActionText(action))?;
                 write!(f, "{} ", clock(record.time))?;
 
                 let is_received = record.consequences.server.is_some();
@@ -240,7 +243,7 @@ fn write_action(f: &mut String, world: &World) -> fmt::Result {
                 | Action::Recovery(_)
                 | Action::Edit(_),
                 _,
-            ) => writeln!(f, "{:4}{}", "", Written(action)),
+            ) => writeln!(f, "{:4}{}", "", ActionText(action)),
             (Action::Client(asks), _) => write_request(f, None, asks, &record.consequences),
             (Action::Caller(CallerAction::As(client, asks)), _) => {
                 write_request(f, Some(*client), asks, &record.consequences)
@@ -276,7 +279,7 @@ fn write_server_action(f: &mut String, action: &Action, to: &ServerAction) -> fm
         | ServerAction::Wipe(_)
         | ServerAction::CrashTorn(_)
         | ServerAction::Compact(_)
-        | ServerAction::Transfer(_) => writeln!(f, "{:4}{}", "", Written(action)),
+        | ServerAction::Transfer(_) => writeln!(f, "{:4}{}", "", ActionText(action)),
         ServerAction::ElectionTimeout(server) => write_timeout(f, *server, Timer::Election),
         ServerAction::HeartbeatTimeout(server) => write_timeout(f, *server, Timer::Heartbeat),
     }
@@ -322,7 +325,11 @@ fn write_retry(f: &mut String, again: RequestId, consequences: &Consequences) ->
 fn write_change(f: &mut String, action: &Action, consequences: &Consequences) -> fmt::Result {
     let leader = consequences.server.map_or("nobody".to_string(), |server| server.to_string());
     let number = consequences.request.map_or(0, |request| request.0);
-    writeln!(f, "{leader:<3} receives request {number}, a membership change: {}", Written(action))
+    writeln!(
+        f,
+        "{leader:<3} receives request {number}, a membership change: {}",
+        ActionText(action)
+    )
 }
 
 fn write_timeout(f: &mut String, server: NodeId, timer: Timer) -> fmt::Result {

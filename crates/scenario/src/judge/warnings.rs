@@ -5,9 +5,9 @@ use crate::explain::sentences::refusal_in;
 use crate::language::Language;
 use crate::model::scenario::Scenario;
 use crate::play::Play;
-use crate::say;
 use crate::syntax::limits::MAX_RECORDS;
 use crate::syntax::words::{half_width, is_invisible};
+use crate::text;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -50,7 +50,7 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
             Action::Server(ServerAction::Restart(id) | ServerAction::Resume(id)) if [LEADER, FOLLOWER].contains(id)
         );
         let idle = refusal
-            .map(|why| if names_role { say!(language, "warn-role", why = why) } else { why })
+            .map(|why| if names_role { text!(language, "warn-role", why = why) } else { why })
             .or_else(|| stays_silent(&action, play.world(), language));
         let is_idle = idle.is_some();
         let why = idle.or(rejection).or_else(|| doubt(&action, play.world(), language));
@@ -80,7 +80,7 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
 fn rejected_change(record: &Record, language: Language) -> Option<String> {
     let Action::Member(_) = record.action()? else { return None };
     let why = rejection_in(record, language)?;
-    Some(say!(language, "warn-rejected-change", server = record.consequences.server?, why = why))
+    Some(text!(language, "warn-rejected-change", server = record.consequences.server?, why = why))
 }
 
 /// The positions of the actions that apply one verb to every server at one moment.
@@ -112,7 +112,7 @@ pub fn stays_silent(action: &Action, world: &World, language: Language) -> Optio
         return None;
     }
     let next = world.next_server()?;
-    Some(say!(language, "stays-silent", server = id, next = next))
+    Some(text!(language, "stays-silent", server = id, next = next))
 }
 
 /// The actual meaning of an action that is easy to misread.
@@ -122,13 +122,13 @@ fn doubt(action: &Action, world: &World, language: Language) -> Option<String> {
         && let [one, other] = group.iter().collect::<Vec<_>>()[..]
         && 2 < world.servers().len()
     {
-        return Some(say!(language, "warn-pair", one = one, other = other));
+        return Some(text!(language, "warn-pair", one = one, other = other));
     }
     if let Action::Clock(ClockAction::Rate(_, ppm)) = *action
         && ppm < 300_000
     {
         let rate = ppm / 10_000;
-        return Some(say!(language, "warn-clock", rate = rate, faster = 100 + rate));
+        return Some(text!(language, "warn-clock", rate = rate, faster = 100 + rate));
     }
     punctuation_in(action, language)
 }
@@ -139,7 +139,7 @@ pub(super) fn punctuation_in(action: &Action, language: Language) -> Option<Stri
     if let [key, value] = &texts[..]
         && let Some(sign) = operator(key, value)
     {
-        return Some(say!(language, "warn-punctuation", text = key, sign = sign));
+        return Some(text!(language, "warn-punctuation", text = key, sign = sign));
     }
     texts.iter().find_map(|text| punctuation(text, language))
 }
@@ -179,7 +179,7 @@ pub(super) fn punctuation(text: &str, language: Language) -> Option<String> {
     const QUOTES: &str = "\"'`“”‘’「」«»";
     let is_quote = |it: char| QUOTES.contains(it);
     if text.starts_with(is_quote) || text.ends_with(is_quote) {
-        return Some(say!(language, "warn-quotes", text = text));
+        return Some(text!(language, "warn-quotes", text = text));
     }
     let separator = SEPARATORS.into_iter().find(|it| text.contains(it));
     let ending = ENDINGS.into_iter().find(|it| text.ends_with(it));
@@ -188,7 +188,7 @@ pub(super) fn punctuation(text: &str, language: Language) -> Option<String> {
     let sign = (separator.or(ending).map(String::from))
         .or(full_width.map(String::from))
         .or(unseen.map(|it| format!("U+{:04X}", u32::from(it))))?;
-    Some(say!(language, "warn-punctuation", text = text, sign = sign))
+    Some(text!(language, "warn-punctuation", text = text, sign = sign))
 }
 
 #[cfg(test)]
@@ -202,7 +202,8 @@ mod tests {
         let scenario = crate::parse(text).expect("a scenario");
         let mut idle = warnings(&scenario, Language::ENGLISH);
         idle.retain(|warning| warning.is_idle);
-        let actions: Vec<String> = idle.iter().map(|idle| crate::written(&idle.action)).collect();
+        let actions: Vec<String> =
+            idle.iter().map(|idle| crate::action_text(&idle.action)).collect();
         assert_eq!(actions, ["wipe S1", "restart S2", "add S3"]);
         assert!(idle.iter().all(|idle| !idle.why.is_empty()));
         assert!(idle[2].why.contains("add S4"), "{}", idle[2].why);

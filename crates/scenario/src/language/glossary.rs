@@ -6,9 +6,9 @@ use core::ops::Range;
 
 /// A word of Raft. Its line `word.id` in the language files has its forms, then the sentence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Word(&'static str);
+pub struct GlossaryTerm(&'static str);
 
-impl Word {
+impl GlossaryTerm {
     /// All words, in the order in which one meets them.
     pub const ALL: &'static [Self] = &[
         Self("leader"),
@@ -84,7 +84,7 @@ impl Word {
 
     /// The meaning in one sentence.
     #[must_use]
-    pub fn says(self, language: Language) -> &'static str {
+    pub fn definition(self, language: Language) -> &'static str {
         self.line(language, 1)
     }
 
@@ -94,7 +94,7 @@ impl Word {
 
     /// The words that a lesson says here for the first time, after these texts.
     #[must_use]
-    pub fn first_said(text: &str, before: &[&str], language: Language) -> alloc::vec::Vec<Self> {
+    pub fn first_used(text: &str, before: &[&str], language: Language) -> alloc::vec::Vec<Self> {
         let taught = Self::IN_TEXTS.iter().filter_map(|id| Self::named(id));
         let is_new = |word: &Self| {
             word.find(text, language).is_some()
@@ -108,7 +108,7 @@ impl Word {
     pub fn find(self, text: &str, language: Language) -> Option<Range<usize>> {
         let mut lower = text.to_ascii_lowercase();
         // "Group commit" is not about commits. Spaces in its place keep the positions.
-        for compound in crate::say!(language, "glossary-compounds").split(", ") {
+        for compound in crate::text!(language, "glossary-compounds").split(", ") {
             lower = lower.replace(compound, &" ".repeat(compound.len()));
         }
 
@@ -141,22 +141,24 @@ mod tests {
 
     #[test]
     fn every_word_has_its_sentence_in_every_language() {
-        for word in Word::ALL {
+        for word in GlossaryTerm::ALL {
             for language in Language::ALL.iter().copied() {
-                let text = word.says(language);
+                let text = word.definition(language);
                 assert!(
                     text.ends_with(['.', '。']) && word.forms(language).all(|it| !it.is_empty()),
                     "{word:?}"
                 );
             }
         }
-        assert!(Word::IN_TEXTS.iter().all(|id| Word::named(id).is_some()));
+        assert!(GlossaryTerm::IN_TEXTS.iter().all(|id| GlossaryTerm::named(id).is_some()));
     }
 
     #[test]
     fn a_word_is_found_whole_and_in_all_its_forms() {
         let find = |id: &str, text: &str, language| {
-            Word::named(id).and_then(|word| word.find(text, language)).map(|it| text[it].to_owned())
+            GlossaryTerm::named(id)
+                .and_then(|word| word.find(text, language))
+                .map(|it| text[it].to_owned())
         };
         let english = Language::ENGLISH;
         assert_eq!(find("term", "S1 determines two Terms.", english).as_deref(), Some("Terms"));
@@ -173,8 +175,8 @@ mod tests {
     #[test]
     fn a_lesson_explains_a_word_once() {
         let words = |text, before: &[&str]| {
-            let words = Word::first_said(text, before, Language::ENGLISH);
-            words.into_iter().map(Word::id).collect::<alloc::vec::Vec<_>>()
+            let words = GlossaryTerm::first_used(text, before, Language::ENGLISH);
+            words.into_iter().map(GlossaryTerm::id).collect::<alloc::vec::Vec<_>>()
         };
         assert_eq!(words("In term 2 a majority votes.", &[]), ["majority", "term"]);
         assert_eq!(words("In term 2 a majority votes.", &["A term begins."]), ["majority"]);

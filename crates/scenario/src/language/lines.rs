@@ -12,18 +12,18 @@ use alloc::vec::Vec;
 /// A line, by its place in the English file.
 #[derive(Clone, Copy, Debug)]
 pub struct Line {
-    place: usize,
+    index: usize,
     /// The English text, if the table omits it. The second reference lets a line fit into two registers.
     english: &'static &'static str,
 }
 
 impl Line {
     const fn at(place: usize) -> Self {
-        Self { place, english: &"" }
+        Self { index: place, english: &"" }
     }
 
-    const fn place(self) -> usize {
-        self.place
+    const fn index(self) -> usize {
+        self.index
     }
 
     /// The line's own copy of its English text. Empty if the table has it.
@@ -34,7 +34,7 @@ impl Line {
 
 impl PartialEq for Line {
     fn eq(&self, other: &Self) -> bool {
-        self.place() == other.place()
+        self.index() == other.index()
     }
 }
 
@@ -58,7 +58,7 @@ impl Lines {
     }
 
     pub(super) fn get(&self, line: Line) -> &'static str {
-        self.from(line.place()).next().unwrap_or_default()
+        self.from(line.index()).next().unwrap_or_default()
     }
 
     /// The lines of a text without keys, if it has as many as English.
@@ -95,14 +95,14 @@ const fn is_same(one: &[u8], other: &[u8]) -> bool {
 
 /// The number of lines of a kind, which stand together.
 const fn rows(kind: &str, first: Line) -> usize {
-    let mut end = first.place();
+    let mut end = first.index();
     while end < COUNT
         && let Some((start, [b'.', ..])) = KEYS[end].as_bytes().split_at_checked(kind.len())
         && is_same(start, kind.as_bytes())
     {
         end += 1;
     }
-    end - first.place()
+    end - first.index()
 }
 
 /// The number of lines of each kind.
@@ -149,7 +149,7 @@ pub const fn line(key: &str) -> Line {
     let mut at = slot(key.as_bytes());
     while let Some(place) = (TABLE[at] as usize).checked_sub(1) {
         if is_same(KEYS[place].as_bytes(), key.as_bytes()) {
-            return Line { place, english: OMITTED[place] };
+            return Line { index: place, english: OMITTED[place] };
         }
         at = (at + 1) % SLOTS;
     }
@@ -207,7 +207,7 @@ static KINDS: &[(&str, Line)] = &[
 pub(super) fn find(kind: &str, id: &str, form: &str) -> Option<Line> {
     let ((_, first), rows) = KINDS.iter().zip(ROWS).find(|((name, _), _)| *name == kind)?;
     let mut found = None;
-    for (place, key) in IDS.from(first.place()).take(usize::from(*rows)).enumerate() {
+    for (place, key) in IDS.from(first.index()).take(usize::from(*rows)).enumerate() {
         let Some(rest) = key.strip_prefix(id) else {
             // The forms of a thing stand together.
             if found.is_some() {
@@ -215,7 +215,7 @@ pub(super) fn find(kind: &str, id: &str, form: &str) -> Option<Line> {
             }
             continue;
         };
-        let line = Some(Line::at(first.place() + place));
+        let line = Some(Line::at(first.index() + place));
         if rest.strip_prefix('.') == Some(form) {
             return line;
         }

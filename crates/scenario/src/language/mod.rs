@@ -4,7 +4,7 @@
 //! where a line may break. All languages and lessons are compiled in, except in the page, which enables the feature
 //! `fetched-texts`. There, an English text that code names is in the download of that code.
 //!
-//! A missing text cannot ship. The compiler checks each key in `say!` and `key!`, and `build.rs` that all languages
+//! A missing text cannot ship. The compiler checks each key in `add_text!` and `key!`, and `build.rs` that all languages
 //! have the same keys and parts, with no empty text. Texts that belong to a table row, such as a rule or an
 //! exercise step, are looked up by the row's id. An unknown id fails the native tests (the feature
 //! `checked-texts`), and gives a placeholder that fails the browser tests.
@@ -40,10 +40,10 @@ const MISSING: &str = "[missing text]";
 
 /// A language of titles, notes, explanations and the page.
 #[derive(Clone, Copy, Debug)]
-pub struct Language(&'static Sheet);
+pub struct Language(&'static LanguageFile);
 
 #[derive(Debug)]
-struct Sheet {
+struct LanguageFile {
     code: &'static str,
     name: &'static str,
     /// The texts; none if they are fetched at run time.
@@ -56,7 +56,7 @@ macro_rules! languages {
         impl Language {
             $(const $constant: Self = {
                 // A constant would give each crate that uses it a copy of the texts.
-                static TEXTS: Sheet = Sheet { code: $code, name: $name, lines: $lines };
+                static TEXTS: LanguageFile = LanguageFile { code: $code, name: $name, lines: $lines };
                 Self(&TEXTS)
             };)+
 
@@ -80,7 +80,7 @@ impl Language {
     /// The first line that it lacks.
     pub fn read(code: &'static str, name: &'static str, text: &str) -> Result<Self, &'static str> {
         let lines = Lines::read(text)?;
-        Ok(Self(Box::leak(Box::new(Sheet { code, name, lines: Some(lines) }))))
+        Ok(Self(Box::leak(Box::new(LanguageFile { code, name, lines: Some(lines) }))))
     }
 
     /// The code in scenarios and on the page: `en`, `ko`.
@@ -125,13 +125,13 @@ impl Language {
     }
 
     /// The place among all languages.
-    pub(crate) fn place(self) -> Option<usize> {
+    pub(crate) fn index(self) -> Option<usize> {
         Self::ALL.iter().position(|language| *language == self)
     }
 
     /// The text of a line.
     #[must_use]
-    pub fn say(self, line: Line) -> &'static str {
+    pub fn text(self, line: Line) -> &'static str {
         let text = self.lines().or(Self::ENGLISH.lines()).map_or("", |lines| lines.get(line));
         let is_english = self == Self::ENGLISH || self.lines().is_none();
         if text.is_empty() && is_english { line.english() } else { text }
@@ -140,22 +140,22 @@ impl Language {
     fn lines(self) -> Option<&'static Lines> {
         #[cfg(feature = "fetched-texts")]
         if self.0.lines.is_none() {
-            return Some(&fetched::get(self.place()?)?.lines);
+            return Some(&fetched::get(self.index()?)?.lines);
         }
         self.0.lines.as_ref()
     }
 
     /// The text of a line with these values.
     #[must_use]
-    pub fn say_of(self, line: Line, values: &[(&str, &dyn Display)]) -> String {
-        fill(self.say(line), values)
+    pub fn format(self, line: Line, values: &[(&str, &dyn Display)]) -> String {
+        fill(self.text(line), values)
     }
 
     /// The text about the thing `id` of a kind, where `form` is `none`, `one` or empty. Without a
     /// line for the form, the general one.
     #[must_use]
     pub fn find(self, kind: &str, id: &str, form: &str) -> Option<&'static str> {
-        let text = self.say(lines::find(kind, id, form)?);
+        let text = self.text(lines::find(kind, id, form)?);
         // Only `exercise_text` has the rows that the page's table omits.
         if text.is_empty() { None } else { Some(text) }
     }
@@ -195,7 +195,7 @@ pub fn is_installed(language: Language) -> bool {
 #[cfg(feature = "fetched-texts")]
 #[must_use]
 pub fn install_language(language: Language, texts: String, scenarios: String) -> bool {
-    let lines = language.place().zip(Lines::of_values(texts));
+    let lines = language.index().zip(Lines::of_values(texts));
     let pairs = translations::pairs(&scenarios, language.code());
     lines
         .map(|(place, lines)| fetched::install(place, fetched::Fetched { lines, scenarios, pairs }))
@@ -204,13 +204,13 @@ pub fn install_language(language: Language, texts: String, scenarios: String) ->
 
 #[cfg(feature = "fetched-texts")]
 pub(crate) fn fetched_scenarios(language: Language) -> &'static str {
-    language.place().and_then(fetched::get).map_or("", |it| &it.scenarios)
+    language.index().and_then(fetched::get).map_or("", |it| &it.scenarios)
 }
 
 /// The translation of a text of a built-in scenario, which may have been parsed before the language arrived.
 #[cfg(feature = "fetched-texts")]
 pub(crate) fn fetched_translation(english: &str, language: Language) -> Option<&'static str> {
-    let pairs = &fetched::get(language.place()?)?.pairs;
+    let pairs = &fetched::get(language.index()?)?.pairs;
     let key = anchor::hash(english);
     pairs.iter().find(|(hash, _)| *hash == key).map(|(_, translation)| translation.as_str())
 }
@@ -261,11 +261,11 @@ macro_rules! key {
 /// The text of a line in a language: `say!(language, "term", term = 3)`. The compiler looks up the
 /// key.
 #[macro_export]
-macro_rules! say {
+macro_rules! text {
     ($language:expr, $key:literal) => {
-        $language.say($crate::key!($key))
+        $language.text($crate::key!($key))
     };
     ($language:expr, $key:literal, $($name:ident = $value:expr),+ $(,)?) => {
-        $language.say_of($crate::key!($key), &[$((stringify!($name), &$value)),+])
+        $language.format($crate::key!($key), &[$((stringify!($name), &$value)),+])
     };
 }

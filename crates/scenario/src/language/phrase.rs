@@ -25,10 +25,10 @@ impl Phrase {
         self.values.iter().find(|(other, _)| *other == name).map(|(_, value)| value.as_str())
     }
 
-    pub(crate) fn say(&self, language: Language) -> String {
+    pub(crate) fn text(&self, language: Language) -> String {
         let values: Vec<(&str, &dyn Display)> =
             self.values.iter().map(|(name, value)| (*name, value as &dyn Display)).collect();
-        fill(language.say(self.line), &values)
+        fill(language.text(self.line), &values)
     }
 }
 
@@ -54,9 +54,9 @@ pub(crate) struct Mismatch {
 
 impl Mismatch {
     /// The mistake, to follow a position: `expected a number from 1 to 25, found "26"`.
-    pub(crate) fn say(&self, language: Language) -> String {
-        let expected = self.expected.say(language);
-        let found = self.found.say(language);
-        crate::say!(language, "mistake", expected = expected, found = found)
+    pub(crate) fn text(&self, language: Language) -> String {
+        let expected = self.expected.text(language);
+        let found = self.found.text(language);
+        crate::text!(language, "mistake", expected = expected, found = found)
     }
 }

@@ -21,7 +21,7 @@ impl Text {
     /// The same with one more language.
     #[must_use]
     pub fn with(mut self, language: Language, text: &str) -> Self {
-        if let Some(line) = language.place().and_then(|place| self.by_language.get_mut(place)) {
+        if let Some(line) = language.index().and_then(|place| self.by_language.get_mut(place)) {
             line.clear();
         }
         self.add(language, text);
@@ -30,7 +30,7 @@ impl Text {
 
     /// Adds words at the end.
     pub fn add(&mut self, language: Language, text: &str) {
-        let Some(place) = language.place() else { return };
+        let Some(place) = language.index() else { return };
         let words = text.split(|c: char| c.is_whitespace() || c.is_control());
         let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
         append(&mut self.by_language[place], &words.join(" "));
@@ -39,7 +39,7 @@ impl Text {
     /// The text in exactly this language.
     #[must_use]
     pub fn get(&self, language: Language) -> Option<&str> {
-        let text = language.place().and_then(|place| self.by_language.get(place));
+        let text = language.index().and_then(|place| self.by_language.get(place));
         text.map(String::as_str).filter(|text| !text.is_empty())
     }
 

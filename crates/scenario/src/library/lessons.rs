@@ -35,11 +35,11 @@ impl Chapter {
     #[must_use]
     pub(crate) fn title(self, language: Language) -> &'static str {
         match self {
-            Self::Electing => crate::say!(language, "course-electing"),
-            Self::Log => crate::say!(language, "course-log"),
-            Self::Safety => crate::say!(language, "course-safety"),
-            Self::Running => crate::say!(language, "course-running"),
-            Self::Practice => crate::say!(language, "course-practice"),
+            Self::Electing => crate::text!(language, "course-electing"),
+            Self::Log => crate::text!(language, "course-log"),
+            Self::Safety => crate::text!(language, "course-safety"),
+            Self::Running => crate::text!(language, "course-running"),
+            Self::Practice => crate::text!(language, "course-practice"),
         }
     }
 }
@@ -75,7 +75,7 @@ pub fn heading_of(lesson: &Lesson, language: Language) -> &'static str {
     let so_far = ALL.iter().rev().skip_while(|it| it.name != lesson.name);
     let mut of_chapter = so_far.take_while(|it| it.chapter == lesson.chapter);
     let start = of_chapter.find_map(|it| HEADINGS.iter().find(|(name, _)| *name == it.name));
-    start.map_or_else(|| lesson.chapter.title(language), |(_, title)| language.say(*title))
+    start.map_or_else(|| lesson.chapter.title(language), |(_, title)| language.text(*title))
 }
 
 /// The lesson of this name, in any letter case.

@@ -1,7 +1,7 @@
 //! The scenario that a new lesson begins with.
 
 use crate::language::Language;
-use crate::say;
+use crate::text;
 use alloc::format;
 use alloc::string::String;
 
@@ -9,18 +9,18 @@ use alloc::string::String;
 #[must_use]
 pub fn template(language: Language) -> String {
     let [title, first, second, ask] = [
-        say!(language, "template-title"),
-        say!(language, "template-first"),
-        say!(language, "template-second"),
-        say!(language, "template-ask"),
+        text!(language, "template-title"),
+        text!(language, "template-first"),
+        text!(language, "template-second"),
+        text!(language, "template-ask"),
     ]
     .map(|text| language.prefix(text) + text);
-    let question = say!(language, "template-question");
+    let question = text!(language, "template-question");
     let [settings, actions, notes, expects] = [
-        say!(language, "template-settings"),
-        say!(language, "template-acts"),
-        say!(language, "template-notes"),
-        say!(language, "template-expects"),
+        text!(language, "template-settings"),
+        text!(language, "template-acts"),
+        text!(language, "template-notes"),
+        text!(language, "template-expects"),
     ];
     format!(
         "raft-scenario 1

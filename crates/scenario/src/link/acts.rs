@@ -140,7 +140,7 @@ impl<'a> ActionCoder<'a> {
         let tree =
             &mut self.verb[usize::from(!self.down.is_empty())][usize::from(self.is_partitioned)];
         let number = tree.code(self.coder, u64::from(number))?;
-        let verb = verb_with_number(number).ok_or(LinkError::Newer { what: "verb", number })?;
+        let verb = verb_with_number(number).ok_or(LinkError::Newer { kind: "verb", number })?;
 
         let mut values: Vec<Option<OperandValue>> = alloc::vec![None; verb.operands.len()];
         for is_target_pass in [true, false] {
@@ -157,7 +157,7 @@ impl<'a> ActionCoder<'a> {
             Some(action) => action,
             // A later release can have more fields and values.
             None if verb.name == sim::Edit::VERB_NAME => {
-                return Err(LinkError::Newer { what: "a field of verb", number });
+                return Err(LinkError::Newer { kind: "a field of verb", number });
             }
             None => return Err(bad("an action that does not match its verb")),
         };
@@ -458,7 +458,7 @@ impl<'a> ActionCoder<'a> {
         let number = known.map_or(0, |(setting, _)| u64::from(setting.number));
         let number = self.setting.code(self.coder, number)?;
         let setting =
-            Setting::by_number(number).ok_or(LinkError::Newer { what: "setting", number })?;
+            Setting::by_number(number).ok_or(LinkError::Newer { kind: "setting", number })?;
         if setting.mutability == Mutability::NewRun {
             return Err(bad("a setting that cannot change while the cluster runs"));
         }
@@ -544,7 +544,7 @@ const ON_A_LINK: u64 = 64;
 /// The kind with this number, where the first kind has `first`.
 fn message_kind(number: u64, first: u64) -> Result<MessageKind, LinkError> {
     let kind = MessageKind::ALL.into_iter().find(|kind| *kind as u64 + first == number);
-    kind.ok_or(LinkError::Newer { what: "kind of message", number })
+    kind.ok_or(LinkError::Newer { kind: "kind of message", number })
 }
 
 /// A key or a value, which must be one word of a scenario.

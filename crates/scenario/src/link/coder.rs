@@ -290,7 +290,7 @@ impl Number {
     /// Any number: how many bits it has, then those after the leading one.
     pub(super) fn code(&mut self, coder: &mut dyn Coder, known: u64) -> Result<u64, LinkError> {
         let length = self.length.code(coder, u64::from(u64::BITS - known.leading_zeros()))?;
-        let bad = LinkError::Bad { what: "a number of more than 64 bits", action: 0 };
+        let bad = LinkError::Bad { value: "a number of more than 64 bits", action: 0 };
         let length = u32::try_from(length).ok().filter(|length| *length <= u64::BITS).ok_or(bad)?;
         if length < 2 {
             return Ok(u64::from(length));

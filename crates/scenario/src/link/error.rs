@@ -31,7 +31,7 @@ pub enum LinkError {
     /// The link contains something that only a newer playground knows.
     Newer {
         /// The kind of thing.
-        what: &'static str,
+        kind: &'static str,
         /// The number.
         number: u64,
     },
@@ -40,7 +40,7 @@ pub enum LinkError {
     /// The link contains an impossible value.
     Bad {
         /// The value.
-        what: &'static str,
+        value: &'static str,
         /// The number of the action, from 1; 0 if it is about none.
         action: usize,
     },
@@ -62,7 +62,7 @@ impl fmt::Display for LinkError {
                 f,
                 "this link uses format {version}, but this playground only reads up to {LINK_VERSION}"
             ),
-            Self::Newer { what, number } => {
+            Self::Newer { kind: what, number } => {
                 write!(
                     f,
                     "this link needs a newer playground: {what} number {number} is unknown here"
@@ -71,8 +71,10 @@ impl fmt::Display for LinkError {
             Self::OutOfBounds(why) => {
                 write!(f, "the link sets {} to a value outside {}", why.setting, why.bounds)
             }
-            Self::Bad { what, action: 0 } => write!(f, "the link contains {what}"),
-            Self::Bad { what, action } => write!(f, "action {action} of the link contains {what}"),
+            Self::Bad { value: what, action: 0 } => write!(f, "the link contains {what}"),
+            Self::Bad { value: what, action } => {
+                write!(f, "action {action} of the link contains {what}")
+            }
         }
     }
 }
@@ -98,11 +100,15 @@ impl LinkError {
 
     /// The same error with the number of its action.
     pub(super) fn in_action(self, action: usize) -> Self {
-        if let Self::Bad { what, .. } = self { Self::Bad { what, action } } else { self }
+        if let Self::Bad { value: what, .. } = self {
+            Self::Bad { value: what, action }
+        } else {
+            self
+        }
     }
 }
 
 /// An error in the current action. The caller adds its number.
 pub(super) const fn bad(what: &'static str) -> LinkError {
-    LinkError::Bad { what, action: 0 }
+    LinkError::Bad { value: what, action: 0 }
 }

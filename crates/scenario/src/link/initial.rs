@@ -15,7 +15,7 @@ use sim::{InitialLogs, InitialRow};
 pub(super) const TERMS: u64 = 62;
 pub(super) const DETAILS: u64 = 61;
 
-const BAD: LinkError = LinkError::Bad { what: "initial logs", action: 0 };
+const BAD: LinkError = LinkError::Bad { value: "initial logs", action: 0 };
 
 /// The field that holds a table.
 pub(super) fn field(start: &InitialLogs) -> u64 {

@@ -139,7 +139,7 @@ pub fn encode(link: &ShareLink) -> Result<String, LinkError> {
     let mut writer = Writer::new(alloc::vec![version]);
     if code_body(&mut writer, version, Some(link))? != *link {
         let what = "a value that links cannot encode";
-        return Err(LinkError::Bad { what, action: 0 });
+        return Err(LinkError::Bad { value: what, action: 0 });
     }
 
     let mut bytes = writer.finish();
@@ -335,7 +335,7 @@ fn code_settings(
                 settings.start = initial::initial(coder, field, settings.servers, known)?;
             }
             _ => {
-                let newer = LinkError::Newer { what: "setting", number: field };
+                let newer = LinkError::Newer { kind: "setting", number: field };
                 let setting = Setting::by_number(field).ok_or(newer)?;
                 if field <= last {
                     return Err(bad("settings out of order"));

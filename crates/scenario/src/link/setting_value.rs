@@ -57,7 +57,7 @@ fn rules(
     for _ in 0..count.min(Rule::ALL.len() as u64) {
         let number = code(known.next().map_or(0, |rule| rule as u64))?;
         let rule = Rule::ALL.iter().find(|rule| **rule as u64 == number);
-        let rule = *rule.ok_or(LinkError::Newer { what: "rule", number })?;
+        let rule = *rule.ok_or(LinkError::Newer { kind: "rule", number })?;
         if !rule.can_be_off() || rules.contains(rule) {
             return Ok(None);
         }

@@ -13,7 +13,7 @@ pub(super) const FIELD: u64 = 60;
 /// The field in its place if a site was chosen for an added server.
 pub(super) const WITH_ADDED: u64 = 59;
 
-const BAD: LinkError = LinkError::Bad { what: "sites", action: 0 };
+const BAD: LinkError = LinkError::Bad { value: "sites", action: 0 };
 /// The number of bits of a site's position, and of the number of sites.
 const POSITION_BITS: u32 = 3;
 

@@ -4,10 +4,10 @@ use crate::language::Language;
 use crate::language::phrase::phrase;
 use crate::model::detail::committed;
 use crate::model::expect::{self, Fact};
-use crate::say;
 use crate::syntax::error::ParseError;
 use crate::syntax::value;
 use crate::syntax::words::Words;
+use crate::text;
 use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -78,45 +78,49 @@ fn property(words: &mut Words<'_>) -> Result<Option<Property>, ParseError> {
 impl Aim {
     /// The fact as a phrase of this language.
     #[must_use]
-    pub fn say(&self, language: Language) -> String {
+    pub fn text(&self, language: Language) -> String {
         match self {
-            Self::Down(count) => say!(language, "aim-down", count = count),
+            Self::Down(count) => text!(language, "aim-down", count = count),
             Self::Committed { key, value } => {
-                say!(language, "aim-committed", key = key, value = value)
+                text!(language, "aim-committed", key = key, value = value)
             }
             Self::Violated(property) => {
-                say!(language, "aim-broken", property = language.part("property", property.id(), 0))
+                text!(
+                    language,
+                    "aim-broken",
+                    property = language.part("property", property.id(), 0)
+                )
             }
-            Self::Fact(fact) => said(fact, language),
+            Self::Fact(fact) => fact_text(fact, language),
         }
     }
 }
 
 /// A fact as a phrase of this language.
-fn said(fact: &Fact, language: Language) -> String {
+fn fact_text(fact: &Fact, language: Language) -> String {
     let name = |server: &NodeId| server_name(*server, language);
     match fact {
         Fact::HasRole { server, role: standing, term } => {
             let role = language.part("standing", standing.id(), 0);
-            let text = say!(language, "aim-stands", server = name(server), role = role);
+            let text = text!(language, "aim-stands", server = name(server), role = role);
             match term {
-                Some(term) => [text, say!(language, "term", term = term)].join(", "),
+                Some(term) => [text, text!(language, "term", term = term)].join(", "),
                 None => text,
             }
         }
         Fact::Has { server, key, value } => {
-            say!(language, "aim-has", server = name(server), key = key, value = value)
+            text!(language, "aim-has", server = name(server), key = key, value = value)
         }
         Fact::HasNo { server, key } => {
-            say!(language, "aim-has-no", server = name(server), key = key)
+            text!(language, "aim-has-no", server = name(server), key = key)
         }
         Fact::Commit { server, index } => {
-            say!(language, "aim-commit", server = name(server), index = index)
+            text!(language, "aim-commit", server = name(server), index = index)
         }
-        Fact::LogsEqual => say!(language, "aim-logs-equal").to_owned(),
-        Fact::NoLeader => say!(language, "aim-no-leader").to_owned(),
+        Fact::LogsEqual => text!(language, "aim-logs-equal").to_owned(),
+        Fact::NoLeader => text!(language, "aim-no-leader").to_owned(),
         Fact::Request { number, fate } => {
-            say!(language, "aim-request", number = number, fate = fate)
+            text!(language, "aim-request", number = number, fate = fate)
         }
         // Only expectations have these, and they are shown as written.
         Fact::State { .. } | Fact::Returns { .. } | Fact::Committed { .. } => fact.to_string(),
@@ -127,8 +131,8 @@ fn said(fact: &Fact, language: Language) -> String {
 #[must_use]
 pub fn server_name(server: NodeId, language: Language) -> String {
     match server {
-        LEADER => say!(language, "aim-leader").to_owned(),
-        FOLLOWER => say!(language, "aim-follower").to_owned(),
+        LEADER => text!(language, "aim-leader").to_owned(),
+        FOLLOWER => text!(language, "aim-follower").to_owned(),
         server => server.to_string(),
     }
 }

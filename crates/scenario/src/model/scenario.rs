@@ -81,7 +81,7 @@ impl Scenario {
     }
 
     /// Adds a text to the note at `moment`.
-    pub fn say(&mut self, moment: Moment, language: Language, text: &str) {
+    pub fn add_note(&mut self, moment: Moment, language: Language, text: &str) {
         let place = self.notes.partition_point(|note| note.moment < moment);
         if self.notes.get(place).is_none_or(|note| note.moment != moment) {
             self.notes.insert(place, Note { moment, text: Text::default() });

@@ -14,7 +14,7 @@ pub struct ParseError {
     pub line: u32,
     /// The character in the line, from 1.
     pub column: u32,
-    more: Box<More>,
+    details: Box<ErrorDetails>,
 }
 
 /// The effect of a warning on `render --strict`.
@@ -28,8 +28,8 @@ pub enum Severity {
 
 /// The large parts of an error. They are boxed, so that a `Result` stays small.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct More {
-    said: Mismatch,
+struct ErrorDetails {
+    mismatch: Mismatch,
     correction: Option<Correction>,
 }
 
@@ -41,7 +41,7 @@ pub struct Correction {
     /// The number of characters to replace.
     pub length: u32,
     /// The replacement.
-    pub with: String,
+    pub replacement: String,
 }
 
 impl ParseError {
@@ -52,8 +52,8 @@ impl ParseError {
         Self {
             line,
             column,
-            more: Box::new(More {
-                said: Mismatch { expected, found, hint: None },
+            details: Box::new(ErrorDetails {
+                mismatch: Mismatch { expected, found, hint: None },
                 correction: None,
             }),
         }
@@ -68,94 +68,94 @@ impl ParseError {
     }
 
     pub(crate) fn with_hint(mut self, hint: Phrase) -> Self {
-        self.more.said.hint = Some(hint);
+        self.details.mismatch.hint = Some(hint);
         self
     }
 
     pub(crate) fn with_expected(mut self, expected: Phrase) -> Self {
-        self.more.said.expected = expected;
+        self.details.mismatch.expected = expected;
         self
     }
 
     pub(crate) fn with_found(mut self, found: Phrase) -> Self {
-        self.more.said.found = found;
+        self.details.mismatch.found = found;
         self
     }
 
     pub(crate) fn with_correction(mut self, correction: Correction) -> Self {
-        self.more.correction = Some(correction);
+        self.details.correction = Some(correction);
         self
     }
 
     pub(crate) fn without_correction(mut self) -> Self {
-        self.more.correction = None;
+        self.details.correction = None;
         self
     }
 
     pub(crate) fn into_mismatch(self) -> Mismatch {
-        self.more.said
+        self.details.mismatch
     }
 
     /// The word that was found, unless that was something else, such as the end of the line.
     pub(crate) fn found_word(&self) -> Option<&str> {
-        self.more.said.found.value_in(crate::key!("found-word"), "word")
+        self.details.mismatch.found.value_in(crate::key!("found-word"), "word")
     }
 
     pub(crate) fn has_hint(&self) -> bool {
-        self.more.said.hint.is_some()
+        self.details.mismatch.hint.is_some()
     }
 
     /// The expectation.
     #[must_use]
     pub fn expected(&self, language: Language) -> String {
-        self.more.said.expected.say(language)
+        self.details.mismatch.expected.text(language)
     }
 
     /// The text that was found: a quoted word, or "the end of the line".
     #[must_use]
     pub fn found(&self, language: Language) -> String {
-        self.more.said.found.say(language)
+        self.details.mismatch.found.text(language)
     }
 
     /// The edit that corrects the mistake, if one is known.
     #[must_use]
     pub fn correction(&self) -> Option<&Correction> {
-        self.more.correction.as_ref()
+        self.details.correction.as_ref()
     }
 
     /// The mistake as one sentence without its place.
     #[must_use]
-    pub fn say(&self, language: Language) -> String {
-        let Mismatch { expected, found, .. } = &self.more.said;
-        let expected = expected.say(language);
-        let found = found.say(language);
-        crate::say!(language, "mistake-told", expected = expected, found = found)
+    pub fn text(&self, language: Language) -> String {
+        let Mismatch { expected, found, .. } = &self.details.mismatch;
+        let expected = expected.text(language);
+        let found = found.text(language);
+        crate::text!(language, "mistake-told", expected = expected, found = found)
     }
 
     /// A guess at the intended text.
     #[must_use]
-    pub fn say_hint(&self, language: Language) -> Option<String> {
-        self.more.said.hint.as_ref().map(|hint| hint.say(language))
+    pub fn hint(&self, language: Language) -> Option<String> {
+        self.details.mismatch.hint.as_ref().map(|hint| hint.text(language))
     }
 
     /// Place, sentence and hint: `line 7, column 12: expected …`.
     #[must_use]
-    pub fn say_in_full(&self, language: Language) -> String {
-        let place = crate::say!(language, "mistake-at", line = self.line, column = self.column);
-        format!("{place}: {}", self.say_with_hint(language))
+    pub fn full_text(&self, language: Language) -> String {
+        let place = crate::text!(language, "mistake-at", line = self.line, column = self.column);
+        format!("{place}: {}", self.text_with_hint(language))
     }
 
     /// The same without the place: `expected …, found … (…)`.
     #[must_use]
-    pub fn say_with_hint(&self, language: Language) -> String {
-        let hint = self.say_hint(language).map(|hint| format!(" ({hint})")).unwrap_or_default();
-        format!("{}{hint}", self.more.said.say(language))
+    pub fn text_with_hint(&self, language: Language) -> String {
+        let hint = self.hint(language).map(|hint| format!(" ({hint})")).unwrap_or_default();
+        format!("{}{hint}", self.details.mismatch.text(language))
     }
 
     /// The text with the mistake corrected; nothing if no correction is known.
     #[must_use]
     pub fn correct(&self, text: &str) -> Option<String> {
-        let Correction { column, length, with } = self.correction()?;
+        let Correction { column, length, replacement: with } = self.correction()?;
         let mut corrected = String::with_capacity(text.len() + with.len());
         for (line, number) in text.split_inclusive('\n').zip(1..) {
             if number != self.line {
@@ -173,7 +173,7 @@ impl ParseError {
 
 impl fmt::Display for ParseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.say_in_full(Language::ENGLISH))
+        f.write_str(&self.full_text(Language::ENGLISH))
     }
 }
 

@@ -9,7 +9,7 @@ use crate::language::Language;
 use crate::syntax::error::ParseError;
 use crate::syntax::setting;
 use crate::syntax::words::Words;
-use crate::{key, say};
+use crate::{key, text};
 use alloc::string::String;
 use alloc::vec::Vec;
 use sim::{Section, Setting, SettingValue, Settings};
@@ -138,9 +138,9 @@ impl Profile {
     pub fn unreal_reason(&self, language: Language) -> Option<String> {
         let real = self.successor?;
         Some(if self.time_scale > 1 {
-            say!(language, "warn-scaled", profile = self.id, slower = self.time_scale, real = real)
+            text!(language, "warn-scaled", profile = self.id, slower = self.time_scale, real = real)
         } else {
-            say!(language, "warn-superseded", profile = self.id, real = real)
+            text!(language, "warn-superseded", profile = self.id, real = real)
         })
     }
 
@@ -208,7 +208,7 @@ pub fn etcd_differences(language: Language) -> [&'static str; 7] {
         key!("etcd-timers"),
         key!("etcd-window"),
     ]
-    .map(|line| language.say(line))
+    .map(|line| language.text(line))
 }
 
 #[cfg(test)]

@@ -61,7 +61,7 @@ pub(crate) fn parse_value(
         if goes_on && let Some(value) = read(&whole_value) {
             if let Some(range) = range_read_as_sum(first, value) {
                 let line = format!("{} {range}", setting.name);
-                words.advise(phrase!("warn-sum", sum = say(value), line = line));
+                words.advise(phrase!("warn-sum", sum = print_value(value), line = line));
             }
             words.skip_all();
             value
@@ -75,7 +75,7 @@ pub(crate) fn parse_value(
     words.end()?;
 
     if matches!(value, SettingValue::Range(_)) && value::is_doubtful_range(&whole_value) {
-        let reading = format!("{} {}", setting.name, say(value));
+        let reading = format!("{} {}", setting.name, print_value(value));
         words.warn(phrase!("warn-read-as", line = reading));
     }
     Ok(value)
@@ -145,7 +145,7 @@ pub fn read(setting: &Setting, text: &str) -> Result<SettingValue, ParseError> {
 
 /// A value as a scenario's line says it.
 #[must_use]
-pub fn say(value: SettingValue) -> String {
+pub fn print_value(value: SettingValue) -> String {
     ValueText(value).to_string()
 }
 

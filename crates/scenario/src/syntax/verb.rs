@@ -357,14 +357,14 @@ fn groups(words: &mut Words<'_>, servers: NodeSet) -> Result<Vec<NodeSet>, Parse
 
 /// An action as a line of a scenario says it, after its moment.
 #[must_use]
-pub fn written(action: &Action) -> String {
-    Written(action).to_string()
+pub fn action_text(action: &Action) -> String {
+    ActionText(action).to_string()
 }
 
 /// An action as the user writes it.
-pub(crate) struct Written<'a>(pub(crate) &'a Action);
+pub(crate) struct ActionText<'a>(pub(crate) &'a Action);
 
-impl fmt::Display for Written<'_> {
+impl fmt::Display for ActionText<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Some((verb, values)) = self.0.verb_and_operands() else { return Ok(()) };
         write_verb(f, verb, &values)
@@ -373,7 +373,7 @@ impl fmt::Display for Written<'_> {
 
 fn write_verb(f: &mut fmt::Formatter<'_>, verb: &Verb, values: &[OperandValue]) -> fmt::Result {
     f.write_str(verb.name)?;
-    values.iter().try_for_each(|value| f.write_str(&said(value)))?;
+    values.iter().try_for_each(|value| f.write_str(&value_text(value)))?;
     verb.suffix.map_or(Ok(()), |ending| write!(f, " {ending}"))
 }
 
@@ -382,8 +382,8 @@ fn fraction_text(ppm: u32) -> ValueText {
 }
 
 /// A value with the space before it, if it takes a word.
-fn said(value: &OperandValue) -> String {
-    let text = Valued(value).to_string();
+fn value_text(value: &OperandValue) -> String {
+    let text = OperandText(value).to_string();
     // Text that a client writes is left alone.
     if matches!(value, OperandValue::Text(_) | OperandValue::Operation(..)) {
         text
@@ -392,9 +392,9 @@ fn said(value: &OperandValue) -> String {
     }
 }
 
-struct Valued<'a>(&'a OperandValue);
+struct OperandText<'a>(&'a OperandValue);
 
-impl fmt::Display for Valued<'_> {
+impl fmt::Display for OperandText<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write(f, self.0)
     }

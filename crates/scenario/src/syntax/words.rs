@@ -274,7 +274,8 @@ impl<'a> Words<'a> {
     /// The same error with the advice to write `with` in the place of `word`.
     pub(crate) fn corrected(&self, error: ParseError, word: Word<'_>, with: String) -> ParseError {
         let length = word.text.chars().count() as u32;
-        let correction = Correction { column: self.column(word.start), length, with: with.clone() };
+        let correction =
+            Correction { column: self.column(word.start), length, replacement: with.clone() };
         error.with_correction(correction).with_hint(phrase!("hint-write", word = with))
     }
 

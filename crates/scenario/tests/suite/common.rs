@@ -270,7 +270,7 @@ pub(crate) fn scenario(seed: u64) -> Scenario {
             2 => moment.after += chance.below(3) as u32,
             3 => {
                 let said = text(&mut chance);
-                scenario.say(moment, chance.of(Language::ALL), &said);
+                scenario.add_note(moment, chance.of(Language::ALL), &said);
             }
             _ => {
                 let action = act(&mut chance, servers);

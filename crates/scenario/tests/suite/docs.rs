@@ -2,7 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use raft::{Index, NodeId, NodeSet, Rule};
-use scenario::{Fact, Language, Profile, setting, written};
+use scenario::{Fact, Language, Profile, action_text, setting};
 use sim::{
     Action, Bounds, Duration, MessageId, MessageKind, MessageSelector, Mutability, OperandKind,
     Property, Setting, SettingValue,
@@ -47,12 +47,13 @@ fn said(value: SettingValue, of: &Setting) -> String {
 fn settings() -> String {
     let seed = ["`seed 7`", "0", "a number below 2^64", "", "determines every random choice"];
     let rows = Setting::ALL.iter().map(|row| {
-        let means = Language::ENGLISH.part("setting", &row.id(), 1).to_owned();
+        let description = Language::ENGLISH.part("setting", &row.id(), 1).to_owned();
         let refers = Language::ENGLISH.part("setting", &row.id(), 2);
-        let means = if refers.is_empty() { means } else { format!("{means} ({refers})") };
+        let description =
+            if refers.is_empty() { description } else { format!("{description} ({refers})") };
         let live = if row.mutability == Mutability::Live { "yes" } else { "" };
         let (line, default) = (setting(row, example(row)), said(row.default, row));
-        vec![code(&line), default, row.bounds.to_string(), live.into(), means]
+        vec![code(&line), default, row.bounds.to_string(), live.into(), description]
     });
     let rows = std::iter::once(seed.map(String::from).to_vec()).chain(rows);
     table(&["Example", "Default", "Allowed values", "Live", "Meaning"], rows)
@@ -149,7 +150,7 @@ fn act(verb: &Verb) -> Action {
 fn verbs() -> String {
     let rows = Action::verbs().map(|verb| {
         let does = Language::ENGLISH.part("act", &verb.id(), 3).to_owned();
-        vec![code(&written(&act(verb))), does]
+        vec![code(&action_text(&act(verb))), does]
     });
     table(&["Action", "Effect"], rows)
 }
@@ -157,17 +158,17 @@ fn verbs() -> String {
 fn facts() -> String {
     let facts = Fact::examples();
     let rows = facts.chunk_by(|one, other| one.id() == other.id()).map(|forms| {
-        let means = Language::ENGLISH.part("fact", forms[0].id(), 0).to_owned();
+        let description = Language::ENGLISH.part("fact", forms[0].id(), 0).to_owned();
         let forms: Vec<String> = forms.iter().map(|it| code(&it.to_string())).collect();
-        vec![forms.join(", "), means]
+        vec![forms.join(", "), description]
     });
     table(&["Fact", "Meaning"], rows)
 }
 
 fn properties() -> String {
     let rows = Property::ALL.iter().map(|property| {
-        let says = Language::ENGLISH.part("property", property.id(), 3).to_owned();
-        vec![code(property.id()), says]
+        let text = Language::ENGLISH.part("property", property.id(), 3).to_owned();
+        vec![code(property.id()), text]
     });
     table(&["Property", "Definition"], rows)
 }
@@ -253,9 +254,9 @@ fn rules() -> String {
 }
 
 fn words() -> String {
-    let rows = scenario::Word::ALL.iter().map(|word| {
+    let rows = scenario::GlossaryTerm::ALL.iter().map(|word| {
         let names = Language::ALL.iter().map(|it| word.forms(*it).next().unwrap_or_default());
-        names.chain([word.says(Language::ENGLISH)]).map(str::to_owned).collect()
+        names.chain([word.definition(Language::ENGLISH)]).map(str::to_owned).collect()
     });
     let names = Language::ALL.iter().map(|it| it.name());
     table(&names.chain(["Definition"]).collect::<Vec<_>>(), rows)

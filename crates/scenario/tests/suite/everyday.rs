@@ -81,7 +81,7 @@ fn any_other_line_gets_the_form_that_works_and_no_guess() {
     ] {
         let error = error(typed);
         assert!(
-            error.say_hint(scenario::Language::ENGLISH).is_some_and(|it| it.contains(advice)),
+            error.hint(scenario::Language::ENGLISH).is_some_and(|it| it.contains(advice)),
             "{error}"
         );
         assert_eq!(error.correction(), None, "{typed}");

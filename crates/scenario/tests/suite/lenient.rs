@@ -92,7 +92,7 @@ fn a_mistake_that_is_understood_comes_with_its_correction() {
     ] {
         let text = of(typed);
         let error = parse(&text).expect_err(typed);
-        assert_eq!(error.say_hint(scenario::Language::ENGLISH).as_deref(), Some(hint), "{typed}");
+        assert_eq!(error.hint(scenario::Language::ENGLISH).as_deref(), Some(hint), "{typed}");
         assert_eq!(error.correct(&text), Some(of(corrected)), "{typed}");
         assert!(parse(&of(corrected)).is_ok(), "{corrected}");
     }
@@ -104,8 +104,8 @@ fn a_mistake_that_is_understood_comes_with_its_correction() {
 #[test]
 fn every_mistake_of_a_text_is_told_in_the_order_of_its_lines() {
     let text = of("servers many\nat 1s crash S9\nend 500ms\nat 2s kill S1\nnote fine\nexpect soon");
-    let mistakes = parse_all(&text).expect_err("five mistakes");
-    let lines: Vec<u32> = mistakes.iter().map(|mistake| mistake.line).collect();
+    let errors = parse_all(&text).expect_err("five mistakes");
+    let lines: Vec<u32> = errors.iter().map(|mistake| mistake.line).collect();
     // S9 may be right: how many servers there are is not known.
     assert_eq!(lines, [2, 4, 5, 7]);
     let without_first = parse_all("at 1s crash S9\nat 2s heal\n").expect_err("two mistakes");
@@ -123,7 +123,7 @@ fn a_message_has_one_line_in_every_language() {
     for line in wrong {
         let Err(error) = parse(&of(&line)) else { continue };
         for language in scenario::Language::ALL.iter().copied() {
-            let said = error.say(language);
+            let said = error.text(language);
             assert!(said.chars().count() <= 110 && !said.contains('\n'), "{line}: {said}");
             let has_english = ["expected", " or ", " such as ", " from "];
             let is_english = language == scenario::Language::ENGLISH;
@@ -144,12 +144,12 @@ fn carriage_returns_alone_end_the_lines_of_a_program_and_of_a_text_to_tidy() {
 #[test]
 fn mistakes_between_lines_count_towards_the_limit_of_reported_mistakes() {
     let text = format!("raft-scenario 1\nend 1s\nat 2s crash S1\n{}", "nonsense\n".repeat(60));
-    let mistakes = scenario::parse_all(&text).expect_err("mistakes");
-    assert_eq!(mistakes.iter().count(), scenario::Mistakes::MAX);
+    let errors = scenario::parse_all(&text).expect_err("mistakes");
+    assert_eq!(errors.iter().count(), scenario::ParseErrors::MAX);
 }
 
 #[test]
 fn parameters_that_are_too_long_are_named_by_their_start() {
     let error = scenario::parameters(&"seed=1&".repeat(100_000)).expect_err("too long");
-    assert!(error.say(scenario::Language::ENGLISH).starts_with("seed=1&"), "{error:?}");
+    assert!(error.text(scenario::Language::ENGLISH).starts_with("seed=1&"), "{error:?}");
 }

@@ -104,9 +104,9 @@ fn every_question_is_answered_by_a_later_note() {
 /// Figure 8 shows an entry on a majority that is still lost, so the definition must name the term.
 #[test]
 fn the_glossary_does_not_define_committed_by_a_majority_alone() {
-    let committed = scenario::Word::named("committed").unwrap();
-    assert!(committed.says(Language::ENGLISH).contains("its own term"));
-    assert!(committed.says(Language::KOREAN).contains("자기 임기"));
+    let committed = scenario::GlossaryTerm::named("committed").unwrap();
+    assert!(committed.definition(Language::ENGLISH).contains("its own term"));
+    assert!(committed.definition(Language::KOREAN).contains("자기 임기"));
 }
 
 #[test]

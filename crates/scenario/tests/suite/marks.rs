@@ -24,6 +24,6 @@ fn a_wrong_mark_is_told_with_its_column_and_what_was_expected() {
     ] {
         let error = parse(&lesson(line)).unwrap_err();
         assert_eq!((error.line, error.column), (7, column), "{line}");
-        assert!(error.say(Language::ENGLISH).contains(expected), "{error}");
+        assert!(error.text(Language::ENGLISH).contains(expected), "{error}");
     }
 }

@@ -79,8 +79,8 @@ fn a_text_opens_from_a_file_and_from_an_address() {
     let file: Vec<u8> = [0xff, 0xfe].into_iter().chain(units).collect();
     assert_eq!(open(&file).unwrap().run, scenario);
     // Without its first line it is still a scenario, and that line is what is wrong.
-    let Err(OpenError::Scenario(mistakes)) = open(b"at 1s crash S1\n") else { panic!("no error") };
-    assert_eq!(mistakes.first.column, 1);
+    let Err(OpenError::Scenario(errors)) = open(b"at 1s crash S1\n") else { panic!("no error") };
+    assert_eq!(errors.first.column, 1);
 }
 
 /// A link to the start of a run with this seed.
@@ -113,7 +113,7 @@ fn a_link_is_restored_where_a_program_cut_its_last_sign_or_broke_its_line() {
 
 #[test]
 fn what_cannot_be_opened_says_why() {
-    let why = |text: &str| open(text.as_bytes()).unwrap_err().say(scenario::Language::ENGLISH);
+    let why = |text: &str| open(text.as_bytes()).unwrap_err().text(scenario::Language::ENGLISH);
     assert_eq!(why("lesson/none"), "There is no lesson “none”.");
     assert_eq!(
         why("servers=many"),

@@ -2,7 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use raft::{Fired, Rule};
-use scenario::{Explained, Fact, Language, explain, headline};
+use scenario::{Fact, Language, RuleExplanation, explain, headline};
 use sim::{Action, DurationRange, Property, Record, Run, Script, Setting, Time, WorldInput};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -27,7 +27,7 @@ fn is_korean(text: &str) -> bool {
 
 /// Checks the texts of a rule, in every form.
 fn check(fired: &Fired, language: Language) {
-    let Explained { reason, consequence, section } = explain(fired, language);
+    let RuleExplanation { reason, consequence, section } = explain(fired, language);
     for text in [&reason, &consequence] {
         assert!(!text.is_empty() && !text.ends_with(['.', '。']), "{fired:?}: {text}");
         assert!(!text.contains(['{', '}', '=', '>']), "{fired:?}: {text}");
@@ -128,7 +128,7 @@ fn a_third_language_is_a_file() {
     let read = |text: &str| Language::read("x-loud", "LOUD", text);
     let loud = read(&text).unwrap();
     assert_eq!((loud.code(), loud.name()), ("x-loud", "LOUD"));
-    assert_eq!(scenario::say!(loud, "term", term = 3), "TERM 3");
+    assert_eq!(scenario::text!(loud, "term", term = 3), "TERM 3");
     for fired in Fired::EXAMPLES {
         let (told, quiet) = (explain(fired, loud), explain(fired, Language::ENGLISH));
         assert_eq!(told.reason.to_uppercase(), quiet.reason.to_uppercase());
@@ -229,7 +229,7 @@ fn told(record: &Record, fired: Option<&Fired>) -> String {
     for language in Language::ALL.iter().copied() {
         writeln!(text, "  {}", headline(record, language)).unwrap();
         if let Some(fired) = fired {
-            let Explained { reason, consequence, .. } = explain(fired, language);
+            let RuleExplanation { reason, consequence, .. } = explain(fired, language);
             writeln!(text, "    {reason} -> {consequence}").unwrap();
         }
     }

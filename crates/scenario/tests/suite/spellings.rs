@@ -13,7 +13,7 @@ fn read(lines: &str) -> Scenario {
 }
 
 fn hint(lines: &str) -> String {
-    parse(&text(lines)).expect_err(lines).say_hint(scenario::Language::ENGLISH).expect(lines)
+    parse(&text(lines)).expect_err(lines).hint(scenario::Language::ENGLISH).expect(lines)
 }
 
 #[test]

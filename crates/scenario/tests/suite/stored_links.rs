@@ -59,7 +59,7 @@ fn the_stored_links_have_every_format_revision_recovery_and_edit() {
         formats.insert(crate::links::opened(text)[0]);
         revisions.insert(link.script.settings.revision);
         for timed in &link.script.actions {
-            words.extend(scenario::written(&timed.action).split(' ').map(str::to_owned));
+            words.extend(scenario::action_text(&timed.action).split(' ').map(str::to_owned));
         }
     }
 

@@ -46,8 +46,8 @@ fn storm(seed: u64) -> String {
 }
 
 /// The sums of a sentence: `2 of 3 needed`, or `3 votes, a majority is 3`.
-fn sums(says: &str) -> Vec<(u32, u32)> {
-    let words: Vec<&str> = says.split([' ', ',', ':', '.']).filter(|it| !it.is_empty()).collect();
+fn sums(text: &str) -> Vec<(u32, u32)> {
+    let words: Vec<&str> = text.split([' ', ',', ':', '.']).filter(|it| !it.is_empty()).collect();
     let number = |place: usize| words.get(place)?.parse::<u32>().ok();
     let of = |(place, word): (usize, &&str)| {
         if *word == "majority" {
@@ -79,20 +79,20 @@ fn a_printed_sum_is_enough_exactly_where_it_decides() {
             for (counts, wins) in
                 [(Rule::CountsVote, Rule::WinsElection), (Rule::CountsPreVote, Rule::WinsPreVote)]
             {
-                let Some(says) = said(record, counts) else { continue };
-                let counts = sums(&says);
-                assert!(!counts.is_empty(), "{says}");
+                let Some(text) = said(record, counts) else { continue };
+                let counts = sums(&text);
+                assert!(!counts.is_empty(), "{text}");
                 let is_enough = counts.iter().all(|(agree, needed)| needed <= agree);
                 let has_won = record.consequences.rules.iter().any(|fired| fired.rule() == wins);
-                assert_eq!(is_enough, has_won, "seed {seed}, {}: {says}", record.time);
+                assert_eq!(is_enough, has_won, "seed {seed}, {}: {text}", record.time);
                 (counted, joint) = (counted + 1, joint + usize::from(1 < counts.len()));
             }
             for rule in DECISIONS {
-                let Some(says) = said(record, rule) else { continue };
-                let counts = sums(&says);
+                let Some(text) = said(record, rule) else { continue };
+                let counts = sums(&text);
                 let is_enough = counts.iter().all(|(agree, needed)| needed <= agree);
-                assert!(!counts.is_empty(), "{says}");
-                assert_eq!(is_enough, rule != Rule::LosesQuorum, "seed {seed}: {says}");
+                assert!(!counts.is_empty(), "{text}");
+                assert_eq!(is_enough, rule != Rule::LosesQuorum, "seed {seed}: {text}");
                 decided.push(rule);
             }
         }

@@ -590,7 +590,7 @@ fn what_could_come_next_is_what_the_rows_say() {
     assert_eq!(words("rules off commits up-"), ["up-to-date-log"]);
     assert_eq!(words("expect always el"), ["election-safety"]);
     let crash = scenario::complete("at 1s cr", Language::KOREAN);
-    assert_eq!(crash[0].means, "멈추고 디스크에 있는 것만 남긴다");
+    assert_eq!(crash[0].description, "멈추고 디스크에 있는 것만 남긴다");
 }
 
 #[test]

@@ -335,9 +335,9 @@ impl UserServer {
         out.effect(Effect::Stop(Timer::Election));
         out.effect(Effect::Stop(Timer::Heartbeat));
 
-        let LoadError { kind, line, says } = mistake.error.clone();
-        let says = says.replace(char::is_control, " ");
-        out.fail(ProgramError { handler: handler.to_owned(), line, kind, says });
+        let LoadError { kind, line, message: text } = mistake.error.clone();
+        let text = text.replace(char::is_control, " ");
+        out.fail(ProgramError { handler: handler.to_owned(), line, kind, message: text });
         if self.mode == Mode::Judged {
             locked(&self.findings).error = Some(mistake.clone());
         }

@@ -43,7 +43,7 @@ pub(super) fn script(code: &str) -> Result<String, LoadError> {
             let line = pieces[..positions[index]].concat().matches('\n').count() as u32 + 1;
             let text = "`import` is not available. Put all code into one file; `server`, `send`, \
                  `restartElectionTimer` and `each` are globals.";
-            return Err(LoadError { kind: "error", line, says: text.into() });
+            return Err(LoadError { kind: "error", line, message: text.into() });
         }
 
         if let Some(export) = Export::at_start(&words[index..]) {

@@ -15,17 +15,17 @@ pub struct Line {
     /// The rule that explains it.
     pub rule: Rule,
     /// True if it is struck out while that rule is disabled.
-    pub can_be_struck: bool,
+    pub can_be_disabled: bool,
     /// True if it is shown only while that rule is disabled, in place of the line above.
     pub is_replacement: bool,
     /// True if it is shown only when its condition holds.
     pub(crate) is_rare: bool,
-    pub(super) when: When,
+    pub(super) when: LineCondition,
 }
 
 /// The situations in which a line exists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum When {
+pub(super) enum LineCondition {
     Always,
     PreVote,
     Stickiness,
@@ -58,15 +58,15 @@ impl Line {
             text,
             depth: ((indented.len() - text.len()) / 2) as u8,
             rule,
-            can_be_struck: false,
+            can_be_disabled: false,
             is_replacement: false,
             is_rare: false,
-            when: When::Always,
+            when: LineCondition::Always,
         }
     }
 
     pub(super) const fn switch(self) -> Self {
-        Self { can_be_struck: true, ..self }
+        Self { can_be_disabled: true, ..self }
     }
 
     pub(super) const fn replacement(self) -> Self {
@@ -77,7 +77,7 @@ impl Line {
         Self { is_rare: true, ..self }
     }
 
-    pub(super) const fn when(self, when: When) -> Self {
+    pub(super) const fn when(self, when: LineCondition) -> Self {
         Self { when, ..self }
     }
 
@@ -89,16 +89,16 @@ impl Line {
         }
 
         match self.when {
-            When::Always => true,
-            When::PreVote => config.pre_vote,
-            When::Stickiness => config.stickiness,
-            When::Leases => config.lease_reads,
-            When::StickyLeases => config.stickiness && config.lease_reads,
-            When::Noop(is_on) => situation.config.leader_noop == is_on,
-            When::SerialDisk => !config.parallel_disk,
-            When::Compacted(is_so) => situation.is_compacted == is_so,
-            When::ReadByLease => situation.is_read_by_lease,
-            When::Role(role) => situation.role.is_none_or(|own| own == role),
+            LineCondition::Always => true,
+            LineCondition::PreVote => config.pre_vote,
+            LineCondition::Stickiness => config.stickiness,
+            LineCondition::Leases => config.lease_reads,
+            LineCondition::StickyLeases => config.stickiness && config.lease_reads,
+            LineCondition::Noop(is_on) => situation.config.leader_noop == is_on,
+            LineCondition::SerialDisk => !config.parallel_disk,
+            LineCondition::Compacted(is_so) => situation.is_compacted == is_so,
+            LineCondition::ReadByLease => situation.is_read_by_lease,
+            LineCondition::Role(role) => situation.role.is_none_or(|own| own == role),
         }
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! “deny”, “reject”, “refuse”, “redirect” and “return” end a handler. A struck `if` lets its block run.
 
-use super::line::{Line, When};
+use super::line::{Line, LineCondition};
 use Item::{Nested, NestedWithPreVote, Own, Part, Rare};
 use raft::Rule;
 use sim::RoleKind;
@@ -55,8 +55,8 @@ const WIN: &[Line] = &[
     Line::new("lead", "  become leader", Rule::WinsElection),
     Line::new("next", "  nextIndex[all] ← log.lastIndex + 1", Rule::WinsElection),
     Line::new("match", "  matchIndex[all] ← 0", Rule::WinsElection),
-    Line::new("noop", "  append a no-op; send new entries", Rule::AppendsNoop).when(When::Noop(true)),
-    Line::new("announce", "  send heartbeats", Rule::SendsHeartbeat).when(When::Noop(false)),
+    Line::new("noop", "  append a no-op; send new entries", Rule::AppendsNoop).when(LineCondition::Noop(true)),
+    Line::new("announce", "  send heartbeats", Rule::SendsHeartbeat).when(LineCondition::Noop(false)),
 ];
 
 #[rustfmt::skip]
@@ -82,16 +82,16 @@ pub(super) const ELECTION_TIMEOUT: &[Item] = &[
     Own(Line::new("timer", "reset election timer", Rule::ElectionTimeout)),
     Part(WIPED),
     Own(Line::new("outsider", "if it may not stand: return", Rule::DoesNotCampaign).rare()),
-    Own(Line::new("poll", "become pre-candidate; votes ← {self}; request pre-votes", Rule::RequestsPreVotes).when(When::PreVote)),
-    Own(Line::new("alone", "if votes are a majority:", Rule::WinsPreVote).when(When::PreVote).rare()),
+    Own(Line::new("poll", "become pre-candidate; votes ← {self}; request pre-votes", Rule::RequestsPreVotes).when(LineCondition::PreVote)),
+    Own(Line::new("alone", "if votes are a majority:", Rule::WinsPreVote).when(LineCondition::PreVote).rare()),
     NestedWithPreVote(CAMPAIGN),
 ];
 
 #[rustfmt::skip]
 pub(super) const REQUEST_VOTE: &[Item] = &[
     Part(WIPED),
-    Own(Line::new("fresh", "if it has just started: deny", Rule::WaitsAfterRestart).when(When::StickyLeases)),
-    Own(Line::new("sticky", "if a recent leader forbids it: deny", Rule::HeardFromLeader).when(When::Stickiness)),
+    Own(Line::new("fresh", "if it has just started: deny", Rule::WaitsAfterRestart).when(LineCondition::StickyLeases)),
+    Own(Line::new("sticky", "if a recent leader forbids it: deny", Rule::HeardFromLeader).when(LineCondition::Stickiness)),
     Part(TERMS),
     Own(Line::new("stale", "if term < currentTerm: deny", Rule::StaleRequest).switch()),
     Own(Line::new("voted", "if votedFor not in {none, sender}: deny", Rule::VotedForAnother).switch()),
@@ -137,9 +137,9 @@ pub(super) const APPEND_ENTRIES: &[Item] = &[
     Part(TERMS),
     Own(Line::new("stale", "if term < currentTerm: reject", Rule::StaleRequest).switch()),
     Part(FOLLOW),
-    Own(Line::new("check", "if log[prevLogIndex].term ≠ prevLogTerm: reject", Rule::RejectsEntries).when(When::Compacted(false)).switch()),
-    Own(Line::new("check-off", "if log.lastIndex < prevLogIndex: reject", Rule::RejectsEntries).when(When::Compacted(false)).replacement()),
-    Own(Line::new("compacted", "prevLogIndex is compacted, so it matches", Rule::CompactedMatches).when(When::Compacted(true))),
+    Own(Line::new("check", "if log[prevLogIndex].term ≠ prevLogTerm: reject", Rule::RejectsEntries).when(LineCondition::Compacted(false)).switch()),
+    Own(Line::new("check-off", "if log.lastIndex < prevLogIndex: reject", Rule::RejectsEntries).when(LineCondition::Compacted(false)).replacement()),
+    Own(Line::new("compacted", "prevLogIndex is compacted, so it matches", Rule::CompactedMatches).when(LineCondition::Compacted(true))),
     Own(Line::new("conflict", "if an entry conflicts with the log:", Rule::HasEntries).switch()),
     Own(Line::new("conflict-off", "if an entry overlaps the log:", Rule::HasEntries).replacement()),
     Own(Line::new("truncate", "  delete the log from that index on", Rule::DeletesConflict).switch()),
@@ -174,14 +174,14 @@ pub(super) const APPEND_REPLY: &[Item] = &[
 
 #[rustfmt::skip]
 pub(super) const DISK_DONE: &[Item] = &[
-    Own(Line::new("grant", "if a vote waited for this: grant the vote", Rule::VoteOnDisk).when(When::Role(RoleKind::Follower))),
-    Own(Line::new("ack", "if a reply waited for this: acknowledge what is on disk", Rule::Acknowledges).when(When::Role(RoleKind::Follower))),
-    Own(Line::new("stored", "if its own vote waited for this:", Rule::VoteOnDisk).when(When::Role(RoleKind::Candidate))),
+    Own(Line::new("grant", "if a vote waited for this: grant the vote", Rule::VoteOnDisk).when(LineCondition::Role(RoleKind::Follower))),
+    Own(Line::new("ack", "if a reply waited for this: acknowledge what is on disk", Rule::Acknowledges).when(LineCondition::Role(RoleKind::Follower))),
+    Own(Line::new("stored", "if its own vote waited for this:", Rule::VoteOnDisk).when(LineCondition::Role(RoleKind::Candidate))),
     Own(Line::new("ask", "  votes ← votes ∪ {self}; request votes", Rule::VotesForItself)),
     Rare(WIN),
-    Own(Line::new("grew", "if more of the log is on disk:", Rule::CountsItself).when(When::Role(RoleKind::Leader))),
+    Own(Line::new("grew", "if more of the log is on disk:", Rule::CountsItself).when(LineCondition::Role(RoleKind::Leader))),
     Nested(COMMIT),
-    Own(Line::new("send", "  send new entries", Rule::AppendsCommand).when(When::SerialDisk)),
+    Own(Line::new("send", "  send new entries", Rule::AppendsCommand).when(LineCondition::SerialDisk)),
 ];
 
 #[rustfmt::skip]
@@ -194,7 +194,7 @@ pub(super) const RESTART: &[Item] = &[
 #[rustfmt::skip]
 pub(super) const PRE_VOTE: &[Item] = &[
     Part(WIPED),
-    Own(Line::new("fresh", "if it has just started: deny", Rule::WaitsAfterRestart).when(When::Leases)),
+    Own(Line::new("fresh", "if it has just started: deny", Rule::WaitsAfterRestart).when(LineCondition::Leases)),
     Own(Line::new("sticky", "if a recent leader forbids it: deny", Rule::HeardFromLeader)),
     Part(TERMS),
     Own(Line::new("stale", "if term < currentTerm: deny", Rule::StaleRequest)),
@@ -238,7 +238,7 @@ pub(super) const READ: &[Item] = &[
     Own(Line::new("forward", "if it follows a leader: ask it for a read index; return", Rule::ForwardsRead)),
     Own(Line::new("role", "if role ≠ leader: redirect", Rule::RejectsClient)),
     Own(Line::new("transfer", "if it is handing over: redirect", Rule::BeginsTransfer).rare()),
-    Own(Line::new("lease", "if its lease holds: answer; return", Rule::ServesByLease).when(When::ReadByLease)),
+    Own(Line::new("lease", "if its lease holds: answer; return", Rule::ServesByLease).when(LineCondition::ReadByLease)),
     Own(Line::new("own-term", "if log[commitIndex].term ≠ currentTerm: postpone; return", Rule::ReadsAfterOwnCommit).switch()),
     Own(Line::new("confirm", "once a majority confirms its term: answer", Rule::ConfirmsLeadership).switch()),
     Own(Line::new("confirm-off", "answer", Rule::ConfirmsLeadership).replacement()),

@@ -58,9 +58,9 @@ impl<'a> Walk<'a> {
 
     fn restart(&mut self) -> Flow {
         let last_index = self.server.log.last_index();
-        self.say(self.server.current_term);
-        self.say(Value::from(self.server.voted_for));
-        self.say(format!("up to index {last_index}"));
+        self.add_text(self.server.current_term);
+        self.add_text(Value::from(self.server.voted_for));
+        self.add_text(format!("up to index {last_index}"));
         self.mark_on(self.before.id(), Index(1), last_index);
         self.ran("load");
 

@@ -13,7 +13,7 @@ impl Walk<'_> {
         self.check_wiped()?;
 
         let is_voter = self.before.configuration().0.voters.contains(self.before.id());
-        self.say("not a voter");
+        self.add_text("not a voter");
         if self.test("outsider", !is_voter && !Inspect(self.before).is_needed_as_voter()) {
             // The server no longer follows its silent leader.
             self.server.matched = Index::ZERO;
@@ -76,7 +76,7 @@ impl Walk<'_> {
         } else if Inspect(&self.real.node).is_vote_durable() {
             self.ran("grant");
         } else {
-            self.say("not on disk yet");
+            self.add_text("not on disk yet");
             return self.waits("grant");
         }
         self.sent.push((candidate, Sent::Vote(true)));
@@ -102,7 +102,7 @@ impl Walk<'_> {
         if self.before.config().lease_reads {
             let has_just_started = Inspect(&self.real.node).has_just_started();
             if has_just_started && !challenges {
-                self.say("the request is exempt");
+                self.add_text("the request is exempt");
             }
             self.reply_if("fresh", challenges && has_just_started, denial)?;
         }
@@ -113,7 +113,7 @@ impl Walk<'_> {
             Inspect(self.before).recent_leader(self.now)
         };
         if challenges {
-            self.say(Value::from(leader));
+            self.add_text(Value::from(leader));
         }
         self.reply_if("sticky", challenges && leader.is_some(), denial)
     }
@@ -173,13 +173,13 @@ impl Walk<'_> {
         self.guard("stranger", !self.before.configuration().0.is_voter(sender))?;
 
         self.read("voteGranted", is_granted);
-        self.say(if is_granted { "granted" } else { "denied" });
+        self.add_text(if is_granted { "granted" } else { "denied" });
         self.guard("denied", !is_granted)?;
 
         if self.server.role == RoleKind::Candidate && self.is_off(Rule::CountsVote) {
             self.repeated_votes += usize::from(self.server.votes.contains(sender));
             self.server.votes.insert(sender);
-            self.say(self.server.votes.len() + self.repeated_votes);
+            self.add_text(self.server.votes.len() + self.repeated_votes);
             self.ran("count-off");
         } else {
             self.add_vote("sender", sender);
@@ -206,7 +206,7 @@ impl Walk<'_> {
         self.read("votes", self.server.votes);
         self.read(name, voter);
         self.server.votes.insert(voter);
-        self.say(Value::from(self.server.votes));
+        self.add_text(Value::from(self.server.votes));
     }
 
     fn send_to_voters(&mut self, request: Sent) {
@@ -241,7 +241,7 @@ impl Walk<'_> {
         let repeated = self.repeated_votes;
         let count = |group: &NodeSet| group.intersection(votes).len() + repeated;
         let counts = groups.iter().map(|group| format!("{} of {}", count(group), group.len()));
-        self.say(joined(counts, " and "));
+        self.add_text(joined(counts, " and "));
 
         let more_than_half = usize::from(id != "won-off");
         self.test(id, groups.iter().all(|group| count(group) >= group.len() / 2 + more_than_half))
@@ -270,7 +270,7 @@ impl Walk<'_> {
             if let Role::Leader(leader) = self.real.node.role()
                 && let Some(peer) = leader.peers.iter().find(|peer| peer.next_index > next_index)
             {
-                self.say(format!("nextIndex → {}", peer.next_index));
+                self.add_text(format!("nextIndex → {}", peer.next_index));
             }
             self.ran("noop");
         } else {

@@ -75,7 +75,7 @@ impl Walk<'_> {
             if forgets_vote {
                 self.server.voted_for = None;
             } else if let Some(vote) = self.server.voted_for {
-                self.then(|walk| walk.say(format!("votedFor stays {vote}")));
+                self.then(|walk| walk.add_text(format!("votedFor stays {vote}")));
             }
         }
 
@@ -96,7 +96,7 @@ impl Walk<'_> {
             self.mark(index);
             if ours != entry.term || deletes_overlap {
                 let relation = if ours == entry.term { '=' } else { '≠' };
-                self.say(format!("index {index}: term {} {relation} own {ours}", entry.term));
+                self.add_text(format!("index {index}: term {} {relation} own {ours}", entry.term));
                 conflict = Some(index);
                 break;
             }
@@ -146,7 +146,7 @@ impl Walk<'_> {
         let id = if skips_disk { "ack-off" } else { "ack" };
 
         if !disk.is_term_durable() {
-            self.say("term not on disk yet");
+            self.add_text("term not on disk yet");
             return self.waits(id);
         }
         if skips_disk || on_disk >= matched {
@@ -154,11 +154,15 @@ impl Walk<'_> {
             return self.ran(id);
         }
 
-        self.say(format!("disk has {on_disk} of {matched}"));
+        self.add_text(format!("disk has {on_disk} of {matched}"));
         self.mark_on(self.before.id(), on_disk.next(), matched);
         self.waits(id);
 
-        self.say(if self.before.config().check_quorum { "check-quorum" } else { "read round" });
+        self.add_text(if self.before.config().check_quorum {
+            "check-quorum"
+        } else {
+            "read round"
+        });
         if self.test("early", disk.is_leader_counting()) {
             self.then(|walk| walk.send_acknowledgement(leader, on_disk));
         }
@@ -167,7 +171,7 @@ impl Walk<'_> {
     /// Acknowledges the matching entries, at most up to `limit`.
     pub(super) fn send_acknowledgement(&mut self, leader: NodeId, limit: Index) {
         let index = self.server.matched.min(limit);
-        self.say(format!("up to {index}"));
+        self.add_text(format!("up to {index}"));
         self.mark(index);
         self.sent.push((leader, Sent::Acknowledgement(index)));
     }
@@ -181,7 +185,7 @@ impl Walk<'_> {
     ) -> Flow {
         self.follow(request, Sent::SnapshotReply)?;
 
-        if self.test_news(last.index) {
+        if self.test_has_new_entries(last.index) {
             let received = if let Role::Follower(follower) = self.before.role() {
                 follower.snapshot_bytes()
             } else {
@@ -198,7 +202,7 @@ impl Walk<'_> {
     }
 
     /// The condition that a snapshot has entries which are not known to be committed.
-    fn test_news(&mut self, last: Index) -> bool {
+    fn test_has_new_entries(&mut self, last: Index) -> bool {
         let order = self.compare(("lastIndex", last), ("commitIndex", self.server.commit_index));
         if self.is_off(Rule::HasSnapshot) {
             self.test("news-off", order.is_ne())

@@ -26,7 +26,7 @@ impl Walk<'_> {
         let Some(peer) = peer else { return Flow::Break(()) };
 
         let is_success = self.read("success", matches!(verdict, AppendResult::Success { .. }));
-        self.say(if is_success { "success" } else { "rejected" });
+        self.add_text(if is_success { "success" } else { "rejected" });
         let has_failed = self.test("failed", !is_success);
         match verdict {
             AppendResult::Rejected { previous, conflict } if has_failed => {
@@ -101,7 +101,10 @@ impl Walk<'_> {
     pub(super) fn count_own_copy(&mut self) {
         let previous = self.before.durable_index();
         let on_disk = self.real.node.durable_index();
-        self.say(format!("{} {on_disk}", if on_disk > previous { "up to" } else { "still up to" }));
+        self.add_text(format!(
+            "{} {on_disk}",
+            if on_disk > previous { "up to" } else { "still up to" }
+        ));
         self.mark_on(self.before.id(), previous.next(), on_disk);
         if !self.test("grew", on_disk > previous) {
             return;
@@ -187,9 +190,9 @@ impl Walk<'_> {
     pub(super) fn show_receivers(&mut self) {
         let receivers: NodeSet = messages(&self.real.effects).map(|message| message.to).collect();
         if receivers.is_empty() {
-            self.say("to nobody now");
+            self.add_text("to nobody now");
         } else {
-            self.say(format!("to {}", joined(receivers.iter(), " ")));
+            self.add_text(format!("to {}", joined(receivers.iter(), " ")));
         }
     }
 
@@ -200,14 +203,14 @@ impl Walk<'_> {
             if let Body::AppendEntriesRequest { previous, entries, .. } = &message.body {
                 indexes.extend(entries.after(previous.index).map(|(index, _)| index));
             } else if let Body::InstallSnapshotRequest { .. } = message.body {
-                return self.say("a snapshot");
+                return self.add_text("a snapshot");
             }
         }
 
         let (Some(&first), Some(&last)) = (indexes.first(), indexes.last()) else {
-            return self.say("no entries now");
+            return self.add_text("no entries now");
         };
-        self.say(if first == last {
+        self.add_text(if first == last {
             format!("index {first}")
         } else {
             format!("{first}–{last}")

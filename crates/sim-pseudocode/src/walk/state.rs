@@ -3,7 +3,7 @@
 //! A line first reads its values, and then ends with `test`, `guard`, `assign`, `ran` or `waits`.
 
 use super::variables::Variables;
-use crate::row::{State, Visit};
+use crate::row::{PathLine, State};
 use crate::value::Value;
 use raft::simulation::Inspect;
 use raft::{Index, LocalTime, Node, NodeId, NodeSet, Rule};
@@ -36,9 +36,9 @@ pub(crate) struct Walk<'a> {
     pub(super) now: LocalTime,
     /// The variables, as the lines so far have left them.
     pub(crate) server: Variables,
-    pub(crate) path: Vec<Visit>,
+    pub(crate) path: Vec<PathLine>,
     /// The line that is being evaluated.
-    line: Visit,
+    line: PathLine,
     pub(crate) sent: Vec<(NodeId, Sent)>,
     pub(crate) resets_election_timer: bool,
     /// The values that lines have given to `nextIndex`.
@@ -67,7 +67,7 @@ impl<'a> Walk<'a> {
             now: step.now,
             server: Variables::of(&step.node),
             path: Vec::new(),
-            line: Visit::default(),
+            line: PathLine::default(),
             sent: Vec::new(),
             resets_election_timer: false,
             next_index: Vec::new(),
@@ -90,16 +90,16 @@ impl<'a> Walk<'a> {
 
     /// Reads a variable, and shows its value.
     pub(super) fn show<T: Copy + Into<Value>>(&mut self, name: &'static str, value: T) -> T {
-        self.say(value.into());
+        self.add_text(value.into());
         self.read(name, value)
     }
 
     /// Adds a text to the line's values.
-    pub(super) fn say(&mut self, text: impl Display) {
-        if !self.line.says.is_empty() {
-            self.line.says += ", ";
+    pub(super) fn add_text(&mut self, text: impl Display) {
+        if !self.line.formula.is_empty() {
+            self.line.formula += ", ";
         }
-        self.line.says += &text.to_string();
+        self.line.formula += &text.to_string();
     }
 
     /// Reads two variables, and shows their true relation.
@@ -109,16 +109,16 @@ impl<'a> Walk<'a> {
         (right_name, right): (&'static str, T),
     ) -> Ordering {
         let order = self.read(left_name, left).cmp(&self.read(right_name, right));
-        self.say_relation(&left.into(), order, &right.into());
+        self.add_relation(&left.into(), order, &right.into());
         order
     }
 
-    fn say_relation(&mut self, left: &Value, order: Ordering, right: &Value) {
+    fn add_relation(&mut self, left: &Value, order: Ordering, right: &Value) {
         match order {
-            _ if *left == Value::None => self.say("no such entry"),
-            Ordering::Less => self.say(format!("{left} < {right}")),
-            Ordering::Equal => self.say(format!("{left} = {right}")),
-            Ordering::Greater => self.say(format!("{left} > {right}")),
+            _ if *left == Value::None => self.add_text("no such entry"),
+            Ordering::Less => self.add_text(format!("{left} < {right}")),
+            Ordering::Equal => self.add_text(format!("{left} = {right}")),
+            Ordering::Greater => self.add_text(format!("{left} > {right}")),
         }
     }
 
@@ -137,9 +137,9 @@ impl<'a> Walk<'a> {
     pub(super) fn mark_written(&mut self, first: Index) {
         let last = self.server.log.last_index();
         match first.cmp(&last) {
-            Ordering::Greater => return self.say("none"),
-            Ordering::Equal => self.say(format!("index {first}")),
-            Ordering::Less => self.say(format!("{first}–{last}")),
+            Ordering::Greater => return self.add_text("none"),
+            Ordering::Equal => self.add_text(format!("index {first}")),
+            Ordering::Less => self.add_text(format!("{first}–{last}")),
         }
 
         self.mark_on(self.before.id(), first, last);
@@ -199,7 +199,7 @@ impl<'a> Walk<'a> {
         #[cfg(test)]
         let number = number + u64::from(PLANTED.get() == id);
 
-        self.say(format!("{formula}{number}"));
+        self.add_text(format!("{formula}{number}"));
         self.ran(id);
         number
     }
@@ -209,10 +209,10 @@ impl<'a> Walk<'a> {
     }
 
     pub(super) fn waits(&mut self, id: &'static str) {
-        self.end_line(id, State::Waits);
+        self.end_line(id, State::Waiting);
     }
 
     fn end_line(&mut self, id: &'static str, state: State) {
-        self.path.push(Visit { id, state, ..std::mem::take(&mut self.line) });
+        self.path.push(PathLine { id, state, ..std::mem::take(&mut self.line) });
     }
 }

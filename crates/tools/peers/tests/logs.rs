@@ -29,7 +29,7 @@ impl Cluster {
     }
 
     /// Writes the line that a program would write wherever its state changes.
-    fn say(&mut self, at: usize, more: &str) {
+    fn text(&mut self, at: usize, more: &str) {
         let raft = &self.nodes[at].raft;
         let role = match raft.state {
             StateRole::Follower => "follower",
@@ -68,7 +68,7 @@ impl Cluster {
             self.sent.extend(light.take_messages());
             self.nodes[at].advance_apply();
         }
-        self.say(at, "");
+        self.text(at, "");
     }
 
     /// Delivers messages between these servers until there are none; the others are lost.
@@ -96,7 +96,7 @@ impl Cluster {
             self.disks[at].wl().mut_hard_state().vote = 0;
         }
         self.nodes[at] = start(at, self.disks[at].clone());
-        self.say(at, ",\"start\":true");
+        self.text(at, ",\"start\":true");
     }
 }
 
@@ -121,9 +121,9 @@ fn log(forgets: bool) -> String {
 #[test]
 fn nothing_is_wrong_with_the_log_of_raft_as_it_is() {
     let trace = Trace::read(log(false), &[], None);
-    assert_eq!(trace.left_out(), []);
+    assert_eq!(trace.skipped_lines(), []);
     assert_eq!(trace.violations(), []);
-    assert!(trace.judged().contains(&Property::OneVotePerTerm));
+    assert!(trace.checked_properties().contains(&Property::OneVotePerTerm));
 }
 
 #[test]

@@ -81,7 +81,7 @@ fn fill(file: &str, placeholder: &str, contents: &str) -> Outcome {
 
 /// Writes a file of a download, under a name that changes with its contents.
 fn add(download: &str, ending: &str, text: &str) -> Outcome {
-    let name = format!("raft-playground-{:08x}_{ending}", offline::sum(text.as_bytes()));
+    let name = format!("raft-playground-{:08x}_{ending}", offline::checksum(text.as_bytes()));
     fs::write(offline::stage()?.join(&name), text).map_err(|why| format!("{name}: {why}"))?;
     split::list_download(download, &name)
 }

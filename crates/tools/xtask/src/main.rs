@@ -10,7 +10,7 @@ extern crate alloc;
 mod anchor;
 mod command;
 mod cycles;
-mod first;
+mod first_paint;
 mod languages;
 mod layouts;
 mod loader;
@@ -82,7 +82,7 @@ fn run_command(command: Command) -> Outcome<ExitCode> {
         Command::Styles => styles::write()?,
         Command::Offline => {
             split::write()?;
-            first::write()?;
+            first_paint::write()?;
             loader::write()?;
             minify::write()?;
             setup::quickjs::copy_to(&offline::stage()?)?;

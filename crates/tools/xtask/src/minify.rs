@@ -8,7 +8,7 @@ const CLASSIC: [&str; 3] = ["embed.js", "embed-task.js", "gallery.js"];
 
 /// Minifies the scripts of a build. Those of a development build stay as they are written.
 pub(crate) fn write() -> Outcome {
-    if std::env::var_os(offline::WORKED_ON).is_some() {
+    if std::env::var_os(offline::IN_DEVELOPMENT).is_some() {
         return Ok(());
     }
     let stage = offline::stage()?;

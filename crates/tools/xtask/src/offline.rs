@@ -8,10 +8,10 @@ use std::path::{Path, PathBuf};
 /// The variable with that folder.
 const STAGE: &str = "TRUNK_STAGING_DIR";
 /// Set during development: the service worker then keeps nothing, and deletes what it kept.
-pub(crate) const WORKED_ON: &str = "RAFT_PLAYGROUND_WORKED_ON";
+pub(crate) const IN_DEVELOPMENT: &str = "RAFT_PLAYGROUND_WORKED_ON";
 /// The start of each name that the service worker does not keep: itself, types for editors, and the large files of the
 /// exercises, which few readers need.
-const NOT_KEPT: [&str; 4] = ["worker.js", "embed.d.ts", "quickjs", "own-editor"];
+const NOT_CACHED: [&str; 4] = ["worker.js", "embed.d.ts", "quickjs", "own-editor"];
 /// A copy of the page, which it does not keep either.
 const COPY: &str = "index.htm";
 
@@ -31,7 +31,7 @@ pub(crate) fn write(minify: fn(&str) -> Outcome<String>) -> Outcome {
     let program =
         fs::read_to_string(&source).map_err(|why| format!("{}: {why}", source.display()))?;
 
-    let script = if std::env::var_os(WORKED_ON).is_some() {
+    let script = if std::env::var_os(IN_DEVELOPMENT).is_some() {
         format!("const VERSION = '';\nconst FILES = undefined;\n{program}")
     } else {
         list(Path::new(&stage), &program)? + &minify(&program)?
@@ -46,28 +46,28 @@ fn list(folder: &Path, program: &str) -> Outcome<String> {
     for entry in fs::read_dir(folder).map_err(describe_error)? {
         let entry = entry.map_err(describe_error)?;
         let name = entry.file_name().to_string_lossy().into_owned();
-        if name != COPY && !NOT_KEPT.iter().any(|start| name.starts_with(start)) {
+        if name != COPY && !NOT_CACHED.iter().any(|start| name.starts_with(start)) {
             files.push((name, fs::read(entry.path()).map_err(describe_error)?));
         }
     }
     files.sort();
     let line = |(name, bytes): &(String, Vec<u8>)| {
         if !name.ends_with(".html") {
-            return format!("  '{name}': [{}, {}],\n", bytes.len(), sum(bytes));
+            return format!("  '{name}': [{}, {}],\n", bytes.len(), checksum(bytes));
         }
         let text = String::from_utf8_lossy(bytes);
         let names: Vec<_> = files.iter().map(|it| &it.0).filter(|it| text.contains(*it)).collect();
         // The checksum only makes the version change with the file.
-        format!("  '{name}': {{ names: {names:?}, sum: {} }},\n", sum(bytes))
+        format!("  '{name}': {{ names: {names:?}, sum: {} }},\n", checksum(bytes))
     };
     let lines: String = files.iter().map(line).collect();
     // Another worker is another version, though it keeps the same files.
-    let version = sum((lines.clone() + program).as_bytes());
+    let version = checksum((lines.clone() + program).as_bytes());
     Ok(format!("const VERSION = '{version:08x}';\nconst FILES = {{\n{lines}}};\n"))
 }
 
 /// FNV-1a of 32 bits, as the worker computes it.
-pub(crate) fn sum(bytes: &[u8]) -> u32 {
+pub(crate) fn checksum(bytes: &[u8]) -> u32 {
     bytes.iter().fold(0x811c_9dc5, |sum, byte| (sum ^ u32::from(*byte)).wrapping_mul(0x0100_0193))
 }
 
@@ -77,9 +77,9 @@ mod tests {
 
     #[test]
     fn the_sum_is_that_of_the_published_examples() {
-        assert_eq!(sum(b""), 0x811c_9dc5);
-        assert_eq!(sum(b"a"), 0xe40c_292c);
-        assert_eq!(sum(b"foobar"), 0xbf9c_f968);
+        assert_eq!(checksum(b""), 0x811c_9dc5);
+        assert_eq!(checksum(b"a"), 0xe40c_292c);
+        assert_eq!(checksum(b"foobar"), 0xbf9c_f968);
     }
 
     #[test]

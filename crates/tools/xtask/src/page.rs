@@ -108,7 +108,7 @@ impl Builder {
         trunk.args(["--cargo-profile", self.profile.name()]);
         match self.profile {
             Profile::Release => trunk.arg("--release").env(split::WASM_OPT, setup::wasm_opt()?),
-            Profile::Development => trunk.env(offline::WORKED_ON, "1"),
+            Profile::Development => trunk.env(offline::IN_DEVELOPMENT, "1"),
         };
 
         // All builds of the page in this checkout share intermediate files.

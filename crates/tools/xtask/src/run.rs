@@ -34,13 +34,13 @@ pub(crate) fn cargo(arguments: &[&str]) -> Command {
 /// Runs a program to its end; its output is shown.
 pub(crate) fn succeed(command: &mut Command) -> Outcome {
     let status = command.status().map_err(|why| not_started(command, &why))?;
-    ended(command, status)
+    check_status(command, status)
 }
 
 /// Runs a program to its end, and returns its standard output.
 pub(crate) fn answer(command: &mut Command) -> Outcome<String> {
     let output = command.output().map_err(|why| not_started(command, &why))?;
-    ended(command, output.status).map_err(|why| {
+    check_status(command, output.status).map_err(|why| {
         let errors = String::from_utf8_lossy(&output.stderr);
         let last = errors.lines().rfind(|line| !line.trim().is_empty());
         last.map_or(why.clone(), |line| format!("{why}: {}", line.trim()))
@@ -64,7 +64,7 @@ pub(crate) fn read_only(
     let pipe = child.stdout.take().expect("standard output was piped");
     copy_lines(BufReader::new(pipe), std::io::stdout(), is_wanted, &mut read);
     let status = child.wait().map_err(|why| not_started(command, &why))?;
-    ended(command, status)
+    check_status(command, status)
 }
 
 /// Copies the wanted lines as they come, and shows each to `read`.
@@ -84,7 +84,7 @@ fn copy_lines(
     }
 }
 
-fn ended(command: &Command, status: ExitStatus) -> Outcome {
+fn check_status(command: &Command, status: ExitStatus) -> Outcome {
     if status.success() { Ok(()) } else { Err(format!("`{}` ended with {status}", line(command))) }
 }
 

@@ -39,8 +39,10 @@ pub(crate) fn write() -> Outcome {
     let modules = parallel::map(&files, |(name, _)| optimize(&wasm_opt, &folder.join(name)));
     let modules = modules.into_iter().collect::<Outcome<Vec<_>>>()?;
 
-    let stem =
-        format!("{NAME}-{:08x}", offline::sum(&[modules.concat(), script.clone().into()].concat()));
+    let stem = format!(
+        "{NAME}-{:08x}",
+        offline::checksum(&[modules.concat(), script.clone().into()].concat())
+    );
     let mut page = fs::read_to_string(stage.join("index.html")).map_err(failed)?;
     for entry in fs::read_dir(&stage).map_err(failed)? {
         let name = entry.map_err(failed)?.file_name().to_string_lossy().into_owned();

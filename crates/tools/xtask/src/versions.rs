@@ -33,7 +33,7 @@ pub(crate) fn write() -> Outcome {
 /// Renames `own.js` to a name such as `own-1a2b3c4d.js`, also in the files that refer to it.
 fn add_version(folder: &Path, name: &str, referrers: &[&str]) -> Outcome {
     let contents = fs::read(folder.join(name)).map_err(|why| format!("{name}: {why}"))?;
-    let versioned = name.replacen('.', &format!("-{:08x}.", offline::sum(&contents)), 1);
+    let versioned = name.replacen('.', &format!("-{:08x}.", offline::checksum(&contents)), 1);
     fs::rename(folder.join(name), folder.join(&versioned))
         .map_err(|why| format!("{name}: {why}"))?;
 

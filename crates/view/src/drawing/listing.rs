@@ -115,12 +115,12 @@ impl ListingDrawing {
 
         let left = TEXT_X + INDENT * f64::from(line.line.depth);
         let colour = match line.state {
-            State::Struck => Colour::Danger,
+            State::Disabled => Colour::Danger,
             State::Skipped if has_values => Colour::Muted,
-            State::Yes | State::No | State::Ran | State::Waits | State::Skipped => Colour::Ink,
+            State::Yes | State::No | State::Ran | State::Waiting | State::Skipped => Colour::Ink,
         };
         let rows = self.add_text(line.line.text, [left, left + INDENT], TEXT, colour);
-        if line.state == State::Struck {
+        if line.state == State::Disabled {
             for (row, [start, end]) in rows.iter().enumerate() {
                 self.add_rule(
                     *start,
@@ -136,7 +136,7 @@ impl ListingDrawing {
 
         let area =
             Shape::rect(Rect { x: 0.0, y: top, width: self.width, height: self.height - top }, 0.0);
-        if line.state == State::Struck || line.line.is_replacement {
+        if line.state == State::Disabled || line.line.is_replacement {
             self.shapes.insert(first_shape, area.fill(Colour::DangerTint));
         } else if line.is_lit {
             self.shapes.insert(first_shape, area.fill(Colour::Accent).opacity(0.1));
@@ -145,7 +145,7 @@ impl ListingDrawing {
 
     /// Writes a line's values at the right, and below its text if that ends too late.
     fn add_values(&mut self, line: &ListingLine, text_end: f64) {
-        let values = format!("{}{}", line.verdict, line.says);
+        let values = format!("{}{}", line.verdict, line.values);
         let colour = state_colour(line.state);
         let right = self.width - PADDING;
         let start = right - SMALL.width(&values);
@@ -229,7 +229,7 @@ fn fact_part(part: &FactPart) -> (Shape, f64) {
 const fn state_colour(state: State) -> Colour {
     match state {
         State::Yes | State::Ran => Colour::Accent,
-        State::Waits => Colour::Warning,
-        State::No | State::Skipped | State::Struck => Colour::Muted,
+        State::Waiting => Colour::Warning,
+        State::No | State::Skipped | State::Disabled => Colour::Muted,
     }
 }

@@ -14,7 +14,7 @@ use crate::panel::table::{COMMAND_PADDING, COMMAND_SIZE, GAP, SideColumn, Stack}
 use crate::panel::{Cell, LogRow};
 use core::ops::Range;
 use raft::{Index, LogPosition, NodeId, Term};
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::RoleKind;
 
 /// The text in place of a missing value.
@@ -80,8 +80,8 @@ impl LogsDrawing<'_> {
     #[must_use]
     pub fn heading(&self, column: SideColumn) -> &str {
         match column {
-            SideColumn::Commit => say!(self.language, "commit"),
-            SideColumn::Store => say!(self.language, "store"),
+            SideColumn::Commit => text!(self.language, "commit"),
+            SideColumn::Store => text!(self.language, "store"),
             SideColumn::Pinned(position, _) => self.pinned.get(position).map_or("", |it| &it.name),
         }
     }
@@ -197,8 +197,8 @@ impl LogsDrawing<'_> {
 
         let room = self.width(place.columns.clone()) - 2.0 * GAP;
         let forms = [
-            say!(self.language, "logs-conflicts-with", server = leader.id),
-            say!(self.language, "logs-conflict").to_owned(),
+            text!(self.language, "logs-conflicts-with", server = leader.id),
+            text!(self.language, "logs-conflict").to_owned(),
         ];
         // These words have many narrow letters.
         let note = forms.into_iter().find(|form| 0.93 * Font::SMALL.width(form) <= room);
@@ -236,7 +236,7 @@ impl LogsDrawing<'_> {
             marks.push(CellMark::Term);
         }
         marks.push(CellMark::Snapshot(range));
-        let title = say!(self.language, "compacted", index = last.index, term = last.term);
+        let title = text!(self.language, "compacted", index = last.index, term = last.term);
         CellDrawing { columns, term: last.term, title, marks }
     }
 
@@ -254,14 +254,14 @@ impl LogsDrawing<'_> {
         let LogColumn { first, last } = stack.held;
         let mut cell = self.entry(last_entry, position..position + 1);
         cell.title =
-            say!(self.language, "logs-stack", first = first, last = last, entry = cell.title);
+            text!(self.language, "logs-stack", first = first, last = last, entry = cell.title);
         cell.marks.retain(|mark| {
             matches!(mark, CellMark::Committed | CellMark::Unsynced | CellMark::Conflicting)
         });
 
         let mut text = MORE.to_owned();
         if last < self.panel.table.columns[position].last {
-            let ends = [say!(self.language, "logs-to", index = last), format!("–{last}")];
+            let ends = [text!(self.language, "logs-to", index = last), format!("–{last}")];
             text = ends.into_iter().find(|end| self.fits(end, 0..1)).unwrap_or(text);
         }
 
@@ -276,18 +276,18 @@ impl LogsDrawing<'_> {
 
     fn entry(&self, entry: &Cell, columns: Range<usize>) -> CellDrawing {
         let language = self.language;
-        let term = say!(language, "term", term = entry.term.0);
+        let term = text!(language, "term", term = entry.term.0);
         let mut words = vec![entry.label.as_str(), &term];
         if !entry.is_committed {
-            words.push(say!(language, "uncommitted"));
+            words.push(text!(language, "uncommitted"));
         }
 
         let mut marks = Vec::new();
         for (applies, mark, word) in [
-            (entry.is_committed, CellMark::Committed, say!(language, "committed")),
-            (!entry.is_durable, CellMark::Unsynced, say!(language, "not-durable")),
-            (entry.conflicts, CellMark::Conflicting, say!(language, "conflicts")),
-            (entry.is_corrupt, CellMark::Corrupt, say!(language, "mark.disk-corrupt")),
+            (entry.is_committed, CellMark::Committed, text!(language, "committed")),
+            (!entry.is_durable, CellMark::Unsynced, text!(language, "not-durable")),
+            (entry.conflicts, CellMark::Conflicting, text!(language, "conflicts")),
+            (entry.is_corrupt, CellMark::Corrupt, text!(language, "mark.disk-corrupt")),
             (entry.is_configuration, CellMark::Configuration, ""),
         ] {
             if applies {

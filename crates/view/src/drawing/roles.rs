@@ -15,7 +15,7 @@ use crate::panel::roles::RolesPanel;
 use boxes::role_box;
 use labels::{Label, sentence};
 use scenario::typography::join;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::{RoleKind, Transition, TransitionCount};
 
 const ARROWHEAD: &str = "M3 0-5-3.8v7.6Z";
@@ -155,8 +155,8 @@ fn description(
         .map(|role| role.map_or("", |role| language.part("standing", role.id(), 0)));
     let causes = Label::new(pair, taken, true, language).whole();
     let last_use = match latest(taken) {
-        Some(last) => join([&sentence(last, panel, language), say!(language, "edge-hint")]),
-        None => say!(language, "edge-never").to_owned(),
+        Some(last) => join([&sentence(last, panel, language), text!(language, "edge-hint")]),
+        None => text!(language, "edge-never").to_owned(),
     };
     format!("{causes} ({}). {last_use}", format!("{from} → {to}").trim_start())
 }

@@ -6,7 +6,7 @@ use super::shape::Shape;
 use crate::geometry::sites::{HEADING, MAX_LABELLED, PADDING, SiteBox};
 use crate::geometry::{Anchor, Point, Ring, path};
 use crate::panel::sites::SiteDetails;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::{ServerFault, Sites};
 
 /// The lines, the boxes over them, and the round trips over both.
@@ -44,7 +44,7 @@ fn round_trip(details: &SiteDetails, (one, other): (usize, usize), language: Lan
     let text = details.settings.round_trip(one, other).to_string();
     let font = Font::SMALL;
     let background = Shape::centred_rect(font.width(&text) + 8.0, 16.0, 4.0).fill(Colour::Panel);
-    let title = say!(language, "site-round-trip", time = text);
+    let title = text!(language, "site-round-trip", time = text);
     let label = Shape::text(text, Point::new(0.0, 4.0), font, Colour::Muted);
     Shape::group(vec![background, label]).marked(Mark::RoundTrip).titled(&title)
 }
@@ -88,9 +88,9 @@ fn fault(
     let is_alone = details.separations(site) + 1 == details.settings.len();
     let is_minority = details.majority != Some(site.position());
     match details.failed.iter().find(|(failed, _)| failed == site) {
-        Some((_, ServerFault::Frozen)) => Some(say!(language, "frozen")),
-        Some(_) => Some(say!(language, "site-down")),
-        None if is_alone && is_minority => Some(say!(language, "cut-off")),
+        Some((_, ServerFault::Frozen)) => Some(text!(language, "frozen")),
+        Some(_) => Some(text!(language, "site-down")),
+        None if is_alone && is_minority => Some(text!(language, "cut-off")),
         None => None,
     }
 }

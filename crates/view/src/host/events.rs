@@ -39,7 +39,8 @@ pub enum Told {
         /// The number of the record.
         record: u64,
         /// The event in one sentence of the page's language.
-        says: String,
+        #[serde(rename = "says")]
+        text: String,
     },
     /// A property broke.
     Violation {
@@ -58,7 +59,8 @@ pub enum Told {
     /// Something could not be done, or not be shown as it was asked for.
     Error {
         /// The message in one sentence of the page's language.
-        says: String,
+        #[serde(rename = "says")]
+        message: String,
     },
 }
 
@@ -82,7 +84,7 @@ impl Teller {
         }
         let error = notice.filter(|it| it.is_error).map(|it| it.text.clone());
         if self.error != error {
-            news.extend(error.clone().map(|says| Told::Error { says }));
+            news.extend(error.clone().map(|text| Told::Error { message: text }));
             self.error = error;
         }
         news
@@ -126,7 +128,7 @@ impl Teller {
         news.extend(new.into_iter().map(|record| Told::Record {
             time: ms(record.time),
             record: record.number,
-            says: headline(store.timeline(), record, store.language),
+            text: headline(store.timeline(), record, store.language),
         }));
         self.record = Some(here);
     }

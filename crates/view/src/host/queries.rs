@@ -10,7 +10,7 @@ use crate::state::store::Store;
 use crate::text::decimal::decimal;
 use json_types::ServerSummary;
 use scenario::limits::MAX_TIME;
-use scenario::{described, say};
+use scenario::{described, text};
 use serde::{Deserialize, Serialize};
 use sim::Time;
 
@@ -79,7 +79,7 @@ impl Asked {
         let needs_run =
             !matches!(self.ask, Question::Open | Question::Set | Question::Press | Question::Reset);
         if needs_run && let Some(error) = store.embed_error() {
-            return Err(error.say(store.language));
+            return Err(error.text(store.language));
         }
         let msg = match self.ask {
             Question::Play => (!store.is_moving()).then_some(Msg::PlayOrPause),
@@ -95,7 +95,7 @@ impl Asked {
         let embed = store.embedded.as_ref().map(|embedded| &embedded.embed);
         match msg {
             Some(msg) if embed.is_some_and(|embed| !embed.accepts(&msg.clone())) => {
-                Err(say!(store.language, "only-to-look-at").to_owned())
+                Err(text!(store.language, "only-to-look-at").to_owned())
             }
             msg => Ok(msg),
         }
@@ -104,14 +104,14 @@ impl Asked {
     fn time(&self, store: &Store) -> Result<Time, String> {
         let micros = decimal(&self.with, 3).filter(|micros| *micros <= MAX_TIME.0);
         let found = self.with.as_str();
-        let wrong = || say!(store.language, "mistake", expected = "0 … 86400000", found = found);
+        let wrong = || text!(store.language, "mistake", expected = "0 … 86400000", found = found);
         micros.map(Time).ok_or_else(wrong)
     }
 
     fn action(&self, store: &Store) -> Result<Msg, String> {
         let world = store.timeline().world();
         let actions = scenario::actions(&self.with, world)
-            .map_err(|error| error.say_in_full(store.language))?;
+            .map_err(|error| error.full_text(store.language))?;
 
         // An action on a site succeeds if any of its parts does.
         let mut possible = Vec::new();
@@ -133,7 +133,7 @@ impl Asked {
     fn open(&self, store: &Store) -> Result<Msg, String> {
         match scenario::open_built_in(self.with.as_bytes()) {
             Ok(_) => Ok(Msg::Fragment(self.with.clone())),
-            Err(error) => Err(error.say(store.language)),
+            Err(error) => Err(error.text(store.language)),
         }
     }
 
@@ -141,7 +141,7 @@ impl Asked {
         let (name, value) = self.with.split_once('=').unwrap_or((&self.with, ""));
         let tried = Embed::default().set(name, value);
         let wrong = |expected: String| {
-            say!(store.language, "bad-option", name = name, expected = expected, found = value)
+            text!(store.language, "bad-option", name = name, expected = expected, found = value)
         };
         tried.map_err(wrong).map(|()| Msg::Option(name.to_owned(), value.to_owned()))
     }

@@ -3,24 +3,24 @@
 use crate::state::figure::FigureMsg;
 use crate::state::store::Store;
 use scenario::typography::join;
-use scenario::{Attempt, Language, Obstacle, say};
+use scenario::{Attempt, Language, Obstacle, text};
 use serde::Serialize;
 
 /// The message for a click on the button at this position, or the reason why there is none.
 pub(super) fn click(store: &Store, position: &str) -> Result<FigureMsg, String> {
     let position = position.parse().unwrap_or(usize::MAX);
     let Some(task) = TaskView::of(store).filter(|it| position < it.buttons.len()) else {
-        return Err(say!(store.language, "task-no-button").to_owned());
+        return Err(text!(store.language, "task-no-button").to_owned());
     };
     let Some(attempt) = store.clickable_attempt() else {
-        return Err(say!(store.language, "task-playing").to_owned());
+        return Err(text!(store.language, "task-playing").to_owned());
     };
 
     match attempt.obstacle(position) {
         None => Ok(FigureMsg::Click(position)),
         // At a dead end, one button's own reason does not help.
-        Some(_) if task.stuck => Err(task.says),
-        Some(Obstacle::Used) => Err(say!(store.language, "task-used").to_owned()),
+        Some(_) if task.stuck => Err(task.status),
+        Some(Obstacle::Used) => Err(text!(store.language, "task-used").to_owned()),
         Some(Obstacle::Refused(why)) => Err(playback::refusal(&why, store.language)),
     }
 }
@@ -34,7 +34,8 @@ pub struct TaskView {
     /// The closing sentence; may be empty.
     pub conclusion: String,
     /// The text that is shown: one of those two, or the sentence about a wrong choice.
-    pub says: String,
+    #[serde(rename = "says")]
+    pub status: String,
     /// True from the end of a winning turn to the next click.
     pub won: bool,
     /// True if `says` is about a wrong choice or a dead end.
@@ -46,11 +47,13 @@ pub struct TaskView {
     /// The number of clicks since the start.
     pub clicks: u32,
     /// The positions of the buttons that were clicked since the start.
-    pub pressed: Vec<u32>,
+    #[serde(rename = "pressed")]
+    pub clicked: Vec<u32>,
     /// The buttons.
     pub buttons: Vec<ButtonView>,
     /// The label of Start again.
-    pub again: &'static str,
+    #[serde(rename = "again")]
+    pub restart_label: &'static str,
 }
 
 /// One button.
@@ -78,29 +81,31 @@ impl TaskView {
         let wrong_choice = if playing { None } else { attempt.wrong_choice() };
 
         let mut says = match wrong_choice.map(|choice| choice.text.read(language)) {
-            Some(text) if stuck => join([text, say!(language, "task-again")]),
+            Some(text) if stuck => join([text, text!(language, "task-again")]),
             Some(text) => text.to_owned(),
-            None if stuck => join([say!(language, "task-dead-end"), say!(language, "task-again")]),
+            None if stuck => {
+                join([text!(language, "task-dead-end"), text!(language, "task-again")])
+            }
             None if won && !conclusion.is_empty() => conclusion.to_owned(),
             None => goal.to_owned(),
         };
         // Otherwise the turn would seem to undo the win.
         if store.embedded.as_ref().is_some_and(|it| it.has_restarted) && !won {
-            says = say!(language, "task-restarted", sentence = says);
+            says = text!(language, "task-restarted", sentence = says);
         }
 
         Some(Self {
             goal: goal.to_owned(),
             conclusion: conclusion.to_owned(),
-            says,
+            status: says,
             won,
             missed: stuck || wrong_choice.is_some(),
             stuck,
             playing,
             clicks: clicks as u32,
-            pressed: attempt.clicks.iter().map(|position| *position as u32).collect(),
+            clicked: attempt.clicks.iter().map(|position| *position as u32).collect(),
             buttons: buttons(attempt, store.clickable_attempt(), language),
-            again: say!(language, "start-again"),
+            restart_label: text!(language, "start-again"),
         })
     }
 }

@@ -2,7 +2,7 @@
 
 use super::clock::clock;
 use crate::state::store::Store;
-use scenario::say;
+use scenario::text;
 use sim::{Branch, BranchId};
 
 /// One branch.
@@ -40,12 +40,12 @@ impl BranchView {
                     let number = place + 1;
                     let clock = clock(at);
                     let action = scenario::mark(action, language);
-                    say!(language, "branch", number = number, clock = clock, act = action)
+                    text!(language, "branch", number = number, clock = clock, act = action)
                 }
                 (None, Some((_, at, _)), None) => {
-                    say!(language, "branch-without-act", number = place + 1, clock = clock(at))
+                    text!(language, "branch-without-act", number = place + 1, clock = clock(at))
                 }
-                (None, None, _) => say!(language, "main-branch").to_owned(),
+                (None, None, _) => text!(language, "main-branch").to_owned(),
             },
             name: store.play.name_of(BranchId(place)).cloned().unwrap_or_default(),
             depth: depth(branch),

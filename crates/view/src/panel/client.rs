@@ -9,7 +9,7 @@ use crate::state::store::Store;
 use crate::text::words;
 use crate::text::words::Language;
 use raft::{NodeId, RequestId};
-use scenario::say;
+use scenario::text;
 use sim::ReadMethod;
 
 /// The console, and the requests so far. It is empty for an imported log.
@@ -42,7 +42,10 @@ impl ClientPanel {
         let requests = requests::latest(store);
         Self {
             input: console.input.clone(),
-            error: console.error.as_ref().map(|error| wrong(error, &console.input, store.language)),
+            error: console
+                .error
+                .as_ref()
+                .map(|error| error_text(error, &console.input, store.language)),
             target: console.target,
             reads: if offers_reads { Some(console.reads) } else { None },
             overwritten: overwritten_requests(store, &requests),
@@ -62,17 +65,17 @@ impl ClientPanel {
 }
 
 /// The mistake in the typed text, as a sentence.
-fn wrong(error: &ConsoleError, input: &str, language: Language) -> String {
+fn error_text(error: &ConsoleError, input: &str, language: Language) -> String {
     match error {
         ConsoleError::NoSuchCommand => {
             if let Some(command) = suggestion(input) {
-                return say!(language, "console.did-you-mean", command = command);
+                return text!(language, "console.did-you-mean", command = command);
             }
             let commands = usages().collect::<Vec<_>>().join(", ");
-            say!(language, "console.no-such-command", commands = commands)
+            text!(language, "console.no-such-command", commands = commands)
         }
-        ConsoleError::Wrong { expected } => {
-            say!(language, "console.wrong-count", expected = expected)
+        ConsoleError::Syntax { expected } => {
+            text!(language, "console.wrong-count", expected = expected)
         }
         ConsoleError::Refused(refusal) => words::refusal(refusal, language),
     }

@@ -6,7 +6,7 @@ use crate::state::groups::Composing;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use raft::{NodeId, NodeSet};
-use scenario::say;
+use scenario::text;
 use sim::{Action, LinkAction, MemberAction, ServerAction};
 
 /// A selection of several servers.
@@ -40,16 +40,16 @@ impl Composer {
         let (hint, makes) = match composing {
             Composing::Partition(groups) => {
                 let action = LinkAction::Partition(groups.groups().to_vec()).into();
-                let cut = item(store, say!(language, "cut"), "Enter", vec![action]);
-                (say!(language, "partition-hint"), vec![Item { is_harm: true, ..cut }])
+                let cut = item(store, text!(language, "cut"), "Enter", vec![action]);
+                (text!(language, "partition-hint"), vec![Item { is_harm: true, ..cut }])
             }
             Composing::Members(seats) => {
                 let action = MemberAction::SetMembers(seats.members()).into();
-                let change = item(store, say!(language, "change"), "Enter", vec![action]);
-                (say!(language, "members-hint"), vec![change])
+                let change = item(store, text!(language, "change"), "Enter", vec![action]);
+                (text!(language, "members-hint"), vec![change])
             }
             Composing::Servers(seats) => {
-                (say!(language, "several-hint"), group_actions(store, seats.chosen()))
+                (text!(language, "several-hint"), group_actions(store, seats.chosen()))
             }
         };
         Some(Self { of: composing.of(), parts: composing.parts(), hint, makes })

@@ -202,7 +202,7 @@ fn of_log(log: &OpenLog, language: Language) -> Vec<Why> {
         record: moment.record,
         time: clock::brief(moment.time),
         term: moment.state.term,
-        headline: messages::says(log, moment, language),
+        headline: messages::notable_fact(log, moment, language),
         reasons: Vec::new(),
         detail: log.trace.line(moment.line).chars().take(MAX_LETTERS).collect(),
     };

@@ -5,7 +5,7 @@ use crate::state::store::Store;
 use playback::OpenLog;
 use playback::messages::{profile_name, summary};
 use scenario::typography::{colon, comma};
-use scenario::{Departure, Language, Profile, modifications, say, site_mark};
+use scenario::{Departure, Language, Profile, modifications, site_mark, text};
 use sim::{Action, ENGINE_VERSION, Settings, SiteAction};
 
 /// The bar on top.
@@ -62,17 +62,17 @@ fn badge(store: &Store, modifications: Option<&str>) -> String {
     let settings = store.timeline().world().settings();
     let mut parts = Vec::from_iter(playback::messages::table::unknown_logs(settings, language));
     if store.is_start_impossible {
-        parts.push(say!(language, "table-start-badge").to_owned());
+        parts.push(text!(language, "table-start-badge").to_owned());
     }
 
     let protocol = if store.code().is_some() {
-        say!(language, "own-badge")
+        text!(language, "own-badge")
     } else if modifications.is_some() {
-        say!(language, "modified-raft")
+        text!(language, "modified-raft")
     } else if settings.raft.paxos {
-        say!(language, "paxos-badge")
+        text!(language, "paxos-badge")
     } else {
-        say!(language, "standard-raft")
+        text!(language, "standard-raft")
     };
     parts.push(match modifications {
         Some(list) => [protocol, colon(language), list].concat(),
@@ -98,12 +98,12 @@ pub(crate) fn other_settings(settings: &Settings, language: Language) -> Vec<Str
         }
     }
     if !settings.sites.is_empty() {
-        parts.push(say!(language, "site-count", count = settings.sites.len()));
+        parts.push(text!(language, "site-count", count = settings.sites.len()));
     }
 
     for Departure { is_of_raft, difference: what } in scenario::departures(&others) {
         if what == "manual on" {
-            parts.push(say!(language, "mode-badge").to_owned());
+            parts.push(text!(language, "mode-badge").to_owned());
         } else if !is_of_raft && what != "paxos on" {
             parts.push(what);
         }
@@ -114,14 +114,14 @@ pub(crate) fn other_settings(settings: &Settings, language: Language) -> Vec<Str
 fn undo(store: &Store) -> Option<String> {
     let language = store.language;
     if store.editor.as_ref().is_some_and(|it| !it.undo.is_empty()) {
-        return Some(say!(language, "undo-change").to_owned());
+        return Some(text!(language, "undo-change").to_owned());
     }
     let kept = || store.play.last_actions().map(Label::Actions);
     Some(match store.past.changes.last().map(|it| it.label.clone()).or_else(kept)? {
-        Label::Actions(actions) => say!(language, "undo-act", act = marks(store, &actions)),
-        Label::Answer => say!(language, "undo-answer").to_owned(),
-        Label::Run => say!(language, "undo-hint").to_owned(),
-        Label::Other => say!(language, "undo-change").to_owned(),
+        Label::Actions(actions) => text!(language, "undo-act", act = marks(store, &actions)),
+        Label::Answer => text!(language, "undo-answer").to_owned(),
+        Label::Run => text!(language, "undo-hint").to_owned(),
+        Label::Other => text!(language, "undo-change").to_owned(),
     })
 }
 
@@ -154,5 +154,5 @@ fn of_log(log: &OpenLog, language: Language) -> Header {
 
 /// The name of the log; pasted lines have none of their own.
 pub(super) fn title(log: &OpenLog, language: Language) -> String {
-    if log.name.is_empty() { say!(language, "log-paste").to_owned() } else { log.name.clone() }
+    if log.name.is_empty() { text!(language, "log-paste").to_owned() } else { log.name.clone() }
 }

@@ -7,7 +7,7 @@ use core::mem::{Discriminant, discriminant};
 use playback::messages::{StateReport, ViolationSummary, activity};
 use playback::{Condition, Health, Outcome, Repair};
 use raft::RequestId;
-use scenario::say;
+use scenario::text;
 use scenario::typography::join;
 use sim::WorkingLeader;
 
@@ -74,13 +74,13 @@ impl Headline {
 
         let property = language.part("property", chain.violation.property.id(), 0);
         let replay = store.replay_label(&violation);
-        self.sentence = say!(language, "story-violated", property = property);
+        self.sentence = text!(language, "story-violated", property = property);
         self.repairs = replay
             .map(|label| (label.to_owned(), Msg::Violation(ViolationMsg::Replay)))
             .into_iter()
             .collect();
         self.definition = Some([violation.sentence, violation.section].join(" "));
-        self.other = violation.says;
+        self.other = violation.text;
         self.is_violation = true;
         self.is_interim = false;
     }
@@ -89,7 +89,7 @@ impl Headline {
         let language = store.language;
         let mut repairs = Vec::new();
         if only_needs_time(store, report) {
-            repairs.push((say!(language, "health-play").to_owned(), Msg::PlayOrPause));
+            repairs.push((text!(language, "health-play").to_owned(), Msg::PlayOrPause));
         }
         for (label, actions) in &report.remedies {
             repairs.push((label.clone(), Msg::ActAll(actions.clone())));

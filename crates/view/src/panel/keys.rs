@@ -18,7 +18,7 @@ pub struct Row {
     /// The keys as the help writes them.
     pub shown: &'static str,
     /// The effect, as a line of the language file.
-    pub means: Line,
+    pub description: Line,
     /// The browser's names of the keys; a server's number, of one digit or two, is `#`.
     keys: &'static [&'static str],
     meaning: Meaning,
@@ -36,13 +36,13 @@ enum Meaning {
 pub const TABLE: &[Row] = &[
     Row {
         shown: "space",
-        means: line("key-play"),
+        description: line("key-play"),
         keys: &[" "],
         meaning: InLab(|_| Some(Msg::PlayOrPause)),
     },
     Row {
         shown: "← →",
-        means: line("key-step"),
+        description: line("key-step"),
         keys: &["ArrowLeft", "ArrowRight"],
         meaning: InLab(|Keystroke { key, .. }| {
             Some(if key == "ArrowLeft" { Msg::StepBack } else { Msg::StepForward })
@@ -50,7 +50,7 @@ pub const TABLE: &[Row] = &[
     },
     Row {
         shown: "Home End",
-        means: line("key-start"),
+        description: line("key-start"),
         keys: &["Home", "End"],
         meaning: InLab(|Keystroke { key, .. }| {
             Some(if key == "Home" { Msg::ToStart } else { Msg::ToEnd })
@@ -58,7 +58,7 @@ pub const TABLE: &[Row] = &[
     },
     Row {
         shown: "PageUp PageDown",
-        means: line("key-leap"),
+        description: line("key-leap"),
         keys: &["PageUp", "PageDown"],
         meaning: InLab(|Keystroke { key, .. }| {
             Some(Msg::Leap(if key == "PageUp" { -LEAP } else { LEAP }))
@@ -66,16 +66,18 @@ pub const TABLE: &[Row] = &[
     },
     Row {
         shown: "Shift ← →",
-        means: line("key-pan"),
+        description: line("key-pan"),
         keys: &["Shift+ArrowLeft", "Shift+ArrowRight"],
         meaning: InLab(|Keystroke { key, .. }| {
             Some(Msg::Pan(if key.ends_with("Left") { -LEAP } else { LEAP }))
         }),
     },
-    Row { shown: "1 … 25", means: line("key-select"), keys: &["#"], meaning: InLab(number) },
+    Row {
+        shown: "1 … 25", description: line("key-select"), keys: &["#"], meaning: InLab(number)
+    },
     Row {
         shown: "c",
-        means: line("key-crash"),
+        description: line("key-crash"),
         keys: &["c"],
         meaning: InLab(|now| {
             Some(Msg::Act(ServerAction::Crash(selected_server(now.store)?.node().id()).into()))
@@ -83,7 +85,7 @@ pub const TABLE: &[Row] = &[
     },
     Row {
         shown: "r",
-        means: line("key-restart"),
+        description: line("key-restart"),
         keys: &["r"],
         meaning: InLab(|now| {
             Some(Msg::Act(ServerAction::Restart(selected_server(now.store)?.node().id()).into()))
@@ -91,7 +93,7 @@ pub const TABLE: &[Row] = &[
     },
     Row {
         shown: "z",
-        means: line("key-freeze"),
+        description: line("key-freeze"),
         keys: &["z"],
         meaning: InLab(|now| {
             let server = selected_server(now.store)?;
@@ -103,7 +105,7 @@ pub const TABLE: &[Row] = &[
     },
     Row {
         shown: "t",
-        means: line("key-timeout"),
+        description: line("key-timeout"),
         keys: &["t"],
         meaning: InLab(|now| {
             let server = selected_server(now.store)?;
@@ -122,19 +124,19 @@ pub const TABLE: &[Row] = &[
     },
     Row {
         shown: ";",
-        means: line("key-next-message"),
+        description: line("key-next-message"),
         keys: &[";"],
         meaning: InMode(key_modes::next_message),
     },
     Row {
         shown: ":",
-        means: line("key-next-link"),
+        description: line("key-next-link"),
         keys: &[":"],
         meaning: InMode(key_modes::next_link),
     },
     Row {
         shown: "x",
-        means: line("key-drop"),
+        description: line("key-drop"),
         keys: &["x"],
         meaning: InLab(|now| {
             Some(Msg::Act(MessageAction::Drop(now.store.selected.message()?).into()))
@@ -142,51 +144,53 @@ pub const TABLE: &[Row] = &[
     },
     Row {
         shown: "p",
-        means: line("key-partition"),
+        description: line("key-partition"),
         keys: &["p"],
         meaning: InLab(|now| Some(composed(now.store, Composed::Partition))),
     },
     Row {
         shown: "a",
-        means: line("key-members"),
+        description: line("key-members"),
         keys: &["a"],
         meaning: InLab(|now| Some(composed(now.store, Composed::Members))),
     },
-    Row { shown: "p, 1 … 25", means: line("key-sides"), keys: &[], meaning: InLab(|_| None) },
-    Row { shown: "p, Enter", means: line("key-cut"), keys: &[], meaning: InLab(|_| None) },
+    Row {
+        shown: "p, 1 … 25", description: line("key-sides"), keys: &[], meaning: InLab(|_| None)
+    },
+    Row { shown: "p, Enter", description: line("key-cut"), keys: &[], meaning: InLab(|_| None) },
     Row {
         shown: "g",
-        means: line("key-several"),
+        description: line("key-several"),
         keys: &["g"],
         meaning: InLab(|now| Some(composed(now.store, Composed::Servers))),
     },
     Row {
         shown: "h",
-        means: line("key-heal"),
+        description: line("key-heal"),
         keys: &["h"],
         meaning: InLab(|_| Some(Msg::Act(LinkAction::Heal().into()))),
     },
     Row {
         shown: "e E",
-        means: line("key-election"),
+        description: line("key-election"),
         keys: &["e", "E"],
         meaning: InLab(|Keystroke { key, .. }| Some(Msg::Jump(Jump::Election, key == "e"))),
     },
     Row {
         shown: "m M",
-        means: line("key-commit"),
+        description: line("key-commit"),
         keys: &["m", "M"],
         meaning: InLab(|Keystroke { key, .. }| Some(Msg::Jump(Jump::Commit, key == "m"))),
     },
     Row {
         shown: "f F",
-        means: line("key-fault"),
+        description: line("key-fault"),
         keys: &["f", "F"],
         meaning: InLab(|Keystroke { key, .. }| Some(Msg::Jump(Jump::Fault, key == "f"))),
     },
     Row {
         shown: ", .",
-        means: line("key-speed"),
+        description: line("key-speed"),
         keys: &[",", "<", ".", ">"],
         meaning: InLab(|Keystroke { key, store, .. }| {
             let place = match key {
@@ -198,7 +202,7 @@ pub const TABLE: &[Row] = &[
     },
     Row {
         shown: "+ − 0",
-        means: line("key-zoom"),
+        description: line("key-zoom"),
         keys: &["+", "=", "-", "_", "0"],
         meaning: InLab(|Keystroke { key, .. }| {
             Some(match key {
@@ -210,25 +214,25 @@ pub const TABLE: &[Row] = &[
     },
     Row {
         shown: "/ i",
-        means: line("key-console"),
+        description: line("key-console"),
         keys: &["/", "i"],
         meaning: InLab(|_| Some(Msg::FocusConsole)),
     },
     Row {
         shown: "s",
-        means: line("key-share"),
+        description: line("key-share"),
         keys: &["s"],
         meaning: InLab(|_| Some(Msg::Open(Opening::Share))),
     },
     Row {
         shown: "l",
-        means: line("key-lessons"),
+        description: line("key-lessons"),
         keys: &["l"],
         meaning: InLab(|_| Some(Msg::Open(Opening::Lessons))),
     },
     Row {
         shown: "n N",
-        means: line("key-note"),
+        description: line("key-note"),
         keys: &["n", "N"],
         meaning: InLab(|Keystroke { key, .. }| {
             Some(if key == "n" { Msg::NextNote } else { Msg::PreviousNote })
@@ -236,67 +240,77 @@ pub const TABLE: &[Row] = &[
     },
     Row {
         shown: "b",
-        means: line("key-branches"),
+        description: line("key-branches"),
         keys: &["b"],
         meaning: InLab(|_| Some(Msg::Open(Opening::Branches))),
     },
     Row {
         shown: "v",
-        means: line("key-turn"),
+        description: line("key-turn"),
         keys: &["v"],
         meaning: InLab(|_| Some(Msg::SwapPair)),
     },
     Row {
         shown: "d",
-        means: line("key-difference"),
+        description: line("key-difference"),
         keys: &["d"],
         meaning: InLab(|_| Some(Msg::ToDifference)),
     },
     Row {
         shown: "k",
-        means: line("key-manual"),
+        description: line("key-manual"),
         keys: &["k"],
         meaning: InMode(key_modes::toggle_manual_mode),
     },
     Row {
         shown: "↑ ↓, Enter, D",
-        means: line("key-pending"),
+        description: line("key-pending"),
         keys: &["ArrowUp", "ArrowDown", "Enter", "D", " "],
         meaning: InMode(key_modes::pending_messages),
     },
     Row {
         shown: "A",
-        means: line("key-add-note"),
+        description: line("key-add-note"),
         keys: &["A", "Escape"],
         meaning: InMode(key_modes::note),
     },
     Row {
         shown: "L",
-        means: line("key-edit"),
+        description: line("key-edit"),
         keys: &["L"],
         meaning: InMode(|_| Some(Msg::EditTable(Edit::Open))),
     },
-    Row { shown: "q", means: line("key-what-if"), keys: &["q"], meaning: InMode(key_modes::ask) },
+    Row {
+        shown: "q",
+        description: line("key-what-if"),
+        keys: &["q"],
+        meaning: InMode(key_modes::ask),
+    },
     Row {
         shown: "w",
-        means: line("key-present"),
+        description: line("key-present"),
         keys: &["w", "Escape", "PageUp", "PageDown", "ArrowLeft", "ArrowRight", " "],
         meaning: InMode(key_modes::present),
     },
-    Row { shown: "u", means: line("key-undo"), keys: &["u"], meaning: InLab(|_| Some(Msg::Undo)) },
+    Row {
+        shown: "u",
+        description: line("key-undo"),
+        keys: &["u"],
+        meaning: InLab(|_| Some(Msg::Undo)),
+    },
     Row {
         shown: "?",
-        means: line("key-help"),
+        description: line("key-help"),
         keys: &["?"],
         meaning: InLab(|_| Some(Msg::Open(Opening::Help))),
     },
     Row {
         shown: "o",
-        means: line("key-settings"),
+        description: line("key-settings"),
         keys: &["o"],
         meaning: InLab(|_| Some(Msg::OpenTool(Tool::Settings))),
     },
-    Row { shown: "Esc", means: line("key-close"), keys: &["Escape"], meaning: InLab(escape) },
+    Row { shown: "Esc", description: line("key-close"), keys: &["Escape"], meaning: InLab(escape) },
 ];
 
 /// The factor by which one press changes the length of the timeline.
@@ -439,7 +453,7 @@ const TOGETHER_MS: f64 = 900.0;
 /// The lines of the help dialog.
 #[must_use]
 pub(crate) fn help(language: Language) -> Vec<(&'static str, String)> {
-    TABLE.iter().map(|row| (row.shown, language.say(row.means).to_owned())).collect()
+    TABLE.iter().map(|row| (row.shown, language.text(row.description).to_owned())).collect()
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use crate::state::store::Store;
 use crate::state::user_code::exercise_after;
 use crate::tools::find::question::state::FIGURE_8;
 use playback::Lesson;
-use scenario::{Language, Word};
+use scenario::{GlossaryTerm, Language};
 
 /// The current note of a lesson, and the offers around it.
 #[derive(Clone, Debug, PartialEq)]
@@ -34,7 +34,7 @@ pub struct LessonPanel {
     /// the reader is meant to act.
     pub is_left: bool,
     /// The words of Raft that the lesson uses here for the first time.
-    pub words: Vec<Word>,
+    pub words: Vec<GlossaryTerm>,
     /// The address of the exercise that comes after it.
     pub exercise: Option<String>,
     /// True if the stage can show it.
@@ -60,7 +60,7 @@ impl LessonPanel {
             if is_last { lesson.scenario.teaching.section.clone() } else { String::new() };
         let mut title = lesson.scenario.title.read(store.language);
         if title.is_empty() && store.story.pace.is_some() {
-            title = scenario::say!(store.language, "watch-title");
+            title = scenario::text!(store.language, "watch-title");
         }
 
         let is_embedded = store.embedded.is_some();
@@ -88,8 +88,10 @@ impl LessonPanel {
 }
 
 /// The words of Raft that the current note uses, and no earlier one.
-pub(crate) fn new_words(lesson: &Lesson, language: Language) -> Vec<Word> {
+pub(crate) fn new_words(lesson: &Lesson, language: Language) -> Vec<GlossaryTerm> {
     let notes = lesson.scenario.notes.iter().take(lesson.place + 1);
     let texts: Vec<&str> = notes.map(|note| note.text.read(language)).collect();
-    texts.split_last().map_or(Vec::new(), |(text, before)| Word::first_said(text, before, language))
+    texts
+        .split_last()
+        .map_or(Vec::new(), |(text, before)| GlossaryTerm::first_used(text, before, language))
 }

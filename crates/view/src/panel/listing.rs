@@ -53,7 +53,7 @@ pub struct ListingLine {
     /// `yes`, `no` or `waits` in the reader's language, with a comma if values follow; may be empty.
     pub verdict: String,
     /// The values; may be empty.
-    pub says: String,
+    pub values: String,
     /// True for the chosen line, or else for the one that decided.
     pub is_lit: bool,
     /// True within a skipped block, which a small screen leaves out.

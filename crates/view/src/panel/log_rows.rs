@@ -7,7 +7,7 @@ use crate::text::words::Language;
 use playback::messages::{Concern, command, entry};
 use playback::{Observed, OpenLog, Seen, messages};
 use raft::{Entry, Index, Log, LogPosition, Node, NodeId, Payload, Progress, Role, Term};
-use scenario::say;
+use scenario::text;
 use sim::{RoleKind, Server, World};
 
 /// One server's log.
@@ -198,10 +198,10 @@ fn of_log(log: &OpenLog, servers: &[Seen], columns: &[LogColumn]) -> Vec<LogRow>
     let leaders = servers.iter().filter(|server| server.role == RoleKind::Leader);
     let leader = leaders.max_by_key(|server| server.term).and_then(|server| state(server.id));
     // An entry that a crashed server saved is committed if another one knows that.
-    let is_saved = |index: Index, place: log_reader::Place| {
+    let is_saved = |index: Index, place: log_reader::EntryId| {
         let known = servers.iter().filter_map(|it| state(it.id)).filter(|it| index <= it.commit);
         let mut places = known.filter_map(|it| log.trace.entry(it.log, index));
-        places.any(|theirs| theirs.place == place)
+        places.any(|theirs| theirs.id == place)
     };
     let row = |server: &Seen| {
         let is_down = server.role == RoleKind::Down;
@@ -218,9 +218,9 @@ fn of_log(log: &OpenLog, servers: &[Seen], columns: &[LogColumn]) -> Vec<LogRow>
                 brief: command::short(entry.command),
                 is_configuration: false,
                 is_committed: Index(index) <= state.commit
-                    || is_down && is_saved(Index(index), entry.place),
+                    || is_down && is_saved(Index(index), entry.id),
                 is_durable: true,
-                conflicts: is_rival && theirs.is_some_and(|theirs| theirs.place != entry.place),
+                conflicts: is_rival && theirs.is_some_and(|theirs| theirs.id != entry.id),
                 is_corrupt: false,
             })
         };
@@ -281,8 +281,8 @@ pub(super) fn stored(server: &Server, language: Language) -> String {
     let sessions = running.machine().sessions().iter().map(|(session, _)| session.to_string());
     let parts = [
         together(keys.chain(more), " "),
-        lines.map(|lines| say!(language, "journal-kept", lines = lines)),
-        together(sessions, ", ").map(|all| say!(language, "sessions-kept", sessions = all)),
+        lines.map(|lines| text!(language, "journal-kept", lines = lines)),
+        together(sessions, ", ").map(|all| text!(language, "sessions-kept", sessions = all)),
     ];
     together(parts.into_iter().flatten(), " · ").unwrap_or_default()
 }

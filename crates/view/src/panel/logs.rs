@@ -8,7 +8,7 @@ use crate::state::writes::NextWrite;
 use playback::messages::Narrator;
 use playback::{Gaps, Observed};
 use raft::{Index, NodeId};
-use scenario::say;
+use scenario::text;
 use std::ops::RangeInclusive;
 
 /// The log table, and the badges of the properties.
@@ -67,7 +67,7 @@ impl LogsPanel {
         let language = store.language;
         let world = store.timeline().world();
         let exception = world.program_faults().first().map(|fault| {
-            say!(language, "own-stopped", server = fault.server, handler = fault.value.handler)
+            text!(language, "own-stopped", server = fault.server, handler = fault.value.handler)
         });
 
         let narrator = Narrator::of(&store.play, language);

@@ -4,7 +4,7 @@ use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::messages::{fault_label, setting_label};
 use raft::{NodeId, NodeSet};
-use scenario::say;
+use scenario::text;
 use sim::{Clock, Link, LinkFault, NetworkFault, Server, ServerFault, Settings, World};
 
 /// A mark on a server or a link. A healthy one has none.
@@ -87,7 +87,7 @@ impl ServerMarks {
         for fault in ServerFault::of(server) {
             marks.add_mark(fault);
             if fault == ServerFault::Frozen && queued > 0 {
-                marks.labels.push(say!(language, "frozen-with", count = queued));
+                marks.labels.push(text!(language, "frozen-with", count = queued));
             } else {
                 marks.labels.extend(fault_label(fault, language));
             }

@@ -77,7 +77,7 @@ pub use pair::Names;
 pub use pending::{Pending, PendingMessage};
 pub use pins::{Pinned, PinnedCard, PinnedVariable};
 pub(crate) use playback::messages::ViolationSummary;
-pub use playback::messages::{LeftOutView, LineView, LogFile, StepKind, StepView};
+pub use playback::messages::{LineView, LogFile, SkippedLinesView, StepKind, StepView};
 pub use question::{AimView, AnswerView, GoalView, QuestionView};
 pub use requests::{RequestState, RequestView};
 pub use roles::RolesPanel;

@@ -5,7 +5,7 @@ use super::pending::oldest_first;
 use crate::state::store::Store;
 use playback::OpenLog;
 use raft::{NodeId, Term, Timer};
-use scenario::say;
+use scenario::text;
 use sim::{Duration, Fate, InFlight, MessageId, MessageKind, Time, World};
 
 /// The part that moves between two records: a component sets it by hand, without a redraw.
@@ -45,7 +45,7 @@ impl Motion {
         }
         let mut motion = Self::of_run(store.timeline().world());
         if let Some(number) = store.play.step_number() {
-            motion.clock = say!(store.language, "step-number", number = number);
+            motion.clock = text!(store.language, "step-number", number = number);
         }
         motion
     }

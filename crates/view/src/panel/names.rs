@@ -1,7 +1,7 @@
 //! The names that the servers of an imported log have there.
 
 use crate::state::store::Store;
-use playback::messages::is_usual;
+use playback::messages::is_named_by_number;
 use raft::NodeId;
 
 /// The names that differ from S1, S2 and so on. A simulated run has none.
@@ -11,7 +11,7 @@ pub struct ServerNames(Vec<(NodeId, String)>);
 impl ServerNames {
     pub(super) fn of(store: &Store) -> Self {
         let Some(trace) = store.open_trace() else { return Self::default() };
-        let unusual = trace.servers().iter().filter(|(id, name)| !is_usual(*id, name));
+        let unusual = trace.servers().iter().filter(|(id, name)| !is_named_by_number(*id, name));
         Self(unusual.cloned().collect())
     }
 

@@ -6,7 +6,7 @@ use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::text::words::Language;
 use scenario::limits::{MAX_NOTES, MAX_TEXT_BYTES};
-use scenario::say;
+use scenario::text;
 use scenario::typography::{colon, join};
 use sim::InitialLogs;
 
@@ -22,7 +22,7 @@ pub struct NoticeView {
 impl NoticeView {
     /// The error about work that the browser could not store.
     pub(crate) fn of_unsaved(store: &Store) -> Self {
-        Self { is_error: true, text: say!(store.language, "not-stored").to_owned() }
+        Self { is_error: true, text: text!(store.language, "not-stored").to_owned() }
     }
 
     /// The warning about an unfair comparison, unless it was dismissed or the Compare tool shows it.
@@ -36,44 +36,44 @@ impl NoticeView {
     pub(crate) fn of(notice: &Notice, store: &Store) -> Self {
         let language = store.language;
         let (is_error, text) = match notice {
-            Notice::NotOpened(error) if store.embedded.is_some() => (true, error.say(language)),
+            Notice::NotOpened(error) if store.embedded.is_some() => (true, error.text(language)),
             Notice::NotOpened(error) => {
-                let why = error.say(language);
-                (true, join([&why, say!(language, "fresh-instead")]))
+                let why = error.text(language);
+                (true, join([&why, text!(language, "fresh-instead")]))
             }
-            Notice::BadWord(word) => (true, say!(language, "bad-word", word = word)),
+            Notice::BadViewOption(word) => (true, text!(language, "bad-word", word = word)),
             Notice::BadOptions(errors) => (true, bad_options(errors, language)),
             Notice::NoteTooLong => {
-                (true, say!(language, "note-too-long", most = MAX_TEXT_BYTES, notes = MAX_NOTES))
+                (true, text!(language, "note-too-long", most = MAX_TEXT_BYTES, notes = MAX_NOTES))
             }
             Notice::NotCopied => (
                 false,
-                say!(
+                text!(
                     language,
                     "table-not-copied",
                     servers = InitialLogs::MAX_SERVERS,
                     entries = InitialLogs::MAX_ENTRIES
                 ),
             ),
-            Notice::DraftKept => (false, say!(language, "draft-kept").to_owned()),
-            Notice::BranchesLeft => (false, say!(language, "branches-left").to_owned()),
-            Notice::NotSaved => (true, say!(language, "page-not-saved").to_owned()),
+            Notice::DraftKept => (false, text!(language, "draft-kept").to_owned()),
+            Notice::BranchesReplaced => (false, text!(language, "branches-left").to_owned()),
+            Notice::NotSaved => (true, text!(language, "page-not-saved").to_owned()),
             Notice::NoLink(error) => (true, scenario::explain_link_error(error, language)),
-            Notice::Run(remark) => (true, remark.say(language)),
+            Notice::Run(notice) => (true, notice.text(language)),
             Notice::LogRefused(limit) => (true, playback::messages::log_refusal(*limit, language)),
             Notice::NothingFound(jump, forward) => {
                 let way = if *forward { "later" } else { "before" };
                 let sentence = scenario::row_text(language, "nothing-found", jump.id(), way);
                 (false, sentence.to_owned())
             }
-            Notice::Refused(why) => (true, say!(language, "not-done", why = why)),
+            Notice::Refused(why) => (true, text!(language, "not-done", why = why)),
             Notice::BadLine(text) => (true, text.clone()),
             Notice::Overwrite(text) | Notice::LineMissed(text) | Notice::Replay(text) => {
                 (false, text.clone())
             }
             Notice::Word(word) => {
                 let name = word.forms(language).next().unwrap_or_default();
-                (false, [name, colon(language), word.says(language)].concat())
+                (false, [name, colon(language), word.definition(language)].concat())
             }
         };
         Self { is_error, text }
@@ -82,7 +82,7 @@ impl NoticeView {
 
 fn bad_options(errors: &[OptionError], language: Language) -> String {
     let one = |OptionError { name, expected, found }: &OptionError| {
-        say!(language, "bad-option", name = name, expected = expected, found = found)
+        text!(language, "bad-option", name = name, expected = expected, found = found)
     };
     join(errors.iter().map(one))
 }

@@ -4,7 +4,7 @@ use super::clock;
 use crate::text::words::Language;
 use playback::Playback;
 use playback::messages::run_names;
-use scenario::{say, written};
+use scenario::{action_text, text};
 use sim::{Branch, Refusal, SkippedAction, World};
 
 /// The names of two runs.
@@ -64,9 +64,9 @@ pub(crate) fn skipped<'a>(
 
 pub(crate) fn renumbered(play: &Playback, language: Language) -> impl Iterator<Item = String> {
     play.timeline().renumbered().map(move |timed| {
-        let action = written(&timed.action);
+        let action = action_text(&timed.action);
         let clock = clock::clock(timed.at);
-        say!(language, "compare-renumbered", act = action, clock = clock)
+        text!(language, "compare-renumbered", act = action, clock = clock)
     })
 }
 
@@ -89,8 +89,8 @@ pub(crate) fn warning(play: &Playback, language: Language) -> Option<String> {
 pub(crate) fn skipped_action(name: &str, left_out: &SkippedAction, language: Language) -> String {
     let SkippedAction { time, action, refusal, .. } = left_out;
     let why = scenario::why_not(refusal, language);
-    let action = written(action);
-    say!(
+    let action = action_text(action);
+    text!(
         language,
         "compare-left-out",
         name = name,

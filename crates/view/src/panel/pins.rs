@@ -5,7 +5,7 @@ use super::pending::{fields, previewed};
 use super::requests::{self, RequestState};
 use crate::state::store::Store;
 use raft::NodeId;
-use scenario::{Language, Pin, Variable, say};
+use scenario::{Language, Pin, Variable, text};
 use sim::{MessageId, Server, World};
 
 /// The pinned values at one moment.
@@ -86,7 +86,7 @@ impl Pinned {
         }
         let is_pipelined = pins.contains(&Pin::Variable(Variable::NextIndex))
             && world.settings().user_servers.is_none();
-        Self { pins, footnote: is_pipelined.then(|| say!(language, "pin-pipelined")), ..pinned }
+        Self { pins, footnote: is_pipelined.then(|| text!(language, "pin-pipelined")), ..pinned }
     }
 }
 
@@ -119,10 +119,10 @@ fn message(store: &Store, id: MessageId) -> PinnedCard {
     let flight = flights.find(|it| it.id == id && it.record <= timeline.record());
     let flying = timeline.world().messages().find(|it| it.id == id).map(|it| it.message.clone());
     let state = match (&flying, flight) {
-        (Some(_), _) => say!(language, "pin-in-flight"),
-        (None, Some(flight)) if flight.arrived => say!(language, "pin-delivered"),
-        (None, Some(_)) => say!(language, "pin-lost"),
-        (None, None) => say!(language, "pin-unsent"),
+        (Some(_), _) => text!(language, "pin-in-flight"),
+        (None, Some(flight)) if flight.arrived => text!(language, "pin-delivered"),
+        (None, Some(_)) => text!(language, "pin-lost"),
+        (None, None) => text!(language, "pin-unsent"),
     };
     let message = flying.or_else(|| timeline.sent_message(flight?.record, id));
     PinnedCard {
@@ -141,8 +141,8 @@ fn reply(store: &Store, number: Option<u64>) -> PinnedCard {
     let Some(status) =
         all.filter(|it| number.is_none_or(|number| it.id.0 == number)).max_by_key(|it| it.id)
     else {
-        let ends = say!(store.language, "panel.client").to_owned();
-        let state = say!(store.language, "pin-no-request").to_owned();
+        let ends = text!(store.language, "panel.client").to_owned();
+        let state = text!(store.language, "pin-no-request").to_owned();
         return PinnedCard { pin, ends, text: String::new(), state, request: None };
     };
     let view = requests::view(store, status);
@@ -155,8 +155,8 @@ pub(super) fn variable_name(world: &World, variable: Variable, language: Languag
     let is_leaders = matches!(variable, Variable::NextIndex | Variable::MatchIndex);
     let leader = if is_leaders { world.leader() } else { None };
     match leader {
-        Some(leader) => say!(language, "pin-of-leader", server = leader, name = variable.name()),
-        None if variable == Variable::Store => say!(language, "store").to_owned(),
+        Some(leader) => text!(language, "pin-of-leader", server = leader, name = variable.name()),
+        None if variable == Variable::Store => text!(language, "store").to_owned(),
         None => variable.name().to_owned(),
     }
 }

@@ -4,7 +4,7 @@ use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::Lesson;
 use raft::NodeId;
-use scenario::{Choice, progress, say};
+use scenario::{Choice, progress, text};
 
 /// A question with its answers.
 #[derive(Clone, Debug, PartialEq)]
@@ -47,7 +47,7 @@ pub struct GoalView {
 #[derive(Clone, Debug, PartialEq)]
 pub struct AimView {
     /// The fact.
-    pub says: String,
+    pub text: String,
     /// True if it holds.
     pub is_reached: bool,
     /// The state in a few words; may be empty.
@@ -118,8 +118,8 @@ fn label(choice: &Choice, language: Language) -> String {
     match choice {
         Choice::Server(id) => scenario::server_name(*id, language),
         Choice::Number(number) => number.to_string(),
-        Choice::Yes => say!(language, "yes").to_owned(),
-        Choice::No => say!(language, "no").to_owned(),
+        Choice::Yes => text!(language, "yes").to_owned(),
+        Choice::No => text!(language, "no").to_owned(),
         Choice::Phrase(text) => text.read(language).to_owned(),
     }
 }
@@ -131,7 +131,7 @@ impl GoalView {
         let aim = |aim: &scenario::Aim| {
             let state = progress(aim, store.timeline().world(), language);
             let is_reached = state.is_reached || lesson.reached.is_some();
-            AimView { says: aim.say(language), is_reached, state: state.state }
+            AimView { text: aim.text(language), is_reached, state: state.state }
         };
         Some(Self {
             text: goal.text.read(language).to_owned(),

@@ -7,7 +7,7 @@ use playback::Wait;
 use playback::messages::Narrator;
 use playback::messages::entry::{changed, short};
 use raft::{LogPosition, NodeId, RequestId};
-use scenario::say;
+use scenario::text;
 use sim::quorum::servers_where;
 use sim::story::{Attempts, WriteHistory, WriteState, holders};
 use sim::{
@@ -87,7 +87,7 @@ pub(crate) fn view(store: &Store, request: &ClientRequest) -> RequestView {
             // In steps, so that a request that waits is not drawn anew at every frame.
             let waited = store.timeline().now().since(request.sent_at).0;
             let took = duration_text(Duration(waited / STEP * STEP));
-            (RequestState::Pending, say!(language, "pending").to_owned(), took)
+            (RequestState::Pending, text!(language, "pending").to_owned(), took)
         }
         RequestStatus::Watching(watched) => {
             text = with_last(text, &request.operation, watched);
@@ -112,7 +112,7 @@ pub(crate) fn view(store: &Store, request: &ClientRequest) -> RequestView {
     };
     if let ClientOperation::Read(_, by) = request.operation {
         let by = language.part("choice", by.id(), 0);
-        text = say!(language, "read-by", text = text, by = by);
+        text = text!(language, "read-by", text = text, by = by);
     }
 
     let retry: Action = CallerAction::Retry(request.id, Target::Leader).into();
@@ -127,7 +127,7 @@ pub(crate) fn view(store: &Store, request: &ClientRequest) -> RequestView {
             narrator.attempts(&attempts)
         }
         Some((write, WriteState::Committed)) if state == RequestState::Unknown => {
-            Some(say!(language, "unknown-committed-hint", index = write.entry.index))
+            Some(text!(language, "unknown-committed-hint", index = write.entry.index))
         }
         Some((_, WriteState::Appended | WriteState::Committed)) | None => None,
     };
@@ -146,16 +146,16 @@ const fn is_read(operation: &ClientOperation) -> bool {
 /// The position of the request's entry, and its cost.
 fn detail(request: &ClientRequest, spent: Option<RequestCost>, language: Language) -> String {
     let entry = request.entry.map(|LogPosition { term, index }| {
-        say!(language, "request-entry", index = index, term = term)
+        text!(language, "request-entry", index = index, term = term)
     });
     let cost = spent.map(|RequestCost { messages, bytes, disk_writes, batch_size: together }| {
         let cost = if messages == 0 && disk_writes == 0 {
-            say!(language, "request-free").to_owned()
+            text!(language, "request-free").to_owned()
         } else {
             let writes = disk_writes;
-            say!(language, "request-cost", messages = messages, bytes = bytes, writes = writes)
+            text!(language, "request-cost", messages = messages, bytes = bytes, writes = writes)
         };
-        let shared = (1 < together).then(|| say!(language, "request-shared", entries = together));
+        let shared = (1 < together).then(|| text!(language, "request-shared", entries = together));
         [Some(cost), shared].into_iter().flatten().collect::<Vec<_>>().join("; ")
     });
     let lines: Vec<String> = entry.into_iter().chain(cost).collect();
@@ -163,16 +163,16 @@ fn detail(request: &ClientRequest, spent: Option<RequestCost>, language: Languag
         return lines.join(" · ");
     }
     match &request.status {
-        RequestStatus::Pending => say!(language, "pending").to_owned(),
+        RequestStatus::Pending => text!(language, "pending").to_owned(),
         RequestStatus::Watching(_)
         | RequestStatus::Completed {
             outcome: Outcome::Failed { .. } | Outcome::Refused | Outcome::Closed(_),
             ..
-        } => say!(language, "request-untold").to_owned(),
+        } => text!(language, "request-untold").to_owned(),
         RequestStatus::Completed {
             outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. } | Outcome::Unknown,
             ..
-        } => say!(language, "request-uncounted").to_owned(),
+        } => text!(language, "request-uncounted").to_owned(),
     }
 }
 
@@ -190,9 +190,9 @@ fn with_last(text: String, operation: &ClientOperation, watched: &WatchState) ->
 /// The number of changes that a watching client received, as text.
 fn watch_event_count(watched: &WatchState, language: Language) -> String {
     match watched.changes {
-        0 => say!(language, "watching.none").to_owned(),
-        1 => say!(language, "watching.one").to_owned(),
-        changes => say!(language, "watching", changes = changes),
+        0 => text!(language, "watching.none").to_owned(),
+        1 => text!(language, "watching.one").to_owned(),
+        changes => text!(language, "watching", changes = changes),
     }
 }
 
@@ -206,7 +206,7 @@ fn operation_text(request: &ClientRequest, language: Language) -> String {
         ClientOperation::Read(key, _) => short(&Command::Get { key: key.clone() }),
         ClientOperation::Watch(key) => format!("watch {key}"),
         ClientOperation::Change(change) => changed(change),
-        ClientOperation::Session => say!(language, "wants-session").to_owned(),
+        ClientOperation::Session => text!(language, "wants-session").to_owned(),
     };
     if request.client != ClientId::FIRST {
         text = format!("{}: {text}", request.client);
@@ -232,34 +232,36 @@ fn outcome_text(
     let is_local = matches!(request.operation, ClientOperation::Read(_, ReadMethod::Local));
     let (state, text) = match outcome {
         Outcome::Acknowledged { response: Response::NoSession, .. } => {
-            (RequestState::Failed, say!(language, "no-session"))
+            (RequestState::Failed, text!(language, "no-session"))
         }
         Outcome::Acknowledged { response: Response::TooLong, .. } => {
-            (RequestState::Failed, say!(language, "refused"))
+            (RequestState::Failed, text!(language, "refused"))
         }
-        Outcome::Read { is_stale: true, .. } => (RequestState::Stale, say!(language, "read-stale")),
-        Outcome::Read { .. } if is_local => (RequestState::Stale, say!(language, "read-local")),
+        Outcome::Read { is_stale: true, .. } => {
+            (RequestState::Stale, text!(language, "read-stale"))
+        }
+        Outcome::Read { .. } if is_local => (RequestState::Stale, text!(language, "read-local")),
         Outcome::Acknowledged { .. } if write.is_some_and(|it| is_in_one_history(store, it)) => {
-            (RequestState::Stale, say!(language, "acknowledged-diverged"))
+            (RequestState::Stale, text!(language, "acknowledged-diverged"))
         }
         Outcome::Acknowledged { .. } if is_undone => {
-            (RequestState::Failed, say!(language, "acknowledged-lost"))
+            (RequestState::Failed, text!(language, "acknowledged-lost"))
         }
         Outcome::Acknowledged { .. } | Outcome::Read { .. } => {
-            (RequestState::Acknowledged, say!(language, "acknowledged"))
+            (RequestState::Acknowledged, text!(language, "acknowledged"))
         }
         Outcome::Failed { leader: Some(leader) } => {
-            return (RequestState::Failed, say!(language, "not-leader", leader = leader));
+            return (RequestState::Failed, text!(language, "not-leader", leader = leader));
         }
         Outcome::Failed { leader: None } => {
-            (RequestState::Failed, say!(language, "not-leader.none"))
+            (RequestState::Failed, text!(language, "not-leader.none"))
         }
-        Outcome::Closed(_) => (RequestState::Unknown, say!(language, "watch-closed")),
-        Outcome::Refused => (RequestState::Failed, say!(language, "refused")),
+        Outcome::Closed(_) => (RequestState::Unknown, text!(language, "watch-closed")),
+        Outcome::Refused => (RequestState::Failed, text!(language, "refused")),
         Outcome::Unknown if state == Some(WriteState::Committed) => {
-            (RequestState::Unknown, say!(language, "unknown-committed"))
+            (RequestState::Unknown, text!(language, "unknown-committed"))
         }
-        Outcome::Unknown => (RequestState::Unknown, say!(language, "unknown")),
+        Outcome::Unknown => (RequestState::Unknown, text!(language, "unknown")),
     };
     (state, text.to_owned())
 }

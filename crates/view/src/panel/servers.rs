@@ -8,7 +8,7 @@ use crate::text::words::Language;
 use playback::Seen;
 use playback::messages::Concern;
 use raft::{Index, NodeId, NodeSet, Role, Term};
-use scenario::say;
+use scenario::text;
 use sim::{Fate, InFlight, RoleKind, Server, Status, World, quorum};
 
 /// A joint configuration: agreement needs a majority of the old and one of the new (thesis §4.3).
@@ -68,7 +68,7 @@ impl ServerView {
     #[must_use]
     pub fn role_name(&self, language: Language) -> &'static str {
         if self.refuses_to_start {
-            say!(language, "stopped")
+            text!(language, "stopped")
         } else if self.role == RoleKind::Learner && !self.is_member {
             language.part("standing", "no-member", 0)
         } else {
@@ -79,8 +79,8 @@ impl ServerView {
     /// Additions to the role.
     #[must_use]
     pub fn role_details(&self, language: Language) -> Vec<String> {
-        let cut_off = self.cut_off.then(|| say!(language, "cut-off").to_owned());
-        let hands_over = self.transfer_target.map(|to| say!(language, "hands-over", server = to));
+        let cut_off = self.cut_off.then(|| text!(language, "cut-off").to_owned());
+        let hands_over = self.transfer_target.map(|to| text!(language, "hands-over", server = to));
         cut_off.into_iter().chain(hands_over).collect()
     }
 
@@ -88,7 +88,7 @@ impl ServerView {
     #[must_use]
     pub fn activities(&self, language: Language) -> Vec<String> {
         let receiving =
-            self.receiving.map(|(place, of)| say!(language, "receiving", place = place, of = of));
+            self.receiving.map(|(place, of)| text!(language, "receiving", place = place, of = of));
         receiving.into_iter().chain(self.faults.iter().cloned()).collect()
     }
 }

@@ -7,7 +7,7 @@ use super::pins::variable_name;
 use crate::geometry::code_width;
 use crate::geometry::folds::{Landmarks, LogColumn, MIN_SLOTS, zoomed};
 use crate::state::store::Store;
-use playback::messages::is_usual;
+use playback::messages::is_named_by_number;
 use playback::{Observed, Seen, messages};
 use raft::{Body, Index, NodeId, Term};
 use scenario::{Pin, Variable};
@@ -304,7 +304,7 @@ impl TableWidths {
     fn new(store: &Store, shown: &Observed<'_>, width: f64) -> Self {
         // The names of an imported log take the place of its store.
         let names = store.open_trace().map_or(&[][..], |trace| trace.servers());
-        let has_names = names.iter().any(|(id, name)| !is_usual(*id, name));
+        let has_names = names.iter().any(|(id, name)| !is_named_by_number(*id, name));
         let name = if has_names {
             IMPORTED_NAME.min(width / 4.0)
         } else if shown.servers.iter().any(|server| server.id.number() > 9) {

@@ -7,7 +7,7 @@ use crate::state::store::Store;
 use crate::state::window::Window;
 use crate::text::words::Language;
 use raft::{NodeId, Term};
-use scenario::say;
+use scenario::text;
 use sim::{
     Action, Duration, Flight, History, Mark, MarkKind, Marker, MessageKind, RoleKind, Time,
     TimedAction, is_routine,
@@ -320,7 +320,7 @@ pub(super) fn markers(store: &Store, window: Window) -> Vec<MarkerView> {
 fn first_difference(store: &Store, window: Window) -> Option<MarkerView> {
     let time = store.play.pair()?.divergence.found()?.at;
     let is_to_come = store.timeline().now() < time;
-    let label = say!(store.language, "compare-first").to_owned();
+    let label = text!(store.language, "compare-first").to_owned();
     let kind = MarkerKind::Difference;
     (window.from <= time && time <= window.to()).then_some(MarkerView {
         time,
@@ -370,10 +370,10 @@ fn mark(mark: &Mark, language: Language) -> Option<(MarkerKind, String)> {
         Mark::Action(it) | Mark::RandomFault(it) => (kind(it), scenario::mark(it, language)),
         // An imported log may state no term.
         Mark::Election(server, raft::Term(0)) => {
-            (MarkerKind::Election, say!(language, "leads-no-term", server = server))
+            (MarkerKind::Election, text!(language, "leads-no-term", server = server))
         }
         Mark::Election(server, term) => {
-            (MarkerKind::Election, say!(language, "leads", server = server, term = term))
+            (MarkerKind::Election, text!(language, "leads", server = server, term = term))
         }
         Mark::Violation(property) => {
             (MarkerKind::Violation, language.part("property", property.id(), 0).to_owned())

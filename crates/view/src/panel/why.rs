@@ -7,7 +7,7 @@ use crate::tools::story::view::StoryView;
 use crate::tools::views::Views;
 use crate::tools::violation::view::ViolationView;
 use playback::messages::ViolationSummary;
-use scenario::say;
+use scenario::text;
 use std::rc::Rc;
 
 /// The story, the last records, the algorithm, or a violation.
@@ -64,10 +64,10 @@ impl WhyPanel {
 fn hint(store: &Store) -> &'static str {
     let language = store.language;
     if store.play.is_manual() {
-        say!(language, "why-empty-manual")
+        text!(language, "why-empty-manual")
     } else if store.play.log().is_none() && store.play.record() > 0 {
-        say!(language, "why-uneventful")
+        text!(language, "why-uneventful")
     } else {
-        say!(language, "why-empty")
+        text!(language, "why-empty")
     }
 }

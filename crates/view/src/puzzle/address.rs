@@ -3,7 +3,7 @@
 use super::{BuiltIn, LEVELS};
 use crate::site::PUZZLES;
 use scenario::{
-    Game, Language, Level, Move, OpenError, ends_address, open_built_in, puzzle_in, say, unescaped,
+    Game, Language, Level, Move, OpenError, ends_address, open_built_in, puzzle_in, text, unescaped,
 };
 use std::fmt;
 
@@ -57,7 +57,7 @@ impl Address {
         let run = BuiltIn::find(&self.level).map_or(self.level.as_str(), |level| level.text);
         let scenario = match open_built_in(run.as_bytes()) {
             Ok(opened) => puzzle_in(opened.run),
-            Err(error @ OpenError::Scenario(_)) => return Err(error.say(language)),
+            Err(error @ OpenError::Scenario(_)) => return Err(error.text(language)),
             Err(_) => None,
         };
 
@@ -65,9 +65,9 @@ impl Address {
             const MAX_QUOTED_LETTERS: usize = 40;
             let name: String = self.level.chars().take(MAX_QUOTED_LETTERS).collect();
             let names = LEVELS.each_ref().map(|level| level.name).join(", ");
-            return Err(say!(language, "puzzle-unknown", name = name, names = names));
+            return Err(text!(language, "puzzle-unknown", name = name, names = names));
         };
-        Level::new(scenario).map_err(|error| error.say_in_full(language))
+        Level::new(scenario).map_err(|error| error.full_text(language))
     }
 
     /// The level as scenario text, or with moves the plain run of that game.
@@ -81,7 +81,7 @@ impl Address {
         }
 
         let mut game = Game::new(level.into());
-        game.play_list(&self.moves).map_err(|bad_move| bad_move.say(language))?;
+        game.play_list(&self.moves).map_err(|bad_move| bad_move.text(language))?;
         Ok(scenario::print(&game.scenario()))
     }
 }

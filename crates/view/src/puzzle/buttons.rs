@@ -2,7 +2,7 @@
 
 use crate::text::words::parts;
 use raft::NodeId;
-use scenario::{Game, Language, Move, MoveKind, say};
+use scenario::{Game, Language, Move, MoveKind, text};
 
 /// The button of a move. A move and its inverse share one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub(super) fn of_server(
 
         let [mut label, _, help] = texts(kind, server, language);
         if kind == MoveKind::Isolate && is_offered && game.world().groups().len() > 1 {
-            label = say!(language, "move-isolate-instead").to_owned();
+            label = text!(language, "move-isolate-instead").to_owned();
         }
         buttons.push(MoveButton { action, label, help, is_offered });
     }
@@ -77,16 +77,16 @@ pub(super) fn name(played: Move, game: &Game, language: Language) -> String {
 /// The label, the name and the help of a move.
 fn texts(kind: MoveKind, server: NodeId, language: Language) -> [String; 3] {
     parts(&match kind {
-        MoveKind::Timeout => say!(language, "move-timeout", server = server),
-        MoveKind::Write => say!(language, "move-write", server = server),
-        MoveKind::Read => say!(language, "move-read", server = server),
-        MoveKind::Crash => say!(language, "move-crash", server = server),
-        MoveKind::Restart => say!(language, "move-restart", server = server),
-        MoveKind::Isolate => say!(language, "move-isolate", server = server),
-        MoveKind::Reconnect => say!(language, "move-reconnect", server = server),
-        MoveKind::Stall => say!(language, "move-stall", server = server),
-        MoveKind::Unstall => say!(language, "move-unstall", server = server),
-        MoveKind::Reboot => say!(language, "move-reboot", server = server),
-        MoveKind::Remove => say!(language, "move-remove", server = server),
+        MoveKind::Timeout => text!(language, "move-timeout", server = server),
+        MoveKind::Write => text!(language, "move-write", server = server),
+        MoveKind::Read => text!(language, "move-read", server = server),
+        MoveKind::Crash => text!(language, "move-crash", server = server),
+        MoveKind::Restart => text!(language, "move-restart", server = server),
+        MoveKind::Isolate => text!(language, "move-isolate", server = server),
+        MoveKind::Reconnect => text!(language, "move-reconnect", server = server),
+        MoveKind::Stall => text!(language, "move-stall", server = server),
+        MoveKind::Unstall => text!(language, "move-unstall", server = server),
+        MoveKind::Reboot => text!(language, "move-reboot", server = server),
+        MoveKind::Remove => text!(language, "move-remove", server = server),
     })
 }

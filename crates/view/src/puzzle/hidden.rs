@@ -1,7 +1,7 @@
 //! The state that a puzzle depends on, and that neither the ring nor the logs show.
 
 use raft::Index;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::{DiskState, Server, World};
 
 /// The sentences about what stalled disks have not written, and about each server's members after a change.
@@ -18,7 +18,12 @@ pub(super) fn hidden_state(world: &World, language: Language) -> Vec<String> {
         if has_changed_members {
             let node = server.node();
             let members = node.configuration().0.voters;
-            sentences.push(say!(language, "puzzle-members", server = node.id(), members = members));
+            sentences.push(text!(
+                language,
+                "puzzle-members",
+                server = node.id(),
+                members = members
+            ));
         }
     }
     sentences
@@ -32,7 +37,7 @@ fn unsynced(server: &Server, language: Language) -> Vec<String> {
     if let Some(candidate) = node.voted_for()
         && (disk.current_term, disk.voted_for) != (node.current_term(), Some(candidate))
     {
-        sentences.push(say!(
+        sentences.push(text!(
             language,
             "puzzle-unsynced-vote",
             server = node.id(),
@@ -43,7 +48,7 @@ fn unsynced(server: &Server, language: Language) -> Vec<String> {
     let mut entries = node.log().iter_from(Index(1));
     if let Some((index, _)) = entries.find(|(index, entry)| !disk.log.contains(*index, entry.term))
     {
-        sentences.push(say!(language, "puzzle-unsynced-log", server = node.id(), index = index));
+        sentences.push(text!(language, "puzzle-unsynced-log", server = node.id(), index = index));
     }
     sentences
 }

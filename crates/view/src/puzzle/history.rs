@@ -4,7 +4,7 @@ use super::buttons;
 use playback::messages::Narrator;
 use raft::Fired;
 use scenario::typography::colon;
-use scenario::{Aim, Game, Language, Move, Turn, explain_violation_in, say};
+use scenario::{Aim, Game, Language, Move, Turn, explain_violation_in, text};
 use sim::story::{EventKind, Row, Step, Subject};
 use sim::{Property, Timeline};
 
@@ -34,7 +34,7 @@ pub fn history(game: &Game, last: u64, language: Language) -> Vec<MoveRow> {
         let narrator = Narrator::of_run(&timeline, language).without_read_methods();
         let mut events = sentences_of(turn, &narrator, game, language);
         if turn.is_skipped {
-            events.insert(0, (before, say!(language, "puzzle-skipped").to_owned()));
+            events.insert(0, (before, text!(language, "puzzle-skipped").to_owned()));
         }
         rows.push(MoveRow { name: buttons::name(turn.played, game, language), events });
     }
@@ -106,7 +106,7 @@ fn sentence(
         &row.event.kind
     {
         let instead = language.part("off", rule.id(), 0);
-        return Some(say!(language, "puzzle-rule-missed", server = server, instead = instead));
+        return Some(text!(language, "puzzle-rule-missed", server = server, instead = instead));
     }
 
     if let EventKind::Violation(violation, _) = &row.event.kind
@@ -116,7 +116,7 @@ fn sentence(
         if game.is_won() && is_in_last_turn {
             return None;
         }
-        return Some(say!(language, "puzzle-other-violation").to_owned());
+        return Some(text!(language, "puzzle-other-violation").to_owned());
     }
     Some(narrator.sentence(row))
 }

@@ -94,6 +94,6 @@ fn has_same_variables(one: &Node, other: &Node) -> bool {
 
 fn reached_line(listing: &Listing, rule: Rule) -> Option<LineId> {
     let mut reached = listing.rows.iter().filter(|row| row.state.is_reached());
-    let row = reached.find(|row| row.line.can_be_struck && row.line.rule == rule)?;
+    let row = reached.find(|row| row.line.can_be_disabled && row.line.rule == rule)?;
     Some(LineId { handler: listing.handler, id: row.line.id })
 }

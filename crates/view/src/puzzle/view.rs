@@ -15,7 +15,7 @@ use crate::run::RunView;
 use crate::tools::algorithm::view::{Pointed, with_values, without_values};
 use raft::NodeId;
 use scenario::typography::join;
-use scenario::{Game, Language, MAX_MOVES, Obstacle, Text, say};
+use scenario::{Game, Language, MAX_MOVES, Obstacle, Text, text};
 use sim_pseudocode::{Handler, Row, State};
 
 /// The part of a visit that is shown.
@@ -84,7 +84,7 @@ impl PuzzleView {
         let instead = language.part("off", game.level.rule.id(), 0);
         let without_rule = match phase {
             Phase::Playing | Phase::Won => {
-                Some(say!(language, "puzzle-without", instead = instead))
+                Some(text!(language, "puzzle-without", instead = instead))
             }
             Phase::Replay => None,
         };
@@ -150,7 +150,7 @@ impl Session {
 
         let text = match self.phase() {
             Phase::Playing => note.map_or(String::new(), |note| {
-                say!(language, "puzzle-start", note = note.text.read(language))
+                text!(language, "puzzle-start", note = note.text.read(language))
             }),
             Phase::Won => goal.reason.read(language).to_owned(),
             Phase::Replay => return self.replay_heading(),
@@ -160,7 +160,7 @@ impl Session {
 
     fn replay_heading(&self) -> [String; 2] {
         let language = self.store.language;
-        let rule = say!(
+        let rule = text!(
             language,
             "puzzle-rule",
             rule = language.part("keeps", self.game.level.rule.id(), 0)
@@ -170,15 +170,15 @@ impl Session {
             // The step can lie before the turn in which its effect shows, and even in the set-up.
             let turns = self.shown_game().turns.iter();
             match turns.filter(|turn| turn.start.1 < rescue.record.number).count() {
-                0 => say!(language, "puzzle-saved-early").to_owned(),
-                number => say!(language, "puzzle-saved", number = number),
+                0 => text!(language, "puzzle-saved-early").to_owned(),
+                number => text!(language, "puzzle-saved", number = number),
             }
         } else if self.store.is_moving() {
-            say!(language, "puzzle-replaying").to_owned()
+            text!(language, "puzzle-replaying").to_owned()
         } else if self.shown_game().is_won() {
-            say!(language, "puzzle-not-saved").to_owned()
+            text!(language, "puzzle-not-saved").to_owned()
         } else {
-            say!(language, "puzzle-saved-somehow").to_owned()
+            text!(language, "puzzle-saved-somehow").to_owned()
         };
         [heading, rule]
     }
@@ -186,17 +186,17 @@ impl Session {
     fn notice(&self) -> Option<String> {
         let language = self.store.language;
         if let Some(bad_move) = &self.bad_move {
-            return Some(say!(language, "puzzle-cut", mistake = bad_move.say(language)));
+            return Some(text!(language, "puzzle-cut", mistake = bad_move.text(language)));
         }
         if self.game.is_won() || self.store.is_moving() {
             return None;
         }
         if self.game.turns.len() == MAX_MOVES {
-            return Some(say!(language, "puzzle-limit", most = MAX_MOVES));
+            return Some(text!(language, "puzzle-limit", most = MAX_MOVES));
         }
         if let Some((button, Obstacle::Refused(why))) = self.game.lost_button() {
             let name = buttons::name(button, &self.game, language);
-            return Some(say!(
+            return Some(text!(
                 language,
                 "puzzle-lost-button",
                 name = name,
@@ -218,9 +218,9 @@ impl Session {
 
         let settings = self.game.world().settings();
         let handler = Handler::ALL.into_iter().find(|handler| {
-            Row::without_values(*handler, settings).iter().any(|row| row.state == State::Struck)
+            Row::without_values(*handler, settings).iter().any(|row| row.state == State::Disabled)
         })?;
-        let title = say!(language, "puzzle-handler", handler = handler.id());
+        let title = text!(language, "puzzle-handler", handler = handler.id());
         Some(ListingView { title, ..without_values(handler, None, &self.store) })
     }
 
@@ -262,13 +262,13 @@ impl Session {
         let is_asked = self.hints_shown > hints.len();
         match self.advice() {
             Some(Advice::Undo(count)) if is_asked || self.notice().is_none() => {
-                hints.push(say!(language, "puzzle-undo", count = count));
+                hints.push(text!(language, "puzzle-undo", count = count));
             }
             Some(Advice::Next(next)) if is_asked => {
                 let name = buttons::name(next, &self.game, language);
-                hints.push(say!(language, "puzzle-next-move", name = name));
+                hints.push(text!(language, "puzzle-next-move", name = name));
             }
-            None if is_asked => hints.push(say!(language, "puzzle-searching").to_owned()),
+            None if is_asked => hints.push(text!(language, "puzzle-searching").to_owned()),
             Some(_) | None => {}
         }
         hints
@@ -279,7 +279,7 @@ fn score(game: &Game, phase: Phase, language: Language) -> String {
     let count = game.turns.len();
     let par = game.level.par();
     match phase {
-        Phase::Playing => say!(language, "puzzle-score", count = count, par = par),
-        Phase::Won | Phase::Replay => say!(language, "puzzle-solved-in", count = count, par = par),
+        Phase::Playing => text!(language, "puzzle-score", count = count, par = par),
+        Phase::Won | Phase::Replay => text!(language, "puzzle-solved-in", count = count, par = par),
     }
 }

@@ -8,7 +8,7 @@ use crate::panel::{RequestState, requests};
 use crate::state::store::Store;
 use crate::text::words::parts;
 use raft::{NodeId, RequestId};
-use scenario::say;
+use scenario::text;
 use sim::{ClientOperation, ClientRequest, Outcome, RequestStatus, Response, Violation};
 
 /// The row of the clients.
@@ -32,17 +32,17 @@ impl Clients {
         violation: Option<Violation>,
     ) -> Self {
         let language = store.language;
-        let [name, caption] = parts(say!(language, "stage-client-lane"));
+        let [name, caption] = parts(text!(language, "stage-client-lane"));
         let is_all_down = stage.servers.iter().all(|it| it.lane == Lane::Down);
         let focus = focus::current(store);
 
         // That nobody can be asked may be the answer to a question.
         let idle = if is_all_down && !step.is_asking {
-            say!(language, "stage-no-server")
+            text!(language, "stage-no-server")
         } else if focus.is_some_and(|focus| focus.has_unsent_request) {
-            say!(language, "stage-unsent")
+            text!(language, "stage-unsent")
         } else {
-            say!(language, "stage-no-request")
+            text!(language, "stage-no-request")
         };
 
         let cards = match focus {
@@ -159,7 +159,7 @@ fn card(store: &Store, server: NodeId, requests: &[&ClientRequest]) -> Option<Cl
         let mut view = views.pop()?;
         if view.state == RequestState::Acknowledged && has_failed(requests[0]) {
             view.state = RequestState::Failed;
-            view.outcome = say!(store.language, "stage-no-effect").to_owned();
+            view.outcome = text!(store.language, "stage-no-effect").to_owned();
         }
         let state = view.state;
         return Some(ClientCard { server, request: view.text, outcome: view.outcome, state });
@@ -169,7 +169,7 @@ fn card(store: &Store, server: NodeId, requests: &[&ClientRequest]) -> Option<Cl
     if let Some(place) = requests.iter().rposition(|request| has_value(request)) {
         let read = views.swap_remove(place);
         let outcome =
-            say!(store.language, "stage-with-others", outcome = read.outcome, count = views.len());
+            text!(store.language, "stage-with-others", outcome = read.outcome, count = views.len());
         return Some(ClientCard { server, request: read.text, outcome, state: read.state });
     }
 
@@ -177,8 +177,8 @@ fn card(store: &Store, server: NodeId, requests: &[&ClientRequest]) -> Option<Cl
     let not_done = views.iter().find(|it| it.state != RequestState::Acknowledged);
     Some(ClientCard {
         server,
-        request: say!(store.language, "stage-requests", count = views.len()),
-        outcome: say!(store.language, "stage-requests-done", count = done),
+        request: text!(store.language, "stage-requests", count = views.len()),
+        outcome: text!(store.language, "stage-requests-done", count = done),
         state: not_done.map_or(RequestState::Acknowledged, |it| it.state),
     })
 }

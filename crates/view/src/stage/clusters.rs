@@ -4,7 +4,7 @@ use super::cluster::Stage;
 use crate::text::words::Language;
 use core::ops::Range;
 use playback::founder;
-use scenario::say;
+use scenario::text;
 use sim::{Action, Server, Timeline, World};
 
 /// Neighbouring servers of one cluster or site.
@@ -23,8 +23,8 @@ pub(super) fn of(timeline: &Timeline, stage: &Stage, language: Language) -> Opti
     let world = timeline.world();
     if !world.recoveries().is_empty() {
         return Some(brackets(world, stage, false, &|server| match founder(world, server) {
-            Some(id) => (id.number(), say!(language, "stage-new-cluster").to_owned()),
-            None => (0, say!(language, "stage-old-cluster").to_owned()),
+            Some(id) => (id.number(), text!(language, "stage-new-cluster").to_owned()),
+            None => (0, text!(language, "stage-old-cluster").to_owned()),
         }));
     }
 

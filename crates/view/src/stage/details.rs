@@ -9,7 +9,7 @@ use crate::state::store::Store;
 use playback::messages::Narrator;
 use playback::removed_servers;
 use scenario::typography::join;
-use scenario::{Circumstances, Marked, explain_violation, say};
+use scenario::{Circumstances, Marked, explain_violation, text};
 
 impl Scene {
     /// Adds the details of an embed or a picture, which follow the time.
@@ -72,14 +72,14 @@ impl Scene {
                 let circumstances = Circumstances::of(world, world.record().number);
                 cause = circumstances.cause(violation.property, language);
                 self.replay = Some(if world.edits().len() == 1 {
-                    say!(language, "broke-without-edit")
+                    text!(language, "broke-without-edit")
                 } else {
-                    say!(language, "broke-without-edits")
+                    text!(language, "broke-without-edits")
                 });
             }
 
             self.violation = Some([
-                say!(language, "stage-violated", property = property),
+                text!(language, "stage-violated", property = property),
                 join([sentence, write, cause.unwrap_or_default()]),
             ]);
         }

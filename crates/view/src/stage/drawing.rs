@@ -15,7 +15,7 @@ use super::scene::{Place, Scene};
 use crate::geometry::code_width;
 use crate::text::words::parts;
 use raft::Index;
-use scenario::{Line, key, say};
+use scenario::{Line, key, text};
 use sim::{Edge, RoleKind};
 
 /// A part of the stage.
@@ -126,7 +126,7 @@ pub enum EntryMark {
 pub fn marks(scene: &Scene) -> Vec<StageMark<'_>> {
     let stage = &scene.stage;
     let language = scene.language;
-    let text = |line| language.say_of(line, &[("needed", &stage.needed), ("all", &stage.voters)]);
+    let text = |line| language.format(line, &[("needed", &stage.needed), ("all", &stage.voters)]);
     let clusters = scene.clusters.as_deref().unwrap_or_default();
     let mut all = Vec::new();
     for (lane, line) in [
@@ -183,7 +183,7 @@ pub fn marks(scene: &Scene) -> Vec<StageMark<'_>> {
     if !scene.hint.is_empty() {
         all.push(StageMark::LeaderPlaceholder(&scene.hint, true));
     } else if stage.leader().is_none() {
-        all.push(StageMark::LeaderPlaceholder(say!(language, "scene.nobody"), false));
+        all.push(StageMark::LeaderPlaceholder(text!(language, "scene.nobody"), false));
     }
     for it in &scene.members {
         all.push(StageMark::Members(it));
@@ -201,17 +201,17 @@ pub fn marks(scene: &Scene) -> Vec<StageMark<'_>> {
 
 /// The name of the logs, which says if they are shortened, and the line below it.
 fn log_heading(scene: &Scene) -> [String; 2] {
-    let [mut name, mut caption] = parts(say!(scene.language, "scene.logs"));
+    let [mut name, mut caption] = parts(text!(scene.language, "scene.logs"));
     if scene.is_shortened {
-        name = say!(scene.language, "scene.logs-last", count = scene.stage.plan.rows);
+        name = text!(scene.language, "scene.logs-last", count = scene.stage.plan.rows);
     } else if scene.stage.first.is_some() {
-        say!(scene.language, "scene.logs-terms").clone_into(&mut name);
+        text!(scene.language, "scene.logs-terms").clone_into(&mut name);
     }
     let mut entries = scene.stage.servers.iter().flat_map(|actor| &actor.log);
     if !scene.involved.is_empty() && entries.any(|entry| entry.is_writing) {
-        say!(scene.language, "scene.logs-hatched").clone_into(&mut caption);
+        text!(scene.language, "scene.logs-hatched").clone_into(&mut caption);
     } else if !scene.commit_indexes.is_empty() {
-        say!(scene.language, "scene.logs-dashed").clone_into(&mut caption);
+        text!(scene.language, "scene.logs-dashed").clone_into(&mut caption);
     }
     [name, caption]
 }
@@ -247,7 +247,7 @@ fn flight(flight: &Flight) -> Vec<FlightMark<'_>> {
     if flight.will_be_lost {
         all.push(FlightMark::Lost);
     }
-    if flight.is_wrong {
+    if flight.is_invalid {
         all.push(FlightMark::Wrong);
     }
     if !flight.label.is_empty() {
@@ -291,9 +291,9 @@ fn server<'a>(scene: &'a Scene, actor: &'a Actor) -> Vec<ServerMark<'a>> {
         Lane::Down => {
             let is_removed = scene.removed.contains(actor.id);
             let state = if is_removed {
-                say!(language, "stage-removed")
+                text!(language, "stage-removed")
             } else {
-                say!(language, "scene.down")
+                text!(language, "scene.down")
             };
             all.push(ServerMark::Down(format!("{} {state}", actor.id)));
         }
@@ -324,7 +324,7 @@ fn server<'a>(scene: &'a Scene, actor: &'a Actor) -> Vec<ServerMark<'a>> {
         all.push(ServerMark::EmptyRow);
     }
     if let Some(row) = actor.next_row.filter(|row| *row < stage.plan.rows) {
-        all.push(ServerMark::NextIndex(row, say!(language, "stage-next"), row < filled));
+        all.push(ServerMark::NextIndex(row, text!(language, "stage-next"), row < filled));
     }
     all
 }

@@ -4,7 +4,7 @@ use super::cluster::Stage;
 use super::lane::Lane;
 use crate::text::words::Language;
 use raft::NodeId;
-use scenario::say;
+use scenario::text;
 use scenario::typography::{colon, comma};
 use sim::{ServerFault, World};
 
@@ -29,7 +29,7 @@ pub(super) fn listed(world: &World, stage: &Stage, language: Language) -> Vec<Li
         let is_above_entries = actor.lane == Lane::Down && !actor.log.is_empty();
         let label = match count {
             1.. if is_above_entries => String::new(),
-            2.. => say!(language, "fault-count", count = count),
+            2.. => text!(language, "fault-count", count = count),
             _ => continue,
         };
 

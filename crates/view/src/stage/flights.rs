@@ -23,7 +23,7 @@ pub struct Flight {
     /// A word beside it; may be empty.
     pub label: String,
     /// True if it is the answer that broke a rule.
-    pub is_wrong: bool,
+    pub is_invalid: bool,
 }
 
 impl Flight {
@@ -63,7 +63,7 @@ impl Flight {
             progress: progress.min(1.0),
             will_be_lost,
             label: String::new(),
-            is_wrong: false,
+            is_invalid: false,
         }
     }
 

@@ -7,7 +7,7 @@ use crate::state::plan::Plan;
 use crate::state::store::Store;
 use playback::messages::{Narrator, StepFocus};
 use raft::Index;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::World;
 use sim::story::Entry;
 
@@ -51,7 +51,7 @@ pub(super) fn apply(focus: &StepFocus, stage: &mut Stage, world: &World, languag
         if let Some((_, candidate)) = focus.votes.iter().find(|(voter, _)| *voter == id)
             && actor.lane != Lane::Down
         {
-            actor.notes = vec![say!(language, "stage-voted", server = candidate)];
+            actor.notes = vec![text!(language, "stage-voted", server = candidate)];
         }
     }
 }

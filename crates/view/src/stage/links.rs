@@ -6,7 +6,7 @@ use crate::geometry::text_width;
 use crate::panel::marks::{Direction, network_faults};
 use crate::text::words::{Language, parts};
 use raft::NodeId;
-use scenario::say;
+use scenario::text;
 use scenario::typography::{colon, comma};
 use sim::World;
 
@@ -70,7 +70,7 @@ impl Links {
             }
         }
 
-        let all_links = say!(language, "stage-all-links");
+        let all_links = text!(language, "stage-all-links");
         let shared =
             network_faults(world, language).map(|(_, labels)| labels.join(comma(language)));
         let is_minority = faulty.len() <= MAX_LISTED && faulty.len() < working.len();
@@ -85,7 +85,7 @@ impl Links {
             return Self { lines: faulty, legend, listed: Some(names.join(comma(language))) };
         }
 
-        let [count, mut text] = parts(&say!(language, "stage-links", count = faulty.len()));
+        let [count, mut text] = parts(&text!(language, "stage-links", count = faulty.len()));
         if let Some(labels) = shared {
             text = [all_links, colon(language), &labels].concat();
             // Without the text that explains them, the lines would pass for the faulty links.
@@ -193,7 +193,7 @@ struct Fault {
 fn fault(world: &World, one: NodeId, other: NodeId, language: Language) -> Option<Fault> {
     let forward = Direction::of(world, one, other, language);
     let backward = Direction::of(world, other, one, language);
-    let cut = say!(language, "stage-link-cut");
+    let cut = text!(language, "stage-link-cut");
     let one_way = |from, to| Fault { text: format!("{from} → {to} {cut}"), names_ends: true };
     match (forward.is_blocked(), backward.is_blocked()) {
         (true, true) => return Some(Fault { text: cut.to_owned(), names_ends: false }),

@@ -6,7 +6,7 @@ use super::lane::Lane;
 use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::{Index, NodeId, Role};
-use scenario::{Marked, Note, say};
+use scenario::{Marked, Note, text};
 use sim::{Command, MessageKind, World};
 
 /// Frames the entries that the sentence names, and gives a refusal its word.
@@ -51,9 +51,9 @@ pub(super) fn light(stage: &mut Stage, sentence: &str, language: Language) {
 
         // Below a term's winner, the bare word would seem to be meant for that one.
         if refusal.kind == MessageKind::VoteDenial && won_term == Some(refusal.term) {
-            server.notes.push(say!(language, "stage-refuses-server", server = refusal.id.to));
+            server.notes.push(text!(language, "stage-refuses-server", server = refusal.id.to));
         } else {
-            server.notes.push(say!(language, "stage-refuses").to_owned());
+            server.notes.push(text!(language, "stage-refuses").to_owned());
         }
     }
 }
@@ -98,7 +98,7 @@ pub(super) fn show_stores(stage: &mut Stage, play: &Playback, language: Language
         let values = running.iter().flat_map(|it| it.store().iter()).take(2);
         let values: Vec<String> = values.map(|(key, value)| format!("{key}={value}")).collect();
         if !values.is_empty() && actor.notes.is_empty() {
-            actor.notes = vec![say!(language, "stage-applied", values = values.join(" "))];
+            actor.notes = vec![text!(language, "stage-applied", values = values.join(" "))];
         }
     }
 }

@@ -3,7 +3,7 @@
 use crate::text::words::Language;
 use core::fmt;
 use raft::{NodeId, NodeSet};
-use scenario::say;
+use scenario::text;
 use sim::World;
 use sim::quorum::{Count, servers_where};
 
@@ -27,12 +27,12 @@ impl Members {
 
         let list = |name, members: NodeSet, count: Count| {
             let sign = if count.is_majority() { " ✓" } else { "" };
-            let sum = say!(language, "note-of", place = count.have, of = count.of) + sign;
+            let sum = text!(language, "note-of", place = count.have, of = count.of) + sign;
             Self { name, all: members.iter().map(|id| (id, holders.contains(id))).collect(), sum }
         };
         vec![
-            list(say!(language, "stage-old"), configuration.outgoing, old),
-            list(say!(language, "stage-new"), configuration.voters, new),
+            list(text!(language, "stage-old"), configuration.outgoing, old),
+            list(text!(language, "stage-new"), configuration.voters, new),
         ]
     }
 }

@@ -19,9 +19,9 @@ use crate::text::words::Language;
 use playback::messages::StateReport;
 use playback::{Health, Lesson, Playback, Wait};
 use raft::Index;
-use scenario::counts::share;
+use scenario::counts::count_of;
 use scenario::typography::{colon, join, reading_length, sentence_end};
-use scenario::{Aim, Marked, Note, Pin, Word, say};
+use scenario::{Aim, GlossaryTerm, Marked, Note, Pin, text};
 use sim::{ClientOperation, Outcome, RequestStatus, RoleKind, WorkingLeader};
 
 /// The picture and its text.
@@ -38,7 +38,7 @@ pub struct Narration {
     /// The rest of the note.
     pub rest: String,
     /// The word that is explained in the place of the rest.
-    pub word: Option<Word>,
+    pub word: Option<GlossaryTerm>,
     /// The last action while a step plays, and the state of the cluster between notes; else the last request of a
     /// client with its outcome, if the note speaks of clients. May be empty.
     pub status: String,
@@ -197,16 +197,16 @@ impl Narration {
         if let Some(reason) = &goal.reached {
             self.above = goal.text.clone();
             self.rest = reason.clone();
-            self.large = say!(language, "stage-done").to_owned();
+            self.large = text!(language, "stage-done").to_owned();
             return;
         }
-        self.above = say!(language, "stage-your-turn").to_owned();
+        self.above = text!(language, "stage-your-turn").to_owned();
         self.large = goal.text.clone();
         self.rest = note.to_owned();
         if let Some((key, value)) = wanted_write(play) {
-            self.scene.offer(say!(language, "stage-send", key = key, value = value), Kind::Repair);
+            self.scene.offer(text!(language, "stage-send", key = key, value = value), Kind::Repair);
         } else if play.timeline().world().leader().is_none() {
-            self.status = say!(language, "stage-no-leader").to_owned();
+            self.status = text!(language, "stage-no-leader").to_owned();
         }
     }
 
@@ -227,14 +227,14 @@ impl Narration {
             };
             if question.is_open {
                 actor.ring = Some(Ring::Asked);
-                *hint = say!(language, "stage-press").to_owned();
+                *hint = text!(language, "stage-press").to_owned();
             } else if answer.is_right {
                 actor.ring = Some(Ring::Right);
             } else if answer.is_yours && is_decided {
                 actor.ring = Some(Ring::Wrong);
             }
             if answer.is_yours {
-                actor.notes = vec![say!(language, "stage-yours").to_owned()];
+                actor.notes = vec![text!(language, "stage-yours").to_owned()];
             }
         }
     }
@@ -263,12 +263,12 @@ pub(crate) fn caption(play: &Playback, language: Language) -> String {
 /// The sentence about who leads.
 fn leadership(stage: &Stage, language: Language) -> String {
     let leads =
-        stage.leaders().map(|it| say!(language, "stage-leads", server = it.id, term = it.term));
+        stage.leaders().map(|it| text!(language, "stage-leads", server = it.id, term = it.term));
     let leads: Vec<String> = leads.collect();
     match stage.servers.iter().find(|it| it.lane == Lane::Candidate) {
         _ if !leads.is_empty() => join(leads),
-        Some(candidate) => say!(language, "stage-asks", server = candidate.id),
-        None => say!(language, "stage-nobody").to_owned(),
+        Some(candidate) => text!(language, "stage-asks", server = candidate.id),
+        None => text!(language, "stage-nobody").to_owned(),
     }
 }
 
@@ -313,7 +313,7 @@ fn turn_caption(store: &Store, stage: &Stage) -> String {
 
     if let Some(lost) = store.embedded.as_ref().and_then(|it| it.lost_write.as_ref()) {
         // The entry that replaced it may be a no-op, which the figure hides.
-        let loss = say!(language, "task-deleted", command = lost.command, servers = lost.servers);
+        let loss = text!(language, "task-deleted", command = lost.command, servers = lost.servers);
         return join([leadership(stage, language), loss]);
     }
 
@@ -327,8 +327,8 @@ fn turn_caption(store: &Store, stage: &Stage) -> String {
     });
     if let Some((request, count)) = waiting.last() {
         let command = requests::view(store, request).text;
-        let copies = share(count, language);
-        return say!(
+        let copies = count_of(count, language);
+        return text!(
             language,
             "task-waits",
             command = command,
@@ -340,7 +340,7 @@ fn turn_caption(store: &Store, stage: &Stage) -> String {
     let candidates = stage.servers.iter().filter(|it| it.role == RoleKind::Candidate);
     match candidates.max_by_key(|it| it.term) {
         Some(it) if stage.leader().is_none() => {
-            say!(language, "task-votes", server = it.id, votes = it.votes, needed = stage.needed)
+            text!(language, "task-votes", server = it.id, votes = it.votes, needed = stage.needed)
         }
         Some(_) | None if WorkingLeader::new(world).current().is_none() => {
             StateReport::of_facts(&health, language).sentence
@@ -361,10 +361,10 @@ fn rejection(store: &Store) -> Option<String> {
 
     let server = request.server;
     if matches!(request.operation, ClientOperation::Change(_)) {
-        return Some(say!(store.language, "task-rejected-change", server = server));
+        return Some(text!(store.language, "task-rejected-change", server = server));
     }
     let command = requests::view(store, request).text;
-    Some(say!(store.language, "task-rejected", server = server, command = command))
+    Some(text!(store.language, "task-rejected", server = server, command = command))
 }
 
 /// The last note, if it is about the shown run, nothing has changed since, and it is not the answer to a question.
@@ -438,6 +438,6 @@ fn last_reply(
     }
 
     let last = client.requests.first()?;
-    let label = say!(language, "panel.client");
+    let label = text!(language, "panel.client");
     Some(format!("{label}{}{} · {}", colon(language), last.text, last.outcome))
 }

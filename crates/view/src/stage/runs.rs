@@ -6,7 +6,7 @@ use crate::panel::{Names, pair};
 use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::Term;
-use scenario::say;
+use scenario::text;
 use sim::{LeaderChange, Time, leaderless};
 
 /// One side of the switch.
@@ -46,11 +46,11 @@ pub(super) fn tabs(
         let violation = step.first_violation(branch, world);
         let summary = if is_later {
             leaders.clear();
-            say!(language, "stage-later", step = first_shown_at + 1)
+            text!(language, "stage-later", step = first_shown_at + 1)
         } else if let Some(violation) = violation {
             language.part("property", violation.property.id(), 0).to_owned()
         } else {
-            say!(
+            text!(
                 language,
                 "stage-leaderless",
                 time = duration_text(leaderless(branch, Time::ZERO, play.now()))

@@ -19,7 +19,7 @@ use playback::messages::fault_label;
 use playback::{Playback, ServerState, removed_servers};
 use raft::{Index, NodeId, NodeSet};
 use scenario::typography::colon;
-use scenario::{key, say};
+use scenario::{key, text};
 use sim::quorum::passes;
 use sim::{Command, EditTarget, RoleKind, ServerFault, World};
 
@@ -168,14 +168,14 @@ impl Scene {
             if actor.lane == Lane::Candidate
                 || actor.lane == Lane::Follower && (is_ahead || has_ambiguous_colour)
             {
-                notes.push(say!(language, "scene.term", term = actor.term.0));
+                notes.push(text!(language, "scene.term", term = actor.term.0));
             }
             actor.notes = notes;
         }
 
         for flight in &mut stage.flights {
             if world.edits_of(EditTarget::Message(flight.id)).next().is_some() {
-                say!(language, "edited").clone_into(&mut flight.label);
+                text!(language, "edited").clone_into(&mut flight.label);
             }
         }
         Self { members: Members::of_joint(world, language), ..Self::plain(stage, language) }
@@ -211,7 +211,7 @@ impl Scene {
     /// `term 2`.
     #[must_use]
     pub fn term(&self, term: raft::Term) -> String {
-        say!(self.language, "scene.term", term = term.0)
+        text!(self.language, "scene.term", term = term.0)
     }
 
     /// The servers in a lane, for a screen reader.
@@ -220,7 +220,7 @@ impl Scene {
         let there = self.stage.servers.iter().filter(|it| it.lane == lane);
         let names: Vec<String> = there.map(|it| it.id.to_string()).collect();
         if names.is_empty() {
-            say!(self.language, "scene.no-server").to_owned()
+            text!(self.language, "scene.no-server").to_owned()
         } else {
             names.join(", ")
         }
@@ -231,7 +231,7 @@ impl Scene {
     pub fn describe(&self, actor: &Actor) -> String {
         let log: Vec<String> = actor.log.iter().map(|it| self.describe_entry(it)).collect();
         let log = if log.is_empty() {
-            say!(self.language, "scene.no-entry").to_owned()
+            text!(self.language, "scene.no-entry").to_owned()
         } else {
             log.join(", ")
         };
@@ -248,7 +248,7 @@ impl Scene {
             ("needed", if self.hides_majority { &"?" } else { &self.stage.needed }),
             ("log", &log),
         ];
-        let mut text = self.language.say_of(key, &values);
+        let mut text = self.language.format(key, &values);
         if !actor.notes.is_empty() {
             text = format!("{text}, {}", actor.note());
         }
@@ -260,7 +260,7 @@ impl Scene {
         } else {
             key!("scene.crash-it")
         };
-        format!("{text}. {}", self.language.say(does))
+        format!("{text}. {}", self.language.text(does))
     }
 
     /// An entry in words, with its term if the picture shows it.
@@ -277,7 +277,7 @@ impl Scene {
     #[must_use]
     pub fn entry(&self, saved: &super::logs::EntryView) -> String {
         if 0 < saved.covers {
-            say!(self.language, "scene.snapshot").to_owned()
+            text!(self.language, "scene.snapshot").to_owned()
         } else if saved.text.is_empty() {
             saved.term.0.to_string()
         } else if let Some(put @ Command::Put { .. }) = &saved.command
@@ -302,7 +302,7 @@ fn lease(world: &World, actor: &Actor, language: Language) -> Option<String> {
     let server = world.server(actor.id)?;
     server.running()?;
     let left = raft::simulation::lease_left(server.node(), server.clock().read(world.now()))?;
-    Some(say!(language, "stage-lease", time = sim::Duration::ms(left.0 / 1_000)))
+    Some(text!(language, "stage-lease", time = sim::Duration::ms(left.0 / 1_000)))
 }
 
 /// The most important fact about a running server that is no fault of its own, and that its lane omits.
@@ -325,9 +325,9 @@ fn remark(
     } else if matches!(actor.role, RoleKind::Learner | RoleKind::PreCandidate) {
         Some(state.name(language))
     } else if !has_borders && is_alone {
-        Some(say!(language, "stage-cut-off"))
+        Some(text!(language, "stage-cut-off"))
     } else if world.edits_of(EditTarget::Server(id)).next().is_some() {
-        Some(say!(language, "edited"))
+        Some(text!(language, "edited"))
     } else {
         None
     }

@@ -3,12 +3,12 @@
 use crate::text::words::Language;
 use core::ops::Range;
 use raft::NodeId;
-use scenario::say;
+use scenario::text;
 
 /// The text with `x = 1` and `3 of 5` each kept on one line.
 #[must_use]
 pub fn unbroken(text: &str, language: Language) -> String {
-    let of = say!(language, "scene.of");
+    let of = text!(language, "scene.of");
     let words = text.split(' ').collect::<Vec<_>>();
     let is_number = |at: usize| {
         words.get(at).and_then(|it| it.bytes().next()).is_some_and(|it| it.is_ascii_digit())

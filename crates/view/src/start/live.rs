@@ -357,7 +357,7 @@ impl Live {
                 ("down", &down),
                 ("value", &value),
             ];
-            language.say_of(key, &[&known, values].concat())
+            language.format(key, &[&known, values].concat())
         };
         match self.caption {
             Caption::Calm => text(key!("scene.calm"), &[]),

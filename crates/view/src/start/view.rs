@@ -6,7 +6,7 @@ use super::{Open, Room, Start};
 use crate::stage::{Button, Kind, Place, Scene, Stage};
 use crate::state::choice::Theme;
 use crate::text::words::{Language, parts};
-use scenario::{key, say};
+use scenario::{key, text};
 
 /// The first screen at a moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -72,7 +72,7 @@ impl View {
             None => {
                 let value = (start.live.value, start.live.is_saved());
                 (
-                    parts(language.say(if value.1 {
+                    parts(language.text(if value.1 {
                         key!("scene.head")
                     } else {
                         key!("scene.head-open")
@@ -86,14 +86,16 @@ impl View {
                 ([question, String::new()], free.map(|live| (live.value, live.is_saved())))
             }
         };
-        let [happened, matters, label] =
-            door.map_or_else(|| parts(&start.live.sentence(language)), |open| told(open, language));
+        let [happened, matters, label] = door.map_or_else(
+            || parts(&start.live.sentence(language)),
+            |open| sentence_parts(open, language),
+        );
         let button = match door {
             None => offer_button(&start.live, language),
             Some(open) if is_playing(open) => None,
             Some(open) if open.is_over => {
                 let label =
-                    if label.is_empty() { say!(language, "scene.next").to_owned() } else { label };
+                    if label.is_empty() { text!(language, "scene.next").to_owned() } else { label };
                 Some((label, Kind::Repair))
             }
             Some(Open { room: Room::Free(_), .. }) => Some((label, Kind::Quiet)),
@@ -139,21 +141,21 @@ impl View {
     #[must_use]
     pub fn course(&self) -> [String; 2] {
         let count = scenario::lessons::ALL.len();
-        parts(&say!(self.language, "scene.course", n = count))
+        parts(&text!(self.language, "scene.course", n = count))
     }
 
     /// The label of the value in the headline.
     #[must_use]
     pub fn next_value(&self) -> String {
         let next = self.value.map_or(1, |(value, _)| value % 9 + 1);
-        say!(self.language, "scene.write", value = next)
+        text!(self.language, "scene.write", value = next)
     }
 }
 
 fn question_text(number: usize, language: Language) -> &'static str {
     let all =
         [key!("scene.door-1"), key!("scene.door-2"), key!("scene.door-3"), key!("scene.door-4")];
-    all.get(number).map_or("", |line| language.say(*line))
+    all.get(number).map_or("", |line| language.text(*line))
 }
 
 const fn is_playing(open: &Open) -> bool {
@@ -172,26 +174,26 @@ const fn heals(open: &Open) -> bool {
 }
 
 /// The sentence of an open question in its parts, the last one for the button.
-fn told(open: &Open, language: Language) -> [String; 3] {
+fn sentence_parts(open: &Open, language: Language) -> [String; 3] {
     let Some((passages, end)) = QUESTIONS.get(open.number) else { return Default::default() };
     match &open.room {
         Room::Free(live) if open.is_over => {
             let key = if live.faults == 0 { key!("scene.break-none") } else { *end };
-            parts(&language.say_of(key, &[("n", &live.faults)]))
+            parts(&language.format(key, &[("n", &live.faults)]))
         }
         Room::Free(live) => {
-            let [happened, matters, label] = parts(say!(language, "scene.break-a"));
+            let [happened, matters, label] = parts(text!(language, "scene.break-a"));
             if !live.is_touched() {
                 return [happened, matters, label];
             }
             let [happened, matters] = parts(&live.sentence(language));
             [happened, matters, label]
         }
-        Room::Played(_) if open.is_over => parts(language.say(*end)),
+        Room::Played(_) if open.is_over => parts(language.text(*end)),
         Room::Played(played) => {
             let place = if played.is_playing { played.done - 1 } else { played.done };
             let line = |it: &Passage| if played.is_playing { it.during } else { it.before };
-            parts(language.say(passages.get(place).map_or(*end, line)))
+            parts(language.text(passages.get(place).map_or(*end, line)))
         }
     }
 }
@@ -205,7 +207,7 @@ fn offer_button(live: &Live, language: Language) -> Option<(String, Kind)> {
         Suggestion::Return(true) => (key!("scene.do-return-all"), Kind::Repair, None),
     };
     let server = server.map(|id| id.to_string()).unwrap_or_default();
-    Some((language.say_of(key, &[("server", &server)]), kind))
+    Some((language.format(key, &[("server", &server)]), kind))
 }
 
 fn doors(start: &Start) -> Vec<Door> {
@@ -216,7 +218,7 @@ fn doors(start: &Start) -> Vec<Door> {
         let lesson = LESSONS.get(number).copied().unwrap_or_default();
         let place = scenario::lessons::ALL.iter().position(|it| it.name == lesson);
         let place = place.map_or(1, |place| place + 1);
-        let text = say!(start.language, "scene.lesson", n = place);
+        let text = text!(start.language, "scene.lesson", n = place);
         let answer = is_answered.then(|| (answer, format!("#lesson/{lesson}"), text));
         Door { question, does, answer, is_open: open == Some(number) }
     };

@@ -12,7 +12,7 @@ pub(crate) enum ConsoleError {
     /// The text starts with no client's verb.
     NoSuchCommand,
     /// The text does not continue as the verb requires.
-    Wrong {
+    Syntax {
         /// The expected continuation.
         expected: String,
     },
@@ -111,7 +111,7 @@ fn read<'a>(
     }
     match Action::of(verb, &values) {
         Some(action) if words.next().is_none() => Ok(action),
-        _ => Err(ConsoleError::Wrong { expected: usage(verb) }),
+        _ => Err(ConsoleError::Syntax { expected: usage(verb) }),
     }
 }
 
@@ -216,7 +216,7 @@ mod tests {
         assert_eq!(parse("read x lease"), Ok(read.clone().into()));
         assert_eq!(by_lease("get x"), Ok(read.into()));
         assert_eq!(by_lease("put x 3"), parse("put x 3"));
-        let wrong = |expected: &str| Err(ConsoleError::Wrong { expected: expected.into() });
+        let wrong = |expected: &str| Err(ConsoleError::Syntax { expected: expected.into() });
         assert_eq!(parse("read x"), wrong("read KEY read-index|lease|local"));
         assert_eq!(parse("read x quickly"), wrong("read KEY read-index|lease|local"));
         assert_eq!(parse("put x"), wrong("put KEY VALUE"));

@@ -5,7 +5,7 @@
 
 use playback::Lesson;
 use scenario::{
-    Choice, Claim, Language, Marked, Pin, Scenario, StageDetail, Text, Variable, Word, say,
+    Choice, Claim, GlossaryTerm, Language, Marked, Pin, Scenario, StageDetail, Text, Variable, text,
 };
 use sim::Action;
 
@@ -33,7 +33,7 @@ impl NoteDetails {
             || uses(text, &["entry", "committed", "store", "index"], language);
         let is_statement = !is_asking && lesson.scenario.teaching.goal_at(note.moment).is_none();
         let is_about_applying = is_statement && names_entry && uses(text, &["applied"], language);
-        let is_about_client = text.to_ascii_lowercase().contains(say!(language, "stage-client"));
+        let is_about_client = text.to_ascii_lowercase().contains(text!(language, "stage-client"));
 
         let question = if is_asking { numeric_question(lesson, place) } else { None };
         let asks_for_index =
@@ -127,5 +127,8 @@ fn mentions(text: &Text, words: &[&str]) -> bool {
 }
 
 fn uses(text: &str, words: &[&str], language: Language) -> bool {
-    words.iter().filter_map(|id| Word::named(id)).any(|word| word.find(text, language).is_some())
+    words
+        .iter()
+        .filter_map(|id| GlossaryTerm::named(id))
+        .any(|word| word.find(text, language).is_some())
 }

@@ -22,7 +22,7 @@ use crate::tools::table::state::Edit;
 use crate::tools::violation::state::ViolationMsg;
 use playback::Visit;
 use raft::{NodeId, RequestId};
-use scenario::{Pin, Word};
+use scenario::{GlossaryTerm, Pin};
 use sim::{Action, BranchId, MessageId, ReadMethod, Time};
 
 /// A message from the user, the clock or the browser.
@@ -150,7 +150,7 @@ pub enum Msg {
     /// Returns from the explanation of a broken property to the last events.
     CloseViolation,
     /// Explain this word.
-    Explain(Word),
+    Explain(GlossaryTerm),
 
     // Lessons and notes.
     /// Open this lesson.

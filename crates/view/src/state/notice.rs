@@ -2,9 +2,9 @@
 
 use crate::state::choice::Jump;
 use crate::state::embed::OptionError;
-use playback::Remark;
+use playback::RunNotice;
 use scenario::link::LinkError;
-use scenario::{OpenError, Word};
+use scenario::{GlossaryTerm, OpenError};
 
 /// A notice.
 #[derive(Clone, Debug, PartialEq)]
@@ -14,7 +14,7 @@ pub(crate) enum Notice {
     /// Options of an embed that cannot be.
     BadOptions(Vec<OptionError>),
     /// The address names something to show that there is not.
-    BadWord(String),
+    BadViewOption(String),
     /// The page's files did not come, so they are in no file.
     NotSaved,
     /// The run is longer than a link can hold.
@@ -24,11 +24,11 @@ pub(crate) enum Notice {
     /// A draft has left the scenario editor, and can be restored.
     DraftKept,
     /// A changed text has replaced a run with several branches.
-    BranchesLeft,
+    BranchesReplaced,
     /// The logs do not fit into the editor.
     NotCopied,
     /// Something about the run.
-    Run(Remark),
+    Run(RunNotice),
     /// The log exceeds a limit.
     LogRefused(log_reader::Limit),
     /// Nothing of the kind happens soon.
@@ -42,7 +42,7 @@ pub(crate) enum Notice {
     /// The sentences about the first decision in which a replay differs.
     Replay(String),
     /// The meaning of a word.
-    Word(Word),
+    Word(GlossaryTerm),
     /// The reason why an action would come to nothing, without a full stop.
     Refused(String),
 }
@@ -67,9 +67,9 @@ impl Notices {
     }
 
     /// Shows what there is to say about the run, if anything.
-    pub(crate) fn remark(&mut self, remark: Option<Remark>) {
-        if let Some(remark) = remark.filter(|remark| *remark != Remark::Nowhere) {
-            self.show(Notice::Run(remark));
+    pub(crate) fn remark(&mut self, notice: Option<RunNotice>) {
+        if let Some(notice) = notice.filter(|notice| *notice != RunNotice::Nowhere) {
+            self.show(Notice::Run(notice));
         }
     }
 
@@ -81,7 +81,7 @@ impl Notices {
     pub(crate) fn tick(&mut self, ms: f64) {
         self.for_ms += ms;
         if Self::MAX_DURATION_MS < self.for_ms
-            && matches!(self.shown, Some(Notice::Run(Remark::ActionFailed(_))))
+            && matches!(self.shown, Some(Notice::Run(RunNotice::ActionFailed(_))))
         {
             self.dismiss();
         }

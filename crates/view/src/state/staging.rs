@@ -1,7 +1,7 @@
 //! The choice between the stage and the lab.
 
 use crate::state::plan::Plan;
-use scenario::Word;
+use scenario::GlossaryTerm;
 
 /// The place in which a lesson is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -30,7 +30,7 @@ pub(crate) struct Staging {
     /// The position of the note whose picture an article's player sets in motion.
     pub(crate) figure: Option<usize>,
     /// The word that is explained, and the number of the note at which it was pressed.
-    pub(crate) word: Option<(Word, usize)>,
+    pub(crate) word: Option<(GlossaryTerm, usize)>,
     /// The number of the note whose open question a presenter has tried to pass once.
     pub(crate) waited_at: Option<usize>,
 }

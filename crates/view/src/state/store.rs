@@ -37,7 +37,7 @@ use crate::tools::share::state::ShareState;
 use crate::tools::story::state::StoryState;
 use crate::tools::table::state::{Analysis, Editor};
 use playback::messages::{StateReport, StepFocus};
-use playback::{Done, Health, Opening, Playback, Remark};
+use playback::{Done, Health, Opening, Playback, RunNotice};
 use raft::NodeId;
 use scenario::link::LinkError;
 use scenario::{Moment, Scenario};
@@ -359,7 +359,7 @@ impl Store {
             return Some(Playback::new(script));
         }
         let mut scenario = Scenario { script, ..Scenario::default() };
-        scenario.say(
+        scenario.add_note(
             Moment::default(),
             Language::ENGLISH,
             &note.split_whitespace().collect::<Vec<_>>().join(" "),
@@ -425,7 +425,7 @@ impl Store {
         // The last refusal is out of date.
         self.notices.dismiss();
         if let Some(why) = refused {
-            self.notices.show(Notice::Run(Remark::ActionFailed(why)));
+            self.notices.show(Notice::Run(RunNotice::ActionFailed(why)));
         }
         0 < count
     }

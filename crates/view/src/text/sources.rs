@@ -1,6 +1,6 @@
 //! The sources that lessons and rules cite.
 
-use scenario::{Language, say};
+use scenario::{Language, text};
 
 /// The sources of a `see` line, which separates them with semicolons.
 pub fn split(line: &str) -> impl Iterator<Item = &str> {
@@ -11,9 +11,9 @@ pub fn split(line: &str) -> impl Iterator<Item = &str> {
 #[must_use]
 pub fn name(source: &str, language: Language) -> String {
     if let Some(section) = source.strip_prefix("thesis ") {
-        say!(language, "source-thesis", section = section)
+        text!(language, "source-thesis", section = section)
     } else if source.starts_with(|sign: char| sign == '§' || sign.is_ascii_digit()) {
-        say!(language, "source-paper", section = source)
+        text!(language, "source-paper", section = source)
     } else {
         source.to_owned()
     }
@@ -22,14 +22,14 @@ pub fn name(source: &str, language: Language) -> String {
 /// The section of a rule or a property, with the name of its source in this language.
 #[must_use]
 pub fn cited(section: &str, language: Language) -> String {
-    section.replace("thesis", say!(language, "thesis"))
+    section.replace("thesis", text!(language, "thesis"))
 }
 
 /// `Further reading: the Raft paper, §8; Ongaro's thesis, §6.4`.
 #[must_use]
 pub fn further_reading(line: &str, language: Language) -> String {
     let names: Vec<String> = split(line).map(|it| name(it, language)).collect();
-    say!(language, "read-next", sources = names.join("; "))
+    text!(language, "read-next", sources = names.join("; "))
 }
 
 #[cfg(test)]

@@ -61,7 +61,7 @@ pub use import::view::{ClusterRow, ImportView, LogReport};
 pub use list::ToolSet;
 pub use scenario::state::ScenarioMsg;
 pub use scenario::task::TaskPreview;
-pub use scenario::view::{Mistake, State, TextView, VerdictView};
+pub use scenario::view::{ErrorView, State, TextView, VerdictView};
 pub use settings::network::{
     LinkCell, LinkSettingView, LinkSettingsView, NetworkView, RandomFaultsView,
 };

@@ -184,7 +184,7 @@ impl Store {
         let mut pins = None;
         for word in words {
             if self.show_option(word, &mut pins).is_none() {
-                self.notices.show(Notice::BadWord(word.clone()));
+                self.notices.show(Notice::BadViewOption(word.clone()));
             }
         }
         if let Some(pins) = pins {
@@ -261,8 +261,8 @@ impl Store {
 
     fn show_step(&mut self, place: usize) {
         self.play.arrive();
-        let remark = self.play.go_to_note(place);
-        self.notices.remark(remark);
+        let notice = self.play.go_to_note(place);
+        self.notices.remark(notice);
         self.play.sync_pair();
     }
 

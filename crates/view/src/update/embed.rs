@@ -132,11 +132,11 @@ impl Store {
         if let Some(Start { time, record }) =
             embed.at.map(Start::at).or(embed.start).or(outcome.map(Start::at))
         {
-            let remark = match record {
+            let notice = match record {
                 Some(record) => self.play.head_for(time, record),
                 None => self.play.go(playback::Destination::Time(time)),
             };
-            self.notices.remark(remark);
+            self.notices.remark(notice);
             self.play.show_note_at(time);
         }
         if let Some(speed) = embed.speed {

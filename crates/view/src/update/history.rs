@@ -241,7 +241,7 @@ impl Store {
         });
         let saved = |it: &Change| {
             let actions = if let Label::Actions(actions) = &it.label { &actions[..] } else { &[] };
-            (actions.iter().map(scenario::written).collect(), it.visit.clone())
+            (actions.iter().map(scenario::action_text).collect(), it.visit.clone())
         };
         visit.undo = fitting.map(saved).collect();
         visit.undo.reverse();

@@ -19,17 +19,17 @@ impl Store {
         self.dialogs.open = None;
         self.layout.tab = Some(Tab::Lesson);
         self.player.pause();
-        let remark = self.play.reopen_lesson();
-        self.notices.remark(remark);
+        let notice = self.play.reopen_lesson();
+        self.notices.remark(notice);
     }
 
     /// Plays to the next note; asked while playing there, jumps to it.
     pub(crate) fn next_note(&mut self) {
         match self.play.next_note() {
             Some(Next::Playing) => self.player.play(),
-            Some(Next::AtNote(remark)) => {
+            Some(Next::AtNote(notice)) => {
                 self.player.pause();
-                self.notices.remark(remark);
+                self.notices.remark(notice);
             }
             None => {}
         }
@@ -38,8 +38,8 @@ impl Store {
     pub(crate) fn previous_note(&mut self) {
         if self.play.lesson().is_some() {
             self.player.pause();
-            let remark = self.play.previous_note();
-            self.notices.remark(remark);
+            let notice = self.play.previous_note();
+            self.notices.remark(notice);
         }
     }
 

@@ -4,7 +4,7 @@ use crate::panel::Names;
 use crate::state::choice::Tool;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
-use playback::Remark;
+use playback::RunNotice;
 use scenario::Comparison;
 
 impl Store {
@@ -13,7 +13,7 @@ impl Store {
         self.player.pause();
         let now = self.play.now();
         if let Err(error) = self.play.compare(comparison) {
-            self.notices.show(Notice::Run(Remark::ActionFailed(error)));
+            self.notices.show(Notice::Run(RunNotice::ActionFailed(error)));
             return;
         }
         self.name_pair();

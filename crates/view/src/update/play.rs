@@ -8,7 +8,7 @@ use crate::state::player::Player;
 use crate::state::store::Store;
 use crate::state::window::Window;
 use crate::tools::algorithm::state::AlgorithmMsg;
-use playback::{Destination, Passage, Remark};
+use playback::{Destination, Passage, RunNotice};
 use sim::{Duration, Time};
 
 impl Store {
@@ -34,8 +34,8 @@ impl Store {
 
     pub(crate) fn tick(&mut self, ms: f64) {
         if self.play.is_seeking() {
-            let remark = self.play.go_on();
-            return self.notices.remark(remark);
+            let notice = self.play.go_on();
+            return self.notices.remark(notice);
         }
         if self.is_searching_line() {
             return self.send_to_algorithm(AlgorithmMsg::Continue);
@@ -97,8 +97,8 @@ impl Store {
     /// Pauses, and goes to a moment.
     pub(crate) fn go(&mut self, to: Destination) {
         self.player.pause();
-        let remark = self.play.go(to);
-        self.notices.remark(remark);
+        let notice = self.play.go(to);
+        self.notices.remark(notice);
     }
 
     /// Goes to a time. That leaves the explanation of a violation, unlike a step or a click on one of its rows.
@@ -109,7 +109,7 @@ impl Store {
 
     pub(crate) fn jump(&mut self, jump: Jump, forward: bool) {
         self.player.pause();
-        if self.play.go(Destination::Event(jump.kind(), forward)) == Some(Remark::Nowhere) {
+        if self.play.go(Destination::Event(jump.kind(), forward)) == Some(RunNotice::Nowhere) {
             self.notices.show(Notice::NothingFound(jump, forward));
         }
     }
@@ -203,7 +203,7 @@ mod tests {
             store.dispatch(Msg::Tick(16.0));
         }
         assert!((MAX_RECORDS..MAX_RECORDS + 10_000).contains(&store.timeline().record()));
-        assert!(matches!(store.notices.shown, Some(Notice::Run(Remark::TooFar))));
+        assert!(matches!(store.notices.shown, Some(Notice::Run(RunNotice::TooFar))));
     }
 
     #[test]

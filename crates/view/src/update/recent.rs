@@ -10,7 +10,7 @@ use super::versions::{is_next_version, keeps_comments};
 use crate::state::choice::Tool;
 use crate::state::store::Store;
 use playback::Visit;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use serde::{Deserialize, Serialize};
 
 /// A stored run.
@@ -67,7 +67,7 @@ impl RecentRun {
             scenario.title.read(language),
             first_note,
             first_comment,
-            say!(language, "recent-untitled"),
+            text!(language, "recent-untitled"),
         ];
         let text = texts.into_iter().find(|text| !text.is_empty()).unwrap_or_default();
 
@@ -75,7 +75,7 @@ impl RecentRun {
         if name.len() < text.len() {
             name.push('…');
         }
-        let size = say!(
+        let size = text!(
             language,
             "recent-size",
             servers = scenario.script.settings.servers,

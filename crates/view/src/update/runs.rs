@@ -52,11 +52,11 @@ impl Store {
         theme: Theme,
         tools: Toolbox,
     ) -> Self {
-        let playback::Opened { playback, plays, remark } = Playback::open(opened.run);
+        let playback::Opened { playback, plays, notice } = Playback::open(opened.run);
         let mut store = Self::playing(playback, address.to_owned(), language, theme, tools);
         store.player.pause();
         store.begin_run(plays);
-        store.notices.remark(remark);
+        store.notices.remark(notice);
         store.receive();
         store.keep_unreal_profile(opened.text);
         store.show_words(&opened.shown);
@@ -71,10 +71,10 @@ impl Store {
 
     /// Shows another run in the place of this one.
     pub(crate) fn open_run(&mut self, opening: impl Into<Opening>) {
-        let Opened { playback, plays, remark } = Playback::open(opening);
+        let Opened { playback, plays, notice } = Playback::open(opening);
         self.replace(playback);
         self.begin_run(plays);
-        self.notices.remark(remark);
+        self.notices.remark(notice);
     }
 
     /// Shows a scenario that continues this moment on a new branch; as a new run if no branch can be added.

@@ -10,7 +10,7 @@ use crate::state::staging::Screen;
 use crate::state::store::Store;
 use playback::Lesson;
 use raft::NodeId;
-use scenario::{Choice, Note, Word};
+use scenario::{Choice, GlossaryTerm, Note};
 use sim::{Action, ClientAction, Command, RoleKind, ServerAction, Target};
 
 impl Store {
@@ -128,7 +128,7 @@ impl Store {
     }
 
     /// Explains a word: on the stage in the place of the note, until the next press.
-    pub(crate) fn explain(&mut self, word: Word) {
+    pub(crate) fn explain(&mut self, word: GlossaryTerm) {
         let lesson = if self.staging.screen != Screen::Lab { self.play.lesson() } else { None };
         match lesson.map(|lesson| (word, lesson.place)) {
             Some(asked) => {
@@ -197,11 +197,11 @@ impl Store {
         let place = lesson.place;
         let Some(before) = place.checked_sub(1) else { return };
         let changes_run = lesson.is_second_run_at(before) != lesson.is_second_run_at(place);
-        let remark = self.play.go_to_note(before).or_else(|| self.play.arrive());
-        self.notices.remark(remark);
+        let notice = self.play.go_to_note(before).or_else(|| self.play.arrive());
+        self.notices.remark(notice);
         if changes_run {
-            let remark = self.play.show_run_of(place);
-            self.notices.remark(remark);
+            let notice = self.play.show_run_of(place);
+            self.notices.remark(notice);
             if let Some(difference) = self.play.find_difference()
                 && difference < self.play.now()
             {

@@ -3,7 +3,7 @@
 use crate::state::notice::Notice;
 use crate::state::past::Change;
 use crate::state::store::Store;
-use playback::{Playback, Remark, SavedView};
+use playback::{Playback, RunNotice, SavedView};
 
 impl Store {
     /// Restores the state before the last change.
@@ -75,7 +75,7 @@ impl Store {
                 self.player.pause();
                 self.past.revision += 1;
             }
-            Err(error) => self.notices.show(Notice::Run(Remark::ActionFailed(error))),
+            Err(error) => self.notices.show(Notice::Run(RunNotice::ActionFailed(error))),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::panel::ViolationSummary;
 use crate::state::store::Store;
-use scenario::say;
+use scenario::text;
 
 impl Store {
     /// True while a violation is explained, in a run or in an imported log.
@@ -31,9 +31,9 @@ impl Store {
             return None;
         }
         Some(match self.play.edit_count() {
-            0 => say!(self.language, "broke-again"),
-            1 => say!(self.language, "broke-without-edit"),
-            _ => say!(self.language, "broke-without-edits"),
+            0 => text!(self.language, "broke-again"),
+            1 => text!(self.language, "broke-without-edit"),
+            _ => text!(self.language, "broke-without-edits"),
         })
     }
 }

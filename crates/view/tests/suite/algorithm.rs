@@ -63,8 +63,8 @@ fn notice(store: &mut Store) -> String {
 fn run_to_a_line_shows_its_values_and_marks_its_cells() {
     let store = &mut at_truncation();
     assert_eq!(shown(store).listings[0].title, "S1 receives AppendEntries from S2");
-    assert_eq!(line(store, "limit").says, "min(5, 4) = 4");
-    assert_eq!((line(store, "newer").state, &*line(store, "newer").says), (State::No, "2 = 2"));
+    assert_eq!(line(store, "limit").values, "min(5, 4) = 4");
+    assert_eq!((line(store, "newer").state, &*line(store, "newer").values), (State::No, "2 = 2"));
     assert_eq!(Page::of(store, false).run.logs.pointed_cells, [(server(1), Index(3)..=Index(4))]);
 
     let check = line(store, "check").id;
@@ -105,7 +105,7 @@ fn a_struck_line_handles_the_same_message_again_until_restore_or_undo() {
 
         send(store, AlgorithmMsg::Switch(rule));
         assert_eq!(shown(store).listings[0].input, original.input);
-        assert_eq!(line(store, id).state, State::Struck);
+        assert_eq!(line(store, id).state, State::Disabled);
         assert!(line(store, &format!("{id}-off")).state.is_reached());
         assert_eq!(shown(&mut open(&store.shared_link().unwrap())), shown(store));
 
@@ -113,7 +113,7 @@ fn a_struck_line_handles_the_same_message_again_until_restore_or_undo() {
         assert_eq!(shown(store).listings[0].lines, original.lines);
 
         store.dispatch(Msg::Undo);
-        assert_eq!(line(store, id).state, State::Struck);
+        assert_eq!(line(store, id).state, State::Disabled);
         store.dispatch(Msg::Undo);
         assert_eq!(store.timeline().world().digest(), digest);
         assert_eq!(shown(store).listings[0], original);

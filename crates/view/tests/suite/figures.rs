@@ -88,11 +88,11 @@ fn each_task_of_the_course_is_won_in_turns_of_a_few_seconds() {
         let mut store = embed("", &text);
         for letter in wins(&store, "")[0].bytes() {
             press(&mut store, usize::from(letter - b'A')).unwrap();
-            assert_eq!(task(&store).says, task(&store).goal);
+            assert_eq!(task(&store).status, task(&store).goal);
             let ms = rest(&mut store);
             assert!((2_000..=12_000).contains(&ms), "{ms} ms: {text}");
         }
-        assert_eq!(task(&store).says, task(&store).conclusion);
+        assert_eq!(task(&store).status, task(&store).conclusion);
     }
 }
 
@@ -144,8 +144,8 @@ fn a_winning_turn_plays_out_and_the_next_click_starts_from_the_beginning() {
     }
     assert_eq!(store.timeline().world().digest(), fresh.timeline().world().digest());
     assert!(!task(&store).won && task(&store).missed);
-    assert!(task(&store).says.starts_with("New try, from the start: West had three"));
-    assert!(task(&fresh).says.starts_with("West had three"));
+    assert!(task(&store).status.starts_with("New try, from the start: West had three"));
+    assert!(task(&fresh).status.starts_with("West had three"));
 }
 
 #[test]
@@ -157,7 +157,7 @@ fn a_wrong_choice_says_what_is_true_now() {
         press(&mut store, 0).unwrap();
         rest(&mut store);
         assert!(caption(&mut store).contains(words), "{}", caption(&mut store));
-        assert!(task(&store).says.ends_with("Start again."));
+        assert!(task(&store).status.ends_with("Start again."));
     }
 }
 

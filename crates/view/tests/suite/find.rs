@@ -129,8 +129,8 @@ fn the_choices_of_a_search_begin_it_again_and_it_goes_on_from_the_shown_moment()
     assert_eq!((first.search, task.search), (1, 2));
     let found = search(&mut store, task);
     assert!(found.violation.starts_with("“Leader Completeness”"), "{found:?}");
-    assert!(found.actions.iter().all(|(_, says)| !says.starts_with("crash")), "{found:?}");
-    assert!(found.actions.iter().any(|(_, says)| says.contains("up-to-date-log")), "{found:?}");
+    assert!(found.actions.iter().all(|(_, text)| !text.starts_with("crash")), "{found:?}");
+    assert!(found.actions.iter().any(|(_, text)| text.contains("up-to-date-log")), "{found:?}");
     let copied = store.dispatch(Msg::Find(FindMsg::CopyLink));
     let link = copied
         .into_iter()

@@ -61,7 +61,7 @@ fn steps_are_listed_without_times_and_have_notes() {
 
 #[test]
 fn a_step_outside_manual_mode_is_an_error_with_its_fix() {
-    let error = |text: &str| scenario::parse(text).unwrap_err().say_in_full(Language::ENGLISH);
+    let error = |text: &str| scenario::parse(text).unwrap_err().full_text(Language::ENGLISH);
     let said = error(&ELECTION.replace("manual on\n", ""));
     assert!(said.contains("line 5") && said.contains("manual on"), "{said}");
     assert!(error("raft-scenario 1\nat 1s drop S1->S2\n").contains("#12"));

@@ -189,7 +189,7 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
     tell(&mut store, [Msg::OpenTool(Tool::Compare)]);
     let choices = view(&store).choices;
     let servers =
-        choices.iter().flat_map(|(_, of)| of).find(|(_, says)| says == "Servers 7").unwrap();
+        choices.iter().flat_map(|(_, of)| of).find(|(_, text)| text == "Servers 7").unwrap();
     tell(
         &mut store,
         [
@@ -219,7 +219,7 @@ fn a_value_that_cannot_be_is_said_and_the_same_value_is_no_difference() {
     assert!(!view(&store).choosing.unwrap().is_possible);
     tell(&mut store, [Msg::Compare(CompareMsg::TypeValue("soon".into()))]);
     let open = view(&store).choosing.unwrap();
-    assert!(open.is_wrong && !open.is_possible);
+    assert!(open.is_invalid && !open.is_possible);
     assert_eq!(open.value.unwrap().1, "soon");
     tell(&mut store, [Msg::Compare(CompareMsg::TypeValue("80".into()))]);
     assert!(view(&store).choosing.unwrap().is_possible);

@@ -71,7 +71,10 @@ fn each_link_wins_with_its_digest_and_its_struck_line_saves_correct_raft() {
         let won = rest(&mut session);
         let lines = won.listing.unwrap().lines;
         assert!(won.phase == Phase::Won && won.violation.is_some(), "{path}");
-        assert_eq!(lines.iter().find(|it| it.state == State::Struck).unwrap().id.to_string(), line);
+        assert_eq!(
+            lines.iter().find(|it| it.state == State::Disabled).unwrap().id.to_string(),
+            line
+        );
 
         session.update(PuzzleMsg::ShowCorrect);
         let lines = rest(&mut session).listing.unwrap().lines;

@@ -363,11 +363,11 @@ fn a_run_from_unfinished_writes_is_not_called_the_shortest() {
     let steps = "step disk S1 stalled\nstep timeout S1\n";
     let mut store =
         open(&format!("raft-scenario 1\nservers 3\nmanual on\nrules off keeps-vote\n{steps}"));
-    for (at, says) in [(0, "No run is shorter"), (2, "Found within")] {
+    for (at, text) in [(0, "No run is shorter"), (2, "Found within")] {
         store.dispatch(Msg::Seek(Time::ms(at)));
         search(&mut store, SearchMsg::Start(ANY), 1.0);
         let rest = safety(&mut store).details.pop();
-        assert!(rest.as_ref().is_some_and(|it| it.starts_with(says)), "{rest:?}");
+        assert!(rest.as_ref().is_some_and(|it| it.starts_with(text)), "{rest:?}");
     }
 }
 

@@ -197,14 +197,14 @@ fn a_run_is_modified_from_the_moment_at_which_a_rule_is_disabled() {
 
 #[test]
 fn a_stale_read_names_the_write_that_it_missed() {
-    let says = Page::of_one_run(&played(STALE_READ, 400))
+    let text = Page::of_one_run(&played(STALE_READ, 400))
         .run
         .why
         .violation
         .expect("a violation")
-        .says
+        .text
         .clone();
-    assert!(says.ends_with("x = 2 was acknowledged at 0.325."), "{says}");
+    assert!(text.ends_with("x = 2 was acknowledged at 0.325."), "{text}");
 }
 
 #[test]

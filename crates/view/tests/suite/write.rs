@@ -6,7 +6,9 @@ use view::msg::Msg;
 use view::store::Store;
 
 fn last_action(store: &Store) -> String {
-    scenario::written(&store.timeline().branch().script().actions.last().expect("an action").action)
+    scenario::action_text(
+        &store.timeline().branch().script().actions.last().expect("an action").action,
+    )
 }
 
 fn offers(store: &mut Store) -> [String; 2] {

@@ -3,7 +3,7 @@
 use crate::dispatch::Dispatch;
 use crate::tools::tool::{Slot, Tools};
 use raft::NodeId;
-use scenario::say;
+use scenario::text;
 use sim::quorum::{Count, Group};
 use std::rc::Rc;
 use view::panel::{ClusterPanel, Joint};
@@ -29,8 +29,8 @@ pub(crate) fn dock(
         (Some(card), _) => tools.view(Slot::Card(card, legend), language, dispatch),
         // The head of the panel says what to select then.
         (None, _) if cluster.composing.is_some() => Html::default(),
-        (None, _) if is_log => html! { <p class="hint">{ say!(language, "log-hint") }</p> },
-        (None, _) => html! { <p class="hint">{ say!(language, "cluster-hint") }</p> },
+        (None, _) if is_log => html! { <p class="hint">{ text!(language, "log-hint") }</p> },
+        (None, _) => html! { <p class="hint">{ text!(language, "cluster-hint") }</p> },
     };
     html! { <div class="dock">{ inside }</div> }
 }
@@ -38,12 +38,12 @@ pub(crate) fn dock(
 /// The two quorums of a joint configuration: the servers that have the entry on disk, and whether
 /// they are a majority.
 fn joint_quorums(joint: &Joint, language: Language) -> Html {
-    let names = [say!(language, "quorum-old"), say!(language, "quorum-new")];
+    let names = [text!(language, "quorum-old"), text!(language, "quorum-new")];
     let rows = names
         .into_iter()
         .zip(&joint.quorums)
         .map(|(name, quorum)| quorum_row(name, quorum, language));
-    let title = say!(language, "joint-at", index = joint.index);
+    let title = text!(language, "joint-at", index = joint.index);
 
     html! {
         <div class="joint">
@@ -51,7 +51,7 @@ fn joint_quorums(joint: &Joint, language: Language) -> Html {
                 <caption key={title.clone()}>{ title }</caption>
                 <tbody>{ for rows }</tbody>
             </table>
-            <p>{ say!(language, "joint-hint") }</p>
+            <p>{ text!(language, "joint-hint") }</p>
         </div>
     }
 }
@@ -62,9 +62,9 @@ fn quorum_row(name: &'static str, quorum: &[(NodeId, bool)], language: Language)
     let count = Count { have: has, of: quorum.len(), group: Group::Voters };
     let is_agreed = count.is_majority();
     let description = if is_agreed {
-        say!(language, "quorum-agreed", has = has, of = quorum.len())
+        text!(language, "quorum-agreed", has = has, of = quorum.len())
     } else {
-        say!(language, "quorum", has = has, of = quorum.len(), needs = count.needed())
+        text!(language, "quorum", has = has, of = quorum.len(), needs = count.needed())
     };
     html! {
         <tr>

@@ -3,7 +3,7 @@
 use super::server::id_of;
 use crate::dispatch::Dispatch;
 use raft::NodeId;
-use scenario::say;
+use scenario::text;
 use std::cell::RefCell;
 use std::rc::Rc;
 use view::geometry::{Point, Ring, text_width, translate};
@@ -79,8 +79,8 @@ fn follow(drag: &mut Drag, event: &PointerEvent) {
 fn show_hint(drag: &Drag, event: &PointerEvent, ring: &Ring, language: Language) {
     let Some((place, onto)) = drop_target(drag, event, ring) else { return };
     let label = match onto {
-        Some(other) => say!(language, "drop-together", server = drag.id, other = other),
-        None => say!(language, "drop-alone", server = drag.id),
+        Some(other) => text!(language, "drop-together", server = drag.id, other = other),
+        None => text!(language, "drop-alone", server = drag.id),
     };
 
     if let Some(hint) = hint(drag) {

@@ -4,7 +4,7 @@ use crate::panel::handle::Handle;
 use crate::panel::{symbols, term_class};
 use crate::ports;
 use raft::NodeId;
-use scenario::say;
+use scenario::text;
 use sim::MessageId;
 use view::drawing::MessageDrawing;
 use view::geometry::{Point, Round};
@@ -38,7 +38,7 @@ impl Drawn {
 
         // The stylesheet shows it only for the selected message, and for the one under the pointer.
         let receiver = child(&group, "text");
-        receiver.set_text_content(Some(&say!(language, "message-to", server = to)));
+        receiver.set_text_content(Some(&text!(language, "message-to", server = to)));
         let mut receiver = Handle::new(receiver);
         receiver.set("class", "receiver".to_owned());
         receiver.set("y", "28".to_owned());

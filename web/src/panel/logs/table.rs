@@ -5,7 +5,7 @@ use crate::panel::button::{on_click, on_key_press};
 use crate::panel::word::{Reach, named};
 use crate::panel::{pins, role_class, shape, term_class};
 use raft::NodeId;
-use scenario::say;
+use scenario::text;
 use view::drawing::{
     COMMAND_PADDING, CellDrawing, CellMark, Font, GAP, LANE_HEIGHT, LaneDrawing, LogColumn,
     LogsDrawing, Mark, Pointer, RowDrawing, RowSize, SideColumn, SideValue,
@@ -55,7 +55,7 @@ pub(crate) fn draw(
             <colgroup>{ for columns }</colgroup>
             <thead>
                 <tr>
-                    <td><span class="unseen">{ say!(language, "server") }</span></td>
+                    <td><span class="unseen">{ text!(language, "server") }</span></td>
                     { for table.columns.iter().map(|column| index_heading(drawing, *column, dispatch)) }
                     { for table.widths.side.iter().map(|(column, _)| heading(drawing, *column)) }
                 </tr>
@@ -122,7 +122,7 @@ fn index_heading(drawing: &LogsDrawing, column: LogColumn, dispatch: &Dispatch) 
         return html! { <th scope="col">{ text }</th> };
     }
 
-    let label = say!(drawing.language, "logs-open", first = column.first, last = column.last);
+    let label = text!(drawing.language, "logs-open", first = column.first, last = column.last);
     html! {
         <th scope="col">
             <span
@@ -277,7 +277,7 @@ fn text(class: &'static str, text: String) -> Html {
 }
 
 fn value(SideValue { column, text, next, is_lost }: SideValue, language: Language) -> Html {
-    let title = if is_lost { say!(language, "volatile").to_owned() } else { text.clone() };
+    let title = if is_lost { text!(language, "volatile").to_owned() } else { text.clone() };
     let class = classes!(side_class(column), is_lost.then_some("is-gone"));
     html! { <td {class} {title}>{ pins::value(&(text, next)) }</td> }
 }

@@ -3,7 +3,7 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use raft::NodeId;
-use scenario::say;
+use scenario::text;
 use view::NextWrite;
 use view::msg::Msg;
 use view::words::Language;
@@ -12,10 +12,11 @@ use yew::prelude::*;
 /// The button for the newest leader. Without a leader, it says why it is disabled.
 pub(crate) fn newest_leader(next: &NextWrite, language: Language, dispatch: &Dispatch) -> Html {
     let label = match next.named_leader() {
-        Some(server) => say!(language, "logs-write-to", command = next.command, server = server),
-        None => say!(language, "logs-write", command = next.command),
+        Some(server) => text!(language, "logs-write-to", command = next.command, server = server),
+        None => text!(language, "logs-write", command = next.command),
     };
-    let reason = if next.leader.is_some() { None } else { Some(say!(language, "stage-no-leader")) };
+    let reason =
+        if next.leader.is_some() { None } else { Some(text!(language, "stage-no-leader")) };
     html! {
         <button
             class="write"
@@ -50,7 +51,7 @@ pub(crate) fn selected_leader(
 }
 
 fn to_server(server: NodeId, class: &'static str, language: Language, dispatch: &Dispatch) -> Html {
-    let label = say!(language, "logs-write-short", server = server);
+    let label = text!(language, "logs-write-short", server = server);
     html! {
         <button {class} onclick={on_click(dispatch, Msg::Write(Some(server)))}>
             <span key={label.clone()}>{ label }</span>

@@ -3,7 +3,7 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, on_key_press};
 use crate::panel::term_class;
-use scenario::say;
+use scenario::text;
 use sim::SortedMap;
 use std::fmt::Write as _;
 use std::rc::Rc;
@@ -75,7 +75,7 @@ pub(crate) fn Overview(Props { timeline, size, language, dispatch }: &Props) -> 
                 viewBox={format!("0 0 {} {}", size.width.max(1.0).px(), size.height.max(1.0).px())}
                 preserveAspectRatio="none"
                 role="group"
-                aria-label={say!(language, "overview")}
+                aria-label={text!(language, "overview")}
                 onpointerdown={press(&strip, lanes, dispatch)}
                 onpointermove={drag(&strip, lanes, overview, dispatch)}
             >

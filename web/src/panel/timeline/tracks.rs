@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, on_key_press};
 use crate::panel::drawing::{Drawing, drawn};
 use crate::panel::shape;
-use scenario::say;
+use scenario::text;
 use view::drawing::{Shape, TimelineDrawing};
 use view::geometry::{Round, Tracks};
 use view::msg::Msg;
@@ -71,7 +71,7 @@ pub(super) fn draw(
                 class="playhead"
                 role="slider"
                 tabindex="0"
-                aria-label={say!(language, "moment")}
+                aria-label={text!(language, "moment")}
                 aria-orientation="horizontal"
                 aria-valuemin="0"
                 aria-valuemax={(timeline.end.0 / 1_000).to_string()}

@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
-use scenario::say;
+use scenario::text;
 use view::choice::Jump;
 use view::msg::Msg;
 use view::panel::{Pending, TimelinePanel};
@@ -26,9 +26,9 @@ pub(crate) fn transport(
     dispatch: &Dispatch,
 ) -> Html {
     let (playing, label) = if panel.is_playing {
-        (PAUSE, say!(language, "pause"))
+        (PAUSE, text!(language, "pause"))
     } else {
-        (FORWARD, say!(language, "play"))
+        (FORWARD, text!(language, "play"))
     };
 
     // After the last manual step there is nothing to play, and a step forward delivers a message.
@@ -38,13 +38,13 @@ pub(crate) fn transport(
 
     html! {
         <div class="drive">
-            { icon_button("start", TO_START, say!(language, "to-start"), Msg::ToStart, dispatch) }
-            { icon_button("", BACK, say!(language, "step-back"), Msg::StepBack, dispatch) }
+            { icon_button("start", TO_START, text!(language, "to-start"), Msg::ToStart, dispatch) }
+            { icon_button("", BACK, text!(language, "step-back"), Msg::StepBack, dispatch) }
             <button class="primary play" disabled={is_at_end} onclick={on_click(dispatch, Msg::PlayOrPause)}>
                 { icon(playing) }
                 <span key={label}>{ label }</span>
             </button>
-            { icon_button("", FORWARD, say!(language, "step-forward"), forward, dispatch) }
+            { icon_button("", FORWARD, text!(language, "step-forward"), forward, dispatch) }
             <span data-name={CLOCK} class="clock" role="timer" aria-live="off" translate="no" />
             { speed_menu(panel, pending.is_some(), language, dispatch) }
         </div>
@@ -69,7 +69,7 @@ fn speed_menu(
         html! { <option key={format!("{speed} {selected}")} value={speed.to_string()} {selected}>{ label }</option> }
     });
 
-    let label = say!(language, "speed");
+    let label = text!(language, "speed");
     html! {
         <select class="speed" aria-label={label} title={label} translate="no" disabled={is_manual} {onchange}>
             { for options }
@@ -80,17 +80,20 @@ fn speed_menu(
 /// The buttons that go to the previous and the next election, commit and fault.
 pub(crate) fn jumps(language: Language, dispatch: &Dispatch) -> Html {
     let election_labels = [
-        say!(language, "elections"),
-        say!(language, "previous-election"),
-        say!(language, "next-election"),
+        text!(language, "elections"),
+        text!(language, "previous-election"),
+        text!(language, "next-election"),
     ];
     let commit_labels = [
-        say!(language, "commits"),
-        say!(language, "previous-commit"),
-        say!(language, "next-commit"),
+        text!(language, "commits"),
+        text!(language, "previous-commit"),
+        text!(language, "next-commit"),
     ];
-    let fault_labels =
-        [say!(language, "faults"), say!(language, "previous-fault"), say!(language, "next-fault")];
+    let fault_labels = [
+        text!(language, "faults"),
+        text!(language, "previous-fault"),
+        text!(language, "next-fault"),
+    ];
 
     html! {
         <div class="jumps">

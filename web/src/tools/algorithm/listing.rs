@@ -7,7 +7,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use crate::panel::listing::{facts, line_class, line_text};
 use crate::panel::reason::paragraph;
-use scenario::say;
+use scenario::text;
 use view::msg::Msg;
 use view::panel::{ListingLine, ListingView, Reason};
 use view::tools::{AlgorithmMsg, AlgorithmView, Purpose, SettingsMsg};
@@ -27,14 +27,14 @@ impl Listings<'_> {
     pub(super) fn draw(self, sentences: Html) -> Html {
         let Self { view, language, dispatch } = self;
         if view.listings.is_empty() {
-            return html! { <>{ sentences }{ self.menu(say!(language, "algorithm-handlers"), None) }</> };
+            return html! { <>{ sentences }{ self.menu(text!(language, "algorithm-handlers"), None) }</> };
         }
 
         html! {
             <div class="algorithm">
                 if !view.headline.is_empty() {
                     <p key={view.headline.clone()} class="headline">
-                        if view.is_preview { <b>{ say!(language, "pending-preview") }{ " " }</b> }
+                        if view.is_preview { <b>{ text!(language, "pending-preview") }{ " " }</b> }
                         { &view.headline }
                         if !view.filter.is_empty() { <span class="hint">{ " " }{ &view.filter }</span> }
                     </p>
@@ -43,7 +43,7 @@ impl Listings<'_> {
                 <>{ for view.notes.iter().map(|note| paragraph(&note.text, Some(note.rule), language, dispatch)) }</>
                 { sentences }
                 if view.can_strike && view.listings.iter().any(has_switch) {
-                    <p class="hint strike-hint">{ say!(language, "algorithm-can-strike") }</p>
+                    <p class="hint strike-hint">{ text!(language, "algorithm-can-strike") }</p>
                 }
             </div>
         }
@@ -60,7 +60,7 @@ impl Listings<'_> {
         // The attribute `selected` no longer moves an option that the user has touched, so that one is replaced.
         let option = |handler: Option<Handler>| {
             let value = handler.map_or("", Handler::id);
-            let text = handler.map_or(say!(self.language, "algorithm-event"), Handler::id);
+            let text = handler.map_or(text!(self.language, "algorithm-event"), Handler::id);
             let selected = handler == browsed;
             let key = if selected { title } else { value };
             html! { <option {key} {value} {selected}>{ text }</option> }
@@ -69,7 +69,7 @@ impl Listings<'_> {
         html! {
             <div class="handler-menu">
                 <><b key={title}>{ title }</b></>
-                <select aria-label={say!(self.language, "algorithm-handlers")} {onchange}>
+                <select aria-label={text!(self.language, "algorithm-handlers")} {onchange}>
                     { for [None].into_iter().chain(Handler::ALL.map(Some)).map(option) }
                 </select>
             </div>
@@ -108,7 +108,7 @@ impl Listings<'_> {
         let name = line.id.to_string();
         let is_chosen = line.reason.is_some();
         let choice = if is_chosen { line.id.handler.id().to_owned() } else { name.clone() };
-        let can_be_struck = self.view.can_strike && line.line.can_be_struck;
+        let can_be_struck = self.view.can_strike && line.line.can_be_disabled;
         let class = classes!(line_class(line, ends_path), can_be_struck.then_some("can-be-struck"));
         let pointed = Some((position, line.id));
 
@@ -135,31 +135,31 @@ impl Listings<'_> {
     fn actions(self, line: &ListingLine, reason: &Reason) -> Html {
         let Self { view, language, dispatch } = self;
         let name = line.id.to_string();
-        let is_off = line.state == State::Struck || line.line.is_replacement;
+        let is_off = line.state == State::Disabled || line.line.is_replacement;
         let switch = if is_off {
-            say!(language, "algorithm-restore")
+            text!(language, "algorithm-restore")
         } else {
-            say!(language, "algorithm-strike")
+            text!(language, "algorithm-strike")
         };
         let (run, msg) = if view.is_searching {
-            (say!(language, "algorithm-stop"), AlgorithmMsg::Choose(name.clone()))
+            (text!(language, "algorithm-stop"), AlgorithmMsg::Choose(name.clone()))
         } else {
-            (say!(language, "algorithm-run"), AlgorithmMsg::Find(name.clone(), Purpose::RunTo))
+            (text!(language, "algorithm-run"), AlgorithmMsg::Find(name.clone(), Purpose::RunTo))
         };
         let back = AlgorithmMsg::Find(name.clone(), Purpose::BackTo);
         let counterexample = Msg::Settings(SettingsMsg::RunWithout(line.line.rule));
 
         html! {
             <div class="handler-actions">
-                if view.can_run && line.state != State::Struck {
+                if view.can_run && line.state != State::Disabled {
                     { button("small", run, Msg::Algorithm(msg), dispatch) }
-                    { button("small", say!(language, "algorithm-back"), Msg::Algorithm(back), dispatch) }
+                    { button("small", text!(language, "algorithm-back"), Msg::Algorithm(back), dispatch) }
                 }
-                if view.can_strike && (is_off || line.line.can_be_struck) {
+                if view.can_strike && (is_off || line.line.can_be_disabled) {
                     { button("small", switch, Msg::Algorithm(AlgorithmMsg::Switch(line.line.rule)), dispatch) }
                 }
                 if view.offers_counterexamples && is_off {
-                    { button("small", say!(language, "run-without"), counterexample, dispatch) }
+                    { button("small", text!(language, "run-without"), counterexample, dispatch) }
                 }
                 <code translate="no">{ name }</code>
                 { paragraph(&reason.text, Some(reason.rule), language, dispatch) }
@@ -169,5 +169,5 @@ impl Listings<'_> {
 }
 
 fn has_switch(listing: &ListingView) -> bool {
-    listing.lines.iter().any(|line| line.line.can_be_struck)
+    listing.lines.iter().any(|line| line.line.can_be_disabled)
 }

@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
-use scenario::say;
+use scenario::text;
 use view::CardEdit;
 use view::msg::Msg;
 use view::tools::Editing;
@@ -55,10 +55,10 @@ pub(super) fn form(editing: &Editing, language: Language, dispatch: &Dispatch) -
                     disabled={is_refused}
                     onclick={on_click(dispatch, Msg::CardEdit(CardEdit::Apply))}
                 >
-                    { say!(language, "edit-apply") }
+                    { text!(language, "edit-apply") }
                 </button>
-                { button("small", say!(language, "download-cancel"), Msg::CardEdit(CardEdit::Cancel), dispatch) }
-                <small>{ say!(language, "edit-marks") }</small>
+                { button("small", text!(language, "download-cancel"), Msg::CardEdit(CardEdit::Cancel), dispatch) }
+                <small>{ text!(language, "edit-marks") }</small>
             </div>
         </div>
     }

@@ -10,7 +10,7 @@ use crate::panel::logs::write;
 use crate::panel::walk::walk;
 use crate::panel::word::{Reach, definition};
 use crate::panel::{MENU, term_class};
-use scenario::{Word, say};
+use scenario::{GlossaryTerm, text};
 use std::rc::Rc;
 use view::msg::Msg;
 use view::tools::{CardView, Subject, TrialsMsg};
@@ -35,7 +35,7 @@ impl Drawing for CardPanel {
         let Self { card, language, dispatch, .. } = self;
         let is_selected = card.subject != Subject::Leader;
         let has_rows = !card.rows.is_empty();
-        let play = if card.is_playing { say!(language, "pause") } else { say!(language, "play") };
+        let play = if card.is_playing { text!(language, "pause") } else { text!(language, "play") };
         html! {
             <section
                 data-name={has_rows.then_some(MENU)}
@@ -55,7 +55,7 @@ impl Drawing for CardPanel {
                         <button class="primary card-play" onclick={on_click(dispatch, Msg::PlayOrPause)}>
                             <span key={play}>{ play }</span>
                         </button>
-                        { sign_button("plain icon", say!(language, "close"), "×", Msg::Deselect, dispatch) }
+                        { sign_button("plain icon", text!(language, "close"), "×", Msg::Deselect, dispatch) }
                     }
                 </header>
                 if let Some(editing) = &card.editing {
@@ -77,7 +77,7 @@ impl CardPanel {
         html! {
             <>
                 if !card.actions.is_empty() {
-                    <div class="doings" role="group" aria-label={say!(language, "doings")}>
+                    <div class="doings" role="group" aria-label={text!(language, "doings")}>
                         { for card.actions.iter().map(|it| action(it, "", dispatch)) }
                     </div>
                 }
@@ -100,14 +100,14 @@ impl CardPanel {
                 <div class="card-sections">
                     { self.legend.clone() }
                     if card.subject == Subject::Message {
-                        { button("plain", say!(language, "pin"), Msg::TogglePinOfSelected, dispatch) }
+                        { button("plain", text!(language, "pin"), Msg::TogglePinOfSelected, dispatch) }
                     }
                     if card.offers_failover {
-                        { button("plain", say!(language, "trials-site-question"), Msg::Trials(TrialsMsg::FailSelectedSite), dispatch) }
+                        { button("plain", text!(language, "trials-site-question"), Msg::Trials(TrialsMsg::FailSelectedSite), dispatch) }
                     }
                     { for card.sections.iter().map(|(section, label)| self.section(*section, label)) }
                     if card.shows_values.is_some() {
-                        { self.toggle("plain card-values", say!(language, "card-values"), !is_folded && !has_rows, Msg::ToggleCardValues) }
+                        { self.toggle("plain card-values", text!(language, "card-values"), !is_folded && !has_rows, Msg::ToggleCardValues) }
                     }
                 </div>
             </>
@@ -124,7 +124,7 @@ impl CardPanel {
         html! {
             <button
                 class={classes!("editable", editable.old.is_some().then_some("is-edited"))}
-                aria-label={say!(self.language, "edit-field", field = name, value = text)}
+                aria-label={text!(self.language, "edit-field", field = name, value = text)}
                 onclick={on_click(&self.dispatch, Msg::CardEdit(CardEdit::Begin(editable.field)))}
             >
                 { &text }
@@ -135,7 +135,7 @@ impl CardPanel {
     fn field(&self, name: &'static str, value: &str) -> Html {
         let is_long = name.chars().count() + value.chars().count() > MAX_SHORT;
         let value = self.value(name, value);
-        let name = Word::of_field(name)
+        let name = GlossaryTerm::of_field(name)
             .map_or_else(|| name.into(), |it| definition(it, name, Reach::Arrows, self.language));
         html! { <div class={is_long.then_some("is-long")}><dt>{ name }</dt><dd>{ value }</dd></div> }
     }

@@ -5,7 +5,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::MENU;
 use crate::panel::button::sign_button;
 use crate::panel::walk::walk;
-use scenario::say;
+use scenario::text;
 use view::choice::MenuOf;
 use view::msg::Msg;
 use view::panel::{MenuSection, MenuView};
@@ -16,7 +16,7 @@ pub(super) fn recoveries(menu: &MenuView, language: Language, dispatch: &Dispatc
     let styles = menu
         .fields
         .iter()
-        .map(|(name, means)| html! { <div><dt>{ *name }</dt><dd>{ means }</dd></div> });
+        .map(|(name, description)| html! { <div><dt>{ *name }</dt><dd>{ description }</dd></div> });
     html! {
         <section
             data-name={MENU}
@@ -28,7 +28,7 @@ pub(super) fn recoveries(menu: &MenuView, language: Language, dispatch: &Dispatc
         >
             <header>
                 <h3>{ &menu.title }</h3>
-                { sign_button("plain icon", say!(language, "close"), "×", Msg::Menu(MenuOf::Nothing), dispatch) }
+                { sign_button("plain icon", text!(language, "close"), "×", Msg::Menu(MenuOf::Nothing), dispatch) }
             </header>
             <p class="hint">{ &menu.state }</p>
             <dl>{ for styles }</dl>

@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
-use scenario::{Change, say};
+use scenario::{Change, text};
 use view::msg::Msg;
 use view::tools::{
     ChangeDraftView, CompareMsg, CompareView, DifferenceView, PairView, SettingsMsg,
@@ -18,15 +18,15 @@ pub(crate) fn compare_button(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let says = say!(language, "compare-with");
+    let text = text!(language, "compare-with");
     let onclick = on_click(dispatch, Msg::Compare(CompareMsg::Choose(change)));
     let button_class = classes!("plain", "icon", "differ", is_open.then_some("is-open"));
     html! {
         <button
             class={button_class}
             aria-expanded={is_open.to_string()}
-            aria-label={says}
-            title={says}
+            aria-label={text}
+            title={text}
             {onclick}
         >
             { "≠" }
@@ -41,7 +41,7 @@ pub(crate) fn choosing(view: &ChangeDraftView, language: Language, dispatch: &Di
             event.target_unchecked_into::<HtmlInputElement>().value(),
         ))
     });
-    let other_value_class = classes!("other-value", view.is_wrong.then_some("is-wrong"));
+    let other_value_class = classes!("other-value", view.is_invalid.then_some("is-wrong"));
     let from_now = Msg::Compare(CompareMsg::SetFromStart(false));
     let from_start = Msg::Compare(CompareMsg::SetFromStart(true));
     html! {
@@ -53,7 +53,7 @@ pub(crate) fn choosing(view: &ChangeDraftView, language: Language, dispatch: &Di
                         type="text"
                         aria-label={*name}
                         value={value.clone()}
-                        aria-invalid={view.is_wrong.to_string()}
+                        aria-invalid={view.is_invalid.to_string()}
                         spellcheck="false"
                         autocomplete="off"
                         translate="no"
@@ -63,16 +63,16 @@ pub(crate) fn choosing(view: &ChangeDraftView, language: Language, dispatch: &Di
                 </p>
             }
             <p
-                key={view.told.clone()}
+                key={view.summary.clone()}
             >
-                { &view.told }
+                { &view.summary }
             </p>
             <p class="deeds">
                 if let Some(from) = &view.from {
                     <span class="seek">
                         <span role="group">
                             { choice("", from.clone(), !view.is_from_start, from_now, dispatch) }
-                            { choice("", say!(language, "compare-start"), view.is_from_start, from_start, dispatch) }
+                            { choice("", text!(language, "compare-start"), view.is_from_start, from_start, dispatch) }
                         </span>
                     </span>
                 }
@@ -81,7 +81,7 @@ pub(crate) fn choosing(view: &ChangeDraftView, language: Language, dispatch: &Di
                     disabled={!view.is_possible}
                     onclick={on_click(dispatch, Msg::Compare(CompareMsg::Start))}
                 >
-                    { say!(language, "compare-begin") }
+                    { text!(language, "compare-begin") }
                 </button>
             </p>
         </div>
@@ -99,9 +99,9 @@ pub(super) fn one_run(view: &CompareView, language: Language, dispatch: &Dispatc
 /// The differences to choose from, below the open one.
 pub(super) fn choices(view: &CompareView, language: Language, dispatch: &Dispatch) -> Html {
     let group = |(name, choices): &(&'static str, Vec<(Change, String)>)| {
-        let one = |(change, says): &(Change, String)| {
+        let one = |(change, text): &(Change, String)| {
             let onclick = on_click(dispatch, Msg::Compare(CompareMsg::Choose(*change)));
-            html! { <button key={says.clone()} class="small" {onclick}>{ "≠ " }{ says }</button> }
+            html! { <button key={text.clone()} class="small" {onclick}>{ "≠ " }{ text }</button> }
         };
         html! {
             <section key={*name}>
@@ -114,7 +114,7 @@ pub(super) fn choices(view: &CompareView, language: Language, dispatch: &Dispatc
         <>
             if let Some(open) = &view.choosing { { choosing(open, language, dispatch) } }
             { for view.choices.iter().map(group) }
-            <p class="hint">{ say!(language, "compare-hint") }</p>
+            <p class="hint">{ text!(language, "compare-hint") }</p>
         </>
     }
 }
@@ -132,28 +132,28 @@ fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
         }
     };
     let title = format!("{} {}", pair.names.whole(1), pair.since);
-    let left_out = |says: &String| html! { <p key={says.clone()} class="hint">{ says }</p> };
+    let left_out = |text: &String| html! { <p key={text.clone()} class="hint">{ text }</p> };
     html! {
         <>
             <p class="two-runs">
                 <span key={title.clone()}>{ title }</span>
                 <button
                     class="small"
-                    title={say!(language, "compare-end")}
+                    title={text!(language, "compare-end")}
                     onclick={on_click(dispatch, Msg::EndComparison)}
                 >
-                    { say!(language, "compare-stop") }
+                    { text!(language, "compare-stop") }
                 </button>
             </p>
             if let Some(first) = &pair.first_difference {
                 { difference(pair, first, language, dispatch) }
             } else {
-                <p class="hint">{ say!(language, "compare-none") }</p>
+                <p class="hint">{ text!(language, "compare-none") }</p>
             }
             <table>
                 <thead>
                     <tr>
-                        <th scope="col">{ say!(language, "compare-counts") }</th>
+                        <th scope="col">{ text!(language, "compare-counts") }</th>
                         <th scope="col" class={classes!(shown(0))}>{ own }</th>
                         <th scope="col" class={classes!(shown(1))}>{ changed }</th>
                     </tr>
@@ -173,19 +173,19 @@ fn difference(
     dispatch: &Dispatch,
 ) -> Html {
     let did = |side: usize| {
-        let says = &first.actions[side];
+        let text = &first.actions[side];
         html! {
-            <p key={format!("{side} {says}")}>
+            <p key={format!("{side} {text}")}>
                 <span class="whose">{ pair.names.whole(side) }</span>
                 { " " }
-                <b>{ says }</b>
+                <b>{ text }</b>
             </p>
         }
     };
     html! {
         <section class="first-difference">
             <h3>
-                { say!(language, "compare-first") }
+                { text!(language, "compare-first") }
                 <button
                     key={first.at.clone()}
                     class="link"

@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::button;
 use crate::panel::{presses, shape};
 use crate::ports::{self, SizeObserver};
-use scenario::say;
+use scenario::text;
 use view::drawing::{PlotDrawing, PlotPoint};
 use view::geometry::{Point, Round, Size};
 use view::msg::Msg;
@@ -112,7 +112,7 @@ impl Component for Plot {
                     viewBox={view_box.clone()}
                     role="slider"
                     tabindex="0"
-                    aria-label={say!(language, "trials-plot-keys")}
+                    aria-label={text!(language, "trials-plot-keys")}
                     aria-valuemin="0"
                     aria-valuemax={count.to_string()}
                     aria-valuenow={current.map_or(0, |point| point.rank + 1).to_string()}
@@ -131,7 +131,7 @@ impl Component for Plot {
                     if let Some(point) = study.open_point {
                         { self.callout(drawing.place(point), html! {
                             <>
-                                <span>{ say!(language, "trials-now-open", point = study.describe(point, *language)) }</span>
+                                <span>{ text!(language, "trials-now-open", point = study.describe(point, *language)) }</span>
                                 { trial_buttons(*language, dispatch) }
                             </>
                         }) }
@@ -188,8 +188,8 @@ impl Plot {
 pub(super) fn trial_buttons(language: Language, dispatch: &Dispatch) -> Html {
     html! {
         <span class="trial-buttons">
-            { button("link", say!(language, "trials-show"), Msg::CloseDrawer, dispatch) }
-            { button("link", say!(language, "trials-return"), Msg::Trials(TrialsMsg::Return), dispatch) }
+            { button("link", text!(language, "trials-show"), Msg::CloseDrawer, dispatch) }
+            { button("link", text!(language, "trials-return"), Msg::Trials(TrialsMsg::Return), dispatch) }
         </span>
     }
 }

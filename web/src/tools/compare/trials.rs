@@ -7,7 +7,7 @@ use crate::panel::button::{button, choice, on_click, sign_button};
 use crate::panel::select::select;
 use crate::panel::shape;
 use crate::ports;
-use scenario::say;
+use scenario::text;
 use std::rc::Rc;
 use view::drawing::PlotDrawing;
 use view::msg::Msg;
@@ -32,7 +32,7 @@ pub(super) fn compare(
             <div class="trials-bar">
                 <div class="seek">
                     <div role="group">
-                        { choice("", say!(language, "trials-one"), !trials.is_on, Msg::Trials(TrialsMsg::Show(false)), dispatch) }
+                        { choice("", text!(language, "trials-one"), !trials.is_on, Msg::Trials(TrialsMsg::Show(false)), dispatch) }
                         { choice("", trials.label.clone(), trials.is_on, Msg::Trials(TrialsMsg::Show(true)), dispatch) }
                     </div>
                 </div>
@@ -40,7 +40,7 @@ pub(super) fn compare(
             </div>
             if let (Some(seed), false) = (trials.open_seed, has_callout) {
                 <p class="trials-open">
-                    { say!(language, "trials-seed-open", seed = seed) }
+                    { text!(language, "trials-seed-open", seed = seed) }
                     { trial_buttons(language, dispatch) }
                 </p>
             }
@@ -98,7 +98,7 @@ impl StudyPanel<'_> {
 
         html! {
             <>
-                { select(say!(language, "trials-measure"), &measures, study.report.plot.measure, |measure| Msg::Trials(TrialsMsg::Plot(measure)), dispatch) }
+                { select(text!(language, "trials-measure"), &measures, study.report.plot.measure, |measure| Msg::Trials(TrialsMsg::Plot(measure)), dispatch) }
                 <button
                     class="link trials-add"
                     disabled={!study.can_add}
@@ -106,14 +106,14 @@ impl StudyPanel<'_> {
                     onclick={on_click(dispatch, Msg::Trials(TrialsMsg::ToggleChoices))}
                 >
                     <span aria-hidden="true">{ "≠ " }</span>
-                    { say!(language, "trials-add") }
+                    { text!(language, "trials-add") }
                 </button>
                 <details class="trials-export">
-                    <summary>{ say!(language, "trials-export") }</summary>
+                    <summary>{ text!(language, "trials-export") }</summary>
                     <div onclick={close_menu}>
-                        { button("plain", say!(language, "trials-copy"), Msg::Trials(TrialsMsg::CopyLink), dispatch) }
-                        <button class="plain" onclick={save_svg}>{ say!(language, "trials-svg") }</button>
-                        { button("plain", say!(language, "trials-csv"), Msg::Trials(TrialsMsg::SaveCsv), dispatch) }
+                        { button("plain", text!(language, "trials-copy"), Msg::Trials(TrialsMsg::CopyLink), dispatch) }
+                        <button class="plain" onclick={save_svg}>{ text!(language, "trials-svg") }</button>
+                        { button("plain", text!(language, "trials-csv"), Msg::Trials(TrialsMsg::SaveCsv), dispatch) }
                     </div>
                 </details>
             </>
@@ -140,10 +140,10 @@ impl StudyPanel<'_> {
                 <div>{ for report.notes.iter().map(|it| self.note(it)) }</div>
                 <p class="hint">{ &report.footer }</p>
                 <details class="hint">
-                    <summary>{ say!(language, "trials-method") }</summary>
-                    <p>{ say!(language, "trials-method-runs") }</p>
-                    <p>{ say!(language, "trials-method-measures") }</p>
-                    <p>{ say!(language, "trials-method-limits") }</p>
+                    <summary>{ text!(language, "trials-method") }</summary>
+                    <p>{ text!(language, "trials-method-runs") }</p>
+                    <p>{ text!(language, "trials-method-measures") }</p>
+                    <p>{ text!(language, "trials-method-limits") }</p>
                 </details>
             </div>
         }
@@ -151,9 +151,9 @@ impl StudyPanel<'_> {
 
     fn progress(&self, progress: &TrialProgress) -> Html {
         let (label, msg) = if progress.is_running {
-            (say!(self.language, "download-cancel"), TrialsMsg::Cancel)
+            (text!(self.language, "download-cancel"), TrialsMsg::Cancel)
         } else {
-            (say!(self.language, "trials-continue"), TrialsMsg::Resume)
+            (text!(self.language, "trials-continue"), TrialsMsg::Resume)
         };
         html! {
             <p class="trials-progress">
@@ -180,7 +180,7 @@ impl StudyPanel<'_> {
                 if !report.sites.is_empty() {
                     <tbody>
                         <tr>
-                            <th scope="rowgroup" colspan="6">{ say!(self.language, "trials-column-site") }</th>
+                            <th scope="rowgroup" colspan="6">{ text!(self.language, "trials-column-site") }</th>
                         </tr>
                         { for sites }
                     </tbody>
@@ -199,9 +199,9 @@ impl StudyPanel<'_> {
                 { &row.name }
                 { " " }
                 if let Some(change) = position.checked_sub(1) {
-                    { sign_button("plain", say!(language, "trials-remove"), "×", Msg::Trials(TrialsMsg::Remove(change)), dispatch) }
+                    { sign_button("plain", text!(language, "trials-remove"), "×", Msg::Trials(TrialsMsg::Remove(change)), dispatch) }
                 } else if study.report.variants.len() > 1 {
-                    <small>{ say!(language, "trials-yours") }</small>
+                    <small>{ text!(language, "trials-yours") }</small>
                 }
             </>
         };
@@ -245,7 +245,7 @@ impl StudyPanel<'_> {
     }
 
     fn note(&self, note: &Note) -> Html {
-        let label = say!(self.language, "trials-example");
+        let label = text!(self.language, "trials-example");
         html! {
             <p class="hint">
                 { &note.text }

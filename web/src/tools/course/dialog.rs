@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use crate::ports;
 use crate::tools::scenario::editor::open_file;
-use scenario::say;
+use scenario::text;
 use view::msg::Msg;
 use view::tools::{ChapterRows, Course, CourseMsg, LessonRow, NextLesson, ScenarioMsg};
 use view::words::Language;
@@ -16,7 +16,7 @@ pub(crate) fn course(course: &Course, language: Language, dispatch: &Dispatch) -
     if let Some(href) = ports::reachable_course(language) {
         return html! {
             <div class="course">
-                <p><a {href}>{ say!(language, "stage-lessons") }</a>{ " · " }{ &course.told }</p>
+                <p><a {href}>{ text!(language, "stage-lessons") }</a>{ " · " }{ &course.summary }</p>
                 { own(course, language, dispatch) }
             </div>
         };
@@ -26,9 +26,9 @@ pub(crate) fn course(course: &Course, language: Language, dispatch: &Dispatch) -
     html! {
         <div class="course">
             <p class="hint">
-                { &course.told }
+                { &course.summary }
                 { " " }
-                <a href="#start">{ say!(language, "new-here") }</a>
+                <a href="#start">{ text!(language, "new-here") }</a>
             </p>
             if let Some(next) = &course.next { { go_on(next, language, dispatch) } }
             <div class="chapters">
@@ -50,9 +50,9 @@ fn go_on(next: &NextLesson, language: Language, dispatch: &Dispatch) -> Html {
         html! { <i {class} /> }
     };
     let label = if next.place == 0 {
-        say!(language, "course-begin")
+        text!(language, "course-begin")
     } else {
-        say!(language, "course-continue")
+        text!(language, "course-continue")
     };
     html! {
         <div class="go-on">
@@ -62,10 +62,10 @@ fn go_on(next: &NextLesson, language: Language, dispatch: &Dispatch) -> Html {
                 <span class="steps" aria-hidden="true">{ for (1..=next.of).map(part) }</span>
             }
             <span
-                key={next.told.clone()}
+                key={next.summary.clone()}
                 class="told"
             >
-                { &next.told }
+                { &next.summary }
             </span>
             <button
                 key={label}
@@ -102,15 +102,15 @@ fn chapter(
                     <span class="number">{ sign }</span>
                     <span>{ &row.title }</span>
                     if 0 < row.minutes {
-                        <small>{ say!(language, "course-minutes", minutes = row.minutes) }</small>
+                        <small>{ text!(language, "course-minutes", minutes = row.minutes) }</small>
                     }
                 </button>
                 if let Some(address) = view::user_code::exercise_after(name) {
                     <a
                         class="write-it"
                         href={address}
-                        title={say!(language, "own-write")}
-                        aria-label={format!("{}: {}", say!(language, "own-write"), row.title)}
+                        title={text!(language, "own-write")}
+                        aria-label={format!("{}: {}", text!(language, "own-write"), row.title)}
                     />
                 }
             </li>
@@ -135,7 +135,7 @@ fn chapter(
 /// The reader's own lessons, and the ways to get one more.
 fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
     let row = |(place, (title, minutes)): (usize, &(String, u32))| {
-        let forget = say!(language, "forget-lesson", title = title);
+        let forget = text!(language, "forget-lesson", title = title);
         html! {
             <li key={format!("{place} {title}")}>
                 <button
@@ -145,7 +145,7 @@ fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
                     <span class="number" />
                     <span>{ title }</span>
                     if 0 < *minutes {
-                        <small>{ say!(language, "course-minutes", minutes = minutes) }</small>
+                        <small>{ text!(language, "course-minutes", minutes = minutes) }</small>
                     }
                 </button>
                 <button
@@ -161,7 +161,7 @@ fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
     };
     html! {
         <section class="unit is-own">
-            <header><h3>{ say!(language, "course-own") }</h3></header>
+            <header><h3>{ text!(language, "course-own") }</h3></header>
             if let Some(closed) = &course.closed {
                 <button class="choice" onclick={on_click(dispatch, Msg::ReopenLesson)}>
                     { closed.clone() }
@@ -175,13 +175,13 @@ fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
                     key={title.clone()}
                     onclick={on_click(dispatch, Msg::Course(CourseMsg::PutBackOwn))}
                 >
-                    { say!(language, "course-undo", title = title) }
+                    { text!(language, "course-undo", title = title) }
                 </button>
             }
             <div
                 class="text-tools"
             >
-                { button("", say!(language, "new-lesson"), Msg::Scenario(ScenarioMsg::NewLesson), dispatch) }
+                { button("", text!(language, "new-lesson"), Msg::Scenario(ScenarioMsg::NewLesson), dispatch) }
                 { open_file(language, dispatch) }
             </div>
         </section>

@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::button;
-use scenario::say;
+use scenario::text;
 use view::msg::Msg;
 use view::tools::{Answers, Claim, Edit, Offer, SearchMsg, SearchView};
 use view::words::Language;
@@ -17,7 +17,7 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
                     { text }
                     { " " }
                     if *has_run {
-                        { button("small", say!(language, "table-play"), Msg::EditTable(Edit::Show(claim)), dispatch) }
+                        { button("small", text!(language, "table-play"), Msg::EditTable(Edit::Show(claim)), dispatch) }
                     }
                 </p>
             }
@@ -40,7 +40,7 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
         <div
             class="answers-of-logs"
             role="group"
-            aria-label={say!(language, "table-answers")}
+            aria-label={text!(language, "table-answers")}
             aria-live="polite"
         >
             if let Some((question, word)) = &answers.heading {
@@ -60,7 +60,7 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
             { answer(&answers.fate, Claim::Lost) }
             if answers.is_open && answers.searches.is_empty() {
                 <p>
-                    { button("small", say!(language, "table-search"), Msg::EditTable(Edit::Search), dispatch) }
+                    { button("small", text!(language, "table-search"), Msg::EditTable(Edit::Search), dispatch) }
                 </p>
             }
             { searches(true) }
@@ -79,14 +79,14 @@ fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
         let ask = Msg::Search;
         let (class, name, msg) = match offer {
             Offer::Start => {
-                ("small", say!(language, "search-start"), ask(SearchMsg::Start(view.goal)))
+                ("small", text!(language, "search-start"), ask(SearchMsg::Start(view.goal)))
             }
             Offer::Further => {
-                ("small", say!(language, "search-further"), ask(SearchMsg::Start(view.goal)))
+                ("small", text!(language, "search-further"), ask(SearchMsg::Start(view.goal)))
             }
-            Offer::Stop => ("small", say!(language, "find-stop"), ask(SearchMsg::Stop)),
+            Offer::Stop => ("small", text!(language, "find-stop"), ask(SearchMsg::Stop)),
             Offer::Play => {
-                ("small primary", say!(language, "table-play"), ask(SearchMsg::Play(view.goal)))
+                ("small primary", text!(language, "table-play"), ask(SearchMsg::Play(view.goal)))
             }
         };
         button(class, name, msg, dispatch)
@@ -119,7 +119,7 @@ fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
             }
             if !view.details.is_empty() {
                 <details>
-                    <summary>{ say!(language, "search-assumptions") }</summary>
+                    <summary>{ text!(language, "search-assumptions") }</summary>
                     <div>{ for view.details.iter().map(|it| hint(it)) }</div>
                 </details>
             }

@@ -4,7 +4,7 @@ use super::answers::answers;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use crate::panel::select::select;
-use scenario::say;
+use scenario::text;
 use scenario::typography::colon;
 use sim::Property;
 use view::finder::{Fault, Frequency, SearchOptions};
@@ -43,7 +43,7 @@ pub(crate) fn find(
             <p key={*id}>
                 <b class="is-modified" translate="no">{ *id }</b>
                 { " " }
-                { say!(language, "is-off") }
+                { text!(language, "is-off") }
                 { colon(language) }
                 { *instead }
             </p>
@@ -54,15 +54,15 @@ pub(crate) fn find(
             <div class="drawer-body find">
                 <div>{ answers(asked, language, dispatch) }</div>
                 if asked.election.is_none() && asked.searches.len() == 1 {
-                    <p class="hint">{ say!(language, "search-hint-entry") }</p>
+                    <p class="hint">{ text!(language, "search-hint-entry") }</p>
                 }
                 <h3
                     class="without"
                 >
-                    { say!(language, "find-without") }
+                    { text!(language, "find-without") }
                 </h3>
-                <select aria-label={say!(language, "find-choose")} {onchange}>
-                    <option selected={chosen.is_none()}>{ say!(language, "find-choose") }</option>
+                <select aria-label={text!(language, "find-choose")} {onchange}>
+                    <option selected={chosen.is_none()}>{ text!(language, "find-choose") }</option>
                     { for view.choices.iter().map(option) }
                 </select>
                 { for view.off.iter().map(off) }
@@ -70,7 +70,7 @@ pub(crate) fn find(
                 if let Some(run) = &view.found {
                     { found(run, language, dispatch) }
                 } else {
-                    <p class="hint">{ say!(language, "find-hint") }</p>
+                    <p class="hint">{ text!(language, "find-hint") }</p>
                     <p key={view.reached.clone()} class="hint">{ &view.reached }</p>
                 }
             </div>
@@ -78,7 +78,7 @@ pub(crate) fn find(
                 <footer>
                     <p key={view.progress.clone()} role="status">{ &view.progress }</p>
                     if view.is_running {
-                        { button("", say!(language, "find-stop"), Msg::Find(FindMsg::Stop), dispatch) }
+                        { button("", text!(language, "find-stop"), Msg::Find(FindMsg::Stop), dispatch) }
                     } else {
                         { start(view, language, dispatch) }
                     }
@@ -90,23 +90,23 @@ pub(crate) fn find(
 
 /// The button that starts the search, or starts it again.
 fn start(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
-    let says = match view.progress.is_empty() {
-        true => say!(language, "find-start"),
-        false => say!(language, "find-again"),
+    let text = match view.progress.is_empty() {
+        true => text!(language, "find-start"),
+        false => text!(language, "find-again"),
     };
     let off = view.off.first().map(|(id, _)| *id);
     let rule = view.choices.iter().map(|(rule, _)| *rule).find(|rule| Some(rule.id()) == off);
     let only_rule = if view.off.len() == 1 { rule } else { None };
     let onclick = on_click(dispatch, Msg::Find(FindMsg::Start(only_rule)));
-    html! { <button key={says} class="primary" {onclick}>{ says }</button> }
+    html! { <button key={text} class="primary" {onclick}>{ text }</button> }
 }
 
 fn found(run: &FoundView, language: Language, dispatch: &Dispatch) -> Html {
-    let action = |(place, (time, says)): (usize, &(String, String))| {
+    let action = |(place, (time, text)): (usize, &(String, String))| {
         html! {
-            <li key={format!("{place} {time} {says}")}>
+            <li key={format!("{place} {time} {text}")}>
                 <time>{ time }</time>
-                <code translate="no">{ says }</code>
+                <code translate="no">{ text }</code>
             </li>
         }
     };
@@ -118,10 +118,10 @@ fn found(run: &FoundView, language: Language, dispatch: &Dispatch) -> Html {
             </p>
             if let Some(shown) = &run.steps { { steps(shown, language) } }
             <p class="deeds">
-                { button("primary", say!(language, "find-open"), Msg::Find(FindMsg::OpenFound), dispatch) }
-                { button("", say!(language, "copy-link"), Msg::Find(FindMsg::CopyLink), dispatch) }
+                { button("primary", text!(language, "find-open"), Msg::Find(FindMsg::OpenFound), dispatch) }
+                { button("", text!(language, "copy-link"), Msg::Find(FindMsg::CopyLink), dispatch) }
             </p>
-            if run.actions.is_empty() { <p>{ say!(language, "find-no-acts") }</p> }
+            if run.actions.is_empty() { <p>{ text!(language, "find-no-acts") }</p> }
             <ol>{ for run.actions.iter().enumerate().map(action) }</ol>
         </section>
     }
@@ -133,12 +133,12 @@ fn steps(steps: &StepsView, language: Language) -> Html {
     let first = steps.counts.first();
     let last = steps.counts.last();
     let actions = |count: Option<&(u32, u32, usize)>| count.map_or(0, |(_, _, actions)| *actions);
-    let says = say!(language, "find-acts", first = actions(first), last = actions(last));
+    let text = text!(language, "find-acts", first = actions(first), last = actions(last));
     let count = |(x, y, actions): &(u32, u32, usize)| {
         html! { <text x={x.to_string()} y={y.to_string()}>{ *actions }</text> }
     };
     html! {
-        <svg class="chain" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={says}>
+        <svg class="chain" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={text}>
             <path d={steps.line.clone()} />
             { for steps.counts.iter().map(count) }
         </svg>
@@ -152,25 +152,25 @@ fn quest(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
     let share = |fault: Fault| {
         let choose =
             move |share| asks(SearchOptions { mix: quest.mix.with(fault, share), ..quest });
-        let says = language.part("choice", fault.id(), 0);
-        select(says, &shares, quest.mix.frequency(fault), choose, dispatch)
+        let text = language.part("choice", fault.id(), 0);
+        select(text, &shares, quest.mix.frequency(fault), choose, dispatch)
     };
     let name =
         |property: &Property| (Some(*property), language.part("property", property.id(), 0).into());
-    let any = core::iter::once((None, say!(language, "find-any").into()));
+    let any = core::iter::once((None, text!(language, "find-any").into()));
     let properties: Vec<_> = any.chain(Property::ALL.iter().map(name)).collect();
     let property = move |property| asks(SearchOptions { property, ..quest });
     let from = move |is_from_now| asks(SearchOptions { is_from_now, ..quest });
     let places =
-        [(false, say!(language, "find-new").into()), (true, say!(language, "find-now").into())];
+        [(false, text!(language, "find-new").into()), (true, text!(language, "find-now").into())];
     let places = if view.can_go_on { &places[..] } else { &places[..1] };
     html! {
         <details class="quest">
-            <summary>{ say!(language, "find-mix") }</summary>
+            <summary>{ text!(language, "find-mix") }</summary>
             <div>
                 { for Fault::ALL.into_iter().map(share) }
-                { select(say!(language, "find-property"), &properties, quest.property, property, dispatch) }
-                { select(say!(language, "find-from"), places, quest.is_from_now, from, dispatch) }
+                { select(text!(language, "find-property"), &properties, quest.property, property, dispatch) }
+                { select(text!(language, "find-from"), places, quest.is_from_now, from, dispatch) }
             </div>
         </details>
     }

@@ -3,7 +3,7 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use playback::messages::{Claim, LeaderRow, Period, Quoted};
-use scenario::say;
+use scenario::text;
 use view::msg::Msg;
 use view::tools::LogReport;
 use view::words::Language;
@@ -16,14 +16,14 @@ pub(crate) fn diagnosis(
 ) -> Html {
     let quoted = |it: &Quoted| {
         html! {
-            <li key={format!("{} {}", it.place, it.sentence)}>
+            <li key={format!("{} {}", it.location, it.sentence)}>
                 <span>{ &it.sentence }{ " " }</span>
                 <button
                     class="link"
                     translate="no"
                     onclick={on_click(dispatch, Msg::Seek(it.time))}
                 >
-                    { &it.place }
+                    { &it.location }
                 </button>
                 <code class="source" translate="no">{ &it.text }</code>
             </li>
@@ -49,7 +49,7 @@ pub(crate) fn diagnosis(
                 if let Some((lesson, title)) = &it.lesson {
                     // A new tab keeps the log open.
                     <a href={format!("#lesson/{lesson}")} target="_blank">
-                        { say!(language, "outage-lesson", title = title) }
+                        { text!(language, "outage-lesson", title = title) }
                     </a>
                 }
             </section>
@@ -57,12 +57,12 @@ pub(crate) fn diagnosis(
     };
     html! {
         <div class="diagnosis">
-            <h3>{ say!(language, "log-diagnosis") }</h3>
+            <h3>{ text!(language, "log-diagnosis") }</h3>
             if *is_guessed {
                 <p key="guessed" class="guessed">
-                    { say!(language, "log-guessed") }
+                    { text!(language, "log-guessed") }
                     { " " }
-                    { say!(language, "log-guessed-edit") }
+                    { text!(language, "log-guessed-edit") }
                 </p>
             }
             <p
@@ -79,7 +79,7 @@ pub(crate) fn diagnosis(
             { for diagnosis.omitted.iter().map(hint) }
             if !leaders.is_empty() {
                 <section key="leaders" class="leaders">
-                    <b>{ say!(language, "log-leaders") }</b>
+                    <b>{ text!(language, "log-leaders") }</b>
                     <ul>{ for leaders.iter().map(|row| leader(row, dispatch)) }</ul>
                 </section>
             }

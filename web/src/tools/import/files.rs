@@ -11,7 +11,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use view::msg::Msg;
 use view::tools::{ImportMsg, Load};
-use view::{Limit, Note, Skipped};
+use view::{FileSkipReason, Limit, SkippedFile};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
@@ -21,7 +21,7 @@ use web_sys::File;
 struct Files {
     sources: Vec<Source>,
     /// The notes that the store has not been sent yet.
-    skipped: Vec<Note>,
+    skipped: Vec<SkippedFile>,
 }
 
 thread_local! {
@@ -80,9 +80,10 @@ async fn show(sources: Vec<Source>, dispatch: Dispatch, follows: bool) {
     for source in &mut sources {
         match source.read(&mut spare, &mut skipped).await {
             Ok(chunk) => chunks.push(Chunk { is_last: true, ..chunk }),
-            Err(Failure::Unreadable) => {
-                skipped.push(Note { path: source.path.clone(), why: Skipped::Unreadable })
-            }
+            Err(Failure::Unreadable) => skipped.push(SkippedFile {
+                path: source.path.clone(),
+                reason: FileSkipReason::Unreadable,
+            }),
             Err(Failure::TooLong) => {
                 return dispatch.emit(Msg::Import(ImportMsg::Load(Load::TooLong)));
             }
@@ -157,7 +158,10 @@ impl Files {
                 Err(Failure::TooLong) => return Load::TooLong,
                 Err(Failure::Unreadable) => {
                     *failures = before + 1;
-                    let note = Note { path: source.path.clone(), why: Skipped::Unreadable };
+                    let note = SkippedFile {
+                        path: source.path.clone(),
+                        reason: FileSkipReason::Unreadable,
+                    };
                     self.skipped.extend((*failures == MAX_FAILURES).then_some(note));
                     Chunk { path: source.path.clone(), ..Chunk::default() }
                 }

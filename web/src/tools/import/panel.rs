@@ -4,9 +4,9 @@ use super::diagnosis::diagnosis;
 use super::files;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
-use scenario::say;
+use scenario::text;
 use view::msg::Msg;
-use view::panel::{LeftOutView, LogFile};
+use view::panel::{LogFile, SkippedLinesView};
 use view::tools::{ClusterRow, ImportMsg, ImportView};
 use view::words::Language;
 use view::{DateOrder, Unit};
@@ -33,9 +33,9 @@ pub(crate) fn own_log(view: &ImportView, language: Language, dispatch: &Dispatch
             if let Some(file) = &view.file {
                 <footer>
                     <p key={file.violation_count.clone()} role="status"><b>{ &file.violation_count }</b></p>
-                    { button("", say!(language, "log-close"), Msg::CloseLog, dispatch) }
+                    { button("", text!(language, "log-close"), Msg::CloseLog, dispatch) }
                     if file.has_violation {
-                        { button("primary", say!(language, "log-show-first"), show_first, dispatch) }
+                        { button("primary", text!(language, "log-show-first"), show_first, dispatch) }
                     }
                 </footer>
             }
@@ -48,7 +48,7 @@ fn example(language: Language, dispatch: &Dispatch) -> Html {
         "example.log".to_owned(),
         include_bytes!("example.txt").to_vec(),
     ));
-    button("small", say!(language, "log-example"), open, dispatch)
+    button("small", text!(language, "log-example"), open, dispatch)
 }
 
 fn chooser(
@@ -73,11 +73,11 @@ fn chooser(
                 if let Some(file) = file {
                     <b key={file.name.clone()} translate="no">{ &file.name }</b>
                 } else {
-                    <span>{ say!(language, "log-drop") }</span>
+                    <span>{ text!(language, "log-drop") }</span>
                 }
             </p>
             <label class="file">
-                <span>{ say!(language, "log-choose") }</span>
+                <span>{ text!(language, "log-choose") }</span>
                 <input type="file" multiple=true {onchange} />
             </label>
             { follow }
@@ -87,7 +87,7 @@ fn chooser(
 
 /// The button that reads on while the log grows; without a log that can be followed, one to choose it.
 fn follow_button(follows: Option<bool>, language: Language, dispatch: &Dispatch) -> Html {
-    let hint = say!(language, "log-follow-hint");
+    let hint = text!(language, "log-follow-hint");
     match follows {
         Some(is_on) => {
             let onclick = on_click(dispatch, Msg::Import(ImportMsg::Follow(!is_on)));
@@ -99,7 +99,7 @@ fn follow_button(follows: Option<bool>, language: Language, dispatch: &Dispatch)
                     title={hint}
                     {onclick}
                 >
-                    { say!(language, "log-follow") }
+                    { text!(language, "log-follow") }
                 </button>
             }
         }
@@ -108,7 +108,7 @@ fn follow_button(follows: Option<bool>, language: Language, dispatch: &Dispatch)
             let onclick = move |_: MouseEvent| files::choose_and_follow(&dispatch);
             html! {
                 <button key="choose" title={hint} {onclick}>
-                    { say!(language, "log-follow-choose") }
+                    { text!(language, "log-follow-choose") }
                 </button>
             }
         }
@@ -121,10 +121,10 @@ fn clusters(all: &[ClusterRow], language: Language, dispatch: &Dispatch) -> Html
     let row = |(place, it): (usize, &ClusterRow)| {
         let onclick = on_click(dispatch, Msg::Import(ImportMsg::ShowCluster(place)));
         html! {
-            <li key={format!("{place} {} {:?} {}", it.told, it.violation_count, it.is_shown)}>
+            <li key={format!("{place} {} {:?} {}", it.summary, it.violation_count, it.is_shown)}>
                 <button class="choice" aria-current={it.is_shown.then_some("true")} {onclick}>
                     <b translate="no">{ &it.name }</b>
-                    <span>{ &it.told }</span>
+                    <span>{ &it.summary }</span>
                     if let Some(broken) = &it.violation_count {
                         <span class="is-broken">{ "✗ " }{ broken }</span>
                     }
@@ -134,7 +134,7 @@ fn clusters(all: &[ClusterRow], language: Language, dispatch: &Dispatch) -> Html
     };
     html! {
         <>
-            <h3>{ say!(language, "log-all-clusters") }</h3>
+            <h3>{ text!(language, "log-all-clusters") }</h3>
             <ul class="clusters">{ for all.iter().enumerate().map(row) }</ul>
         </>
     }
@@ -154,13 +154,13 @@ fn lines(language: Language, dispatch: &Dispatch) -> Html {
     html! {
         <form {onsubmit}>
             <textarea
-                aria-label={say!(language, "log-paste")}
-                placeholder={say!(language, "log-paste")}
+                aria-label={text!(language, "log-paste")}
+                placeholder={text!(language, "log-paste")}
                 spellcheck="false"
                 translate="no"
                 autocapitalize="off"
             />
-            <button class="primary">{ say!(language, "log-read") }</button>
+            <button class="primary">{ text!(language, "log-read") }</button>
         </form>
     }
 }
@@ -174,47 +174,47 @@ fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
         let area: HtmlTextAreaElement = event.target_unchecked_into();
         Msg::Import(ImportMsg::Patterns(area.value()))
     });
-    let has_prints = !file.left_out.is_empty() || !file.patterns.is_empty();
+    let has_prints = !file.skipped_lines.is_empty() || !file.patterns.is_empty();
     html! {
         <>
             <h3>
-                { say!(language, "log-understood") }
+                { text!(language, "log-understood") }
                 <span key={file.read.clone()}>{ &file.read }</span>
             </h3>
             <dl class="counts">{ for file.counts.iter().map(count) }</dl>
             if let Some(unit) = file.unit { { units(unit, language, dispatch) } }
             if let Some(order) = file.date_order { { date_orders(order, language, dispatch) } }
             { for file.notes.iter().map(note) }
-            if !file.left_out.is_empty() {
-                <h3>{ say!(language, "log-left-out") }</h3>
-                <ul class="left-out">{ for file.left_out.iter().map(left_out) }</ul>
+            if !file.skipped_lines.is_empty() {
+                <h3>{ text!(language, "log-left-out") }</h3>
+                <ul class="left-out">{ for file.skipped_lines.iter().map(left_out) }</ul>
             }
             if has_prints {
                 <label class="patterns">
-                    <span>{ say!(language, "log-pattern") }</span>
+                    <span>{ text!(language, "log-pattern") }</span>
                     <textarea
                         spellcheck="false"
                         translate="no"
                         autocapitalize="off"
                         rows={file.patterns.lines().count().clamp(2, 6).to_string()}
                         value={file.patterns.clone()}
-                        aria-invalid={file.wrong.is_some().to_string()}
+                        aria-invalid={file.pattern_error.is_some().to_string()}
                         {oninput}
                     />
                 </label>
-                if let Some(wrong) = &file.wrong {
+                if let Some(wrong) = &file.pattern_error {
                     <p key={wrong.clone()} class="error" role="alert">{ wrong }</p>
                 }
                 <button
                     onclick={on_click(dispatch, Msg::Import(ImportMsg::ReadAgain))}
                 >
-                    { say!(language, "log-read-again") }
+                    { text!(language, "log-read-again") }
                 </button>
             }
-            <h3>{ say!(language, "share") }</h3>
-            <p class="hint">{ say!(language, "log-save") }</p>
+            <h3>{ text!(language, "share") }</h3>
+            <p class="hint">{ text!(language, "log-save") }</p>
             <button onclick={on_click(dispatch, Msg::Import(ImportMsg::Save))}>
-                { say!(language, "page-save") }
+                { text!(language, "page-save") }
             </button>
         </>
     }
@@ -230,7 +230,7 @@ fn units(chosen: Unit, language: Language, dispatch: &Dispatch) -> Html {
     let option = |unit: &Unit| html! { <option selected={*unit == chosen}>{ unit.id() }</option> };
     html! {
         <label class="unit">
-            <span>{ say!(language, "log-unit") }</span>
+            <span>{ text!(language, "log-unit") }</span>
             <select translate="no" {onchange}>{ for Unit::ALL.iter().map(option) }</select>
         </label>
     }
@@ -248,17 +248,17 @@ fn date_orders(chosen: DateOrder, language: Language, dispatch: &Dispatch) -> Ht
     };
     html! {
         <label class="unit">
-            <span>{ say!(language, "log-date-order") }</span>
+            <span>{ text!(language, "log-date-order") }</span>
             <select {onchange}>{ for DateOrder::ALL.iter().map(option) }</select>
         </label>
     }
 }
 
-fn left_out(it: &LeftOutView) -> Html {
+fn left_out(it: &SkippedLinesView) -> Html {
     html! {
-        <li key={it.why}>
+        <li key={it.reason}>
             <b>{ it.count }</b>
-            <span>{ it.why }</span>
+            <span>{ it.reason }</span>
             <span key={it.from.clone()} class="from">{ &it.from }</span>
             <code key={it.example.clone()} translate="no">{ &it.example }</code>
         </li>

@@ -3,7 +3,7 @@
 use super::js::{call, called_back, construct, get, wait};
 use js_sys::{Array, Uint8Array};
 use playback::Chunk;
-use view::{Limit, Note, Skipped, is_log};
+use view::{FileSkipReason, Limit, SkippedFile, is_log};
 use wasm_bindgen::JsValue;
 
 /// A log file, and the part of it that has been read.
@@ -54,7 +54,7 @@ impl Source {
     }
 
     /// Replaces each dropped folder with the logs below it, and notes the other files.
-    pub(crate) async fn expand(dropped: Vec<Self>, skipped: &mut Vec<Note>) -> Vec<Self> {
+    pub(crate) async fn expand(dropped: Vec<Self>, skipped: &mut Vec<SkippedFile>) -> Vec<Self> {
         let mut open = dropped;
         let mut files = Vec::new();
         open.reverse();
@@ -78,8 +78,9 @@ impl Source {
                 if is_kept && files.len() + open.len() < MAX_ENTRIES {
                     open.push(entry);
                 } else {
-                    let why = if is_kept { Skipped::Unreadable } else { Skipped::Name };
-                    skipped.push(Note { path: entry.path, why });
+                    let why =
+                        if is_kept { FileSkipReason::Unreadable } else { FileSkipReason::Name };
+                    skipped.push(SkippedFile { path: entry.path, reason: why });
                 }
             }
         }
@@ -99,7 +100,7 @@ impl Source {
     pub(crate) async fn read(
         &mut self,
         spare: &mut usize,
-        skipped: &mut Vec<Note>,
+        skipped: &mut Vec<SkippedFile>,
     ) -> Result<Chunk, Failure> {
         let mut chunk = Chunk { path: self.path.clone(), ..Chunk::default() };
         if self.is_compressed {
@@ -123,7 +124,8 @@ impl Source {
             (bytes, is_whole) = decompress(&bytes, *spare).await.ok_or(Failure::Unreadable)?;
             if !is_whole && bytes.len() <= *spare {
                 bytes.truncate(bytes.iter().rposition(|it| *it == b'\n').map_or(0, |at| at + 1));
-                skipped.push(Note { path: self.path.clone(), why: Skipped::Damaged });
+                skipped
+                    .push(SkippedFile { path: self.path.clone(), reason: FileSkipReason::Damaged });
             }
         }
         *spare = spare.checked_sub(bytes.len()).ok_or(Failure::TooLong)?;

@@ -5,7 +5,7 @@ use super::task::Task;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use crate::ports;
-use scenario::say;
+use scenario::text;
 use view::choice::Opening;
 use view::msg::Msg;
 use view::tools::{ScenarioMsg, State, TextView, VerdictView};
@@ -36,7 +36,7 @@ pub(super) fn Editor(props: &Props) -> Html {
         }
     };
     // While the text has an error, Run and Present go there.
-    let unless_wrong = |msg: Msg| match view.mistakes.first() {
+    let unless_wrong = |msg: Msg| match view.errors.first() {
         Some(it) => reveal(&handle, it.line, it.column),
         None => on_click(dispatch, msg),
     };
@@ -45,30 +45,30 @@ pub(super) fn Editor(props: &Props) -> Html {
     let items =
         problems.iter().zip(0..).map(|(it, index)| problem(it, index, &handle, language, dispatch));
     let hint = if view.is_outdated {
-        say!(language, "editor-outdated")
+        text!(language, "editor-outdated")
     } else if !view.is_current {
-        say!(language, "editor-not-run")
+        text!(language, "editor-not-run")
     } else {
-        say!(language, "editor-hint")
+        text!(language, "editor-hint")
     };
     html! {
         <>
             <div class="drawer-body text" {ondrop}>
                 <div class="text-tools">
                     <details class="dropdown file-menu">
-                        <summary>{ say!(language, "file-menu") }</summary>
+                        <summary>{ text!(language, "file-menu") }</summary>
                         <div onclick={|_| _ = ports::close_dropdown(None)}>
-                            { tool(say!(language, "new-lesson"), Msg::Scenario(ScenarioMsg::NewLesson)) }
-                            { button("plain", say!(language, "course-own"), Msg::Open(Opening::Lessons), dispatch) }
+                            { tool(text!(language, "new-lesson"), Msg::Scenario(ScenarioMsg::NewLesson)) }
+                            { button("plain", text!(language, "course-own"), Msg::Open(Opening::Lessons), dispatch) }
                             { open_file(language, dispatch) }
-                            { tool(say!(language, "save-file"), Msg::Scenario(ScenarioMsg::Save)) }
-                            { tool(say!(language, "copy-link"), Msg::CopyLink) }
-                            { tool(say!(language, "copy-text"), Msg::Scenario(ScenarioMsg::CopyText)) }
-                            { tool(say!(language, "copy-trace"), Msg::Scenario(ScenarioMsg::CopyTrace)) }
+                            { tool(text!(language, "save-file"), Msg::Scenario(ScenarioMsg::Save)) }
+                            { tool(text!(language, "copy-link"), Msg::CopyLink) }
+                            { tool(text!(language, "copy-text"), Msg::Scenario(ScenarioMsg::CopyText)) }
+                            { tool(text!(language, "copy-trace"), Msg::Scenario(ScenarioMsg::CopyTrace)) }
                         </div>
                     </details>
                     if view.has_old_draft {
-                        { button("small", say!(language, "draft-restore"), Msg::Scenario(ScenarioMsg::RestoreDraft), dispatch) }
+                        { button("small", text!(language, "draft-restore"), Msg::Scenario(ScenarioMsg::RestoreDraft), dispatch) }
                     }
                 </div>
                 <Field
@@ -79,12 +79,12 @@ pub(super) fn Editor(props: &Props) -> Html {
                     {input}
                 />
                 if !problems.is_empty() {
-                    <ul class="mistakes" aria-label={say!(language, "mistakes")}>{ for items }</ul>
+                    <ul class="mistakes" aria-label={text!(language, "mistakes")}>{ for items }</ul>
                 }
                 if view.is_current {
                     <Task text={view.text.clone()} {language} is_folded=true>
                         if !view.verdicts.is_empty() {
-                            <p key={view.tally.clone()} class="tally">{ &view.tally }</p>
+                            <p key={view.summary.clone()} class="tally">{ &view.summary }</p>
                             { verdicts(&view.verdicts, language, dispatch) }
                         }
                     </Task>
@@ -93,11 +93,11 @@ pub(super) fn Editor(props: &Props) -> Html {
             <footer>
                 <p class="hint" role="status">{ hint }</p>
                 if view.is_draft {
-                    { button("", say!(language, "reread"), Msg::Scenario(ScenarioMsg::Reread), dispatch) }
+                    { button("", text!(language, "reread"), Msg::Scenario(ScenarioMsg::Reread), dispatch) }
                 }
                 if view.is_lesson {
                     <button onclick={unless_wrong(Msg::Scenario(ScenarioMsg::Present))}>
-                        { say!(language, "stage-present") }
+                        { text!(language, "stage-present") }
                     </button>
                 }
                 if view.is_draft {
@@ -105,7 +105,7 @@ pub(super) fn Editor(props: &Props) -> Html {
                         class="primary"
                         onclick={unless_wrong(Msg::Scenario(ScenarioMsg::Run))}
                     >
-                        { say!(language, "run") }
+                        { text!(language, "run") }
                     </button>
                 }
             </footer>
@@ -129,13 +129,13 @@ fn input(dispatch: &Dispatch) -> Callback<Input> {
 
 /// The errors, at the indexes that `Msg::Scenario(ScenarioMsg::Correct)` expects, and then the warnings.
 fn problems(view: &TextView) -> Vec<Problem> {
-    let errors = view.mistakes.iter().map(|it| Problem {
+    let errors = view.errors.iter().map(|it| Problem {
         line: it.line,
         column: it.column,
         message: it
             .hint
             .iter()
-            .fold(it.says.clone(), |message, hint| format!("{message} ({hint})")),
+            .fold(it.message.clone(), |message, hint| format!("{message} ({hint})")),
         is_error: true,
         fix: it.correction.clone(),
     });
@@ -162,7 +162,7 @@ fn problem(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let place = say!(language, "mistake-at", line = it.line, column = it.column);
+    let place = text!(language, "mistake-at", line = it.line, column = it.column);
     let line = it.line;
     let (class, sign) =
         if it.is_error { ("mistake", "✕ ") } else { ("mistake is-warning", "! ") };
@@ -194,17 +194,17 @@ fn verdicts(all: &[VerdictView], language: Language, dispatch: &Dispatch) -> Htm
             State::Failed => ("✕", "failed"),
         };
         html! {
-            <li key={format!("{} {}", it.expected, it.says)} {class}>
+            <li key={format!("{} {}", it.expected, it.text)} {class}>
                 <b aria-hidden="true">{ sign }</b>
                 <code translate="no">{ &it.expected }</code>
                 <button class="link" onclick={on_click(dispatch, Msg::Seek(at))}>
-                    { &it.says }
+                    { &it.text }
                 </button>
             </li>
         }
     };
     html! {
-        <ul class="verdicts" aria-label={say!(language, "verdicts")}>
+        <ul class="verdicts" aria-label={text!(language, "verdicts")}>
             { for all.iter().map(verdict) }
         </ul>
     }
@@ -222,7 +222,7 @@ pub(crate) fn open_file(language: Language, dispatch: &Dispatch) -> Html {
     };
     html! {
         <label class="file">
-            <span>{ say!(language, "open-file") }</span>
+            <span>{ text!(language, "open-file") }</span>
             <input type="file" accept=".raft,.txt,text/plain" {onchange} />
         </label>
     }

@@ -1,7 +1,7 @@
 //! The text field of the scenario editor: CodeMirror (`web/editor/scenario.js`), or a plain field if that cannot be loaded.
 
 use js_sys::Function;
-use scenario::say;
+use scenario::text;
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -91,7 +91,7 @@ impl Mounted {
         });
         let complete = Closure::<dyn Fn(String) -> JsValue>::new(move |line: String| {
             let words =
-                scenario::complete(&line, language).into_iter().map(|it| (it.word, it.means));
+                scenario::complete(&line, language).into_iter().map(|it| (it.word, it.description));
             serde_wasm_bindgen::to_value(&words.collect::<Vec<_>>()).unwrap_or_default()
         });
         // JavaScript owns the closures, because it may have queued a call when the field is removed.
@@ -144,7 +144,7 @@ pub(super) fn Field(props: &Props) -> Html {
         });
         move || drop(handle.0.take())
     });
-    let label = say!(language, "editor");
+    let label = text!(language, "editor");
     let contents = Contents { text: text.clone(), label, problems: problems.clone() };
     let handle = handle.clone();
     use_effect_with((contents, *loading), move |(contents, _)| {

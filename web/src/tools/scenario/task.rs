@@ -1,7 +1,7 @@
 //! The preview of a task with buttons, for the scenario editor and Share.
 
 use crate::task::figure::{buttons, stage, use_task};
-use scenario::say;
+use scenario::text;
 use view::tools::TaskPreview;
 use view::words::Language;
 use yew::prelude::*;
@@ -32,7 +32,7 @@ pub(crate) fn Task(props: &Props) -> Html {
                 { for preview.check.iter().map(|line| html! { <li>{ line }</li> }) }
             </ul>
             if let Some(link) = &preview.puzzle_link {
-                <a href={format!("#{link}")} target="_blank">{ say!(language, "puzzle-play") }</a>
+                <a href={format!("#{link}")} target="_blank">{ text!(language, "puzzle-play") }</a>
             } else {
                 <Figure text={props.text.clone()} {language} is_folded={props.is_folded} />
             }
@@ -48,10 +48,10 @@ fn Figure(props: &Props) -> Html {
 
     html! {
         <details open={!props.is_folded}>
-            <summary>{ say!(props.language, "task-try") }</summary>
+            <summary>{ text!(props.language, "task-try") }</summary>
             <p role="status">
                 if task.won { { "✓ " } }
-                { &task.says }
+                { &task.status }
             </p>
             { buttons(&task, &send) }
             { stage(&player).unwrap_or_default() }

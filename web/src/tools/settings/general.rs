@@ -5,7 +5,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use crate::ports;
 use crate::tools::compare::panel::{choosing, compare_button};
-use scenario::say;
+use scenario::text;
 use sim::{Setting, SettingValue};
 use view::msg::Msg;
 use view::tools::{GroupView, RowView, SettingsMsg, SettingsView, SitesView};
@@ -20,8 +20,8 @@ pub(crate) fn settings(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let changed = view.changed.clone().unwrap_or_else(|| say!(language, "changed", count = 0));
-    let needs_new_run = !view.waits.is_empty();
+    let changed = view.changed.clone().unwrap_or_else(|| text!(language, "changed", count = 0));
+    let needs_new_run = !view.pending.is_empty();
 
     html! {
         <>
@@ -34,7 +34,7 @@ pub(crate) fn settings(
                 <p class="changed">
                     <span key={changed.clone()}>{ changed }</span>
                     { " · " }
-                    { action("link", say!(language, "put-back"), Msg::Settings(SettingsMsg::PutBack), view.changed.is_some(), dispatch) }
+                    { action("link", text!(language, "put-back"), Msg::Settings(SettingsMsg::PutBack), view.changed.is_some(), dispatch) }
                 </p>
                 if view.has_profiles() {
                     { super::profiles::profiles(view.profile, language, dispatch) }
@@ -44,10 +44,10 @@ pub(crate) fn settings(
             </div>
             <footer class="pending-settings">
                 <p role="status">
-                    { for view.waits.iter().map(|it| html! { <span key={it.clone()}>{ it }</span> }) }
+                    { for view.pending.iter().map(|it| html! { <span key={it.clone()}>{ it }</span> }) }
                 </p>
-                { action("", say!(language, "discard"), Msg::Settings(SettingsMsg::Discard), needs_new_run, dispatch) }
-                { action("primary", say!(language, "start-run"), Msg::Settings(SettingsMsg::Start), needs_new_run, dispatch) }
+                { action("", text!(language, "discard"), Msg::Settings(SettingsMsg::Discard), needs_new_run, dispatch) }
+                { action("primary", text!(language, "start-run"), Msg::Settings(SettingsMsg::Start), needs_new_run, dispatch) }
             </footer>
         </>
     }
@@ -78,15 +78,15 @@ fn group(group: &GroupView, language: Language, dispatch: &Dispatch) -> Html {
 fn row(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
     let class = classes!(
         "setting",
-        row.was.as_ref().map(|_| "is-changed"),
-        row.is_wrong.then_some("is-wrong")
+        row.previous.as_ref().map(|_| "is-changed"),
+        row.is_invalid.then_some("is-wrong")
     );
     html! {
         <div {class}>
             <div class="setting-head">
                 <span class="name">{ row.name }</span>
-                if row.takes_new_run {
-                    <span class="hint">{ "↻ " }{ say!(language, "new-run") }</span>
+                if row.needs_new_run {
+                    <span class="hint">{ "↻ " }{ text!(language, "new-run") }</span>
                 }
                 <span
                     class="spring"
@@ -97,15 +97,15 @@ fn row(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
                 { control(row, language, dispatch) }
             </div>
             <p class="means">
-                if row.is_wrong {
+                if row.is_invalid {
                     <span key="wrong" role="alert">
-                        { say!(language, "can-be", bounds = row.bounds) }
+                        { text!(language, "can-be", bounds = row.bounds) }
                     </span>
                 } else {
                     <span key="means">
-                        { row.means }
+                        { row.description }
                         { " " }
-                        <span class="section">{ row.refers }</span>
+                        <span class="section">{ row.section }</span>
                     </span>
                     { bounds_or_reset(row, dispatch) }
                 }
@@ -118,7 +118,7 @@ fn row(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
 
 /// The possible values, or the button that resets a changed setting. Beside the control, that button would move it.
 fn bounds_or_reset(row: &RowView, dispatch: &Dispatch) -> Html {
-    let (Some(setting), Some((value, label))) = (row.setting, row.was.clone()) else {
+    let (Some(setting), Some((value, label))) = (row.setting, row.previous.clone()) else {
         return html! { <code key="bounds" translate="no">{ &row.bounds }</code> };
     };
     let onclick = on_click(dispatch, Msg::Settings(SettingsMsg::Set(setting, value)));
@@ -137,15 +137,15 @@ fn control(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
         }
         (Some(setting), SettingValue::Number(number)) => html! {
             <>
-                { step(setting, number.checked_sub(1), "−", say!(language, "one-less"), dispatch) }
+                { step(setting, number.checked_sub(1), "−", text!(language, "one-less"), dispatch) }
                 { field(row, dispatch) }
-                { step(setting, number.checked_add(1), "+", say!(language, "one-more"), dispatch) }
+                { step(setting, number.checked_add(1), "+", text!(language, "one-more"), dispatch) }
             </>
         },
         (None, _) => {
             let fresh =
                 dispatch.reform(|_: MouseEvent| Msg::Settings(SettingsMsg::Seed(ports::seed())));
-            let label = say!(language, "fresh-seed");
+            let label = text!(language, "fresh-seed");
             html! {
                 <>
                     <button class="icon" aria-label={label} title={label} onclick={fresh}>
@@ -197,9 +197,9 @@ fn field(row: &RowView, dispatch: &Dispatch) -> Html {
             type="text"
             aria-label={row.name}
             value={row.text.clone()}
-            aria-description={row.means}
+            aria-description={row.description}
             spellcheck="false"
-            aria-invalid={row.is_wrong.to_string()}
+            aria-invalid={row.is_invalid.to_string()}
             autocomplete="off"
             translate="no"
             {onchange}

@@ -4,7 +4,7 @@ use super::switch::switch;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
 use crate::panel::shape;
-use scenario::{say, say_amount};
+use scenario::{say_amount, text};
 use sim::{LinkAction, SettingValue};
 use view::drawing::icons;
 use view::msg::Msg;
@@ -41,14 +41,14 @@ pub(crate) fn network(view: &NetworkView, language: Language, dispatch: &Dispatc
             aria-label={language.part("panel", "network", 0)}
         >
             <table {class} translate="no" onkeydown={move_focus}>
-                <thead><tr><td>{ say!(language, "from-to") }</td>{ for heads }</tr></thead>
+                <thead><tr><td>{ text!(language, "from-to") }</td>{ for heads }</tr></thead>
                 <tbody>{ for view.servers.iter().zip(&view.rows).map(row) }</tbody>
             </table>
             if let Some(chosen) = &view.selected { { link_settings(chosen, language, dispatch) } }
             <p class="heal-all">
                 <span key={view.summary.clone()}>{ &view.summary }</span>
                 <button class="small" disabled={!view.can_heal} onclick={heal}>
-                    { say!(language, "heal-all") }
+                    { text!(language, "heal-all") }
                 </button>
             </p>
             { random_faults(&view.random_faults, language, dispatch) }
@@ -89,10 +89,10 @@ fn random_faults(view: &RandomFaultsView, language: Language, dispatch: &Dispatc
                 { switch(view.is_on, name, language, send(&view.switch)) }
             </p>
             <div class="dial">
-                <span class="name">{ say!(language, "trouble-every") }</span>
+                <span class="name">{ text!(language, "trouble-every") }</span>
                 <input
                     type="text"
-                    aria-label={say!(language, "trouble-every")}
+                    aria-label={text!(language, "trouble-every")}
                     value={view.every.clone()}
                     spellcheck="false"
                     autocomplete="off"
@@ -146,7 +146,7 @@ fn link_settings(way: &LinkSettingsView, language: Language, dispatch: &Dispatch
                 { choice("small danger", language.part("menu", "cut", 0), way.is_cut, way.cut.clone(), dispatch) }
             </p>
             { for way.settings.iter().map(|it| link_setting(it, language, dispatch)) }
-            <p class="same"><span>{ say!(language, "set-the-same") }</span>{ for same }</p>
+            <p class="same"><span>{ text!(language, "set-the-same") }</span>{ for same }</p>
         </section>
     }
 }
@@ -157,7 +157,7 @@ fn link_setting(view: &LinkSettingView, language: Language, dispatch: &Dispatch)
     let class = classes!(
         "dial",
         view.is_overridden.then_some("is-changed"),
-        view.wrong.as_ref().map(|_| "is-wrong")
+        view.error.as_ref().map(|_| "is-wrong")
     );
     let control = if let SettingValue::Switch(on) = view.value {
         let onclick = dispatch.reform(move |_: MouseEvent| {
@@ -177,23 +177,23 @@ fn link_setting(view: &LinkSettingView, language: Language, dispatch: &Dispatch)
             <input
                 type="text"
                 aria-label={view.name}
-                aria-description={view.means}
+                aria-description={view.description}
                 value={view.text.clone()}
                 spellcheck="false"
                 autocomplete="off"
                 translate="no"
-                aria-invalid={view.wrong.is_some().to_string()}
+                aria-invalid={view.error.is_some().to_string()}
                 {onchange}
             />
         }
     };
     html! {
-        <div key={setting.number} {class} title={view.means}>
+        <div key={setting.number} {class} title={view.description}>
             <span class="name">{ view.name }</span>
             { control }
-            if let Some(wrong) = &view.wrong {
+            if let Some(wrong) = &view.error {
                 <span key="wrong" class="wrong" role="alert">
-                    { say!(language, "can-be", bounds = wrong) }
+                    { text!(language, "can-be", bounds = wrong) }
                 </span>
             }
         </div>

@@ -3,7 +3,7 @@
 use super::switch::switch;
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
-use scenario::{KnownSetting, Profile, etcd_differences, say};
+use scenario::{KnownSetting, Profile, etcd_differences, text};
 use view::msg::Msg;
 use view::tools::SettingsMsg;
 use view::words::Language;
@@ -33,9 +33,9 @@ pub(super) fn profiles(
 
     html! {
         <section class="settings profiles">
-            <h3>{ say!(language, "profiles") }</h3>
+            <h3>{ text!(language, "profiles") }</h3>
             <div class="seek">
-                <div role="group" aria-label={say!(language, "profiles")}>
+                <div role="group" aria-label={text!(language, "profiles")}>
                     { for Profile::current().map(button) }
                 </div>
             </div>
@@ -56,7 +56,7 @@ fn real_times(profile: &'static Profile, language: Language, dispatch: &Dispatch
     let Some(scaled) = profile.scaled() else { return Html::default() };
     let is_real = profile.time_scale == 1;
     let other = if is_real { scaled } else { profile.real() };
-    let name = say!(language, "profile-real");
+    let name = text!(language, "profile-real");
     html! {
         <div class="setting-head">
             <span class="name">{ name }</span>
@@ -71,17 +71,17 @@ fn facts(profile: &'static Profile, language: Language) -> Html {
     html! {
         <div key={profile.id}>
             if profile.time_scale > 1 {
-                <p>{ say!(language, "profile-slower", slower = profile.time_scale) }</p>
+                <p>{ text!(language, "profile-slower", slower = profile.time_scale) }</p>
             }
             <p class="hint">{ language.part("profile", system, 1) }</p>
             if system == "etcd-3.6" {
                 <details>
-                    <summary>{ say!(language, "profile-differences") }</summary>
+                    <summary>{ text!(language, "profile-differences") }</summary>
                     <ul>{ for etcd_differences(language).map(difference) }</ul>
                 </details>
             }
             <details>
-                <summary>{ say!(language, "profile-figures") }</summary>
+                <summary>{ text!(language, "profile-figures") }</summary>
                 <ul translate="no">{ for profile.known_settings().map(known_setting) }</ul>
             </details>
         </div>

@@ -6,7 +6,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
 use crate::panel::term_class;
 use crate::tools::compare::panel::{choosing, compare_button};
-use scenario::say;
+use scenario::text;
 use scenario::typography::colon;
 use view::choice::Listed;
 use view::msg::Msg;
@@ -28,7 +28,7 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
             { choice("", language.part("list", id, 0), is_on, Msg::Settings(SettingsMsg::List(listed)), dispatch) }
         }
     };
-    let words = say!(language, "rules-words");
+    let words = text!(language, "rules-words");
     html! {
         <>
             <div
@@ -37,7 +37,7 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
                 role="group"
                 aria-label={language.part("panel", "rules", 0)}
             >
-                <p key={view.told.clone()} class="hint">{ &view.told }</p>
+                <p key={view.summary.clone()} class="hint">{ &view.summary }</p>
                 <div class="seek">
                     <input
                         type="text"
@@ -48,31 +48,31 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
                         autocomplete="off"
                         {oninput}
                     />
-                    <div role="group" aria-label={say!(language, "rules-listed")}>
+                    <div role="group" aria-label={text!(language, "rules-listed")}>
                         { for Listed::ALL.iter().map(kind) }
                     </div>
                 </div>
                 if !explained.is_empty() {
                     <dl class="explained">
-                        { for explained.iter().map(|(word, says)| html! {
-                        <div key={*word}><dt>{ *word }</dt><dd>{ *says }</dd></div>
+                        { for explained.iter().map(|(word, text)| html! {
+                        <div key={*word}><dt>{ *word }</dt><dd>{ *text }</dd></div>
                     }) }
                     </dl>
                 }
                 { for view.chapters.iter().map(|it| chapter(it, language, dispatch)) }
                 { for view.runs.iter().map(|it| runs(it, dispatch)) }
                 <p>
-                    <a class="write-it" href="#own">{ say!(language, "own-rules") }</a>
+                    <a class="write-it" href="#own">{ text!(language, "own-rules") }</a>
                 </p>
                 if view.chapters.is_empty() && explained.is_empty() {
-                    <p class="hint">{ say!(language, "rules-none") }</p>
+                    <p class="hint">{ text!(language, "rules-none") }</p>
                 }
             </div>
             if let Some((told, setting, none)) = &view.off {
                 <footer>
                     <p key={told.clone()} class="is-modified">{ told }</p>
                     <button onclick={reset_settings(setting, *none, dispatch)}>
-                        { say!(language, "rules-back") }
+                        { text!(language, "rules-back") }
                     </button>
                 </footer>
             }
@@ -115,7 +115,7 @@ fn chapter(view: &ChapterView, language: Language, dispatch: &Dispatch) -> Html 
                     <span class="section" translate="no">{ cited(section, language) }</span>
                     { " " }
                     <span>{ view.name }</span>
-                    <span key={view.told.clone()} class="hint">{ &view.told }</span>
+                    <span key={view.summary.clone()} class="hint">{ &view.summary }</span>
                 </button>
             </h3>
             { for view.rules.iter().map(|it| rule(it, language, dispatch)) }
@@ -138,7 +138,7 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
     let is_quoted = rule.sentence().starts_with('“');
     let source = match cited(rule.section(), language) {
         section if is_quoted => section,
-        section => say!(language, "see", section = section),
+        section => text!(language, "see", section = section),
     };
     let has_user_code = language != Language::ENGLISH;
     let rule_class = classes!("rule", row.is_off.then_some("is-rule-off"));
@@ -148,16 +148,16 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
                 <p lang="en" translate="no">{ rule.sentence() }</p>
                 if let Some(((setting, switched), change)) = row.switch.zip(row.change) {
                     { compare_button(change, row.choosing.is_some(), language, dispatch) }
-                    { switch(!row.is_off, row.keeps, language, reset_settings(setting, switched, dispatch)) }
+                    { switch(!row.is_off, row.protection, language, reset_settings(setting, switched, dispatch)) }
                 }
             </div>
-            if has_user_code && !row.keeps.is_empty() { <p>{ row.keeps }</p> }
+            if has_user_code && !row.protection.is_empty() { <p>{ row.protection }</p> }
             if let Some(open) = &row.choosing { { choosing(open, language, dispatch) } }
-            if !row.instead.is_empty() {
+            if !row.behaviour_when_off.is_empty() {
                 <p class={row.is_off.then_some("is-modified")}>
-                    { say!(language, "is-off") }
+                    { text!(language, "is-off") }
                     { colon(language) }
-                    { row.instead }
+                    { row.behaviour_when_off }
                 </p>
             }
             <p
@@ -169,19 +169,19 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
                     { &row.fired }
                 </span>
                 { for row.last.iter().map(last) }
-                if let Some(guards) = &row.guards { <span>{ guards }</span> }
+                if let Some(guards) = &row.property { <span>{ guards }</span> }
             </p>
             if row.switch.is_some() {
                 <button class="small" onclick={run}>
                     { "▶ " }
-                    { say!(language, "run-without") }
+                    { text!(language, "run-without") }
                 </button>
                 if row.is_off {
                     <button
                         class="small"
                         onclick={on_click(dispatch, Msg::Find(FindMsg::Start(Some(rule))))}
                     >
-                        { say!(language, "find-run") }
+                        { text!(language, "find-run") }
                     </button>
                 }
             }

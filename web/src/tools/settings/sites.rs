@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
-use scenario::say;
+use scenario::text;
 use view::msg::Msg;
 use view::tools::{LAYOUTS, SiteInput, SitesMsg, SitesView};
 use view::words::Language;
@@ -19,16 +19,16 @@ pub(super) fn sites(view: &SitesView, language: Language, dispatch: &Dispatch) -
                 aria-pressed={is_on.to_string()}
                 onclick={on_click(dispatch, Msg::Sites(SitesMsg::Layout(position)))}
             >
-                { language.say(layout.label) }
+                { language.text(layout.label) }
             </button>
         }
     });
 
     html! {
         <section class="settings sites">
-            <h3>{ say!(language, "sites") }</h3>
+            <h3>{ text!(language, "sites") }</h3>
             <div class="seek">
-                <div role="group" aria-label={say!(language, "sites")}>{ for layouts }</div>
+                <div role="group" aria-label={text!(language, "sites")}>{ for layouts }</div>
             </div>
             if !view.sites.is_empty() { { fields(view, language, dispatch) } }
         </section>
@@ -45,7 +45,7 @@ fn fields(view: &SitesView, language: Language, dispatch: &Dispatch) -> Html {
                     <span class="hint">{ language.part("setting", "servers", 0) }</span>
                     { input(size, "site-size", dispatch) }
                     if view.sites.len() > 2 {
-                        { sign_button("icon", say!(language, "site-remove"), "×", remove, dispatch) }
+                        { sign_button("icon", text!(language, "site-remove"), "×", remove, dispatch) }
                     }
                 </div>
                 { error(name) }
@@ -69,9 +69,9 @@ fn fields(view: &SitesView, language: Language, dispatch: &Dispatch) -> Html {
         <>
             { for view.sites.iter().enumerate().map(site) }
             if view.can_add {
-                { button("link", say!(language, "site-add"), Msg::Sites(SitesMsg::Add), dispatch) }
+                { button("link", text!(language, "site-add"), Msg::Sites(SitesMsg::Add), dispatch) }
             }
-            <h4>{ say!(language, "site-round-trips") }</h4>
+            <h4>{ text!(language, "site-round-trips") }</h4>
             { for view.round_trips.iter().map(round_trip) }
             if let Some(warning) = &view.warning {
                 <div class="setting"><p key={warning.clone()} class="fact">{ warning }</p></div>

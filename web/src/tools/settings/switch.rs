@@ -1,6 +1,6 @@
 //! The control of a setting that is on or off.
 
-use scenario::say;
+use scenario::text;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ pub(crate) fn switch(
     language: Language,
     onclick: Callback<MouseEvent>,
 ) -> Html {
-    let says = if on { say!(language, "is-on") } else { say!(language, "is-off") };
+    let text = if on { text!(language, "is-on") } else { text!(language, "is-off") };
     html! {
         <button
             class="switch"
@@ -19,7 +19,7 @@ pub(crate) fn switch(
             aria-label={name}
             {onclick}
         >
-            <span key={says}>{ says }</span>
+            <span key={text}>{ text }</span>
             <i />
         </button>
     }

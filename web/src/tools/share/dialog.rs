@@ -8,7 +8,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, choice};
 use crate::tools::scenario::task::Task;
 use crate::{ports, single_file};
-use scenario::say;
+use scenario::text;
 use scenario::typography::colon;
 use std::rc::Rc;
 use view::msg::Msg;
@@ -54,10 +54,10 @@ pub(super) fn ShareDialog(props: &Props) -> Html {
     html! {
         <div class="share">
             if view.has_draft {
-                <p class="is-modified" role="alert">{ say!(language, "share-draft") }</p>
+                <p class="is-modified" role="alert">{ text!(language, "share-draft") }</p>
             }
             if MAX_LINK_LENGTH < length {
-                <p class="is-modified">{ say!(language, "link-long", length = length) }</p>
+                <p class="is-modified">{ text!(language, "link-long", length = length) }</p>
             }
             if is_local { { files(props) } }
             if let Some(film) = &view.film {
@@ -81,42 +81,42 @@ fn link(props: &Props, form: &UseStateHandle<LinkForm>) -> Html {
     let exports = &view.exports;
     let language = *language;
     let (text, label, action) = match **form {
-        LinkForm::Url => (&exports.url, say!(language, "link"), say!(language, "copy-link")),
-        LinkForm::Markdown => (&exports.markdown, "Markdown", say!(language, "copy-link")),
+        LinkForm::Url => (&exports.url, text!(language, "link"), text!(language, "copy-link")),
+        LinkForm::Markdown => (&exports.markdown, "Markdown", text!(language, "copy-link")),
         LinkForm::Text => {
-            (&props.view.text, say!(language, "scenario-text"), say!(language, "copy-text"))
+            (&props.view.text, text!(language, "scenario-text"), text!(language, "copy-text"))
         }
     };
     let forms = [
         (LinkForm::Url, "URL"),
         (LinkForm::Markdown, "Markdown"),
-        (LinkForm::Text, say!(language, "scenario-text")),
+        (LinkForm::Text, text!(language, "scenario-text")),
     ];
     html! {
-        <section aria-label={say!(language, "link")}>
-            <h3>{ say!(language, "link") }</h3>
+        <section aria-label={text!(language, "link")}>
+            <h3>{ text!(language, "link") }</h3>
             if exports.is_local() {
-                <p class="hint"><strong>{ say!(language, "link-local") }</strong></p>
+                <p class="hint"><strong>{ text!(language, "link-local") }</strong></p>
             } else {
-                <p class="hint">{ say!(language, "link-hint") }</p>
+                <p class="hint">{ text!(language, "link-hint") }</p>
             }
             <div class="preview is-options">
                 if view.is_from_start.is_none() && view.in_lab.is_none() {
-                    { preview(props.picture.link.as_ref(), say!(language, "link")) }
+                    { preview(props.picture.link.as_ref(), text!(language, "link")) }
                 }
                 <p>
-                    { &exports.opens }
+                    { &exports.opening_text }
                 </p>
                 if let Some(begins) = view.is_from_start {
-                    <div class="forms" role="group" aria-label={say!(language, "share-from")}>
-                        { choice("", say!(language, "share-begin"), begins, Msg::Share(ShareMsg::FromStart(true)), dispatch) }
-                        { choice("", say!(language, "share-moment"), !begins, Msg::Share(ShareMsg::FromStart(false)), dispatch) }
+                    <div class="forms" role="group" aria-label={text!(language, "share-from")}>
+                        { choice("", text!(language, "share-begin"), begins, Msg::Share(ShareMsg::FromStart(true)), dispatch) }
+                        { choice("", text!(language, "share-moment"), !begins, Msg::Share(ShareMsg::FromStart(false)), dispatch) }
                     </div>
                 }
                 if let Some(in_lab) = view.in_lab {
-                    <div class="forms" role="group" aria-label={say!(language, "share-view")}>
-                        { choice("", say!(language, "share-lab"), in_lab, Msg::Share(ShareMsg::InLab(true)), dispatch) }
-                        { choice("", say!(language, "share-stage"), !in_lab, Msg::Share(ShareMsg::InLab(false)), dispatch) }
+                    <div class="forms" role="group" aria-label={text!(language, "share-view")}>
+                        { choice("", text!(language, "share-lab"), in_lab, Msg::Share(ShareMsg::InLab(true)), dispatch) }
+                        { choice("", text!(language, "share-stage"), !in_lab, Msg::Share(ShareMsg::InLab(false)), dispatch) }
                     </div>
                 }
                 { article(view, &exports.folder, language) }
@@ -141,9 +141,9 @@ fn walkthrough(language: Language, dispatch: &Dispatch) -> Html {
     let edit = Msg::Story(StoryMsg::TurnIntoNotes);
     html! {
         <div class="share-story">
-            <p class="hint">{ say!(language, "watch-hint") }</p>
-            { button("", say!(language, "watch"), watch, dispatch) }
-            { button("", say!(language, "watch-notes"), edit, dispatch) }
+            <p class="hint">{ text!(language, "watch-hint") }</p>
+            { button("", text!(language, "watch"), watch, dispatch) }
+            { button("", text!(language, "watch-notes"), edit, dispatch) }
         </div>
     }
 }
@@ -154,22 +154,22 @@ fn article(view: &ShareView, home: &str, language: Language) -> Html {
         return Html::default();
     };
     let text = format!("{home}{folder}{lesson}.html");
-    let label = say!(language, "share-article");
+    let label = text!(language, "share-article");
     html! {
         <div class="article">
             <span>{ label }</span>
-            <CopyField {label} {text} action={say!(language, "share-copy-address")} {language} />
+            <CopyField {label} {text} action={text!(language, "share-copy-address")} {language} />
         </div>
     }
 }
 
 fn still(props: &Props) -> Html {
     let Props { picture, language, .. } = props;
-    let name = say!(language, "share-picture");
+    let name = text!(language, "share-picture");
     html! {
         <section aria-label={name}>
             <h3>{ name }</h3>
-            <p class="hint">{ say!(language, "share-picture-hint") }</p>
+            <p class="hint">{ text!(language, "share-picture-hint") }</p>
             { preview(picture.svg.as_ref().ok(), name) }
             { picture_forms(props) }
             if let Ok(svg) = &picture.svg {
@@ -185,9 +185,9 @@ fn still(props: &Props) -> Html {
 
 fn picture_forms(Props { view, language, dispatch, .. }: &Props) -> Html {
     html! {
-        <div class="forms" role="group" aria-label={say!(language, "share-picture")}>
+        <div class="forms" role="group" aria-label={text!(language, "share-picture")}>
             { choice("", "PNG", view.film.is_none(), Msg::Share(ShareMsg::Animate(false)), dispatch) }
-            { choice("", say!(language, "film"), view.film.is_some(), Msg::Share(ShareMsg::Animate(true)), dispatch) }
+            { choice("", text!(language, "film"), view.film.is_some(), Msg::Share(ShareMsg::Animate(true)), dispatch) }
         </div>
     }
 }
@@ -197,13 +197,13 @@ fn film_link(markdown: &str, language: Language) -> Html {
         <div>
             <div class="with-button">
                 <CopyField
-                    label={say!(language, "film")}
+                    label={text!(language, "film")}
                     text={markdown.to_owned()}
-                    action={say!(language, "copy")}
+                    action={text!(language, "copy")}
                     {language}
                 />
             </div>
-            <p class="hint">{ say!(language, "film-link") }</p>
+            <p class="hint">{ text!(language, "film-link") }</p>
         </div>
     }
 }
@@ -212,15 +212,15 @@ fn embed(props: &Props, form: &UseStateHandle<EmbedForm>) -> Html {
     let Props { view, picture, language, .. } = props;
     let exports = &view.exports;
     let language = *language;
-    let name = say!(language, "share-embed");
+    let name = text!(language, "share-embed");
     let (text, hint) = match **form {
-        EmbedForm::Block => (&exports.block, say!(language, "share-block-hint")),
+        EmbedForm::Block => (&exports.block, text!(language, "share-block-hint")),
         EmbedForm::Html if exports.is_local() => {
-            (&exports.html, say!(language, "share-html-local"))
+            (&exports.html, text!(language, "share-html-local"))
         }
-        EmbedForm::Html => (&exports.html, say!(language, "share-html-hint")),
+        EmbedForm::Html => (&exports.html, text!(language, "share-html-hint")),
     };
-    let forms = [(EmbedForm::Block, say!(language, "share-block")), (EmbedForm::Html, "HTML")];
+    let forms = [(EmbedForm::Block, text!(language, "share-block")), (EmbedForm::Html, "HTML")];
     html! {
         <section aria-label={name}>
             <h3>{ name }</h3>
@@ -229,7 +229,7 @@ fn embed(props: &Props, form: &UseStateHandle<EmbedForm>) -> Html {
             <CopyField
                 label={name}
                 text={text.clone()}
-                action={say!(language, "share-copy-code")}
+                action={text!(language, "share-copy-code")}
                 {language}
                 is_block=true
             >
@@ -267,7 +267,7 @@ fn switch<T: Copy + PartialEq + 'static>(
         }
     };
     html! {
-        <div class="forms" role="group" aria-label={say!(language, "share-as")}>
+        <div class="forms" role="group" aria-label={text!(language, "share-as")}>
             { for forms.iter().map(button) }
         </div>
     }
@@ -291,32 +291,32 @@ fn files(props: &Props) -> Html {
     html! {
         <div class={classes!("share-files", is_local.then_some("is-first"))}>
             if is_local {
-                <strong>{ say!(language, "share-files-local") }</strong>
+                <strong>{ text!(language, "share-files-local") }</strong>
             } else {
-                <span>{ say!(language, "share-files") }</span>
+                <span>{ text!(language, "share-files") }</span>
             }
             if !props.has_user_code {
                 <button
                     class={if is_local { "primary" } else { "link" }}
-                    title={say!(language, "page-hint")}
+                    title={text!(language, "page-hint")}
                     autofocus={is_local}
                     onclick={save_page}
                 >
-                    { say!(language, "page-file") }
+                    { text!(language, "page-file") }
                 </button>
             }
             <button
                 class="link"
                 onclick={save_text}
             >
-                { say!(language, "share-scenario-file") }
+                { text!(language, "share-scenario-file") }
             </button>
             <details>
-                <summary>{ say!(language, "share-version") }</summary>
+                <summary>{ text!(language, "share-version") }</summary>
                 <p>
                     { ports::VERSION }
                     { " · " }
-                    { say!(language, "engine") }
+                    { text!(language, "engine") }
                     { colon(language) }
                     <code>{ &props.engine }</code>
                 </p>

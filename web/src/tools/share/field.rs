@@ -1,7 +1,7 @@
 //! A text with its Copy button.
 
 use crate::ports;
-use scenario::say;
+use scenario::text;
 use view::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
@@ -49,7 +49,7 @@ pub(super) fn CopyField(props: &Props) -> Html {
         }
     };
     let is_copied = copied.as_ref() == Some(text);
-    let says = if is_copied { say!(language, "copied") } else { action };
+    let says = if is_copied { text!(language, "copied") } else { action };
     html! {
         <>
             if *is_block {

@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::choice;
 use crate::panel::select::select;
 use crate::ports;
-use scenario::say;
+use scenario::text;
 use sim::Time;
 use view::animation::AnimationOptions;
 use view::choice::{Panel, Tab, Theme};
@@ -25,13 +25,13 @@ pub(super) fn moving(
     let shown = match picture {
         Ok(svg) => {
             html! {
-                <img key={file.clone()} src={ports::svg_address(svg)} alt={say!(language, "film")} />
+                <img key={file.clone()} src={ports::svg_address(svg)} alt={text!(language, "film")} />
             }
         }
         Err(why) => html! { <p key={why.clone()} role="alert">{ why }</p> },
     };
-    let says = |panel: Panel| match panel {
-        Panel::Tab(Tab::Why) => say!(language, "film-captions"),
+    let text = |panel: Panel| match panel {
+        Panel::Tab(Tab::Why) => text!(language, "film-captions"),
         Panel::Cluster
         | Panel::Timeline
         | Panel::Tab(_)
@@ -43,20 +43,20 @@ pub(super) fn moving(
         let is_on = film.panels.contains(&panel);
         choice(
             "",
-            says(panel),
+            text(panel),
             is_on,
             Msg::Share(ShareMsg::Film(film.clone().switch(panel))),
             dispatch,
         )
     };
-    let theme = |(theme, says): (Theme, &'static str)| {
+    let theme = |(theme, text): (Theme, &'static str)| {
         let chosen = AnimationOptions { theme, ..film.clone() };
-        choice("", says, film.theme == theme, Msg::Share(ShareMsg::Film(chosen)), dispatch)
+        choice("", text, film.theme == theme, Msg::Share(ShareMsg::Film(chosen)), dispatch)
     };
     let themes = [
-        (Theme::System, say!(language, "film-auto")),
-        (Theme::Light, say!(language, "film-light")),
-        (Theme::Dark, say!(language, "film-dark")),
+        (Theme::System, text!(language, "film-auto")),
+        (Theme::Light, text!(language, "film-light")),
+        (Theme::Dark, text!(language, "film-dark")),
     ];
     let save = {
         let svg = picture.clone().ok();
@@ -80,20 +80,20 @@ pub(super) fn moving(
         <div class="film">
             <div class="screen">{ shown }</div>
             <div class="seek">
-                <div role="group" aria-label={say!(language, "film-shows")}>
+                <div role="group" aria-label={text!(language, "film-shows")}>
                     { for AnimationOptions::PANELS.map(panel) }
                 </div>
-                <div role="group" aria-label={say!(language, "colours")}>
+                <div role="group" aria-label={text!(language, "colours")}>
                     { for themes.map(theme) }
                 </div>
             </div>
-            { slider(say!(language, "film-from"), film.from, *end, from, dispatch) }
-            { slider(say!(language, "film-until"), film.until, *end, until, dispatch) }
-            { select(say!(language, "speed"), &speeds, film.slowdown, slowdown, dispatch) }
+            { slider(text!(language, "film-from"), film.from, *end, from, dispatch) }
+            { slider(text!(language, "film-until"), film.until, *end, until, dispatch) }
+            { select(text!(language, "speed"), &speeds, film.slowdown, slowdown, dispatch) }
             <button class="primary" disabled={picture.is_err()} onclick={save}>
-                { say!(language, "film-save") }
+                { text!(language, "film-save") }
             </button>
-            <p class="hint">{ say!(language, "film-hint") }</p>
+            <p class="hint">{ text!(language, "film-hint") }</p>
             { link }
         </div>
     }
@@ -101,7 +101,7 @@ pub(super) fn moving(
 
 /// One end of the picture, in steps.
 fn slider(
-    says: &'static str,
+    text: &'static str,
     at: Time,
     end: Time,
     choose: impl Fn(Time) -> AnimationOptions + 'static,
@@ -115,8 +115,8 @@ fn slider(
     });
     let now = at.to_string();
     html! {
-        <label key={says}>
-            <span>{ says }</span>
+        <label key={text}>
+            <span>{ text }</span>
             <input
                 type="range"
                 min="0"

@@ -1,7 +1,7 @@
 //! The buttons that export the current moment as a PNG.
 
 use crate::ports;
-use scenario::say;
+use scenario::text;
 use view::words::Language;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -26,8 +26,8 @@ pub(crate) fn PngButtons(props: &Props) -> Html {
             let status = status.clone();
             spawn_local(async move {
                 let is_copied = async { copying?.await }.await.is_ok();
-                let refused = say!(language, "png-not-copied");
-                status.set(if is_copied { say!(language, "png-copied") } else { refused });
+                let refused = text!(language, "png-not-copied");
+                status.set(if is_copied { text!(language, "png-copied") } else { refused });
             });
         }
     };
@@ -41,14 +41,14 @@ pub(crate) fn PngButtons(props: &Props) -> Html {
             let status = status.clone();
             spawn_local(async move {
                 let is_saved = ports::save_png(&name, &svg).await.is_ok();
-                status.set(if is_saved { "" } else { say!(language, "png-not-saved") });
+                status.set(if is_saved { "" } else { text!(language, "png-not-saved") });
             });
         }
     };
     html! {
         <div class="share-actions">
-            <button onclick={copy}>{ say!(language, "png-copy") }</button>
-            <button class="link" onclick={save}>{ say!(language, "png-save") }</button>
+            <button onclick={copy}>{ text!(language, "png-copy") }</button>
+            <button class="link" onclick={save}>{ text!(language, "png-save") }</button>
             <span class="hint" role="status"><span key={*status}>{ *status }</span></span>
         </div>
     }

@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::term_class;
-use scenario::say;
+use scenario::text;
 use sim::Duration;
 use view::geometry::plot::HEIGHT;
 use view::geometry::{Round, plot};
@@ -34,8 +34,8 @@ pub(crate) fn metrics(view: &MetricsView, language: Language, dispatch: &Dispatc
         html! { <p class="plot-edges" {key}><span>{ from }</span><span>{ to }</span></p> }
     };
     html! {
-        <section class="metrics" aria-label={say!(language, "metrics")}>
-            <h3>{ say!(language, "metrics") }<span class="hint">{ bar }</span></h3>
+        <section class="metrics" aria-label={text!(language, "metrics")}>
+            <h3>{ text!(language, "metrics") }<span class="hint">{ bar }</span></h3>
             <p class="plot-legend">{ for named }</p>
             <div class="plots" translate="no">
                 { for view.plots.iter().map(|plot| drawn.plot(plot)) }

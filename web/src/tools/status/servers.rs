@@ -4,7 +4,7 @@ use super::metrics::metrics;
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use crate::panel::term_class;
-use scenario::{Word, say};
+use scenario::{GlossaryTerm, text};
 use view::msg::Msg;
 use view::tools::StatusView;
 use view::words::Language;
@@ -30,7 +30,7 @@ pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch)
     };
 
     // The card has the variables of Figure 2.
-    let facts = view.facts.iter().filter(|(name, _)| Word::of_field(name).is_none());
+    let facts = view.facts.iter().filter(|(name, _)| GlossaryTerm::of_field(name).is_none());
     let fact = |(name, value): &(&'static str, String)| {
         html! { <div key={format!("{name} {value}")}><dt>{ *name }</dt><dd>{ value }</dd></div> }
     };
@@ -49,19 +49,19 @@ pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch)
     let costs = view.costs.iter().map(|(name, each)| [(*name).to_owned(), each.clone()].to_vec());
 
     let facts_class = classes!("facts", (!view.is_healthy).then_some("is-ill"));
-    let peer_columns = [say!(language, "status-peer"), say!(language, "status-last")];
+    let peer_columns = [text!(language, "status-peer"), text!(language, "status-last")];
     let message_columns = [
-        say!(language, "status-kind"),
-        say!(language, "status-sent"),
-        say!(language, "status-received"),
+        text!(language, "status-kind"),
+        text!(language, "status-sent"),
+        text!(language, "status-received"),
     ];
     let entry_columns = [
-        say!(language, "status-index"),
-        say!(language, "status-term"),
-        say!(language, "status-entry"),
-        say!(language, "status-at"),
+        text!(language, "status-index"),
+        text!(language, "status-term"),
+        text!(language, "status-entry"),
+        text!(language, "status-at"),
     ];
-    let rule_columns = [say!(language, "status-rare"), "§", say!(language, "status-times")];
+    let rule_columns = [text!(language, "status-rare"), "§", text!(language, "status-times")];
     html! {
         <div
             class="drawer-body status"
@@ -69,16 +69,16 @@ pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch)
             role="group"
             aria-label={language.part("panel", "status", 0)}
         >
-            <div class="chips" role="radiogroup" aria-label={say!(language, "server")}>
+            <div class="chips" role="radiogroup" aria-label={text!(language, "server")}>
                 { for view.servers.iter().map(chip) }
                 <span class="spring" />
-                <button onclick={copy}>{ say!(language, "copy") }</button>
+                <button onclick={copy}>{ text!(language, "copy") }</button>
             </div>
             <dl class={facts_class} translate="no">{ for facts.map(fact) }</dl>
             { table(&peer_columns, peers.collect()) }
             { table(&message_columns, messages.collect()) }
             { table(&entry_columns, entries.collect()) }
-            { table(&[say!(language, "status-cost"), say!(language, "status-each")], costs.collect()) }
+            { table(&[text!(language, "status-cost"), text!(language, "status-each")], costs.collect()) }
             { table(&rule_columns, rare.collect()) }
             { metrics(&view.metrics, language, dispatch) }
         </div>

@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use crate::panel::reason::paragraph;
 use crate::panel::term_class;
-use scenario::say;
+use scenario::text;
 use view::msg::Msg;
 use view::tools::{StoryMsg, StoryRow, StoryView};
 use view::words::Language;
@@ -38,7 +38,7 @@ pub(super) fn draw(
             if let Some(limit) = &story.limit { <p class="hint">{ limit }</p> }
             <ol>{ for story.rows.iter().map(|it| row(it, language, dispatch)) }</ol>
             if has_earlier {
-                { button("plain go", say!(language, "story-earlier"), Msg::Story(StoryMsg::ShowEarlier), dispatch) }
+                { button("plain go", text!(language, "story-earlier"), Msg::Story(StoryMsg::ShowEarlier), dispatch) }
             }
         </div>
     }
@@ -86,12 +86,12 @@ fn reason(
     html! {
         <div class="story-reason">
             { for reason.paragraphs.iter().map(|(text, rule)| paragraph(text, *rule, language, dispatch)) }
-            { button("plain go", say!(language, "story-go"), go, dispatch) }
+            { button("plain go", text!(language, "story-go"), go, dispatch) }
             if let Some(record) = handler {
-                { button("plain go", say!(language, "story-handler"), Msg::Story(StoryMsg::ShowHandler(record)), dispatch) }
+                { button("plain go", text!(language, "story-handler"), Msg::Story(StoryMsg::ShowHandler(record)), dispatch) }
             }
             if reason.has_more {
-                { paragraph(say!(language, "story-omitted"), None, language, dispatch) }
+                { paragraph(text!(language, "story-omitted"), None, language, dispatch) }
             }
             { for reason.steps.iter().map(|it| step(it, handler == Some(it.record), dispatch)) }
         </div>

@@ -7,7 +7,7 @@ use crate::panel::drawing::Drawing;
 use crate::panel::{LOG_GRID, term_class};
 use crate::tools::find::answers::answers;
 use raft::Term;
-use scenario::say;
+use scenario::text;
 use scenario::typography::join;
 use sim::quorum::{Count, Group};
 use sim::{InitialLogs, InitialRow};
@@ -30,14 +30,14 @@ impl Drawing for LogEditor {
     fn draw(&self) -> Html {
         let Self { view, language, dispatch } = self;
         let (class, sign, run) = match view.is_possible {
-            Some(true) => ("is-possible", "✓ ", say!(language, "table-run")),
-            Some(false) => ("is-impossible", "✕ ", say!(language, "table-run-anyway")),
-            None => ("hint", "", say!(language, "table-run")),
+            Some(true) => ("is-possible", "✓ ", text!(language, "table-run")),
+            Some(false) => ("is-impossible", "✕ ", text!(language, "table-run-anyway")),
+            None => ("hint", "", text!(language, "table-run")),
         };
         let name = |(place, (number, _)): (usize, &(&str, &str))| {
             html! {
                 <option value={place.to_string()}>
-                    { say!(language, "table-figure", number = number) }
+                    { text!(language, "table-figure", number = number) }
                 </option>
             }
         };
@@ -54,17 +54,17 @@ impl Drawing for LogEditor {
         let show_how = Msg::EditTable(Edit::Show(Claim::ExtraRoles));
         html! {
             <main class={classes!("log-editor", view.text.is_some().then_some("is-pasting"))} aria-busy={view.is_interim.then_some("true")}>
-                <section class="panel sheet" aria-label={say!(language, "table-edit")}>
+                <section class="panel sheet" aria-label={text!(language, "table-edit")}>
                     <div class="panel-head">
-                        <h2>{ say!(language, "table-edit") }</h2>
-                        <select aria-label={say!(language, "table-examples")} {onchange}>
+                        <h2>{ text!(language, "table-edit") }</h2>
+                        <select aria-label={text!(language, "table-examples")} {onchange}>
                             <option value="" selected=true>
-                                { say!(language, "table-examples") }
+                                { text!(language, "table-examples") }
                             </option>
                             { for PRESETS.iter().enumerate().map(name) }
                         </select>
-                        { self.button(say!(language, "table-paste").to_owned(), true, toggle_paste) }
-                        { self.button(say!(language, "table-clear").to_owned(), true, Edit::Clear) }
+                        { self.button(text!(language, "table-paste").to_owned(), true, toggle_paste) }
+                        { self.button(text!(language, "table-clear").to_owned(), true, Edit::Clear) }
                         { self.button(format!("− S{count}"), 1 < count, Edit::Servers(count - 1)) }
                         { self.button(format!("+ S{}", count + 1), count < max, Edit::Servers(count + 1)) }
                     </div>
@@ -86,7 +86,7 @@ impl Drawing for LogEditor {
                                 { &view.verdict }
                                 { " " }
                                 if view.is_possible == Some(true) && has_entries {
-                                    { button("small", say!(language, "table-show-how"), show_how, dispatch) }
+                                    { button("small", text!(language, "table-show-how"), show_how, dispatch) }
                                 }
                             </p>
                             <ul>
@@ -97,7 +97,7 @@ impl Drawing for LogEditor {
                         </div>
                     }
                     <footer>
-                        { button("plain", say!(language, "note-cancel"), Msg::EditTable(Edit::Close), dispatch) }
+                        { button("plain", text!(language, "note-cancel"), Msg::EditTable(Edit::Close), dispatch) }
                         <button
                             key={run}
                             class="primary"
@@ -109,7 +109,7 @@ impl Drawing for LogEditor {
                 </section>
                 <section
                     class="panel votes"
-                    aria-label={say!(language, "table-row", server = view.cursor.0)}
+                    aria-label={text!(language, "table-row", server = view.cursor.0)}
                 >
                     { ring(view) }
                     { form(view, *language, dispatch) }
@@ -146,7 +146,7 @@ impl LogEditor {
                 class="grid"
                 tabindex="0"
                 role="group"
-                aria-label={say!(language, "table-hint")}
+                aria-label={text!(language, "table-hint")}
             >
                 <table>
                     <thead>
@@ -156,10 +156,10 @@ impl LogEditor {
                             { for indexes }
                             if has_votes {
                                 <th scope="col" class="elected">
-                                    { say!(language, "table-electable") }
+                                    { text!(language, "table-electable") }
                                 </th>
                                 <th scope="col" class="voters">
-                                    { say!(language, "table-votes", needed = Count::majority(view.rows.len(), Group::Servers).have) }
+                                    { text!(language, "table-votes", needed = Count::majority(view.rows.len(), Group::Servers).have) }
                                 </th>
                             } else {
                                 <td class="elected" />
@@ -170,8 +170,8 @@ impl LogEditor {
                     <tbody>{ for view.rows.iter().map(|it| self.row(it)) }</tbody>
                 </table>
                 <p class="hint">
-                    <span class="keys">{ say!(language, "table-hint") }{ " " }</span>
-                    if has_line { { say!(language, "table-legend") } }
+                    <span class="keys">{ text!(language, "table-hint") }{ " " }</span>
+                    if has_line { { text!(language, "table-legend") } }
                 </p>
             </div>
         }
@@ -217,8 +217,8 @@ impl LogEditor {
         let votes = row.voters.map(|voters| {
             let can_win = row.can_be_elected == Some(true);
             let word = match row.can_be_elected {
-                Some(true) => say!(language, "table-yes"),
-                Some(false) => say!(language, "table-no"),
+                Some(true) => text!(language, "table-yes"),
+                Some(false) => text!(language, "table-no"),
                 None => "?",
             };
             let names = view.rows.iter().map(|it| {
@@ -230,7 +230,7 @@ impl LogEditor {
                         <b>{ word }</b>
                         { " " }
                         <span class="hint">
-                            { say!(language, "table-count", count = voters.len(), all = view.rows.len()) }
+                            { text!(language, "table-count", count = voters.len(), all = view.rows.len()) }
                         </span>
                     </td>
                     <td class="voters">{ names.collect::<Vec<_>>().join(" ") }</td>
@@ -263,8 +263,8 @@ impl LogEditor {
         html! {
             <div class="pad">
                 { for digits }
-                { self.button(say!(self.language, "table-next").to_owned(), true, Edit::Key(" ".to_owned())) }
-                { self.button(say!(self.language, "table-delete").to_owned(), true, Edit::Key("Backspace".to_owned())) }
+                { self.button(text!(self.language, "table-next").to_owned(), true, Edit::Key(" ".to_owned())) }
+                { self.button(text!(self.language, "table-delete").to_owned(), true, Edit::Key("Backspace".to_owned())) }
             </div>
         }
     }
@@ -289,20 +289,20 @@ impl LogEditor {
             <div class="pasted">
                 <textarea
                     data-name={LOG_GRID}
-                    aria-label={say!(language, "table-paste-hint")}
-                    placeholder={say!(language, "table-paste-hint")}
+                    aria-label={text!(language, "table-paste-hint")}
+                    placeholder={text!(language, "table-paste-hint")}
                     rows="7"
                     spellcheck="false"
                     value={text.to_owned()}
                     {oninput}
                 />
                 if view.readings.is_empty() {
-                    { self.button(say!(language, "table-paste-read").to_owned(), true, Edit::Paste(text.to_owned())) }
+                    { self.button(text!(language, "table-paste-read").to_owned(), true, Edit::Paste(text.to_owned())) }
                 }
                 if let Some(error) = &view.error {
                     <p key={error.clone()} class="is-impossible" role="alert">{ error }</p>
                 } else if !view.readings.is_empty() {
-                    <p role="alert">{ say!(language, "table-paste-which") }</p>
+                    <p role="alert">{ text!(language, "table-paste-which") }</p>
                 }
                 <div class="readings" translate="no">
                     { for view.readings.iter().enumerate().map(reading) }
@@ -316,8 +316,8 @@ impl LogEditor {
 fn remarks(row: &InitialRow, language: Language) -> String {
     let remarks = [
         Some(row.label.clone()).filter(|it| !it.is_empty()),
-        row.is_leader.then(|| say!(language, "table-leader").to_owned()),
-        row.is_down.then(|| say!(language, "table-down").to_owned()),
+        row.is_leader.then(|| text!(language, "table-leader").to_owned()),
+        row.is_down.then(|| text!(language, "table-down").to_owned()),
         (0 < row.commit_index).then(|| format!("commitIndex\u{a0}{}", row.commit_index)),
         row.next_index.map(|it| format!("nextIndex\u{a0}{it}")),
     ];

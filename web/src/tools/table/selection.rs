@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::choice;
 use crate::panel::term_class;
 use raft::{NodeId, Term};
-use scenario::say;
+use scenario::text;
 use view::geometry::{Ring, Round, Size, path};
 use view::msg::Msg;
 use view::tools::{Edit, EditorRow, EditorView, RowEdit};
@@ -45,7 +45,7 @@ pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -
     let has_next = !row.is_leader && view.rows.iter().any(|it| it.stated.is_leader);
     let fields = [
         Some(field(
-            say!(language, "table-label").to_owned(),
+            text!(language, "table-label").to_owned(),
             row.label.clone(),
             "text",
             RowEdit::Label,
@@ -61,7 +61,7 @@ pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -
         }),
         row.entries.get(index.wrapping_sub(1)).map(|it| {
             field(
-                say!(language, "table-command", index = index),
+                text!(language, "table-command", index = index),
                 it.1.clone(),
                 "text",
                 RowEdit::Command,
@@ -75,13 +75,13 @@ pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -
         <div class="row-form">
             <p>
                 <b key={id.number()} translate="no">{ id.to_string() }</b>
-                { toggle(say!(language, "table-leader"), row.is_leader, RowEdit::Leader) }
-                { toggle(say!(language, "table-down"), row.is_down, RowEdit::Down) }
-                { toggle(say!(language, "table-unknown-log"), row.is_unknown, RowEdit::Unknown) }
+                { toggle(text!(language, "table-leader"), row.is_leader, RowEdit::Leader) }
+                { toggle(text!(language, "table-down"), row.is_down, RowEdit::Down) }
+                { toggle(text!(language, "table-unknown-log"), row.is_unknown, RowEdit::Unknown) }
             </p>
             <div>{ for fields.into_iter().flatten() }</div>
             <label>
-                <span>{ say!(language, "table-note") }</span>
+                <span>{ text!(language, "table-note") }</span>
                 <textarea rows="2" maxlength="1000" value={view.note.clone()} {oninput} />
             </label>
         </div>

@@ -3,7 +3,7 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
 use crate::panel::term_class;
-use scenario::say;
+use scenario::text;
 use view::msg::Msg;
 use view::panel::{LineView, StepKind, StepView};
 use view::tools::{ViolationMsg, ViolationView};
@@ -30,16 +30,16 @@ impl Panel<'_> {
         let rows = view.rows.iter().map(|row| self.row(row, explained(row) == Some(row)));
 
         html! {
-            <section {class} aria-label={say!(language, "panel.why")}>
-                <div class="panel-head"><h2>{ say!(language, "panel.why") }</h2></div>
-                { sign_button("plain close", say!(language, "broke-close"), "×", Msg::CloseViolation, dispatch) }
+            <section {class} aria-label={text!(language, "panel.why")}>
+                <div class="panel-head"><h2>{ text!(language, "panel.why") }</h2></div>
+                { sign_button("plain close", text!(language, "broke-close"), "×", Msg::CloseViolation, dispatch) }
                 <div class="account" tabindex="0" role="group" aria-label={violation.title.clone()}>
                     { self.verdict() }
                     { self.heading() }
                     <ol>{ for rows }</ol>
                     if let Some((cause, section)) = violation.cause {
                         <p class="cause">
-                            <b>{ say!(language, "log-cause") }</b>
+                            <b>{ text!(language, "log-cause") }</b>
                             { " " }
                             { cause }
                             { " " }
@@ -67,7 +67,7 @@ impl Panel<'_> {
                         <span class="section">{ violation.section }</span>
                     </p>
                 </details>
-                <p class="headline">{ &violation.says }</p>
+                <p class="headline">{ &violation.text }</p>
                 if let Some(label) = replay {
                     { button("plain go", label, Msg::Violation(ViolationMsg::Replay), dispatch) }
                 }
@@ -76,7 +76,7 @@ impl Panel<'_> {
                         class="plain go"
                         onclick={on_click(dispatch, Msg::ShowViolation(place))}
                     >
-                        { say!(language, "log-next", property = property) }
+                        { text!(language, "log-next", property = property) }
                     </button>
                 }
             </div>
@@ -88,9 +88,9 @@ impl Panel<'_> {
         let Self { view, language, dispatch } = self;
         let switch = view.shows_chain.map(|shows_chain| {
             let label = if shows_chain {
-                say!(language, "violation-show-story")
+                text!(language, "violation-show-story")
             } else {
-                say!(language, "violation-show-chain")
+                text!(language, "violation-show-chain")
             };
             button(
                 "plain go",
@@ -150,7 +150,7 @@ impl Panel<'_> {
                         { &mistake.with }
                         { " " }
                         if view.has_handlers {
-                            { button("plain go", say!(language, "story-handler"), show_handler, dispatch) }
+                            { button("plain go", text!(language, "story-handler"), show_handler, dispatch) }
                         }
                     </p>
                 }

@@ -2,7 +2,7 @@
 
 use crate::failover::{Series, Study};
 use scenario::typography::colon;
-use scenario::{Language, Profile, say};
+use scenario::{Language, Profile, text};
 use sim::{
     ALL_LOST_PPM, Action, DiskAction, DiskState, Duration, LinkAction, Script, SettingAction,
     Settings,
@@ -35,20 +35,20 @@ fn of_series(series: &Series, language: Language) -> Vec<&'static str> {
 
     let mut texts = Vec::new();
     if system == Some("tikv-real") && has_outage {
-        texts.push(say!(language, "trials-hibernation"));
+        texts.push(text!(language, "trials-hibernation"));
     }
     if exposure.random_loss {
-        texts.push(say!(language, "trials-loss"));
+        texts.push(text!(language, "trials-loss"));
     }
 
     // hashicorp/raft sends its heartbeats apart from its syncs, and TiKV was not checked.
     if exposure.long_sync_without_blocking && matches!(system, None | Some("etcd-3.6")) {
-        texts.push(say!(language, "trials-etcd-disk"));
+        texts.push(text!(language, "trials-etcd-disk"));
     } else if system.is_some() && series.trials.iter().any(|trial| trial.has_bypassed_disk) {
-        texts.push(say!(language, "trials-bypassed-disk"));
+        texts.push(text!(language, "trials-bypassed-disk"));
     }
     if exposure.blocking_sync {
-        texts.push(say!(language, "trials-blocking"));
+        texts.push(text!(language, "trials-blocking"));
     }
 
     // A stored plot lacks mechanisms of etcd, so it is not compared with etcd.
@@ -56,7 +56,7 @@ fn of_series(series: &Series, language: Language) -> Vec<&'static str> {
         && settings.revision == Settings::REVISION
         && series.trials.iter().any(|trial| trial.has_waited_for_step_down)
     {
-        texts.push(say!(language, "trials-etcd-step-down"));
+        texts.push(text!(language, "trials-etcd-step-down"));
     }
     texts
 }

@@ -5,7 +5,7 @@ use super::sentence::lacks_majority;
 use crate::failover::{IdleLine, Outcome, Plan, Series, Skip, Study};
 use raft::NodeSet;
 use scenario::typography::colon;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::{Action, LinkAction, Property, Time};
 
 /// The number of lines without effect that get a note, in each series.
@@ -68,7 +68,7 @@ impl Subject<'_> {
         let (at, property) = trials[first].violation?;
         let property = Property::ALL.get(usize::from(property))?;
 
-        let text = say!(
+        let text = text!(
             self.language,
             "trials-violations",
             count = grouped(trials.iter().filter(|trial| trial.violation.is_some()).count()),
@@ -94,12 +94,12 @@ impl Subject<'_> {
             let text = match trial.outcome {
                 Outcome::Resumed => continue,
                 Outcome::Stuck if lacks_majority(series) => {
-                    say!(language, "trials-stuck-no-majority", count = count)
+                    text!(language, "trials-stuck-no-majority", count = count)
                 }
                 // The answer has told the original's.
                 Outcome::Stuck if self.position == 0 => continue,
                 Outcome::Stuck => {
-                    say!(
+                    text!(
                         language,
                         "trials-stuck",
                         count = count,
@@ -107,7 +107,7 @@ impl Subject<'_> {
                     )
                 }
                 Outcome::Skipped(skip) => {
-                    say!(
+                    text!(
                         language,
                         "trials-skipped",
                         count = count,
@@ -126,7 +126,7 @@ impl Subject<'_> {
         for line in self.series.idle_lines() {
             let at = Some(line.time.0);
             if notes.len() == MAX_LINES_WITHOUT_EFFECT {
-                let text = say!(self.language, "trials-no-effect-more");
+                let text = text!(self.language, "trials-no-effect-more");
                 notes.push(self.note(text, line.first_trial, at));
                 break;
             }
@@ -144,7 +144,7 @@ impl Subject<'_> {
         if let Some(leader) = plan.first_leader
             && !servers.contains(leader)
         {
-            let text = say!(self.language, "trials-other-first-leader", leader = leader);
+            let text = text!(self.language, "trials-other-first-leader", leader = leader);
             notes.push(self.note(&text, 0, None));
         }
 
@@ -156,7 +156,7 @@ impl Subject<'_> {
             let omitted = groups.iter().copied().fold(added, NodeSet::without);
             if !omitted.is_empty() {
                 let text =
-                    say!(self.language, "trials-omitted", time = timed.at, servers = omitted);
+                    text!(self.language, "trials-omitted", time = timed.at, servers = omitted);
                 notes.push(self.note(&text, 0, None));
                 break;
             }
@@ -168,14 +168,14 @@ impl Subject<'_> {
         let trials = &self.series.trials;
         let first = trials.iter().position(|trial| trial.needless_elections > 0)?;
         let rate = needless_rate(self.series, self.language);
-        let text = say!(self.language, "trials-needless", rate = rate);
+        let text = text!(self.language, "trials-needless", rate = rate);
         Some(self.note(&text, first, trials[first].first_needless_election))
     }
 }
 
 /// The sentence about a line that had no effect in some trials of a series.
 fn no_effect(line: &IdleLine, series: &Series, language: Language) -> String {
-    say!(
+    text!(
         language,
         "trials-no-effect",
         acts = line.text,
@@ -188,7 +188,7 @@ fn no_effect(line: &IdleLine, series: &Series, language: Language) -> String {
 /// The number of needless elections, with the time in which they were counted: `3 in 88 min`.
 pub(super) fn needless_rate(series: &Series, language: Language) -> String {
     let count = series.trials.iter().map(|trial| trial.needless_elections as usize).sum();
-    say!(language, "trials-rate", count = grouped(count), time = long_time(observed(series)))
+    text!(language, "trials-rate", count = grouped(count), time = long_time(observed(series)))
 }
 
 fn observed(series: &Series) -> u64 {
@@ -201,9 +201,9 @@ pub(super) fn duration(study: &Study, language: Language) -> Option<String> {
     let each = observed(original).checked_div(original.trials.len() as u64)?;
     let mut trials = study.series.iter().flat_map(|series| &series.trials);
     Some(if trials.any(|trial| trial.needless_elections > 0) {
-        say!(language, "trials-duration", time = rounded_time(each))
+        text!(language, "trials-duration", time = rounded_time(each))
     } else {
-        say!(language, "trials-no-needless", time = rounded_time(each))
+        text!(language, "trials-no-needless", time = rounded_time(each))
     })
 }
 
@@ -211,9 +211,9 @@ pub(super) fn duration(study: &Study, language: Language) -> Option<String> {
 #[must_use]
 pub fn skip_reason(skip: Skip, language: Language) -> &'static str {
     match skip {
-        Skip::NoWrite => say!(language, "trials-skip-no-write"),
-        Skip::OtherLeader => say!(language, "trials-skip-other-leader"),
-        Skip::MissingServer => say!(language, "trials-skip-missing"),
-        Skip::TooLong => say!(language, "trials-skip-limit"),
+        Skip::NoWrite => text!(language, "trials-skip-no-write"),
+        Skip::OtherLeader => text!(language, "trials-skip-other-leader"),
+        Skip::MissingServer => text!(language, "trials-skip-missing"),
+        Skip::TooLong => text!(language, "trials-skip-limit"),
     }
 }

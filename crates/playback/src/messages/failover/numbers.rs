@@ -3,7 +3,7 @@
 pub use crate::messages::search::grouped;
 
 use crate::failover::{Bracket, BracketKind};
-use scenario::{Language, say};
+use scenario::{Language, text};
 
 const MILLISECOND: u64 = 1_000;
 const SECOND: u64 = 1_000_000;
@@ -77,9 +77,9 @@ fn decimal(value: u64, unit: u64, places: u32) -> String {
 pub fn bracket_label(bracket: Bracket, language: Language) -> String {
     let time = exact_time(bracket.period.length().0);
     match bracket.kind {
-        BracketKind::Failover => say!(language, "bracket-failover", time = time),
-        BracketKind::Stuck => say!(language, "bracket-stuck", time = time),
-        BracketKind::Write => say!(language, "bracket-write", time = time),
+        BracketKind::Failover => text!(language, "bracket-failover", time = time),
+        BracketKind::Stuck => text!(language, "bracket-stuck", time = time),
+        BracketKind::Write => text!(language, "bracket-write", time = time),
     }
 }
 

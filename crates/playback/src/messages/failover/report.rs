@@ -8,7 +8,7 @@ use super::{conditions, notes, sentence, steps};
 use crate::failover::{Distribution, Measure, Outcome, Series, Study};
 use crate::messages::change::change_names;
 use scenario::typography::join;
-use scenario::{Language, say};
+use scenario::{Language, text};
 
 /// The text in the place of a value that no trial has.
 const NONE: &str = "–";
@@ -118,7 +118,7 @@ impl Report {
         let limits = limits(study, &names.whole, language);
         answer.extend(limits.iter().cloned());
         let mut footer = Vec::from_iter(notes::duration(study, language));
-        footer.push(say!(language, "trials-client").to_owned());
+        footer.push(text!(language, "trials-client").to_owned());
         Self {
             answer: join(answer),
             limits,
@@ -127,11 +127,11 @@ impl Report {
             violations,
             subject: names.subject,
             columns: [
-                say!(language, "trials-column-resume"),
-                say!(language, "trials-column-median"),
+                text!(language, "trials-column-resume"),
+                text!(language, "trials-column-median"),
                 "99%",
-                say!(language, "trials-column-total"),
-                say!(language, "trials-column-latency"),
+                text!(language, "trials-column-total"),
+                text!(language, "trials-column-latency"),
             ],
             variants,
             sites,
@@ -165,7 +165,7 @@ impl Names {
         });
         let mut parts = vec![match common {
             Some((subject, [own, _])) => (*subject, own.as_str()),
-            None => ("", say!(language, "compare-own")),
+            None => ("", text!(language, "compare-own")),
         }];
         parts.extend(changes.iter().map(|(subject, [_, other])| (*subject, other.as_str())));
         parts.extend(study.sites().iter().map(|site| ("", site.name.as_str())));
@@ -180,7 +180,7 @@ impl Names {
                 Self { subject, short, whole }
             }
             Some(_) | None => Self {
-                subject: say!(language, "trials-column-variant"),
+                subject: text!(language, "trials-column-variant"),
                 short: whole.clone(),
                 whole,
             },
@@ -197,13 +197,13 @@ impl Row {
         let share = if all == 0 {
             NONE.to_owned()
         } else if skipped == all {
-            say!(language, "trials-cell-unmeasured").to_owned()
+            text!(language, "trials-cell-unmeasured").to_owned()
         } else if sentence::lacks_majority(series) {
-            say!(language, "trials-cell-no-majority").to_owned()
+            text!(language, "trials-cell-no-majority").to_owned()
         } else if resumed == all {
-            say!(language, "trials-cell-all").to_owned()
+            text!(language, "trials-cell-all").to_owned()
         } else {
-            say!(
+            text!(
                 language,
                 "trials-cell-some",
                 count = grouped(resumed),
@@ -235,7 +235,7 @@ fn percentile(times: &Distribution, percent: usize, language: Language) -> Strin
         Some(time) if percent > 50 => rounded_bound(time),
         Some(time) => rounded_time(time),
         None if times.total == 0 => NONE.to_owned(),
-        None => say!(language, "trials-cell-stuck").to_owned(),
+        None => text!(language, "trials-cell-stuck").to_owned(),
     }
 }
 
@@ -265,10 +265,10 @@ impl Plot {
 
         let wait = study.series[0].plan.longest_wait().0;
         let (title, default_end) = match measure {
-            Measure::Failover => (say!(language, "trials-plot-failover"), wait),
-            Measure::LatencyBefore => (say!(language, "trials-plot-before"), wait),
-            Measure::LatencyAfter => (say!(language, "trials-plot-after"), wait),
-            Measure::NeedlessElections => (say!(language, "trials-plot-needless"), 1),
+            Measure::Failover => (text!(language, "trials-plot-failover"), wait),
+            Measure::LatencyBefore => (text!(language, "trials-plot-before"), wait),
+            Measure::LatencyAfter => (text!(language, "trials-plot-after"), wait),
+            Measure::NeedlessElections => (text!(language, "trials-plot-needless"), 1),
         };
         Self { measure, title, curves, default_end }
     }
@@ -278,9 +278,9 @@ impl Plot {
 #[must_use]
 pub fn measure_name(measure: Measure, language: Language) -> &'static str {
     match measure {
-        Measure::Failover => say!(language, "trials-measure-failover"),
-        Measure::LatencyBefore => say!(language, "trials-measure-before"),
-        Measure::LatencyAfter => say!(language, "trials-measure-after"),
-        Measure::NeedlessElections => say!(language, "trials-measure-needless"),
+        Measure::Failover => text!(language, "trials-measure-failover"),
+        Measure::LatencyBefore => text!(language, "trials-measure-before"),
+        Measure::LatencyAfter => text!(language, "trials-measure-after"),
+        Measure::NeedlessElections => text!(language, "trials-measure-needless"),
     }
 }

@@ -5,7 +5,7 @@ use crate::failover::{
     CLIENT_TIMEOUT, Distribution, Measure, Obstacle, Outcome, Plan, Series, Trial,
 };
 use scenario::typography::join;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::Time;
 use sim::quorum::{Count, Group};
 use std::collections::BTreeMap;
@@ -17,10 +17,10 @@ pub(super) const QUOTED_LINES: usize = 3;
 #[must_use]
 pub fn obstacle_reason(obstacle: Obstacle, language: Language) -> &'static str {
     match obstacle {
-        Obstacle::Manual => say!(language, "trials-not-manual"),
-        Obstacle::Edit => say!(language, "trials-not-edit"),
-        Obstacle::Numbered => say!(language, "trials-not-numbered"),
-        Obstacle::UserServer => say!(language, "trials-not-own"),
+        Obstacle::Manual => text!(language, "trials-not-manual"),
+        Obstacle::Edit => text!(language, "trials-not-edit"),
+        Obstacle::Numbered => text!(language, "trials-not-numbered"),
+        Obstacle::UserServer => text!(language, "trials-not-own"),
     }
 }
 
@@ -32,7 +32,7 @@ pub(super) fn answer(series: &Series, language: Language) -> String {
 
     let times = Distribution::of(&series.trials, Measure::Failover);
     let Some(median) = times.trial_at(50).map(|position| &series.trials[position]) else {
-        return say!(language, "trials-unmeasured").to_owned();
+        return text!(language, "trials-unmeasured").to_owned();
     };
     if median.outages.iter().all(|outage| outage.period != median.wait) {
         return minor_outages(series, language);
@@ -41,7 +41,7 @@ pub(super) fn answer(series: &Series, language: Language) -> String {
     let (step, alike) = commonest_step(series, &times);
     let mut sentences = vec![longest_outage(&series.plan, step, language)];
     if 2 * alike <= times.total {
-        sentences.push(say!(
+        sentences.push(text!(
             language,
             "trials-varies",
             count = grouped(alike),
@@ -71,11 +71,11 @@ fn stuck(series: &Series, language: Language) -> Option<String> {
     // The table of steps tells several causes apart.
     let common_step = stuck[0].step.filter(|step| stuck.iter().all(|it| it.step == Some(*step)));
     let Some(step) = common_step else {
-        return Some(say!(language, "trials-never", count = count, all = all, time = time));
+        return Some(text!(language, "trials-never", count = count, all = all, time = time));
     };
     let first = step_phrase(&series.plan, step, language);
     let sentence =
-        say!(language, "trials-never-after", step = first, count = count, all = all, time = time);
+        text!(language, "trials-never-after", step = first, count = count, all = all, time = time);
     Some(join([sentence, next_step(&series.plan, Time(step), language).unwrap_or_default()]))
 }
 
@@ -89,17 +89,17 @@ fn next_step(plan: &Plan, step: Time, language: Language) -> Option<String> {
     if next.at.since(step) > plan.timeout() {
         return None;
     }
-    Some(say!(language, "trials-next-step", step = step_phrase(plan, next.at.0, language)))
+    Some(text!(language, "trials-next-step", step = step_phrase(plan, next.at.0, language)))
 }
 
 /// The answer if the typical trial has no outage, or only ones that are shorter than a successful write.
 fn minor_outages(series: &Series, language: Language) -> String {
     let outages = series.trials.iter().flat_map(|trial| &trial.outages);
     let Some(longest) = outages.max_by_key(|outage| outage.period.length()) else {
-        return say!(language, "trials-no-outage", time = rounded_time(CLIENT_TIMEOUT.0));
+        return text!(language, "trials-no-outage", time = rounded_time(CLIENT_TIMEOUT.0));
     };
 
-    let share = say!(
+    let share = text!(
         language,
         "trials-rare",
         count = grouped(series.trials.iter().filter(|trial| !trial.outages.is_empty()).count()),
@@ -111,8 +111,8 @@ fn minor_outages(series: &Series, language: Language) -> String {
 
 fn longest_outage(plan: &Plan, step: Option<u64>, language: Language) -> String {
     match step {
-        Some(step) => say!(language, "trials-longest", step = step_phrase(plan, step, language)),
-        None => say!(language, "trials-longest-alone").to_owned(),
+        Some(step) => text!(language, "trials-longest", step = step_phrase(plan, step, language)),
+        None => text!(language, "trials-longest-alone").to_owned(),
     }
 }
 
@@ -124,9 +124,9 @@ fn resumption(times: &Distribution, series: &Series, language: Language) -> Stri
     let time = rounded_bound(times.percentile(percent).unwrap_or_default());
 
     if series.skipped() > 0 {
-        say!(language, "trials-resume-measured", median = median, time = time, percent = percent)
+        text!(language, "trials-resume-measured", median = median, time = time, percent = percent)
     } else {
-        say!(language, "trials-resume", median = median, time = time, percent = percent)
+        text!(language, "trials-resume", median = median, time = time, percent = percent)
     }
 }
 
@@ -136,15 +136,15 @@ pub fn step_phrase(plan: &Plan, step: u64, language: Language) -> String {
     let time = Time(step);
     let actions = plan.step_text(time, QUOTED_LINES);
     if plan.adds_fault && time == plan.last_step {
-        say!(language, "trials-step-added", acts = actions, time = time)
+        text!(language, "trials-step-added", acts = actions, time = time)
     } else {
-        say!(language, "trials-step", acts = actions, time = time)
+        text!(language, "trials-step", acts = actions, time = time)
     }
 }
 
 /// The numbers of stuck and skipped trials.
 pub(super) fn counts(series: &Series, language: Language) -> String {
-    say!(
+    text!(
         language,
         "trials-counts",
         all = grouped(series.trials.len()),

@@ -4,7 +4,7 @@ use super::notes::Example;
 use super::numbers::{grouped, rounded_bound, rounded_time};
 use super::sentence::QUOTED_LINES;
 use crate::failover::{Plan, Series, percentile_rank};
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::Time;
 
 const MAX_ROWS: usize = 5;
@@ -26,10 +26,10 @@ pub struct StepRow {
 #[must_use]
 pub fn step_columns(language: Language) -> [&'static str; 4] {
     [
-        say!(language, "trials-column-step"),
-        say!(language, "trials-column-runs"),
-        say!(language, "trials-column-median"),
-        say!(language, "trials-column-longest"),
+        text!(language, "trials-column-step"),
+        text!(language, "trials-column-runs"),
+        text!(language, "trials-column-median"),
+        text!(language, "trials-column-longest"),
     ]
 }
 
@@ -90,7 +90,7 @@ impl Group {
         self.lengths.sort_unstable();
         let (median, _) = self.lengths[percentile_rank(self.lengths.len(), 50)];
         let cell = |length, rounded: fn(u64) -> String| match length {
-            ENDLESS => say!(language, "trials-cell-stuck").to_owned(),
+            ENDLESS => text!(language, "trials-cell-stuck").to_owned(),
             length => rounded(length),
         };
 
@@ -101,14 +101,14 @@ impl Group {
 
     fn name(&self, plan: &Plan, language: Language) -> String {
         let Some(time) = self.step.map(Time) else {
-            return say!(language, "trials-row-no-step").to_owned();
+            return text!(language, "trials-row-no-step").to_owned();
         };
 
         let actions = plan.step_text(time, QUOTED_LINES);
         if plan.adds_fault && time == plan.last_step {
-            say!(language, "trials-row-added", acts = actions, time = time)
+            text!(language, "trials-row-added", acts = actions, time = time)
         } else {
-            say!(language, "trials-row-step", acts = actions, time = time)
+            text!(language, "trials-row-step", acts = actions, time = time)
         }
     }
 }

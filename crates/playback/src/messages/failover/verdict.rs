@@ -4,7 +4,7 @@ use super::numbers::grouped;
 use crate::failover::Failure;
 use core::mem::discriminant;
 use scenario::typography::join;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::Duration;
 
 /// A sentence for each way in which trials fail, the worst first; none if all pass. Each trial has a list of failures.
@@ -18,16 +18,16 @@ pub fn failure_headline(
     failures.sort();
     failures.first()?;
 
-    let mut sentences = vec![say!(language, "limit-failed").to_owned()];
+    let mut sentences = vec![text!(language, "limit-failed").to_owned()];
     let all = grouped(trials.len());
     let kinds = failures.chunk_by(|one, other| discriminant(*one) == discriminant(*other));
     for kind in kinds.rev() {
         // A sentence that names a line or a server counts only the trials that fail by it.
         let count = grouped(kind.iter().filter(|other| has_same_subject(kind[0], other)).count());
         sentences.push(match kind[0] {
-            Failure::Skipped => say!(language, "limit-skipped", count = count, all = all),
+            Failure::Skipped => text!(language, "limit-skipped", count = count, all = all),
             Failure::NoEffect(time, line) => {
-                say!(
+                text!(
                     language,
                     "trials-no-effect",
                     acts = line,
@@ -37,17 +37,17 @@ pub fn failure_headline(
                 )
             }
             Failure::Unmet { expected, .. } => {
-                say!(language, "limit-unmet", claim = expected, count = count, all = all)
+                text!(language, "limit-unmet", claim = expected, count = count, all = all)
             }
             Failure::Behind(id) => {
-                say!(language, "limit-behind", server = id, count = count, all = all)
+                text!(language, "limit-behind", server = id, count = count, all = all)
             }
-            Failure::RejectedByDisk => say!(language, "limit-full-disk", count = count, all = all),
+            Failure::RejectedByDisk => text!(language, "limit-full-disk", count = count, all = all),
             Failure::TooLong(_) => {
-                say!(language, "limit-too-long", limit = limit, count = count, all = all)
+                text!(language, "limit-too-long", limit = limit, count = count, all = all)
             }
-            Failure::Stuck => say!(language, "limit-stuck", count = count, all = all),
-            Failure::Violated => say!(language, "limit-violated", count = count, all = all),
+            Failure::Stuck => text!(language, "limit-stuck", count = count, all = all),
+            Failure::Violated => text!(language, "limit-violated", count = count, all = all),
         });
     }
     Some(join(sentences))

@@ -4,7 +4,7 @@ use super::narrator::Narrator;
 use crate::messages::health::with_and;
 use raft::{NodeId, NodeSet, Term};
 use scenario::typography::join;
-use scenario::{key, say};
+use scenario::{key, text};
 use sim::story::{Defeat, Denials, Event, Row};
 
 /// The most elections in a row that are told by their terms.
@@ -45,7 +45,7 @@ impl Narrator<'_> {
         }
 
         let (first, last) = row.terms;
-        let total = say!(
+        let total = text!(
             self.language,
             "story-lost-count",
             servers = self.servers(row.servers),
@@ -113,11 +113,11 @@ impl Narrator<'_> {
         let servers = self.servers(group.servers);
         let loss = match group.ranges[..] {
             [(first, last)] if first == last => {
-                say!(language, "story-lost", server = servers, term = first)
+                text!(language, "story-lost", server = servers, term = first)
             }
             _ => {
                 let terms = self.terms(&group.ranges);
-                say!(language, "story-lost-many", servers = servers, terms = terms)
+                text!(language, "story-lost-many", servers = servers, terms = terms)
             }
         };
         join([loss, self.defeat(group.defeat)])
@@ -128,7 +128,7 @@ impl Narrator<'_> {
         let mut names = Vec::new();
         for &(first, last) in ranges {
             if first.next() < last {
-                names.push(say!(self.language, "story-term-range", first = first, last = last));
+                names.push(text!(self.language, "story-term-range", first = first, last = last));
             } else {
                 names.extend((first.0..=last.0).map(|term| term.to_string()));
             }
@@ -147,7 +147,7 @@ impl Narrator<'_> {
             Defeat::FewVotes => key!("story-lost-few-votes"),
             Defeat::Unknown => return String::new(),
         };
-        self.language.say(line).to_owned()
+        self.language.text(line).to_owned()
     }
 
     fn denials(
@@ -169,7 +169,7 @@ impl Narrator<'_> {
         let mut sentences = Vec::new();
         for (voters, line) in reasons {
             if !voters.is_empty() {
-                sentences.push(self.language.say_of(line, &[("servers", &self.servers(voters))]));
+                sentences.push(self.language.format(line, &[("servers", &self.servers(voters))]));
             }
         }
         join(sentences)

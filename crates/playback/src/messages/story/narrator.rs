@@ -1,12 +1,12 @@
 //! The names of servers, entries and requests in a story.
 
 use crate::messages::health::with_and;
-use crate::messages::lines::drawn;
+use crate::messages::lines::server_name;
 use crate::messages::{command, entry};
 use crate::playback::Playback;
 use crate::state::log::OpenLog;
 use raft::{Configuration, NodeId, NodeSet, Payload};
-use scenario::{Language, described, say};
+use scenario::{Language, described, text};
 use sim::story::{Content, Entry, Row, Story};
 use sim::{ClientOperation, Command, Script, Timeline, World};
 
@@ -84,7 +84,7 @@ impl<'a> Narrator<'a> {
     /// The name of a server.
     #[must_use]
     pub fn server(&self, id: NodeId) -> String {
-        self.log.map_or_else(|| id.to_string(), |log| drawn(&log.trace, id))
+        self.log.map_or_else(|| id.to_string(), |log| server_name(&log.trace, id))
     }
 
     /// `S1, S2 and S3`.
@@ -95,7 +95,7 @@ impl<'a> Narrator<'a> {
     /// A sentence with a row's count. If the row has several servers, it says that the count is their sum.
     pub(super) fn in_total(&self, row: &Row<'_>, sentence: String) -> String {
         if row.servers.len() > 1 {
-            say!(self.language, "story-in-total", sentence = sentence)
+            text!(self.language, "story-in-total", sentence = sentence)
         } else {
             sentence
         }
@@ -110,10 +110,10 @@ impl<'a> Narrator<'a> {
             (Content::Text(text), None) => format!("“{}”", command::whole(text)),
             (Content::Payload(Payload::Configuration(new)), None) => self.configuration(new),
             (Content::Payload(Payload::Noop), None) => {
-                say!(language, "story-noop", term = entry.term)
+                text!(language, "story-noop", term = entry.term)
             }
             (Content::Payload(Payload::Command(_)) | Content::Unknown, None) => {
-                say!(language, "story-entry", index = entry.index, term = entry.term)
+                text!(language, "story-entry", index = entry.index, term = entry.term)
             }
         }
     }
@@ -142,11 +142,11 @@ impl<'a> Narrator<'a> {
     fn configuration(&self, new: &Configuration) -> String {
         let language = self.language;
         if new.is_joint() {
-            say!(language, "story-joint", old = new.outgoing, new = new.voters)
+            text!(language, "story-joint", old = new.outgoing, new = new.voters)
         } else if new.learners.is_empty() {
-            say!(language, "story-members", voters = new.voters)
+            text!(language, "story-members", voters = new.voters)
         } else {
-            say!(language, "story-learners", voters = new.voters, learners = new.learners)
+            text!(language, "story-learners", voters = new.voters, learners = new.learners)
         }
     }
 
@@ -154,7 +154,7 @@ impl<'a> Narrator<'a> {
     #[must_use]
     pub fn request(&self, operation: &ClientOperation) -> String {
         if let ClientOperation::Change(change) = operation {
-            return say!(self.language, "story-change", change = entry::changed(change));
+            return text!(self.language, "story-change", change = entry::changed(change));
         }
         if let ClientOperation::Read(key, _) = operation
             && !self.names_read_methods

@@ -3,7 +3,7 @@
 use super::narrator::Narrator;
 use crate::clock;
 use raft::{Fired, RequestId, Rule};
-use scenario::say;
+use scenario::text;
 use scenario::typography::join;
 use sim::story::{Entry, Event, EventKind, Loss, Overwrite, Row, Step, Subject};
 use sim::{Action, ClientOperation, Outcome, ReadMethod, Record, SettingAction, SettingValue};
@@ -52,7 +52,7 @@ impl Narrator<'_> {
         if !splits.is_empty() {
             paragraphs = splits.iter().map(|split| (self.split_vote(split), None)).collect();
             paragraphs
-                .push((say!(self.language, "story-why-split").to_owned(), Some(Rule::SplitVote)));
+                .push((text!(self.language, "story-why-split").to_owned(), Some(Rule::SplitVote)));
         }
 
         let mut positions = self.related(chosen.event);
@@ -103,7 +103,7 @@ impl Narrator<'_> {
 
         let sentence = self.sentence(&self.story.single(position));
         let time = clock::brief(event.time);
-        let when = say!(self.language, "story-at", time = time, sentence = sentence);
+        let when = text!(self.language, "story-at", time = time, sentence = sentence);
         Some(join([when, self.why_overwritten(entry, overwrite)]))
     }
 
@@ -115,7 +115,7 @@ impl Narrator<'_> {
             let time = clock::brief(event.time);
             let sentence = scenario::explain_violation(violation, self.language);
             paragraphs
-                .push((say!(self.language, "story-at", time = time, sentence = sentence), None));
+                .push((text!(self.language, "story-at", time = time, sentence = sentence), None));
         }
         paragraphs
     }
@@ -166,7 +166,7 @@ impl Narrator<'_> {
                     for rule in off.iter() {
                         let instead = language.part("off", rule.id(), 0);
                         paragraphs.push((
-                            say!(language, "story-why-off", rule = rule.id(), instead = instead),
+                            text!(language, "story-why-off", rule = rule.id(), instead = instead),
                             Some(rule),
                         ));
                     }
@@ -205,68 +205,68 @@ impl Narrator<'_> {
         let language = self.language;
         let (text, rule) = match step {
             Step::Decided(fired, record) => return Some(self.rule(record, fired)),
-            Step::Blocked => return Some((say!(language, "story-why-blocked").to_owned(), None)),
+            Step::Blocked => return Some((text!(language, "story-why-blocked").to_owned(), None)),
             Step::BackedOff(..) => {
-                return Some((say!(language, "story-why-backed-off").to_owned(), None));
+                return Some((text!(language, "story-why-backed-off").to_owned(), None));
             }
             Step::Stopped(record) => {
-                return Some((record.consequences.fault.as_ref()?.says.clone(), None));
+                return Some((record.consequences.fault.as_ref()?.message.clone(), None));
             }
             Step::Overwrote(entry, overwrite) => {
                 return Some((self.why_overwritten(entry, overwrite), Some(Rule::DeletesConflict)));
             }
             Step::Committed(entry, holders) if !holders.is_empty() => {
                 let servers = self.servers(*holders);
-                let fact = say!(language, "story-holders", index = entry.index, servers = servers);
+                let fact = text!(language, "story-holders", index = entry.index, servers = servers);
                 let commit = self.story.write(entry).committed;
                 if commit.is_some_and(|event| event.term() > entry.term) {
-                    let rule = say!(language, "story-why-old-commit");
+                    let rule = text!(language, "story-why-old-commit");
                     return Some((join([&fact, rule]), Some(Rule::OldTermNotCounted)));
                 }
                 return Some((
-                    join([&fact, say!(language, "story-why-commit")]),
+                    join([&fact, text!(language, "story-why-commit")]),
                     Some(Rule::Commits),
                 ));
             }
             Step::Received(request) if request.retry_of.is_some() => {
-                (say!(language, "story-why-retry"), Rule::RepeatsResponse)
+                (text!(language, "story-why-retry"), Rule::RepeatsResponse)
             }
             Step::Answered(request, _)
                 if matches!(request.operation, ClientOperation::Read(_, ReadMethod::Local)) =>
             {
-                return Some((say!(language, "story-why-local").to_owned(), None));
+                return Some((text!(language, "story-why-local").to_owned(), None));
             }
             Step::Answered(_, outcome) => {
                 let Outcome::Failed { leader: Some(leader) } = **outcome else { return None };
-                let text = say!(language, "story-why-rejected", leader = leader);
+                let text = text!(language, "story-why-rejected", leader = leader);
                 return Some((text, Some(Rule::RejectsClient)));
             }
             Step::Won(votes) if !votes.from.is_empty() => {
-                let fact = say!(language, "story-first-votes", servers = self.servers(votes.from));
+                let fact = text!(language, "story-first-votes", servers = self.servers(votes.from));
                 return Some((
-                    join([say!(language, "story-why-election"), &fact]),
+                    join([text!(language, "story-why-election"), &fact]),
                     Some(Rule::WinsElection),
                 ));
             }
             Step::Campaigned | Step::Won(_) | Step::LostElection(_) => {
-                (say!(language, "story-why-election"), Rule::WinsElection)
+                (text!(language, "story-why-election"), Rule::WinsElection)
             }
-            Step::AppliedAgain(_) => (say!(language, "story-why-again"), Rule::RepeatsResponse),
-            Step::LostPreVote => (say!(language, "story-why-pre-vote"), Rule::RequestsPreVotes),
+            Step::AppliedAgain(_) => (text!(language, "story-why-again"), Rule::RepeatsResponse),
+            Step::LostPreVote => (text!(language, "story-why-pre-vote"), Rule::RequestsPreVotes),
             Step::SteppedDown(Some(_)) => {
-                (say!(language, "story-why-deposed"), Rule::RevertsToFollower)
+                (text!(language, "story-why-deposed"), Rule::RevertsToFollower)
             }
             Step::Appended(..) | Step::Committed(..) | Step::LostEntry(_, Loss::Crash) => {
-                (say!(language, "story-why-commit"), Rule::Commits)
+                (text!(language, "story-why-commit"), Rule::Commits)
             }
             Step::LostEntry(_, Loss::Recovery)
             | Step::LostInRecovery(..)
             | Step::CommittedByRecovery(_) => {
-                return Some((say!(language, "story-why-recovery").to_owned(), None));
+                return Some((text!(language, "story-why-recovery").to_owned(), None));
             }
-            Step::SavedSnapshot(_) => (say!(language, "story-why-saved"), Rule::SavesSnapshot),
+            Step::SavedSnapshot(_) => (text!(language, "story-why-saved"), Rule::SavesSnapshot),
             Step::InstalledSnapshot(_) => {
-                (say!(language, "story-why-installed"), Rule::SendsSnapshot)
+                (text!(language, "story-why-installed"), Rule::SendsSnapshot)
             }
             Step::Voted(_)
             | Step::Denied(..)
@@ -299,8 +299,8 @@ impl Narrator<'_> {
             if other == entry { first.copies } else { None }
         });
         let state = match copies {
-            _ if overwrite.was_committed => say!(language, "story-was-committed").to_owned(),
-            Some((count, of)) => say!(language, "story-copies", count = count, of = of),
+            _ if overwrite.was_committed => text!(language, "story-was-committed").to_owned(),
+            Some((count, of)) => text!(language, "story-copies", count = count, of = of),
             None => String::new(),
         };
 
@@ -312,14 +312,14 @@ impl Narrator<'_> {
         let language = self.language;
         let cause = match (overwrite.leader, overwrite.conflict) {
             (Some(leader), Some(index)) => {
-                say!(language, "story-conflict", leader = leader, index = index)
+                text!(language, "story-conflict", leader = leader, index = index)
             }
-            (Some(leader), None) => say!(language, "story-truncated", leader = leader),
-            (None, Some(index)) => say!(language, "story-replaced", index = index),
+            (Some(leader), None) => text!(language, "story-truncated", leader = leader),
+            (None, Some(index)) => text!(language, "story-replaced", index = index),
             (None, None) => String::new(),
         };
         let is_later = overwrite.conflict.is_some_and(|index| index < entry.index);
-        join([cause.as_str(), if is_later { say!(language, "story-after-conflict") } else { "" }])
+        join([cause.as_str(), if is_later { text!(language, "story-after-conflict") } else { "" }])
     }
 }
 

@@ -3,7 +3,7 @@
 use super::narrator::Narrator;
 use super::write::late_commit;
 use crate::clock;
-use scenario::{key, say};
+use scenario::{key, text};
 use sim::Command;
 use sim::story::{Attempts, Entry, Event, Row, Step, WriteState};
 
@@ -23,14 +23,14 @@ impl Narrator<'_> {
             0 if decisive.is_skipped && attempts.acknowledged.is_some() => {
                 self.applied_once(attempts, &entry)?
             }
-            0 if decisive.is_skipped => say!(language, "write-skipped", entry = entry),
+            0 if decisive.is_skipped => text!(language, "write-skipped", entry = entry),
             0 | 1 => self.write(&decisive),
             // The second comparison usually fails, because the first has changed the value.
             count if is_conditional => {
-                say!(language, "write-compared-again", entry = entry, count = count)
+                text!(language, "write-compared-again", entry = entry, count = count)
             }
-            2 => say!(language, "write-twice", entry = entry),
-            count => say!(language, "write-repeatedly", entry = entry, count = count),
+            2 => text!(language, "write-twice", entry = entry),
+            count => text!(language, "write-repeatedly", entry = entry, count = count),
         })
     }
 
@@ -38,21 +38,21 @@ impl Narrator<'_> {
         let language = self.language;
         let progress = match attempts.acknowledged {
             Some(reply) => {
-                say!(language, "write-retried", entry = entry, time = clock::brief(reply.time))
+                text!(language, "write-retried", entry = entry, time = clock::brief(reply.time))
             }
             None => {
                 let time = clock::brief(attempts.effects().next()?.time);
-                say!(language, "write-unconfirmed", entry = entry, time = time)
+                text!(language, "write-unconfirmed", entry = entry, time = time)
             }
         };
 
         let mut others = attempts.entries.iter().filter(|it| it.state() != WriteState::Committed);
         Some(if others.any(|it| it.overwritten.is_some()) {
-            say!(language, "write-attempt-overwritten", progress = progress)
+            text!(language, "write-attempt-overwritten", progress = progress)
         } else if attempts.entries.iter().any(|it| it.is_skipped) {
-            say!(language, "write-attempt-skipped", progress = progress)
+            text!(language, "write-attempt-skipped", progress = progress)
         } else {
-            say!(language, "write-kept", progress = progress)
+            text!(language, "write-kept", progress = progress)
         })
     }
 
@@ -87,7 +87,7 @@ impl Narrator<'_> {
         let time = clock::brief(commit.time);
         Some(
             self.language
-                .say_of(line, &[("entry", &entry), ("servers", &servers), ("time", &time)]),
+                .format(line, &[("entry", &entry), ("servers", &servers), ("time", &time)]),
         )
     }
 

@@ -4,10 +4,10 @@ use super::narrator::Narrator;
 use super::write::late_commit;
 use crate::clock;
 use crate::messages::health::with_and;
-use crate::messages::lines::says;
+use crate::messages::lines::notable_fact;
 use raft::{NodeId, Term};
 use scenario::typography::join;
-use scenario::{did_in, key, say};
+use scenario::{decision_in, key, text};
 use sim::story::{Entry, EventKind, Loss, MAX_EVENTS, Performed, Request, Row, Step};
 use sim::{
     Action, LinkAction, MessageAction, Outcome, Property, Response, ServerAction, Violation,
@@ -35,7 +35,7 @@ impl Narrator<'_> {
         if !self.story.is_truncated() {
             return None;
         }
-        Some(say!(self.language, "story-limit", count = MAX_EVENTS))
+        Some(text!(self.language, "story-limit", count = MAX_EVENTS))
     }
 
     fn folded(&self, row: &Row<'_>) -> String {
@@ -46,11 +46,11 @@ impl Narrator<'_> {
 
         let total = match row.event.step() {
             Some(Step::LostPreVote) => {
-                say!(language, "story-pre-votes", servers = servers, count = count)
+                text!(language, "story-pre-votes", servers = servers, count = count)
             }
             Some(Step::Committed(entry, _)) if entry.term > Term(0) => {
                 let entry = self.entry(entry);
-                say!(
+                text!(
                     language,
                     "story-committed-many",
                     servers = servers,
@@ -61,14 +61,14 @@ impl Narrator<'_> {
             Some(Step::Appended(..)) if row.servers.len() == 1 && count <= MAX_NAMED_APPENDS => {
                 let entries = self.entries_in(row).into_iter().map(|entry| self.entry(entry));
                 let entries = with_and(entries.collect(), language);
-                say!(language, "story-appended", server = servers, entry = entries)
+                text!(language, "story-appended", server = servers, entry = entries)
             }
             Some(Step::Overwrote(_, overwrite)) => {
                 return self.truncation(row, overwrite.was_committed);
             }
             // Reads return different values, so none is “like” the last.
             Some(Step::Answered(_, outcome)) if is_value(outcome) => {
-                say!(
+                text!(
                     language,
                     "story-reads-many",
                     servers = servers,
@@ -77,7 +77,7 @@ impl Narrator<'_> {
                 )
             }
             Some(_) | None => {
-                return say!(language, "story-many", sentence = newest(), count = count - 1);
+                return text!(language, "story-many", sentence = newest(), count = count - 1);
             }
         };
         self.in_total(row, total)
@@ -87,14 +87,14 @@ impl Narrator<'_> {
         let language = self.language;
         match &row.event.kind {
             EventKind::Action(action) if action.is_random => {
-                say!(language, "story-random", sentence = self.action(action))
+                text!(language, "story-random", sentence = self.action(action))
             }
             EventKind::Action(action) => {
                 self.line(row.event.record).unwrap_or_else(|| self.action(action))
             }
             EventKind::Refused(action, refusal) => {
                 let why = scenario::why_not(refusal, language);
-                say!(language, "story-impossible", act = scenario::written(action), why = why)
+                text!(language, "story-impossible", act = scenario::action_text(action), why = why)
             }
             EventKind::Server(id, term, step) => {
                 let removal = self.failed_attempt(row).or_else(|| self.lost_promise(row.event));
@@ -111,7 +111,7 @@ impl Narrator<'_> {
         if !entries.is_empty() {
             let entries = self.entries(entries);
             let index = violation.index;
-            return say!(
+            return text!(
                 language,
                 "story-violated-for",
                 property = property,
@@ -122,20 +122,20 @@ impl Narrator<'_> {
 
         // The lack of a leader is no one server's doing.
         if violation.property == Property::LeaderLiveness {
-            return say!(language, "story-violated", property = property);
+            return text!(language, "story-violated", property = property);
         }
 
         // A candidate that asks for a second vote does nothing wrong.
         let other =
             if violation.property == Property::OneVotePerTerm { None } else { violation.other };
         let servers = self.servers([violation.server].into_iter().chain(other).collect());
-        say!(language, "story-violated-on", property = property, servers = servers)
+        text!(language, "story-violated-on", property = property, servers = servers)
     }
 
     /// The sentence about a line of an imported log, which does not tell a crash from a shutdown.
     fn line(&self, record: u64) -> Option<String> {
         let log = self.log?;
-        Some(says(log, log.trace.moment(record)?, self.language))
+        Some(notable_fact(log, log.trace.moment(record)?, self.language))
     }
 
     pub(super) fn action(&self, action: &Performed) -> String {
@@ -147,21 +147,23 @@ impl Narrator<'_> {
         let act = &action.action;
         #[allow(clippy::wildcard_enum_match_arm, reason = "each verb has a sentence in its table")]
         match act {
-            Action::Server(ServerAction::Crash(id)) => say!(language, "story-crashed", server = id),
+            Action::Server(ServerAction::Crash(id)) => {
+                text!(language, "story-crashed", server = id)
+            }
             Action::Server(ServerAction::ElectionTimeout(id)) => {
-                say!(language, "story-timeout", server = id)
+                text!(language, "story-timeout", server = id)
             }
             Action::Server(ServerAction::Transfer(id)) => {
-                say!(language, "story-transfer", server = id)
+                text!(language, "story-transfer", server = id)
             }
             Action::Message(MessageAction::Deliver(id)) => {
-                say!(language, "story-delivered", from = id.from, to = id.to)
+                text!(language, "story-delivered", from = id.from, to = id.to)
             }
             Action::Link(LinkAction::Heal()) if action.resets_links => {
-                say!(language, "story-healed-links").to_owned()
+                text!(language, "story-healed-links").to_owned()
             }
             Action::Member(_) => {
-                say!(language, "story-asked-change", act = scenario::mark(act, language))
+                text!(language, "story-asked-change", act = scenario::mark(act, language))
             }
             _ => match &action.record {
                 Some(record) => scenario::headline(record, language),
@@ -174,12 +176,12 @@ impl Narrator<'_> {
         let language = self.language;
         let mut other = String::new();
         let line = match step {
-            Step::Denied(_, fired, _) => return scenario::did(id, fired, language),
-            Step::Decided(fired, record) => return did_in(record, id, fired, language),
+            Step::Denied(_, fired, _) => return scenario::decision(id, fired, language),
+            Step::Decided(fired, record) => return decision_in(record, id, fired, language),
             Step::Answered(request, outcome) => return self.answer(id, request, outcome),
             Step::AppliedAgain(entry) => return self.applied_again(entry, row.event.record),
             Step::BackedOff(follower, left) => {
-                return say!(
+                return text!(
                     language,
                     "story-backed-off",
                     server = self.server(id),
@@ -263,7 +265,7 @@ impl Narrator<'_> {
             Some(entry) => self.entry(entry),
             None => String::new(),
         };
-        language.say_of(
+        language.format(
             line,
             &[("server", &server), ("term", &term), ("entry", &entry), ("other", &other)],
         )
@@ -296,9 +298,9 @@ impl Narrator<'_> {
             Outcome::Unknown | Outcome::Closed(_) => key!("story-unknown"),
         };
 
-        let value = value.as_deref().unwrap_or(say!(self.language, "story-no-value"));
+        let value = value.as_deref().unwrap_or(text!(self.language, "story-no-value"));
         let request = self.request(&request.operation);
-        self.language.say_of(line, &[("server", &id), ("request", &request), ("value", &value)])
+        self.language.format(line, &[("server", &id), ("request", &request), ("value", &value)])
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::narrator::Narrator;
 use raft::NodeSet;
-use scenario::{describe_site_action, key, say, why_not};
+use scenario::{describe_site_action, key, text, why_not};
 use sim::story::{Event, EventKind, Row};
 use sim::{OperandValue, ServerVerb, SiteAction, SiteFold, site_folds};
 
@@ -48,7 +48,7 @@ impl<'a> Narrator<'a> {
         let Group { fold, parts } = self.group_of(row)?;
         if let EventKind::Refused(_, refusal) = &row.event.kind {
             let why = why_not(refusal, language);
-            return Some(say!(language, "story-impossible", act = fold.action, why = why));
+            return Some(text!(language, "story-impossible", act = fold.action, why = why));
         }
 
         let (line, site) = match &fold.action {
@@ -66,12 +66,12 @@ impl<'a> Narrator<'a> {
         };
 
         let subject = if fold.is_complete {
-            say!(language, "story-site", site = site)
+            text!(language, "story-site", site = site)
         } else {
-            say!(language, "story-site-part", site = site)
+            text!(language, "story-site-part", site = site)
         };
         let servers = self.servers(affected_servers(&parts));
-        Some(language.say_of(
+        Some(language.format(
             line,
             &[("subject", &subject), ("site", site), ("servers", &servers), ("count", &fold.count)],
         ))

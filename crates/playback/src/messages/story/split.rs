@@ -3,7 +3,7 @@
 use super::narrator::Narrator;
 use crate::messages::health::with_and;
 use raft::Term;
-use scenario::say;
+use scenario::text;
 use sim::story::{Defeat, Row, SplitVote};
 
 /// The number of a row's first terms that are examined, and of the split votes that it names.
@@ -37,9 +37,9 @@ impl<'a> Narrator<'a> {
             row.terms.0 == row.terms.1 && self.displayed_defeat(row.event) == Some(Defeat::Unknown);
         match splits.len() {
             0 => String::new(),
-            1 if is_the_reason => say!(language, "story-was-split").to_owned(),
-            1 => say!(language, "story-split-term", term = terms),
-            _ => say!(language, "story-split-terms", terms = terms),
+            1 if is_the_reason => text!(language, "story-was-split").to_owned(),
+            1 => text!(language, "story-split-term", term = terms),
+            _ => text!(language, "story-split-terms", terms = terms),
         }
     }
 
@@ -47,9 +47,9 @@ impl<'a> Narrator<'a> {
     pub(super) fn split_vote(&self, split: &SplitVote<'_>) -> String {
         let language = self.language;
         let shares = split.votes.iter().map(|(candidate, voters)| {
-            say!(language, "story-split-share", server = candidate, count = voters.len())
+            text!(language, "story-split-share", server = candidate, count = voters.len())
         });
-        say!(
+        text!(
             language,
             "story-split",
             term = split.event.term(),

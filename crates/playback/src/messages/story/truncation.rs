@@ -4,7 +4,7 @@ use super::narrator::Narrator;
 use crate::messages::health::with_and;
 use raft::NodeSet;
 use scenario::typography::join;
-use scenario::{key, say};
+use scenario::{key, text};
 use sim::story::{Entry, Row, Step};
 
 /// The number of different entries up to which all are named.
@@ -83,7 +83,7 @@ impl Narrator<'_> {
 
         let servers = self.servers(group.servers);
         let entry = if count == 1 { self.subject(last) } else { self.entry(last) };
-        self.language.say_of(
+        self.language.format(
             line,
             &[
                 ("servers", &servers),
@@ -101,7 +101,7 @@ impl Narrator<'_> {
         writes.retain(|entry| story.write(entry).lost.is_some());
         if writes.len() > 1 {
             let entries = with_and(self.distinct_names(&writes), self.language);
-            return say!(self.language, "story-lost-everywhere", entries = entries);
+            return text!(self.language, "story-lost-everywhere", entries = entries);
         }
 
         let loss = writes.first().and_then(|entry| story.write(entry).lost);
@@ -116,7 +116,7 @@ impl Narrator<'_> {
         }
 
         let entries = with_and(self.distinct_names(&writes), self.language);
-        say!(self.language, "story-committed-anyway", entries = entries)
+        text!(self.language, "story-committed-anyway", entries = entries)
     }
 
     fn distinct_names(&self, entries: &[&Entry]) -> Vec<String> {

@@ -10,7 +10,7 @@ use priority::{Priority, Ranked, is_action, most_important, step_times};
 use raft::Rule;
 use scenario::limits::MAX_TEXT_BYTES;
 use scenario::typography::join;
-use scenario::{explain_violation_in, say};
+use scenario::{explain_violation_in, text};
 use sim::story::{EventKind, Step};
 use sim::{Branch, History, RoleKind, Settings, Time};
 
@@ -49,7 +49,7 @@ impl Narrator<'_> {
                 sentences.insert(0, self.introduction(&branch.script().settings));
             }
             if time == end {
-                sentences.push(say!(language, "watch-end", outcome = outcome));
+                sentences.push(text!(language, "watch-end", outcome = outcome));
                 sentences.extend(self.limit());
             } else {
                 sentences.extend(self.other_leaders(&told, branch.history()));
@@ -84,11 +84,11 @@ impl Narrator<'_> {
     }
 
     fn introduction(&self, settings: &Settings) -> String {
-        let start = say!(self.language, "watch-start", count = settings.servers);
+        let start = text!(self.language, "watch-start", count = settings.servers);
         if settings.clients.sessions == 0 {
             return start;
         }
-        join([&start, say!(self.language, "watch-sessions")])
+        join([&start, text!(self.language, "watch-sessions")])
     }
 
     /// The sentences of simultaneous rows. A lost write comes first, because a step's first sentence is its heading.
@@ -102,7 +102,7 @@ impl Narrator<'_> {
 
         let runs = sentences.chunk_by(|one, next| one == next).map(|run| match run.len() {
             1 => run[0].clone(),
-            count => say!(self.language, "story-many", sentence = run[0], count = count - 1),
+            count => text!(self.language, "story-many", sentence = run[0], count = count - 1),
         });
         runs.collect()
     }
@@ -116,7 +116,7 @@ impl Narrator<'_> {
 
     fn dated_sentence(&self, ranked: &Ranked<'_>) -> String {
         let time = clock::brief(ranked.row.event.time);
-        say!(self.language, "story-at", time = time, sentence = self.ranked_sentence(ranked))
+        text!(self.language, "story-at", time = time, sentence = self.ranked_sentence(ranked))
     }
 
     /// A sentence for each server that goes on leading while one of these rows elects another.
@@ -131,7 +131,7 @@ impl Narrator<'_> {
                 && let Some(change) = history.change_of(id, latest)
                 && change.to == RoleKind::Leader
             {
-                sentences.push(say!(
+                sentences.push(text!(
                     self.language,
                     "watch-other-leader",
                     server = id,
@@ -160,10 +160,10 @@ impl Narrator<'_> {
         let (text, rule) = match event.step() {
             _ if is_action(event) => return None,
             _ if split.is_some() => {
-                (say!(language, "story-why-split").to_owned(), Some(Rule::SplitVote))
+                (text!(language, "story-why-split").to_owned(), Some(Rule::SplitVote))
             }
             Some(Step::Decided(..)) => return None,
-            Some(Step::Appended(..)) => return Some(say!(language, "watch-appended").to_owned()),
+            Some(Step::Appended(..)) => return Some(text!(language, "watch-appended").to_owned()),
             Some(Step::Overwrote(entry, overwrite))
                 if row.count > 1 || *priority == Priority::Cause =>
             {
@@ -211,7 +211,12 @@ impl Narrator<'_> {
             let sentence = self.ranked_sentence(ranked);
             let time = ranked.row.event.time;
             sentences.push(if time < now {
-                say!(self.language, "watch-earlier", time = clock::brief(time), sentence = sentence)
+                text!(
+                    self.language,
+                    "watch-earlier",
+                    time = clock::brief(time),
+                    sentence = sentence
+                )
             } else {
                 sentence
             });
@@ -221,7 +226,7 @@ impl Narrator<'_> {
         without_step.retain(|it| it.priority > Priority::Loss && it.priority < Priority::Detail);
         let count: usize = without_step.iter().map(|it| it.row.count).sum();
         if count > 0 {
-            sentences.push(say!(self.language, "watch-omitted", count = count));
+            sentences.push(text!(self.language, "watch-omitted", count = count));
         }
         sentences
     }
@@ -230,7 +235,7 @@ impl Narrator<'_> {
         if count == 0 {
             return None;
         }
-        Some(say!(self.language, "watch-more-losses", count = count))
+        Some(text!(self.language, "watch-more-losses", count = count))
     }
 }
 

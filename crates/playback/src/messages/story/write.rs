@@ -4,7 +4,7 @@ use super::narrator::Narrator;
 use crate::clock;
 use crate::messages::health::with_and;
 use scenario::typography::join;
-use scenario::{explain_violation_in, say};
+use scenario::{explain_violation_in, text};
 use sim::story::{Content, Entry, Event, Loss, Step, WriteHistory, WriteState};
 use sim::{Property, Violation};
 
@@ -18,10 +18,10 @@ impl Narrator<'_> {
                 let progress = self.progress(write, loss.record);
                 let time = clock::brief(loss.time);
                 let cause = self.cause(loss);
-                say!(language, "write-lost-at", progress = progress, cause = cause, time = time)
+                text!(language, "write-lost-at", progress = progress, cause = cause, time = time)
             }
             WriteState::Superseded(_) if write.unanswered.is_some() && self.is_standard() => {
-                say!(
+                text!(
                     language,
                     "write-doomed",
                     entry = self.subject(write.entry),
@@ -32,20 +32,20 @@ impl Narrator<'_> {
                 let progress = self.progress(write, u64::MAX);
                 let time = clock::brief(event.time);
                 let cause = self.cause(event);
-                say!(language, "write-superseded", progress = progress, cause = cause, time = time)
+                text!(language, "write-superseded", progress = progress, cause = cause, time = time)
             }
             WriteState::Appended | WriteState::Committed => {
                 let progress = self.progress(write, u64::MAX);
                 match late_commit(write) {
                     Some(end) => {
-                        say!(
+                        text!(
                             language,
                             "write-late",
                             progress = progress,
                             time = clock::brief(end.time)
                         )
                     }
-                    None => say!(language, "write-kept", progress = progress),
+                    None => text!(language, "write-kept", progress = progress),
                 }
             }
         }
@@ -65,7 +65,7 @@ impl Narrator<'_> {
     pub(super) fn loss(&self, loss: &Event) -> String {
         let Some(entry) = loss.entry() else { return String::new() };
         let progress = self.progress(&self.story.write(entry), loss.record);
-        say!(self.language, "write-lost", progress = progress, cause = self.cause(loss))
+        text!(self.language, "write-lost", progress = progress, cause = self.cause(loss))
     }
 
     /// The sentences about a violation in this record: what it is, its cause, and the writes concerned.
@@ -100,13 +100,13 @@ impl Narrator<'_> {
         let language = self.language;
         let names = self.entries(entries);
         if entries.len() > 1 {
-            say!(language, "violated-entries", entries = names)
+            text!(language, "violated-entries", entries = names)
         } else if [Property::LinearizableReads, Property::WriteDurability]
             .contains(&violation.property)
         {
-            say!(language, "missed-write", entry = names)
+            text!(language, "missed-write", entry = names)
         } else {
-            say!(language, "violated-entry", entry = names)
+            text!(language, "violated-entry", entry = names)
         }
     }
 
@@ -124,13 +124,13 @@ impl Narrator<'_> {
         };
 
         if let Some(time) = time_of(write.acknowledged) {
-            say!(language, "write-acknowledged", entry = entry, time = time)
+            text!(language, "write-acknowledged", entry = entry, time = time)
         } else if let Some(time) = time_of(write.committed) {
-            say!(language, "write-committed", entry = entry, time = time)
+            text!(language, "write-committed", entry = entry, time = time)
         } else if let Some(time) = time_of(write.appended) {
-            say!(language, "write-appended", entry = entry, time = time)
+            text!(language, "write-appended", entry = entry, time = time)
         } else {
-            say!(language, "write-initial", entry = entry)
+            text!(language, "write-initial", entry = entry)
         }
     }
 
@@ -140,21 +140,21 @@ impl Narrator<'_> {
         let server = event.server().map(|id| self.server(id)).unwrap_or_default();
         match (event.step(), event.entry()) {
             (Some(Step::LostEntry(_, Loss::Crash)), _) => {
-                say!(language, "loss-crash", server = server)
+                text!(language, "loss-crash", server = server)
             }
             (Some(Step::LostEntry(_, Loss::Wipe)), _) => {
-                say!(language, "loss-wipe", server = server)
+                text!(language, "loss-wipe", server = server)
             }
             (Some(Step::LostEntry(_, Loss::Edit)), _) => {
-                say!(language, "loss-edit", server = server)
+                text!(language, "loss-edit", server = server)
             }
             (Some(Step::LostEntry(_, Loss::Recovery) | Step::LostInRecovery(..)), _) => {
-                say!(language, "loss-recovery", server = server)
+                text!(language, "loss-recovery", server = server)
             }
             (Some(Step::Committed(..) | Step::CommittedByRecovery(_)), Some(other)) => {
-                say!(language, "loss-commit", server = server, entry = self.entry(other))
+                text!(language, "loss-commit", server = server, entry = self.entry(other))
             }
-            (_, _) => say!(language, "loss-overwrite", server = server),
+            (_, _) => text!(language, "loss-overwrite", server = server),
         }
     }
 }

@@ -103,7 +103,7 @@ impl Reader {
                 return Ok(Vec::from([act]));
             }
             if is_new && let Some((site, _)) = self.sites.groups().first() {
-                let action = verb::Written(&act);
+                let action = verb::ActionText(&act);
                 words.advise(phrase!(
                     "warn-first-site",
                     server = server,
@@ -133,7 +133,7 @@ impl Reader {
             return Err(too_many_error(words, phrase!("wants-notes", most = MAX_NOTES)));
         }
 
-        self.scenario.say(moment, Language::ENGLISH, "");
+        self.scenario.add_note(moment, Language::ENGLISH, "");
         Ok(moment)
     }
 
@@ -273,10 +273,10 @@ impl Reader {
         let last = self.scenario.last_named();
         if time < last {
             let with = format!("{}", self.scenario.default_end());
-            let correction = Correction { column: error.column, length, with };
+            let correction = Correction { column: error.column, length, replacement: with };
             let error = error.with_expected(phrase!("wants-later", last = last));
             let error = error.with_correction(correction).with_hint(phrase!("hint-end"));
-            insert_by_line(&mut self.mistakes, error);
+            insert_by_line(&mut self.errors, error);
         }
         time
     }
@@ -286,14 +286,15 @@ impl Reader {
 /// before `last`.
 fn with_plausible_unit(error: ParseError, last: Time) -> ParseError {
     let Some(correction) = error.correction() else { return error };
-    let is_early = value::duration(&correction.with).is_some_and(|duration| duration.0 < last.0);
+    let is_early =
+        value::duration(&correction.replacement).is_some_and(|duration| duration.0 < last.0);
     if !is_early {
         return error;
     }
-    let Some(number) = correction.with.strip_suffix("ms") else { return error };
+    let Some(number) = correction.replacement.strip_suffix("ms") else { return error };
 
-    let correction = Correction { with: format!("{number}s"), ..correction.clone() };
-    let hint = phrase!("hint-write", word = correction.with);
+    let correction = Correction { replacement: format!("{number}s"), ..correction.clone() };
+    let hint = phrase!("hint-write", word = correction.replacement);
     error.with_correction(correction).with_hint(hint)
 }
 

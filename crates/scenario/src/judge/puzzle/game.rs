@@ -6,10 +6,10 @@ use crate::language::Language;
 use crate::model::aim::Aim;
 use crate::model::puzzle::{MAX_MOVES, Move, MoveKind};
 use crate::model::scenario::Scenario;
-use crate::say;
 use crate::syntax::error::ParseError;
 use crate::syntax::verb;
 use crate::syntax::words::{Words, half_width};
+use crate::text;
 use alloc::boxed::Box;
 use alloc::format;
 use alloc::rc::Rc;
@@ -249,11 +249,11 @@ fn applies_to(kind: MoveKind, id: NodeId, world: &World) -> bool {
 impl BadMove {
     /// The mistake with its place, and the moves that would work.
     #[must_use]
-    pub fn say(&self, language: Language) -> String {
+    pub fn text(&self, language: Language) -> String {
         let number = self.number;
-        let found = ParseError::quote(&self.found).say(language);
+        let found = ParseError::quote(&self.found).text(language);
         if self.offered.is_empty() {
-            return say!(
+            return text!(
                 language,
                 "puzzle-no-move",
                 number = number,
@@ -261,7 +261,7 @@ impl BadMove {
                 most = MAX_MOVES
             );
         }
-        say!(
+        text!(
             language,
             "puzzle-bad-move",
             number = number,

@@ -86,7 +86,7 @@ impl Proof {
 
 fn invalid_level(error: ParseError) -> Flaw {
     let mut found = error.found(Language::ENGLISH);
-    if let Some(hint) = error.say_hint(Language::ENGLISH) {
+    if let Some(hint) = error.hint(Language::ENGLISH) {
         found = format!("{found}; {hint}");
     }
     Flaw::new(error.line, error.expected(Language::ENGLISH), found)

@@ -74,7 +74,7 @@ pub(super) fn defined(
     let cut = (0..=path.len()).rev().find(|cut| sources.contains_key(&path[..*cut]))?;
     let module = path[..cut].to_vec();
     let rest = &path[cut..];
-    let handed = rest.first().and_then(|name| sources.get(&module)?.hands_on.get(name));
+    let handed = rest.first().and_then(|name| sources.get(&module)?.reexports.get(name));
     match handed.and_then(|handed| absolute(&module, handed, sources)) {
         Some(handed) if depth < 8 => defined(&[&handed, &rest[1..]].concat(), sources, depth + 1),
         Some(_) | None => Some(module),

@@ -14,7 +14,7 @@ pub(super) struct Source {
     /// The paths in its code that start with a name, such as that of another crate or of an import.
     pub(super) mentions: Vec<Written>,
     /// The re-exported names, with their paths.
-    pub(super) hands_on: BTreeMap<String, Written>,
+    pub(super) reexports: BTreeMap<String, Written>,
 }
 
 impl Source {
@@ -65,7 +65,7 @@ impl Source {
     fn take(&mut self, tree: Vec<(Written, String)>, is_public: bool) {
         for (path, name) in tree {
             if is_public {
-                self.hands_on.insert(name, path);
+                self.reexports.insert(name, path);
             } else {
                 self.imports.push(path);
             }

@@ -16,14 +16,14 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 /// The interval at which the sources are checked.
-const LOOK_EVERY: Duration = Duration::from_millis(250);
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// Builds and serves the page until the program is ended. Its share links lead to `url`, if there is one.
 pub(crate) fn serve(wanted: u16, profile: Profile, url: Option<&str>) -> Outcome {
     report::heading("build");
     // A folder of its own, so that a saved file never replaces a page under test.
     let folder = project::root().join("target/serve").join(profile.name());
-    let mut sources = Sources::look();
+    let mut sources = Sources::scan();
     let builder = Builder::new(profile)?;
     build(&builder, &folder, url)?;
     let (listener, port) = static_host::listen(wanted)?;
@@ -46,8 +46,8 @@ pub(crate) fn serve(wanted: u16, profile: Profile, url: Option<&str>) -> Outcome
     rebuild(Job::All)?;
 
     loop {
-        thread::sleep(LOOK_EVERY);
-        let now = Sources::look();
+        thread::sleep(POLL_INTERVAL);
+        let now = Sources::scan();
         let changes = now.changes_since(&sources);
         let Some(changed) = changes.first() else { continue };
         report::heading(&format!("{} changed", changed.display()));

@@ -26,17 +26,17 @@ const NOT_SOURCES: [&str; 6] = ["node_modules", "tests", "target", "benches", "x
 pub(super) struct Sources(BTreeMap<PathBuf, SystemTime>);
 
 impl Sources {
-    pub(super) fn look() -> Sources {
+    pub(super) fn scan() -> Sources {
         let root = project::root();
         let mut sources = Sources(BTreeMap::new());
         for place in PLACES {
-            sources.look_at(&root.join(place));
+            sources.scan_path(&root.join(place));
         }
         sources
     }
 
     /// Adds the sources in `place`. A file that is removed meanwhile is skipped.
-    fn look_at(&mut self, place: &Path) {
+    fn scan_path(&mut self, place: &Path) {
         let hidden = |name: &str| name.starts_with('.') || NOT_SOURCES.contains(&name);
         let name = place.file_name().unwrap_or_default();
         if hidden(&name.to_string_lossy()) {
@@ -44,7 +44,7 @@ impl Sources {
         }
         if let Ok(entries) = fs::read_dir(place) {
             for entry in entries.flatten() {
-                self.look_at(&entry.path());
+                self.scan_path(&entry.path());
             }
         } else if let Ok(written) = place.metadata().and_then(|data| data.modified()) {
             self.0.insert(place.to_path_buf(), written);
@@ -81,7 +81,7 @@ mod tests {
 
     #[test]
     fn the_sources_of_the_page_are_seen_and_ours_are_not() {
-        let seen = Sources::look();
+        let seen = Sources::scan();
         let below = |place: &str| seen.0.contains_key(&project::root().join(place));
         assert!(below("web/Cargo.toml") && below("crates/raft/Cargo.toml") && below("Cargo.lock"));
         assert!(!below("crates/tools/xtask/Cargo.toml"));

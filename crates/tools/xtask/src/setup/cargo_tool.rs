@@ -34,7 +34,7 @@ pub(crate) fn trunk() -> Outcome<PathBuf> {
     CargoTool {
         program: "trunk",
         version: TRUNK.into(),
-        says: format!("trunk {TRUNK}"),
+        version_text: format!("trunk {TRUNK}"),
         source: Source::Registry { options: &[] },
         archive,
         conda: Some("trunk"),
@@ -48,7 +48,7 @@ pub(crate) fn mdbook() -> Outcome<PathBuf> {
     CargoTool {
         program: "mdbook",
         version: MDBOOK.into(),
-        says: format!("mdbook v{MDBOOK}"),
+        version_text: format!("mdbook v{MDBOOK}"),
         source: Source::Registry { options: &["--no-default-features"] },
         archive,
         conda: None,
@@ -74,7 +74,7 @@ pub(crate) fn wasm_bindgen() -> Outcome<PathBuf> {
     });
     CargoTool {
         program: "wasm-bindgen",
-        says: format!("wasm-bindgen {version}"),
+        version_text: format!("wasm-bindgen {version}"),
         version,
         source: Source::Workspace { package: "bindgen" },
         archive,
@@ -106,7 +106,7 @@ struct CargoTool {
     program: &'static str,
     version: String,
     /// The version as the program prints it.
-    says: String,
+    version_text: String,
     source: Source,
     /// The published archive for this machine, if there is one.
     archive: Option<Archive>,
@@ -116,7 +116,7 @@ struct CargoTool {
 
 impl CargoTool {
     fn ensure(&self) -> Outcome<PathBuf> {
-        let text = self.says.as_str();
+        let text = self.version_text.as_str();
         if let Some(folder) = path::find(self.program, text) {
             return Ok(folder);
         }
@@ -191,7 +191,7 @@ impl CargoTool {
                 let mut build = run::cargo(&["build", "--locked", "--profile", "tool"]);
                 run::succeed(build.args(["--package", package, "--target-dir"]).arg(&folder))?;
                 let built = folder.join("tool").join(format!("{package}{EXE_SUFFIX}"));
-                self.take(&built, part, &self.says)
+                self.take(&built, part, &self.version_text)
             }
         }
     }

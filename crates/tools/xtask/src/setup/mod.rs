@@ -59,7 +59,7 @@ pub(crate) fn for_tests() -> Outcome {
         ("browser", headless().map(shown)),
     ]
     .into_iter()
-    .filter_map(|(what, outcome)| (!had(what, outcome)).then_some(what))
+    .filter_map(|(what, outcome)| (!is_installed(what, outcome)).then_some(what))
     .collect();
     if failures.is_empty() {
         Ok(())
@@ -71,27 +71,27 @@ pub(crate) fn for_tests() -> Outcome {
 /// Sets up what else the release tier needs. What cannot be had is said, and the tests that
 /// need it are skipped, and counted so.
 pub(crate) fn for_release() -> Outcome {
-    had("wasm-opt", wasm_opt().map(shown));
-    had("licences", licenses::folder().map(shown));
-    had("bare target", bare_target().map(str::to_string));
-    had("chromium", chromium().map(shown));
+    is_installed("wasm-opt", wasm_opt().map(shown));
+    is_installed("licences", licenses::folder().map(shown));
+    is_installed("bare target", bare_target().map(str::to_string));
+    is_installed("chromium", chromium().map(shown));
     Ok(())
 }
 
 /// Sets up in advance what the strict steps would install when they run.
 fn for_strict() {
-    had("firefox", firefox().map(shown));
-    had("webkit", webkit().map(shown));
-    had("mdbook", mdbook().map(shown));
-    had("site tools", site_tools().map(shown));
+    is_installed("firefox", firefox().map(shown));
+    is_installed("webkit", webkit().map(shown));
+    is_installed("mdbook", mdbook().map(shown));
+    is_installed("site tools", site_tools().map(shown));
     for (what, place) in clusters() {
-        had(what, place.map(shown));
+        is_installed(what, place.map(shown));
     }
-    had("tables", tables().map(shown));
+    is_installed("tables", tables().map(shown));
 }
 
 /// True if a tool is there. Where, or why not, is printed.
-fn had(what: &str, outcome: Outcome<String>) -> bool {
+fn is_installed(what: &str, outcome: Outcome<String>) -> bool {
     match &outcome {
         Ok(place) => report::note(&format!("{what:<13} {place}")),
         Err(why) => report::note(&format!("{what:<13} is not there: {why}")),

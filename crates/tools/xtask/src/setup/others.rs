@@ -13,7 +13,7 @@ pub(crate) fn firefox() -> Outcome<PathBuf> {
         let usual = Some(PathBuf::from(PLACE)).filter(|place| place.is_file());
         chosen("FIREFOX").or_else(|| path::find_any(&NAMES)).or(usual)
     };
-    had("Firefox", &["firefox-esr"], found)
+    installed("Firefox", &["firefox-esr"], found)
 }
 
 /// WebKitGTK's small browser; its driver and a screen for it are on PATH then.
@@ -33,14 +33,18 @@ pub(crate) fn webkit() -> Outcome<PathBuf> {
         let browser = chosen("WEBKIT").or_else(place);
         if has("WebKitWebDriver") && has("Xvfb") { browser } else { None }
     };
-    had("WebKit", &["webkit2gtk-driver", "xvfb"], found)
+    installed("WebKit", &["webkit2gtk-driver", "xvfb"], found)
 }
 
 fn chosen(variable: &str) -> Option<PathBuf> {
     env::var_os(variable).map(PathBuf::from).filter(|place| place.is_file())
 }
 
-fn had(what: &str, packages: &[&str], found: impl Fn() -> Option<PathBuf>) -> Outcome<PathBuf> {
+fn installed(
+    what: &str,
+    packages: &[&str],
+    found: impl Fn() -> Option<PathBuf>,
+) -> Outcome<PathBuf> {
     if let Some(found) = found() {
         return Ok(found);
     }

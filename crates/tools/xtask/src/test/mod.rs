@@ -66,7 +66,7 @@ pub(crate) fn test(request: Request) -> Outcome<ExitCode> {
         reports.push(report);
     }
     summary(&reports);
-    for line in plan.left_out() {
+    for line in plan.omissions() {
         report::note(&format!("left out: {line}"));
     }
     let total = total(&reports);

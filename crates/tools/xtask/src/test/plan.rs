@@ -54,7 +54,7 @@ impl Plan {
     }
 
     /// Lines that say what this run leaves out on purpose, and which command runs it.
-    pub(super) fn left_out(&self) -> Vec<String> {
+    pub(super) fn omissions(&self) -> Vec<String> {
         let mut lines = Vec::new();
         if self.has(Step::Native) && !self.has_slow_tests {
             lines.push("the slow tests; `cargo xtask test native CRATE` and `.ci/run --strict` include them".into());
@@ -115,21 +115,21 @@ mod tests {
 
     #[test]
     fn the_quick_tier_says_what_it_left_out_and_a_strict_run_of_all_leaves_out_nothing() {
-        let quick = Plan { scale: 20, has_slow_tests: false, ..plan("") }.left_out().join("\n");
+        let quick = Plan { scale: 20, has_slow_tests: false, ..plan("") }.omissions().join("\n");
         for part in ["slow tests", "80% of the work", "the release page", "published", "browsers"] {
             assert!(quick.contains(part), "{quick}");
         }
-        assert!(plan("release").left_out().concat().contains("--strict`: reproducible"));
+        assert!(plan("release").omissions().concat().contains("--strict`: reproducible"));
 
         let all = Plan { scale: 100, has_slow_tests: true, ..plan("all --strict") };
-        assert_eq!(all.left_out(), [""; 0]);
+        assert_eq!(all.omissions(), [""; 0]);
     }
 
     #[test]
     fn a_sample_of_browser_tests_names_the_command_that_runs_all() {
-        let sampled = Plan { scale: 20, ..plan("browser") }.left_out().concat();
+        let sampled = Plan { scale: 20, ..plan("browser") }.omissions().concat();
         assert!(sampled.contains("`cargo xtask test browser --strict`"), "{sampled}");
-        assert_eq!(plan("browser --strict").left_out(), [""; 0]);
+        assert_eq!(plan("browser --strict").omissions(), [""; 0]);
     }
 
     #[test]

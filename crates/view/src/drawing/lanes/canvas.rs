@@ -8,7 +8,7 @@ use crate::geometry::{Anchor, Point, Rect};
 use crate::panel::table::{GAP, Table};
 use core::ops::Range;
 use raft::{Index, NodeId};
-use scenario::{Language, say};
+use scenario::{Language, text};
 
 /// The height of a lane.
 pub const LANE_HEIGHT: f64 = 14.0;
@@ -83,7 +83,7 @@ impl<'a> Canvas<'a> {
 
     /// Describes a fact about one index.
     pub(super) fn describe_at(&mut self, index: Index, words: &str) {
-        self.describe(&say!(self.language, "lane-at", index = index, words = words));
+        self.describe(&text!(self.language, "lane-at", index = index, words = words));
     }
 
     /// Adds words near a place, in the first of these forms for which the marks leave room.

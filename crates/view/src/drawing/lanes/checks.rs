@@ -7,7 +7,7 @@ use crate::drawing::paint::{Colour, Font};
 use crate::drawing::shape::Shape;
 use core::cmp::Ordering;
 use raft::{Index, LogPosition};
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::lanes::{Ballot, Check, CheckResult, Denial};
 
 /// The state of a comparison.
@@ -28,25 +28,25 @@ pub(super) fn draw_check(canvas: &mut Canvas, Check { previous, result }: Check)
 
     match result {
         CheckResult::Pending => {
-            let word = say!(language, "lane-question", term = term);
+            let word = text!(language, "lane-question", term = term);
             draw_tag(canvas, index, Outcome::Open, &word, None);
         }
         CheckResult::Matches => {
-            draw_tag(canvas, index, Outcome::Accepted, say!(language, "lane-matches"), None);
+            draw_tag(canvas, index, Outcome::Accepted, text!(language, "lane-matches"), None);
         }
         CheckResult::Skipped => {
-            draw_tag(canvas, index, Outcome::Accepted, say!(language, "lane-accepts"), None);
+            draw_tag(canvas, index, Outcome::Accepted, text!(language, "lane-accepts"), None);
         }
         CheckResult::Rejects(ours) => {
             let reason = match ours {
-                Some(ours) => say!(language, "lane-other-term", ours = ours, theirs = term),
-                None => say!(language, "lane-no-entry", index = index),
+                Some(ours) => text!(language, "lane-other-term", ours = ours, theirs = term),
+                None => text!(language, "lane-no-entry", index = index),
             };
             draw_tag(
                 canvas,
                 index,
                 Outcome::Rejected,
-                say!(language, "lane-rejects"),
+                text!(language, "lane-rejects"),
                 Some(reason),
             );
         }
@@ -57,24 +57,24 @@ pub(super) fn draw_check(canvas: &mut Canvas, Check { previous, result }: Check)
 pub(super) fn draw_request(canvas: &mut Canvas, LogPosition { index, term }: LogPosition) {
     let language = canvas.language;
     let reason = if index == Index::ZERO {
-        say!(language, "lane-empty-log").to_owned()
+        text!(language, "lane-empty-log").to_owned()
     } else {
-        say!(language, "lane-log-ends", index = index, term = term)
+        text!(language, "lane-log-ends", index = index, term = term)
     };
-    draw_tag(canvas, index, Outcome::Open, say!(language, "lane-asks"), Some(reason));
+    draw_tag(canvas, index, Outcome::Open, text!(language, "lane-asks"), Some(reason));
 }
 
 /// Draws a voter's answer. A denial that is not about logs has no frame.
 pub(super) fn draw_ballot(canvas: &mut Canvas, ballot: &Ballot) {
     let language = canvas.language;
     let Ballot { candidate, ours, .. } = *ballot;
-    let short = say!(language, "lane-denies-server", server = candidate);
+    let short = text!(language, "lane-denies-server", server = candidate);
     let words = match ballot.denial {
         None => {
             let word = if ballot.is_pre_vote {
-                say!(language, "lane-pre-votes")
+                text!(language, "lane-pre-votes")
             } else {
-                say!(language, "lane-votes")
+                text!(language, "lane-votes")
             };
             return draw_tag(
                 canvas,
@@ -85,7 +85,7 @@ pub(super) fn draw_ballot(canvas: &mut Canvas, ballot: &Ballot) {
             );
         }
         Some(Denial::NewerLog) => {
-            let word = say!(language, "lane-denies");
+            let word = text!(language, "lane-denies");
             return draw_tag(
                 canvas,
                 ours.index,
@@ -95,10 +95,10 @@ pub(super) fn draw_ballot(canvas: &mut Canvas, ballot: &Ballot) {
             );
         }
         Some(Denial::VotedFor(other)) => {
-            say!(language, "lane-has-voted", server = candidate, other = other)
+            text!(language, "lane-has-voted", server = candidate, other = other)
         }
-        Some(Denial::HigherTerm) => say!(language, "lane-higher-term", server = candidate),
-        Some(Denial::HasLeader) => say!(language, "lane-has-leader", server = candidate),
+        Some(Denial::HigherTerm) => text!(language, "lane-higher-term", server = candidate),
+        Some(Denial::HasLeader) => text!(language, "lane-has-leader", server = candidate),
         Some(Denial::Other) => short.clone(),
     };
     canvas.describe(&words);
@@ -108,11 +108,13 @@ pub(super) fn draw_ballot(canvas: &mut Canvas, ballot: &Ballot) {
 /// The voter's log, compared with the candidate's as in §5.4.1.
 fn comparison(&Ballot { candidate, ours, theirs, .. }: &Ballot, language: Language) -> String {
     match (ours.term.cmp(&theirs.term), ours.index.cmp(&theirs.index)) {
-        (Ordering::Greater, _) => say!(language, "lane-later-term", server = candidate),
-        (Ordering::Less, _) => say!(language, "lane-earlier-term", server = candidate),
-        (Ordering::Equal, Ordering::Greater) => say!(language, "lane-longer-log").to_owned(),
-        (Ordering::Equal, Ordering::Less) => say!(language, "lane-shorter-log").to_owned(),
-        (Ordering::Equal, Ordering::Equal) => say!(language, "lane-same-entry", server = candidate),
+        (Ordering::Greater, _) => text!(language, "lane-later-term", server = candidate),
+        (Ordering::Less, _) => text!(language, "lane-earlier-term", server = candidate),
+        (Ordering::Equal, Ordering::Greater) => text!(language, "lane-longer-log").to_owned(),
+        (Ordering::Equal, Ordering::Less) => text!(language, "lane-shorter-log").to_owned(),
+        (Ordering::Equal, Ordering::Equal) => {
+            text!(language, "lane-same-entry", server = candidate)
+        }
     }
 }
 

@@ -6,7 +6,7 @@ use crate::drawing::paint::Colour;
 use crate::drawing::shape::Shape;
 use crate::geometry::{Anchor, Point, path};
 use raft::{Index, QuorumCount};
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::lanes::Copies;
 
 /// The distance between two ticks of a count.
@@ -32,23 +32,23 @@ impl Count {
             let has_majority =
                 counts.new.is_enough() && counts.old.is_none_or(QuorumCount::is_enough);
             let long = if has_majority {
-                say!(language, "lane-old-term")
+                text!(language, "lane-old-term")
             } else {
-                say!(language, "lane-old-term-early")
+                text!(language, "lane-old-term-early")
             };
-            new.forms = [long.into(), say!(language, "lane-old-term-short").into()];
+            new.forms = [long.into(), text!(language, "lane-old-term-short").into()];
             return vec![new];
         }
         let Some(old) = counts.old else { return vec![new] };
 
         let mut old = Self::new(old, language);
         old.forms = [
-            say!(language, "lane-old-voters", count = old.forms[1]),
-            say!(language, "lane-old-voters", count = old.fraction()),
+            text!(language, "lane-old-voters", count = old.forms[1]),
+            text!(language, "lane-old-voters", count = old.fraction()),
         ];
         new.forms = [
-            say!(language, "lane-new-voters", count = new.forms[1]),
-            say!(language, "lane-new-voters", count = new.fraction()),
+            text!(language, "lane-new-voters", count = new.forms[1]),
+            text!(language, "lane-new-voters", count = new.fraction()),
         ];
         vec![old, new]
     }
@@ -56,16 +56,16 @@ impl Count {
     fn new(count: QuorumCount, language: Language) -> Self {
         let QuorumCount { votes: agree, needed } = count;
         let forms = if count.is_enough() {
-            [say!(language, "lane-majority").into(), say!(language, "lane-majority").into()]
+            [text!(language, "lane-majority").into(), text!(language, "lane-majority").into()]
         } else if agree == 1 {
             [
-                say!(language, "lane-one-copy", needed = needed),
-                say!(language, "lane-missing", count = needed - 1),
+                text!(language, "lane-one-copy", needed = needed),
+                text!(language, "lane-missing", count = needed - 1),
             ]
         } else {
             [
-                say!(language, "lane-copies", count = agree, needed = needed),
-                say!(language, "lane-missing", count = needed - agree),
+                text!(language, "lane-copies", count = agree, needed = needed),
+                text!(language, "lane-missing", count = needed - agree),
             ]
         };
         Self { sum: count, forms }
@@ -84,7 +84,7 @@ impl Count {
 pub(super) fn tick(language: Language) -> Shape {
     let hook = Shape::path("M-2.4 0-.7 1.9 2.4-1.8").stroke(Colour::Panel, 1.4).round();
     let sign = Shape::group(vec![Shape::circle(5.0).fill(Colour::Ink), hook]);
-    sign.marked(Mark::CountedCopy).titled(say!(language, "lane-counted"))
+    sign.marked(Mark::CountedCopy).titled(text!(language, "lane-counted"))
 }
 
 /// Draws the count from its index on. Without room for that, its short form moves to the left.
@@ -128,11 +128,11 @@ fn count_line(counts: &[Count], form: usize, language: Language) -> (Shape, f64)
 }
 
 pub(super) fn draw_writing(canvas: &mut Canvas, index: Index) {
-    draw_uncounted(canvas, index, say!(canvas.language, "lane-writing"));
+    draw_uncounted(canvas, index, text!(canvas.language, "lane-writing"));
 }
 
 pub(super) fn draw_replying(canvas: &mut Canvas, index: Index) {
-    draw_uncounted(canvas, index, say!(canvas.language, "lane-replying"));
+    draw_uncounted(canvas, index, text!(canvas.language, "lane-replying"));
 }
 
 fn draw_uncounted(canvas: &mut Canvas, index: Index, reason: &str) {
@@ -146,7 +146,7 @@ pub(super) fn draw_committed(canvas: &mut Canvas, commit_index: Index) {
     if commit_index == Index::ZERO {
         return;
     }
-    canvas.describe(&say!(canvas.language, "lane-committed", index = commit_index));
+    canvas.describe(&text!(canvas.language, "lane-committed", index = commit_index));
 
     let columns = &canvas.table.columns;
     let Some(last) = columns.iter().rposition(|column| column.last <= commit_index.0) else {
@@ -158,7 +158,7 @@ pub(super) fn draw_committed(canvas: &mut Canvas, commit_index: Index) {
     let left = edges.start + 0.5;
     let right = edges.end - 0.5;
     let middle = f64::midpoint(left, right);
-    let word = say!(canvas.language, "committed");
+    let word = text!(canvas.language, "committed");
     let mut shapes = Vec::new();
     let mut gap = FONT.width(word) / 2.0 + 5.0;
     if gap < middle - left {

@@ -8,7 +8,7 @@ use crate::geometry::{Anchor, Point, path};
 use crate::panel::overwritten::DeletedEntry;
 use core::ops::Range;
 use raft::Index;
-use scenario::say;
+use scenario::text;
 use sim::lanes::Arriving;
 
 /// The width of the triangle of `nextIndex`, with its margins.
@@ -53,16 +53,16 @@ fn label_bar(canvas: &mut Canvas, arriving: &Arriving, command: &str, free: Rang
     let room = free.end - free.start - 2.0 * PADDING;
     let count = arriving.last.next().0.saturating_sub(arriving.first.0);
     let forms = if arriving.entry.is_none() {
-        vec![say!(language, "lane-snapshot", server = server)]
+        vec![text!(language, "lane-snapshot", server = server)]
     } else if count > 1 {
         vec![
-            say!(language, "lane-entries-to", count = count, server = server),
-            say!(language, "lane-entries", count = count),
+            text!(language, "lane-entries-to", count = count, server = server),
+            text!(language, "lane-entries", count = count),
         ]
     } else {
         vec![
-            say!(language, "lane-on-its-way", server = server),
-            say!(language, "lane-to", server = server),
+            text!(language, "lane-on-its-way", server = server),
+            text!(language, "lane-to", server = server),
         ]
     };
     canvas.describe_at(arriving.first, &forms[0]);
@@ -119,7 +119,7 @@ fn draw_next_index(canvas: &mut Canvas, index: Index, was: Option<Index>) {
 fn describe_next_index(canvas: &mut Canvas, index: Index, was: Option<Index>) -> Vec<String> {
     let mut forms = Vec::new();
     if let Some(was) = was {
-        forms.push(say!(canvas.language, "lane-next-was", index = index, was = was));
+        forms.push(text!(canvas.language, "lane-next-was", index = index, was = was));
     }
     forms.push(format!("nextIndex {index}"));
     canvas.describe(&forms[0]);
@@ -138,7 +138,7 @@ pub(super) fn draw_deleted(canvas: &mut Canvas, entries: &[DeletedEntry]) {
     }
     let labels: Vec<String> =
         entries.iter().map(|it| it.label.clone() + &more(it.count - 1)).collect();
-    canvas.describe(&say!(canvas.language, "lane-deleted-list", entries = labels.join(", ")));
+    canvas.describe(&text!(canvas.language, "lane-deleted-list", entries = labels.join(", ")));
 
     let mut placed = Vec::new();
     let mut left_out: u64 = entries.iter().map(|entry| entry.count).sum();
@@ -152,7 +152,7 @@ pub(super) fn draw_deleted(canvas: &mut Canvas, entries: &[DeletedEntry]) {
     }
 
     let (Some((_, first)), Some((_, last))) = (placed.first(), placed.last()) else {
-        let words = say!(canvas.language, "lane-deleted-count", count = left_out);
+        let words = text!(canvas.language, "lane-deleted-count", count = left_out);
         return canvas.remark(vec![words], canvas.table.widths.lane(), Colour::Danger);
     };
     for (entry, cell) in &placed {
@@ -184,7 +184,7 @@ fn struck(command: &str, rest: &str, cell: &Range<f64>) -> Shape {
 
 /// Writes “deleted” beside the struck commands. Without its arrow, it would seem to be about the entry above it.
 fn label_deleted(canvas: &mut Canvas, struck: &Range<f64>) {
-    let word = say!(canvas.language, "lane-deleted");
+    let word = text!(canvas.language, "lane-deleted");
     let after = format!("← {word}");
     let width = FONT.width(&after);
     if canvas.room.take(struck.end + PADDING, width) {

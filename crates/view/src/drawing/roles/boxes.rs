@@ -7,7 +7,7 @@ use crate::geometry::chips::{Chip, chips};
 use crate::geometry::{Anchor, Point, Rect, RoleArea, text_width};
 use crate::panel::roles::RolesPanel;
 use raft::{NodeId, Term};
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::{RoleKind, diagram_role};
 
 const CAPTION_HEIGHT: f64 = 13.0;
@@ -68,7 +68,7 @@ pub(super) fn role_box(
     for (&(id, role, term), place) in servers.iter().zip(placed) {
         let mut name = panel.names.full(id).map_or_else(|| id.to_string(), str::to_owned);
         if role == RoleKind::Learner {
-            name = format!("{name} ({})", say!(language, "roles-no-vote"));
+            name = format!("{name} ({})", text!(language, "roles-no-vote"));
         }
         places.push((id, place.rect));
         shapes.push(chip(place, role, term, &name));
@@ -86,12 +86,12 @@ pub(super) fn role_box(
 /// The line that tells the servers of a box apart: followers without a vote, or the terms of several leaders.
 fn caption(servers: &[(NodeId, RoleKind, Term)], language: Language) -> Option<String> {
     if servers.iter().any(|(_, role, _)| *role == RoleKind::Learner) {
-        return Some(format!("□ {}", say!(language, "roles-no-vote")));
+        return Some(format!("□ {}", text!(language, "roles-no-vote")));
     }
 
     let [(_, RoleKind::Leader, _), _, ..] = servers else { return None };
     let terms: Vec<String> = servers.iter().map(|(.., term)| term.to_string()).collect();
-    Some(say!(language, "term", term = terms.join(", ")))
+    Some(text!(language, "term", term = terms.join(", ")))
 }
 
 fn chip(Chip { rect, label }: Chip, role: RoleKind, term: Term, name: &str) -> Shape {

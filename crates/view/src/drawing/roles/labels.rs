@@ -4,7 +4,7 @@ use crate::drawing::paint::Font;
 use crate::geometry::diagram::{LabelArea, RolePair};
 use crate::panel::roles::RolesPanel;
 use scenario::typography::{comma, join};
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::{RoleKind, Transition, TransitionCount, Trigger};
 
 /// The sign at which a language allows a line break.
@@ -83,7 +83,7 @@ fn list(kinds: &[TransitionCount], part: usize, has_counts: bool, language: Lang
 
     let items = items.join(&format!("{}{BREAK}", comma(language).trim_end()));
     if kinds.iter().all(|kind| kind.latest.trigger == Trigger::Crash) {
-        say!(language, "roles-crashes", roles = items)
+        text!(language, "roles-crashes", roles = items)
     } else {
         items
     }
@@ -119,32 +119,32 @@ pub(super) fn sentence(transition: &Transition, panel: &RolesPanel, language: La
     let server = panel.names.short(server).unwrap_or_else(|| server.to_string());
     let sender = sender.map(|id| id.to_string()).unwrap_or_default();
     match trigger {
-        Trigger::Restart => say!(language, "roles-restart", server = server, term = term),
-        Trigger::Recovery => say!(language, "roles-recovery", server = server),
-        Trigger::Crash => say!(language, "roles-crash", server = server, term = term),
+        Trigger::Restart => text!(language, "roles-restart", server = server, term = term),
+        Trigger::Recovery => text!(language, "roles-recovery", server = server),
+        Trigger::Crash => text!(language, "roles-crash", server = server, term = term),
         Trigger::Timeout if to == RoleKind::PreCandidate => {
-            say!(language, "roles-asks", server = server)
+            text!(language, "roles-asks", server = server)
         }
-        Trigger::Timeout => say!(language, "roles-timeout", server = server, term = term),
-        Trigger::PreVotes => say!(language, "roles-pre-votes", server = server, term = term),
-        Trigger::Transfer => say!(language, "roles-transfer", server = server, sender = sender),
-        Trigger::Votes => say!(language, "roles-votes", server = server, term = term),
-        Trigger::Edit => say!(language, "roles-edit", server = server),
+        Trigger::Timeout => text!(language, "roles-timeout", server = server, term = term),
+        Trigger::PreVotes => text!(language, "roles-pre-votes", server = server, term = term),
+        Trigger::Transfer => text!(language, "roles-transfer", server = server, sender = sender),
+        Trigger::Votes => text!(language, "roles-votes", server = server, term = term),
+        Trigger::Edit => text!(language, "roles-edit", server = server),
         Trigger::HigherTerm => {
-            say!(language, "roles-higher-term", server = server, sender = sender, term = term)
+            text!(language, "roles-higher-term", server = server, sender = sender, term = term)
         }
         Trigger::CurrentLeader => {
-            say!(language, "roles-current-leader", server = server, sender = sender, term = term)
+            text!(language, "roles-current-leader", server = server, sender = sender, term = term)
         }
         Trigger::GrantedVote => {
-            say!(language, "roles-granted-vote", server = server, sender = sender)
+            text!(language, "roles-granted-vote", server = server, sender = sender)
         }
-        Trigger::LostQuorum => say!(language, "roles-lost-quorum", server = server),
-        Trigger::Removal => say!(language, "roles-removal", server = server),
+        Trigger::LostQuorum => text!(language, "roles-lost-quorum", server = server),
+        Trigger::Removal => text!(language, "roles-removal", server = server),
         Trigger::Unknown => {
             let from = role_name(from, language);
             let to = role_name(to, language);
-            say!(language, "roles-unknown", server = server, from = from, to = to)
+            text!(language, "roles-unknown", server = server, from = from, to = to)
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::drawing::paint::{Colour, Font};
 use crate::drawing::shape::Shape;
 use crate::geometry::Point;
 use crate::geometry::shapes::CROWN;
-use scenario::say;
+use scenario::text;
 use sim::RoleKind;
 
 /// The radius from which the name is set as a heading.
@@ -90,7 +90,7 @@ impl ServerLayout<'_> {
             return None;
         }
 
-        let mut text = say!(self.language, "term", term = server.term.0);
+        let mut text = text!(self.language, "term", term = server.term.0);
         if Font::SMALL.width(&text) > 1.6 * self.ring.radius {
             text = server.term.0.to_string();
         }

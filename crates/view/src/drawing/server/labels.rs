@@ -7,7 +7,7 @@ use crate::drawing::shape::Shape;
 use crate::geometry::{Anchor, LINE, Point};
 use crate::state::choice::Composed;
 use playback::ServerState;
-use scenario::say;
+use scenario::text;
 use sim::RoleKind;
 
 impl ServerLayout<'_> {
@@ -44,7 +44,7 @@ impl ServerLayout<'_> {
         let all_notes = notes.join(" · ");
         let is_long = font.bold().width(&all_notes) > self.ring.size().width / 3.0;
         if server.faults.len() > 1 && is_long {
-            notes = vec![say!(self.language, "fault-count", count = server.faults.len())];
+            notes = vec![text!(self.language, "fault-count", count = server.faults.len())];
         }
 
         notes.extend(self.panel.names.short(server.id));
@@ -183,9 +183,9 @@ impl ServerLayout<'_> {
     fn cut_off_words(&self) -> Option<String> {
         let others = self.cut_off_with?;
         if others.is_empty() {
-            return Some(say!(self.language, "cut-off").to_owned());
+            return Some(text!(self.language, "cut-off").to_owned());
         }
-        Some(say!(self.language, "cut-off-with", servers = others))
+        Some(text!(self.language, "cut-off-with", servers = others))
     }
 
     /// The additions to the role.
@@ -194,11 +194,11 @@ impl ServerLayout<'_> {
         let mut words = self.server.role_details(language);
         let part = match self.composed {
             None | Some((Composed::Partition | Composed::Servers, 0)) => return words,
-            Some((Composed::Servers, _)) => say!(language, "chosen"),
-            Some((Composed::Partition, _)) => say!(language, "other-side"),
-            Some((Composed::Members, 0)) => say!(language, "votes"),
-            Some((Composed::Members, 1)) => say!(language, "listens"),
-            Some((Composed::Members, _)) => say!(language, "no-member"),
+            Some((Composed::Servers, _)) => text!(language, "chosen"),
+            Some((Composed::Partition, _)) => text!(language, "other-side"),
+            Some((Composed::Members, 0)) => text!(language, "votes"),
+            Some((Composed::Members, 1)) => text!(language, "listens"),
+            Some((Composed::Members, _)) => text!(language, "no-member"),
         };
         words.push(part.to_owned());
         words
@@ -208,7 +208,7 @@ impl ServerLayout<'_> {
         let Self { server, panel, language, .. } = *self;
         let mut words = vec![server.id.to_string(), self.state_name().to_owned()];
         if !panel.gaps.term.contains(server.id) {
-            words.push(say!(language, "term", term = server.term.0));
+            words.push(text!(language, "term", term = server.term.0));
         }
         words.extend(panel.names.full(server.id).map(str::to_owned));
         words.extend(panel.sites.settings.of(server.id).map(ToString::to_string));

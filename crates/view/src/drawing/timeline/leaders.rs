@@ -7,7 +7,7 @@ use crate::geometry::{Point, Rect, Round, Scale};
 use crate::panel::leadership::Leadership;
 use playback::clock::duration_text;
 use raft::Term;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::SortedMap;
 use std::fmt::Write as _;
 
@@ -80,15 +80,15 @@ impl Band {
         let language = self.language;
         if let Some((server, term)) = period.leader {
             return vec![
-                say!(language, "band-leads", server = server, term = term),
+                text!(language, "band-leads", server = server, term = term),
                 server.to_string(),
             ];
         }
         if !self.has_lengths {
-            return vec![say!(language, "band-no-leader").to_owned()];
+            return vec![text!(language, "band-no-leader").to_owned()];
         }
 
         let length = duration_text(period.to.since(period.from));
-        vec![say!(language, "band-no-leader-for", time = length), length]
+        vec![text!(language, "band-no-leader-for", time = length), length]
     }
 }

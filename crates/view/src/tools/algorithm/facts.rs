@@ -2,7 +2,7 @@
 
 use crate::panel::listing::{Fact, FactPart};
 use raft::{Index, Log, Term};
-use scenario::{Language, key, say};
+use scenario::{Language, key, text};
 use sim_pseudocode::{Handler, Listing, Value};
 
 /// The maximum number of entries in a value, and of the unchanged ones before a change.
@@ -28,7 +28,7 @@ pub(super) fn title(listing: &Listing, language: Language) -> String {
     };
 
     let sender = listing.input.first().map_or(&Value::None, |(_, value)| value);
-    language.say_of(line, &[("server", &listing.server), ("rpc", &rpc), ("sender", sender)])
+    language.format(line, &[("server", &listing.server), ("rpc", &rpc), ("sender", sender)])
 }
 
 /// The fields of the input. The title has the sender.
@@ -67,7 +67,7 @@ fn tail(log: &Log, from: Index, language: Language) -> Vec<FactPart> {
     let first = from.max(log.compacted().index.next());
     let count = log.last_index().next().0.saturating_sub(first.0) as usize;
     if count == 0 && first > Index(1) {
-        return vec![FactPart::Text(say!(language, "algorithm-snapshot").to_owned())];
+        return vec![FactPart::Text(text!(language, "algorithm-snapshot").to_owned())];
     }
 
     let mut parts = entries(log.iter_from(first).map(|(_, entry)| entry.term), count);

@@ -1,6 +1,6 @@
 //! The names of lines, as users type them.
 
-use scenario::{Language, distance, say};
+use scenario::{Language, distance, text};
 use sim_pseudocode::LineId;
 
 const MAX_SUGGESTIONS: usize = 3;
@@ -22,7 +22,7 @@ pub fn parse_line(name: &str, language: Language) -> Result<LineId, String> {
     let nearest: Vec<_> =
         lines.iter().take(MAX_SUGGESTIONS).map(|(_, line)| line.to_string()).collect();
     let found: String = name.chars().take(MAX_QUOTED).collect();
-    Err(say!(language, "algorithm-unknown", found = found, nearest = nearest.join(", ")))
+    Err(text!(language, "algorithm-unknown", found = found, nearest = nearest.join(", ")))
 }
 
 /// The number of edits between a line's name and a typed one, which may be only one of its halves.

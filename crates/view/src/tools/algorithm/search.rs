@@ -4,7 +4,7 @@ use super::names::parse_line;
 use super::state::{LineSearch, Purpose};
 use crate::state::notice::Notice;
 use crate::state::store::Store;
-use scenario::say;
+use scenario::text;
 use sim::Time;
 use sim::replay::{ServerStep, run_before, step_run};
 use sim_pseudocode::{Handler, LineId, Listing};
@@ -119,8 +119,8 @@ impl Store {
         if self.selected.message().is_some() {
             self.selected.clear();
         }
-        let remark = self.play.head_for(time, record);
-        self.notices.remark(remark);
+        let notice = self.play.head_for(time, record);
+        self.notices.remark(notice);
         self.play.show_note_at(time);
     }
 
@@ -134,13 +134,13 @@ impl Store {
         let language = self.language;
         let text = match self.selected.server() {
             _ if purpose == Purpose::BackTo => {
-                say!(language, "algorithm-not-before", line = line, count = count)
+                text!(language, "algorithm-not-before", line = line, count = count)
             }
-            _ if count == 0 => say!(language, "algorithm-no-events", line = line),
+            _ if count == 0 => text!(language, "algorithm-no-events", line = line),
             Some(server) => {
-                say!(language, "algorithm-missed-on", line = line, server = server, count = count)
+                text!(language, "algorithm-missed-on", line = line, server = server, count = count)
             }
-            None => say!(language, "algorithm-missed", line = line, count = count),
+            None => text!(language, "algorithm-missed", line = line, count = count),
         };
 
         match purpose {

@@ -9,7 +9,7 @@ use crate::state::store::Store;
 use playback::clock;
 use playback::messages::headline;
 use raft::{Fired, Rule};
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::Record;
 use sim_pseudocode::{Handler, LineId, Listing, Row, State};
 use std::ops::RangeInclusive;
@@ -80,7 +80,7 @@ impl AlgorithmView {
         let Some(lit) = lines.find(|line| line.is_lit && line.state.is_reached()) else {
             return self.headline.clone();
         };
-        let values = format!("{}{}", lit.verdict, lit.says);
+        let values = format!("{}{}", lit.verdict, lit.values);
         format!("{} “{}” {values}", self.headline, lit.line.text).trim_end().to_owned() + "."
     }
 
@@ -112,7 +112,7 @@ impl AlgorithmView {
             headline(store.timeline(), record, store.language)
         };
         if let Some(server) = store.selected.server() {
-            view.filter = say!(store.language, "algorithm-only", server = server);
+            view.filter = text!(store.language, "algorithm-only", server = server);
         }
         view.notes = notes(&event, &steps, store.language);
 
@@ -198,7 +198,7 @@ fn notes(event: &Replayed, shown: &[Step<'_>], language: Language) -> Vec<Reason
         let mut untold = record.consequences.rules.clone();
         let mut others = Vec::new();
         for listing in listings {
-            untold.retain(|fired| !listing.told.contains(fired));
+            untold.retain(|fired| !listing.fired.contains(fired));
             if shown.iter().all(|(_, it)| !std::ptr::eq(*it, listing)) {
                 others.push(listing);
             }
@@ -207,7 +207,7 @@ fn notes(event: &Replayed, shown: &[Step<'_>], language: Language) -> Vec<Reason
 
         // A further handler is told by its main rule.
         for listing in others {
-            let Some(fired) = scenario::by_weight(&listing.told).into_iter().next() else {
+            let Some(fired) = scenario::by_weight(&listing.fired).into_iter().next() else {
                 continue;
             };
             let reason = Reason::of(record, fired, language);
@@ -220,12 +220,12 @@ fn notes(event: &Replayed, shown: &[Step<'_>], language: Language) -> Vec<Reason
 
 /// The position of the line whose rule the headline tells, or else of the last one on the path.
 fn deciding_row((_, listing): Step<'_>) -> Option<usize> {
-    for fired in scenario::by_weight(&listing.told) {
+    for fired in scenario::by_weight(&listing.fired) {
         let position = listing.rows.iter().position(|row| match fired {
             Fired::SkipsDisabledRule { rule } => {
-                row.state == State::Struck && row.line.rule == *rule
+                row.state == State::Disabled && row.line.rule == *rule
             }
-            _ => tells(row, fired.rule()),
+            _ => explains_rule(row, fired.rule()),
         });
         if position.is_some() {
             return position;
@@ -235,7 +235,7 @@ fn deciding_row((_, listing): Step<'_>) -> Option<usize> {
 }
 
 /// True if this row is the reason why a rule fired.
-fn tells(row: &Row, rule: Rule) -> bool {
+fn explains_rule(row: &Row, rule: Rule) -> bool {
     match rule {
         Rule::ElectionTimeout | Rule::SplitVote => row.line.id == "term",
         Rule::OldTermNotCounted
@@ -254,9 +254,9 @@ fn fired_by(listing: &Listing, position: usize) -> Option<&Fired> {
     }
 
     let block = listing.rows.get(position + 1).filter(|next| next.line.depth > row.line.depth);
-    listing.told.iter().find(|fired| {
+    listing.fired.iter().find(|fired| {
         let rule = fired.rule();
-        tells(row, rule)
+        explains_rule(row, rule)
             || row.state.is_hit() && row.line.rule == rule
             || block.is_some_and(|next| next.fired == Some(rule))
     })
@@ -321,12 +321,12 @@ fn lines(
         let id = LineId { handler, id: row.line.id };
         let is_chosen = chosen == Some(id);
         let mut verdict = match row.state {
-            State::Yes => say!(language, "algorithm-yes").to_owned(),
-            State::No => say!(language, "algorithm-no").to_owned(),
-            State::Waits => say!(language, "algorithm-waits").to_owned(),
-            State::Ran | State::Skipped | State::Struck => String::new(),
+            State::Yes => text!(language, "algorithm-yes").to_owned(),
+            State::No => text!(language, "algorithm-no").to_owned(),
+            State::Waiting => text!(language, "algorithm-waits").to_owned(),
+            State::Ran | State::Skipped | State::Disabled => String::new(),
         };
-        if !verdict.is_empty() && !row.says.is_empty() {
+        if !verdict.is_empty() && !row.formula.is_empty() {
             verdict += ", ";
         }
 
@@ -335,7 +335,7 @@ fn lines(
             line: row.line,
             state: row.state,
             verdict,
-            says: row.says.clone(),
+            values: row.formula.clone(),
             is_lit: is_chosen,
             can_fold: false,
             reason: if is_chosen { Some(general_reason(row, language)) } else { None },
@@ -347,8 +347,8 @@ fn lines(
 /// The rule of a line, without the values of an event. Quotations from the paper are not translated.
 fn general_reason(row: &Row, language: Language) -> Reason {
     let rule = row.line.rule;
-    let text = if row.line.is_replacement || row.state == State::Struck {
-        say!(language, "algorithm-without", instead = language.part("off", rule.id(), 0))
+    let text = if row.line.is_replacement || row.state == State::Disabled {
+        text!(language, "algorithm-without", instead = language.part("off", rule.id(), 0))
     } else if rule.can_be_off() && language != Language::ENGLISH {
         language.part("keeps", rule.id(), 0).to_owned()
     } else {

@@ -4,7 +4,7 @@
 use super::menu::MenuBuilder;
 use crate::panel::menu_items::Item;
 use raft::{NodeId, Timer};
-use scenario::say;
+use scenario::text;
 use sim::{
     Duration, LinkAction, LinkSelector, MessageAction, MessageId, RoleKind, Server, ServerAction,
     Setting, SettingValue,
@@ -21,9 +21,9 @@ impl MenuBuilder<'_> {
             self.destructive_row("c", ServerAction::Crash(id))
         };
         let (timer, label) = if server.role() == RoleKind::Leader {
-            (Timer::Heartbeat, say!(language, "card-heartbeat"))
+            (Timer::Heartbeat, text!(language, "card-heartbeat"))
         } else {
-            (Timer::Election, say!(language, "card-time-out"))
+            (Timer::Election, text!(language, "card-time-out"))
         };
         let freeze_or_resume =
             if server.is_paused() { ServerAction::Resume(id) } else { ServerAction::Pause(id) };
@@ -36,7 +36,7 @@ impl MenuBuilder<'_> {
     }
 
     pub(crate) fn main_message_actions(&self, id: MessageId) -> Vec<Item> {
-        let delay = say!(self.store.language, "menu.delay").to_owned();
+        let delay = text!(self.store.language, "menu.delay").to_owned();
         let mut actions = self.destructive_row("x", MessageAction::Drop(id)).items;
         actions.extend(self.row("G", MessageAction::Deliver(id)).items);
         actions.push(self.item(delay, "P", MessageAction::Delay(id, Duration::ms(50))));
@@ -57,9 +57,9 @@ impl MenuBuilder<'_> {
         for (from, to, key) in [(one, other, "("), (other, one, ")")] {
             let direction = LinkSelector::one(from, to);
             let (label, action) = if world.is_cut(from, to) {
-                (say!(language, "card-restore-to", server = to), LinkAction::Restore(direction))
+                (text!(language, "card-restore-to", server = to), LinkAction::Restore(direction))
             } else {
-                (say!(language, "card-cut-to", server = to), LinkAction::Cut(direction))
+                (text!(language, "card-cut-to", server = to), LinkAction::Cut(direction))
             };
             actions.push(self.item(label, key, action));
         }
@@ -68,7 +68,7 @@ impl MenuBuilder<'_> {
             // A share is in millionths, so this is 50%.
             let action = LinkAction::Configure(both, (loss, SettingValue::Fraction(500_000)));
 
-            actions.push(self.item(say!(language, "card-loss").to_owned(), "", action));
+            actions.push(self.item(text!(language, "card-loss").to_owned(), "", action));
         }
         actions
     }

@@ -4,7 +4,7 @@ use crate::state::selection::{CardEdit, Selection};
 use crate::state::store::Store;
 use playback::ServerState;
 use scenario::typography::join;
-use scenario::{Language, by_weight, did_in, explain_violation, say, why_not};
+use scenario::{Language, by_weight, decision_in, explain_violation, text, why_not};
 use sim::{Action, EditTarget, Field, MessageAction, World};
 
 /// A field that a click edits.
@@ -130,7 +130,7 @@ fn action(store: &Store, target: EditTarget, field: Field) -> Result<Action, Str
     };
     let line = format!("edit {subject} {} {}", field.name(), store.edited_value);
     let action = scenario::parse_action(&line, world.all_servers())
-        .map_err(|error| error.say(store.language))?;
+        .map_err(|error| error.text(store.language))?;
     world.allows(&action).map_err(|refusal| why_not(&refusal, store.language))?;
     Ok(action)
 }
@@ -144,24 +144,24 @@ fn preview(store: &Store, target: EditTarget, field: Field, action: Action) -> S
         EditTarget::Message(id) => {
             let record = world.step(Action::from(MessageAction::Deliver(id)));
             match by_weight(&record.consequences.rules).first() {
-                Some(fired) => say!(
+                Some(fired) => text!(
                     language,
                     "edit-delivered",
-                    effect = did_in(record, id.to, fired, language)
+                    effect = decision_in(record, id.to, fired, language)
                 ),
-                None => say!(language, "edit-unheard", server = id.to),
+                None => text!(language, "edit-unheard", server = id.to),
             }
         }
         EditTarget::Server(id) if field == Field::Members => {
-            say!(language, "edit-does-members", server = id)
+            text!(language, "edit-does-members", server = id)
         }
         EditTarget::Server(id) if field == Field::Role => {
-            say!(language, "edit-does-role", server = id)
+            text!(language, "edit-does-role", server = id)
         }
         EditTarget::Server(id) if field == Field::LastLogIndex => {
-            say!(language, "edit-does-log", server = id)
+            text!(language, "edit-does-log", server = id)
         }
-        EditTarget::Server(id) => say!(language, "edit-does-vote", server = id),
+        EditTarget::Server(id) => text!(language, "edit-does-vote", server = id),
     };
 
     match world.record().consequences.violations.first() {

@@ -6,10 +6,10 @@ use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::text::fields::message_field_list;
 use log_reader::Field;
-use playback::messages::{is_usual, with_and};
+use playback::messages::{is_named_by_number, with_and};
 use playback::{Observed, OpenLog, Seen, ServerState};
 use raft::{Index, NodeId, Role, Term};
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::{InFlight, RoleKind, Server, Site};
 
 /// The inspector.
@@ -73,11 +73,11 @@ fn of_log(log: &OpenLog, seen: &Seen, language: Language) -> Inspector {
         ("lastLogIndex", stated(Field::Log, seen.last.to_string())),
     ];
     if let Some(moment) = log.trace.state(seen.id, log.record) {
-        fields.push((say!(language, "log-last-line"), (moment.line + 1).to_string()));
+        fields.push((text!(language, "log-last-line"), (moment.line + 1).to_string()));
     }
-    let mut names = log.trace.servers().iter().filter(|(id, name)| !is_usual(*id, name));
+    let mut names = log.trace.servers().iter().filter(|(id, name)| !is_named_by_number(*id, name));
     if let Some((_, name)) = names.find(|(id, _)| *id == seen.id) {
-        fields.push((say!(language, "log-name"), name.clone()));
+        fields.push((text!(language, "log-name"), name.clone()));
     }
     Inspector {
         title: seen.id.to_string(),
@@ -106,20 +106,20 @@ pub(super) fn server(store: &Store, server: &Server) -> Inspector {
         ("votedFor", list(node.voted_for())),
         ("lastApplied", volatile(node.last_applied().to_string())),
         ("lastLogIndex", node.log().last_index().to_string()),
-        (say!(language, "field-on-disk"), on_disk(node.durable_index(), disk.waiting(), language)),
+        (text!(language, "field-on-disk"), on_disk(node.durable_index(), disk.waiting(), language)),
     ];
 
     let mut peers = Vec::new();
     match node.role() {
         _ if is_down => {}
         Role::Follower(follower) => {
-            fields.push((say!(language, "status-leader"), list(follower.leader())))
+            fields.push((text!(language, "status-leader"), list(follower.leader())))
         }
         Role::PreCandidate(candidate) => {
-            fields.push((say!(language, "field-votes"), list(candidate.tally.votes.iter())))
+            fields.push((text!(language, "field-votes"), list(candidate.tally.votes.iter())))
         }
         Role::Candidate(candidate) => {
-            fields.push((say!(language, "field-votes"), list(candidate.tally.votes.iter())))
+            fields.push((text!(language, "field-votes"), list(candidate.tally.votes.iter())))
         }
         Role::Leader(leader) => peers.extend(leader.peers.iter().map(|peer| PeerView {
             id: peer.id,
@@ -162,7 +162,7 @@ fn site(site: &Site, language: Language) -> Inspector {
         title: site.to_string(),
         server: None,
         term: Term(0),
-        state: say!(language, "site-with", servers = with_and(names, language)),
+        state: text!(language, "site-with", servers = with_and(names, language)),
         fields: Vec::new(),
         peers: Vec::new(),
     }
@@ -175,11 +175,11 @@ fn link(store: &Store, one: NodeId, other: NodeId) -> Inspector {
     let mut fields = Vec::new();
     for (way, from, to) in [("→", one, other), ("←", other, one)] {
         let state = if world.is_cut(from, to) {
-            say!(language, "menu.cut").to_owned()
+            text!(language, "menu.cut").to_owned()
         } else if world.connects(from, to) {
-            say!(language, "menu.open").to_owned()
+            text!(language, "menu.open").to_owned()
         } else {
-            say!(language, "cut-off").to_owned()
+            text!(language, "cut-off").to_owned()
         };
         fields.push((way, state));
         let settings = world.link_settings(from, to).iter();
@@ -205,7 +205,7 @@ const NONE: &str = "–";
 fn on_disk(index: Index, waiting: usize, language: Language) -> String {
     match (index.0, waiting) {
         (0, 0) => NONE.to_owned(),
-        (0, _) => say!(language, "field-waiting", count = waiting),
+        (0, _) => text!(language, "field-waiting", count = waiting),
         (_, 0) => format!("1–{index}"),
         (_, _) => format!("1–{index} +{waiting}"),
     }

@@ -12,7 +12,7 @@ use crate::text::fields::message_field_list;
 use crate::tools::settings::state::SettingsMsg;
 use playback::{ServerState, removed_servers};
 use raft::{Index, NodeId, Role, Timer};
-use scenario::{say, say_amount};
+use scenario::{say_amount, text};
 use sim::{
     Action, Clock, ClockAction, DiskAction, DiskState, Duration, DurationRange, InFlight,
     LinkAction, LinkSelector, MemberAction, MessageAction, MessageKind, MessageSelector, Recovery,
@@ -131,8 +131,8 @@ impl MenuBuilder<'_> {
         }
         servers.push(compose(
             "g",
-            say!(language, "several"),
-            say!(language, "several-means").into(),
+            text!(language, "several"),
+            text!(language, "several-means").into(),
             Composed::Servers,
         ));
         servers.push(self.all_timers());
@@ -141,7 +141,7 @@ impl MenuBuilder<'_> {
         let network = world.leader().map(|id| {
             let mut row = self.isolate(id);
             for it in &mut row.items {
-                it.label = say!(language, "menu-on-server", action = it.label, server = id)
+                it.label = text!(language, "menu-on-server", action = it.label, server = id)
             }
             row
         });
@@ -151,7 +151,7 @@ impl MenuBuilder<'_> {
         if self.store.code().is_none() {
             let change = compose(
                 "",
-                say!(language, "members"),
+                text!(language, "members"),
                 self.part("act", "members", 3),
                 Composed::Members,
             );
@@ -161,7 +161,7 @@ impl MenuBuilder<'_> {
             sections.push(self.section("members", rows));
         }
         MenuView {
-            title: say!(language, "panel.cluster").into(),
+            title: text!(language, "panel.cluster").into(),
             state: String::new(),
             term: None,
             fields: Vec::new(),
@@ -190,12 +190,12 @@ impl MenuBuilder<'_> {
         });
         rows.push(self.isolate(id));
         rows.push(self.destructive_row("W", ServerAction::Wipe(id)));
-        let hint = say!(language, "several-means").to_owned();
-        rows.push(compose("g", say!(language, "several"), hint, Composed::Servers));
+        let hint = text!(language, "several-means").to_owned();
+        rows.push(compose("g", text!(language, "several"), hint, Composed::Servers));
         let state = ServerState::of(self.store.timeline().world(), server).name(language);
         let mut menu = MenuView {
             title: id.to_string(),
-            state: format!("{state} · {}", say!(language, "term", term = node.current_term().0)),
+            state: format!("{state} · {}", text!(language, "term", term = node.current_term().0)),
             term: Some(node.current_term()),
             fields: Vec::new(),
             sections: vec![
@@ -237,7 +237,7 @@ impl MenuBuilder<'_> {
         // The last choice is an action while the server is a member, and its state afterwards.
         let is_member = votes || listens;
         let label = if is_member {
-            say!(language, "menu-remove", server = id)
+            text!(language, "menu-remove", server = id)
         } else if removed_servers(world).contains(id) {
             ServerState::Removed.name(language).to_owned()
         } else {
@@ -246,12 +246,12 @@ impl MenuBuilder<'_> {
         let out =
             Item { is_harm: true, ..state(!is_member, &label, "R", MemberAction::Remove(id)) };
         let now = vec![
-            state(votes, say!(language, "votes"), "V", MemberAction::Add(id)),
-            state(listens, say!(language, "listens"), "O", MemberAction::AddLearner(id)),
+            state(votes, text!(language, "votes"), "V", MemberAction::Add(id)),
+            state(listens, text!(language, "listens"), "O", MemberAction::AddLearner(id)),
             out,
         ];
         let hint = self.part("act", "members", 3);
-        let more = compose("a", say!(language, "members"), hint, Composed::Members);
+        let more = compose("a", text!(language, "members"), hint, Composed::Members);
 
         let member = self.choice("member", String::new(), now);
         [member].into_iter().chain(self.new_server()).chain([more, self.recovery(id)]).collect()
@@ -263,12 +263,12 @@ impl MenuBuilder<'_> {
         let next = self.store.timeline().world().next_server()?;
         let items = vec![
             self.item(
-                say!(language, "menu-add-voter", server = next),
+                text!(language, "menu-add-voter", server = next),
                 "*",
                 MemberAction::Add(next),
             ),
             self.item(
-                say!(language, "menu-add-learner").to_owned(),
+                text!(language, "menu-add-learner").to_owned(),
                 "",
                 MemberAction::AddLearner(next),
             ),
@@ -308,7 +308,7 @@ impl MenuBuilder<'_> {
         if let Some((_, ends)) = server.running().and_then(|running| running.deadline(timer)) {
             let left = ends.since(self.store.timeline().now());
             fire.hint =
-                say!(self.store.language, "menu-in", span = Duration(left.0 / 1_000 * 1_000));
+                text!(self.store.language, "menu-in", span = Duration(left.0 / 1_000 * 1_000));
         }
         vec![fire, self.all_timers()]
     }
@@ -334,7 +334,7 @@ impl MenuBuilder<'_> {
         let states = DiskState::ALL.into_iter().map(state).collect();
         let last = server.disk().durable().log.last_index().max(Index(1));
         let mut corrupt = self.destructive_row("X", DiskAction::Corrupt(id, last));
-        corrupt.hint = say!(self.store.language, "menu-index", index = last);
+        corrupt.hint = text!(self.store.language, "menu-index", index = last);
         vec![self.choice("state", String::new(), states), corrupt]
     }
 
@@ -477,7 +477,7 @@ impl MenuBuilder<'_> {
                     ],
                 ),
                 self.section("dials", self.link_settings(one, other)),
-                Section { name: say!(self.store.language, "more").to_owned(), rows: vec![more] },
+                Section { name: text!(self.store.language, "more").to_owned(), rows: vec![more] },
             ],
         }
     }

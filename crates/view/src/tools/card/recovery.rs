@@ -4,7 +4,7 @@ use crate::panel::menu_items::{Item, MenuView, Row, Section};
 use crate::state::msg::Msg;
 use raft::NodeId;
 use scenario::typography::join;
-use scenario::{Language, explain_cost, say};
+use scenario::{Language, explain_cost, text};
 use sim::{Action, CostError, Recovery, RecoveryStyle, ServerAction, World};
 
 /// The maximum number of writes in one list.
@@ -20,21 +20,21 @@ pub(super) fn menu(world: &World, selected: NodeId, language: Language) -> MenuV
         .chain(others().filter(|id| !is_up(id)));
     let section = |server: NodeId| Section {
         name: if is_up(&server) {
-            say!(language, "recovery-server-up", server = server)
+            text!(language, "recovery-server-up", server = server)
         } else {
-            say!(language, "recovery-server-down", server = server)
+            text!(language, "recovery-server-down", server = server)
         },
         rows: RecoveryStyle::ALL
             .map(|style| row(world, Recovery { server, style }, is_up(&server), language))
             .into(),
     };
     let styles = RecoveryStyle::ALL.map(|it| (it.id(), language.part("choice", it.id(), 1).into()));
-    let mut state = say!(language, "recovery-means").to_owned();
+    let mut state = text!(language, "recovery-means").to_owned();
     if !world.settings().start.is_empty() {
-        state = join([&state, say!(language, "recovery-initial-logs")]);
+        state = join([&state, text!(language, "recovery-initial-logs")]);
     }
     MenuView {
-        title: say!(language, "recovery-title").into(),
+        title: text!(language, "recovery-title").into(),
         state,
         term: None,
         fields: styles.into(),

@@ -4,7 +4,7 @@ use crate::panel::menu_items::{Item, Row};
 use crate::state::choice::Tool;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
-use scenario::say;
+use scenario::text;
 use sim::{ServerVerb, Site, SiteAction, SiteLinks};
 
 pub(super) fn sites(store: &Store) -> Vec<Site> {
@@ -22,8 +22,8 @@ pub(super) fn actions(store: &Store, position: usize) -> Vec<Item> {
 
     let mut items = Vec::new();
     for (action, label) in [
-        (SiteAction::Servers(ServerVerb::Crash, site), say!(language, "site-crash")),
-        (SiteAction::Servers(ServerVerb::Restart, site), say!(language, "site-restart")),
+        (SiteAction::Servers(ServerVerb::Crash, site), text!(language, "site-crash")),
+        (SiteAction::Servers(ServerVerb::Restart, site), text!(language, "site-restart")),
         (SiteAction::Cut(around), language.part("menu", "isolate", 0)),
         (SiteAction::Restore(around), language.part("menu", "rejoin", 0)),
         (SiteAction::Servers(ServerVerb::Pause, site), language.part("act", "pause", 0)),
@@ -44,7 +44,7 @@ pub(super) fn round_trips(store: &Store, position: usize) -> Vec<Row> {
     let sites = &store.timeline().world().settings().sites;
     let mut rows = Vec::new();
     for other in sites.iter().filter(|other| other.position() != position) {
-        let name = say!(store.language, "site-round-trip-to", site = other);
+        let name = text!(store.language, "site-round-trip-to", site = other);
         let time = sites.round_trip(position, other.position()).to_string();
         rows.push(if store.embedded.is_some() {
             Row { name, hint: time, items: Vec::new() }

@@ -15,7 +15,7 @@ use crate::state::store::Store;
 use crate::state::writes::NextWrite;
 use raft::{NodeId, Term};
 use scenario::typography::colon;
-use scenario::{Language, say, say_amount};
+use scenario::{Language, say_amount, text};
 use sim::{
     Action, ClockAction, Fate, Field, InFlight, LinkAction, MessageKind, RoleKind, Server,
     SettingValue,
@@ -234,7 +234,7 @@ impl CardView {
             language.part("message", MessageKind::from(&flight.message.body).id(), 1).to_owned();
         if flight.fate == Fate::Arrives && !store.play.is_manual() {
             let left = duration_text(flight.arrives_at.since(world.now()));
-            kind = format!("{kind} · {}", say!(language, "card-arrives", span = left));
+            kind = format!("{kind} · {}", text!(language, "card-arrives", span = left));
         }
 
         let mut fields = vec![("RPC", flight.message.body.name().to_owned())];
@@ -256,7 +256,7 @@ impl CardView {
         let is_partitioned =
             groups.iter().any(|group| group.contains(one) != group.contains(other));
         let state = if is_partitioned {
-            say!(store.language, "cut-off").to_owned()
+            text!(store.language, "cut-off").to_owned()
         } else {
             crate::panel::marks::link(store, one, other).map(|link| link.label).unwrap_or_default()
         };
@@ -299,10 +299,10 @@ fn is_of_cluster(item: &Item, store: &Store) -> bool {
 /// The name of a section, which is also that of its part of the menu.
 fn name(section: CardSection, language: Language) -> &'static str {
     match section {
-        CardSection::Disk => say!(language, "menu.disk"),
-        CardSection::Clock => say!(language, "menu.clock"),
-        CardSection::Members => say!(language, "menu.members"),
-        CardSection::More => say!(language, "more"),
+        CardSection::Disk => text!(language, "menu.disk"),
+        CardSection::Clock => text!(language, "menu.clock"),
+        CardSection::Members => text!(language, "menu.members"),
+        CardSection::More => text!(language, "more"),
     }
 }
 

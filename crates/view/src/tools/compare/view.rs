@@ -8,7 +8,7 @@ use crate::text::words::Language;
 use playback::messages::{change_names, run_names};
 use playback::{Pair, Playback};
 use raft::{Fired, Rule};
-use scenario::{Change, Profile, by_weight, explain_difference, say, say_amount};
+use scenario::{Change, Profile, by_weight, explain_difference, say_amount, text};
 use sim::{
     Bounds, Difference, Disruptions, Duration, RunStats, Section, Setting, SettingValue, Settings,
 };
@@ -30,12 +30,12 @@ pub struct ChangeDraftView {
     /// `The same with pre-vote on`.
     pub title: String,
     /// `The same seed and the same 5 acts.`
-    pub told: String,
+    pub summary: String,
     /// The name of the setting, its value in the other run, and the allowed values; none if there is
     /// only one other value.
     pub value: Option<(&'static str, String, String)>,
     /// True if the typed value is invalid.
-    pub is_wrong: bool,
+    pub is_invalid: bool,
     /// `from 0:00.300`; none if a running cluster cannot change so.
     pub from: Option<String>,
     /// True if the runs differ from the beginning.
@@ -132,16 +132,16 @@ impl ChangeDraftView {
         let with = format!("{subject} {other}");
         let clock = clock::clock(play.timeline().now());
         Some(Self {
-            title: say!(language, "compare-same", with = with.trim()),
-            told: match actions {
-                _ if is_study => say!(language, "trials-same-seeds").to_owned(),
-                0 => say!(language, "compare-told-alone").to_owned(),
-                _ => say!(language, "compare-told", count = actions),
+            title: text!(language, "compare-same", with = with.trim()),
+            summary: match actions {
+                _ if is_study => text!(language, "trials-same-seeds").to_owned(),
+                0 => text!(language, "compare-told-alone").to_owned(),
+                _ => text!(language, "compare-told", count = actions),
             },
             value,
-            is_wrong: open.invalid.is_some(),
+            is_invalid: open.invalid.is_some(),
             from: if open.change.is_live() && !is_study {
-                Some(say!(language, "compare-from", clock = clock))
+                Some(text!(language, "compare-from", clock = clock))
             } else {
                 None
             },
@@ -193,7 +193,7 @@ fn choices(
             servers.map(other).map(describe).collect(),
         ),
         (
-            say!(language, "profiles"),
+            text!(language, "profiles"),
             profiles.map(|profile| describe(Change::Profile(profile))).collect(),
         ),
     ];
@@ -217,8 +217,8 @@ impl PairView {
         let left_out =
             skipped(runs).map(|(side, it)| skipped_action(&names.whole(side), it, language));
         let since = match pair.comparison.from {
-            Some(time) => say!(language, "compare-since", clock = clock::clock(time)),
-            None => say!(language, "compare-start").to_owned(),
+            Some(time) => text!(language, "compare-since", clock = clock::clock(time)),
+            None => text!(language, "compare-start").to_owned(),
         };
 
         let disruptions = runs.map(|(branch, world)| Disruptions::of(branch, world, &pair.since));
@@ -231,7 +231,7 @@ impl PairView {
             if has_led {
                 clock::duration_text(costs[side].leaderless)
             } else {
-                say!(language, "figure-no-leader-yet").to_owned()
+                text!(language, "figure-no-leader-yet").to_owned()
             }
         });
         let mut figures = leadership(disruptions, leaderless, language);
@@ -243,7 +243,7 @@ impl PairView {
             };
             figures.insert(
                 0,
-                (say!(language, "figure-violated"), violated.map(|it| name(it).to_owned())),
+                (text!(language, "figure-violated"), violated.map(|it| name(it).to_owned())),
             );
         }
 
@@ -251,7 +251,7 @@ impl PairView {
         profiles.dedup();
         let scaled = profiles.into_iter().flatten().map(|profile| {
             let name = language.part("profile", profile.real().id, 0);
-            say!(language, "compare-scaled", profile = name, slower = profile.time_scale)
+            text!(language, "compare-scaled", profile = name, slower = profile.time_scale)
         });
 
         // While the runs play, the slower one may be about to make the same decision.
@@ -292,12 +292,12 @@ fn leadership(
     if runs.iter().any(|run| run.deposed > 0) {
         let texts = runs.map(|run| match run.deposed {
             0 => "0".to_owned(),
-            count => say!(language, "figure-deposed-by", count = count, servers = run.candidates),
+            count => text!(language, "figure-deposed-by", count = count, servers = run.candidates),
         });
-        rows.push((say!(language, "figure-deposed"), texts));
+        rows.push((text!(language, "figure-deposed"), texts));
     }
 
-    rows.push((say!(language, "figure-leaderless"), leaderless));
+    rows.push((text!(language, "figure-leaderless"), leaderless));
     rows
 }
 
@@ -307,20 +307,20 @@ fn cost_rows(runs: [RunStats; 2], language: Language) -> Vec<(&'static str, [Str
         Some(each) => each.to_string(),
         None => "–".to_owned(),
     };
-    let mut rows = vec![row(say!(language, "figure-elections"), &|it| it.elections.to_string())];
+    let mut rows = vec![row(text!(language, "figure-elections"), &|it| it.elections.to_string())];
     if runs.iter().any(|run| 0 < run.commands) {
-        rows.push(row(say!(language, "figure-messages-each"), &|it| {
+        rows.push(row(text!(language, "figure-messages-each"), &|it| {
             each(it.messages, it.commands)
         }));
-        rows.push(row(say!(language, "figure-bytes-each"), &|it| each(it.bytes, it.commands)));
+        rows.push(row(text!(language, "figure-bytes-each"), &|it| each(it.bytes, it.commands)));
     } else {
-        rows.push(row(say!(language, "figure-messages"), &|it| it.messages.to_string()));
-        rows.push(row(say!(language, "figure-bytes"), &|it| it.bytes.to_string()));
+        rows.push(row(text!(language, "figure-messages"), &|it| it.messages.to_string()));
+        rows.push(row(text!(language, "figure-bytes"), &|it| it.bytes.to_string()));
     }
     if runs.iter().any(|run| 0 < run.requests) {
         let of =
-            |it: &RunStats| say!(language, "figure-of", count = it.answered, all = it.requests);
-        rows.push(row(say!(language, "figure-answered"), &of));
+            |it: &RunStats| text!(language, "figure-of", count = it.answered, all = it.requests);
+        rows.push(row(text!(language, "figure-answered"), &of));
     }
     rows
 }

@@ -2,13 +2,13 @@
 
 use crate::state::store::Store;
 use scenario::lessons::{Lesson, heading_of};
-use scenario::{lessons, say};
+use scenario::{lessons, text};
 
 /// The list of lessons.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Course {
     /// `21 lessons · 76 minutes · 8 done`.
-    pub told: String,
+    pub summary: String,
     /// The lesson to go on with; none after the last.
     pub next: Option<NextLesson>,
     /// The chapters.
@@ -31,7 +31,7 @@ pub struct NextLesson {
     /// The number of its notes.
     pub of: usize,
     /// `step 3 of 7 · 2 min left`.
-    pub told: String,
+    pub summary: String,
 }
 
 /// A chapter and its lessons.
@@ -91,9 +91,9 @@ impl Course {
             let left = (u64::from(row.minutes) * (of - place.min(*of)) as u64).div_ceil(*of as u64);
             let told = match place {
                 0 => row.about.clone(),
-                _ => say!(language, "course-place", place = place, of = of, minutes = left.max(1)),
+                _ => text!(language, "course-place", place = place, of = of, minutes = left.max(1)),
             };
-            NextLesson { row: row.clone(), place, of: *of, told }
+            NextLesson { row: row.clone(), place, of: *of, summary: told }
         });
         let done = rows.iter().filter(|(_, _, row)| row.is_done).count();
         let minutes: u32 = rows.iter().map(|(_, _, row)| row.minutes).sum();
@@ -103,14 +103,14 @@ impl Course {
             let done = lessons.iter().filter(|row| row.is_done).count();
             let minutes: u32 = lessons.iter().map(|row| row.minutes).sum();
             let left = match done {
-                0 => Some(say!(language, "course-minutes", minutes = minutes)),
+                0 => Some(text!(language, "course-minutes", minutes = minutes)),
                 _ if done < lessons.len() => Some(format!("{done} / {}", lessons.len())),
                 _ => None,
             };
             ChapterRows { title, left, is_current: current == Some(title), lessons }
         };
         Self {
-            told: say!(
+            summary: text!(
                 language,
                 "course-told",
                 lessons = rows.len(),
@@ -135,7 +135,7 @@ fn closed_scenario(store: &Store) -> Option<String> {
     let lesson = store.play.lesson().filter(|lesson| lesson.is_closed)?;
     lesson.scenario.notes.first()?;
     Some(match lesson.scenario.title.read(store.language) {
-        "" => say!(store.language, "own-scenario-untitled").to_owned(),
-        title => say!(store.language, "own-scenario", title = title),
+        "" => text!(store.language, "own-scenario-untitled").to_owned(),
+        title => text!(store.language, "own-scenario", title = title),
     })
 }

@@ -3,7 +3,7 @@
 
 use raft::{Rule, RuleSet};
 use scenario::typography::join;
-use scenario::{Claim, Language, Moment, Scenario, Text, say};
+use scenario::{Claim, Language, Moment, Scenario, Text, text};
 use sim::{Action, Property, Run, SettingAction, SettingValue, Time, WorldInput};
 use sim_search::{Effect, effects};
 
@@ -21,28 +21,28 @@ pub fn with_notes(mut scenario: Scenario, language: Language) -> Scenario {
     let effects = effects(&scenario.script, property, at);
     let off: Vec<Rule> = off_in(&scenario).iter().collect();
     if !off.is_empty() {
-        scenario.say(Moment::default(), language, &without(&off, language));
+        scenario.add_note(Moment::default(), language, &without(&off, language));
     }
     let moments: Vec<Moment> = scenario.script.actions.iter().map(Moment::from).collect();
     for ((moment, action), effect) in moments.into_iter().zip(&sentences.actions).zip(effects) {
         let note = match effect {
             Effect::LeadsTo { at, server, rules, directly } => {
                 let Some(fired) = scenario::by_weight(&rules).first().copied() else { continue };
-                let follows = scenario::did(server, fired, language);
+                let follows = scenario::decision(server, fired, language);
                 // Microseconds say nothing to a reader.
                 let time = Time(at.0 / 1_000 * 1_000);
                 if directly {
-                    say!(language, "found-leads-to", act = action, time = time, follows = follows)
+                    text!(language, "found-leads-to", act = action, time = time, follows = follows)
                 } else {
-                    say!(language, "found-allows", act = action, time = time, follows = follows)
+                    text!(language, "found-allows", act = action, time = time, follows = follows)
                 }
             }
-            Effect::Decides => say!(language, "found-decides", act = action),
+            Effect::Decides => text!(language, "found-decides", act = action),
             Effect::Nothing => continue,
         };
-        scenario.say(moment, language, &note);
+        scenario.add_note(moment, language, &note);
     }
-    scenario.say(Moment::new(at), language, &sentences.violation.unwrap_or(failure));
+    scenario.add_note(Moment::new(at), language, &sentences.violation.unwrap_or(failure));
     scenario
 }
 
@@ -59,9 +59,9 @@ pub(crate) fn failure(property: Option<Property>, language: Language) -> String 
     match property {
         Some(property) => {
             let property = language.part("property", property.id(), 0);
-            say!(language, "find-breaks", property = property)
+            text!(language, "find-breaks", property = property)
         }
-        None => say!(language, "find-stuck").to_owned(),
+        None => text!(language, "find-stuck").to_owned(),
     }
 }
 
@@ -83,11 +83,11 @@ fn without(off: &[Rule], language: Language) -> String {
     const FEW: usize = 3;
     if FEW < off.len() {
         let ids: Vec<&str> = off.iter().map(|rule| rule.id()).collect();
-        return say!(language, "found-rules", rules = ids.join(", "));
+        return text!(language, "found-rules", rules = ids.join(", "));
     }
     let one = |rule: &Rule| {
         let instead = language.part("off", rule.id(), 0);
-        say!(language, "found-rule", rule = rule.id(), instead = instead)
+        text!(language, "found-rule", rule = rule.id(), instead = instead)
     };
     join(off.iter().map(one))
 }

@@ -6,7 +6,7 @@ use crate::tools::find::finder::SearchOptions;
 use crate::tools::find::state::RandomSearch;
 use crate::tools::find::update::can_find_from_now;
 use raft::Rule;
-use scenario::say;
+use scenario::text;
 use sim::Time;
 
 /// The find tool.
@@ -99,7 +99,7 @@ impl FindView {
         let off = rules.clone().filter(|rule| off.contains(*rule));
         let progress = |search: &RandomSearch| {
             let rate = (search.worlds as f64 * 1_000.0 / search.ms.max(1.0)) as u64;
-            say!(language, "find-progress", worlds = search.worlds, rate = rate)
+            text!(language, "find-progress", worlds = search.worlds, rate = rate)
         };
         Self {
             off: off.map(|rule| (rule.id(), language.part("off", rule.id(), 0))).collect(),
@@ -109,7 +109,7 @@ impl FindView {
             is_running: search.is_some_and(|search| search.is_running),
             progress: search.map_or(String::new(), progress),
             reached: search.map_or(String::new(), |search| {
-                say!(language, "find-reached", rules = search.rules.len())
+                text!(language, "find-reached", rules = search.rules.len())
             }),
             found: search.and_then(|search| found(search, store)),
         }
@@ -121,11 +121,11 @@ fn found(search: &RandomSearch, store: &Store) -> Option<FoundView> {
     let (scenario, (ms, _)) = search.shortest.as_ref().zip(search.steps.last())?;
     let broken = crate::tools::find::found::violation(scenario).map(|(_, property)| property);
     let action =
-        |timed: &sim::TimedAction| (clock::brief(timed.at), scenario::written(&timed.action));
+        |timed: &sim::TimedAction| (clock::brief(timed.at), scenario::action_text(&timed.action));
     let tenths = (ms / 100.0) as u64;
     Some(FoundView {
         violation: crate::tools::find::found::failure(broken, language),
-        after: say!(language, "find-after", span = Time(tenths * 100_000)),
+        after: text!(language, "find-after", span = Time(tenths * 100_000)),
         actions: scenario.script.actions.iter().map(action).collect(),
         steps: StepsView::of(search),
     })

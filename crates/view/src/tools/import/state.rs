@@ -1,6 +1,6 @@
 //! Log files that the browser has read.
 
-use log_reader::{DateOrder, Note, Unit};
+use log_reader::{DateOrder, SkippedFile, Unit};
 use playback::{Chunk, Reading};
 
 #[derive(Clone, Debug, Default)]
@@ -15,9 +15,9 @@ pub(crate) struct ImportState {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Load {
     /// Complete files, to be shown as a new log; and true to follow them, or none if they cannot be followed.
-    Open(Vec<Chunk>, Vec<Note>, Option<bool>),
+    Open(Vec<Chunk>, Vec<SkippedFile>, Option<bool>),
     /// The next bytes of every file of the open log. The first such message starts at the beginning of each.
-    Append(Vec<Chunk>, Vec<Note>),
+    Append(Vec<Chunk>, Vec<SkippedFile>),
     /// The files are too large to be read.
     TooLong,
 }

@@ -5,7 +5,7 @@ use crate::state::effect::Effect;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::tools::import::state::Load;
-use log_reader::{DateOrder, Limit, Note, Options, Unit};
+use log_reader::{DateOrder, Limit, Options, SkippedFile, Unit};
 use playback::{Chunk, OpenLog, Position, Reading};
 use sim::{Duration, Time};
 
@@ -30,7 +30,7 @@ pub(super) fn load(store: &mut Store, load: Load) {
 fn open_log(
     store: &mut Store,
     chunks: Vec<Chunk>,
-    skipped: &[Note],
+    skipped: &[SkippedFile],
     follows: Option<bool>,
 ) -> Result<(), Limit> {
     let log = Reading::new(chunks, skipped, Options::default()).open()?;
@@ -48,7 +48,7 @@ fn open_log(
 }
 
 /// Reads more of each file. The newest moment stays shown if it was.
-fn append_log(store: &mut Store, chunks: Vec<Chunk>, skipped: &[Note]) -> Result<(), Limit> {
+fn append_log(store: &mut Store, chunks: Vec<Chunk>, skipped: &[SkippedFile]) -> Result<(), Limit> {
     let Some(log) = store.play.log() else { return Ok(()) };
     let position = Position::of(log);
     let reading = match &mut store.import.reading {
@@ -82,7 +82,7 @@ pub(super) fn show_cluster(store: &mut Store, place: usize) {
 }
 
 pub(super) fn type_patterns(store: &mut Store, patterns: String) {
-    store.play.change_log(|log| OpenLog { patterns, wrong: None, ..log });
+    store.play.change_log(|log| OpenLog { patterns, pattern_error: None, ..log });
 }
 
 pub(super) fn choose_unit(store: &mut Store, unit: Unit) {
@@ -105,7 +105,7 @@ pub(super) fn read_again(store: &mut Store) {
 
 fn change_log(store: &mut Store, change: impl FnOnce(OpenLog) -> OpenLog) {
     store.play.change_log(change);
-    if store.play.log().is_some_and(|log| log.wrong.is_none()) {
+    if store.play.log().is_some_and(|log| log.pattern_error.is_none()) {
         fit_log(store);
     }
 }
@@ -345,9 +345,9 @@ mod tests {
         let mut store = open();
         store.dispatch(Msg::Import(ImportMsg::Patterns("{server} {role".to_owned())));
         store.dispatch(Msg::Import(ImportMsg::ReadAgain));
-        assert!(store.play.log().is_some_and(|log| log.wrong.is_some()));
+        assert!(store.play.log().is_some_and(|log| log.pattern_error.is_some()));
         store.dispatch(Msg::Import(ImportMsg::Patterns("{server}hing".to_owned())));
         store.dispatch(Msg::Import(ImportMsg::ReadAgain));
-        assert!(store.play.log().is_some_and(|log| log.wrong.is_none()));
+        assert!(store.play.log().is_some_and(|log| log.pattern_error.is_none()));
     }
 }

@@ -4,7 +4,7 @@ use crate::state::store::Store;
 use playback::messages::{
     Claim, Diagnosis, LeaderRow, LogFile, checked, violation_count, warnings,
 };
-use scenario::say;
+use scenario::text;
 use std::rc::Rc;
 
 /// The least that a line says.
@@ -30,7 +30,7 @@ impl ImportView {
         let language = store.language;
         Self {
             file: store.play.log().map(|log| LogFile::of(log, language)),
-            format: say!(language, "log-format", example = EXAMPLE),
+            format: text!(language, "log-format", example = EXAMPLE),
             follows: store.import.follows,
             clusters: cluster_rows(store),
             report: LogReport::of(store),
@@ -44,7 +44,7 @@ pub struct ClusterRow {
     /// The name of its group or test.
     pub name: String,
     /// `servers: 3, elections: 2`.
-    pub told: String,
+    pub summary: String,
     /// `1 property broken`; none if nothing broke.
     pub violation_count: Option<String>,
     /// True if it is shown.
@@ -64,8 +64,8 @@ pub(crate) fn cluster_rows(store: &Store) -> Vec<ClusterRow> {
         let leaders = trace.leaders().len();
         let violations = trace.violations().len();
         rows.push(ClusterRow {
-            name: trace.name().unwrap_or(say!(language, "log-cluster-unnamed")).to_owned(),
-            told: say!(language, "log-cluster-told", servers = servers, leaders = leaders),
+            name: trace.name().unwrap_or(text!(language, "log-cluster-unnamed")).to_owned(),
+            summary: text!(language, "log-cluster-told", servers = servers, leaders = leaders),
             violation_count: if violations > 0 {
                 Some(violation_count(violations, language))
             } else {

@@ -18,7 +18,7 @@ pub(crate) struct ScenarioState {
 pub(crate) struct Draft {
     pub(crate) text: String,
     /// The mistakes, in the order of their lines.
-    pub(crate) mistakes: Vec<ParseError>,
+    pub(crate) errors: Vec<ParseError>,
     /// True if the current run is the one that it describes.
     pub(crate) is_applied: bool,
     /// True if the run has changed in another way since, so that following the text would drop that change.
@@ -29,7 +29,7 @@ impl Draft {
     pub(crate) fn new(text: String) -> Self {
         let errors = scenario::parse_all(&text).err();
         Self {
-            mistakes: errors.iter().flat_map(|it| it.iter()).cloned().collect(),
+            errors: errors.iter().flat_map(|it| it.iter()).cloned().collect(),
             text,
             is_applied: false,
             is_outdated: false,

@@ -2,7 +2,7 @@
 
 use crate::state::embed::Embed;
 use crate::state::store::{Store, Toolbox};
-use scenario::{CHECKED_MOVES, Failure, Language, Proof, Solutions, say};
+use scenario::{CHECKED_MOVES, Failure, Language, Proof, Solutions, text};
 
 /// The result of a task's check.
 #[derive(Clone, Debug)]
@@ -29,7 +29,7 @@ impl TaskPreview {
 
         let passes = failures.is_empty();
         let verdict =
-            if passes { say!(language, "task-passes") } else { say!(language, "task-fails") };
+            if passes { text!(language, "task-passes") } else { text!(language, "task-fails") };
         let mut check = vec![verdict.to_owned()];
         check.extend(failures.into_iter().map(|failure| quoted(failure, text)));
         check.extend(remarks);

@@ -8,7 +8,7 @@ use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::text::file_name;
 use playback::Opening;
-use scenario::{Scenario, Verdict, all_warnings, outline, say};
+use scenario::{Scenario, Verdict, all_warnings, outline, text};
 use sim::Time;
 
 pub(super) fn write(store: &mut Store, text: String) {
@@ -49,7 +49,7 @@ pub(super) fn read_file(store: &mut Store, bytes: &[u8]) {
             let text = String::from_utf8_lossy(bytes).into_owned();
             write(store, text);
             if let Some(it) = &mut store.scenario.draft {
-                it.mistakes = vec![error.clone()];
+                it.errors = vec![error.clone()];
             }
         }
     }
@@ -67,7 +67,7 @@ fn open_as_lesson(store: &mut Store) {
 
 pub(super) fn correct(store: &mut Store, place: usize) {
     let Some(draft) = &store.scenario.draft else { return };
-    let corrected = draft.mistakes.get(place).and_then(|mistake| mistake.correct(&draft.text));
+    let corrected = draft.errors.get(place).and_then(|mistake| mistake.correct(&draft.text));
     if let Some(text) = corrected {
         edit_text(store, text);
     }
@@ -80,12 +80,12 @@ pub(super) fn run(store: &mut Store) {
     };
     if let Ok(scenario) = scenario::parse(&text) {
         if !scenario.program.is_empty() && !scenario.script.settings.start.is_empty() {
-            let why = say!(store.language, "table-needs-core").to_owned();
+            let why = text!(store.language, "table-needs-core").to_owned();
             return store.notices.show(Notice::Refused(why));
         }
         let runnable = store.with_engine(scenario.clone());
         if !runnable.program.is_empty() {
-            let why = say!(store.language, "holds-program").to_owned();
+            let why = text!(store.language, "holds-program").to_owned();
             return store.notices.show(Notice::Refused(why));
         }
         store.learned.keep(&scenario, text.clone());
@@ -187,7 +187,7 @@ fn replace_run(store: &mut Store, scenario: Scenario) {
 
     store.open_run(Opening::scenario(scenario));
     if had_other_branches && store.notices.shown.is_none() {
-        store.notices.show(Notice::BranchesLeft);
+        store.notices.show(Notice::BranchesReplaced);
     }
 }
 
@@ -232,7 +232,7 @@ fn warnings(store: &Store, text: &str, verdicts: &[Verdict]) -> Vec<(u32, String
 
     for (expect, verdict) in scenario.expects.iter().zip(verdicts) {
         if let Some(found) = &verdict.found {
-            let text = say!(language, "verdict-fails", at = verdict.at, found = found);
+            let text = text!(language, "verdict-fails", at = verdict.at, found = found);
             warnings.push((expect.line.0, text));
         }
     }

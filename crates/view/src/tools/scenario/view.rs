@@ -3,7 +3,7 @@
 use crate::state::store::Store;
 use crate::text::words::Language;
 use scenario::typography::join;
-use scenario::{ParseError, Verdict, say};
+use scenario::{ParseError, Verdict, text};
 use sim::Time;
 
 /// The scenario as text.
@@ -14,9 +14,9 @@ pub struct TextView {
     /// True if it is a draft.
     pub is_draft: bool,
     /// The mistakes, in the order of their lines.
-    pub mistakes: Vec<Mistake>,
+    pub errors: Vec<ErrorView>,
     /// The number of expectations that hold, failed and wait, and their total.
-    pub tally: String,
+    pub summary: String,
     /// The state of each expectation, failed ones first.
     pub verdicts: Vec<VerdictView>,
     /// True if the current run is the one that the text describes.
@@ -33,13 +33,13 @@ pub struct TextView {
 
 /// Something that is wrong with a scenario.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Mistake {
+pub struct ErrorView {
     /// The line, from 1.
     pub line: u32,
     /// The column, from 1.
     pub column: u32,
     /// The mistake in a sentence.
-    pub says: String,
+    pub message: String,
     /// A guess at the intended text.
     pub hint: Option<String>,
     /// The correction that a click applies: `Write 1.5s`.
@@ -56,7 +56,7 @@ pub struct VerdictView {
     /// The time at which it is or will be decided.
     pub at: Time,
     /// The expectation in words, with the actual state if it failed.
-    pub says: String,
+    pub text: String,
 }
 
 /// The state of an expectation at one moment.
@@ -76,8 +76,8 @@ impl TextView {
         let draft = store.scenario.draft.as_ref();
         let judged = store.scenario.judged.as_ref();
         let run = || judged.map(|judged| judged.text.clone()).unwrap_or_default();
-        let mistakes = draft.map_or(&[][..], |draft| &draft.mistakes);
-        let mistakes = mistakes.iter().map(|error| mistake(error, language)).collect();
+        let mistakes = draft.map_or(&[][..], |draft| &draft.errors);
+        let mistakes = mistakes.iter().map(|error| error_view(error, language)).collect();
         let verdicts = judged.map_or(&[][..], |judged| &judged.verdicts);
         let verdicts = verdicts.iter().map(|verdict| view(store, verdict));
         let (mut verdicts, others): (Vec<_>, Vec<_>) =
@@ -88,9 +88,9 @@ impl TextView {
         let failed = count(State::Failed);
         let waits = count(State::Waits);
         let mut tally =
-            say!(language, "verdict-tally", holds = holds, failed = failed, waits = waits);
+            text!(language, "verdict-tally", holds = holds, failed = failed, waits = waits);
         if draft.is_some_and(|it| !it.is_applied) {
-            tally = join([&tally, say!(language, "verdict-stale")]);
+            tally = join([&tally, text!(language, "verdict-stale")]);
         }
 
         let is_current = draft.is_none_or(|it| it.is_applied);
@@ -99,8 +99,8 @@ impl TextView {
         Self {
             text: draft.map_or_else(run, |draft| draft.text.clone()),
             is_draft: draft.is_some(),
-            mistakes,
-            tally,
+            errors: mistakes,
+            summary: tally,
             verdicts,
             is_current,
             is_outdated: draft.is_some_and(|it| it.is_outdated),
@@ -111,25 +111,31 @@ impl TextView {
     }
 }
 
-fn mistake(error: &ParseError, language: Language) -> Mistake {
-    let correction = error.correction().map(|it| match it.with.trim() {
-        "" => say!(language, "correct-delete").to_owned(),
-        with => say!(language, "correct", with = with.replace('\n', " ⏎ ")),
+fn error_view(error: &ParseError, language: Language) -> ErrorView {
+    let correction = error.correction().map(|it| match it.replacement.trim() {
+        "" => text!(language, "correct-delete").to_owned(),
+        with => text!(language, "correct", with = with.replace('\n', " ⏎ ")),
     });
     // The text of the button needs no second line.
-    let hint = if correction.is_none() { error.say_hint(language) } else { None };
-    Mistake { line: error.line, column: error.column, says: error.say(language), hint, correction }
+    let hint = if correction.is_none() { error.hint(language) } else { None };
+    ErrorView {
+        line: error.line,
+        column: error.column,
+        message: error.text(language),
+        hint,
+        correction,
+    }
 }
 
 fn view(store: &Store, verdict: &Verdict) -> VerdictView {
     let language = store.language;
     let at = verdict.at;
-    let (state, says) = match &verdict.found {
+    let (state, text) = match &verdict.found {
         _ if store.timeline().now() < at => {
-            (State::Waits, say!(language, "verdict-waits", at = at))
+            (State::Waits, text!(language, "verdict-waits", at = at))
         }
-        None => (State::Holds, say!(language, "verdict-holds").to_owned()),
-        Some(found) => (State::Failed, say!(language, "verdict-failed", at = at, found = found)),
+        None => (State::Holds, text!(language, "verdict-holds").to_owned()),
+        Some(found) => (State::Failed, text!(language, "verdict-failed", at = at, found = found)),
     };
-    VerdictView { expected: verdict.expected.clone(), state, at, says }
+    VerdictView { expected: verdict.expected.clone(), state, at, text }
 }

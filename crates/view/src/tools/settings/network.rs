@@ -5,7 +5,7 @@ use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::tools::settings::state::SettingsMsg;
 use raft::NodeId;
-use scenario::{say, say_amount};
+use scenario::{say_amount, text};
 use sim::{
     Duration, FaultKinds, LinkAction, LinkSelector, RandomFaults, RandomFaultsAction, Section,
     Setting, SettingValue, Settings,
@@ -87,13 +87,13 @@ pub struct LinkSettingView {
     /// The name.
     pub name: &'static str,
     /// The explanation.
-    pub means: &'static str,
+    pub description: &'static str,
     /// The value as text, or the invalid text that was typed.
     pub text: String,
     /// The value.
     pub value: SettingValue,
     /// The allowed values, if the typed text is invalid.
-    pub wrong: Option<String>,
+    pub error: Option<String>,
     /// True if the link has a value of its own.
     pub is_overridden: bool,
 }
@@ -118,7 +118,7 @@ impl NetworkView {
         let cut = all().filter(|cell| cell.is_cut).count();
         Self {
             selected: chosen.map(|(from, to)| link_settings(store, from, to)),
-            summary: say!(language, "network-tally", differ = differ, cut = cut),
+            summary: text!(language, "network-tally", differ = differ, cut = cut),
             can_heal: world.allows(&LinkAction::Heal().into()).is_ok(),
             random_faults: random_faults_view(store),
             servers,
@@ -140,7 +140,7 @@ fn random_faults_view(store: &Store) -> RandomFaultsView {
     let make = RandomFaultsAction::Start(operation.every, operation.faults);
     RandomFaultsView {
         is_on: made.is_some(),
-        count: (0 < count).then(|| say!(language, "troubles", count = count)),
+        count: (0 < count).then(|| text!(language, "troubles", count = count)),
         every: operation.every.to_string(),
         switch: Msg::Act(if made.is_some() { RandomFaultsAction::Stop() } else { make }.into()),
         kinds: FaultKinds::IDS.iter().enumerate().map(kind).collect(),
@@ -191,10 +191,10 @@ fn link_settings(store: &Store, from: NodeId, to: NodeId) -> LinkSettingsView {
             setting,
             links,
             name: language.part("setting", &setting.id(), 0),
-            means: language.part("setting", &setting.id(), 1),
+            description: language.part("setting", &setting.id(), 1),
             text: wrong.map_or_else(|| say_amount(value), |(_, typed)| typed.clone()),
             value,
-            wrong: wrong.map(|_| scenario::bounds(setting.bounds, true, language)),
+            error: wrong.map(|_| scenario::bounds(setting.bounds, true, language)),
             is_overridden: world.link_settings(from, to).iter().any(|(own, _)| *own == setting),
         }
     };

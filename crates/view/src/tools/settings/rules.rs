@@ -6,14 +6,14 @@ use crate::state::store::Store;
 use crate::text::words::Language;
 use crate::tools::compare::view::ChangeDraftView;
 use raft::{Guarantee, Rule, RuleSet, Term};
-use scenario::{Change, Word, corpus, say};
+use scenario::{Change, GlossaryTerm, corpus, text};
 use sim::{RuleCount, Setting, SettingValue};
 
 /// The rules.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RulesView {
     /// `88 sentences, 30 can be off`.
-    pub told: String,
+    pub summary: String,
     /// The filter of the list.
     pub listed: Listed,
     /// Words that each of them has.
@@ -34,7 +34,7 @@ pub struct ChapterView {
     /// The name.
     pub name: &'static str,
     /// `14 rules, fired ×61`.
-    pub told: String,
+    pub summary: String,
     /// The listed rules; none if the chapter is folded.
     pub rules: Vec<RuleRow>,
     /// True if the chapter is unfolded.
@@ -47,15 +47,15 @@ pub struct RuleRow {
     /// The rule.
     pub rule: Rule,
     /// A short name of the protection that it gives, if it can be off.
-    pub keeps: &'static str,
+    pub protection: &'static str,
     /// The behaviour of servers while it is off; empty if it cannot be.
-    pub instead: &'static str,
+    pub behaviour_when_off: &'static str,
     /// The number of times it fired: `fired ×3`, `not fired yet`, `disregarded ×2`.
     pub fired: String,
     /// The record in which it last fired, with its time, server and term.
     pub last: Option<(u64, String, Term)>,
     /// The property that it protects, if it can be off.
-    pub guards: Option<String>,
+    pub property: Option<String>,
     /// The setting that switches it, if it can be off.
     pub switch: Option<(&'static Setting, SettingValue)>,
     /// The difference of a run that has only this rule switched.
@@ -94,7 +94,7 @@ impl RulesView {
         sim::sort_by_key(&mut chapters, |chapter| order(chapter.section));
         let count = off.iter().count();
         Self {
-            told: say!(
+            summary: text!(
                 language,
                 "rules-told",
                 count = of_raft().count(),
@@ -105,7 +105,7 @@ impl RulesView {
             chapters,
             runs: runs(store),
             off: if count > 0 {
-                let label = say!(language, "rules-off", count = count);
+                let label = text!(language, "rules-off", count = count);
                 Some((label, Setting::rules(), SettingValue::Rules(RuleSet::NONE)))
             } else {
                 None
@@ -117,12 +117,14 @@ impl RulesView {
 /// The words that are sought by one of their forms, or by its beginning.
 fn explained(sought: &str, language: Language) -> Vec<(&'static str, &'static str)> {
     let sought = sought.trim().to_lowercase();
-    let is_it = |word: &Word| {
+    let is_it = |word: &GlossaryTerm| {
         2 <= sought.chars().count()
             && word.forms(language).any(|form| form.to_lowercase().starts_with(&sought))
     };
-    let words = Word::ALL.iter().copied().filter(is_it);
-    words.map(|it| (it.forms(language).next().unwrap_or_default(), it.says(language))).collect()
+    let words = GlossaryTerm::ALL.iter().copied().filter(is_it);
+    words
+        .map(|it| (it.forms(language).next().unwrap_or_default(), it.definition(language)))
+        .collect()
 }
 
 /// A heading, its explanation, and runs by name and title.
@@ -141,14 +143,14 @@ fn runs(store: &Store) -> Vec<Runs> {
     };
     vec![
         (
-            say!(language, "runs-partial"),
-            say!(language, "runs-partial-hint"),
+            text!(language, "runs-partial"),
+            text!(language, "runs-partial-hint"),
             titles(corpus::PARTIAL),
         ),
-        (say!(language, "runs-flow"), say!(language, "runs-flow-hint"), titles(corpus::FLOW)),
+        (text!(language, "runs-flow"), text!(language, "runs-flow-hint"), titles(corpus::FLOW)),
         (
-            say!(language, "runs-variants"),
-            say!(language, "runs-variants-hint"),
+            text!(language, "runs-variants"),
+            text!(language, "runs-variants-hint"),
             titles(corpus::VARIANTS),
         ),
     ]
@@ -167,7 +169,7 @@ fn is_listed(store: &Store, rule: Rule) -> bool {
         return is_kind;
     }
     let describe = |kind| store.language.find(kind, rule.id(), "").unwrap_or_default();
-    let keeps = keeps(store.language, rule);
+    let keeps = protection_name(store.language, rule);
     let texts = [
         rule.sentence(),
         rule.id(),
@@ -183,7 +185,7 @@ fn is_listed(store: &Store, rule: Rule) -> bool {
     words.split_whitespace().all(|word| texts.iter().any(|text| text.contains(word)))
 }
 
-fn keeps(language: Language, rule: Rule) -> &'static str {
+fn protection_name(language: Language, rule: Rule) -> &'static str {
     if rule.can_be_off() { language.part("keeps", rule.id(), 0) } else { "" }
 }
 
@@ -196,9 +198,9 @@ fn chapter(store: &Store, section: &'static str) -> ChapterView {
     ChapterView {
         section,
         name: language.part("chapter", section.replace(" §", "-").trim_start_matches('§'), 0),
-        told: match rules.count() {
-            1 => say!(language, "chapter-told.one", fired = fired),
-            count => say!(language, "chapter-told", count = count, fired = fired),
+        summary: match rules.count() {
+            1 => text!(language, "chapter-told.one", fired = fired),
+            count => text!(language, "chapter-told", count = count, fired = fired),
         },
         rules: Vec::new(),
         is_open: list.is_open(section),
@@ -212,16 +214,16 @@ fn row(store: &Store, rule: Rule, off: RuleSet) -> RuleRow {
         *world.rule_count(rule);
     let is_off = off.contains(rule);
     let fired = match (count, missed) {
-        (0, 0) => say!(language, "fired-not").to_owned(),
-        (_, missed) if is_off => say!(language, "fired-missed", count = missed),
-        (count, _) => say!(language, "fired", count = count),
+        (0, 0) => text!(language, "fired-not").to_owned(),
+        (_, missed) if is_off => text!(language, "fired-missed", count = missed),
+        (count, _) => text!(language, "fired", count = count),
     };
     let last = server.map(|server| {
         let term = world.server(server).map(|server| server.node().current_term());
         let clock = clock::brief(time);
         (
             record,
-            say!(language, "rule-last", clock = clock, server = server),
+            text!(language, "rule-last", clock = clock, server = server),
             term.unwrap_or_default(),
         )
     });
@@ -240,11 +242,11 @@ fn row(store: &Store, rule: Rule, off: RuleSet) -> RuleRow {
     let open = store.compare.choosing.as_ref().map(|open| open.change);
     RuleRow {
         rule,
-        keeps: keeps(language, rule),
-        instead: if rule.can_be_off() { language.part("off", rule.id(), 0) } else { "" },
+        protection: protection_name(language, rule),
+        behaviour_when_off: if rule.can_be_off() { language.part("off", rule.id(), 0) } else { "" },
         fired,
         last,
-        guards: protection(rule, language),
+        property: protection(rule, language),
         switch,
         change,
         is_off,
@@ -261,9 +263,9 @@ fn protection(rule: Rule, language: Language) -> Option<String> {
     match rule.property() {
         Some(property) => {
             let property = language.part("property", checked(property), 0);
-            Some(say!(language, "guards", property = property))
+            Some(text!(language, "guards", property = property))
         }
-        None if rule.can_be_off() => Some(say!(language, "guards-nothing").to_owned()),
+        None if rule.can_be_off() => Some(text!(language, "guards-nothing").to_owned()),
         None => None,
     }
 }

@@ -4,7 +4,7 @@ use super::state::{SiteField, SitesMsg};
 use crate::state::store::Store;
 use raft::NodeSet;
 
-use scenario::{Language, Line, Profile, key, say};
+use scenario::{Language, Line, Profile, key, text};
 use sim::{Duration, Setting, Site, Sites};
 
 /// A deployment to start from.
@@ -180,8 +180,8 @@ impl SitesView {
 
         let mut rows = Vec::new();
         for (position, site) in all.iter().enumerate() {
-            let name = say!(language, "site-name", number = position + 1);
-            let size = say!(language, "site-size", site = site);
+            let name = text!(language, "site-name", number = position + 1);
+            let size = text!(language, "site-size", site = site);
             rows.push([
                 input(SiteField::Name(position), name, site.to_string()),
                 input(SiteField::Size(position), size, site.servers().len().to_string()),
@@ -204,10 +204,10 @@ impl SitesView {
 
 fn allowed(field: SiteField, language: Language) -> String {
     match field {
-        SiteField::Name(_) => say!(language, "site-bad-name", most = Site::MAX_NAME_BYTES),
-        SiteField::Size(_) => say!(language, "site-bad-size", most = Setting::MAX_SERVERS),
+        SiteField::Name(_) => text!(language, "site-bad-name", most = Site::MAX_NAME_BYTES),
+        SiteField::Size(_) => text!(language, "site-bad-size", most = Setting::MAX_SERVERS),
         SiteField::RoundTrip(..) => {
-            say!(language, "site-bad-round-trip", most = Sites::MAX_ROUND_TRIP)
+            text!(language, "site-bad-round-trip", most = Sites::MAX_ROUND_TRIP)
         }
     }
 }
@@ -220,7 +220,7 @@ fn warning(store: &Store, sites: &Sites) -> Option<String> {
     }
     if let Some(profile) = Profile::scaled_in(settings) {
         let name = store.language.part("profile", profile.real().id, 0);
-        return Some(say!(
+        return Some(text!(
             store.language,
             "compare-scaled",
             profile = name,
@@ -230,5 +230,5 @@ fn warning(store: &Store, sites: &Sites) -> Option<String> {
 
     let round_trip = sites.longest_round_trip();
     let is_short = settings.election_timeout.min.0 < 5 * round_trip.0;
-    is_short.then(|| say!(store.language, "site-short-timeout", time = round_trip))
+    is_short.then(|| text!(store.language, "site-short-timeout", time = round_trip))
 }

@@ -9,7 +9,7 @@ use crate::state::selection::Selection;
 use crate::state::store::Store;
 use playback::Opening;
 use raft::NodeId;
-use scenario::{Claim, say};
+use scenario::{Claim, text};
 use sim::{
     Duration, InitialLogs, LinkAction, LinkSelector, Mutability, RandomFaults, RandomFaultsAction,
     Script, Setting, SettingAction, SettingValue, Settings, Sites, Time,
@@ -51,7 +51,7 @@ fn place_in_sites(settings: &mut Settings, sites: Sites) {
 pub(super) fn set(store: &mut Store, setting: &'static Setting, value: SettingValue) {
     store.settings.invalid.take_if(|(invalid, _)| invalid.is_some());
     if setting.name == "servers" && !next_run(store).settings.sites.is_empty() {
-        let why = say!(store.language, "hint-sites-decide");
+        let why = text!(store.language, "hint-sites-decide");
         return store.notices.show(Notice::Refused(why.to_owned()));
     }
 
@@ -137,7 +137,7 @@ pub(super) fn type_fault_interval(store: &mut Store, typed: &str) {
     let every = scenario::duration(typed.trim())
         .or_else(|| scenario::duration(&format!("{}ms", typed.trim())));
     let Some(every) = every.filter(|every| *every > Duration::ZERO) else {
-        let why = say!(store.language, "interval-invalid", text = typed);
+        let why = text!(store.language, "interval-invalid", text = typed);
         return store.notices.show(Notice::Refused(why));
     };
 
@@ -184,12 +184,12 @@ pub(super) fn discard(store: &mut Store) {
 
 pub(super) fn start_run(store: &mut Store) {
     if let Some((_, typed)) = store.settings.invalid_sites.first() {
-        let why = say!(store.language, "site-invalid", text = typed);
+        let why = text!(store.language, "site-invalid", text = typed);
         return store.notices.show(Notice::Refused(why));
     }
 
     if let Some((_, typed)) = &store.settings.invalid {
-        let why = say!(store.language, "setting-invalid", text = typed);
+        let why = text!(store.language, "setting-invalid", text = typed);
         return store.notices.show(Notice::Refused(why));
     }
 

@@ -4,7 +4,7 @@ use crate::state::store::Store;
 use crate::state::user_code::is_reference_only;
 use crate::tools::compare::view::{ChangeDraftView, other_value};
 use crate::tools::settings::update::next_run;
-use scenario::{Change, Profile, say, say_amount};
+use scenario::{Change, Profile, say_amount, text};
 use sim::{Bounds, Duration, DurationRange, Mutability, Section, Setting, SettingValue, Settings};
 
 /// The settings.
@@ -15,7 +15,7 @@ pub struct SettingsView {
     /// The groups.
     pub groups: Vec<GroupView>,
     /// The changes that wait for a new run, if any.
-    pub waits: Vec<String>,
+    pub pending: Vec<String>,
     /// The number of settings that differ from the default; none if all have it.
     pub changed: Option<String>,
 }
@@ -37,9 +37,9 @@ pub struct RowView {
     /// The name.
     pub name: &'static str,
     /// The explanation.
-    pub means: &'static str,
+    pub description: &'static str,
     /// The section of the paper or thesis.
-    pub refers: &'static str,
+    pub section: &'static str,
     /// The allowed values.
     pub bounds: String,
     /// The value, or the one that the next run will have.
@@ -47,11 +47,11 @@ pub struct RowView {
     /// The value as text, or the invalid text that was typed.
     pub text: String,
     /// True if the typed text is invalid.
-    pub is_wrong: bool,
+    pub is_invalid: bool,
     /// The default, or the value of this run, if it differs.
-    pub was: Option<(SettingValue, String)>,
+    pub previous: Option<(SettingValue, String)>,
     /// True if a change takes effect in a new run only.
-    pub takes_new_run: bool,
+    pub needs_new_run: bool,
     /// A fact to know about it.
     pub hint: Option<String>,
     /// A second run can have this instead.
@@ -102,8 +102,8 @@ impl SettingsView {
         Self {
             profile,
             groups: SECTIONS.iter().map(group).filter(|it| !it.rows.is_empty()).collect(),
-            waits: waits(store),
-            changed: (0 < changed).then(|| say!(store.language, "changed", count = changed)),
+            pending: pending_changes(store),
+            changed: (0 < changed).then(|| text!(store.language, "changed", count = changed)),
         }
     }
 }
@@ -123,15 +123,15 @@ fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowVie
     RowView {
         setting: Some(setting),
         name: language.part("setting", &id, 0),
-        means: language.part("setting", &id, 1),
-        refers: language.part("setting", &id, 2),
+        description: language.part("setting", &id, 1),
+        section: language.part("setting", &id, 2),
         bounds: scenario::bounds(setting.bounds, wrong.is_some(), language),
         value,
         text: wrong.map_or_else(|| say_amount(value), |(_, typed)| typed.clone()),
-        is_wrong: wrong.is_some(),
-        was: (was != value && setting.bounds != Bounds::Rules)
-            .then(|| (was, say!(language, "was", value = say_amount(was)))),
-        takes_new_run: setting.mutability == Mutability::NewRun,
+        is_invalid: wrong.is_some(),
+        previous: (was != value && setting.bounds != Bounds::Rules)
+            .then(|| (was, text!(language, "was", value = say_amount(was)))),
+        needs_new_run: setting.mutability == Mutability::NewRun,
         hint: hint(store, setting, settings),
         comparable_change: Some(other_value(setting, store.timeline().world().settings())),
         choosing: if chosen == Some(setting) {
@@ -150,31 +150,31 @@ fn seed(store: &Store) -> RowView {
     RowView {
         setting: None,
         name: language.part("setting", "seed", 0),
-        means: language.part("setting", "seed", 1),
-        refers: "",
+        description: language.part("setting", "seed", 1),
+        section: "",
         bounds: "0…2⁶⁴−1".to_owned(),
         value: SettingValue::Number(0),
         text: wrong.map_or_else(|| seed.to_string(), |(_, typed)| typed.clone()),
-        is_wrong: wrong.is_some(),
-        was: None,
-        takes_new_run: true,
+        is_invalid: wrong.is_some(),
+        previous: None,
+        needs_new_run: true,
         hint: None,
         comparable_change: None,
         choosing: None,
     }
 }
 
-fn waits(store: &Store) -> Vec<String> {
+fn pending_changes(store: &Store) -> Vec<String> {
     let language = store.language;
     let now = store.timeline().world().settings();
     let planned = store.settings.planned.iter().map(|(setting, value)| {
         let name = language.part("setting", &setting.id(), 0);
         let (from, to) = (say_amount(setting.get(now)), say_amount(*value));
-        say!(language, "waits", name = name, from = from, to = to)
+        text!(language, "waits", name = name, from = from, to = to)
     });
     let seed = store.settings.seed.map(|to| {
         let name = language.part("setting", "seed", 0);
-        say!(
+        text!(
             language,
             "waits",
             name = name,
@@ -182,7 +182,7 @@ fn waits(store: &Store) -> Vec<String> {
             to = to
         )
     });
-    let sites = store.settings.sites.map(|_| say!(language, "waits-sites").to_owned());
+    let sites = store.settings.sites.map(|_| text!(language, "waits-sites").to_owned());
     planned.chain(sites).chain(seed).collect()
 }
 
@@ -194,14 +194,20 @@ fn hint(store: &Store, setting: &Setting, settings: &Settings) -> Option<String>
         "servers" if servers.is_multiple_of(2) => {
             let fewer = servers - 1;
             let failures = (servers - 1) / 2;
-            Some(say!(language, "hint-even", servers = servers, fewer = fewer, failures = failures))
+            Some(text!(
+                language,
+                "hint-even",
+                servers = servers,
+                fewer = fewer,
+                failures = failures
+            ))
         }
         "election timeout" if settings.election_timeout.min <= settings.heartbeat => {
-            Some(say!(language, "hint-heartbeat").to_owned())
+            Some(text!(language, "hint-heartbeat").to_owned())
         }
         "election timeout" if settings.election_timeout.min == settings.election_timeout.max => {
             let min = settings.election_timeout.min;
-            Some(say!(
+            Some(text!(
                 language,
                 "hint-fixed-timeout",
                 range = DurationRange { min, max: Duration(2 * min.0) }
@@ -211,7 +217,7 @@ fn hint(store: &Store, setting: &Setting, settings: &Settings) -> Option<String>
         "election timeout" => {
             let round = Duration(settings.longest_round_trip().0 + 2 * settings.disk_sync.max.0);
             let is_near = settings.election_timeout.min.0 < 2 * round.0;
-            is_near.then(|| say!(language, "hint-broadcast", round = round))
+            is_near.then(|| text!(language, "hint-broadcast", round = round))
         }
         _ => None,
     }

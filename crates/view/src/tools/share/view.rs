@@ -7,7 +7,7 @@ use crate::state::plan::Plan;
 use crate::state::store::Store;
 use crate::text::file_name;
 use crate::tools::algorithm::view::AlgorithmView;
-use scenario::say;
+use scenario::text;
 use sim::Time;
 
 /// A moving picture that is to be shared.
@@ -150,7 +150,7 @@ pub struct Exports {
     /// The address.
     pub url: String,
     /// The moment at which it opens, in a sentence.
-    pub opens: String,
+    pub opening_text: String,
     /// A Markdown link.
     pub markdown: String,
     /// Markdown that shows the animated SVG as a link.
@@ -213,7 +213,7 @@ impl Exports {
         });
 
         Self {
-            opens: opening(store, start),
+            opening_text: opening(store, start),
             markdown: format!("[{label}]({url})"),
             animation: format!("[![{label}]({})]({url})", picture_file(store)),
             html: format!(
@@ -237,10 +237,10 @@ impl Exports {
 fn opening(store: &Store, start: Option<Time>) -> String {
     let language = store.language;
     match (start, store.is_task()) {
-        (Some(time), true) => say!(language, "share-opens-task-at", clock = clock(time)),
-        (Some(time), false) => say!(language, "share-opens-at", clock = clock(time)),
-        (None, true) => say!(language, "share-opens-task").to_owned(),
-        (None, false) => say!(language, "share-opens-first").to_owned(),
+        (Some(time), true) => text!(language, "share-opens-task-at", clock = clock(time)),
+        (Some(time), false) => text!(language, "share-opens-at", clock = clock(time)),
+        (None, true) => text!(language, "share-opens-task").to_owned(),
+        (None, false) => text!(language, "share-opens-first").to_owned(),
     }
 }
 

@@ -6,7 +6,7 @@ use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::failover::percentile_rank;
 use raft::Term;
-use scenario::say;
+use scenario::text;
 use sim::{Duration, Edge, Flight, MessageKind, Outcome, RequestStatus, RoleKind, Time};
 use std::collections::BinaryHeap;
 
@@ -94,10 +94,10 @@ impl Series {
     #[must_use]
     pub fn name(self, language: Language) -> Option<&'static str> {
         Some(match self {
-            Self::Heartbeats => say!(language, "metrics-heartbeats"),
-            Self::Answers => say!(language, "metrics-answers"),
-            Self::Entries => say!(language, "metrics-entries"),
-            Self::Votes => say!(language, "metrics-votes"),
+            Self::Heartbeats => text!(language, "metrics-heartbeats"),
+            Self::Answers => text!(language, "metrics-answers"),
+            Self::Entries => text!(language, "metrics-entries"),
+            Self::Votes => text!(language, "metrics-votes"),
             Self::Median => "p50",
             Self::Tail => "p99",
             Self::Begun | Self::Won(_) | Self::Only => return None,
@@ -188,14 +188,14 @@ impl MetricsView {
             now,
             bar: bars.bar,
             labels: [
-                say!(store.language, "metrics-bar", span = bars.bar),
+                text!(store.language, "metrics-bar", span = bars.bar),
                 moment_of(bars.from, bars.bar),
                 moment_of(to, bars.bar),
             ],
             plots: vec![
                 elections(store, &bars),
-                messages(store, &bars, say!(store.language, "metrics-messages"), |_| 1, count),
-                messages(store, &bars, say!(store.language, "metrics-bytes"), bytes, kilobytes),
+                messages(store, &bars, text!(store.language, "metrics-messages"), |_| 1, count),
+                messages(store, &bars, text!(store.language, "metrics-bytes"), bytes, kilobytes),
                 latency(store, &bars),
                 throughput(store, &bars),
                 syncs(store, &bars),
@@ -261,8 +261,8 @@ fn elections(store: &Store, bars: &Bars) -> Plot {
     let won: u64 = layers.iter().skip(1).map(|layer| all(&layer.values)).sum();
     let begun = layers.first().map_or(0, |layer| all(&layer.values));
     let language = store.language;
-    let total = say!(language, "metrics-elections-all", begun = begun, won = won);
-    plot(say!(language, "metrics-elections"), total, layers, count)
+    let total = text!(language, "metrics-elections-all", begun = begun, won = won);
+    plot(text!(language, "metrics-elections"), total, layers, count)
 }
 
 fn messages(
@@ -342,7 +342,7 @@ fn latency(store: &Store, bars: &Bars) -> Plot {
         (Some(median), Some(tail)) => format!("{median}/{tail} ms"),
         _ => "–".to_owned(),
     };
-    plot(say!(store.language, "metrics-latency"), total, layers, describe)
+    plot(text!(store.language, "metrics-latency"), total, layers, describe)
 }
 
 fn throughput(store: &Store, bars: &Bars) -> Plot {
@@ -353,7 +353,7 @@ fn throughput(store: &Store, bars: &Bars) -> Plot {
     };
     let total = rate(all(&values), store.timeline().now().since(bars.from));
     let layers = vec![Layer { series: Series::Only, values }];
-    plot(say!(store.language, "metrics-throughput"), total, layers, |top| rate(top, bars.bar))
+    plot(text!(store.language, "metrics-throughput"), total, layers, |top| rate(top, bars.bar))
 }
 
 fn syncs(store: &Store, bars: &Bars) -> Plot {
@@ -362,7 +362,7 @@ fn syncs(store: &Store, bars: &Bars) -> Plot {
     let values = bars.count(values);
     let total = count(all(&values));
     let layers = vec![Layer { series: Series::Only, values }];
-    plot(say!(store.language, "metrics-syncs"), total, layers, count)
+    plot(text!(store.language, "metrics-syncs"), total, layers, count)
 }
 
 #[cfg(test)]

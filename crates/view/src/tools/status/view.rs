@@ -8,9 +8,9 @@ use crate::tools::status::metrics::MetricsView;
 use playback::ServerState;
 use playback::messages::{entry, fault_label, network_labels};
 use raft::{NodeId, NodeSet, Role, Rule, Term};
-use scenario::counts::share;
+use scenario::counts::count_of;
 use scenario::typography::{comma, parenthesized};
-use scenario::{Language, Metric, cost_of_one, described, say};
+use scenario::{Language, Metric, cost_of_one, described, text};
 use sim::quorum::{Count, is_running, reached_by, servers_where};
 use sim::{Edge, MessageKind, RoleKind, Server, ServerFault, Time, World};
 
@@ -146,7 +146,7 @@ fn fault(world: &World, server: &Server, language: Language) -> Option<String> {
     let faults = labels.join(comma(language));
     Some(match symptom {
         Some(symptom) => parenthesized(&symptom, &faults, language),
-        None => say!(language, "ill.faults", faults = faults),
+        None => text!(language, "ill.faults", faults = faults),
     })
 }
 
@@ -162,19 +162,19 @@ fn symptom(world: &World, server: &Server, language: Language) -> Option<String>
     });
 
     if server.role() == RoleKind::Down {
-        return Some(say!(language, "ill.down").to_owned());
+        return Some(text!(language, "ill.down").to_owned());
     }
     if server.is_frozen() && !server.is_paused() {
-        return Some(say!(language, "blocked").to_owned());
+        return Some(text!(language, "blocked").to_owned());
     }
     if let Some(count) = waiting_for(world, server) {
-        return Some(say!(language, "ill.frozen", count = count));
+        return Some(text!(language, "ill.frozen", count = count));
     }
     match node.role() {
         Role::Follower(follower) if follower.leader().is_some_and(|id| heard.contains(id)) => None,
         Role::Leader(_) => leader_fault(world, server, heard, language),
         Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => {
-            Some(say!(language, "ill.leader").to_owned())
+            Some(text!(language, "ill.leader").to_owned())
         }
     }
 }
@@ -189,18 +189,18 @@ fn leader_fault(
     let configuration = server.node().configuration().0;
     let reach = Count::of(world, configuration, reached_by(world, server.node().id()));
     if !reach.is_majority() {
-        let count = share(reach, language);
-        return Some(say!(language, "ill.majority", count = count, needed = reach.needed()));
+        let count = count_of(reach, language);
+        return Some(text!(language, "ill.majority", count = count, needed = reach.needed()));
     }
 
     let contact = Count::of(world, configuration, heard);
     if !contact.is_majority() {
-        let count = share(contact, language);
-        return Some(say!(language, "ill.silent", count = count, needed = contact.needed()));
+        let count = count_of(contact, language);
+        return Some(text!(language, "ill.silent", count = count, needed = contact.needed()));
     }
 
     if ServerFault::of(server).into_iter().any(ServerFault::blocks_disk) {
-        return Some(say!(language, "ill.disk").to_owned());
+        return Some(text!(language, "ill.disk").to_owned());
     }
     None
 }
@@ -223,34 +223,34 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
     let taken = |edges: &[Edge]| edges.iter().map(|edge| tally.taken(*edge)).sum::<u32>();
     let reachable = if is_running(server) { reached_by(world, id).len() - 1 } else { 0 };
     let well = fault(world, server, language);
-    let well = well.unwrap_or_else(|| say!(language, "healthy").to_owned());
+    let well = well.unwrap_or_else(|| text!(language, "healthy").to_owned());
     let network = network_labels(world, Some(id), language);
     let network = if network.is_empty() { NONE.to_owned() } else { network.join(comma(language)) };
     vec![
-        (say!(language, "status-health"), well),
-        (say!(language, "status-role"), ServerState::of(world, server).name(language).to_owned()),
+        (text!(language, "status-health"), well),
+        (text!(language, "status-role"), ServerState::of(world, server).name(language).to_owned()),
         ("currentTerm", summary.term.to_string()),
         ("votedFor", name(summary.voted_for)),
-        (say!(language, "status-leader"), name(leader.map(|id| id.to_string()))),
+        (text!(language, "status-leader"), name(leader.map(|id| id.to_string()))),
         ("commitIndex", summary.commit_index.to_string()),
         ("lastApplied", node.last_applied().to_string()),
-        (say!(language, "status-log"), summary.last_index.to_string()),
-        (say!(language, "status-heard"), ago(store, heard)),
+        (text!(language, "status-log"), summary.last_index.to_string()),
+        (text!(language, "status-heard"), ago(store, heard)),
         (
-            say!(language, "status-stood"),
+            text!(language, "status-stood"),
             taken(&[Edge::StartsElection, Edge::NewElection, Edge::WinsPreVote]).to_string(),
         ),
-        (say!(language, "status-won"), taken(&[Edge::WinsElection]).to_string()),
-        (say!(language, "status-syncs"), server.disk().syncs().to_string()),
+        (text!(language, "status-won"), taken(&[Edge::WinsElection]).to_string()),
+        (text!(language, "status-syncs"), server.disk().syncs().to_string()),
         (
-            say!(language, "status-round"),
+            text!(language, "status-round"),
             tally.mean_round_trip().map_or(NONE.to_owned(), duration_text),
         ),
         (
-            say!(language, "status-reach"),
-            say!(language, "note-of", place = reachable, of = world.servers().len() - 1),
+            text!(language, "status-reach"),
+            text!(language, "note-of", place = reachable, of = world.servers().len() - 1),
         ),
-        (say!(language, "status-network"), network),
+        (text!(language, "status-network"), network),
     ]
 }
 
@@ -265,7 +265,7 @@ fn messages(store: &Store, server: &Server) -> Vec<(&'static str, u32, u32)> {
 /// The time since something was heard, as text.
 fn ago(store: &Store, heard: Option<Time>) -> String {
     let now = store.timeline().now();
-    let text = |at| say!(store.language, "ago", span = duration_text(now.since(at)));
+    let text = |at| text!(store.language, "ago", span = duration_text(now.since(at)));
     heard.map_or(NONE.to_owned(), text)
 }
 

@@ -5,7 +5,7 @@ use crate::tools::story::state::PAGE_ROWS;
 use playback::clock;
 use playback::messages::{Narrator, RowReason};
 use raft::Term;
-use scenario::say;
+use scenario::text;
 use sim::story::{EventKind, Row, Step};
 
 /// The story up to the current moment, or up to the one from which the user went back.
@@ -114,9 +114,9 @@ impl StoryRow {
         }
 
         let contents = if event.election().is_some() && store.play.log().is_none() {
-            Some(say!(store.language, "story-votes"))
+            Some(text!(store.language, "story-votes"))
         } else if event.entry().is_some() || event.election().is_some() || row.count > 1 {
-            Some(say!(store.language, "story-steps"))
+            Some(text!(store.language, "story-steps"))
         } else {
             None
         };

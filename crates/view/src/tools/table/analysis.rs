@@ -6,7 +6,7 @@ use crate::tools::find::question::model::Answers;
 use playback::messages::table;
 use playback::messages::table::FailedElection;
 use raft::NodeSet;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::Timeline;
 use sim_search::{Occurrence, Question};
 use std::rc::Rc;
@@ -51,7 +51,7 @@ impl Analysis {
         if !is_same_table {
             interim.rows.fill(RowAnswers { safe: None, voters: None, can_be_elected: None });
             interim.is_possible = None;
-            interim.verdict = say!(language, "table-checking").to_owned();
+            interim.verdict = text!(language, "table-checking").to_owned();
             interim.marked.clear();
             interim.followers.clear();
             interim.assumptions.clear();

@@ -6,7 +6,7 @@ use crate::tools::table::state::{Claim, Edit, Editor, InputError, PRESETS, note_
 use playback::Opening;
 use playback::messages::table;
 use raft::NodeId;
-use scenario::{Pasted, Scenario, read_table, say};
+use scenario::{Pasted, Scenario, read_table, text};
 use sim::{InitialLogs, InitialRow, Timeline};
 use sim_search::{Fate, Occurrence, Question};
 
@@ -59,7 +59,7 @@ fn edit_table(store: &mut Store, edit: Edit) {
             editor.load(logs.split(' ').map(preset_row).collect());
         }
         Edit::Servers(_) if has_sites => {
-            let why = say!(store.language, "hint-sites-decide");
+            let why = text!(store.language, "hint-sites-decide");
             store.notices.show(Notice::Refused(why.to_owned()));
         }
         Edit::Servers(count) => editor.set_servers(count),
@@ -97,12 +97,12 @@ fn report(store: &mut Store, result: Result<(), InputError>) {
     let why = match result {
         Ok(()) => return store.notices.dismiss(),
         Err(InputError::Term(text)) => {
-            say!(language, "table-bad-term", most = u8::MAX, text = text)
+            text!(language, "table-bad-term", most = u8::MAX, text = text)
         }
-        Err(InputError::Index(text)) => say!(language, "table-bad-index", text = text),
-        Err(InputError::Full) => say!(language, "table-full", most = InitialLogs::MAX_ENTRIES),
+        Err(InputError::Index(text)) => text!(language, "table-bad-index", text = text),
+        Err(InputError::Full) => text!(language, "table-full", most = InitialLogs::MAX_ENTRIES),
         Err(InputError::Text) => {
-            say!(
+            text!(
                 language,
                 "table-bad-text",
                 most = InitialRow::MAX_TEXT_BYTES,
@@ -124,7 +124,7 @@ fn open_editor(store: &mut Store) {
     let runs_user_code = store.code().is_some();
     if runs_user_code {
         // A user server always starts with an empty log.
-        let why = say!(store.language, "table-needs-core").to_owned();
+        let why = text!(store.language, "table-needs-core").to_owned();
         store.notices.show(Notice::Refused(why));
         return;
     }
@@ -195,14 +195,14 @@ fn witness_scenario(
         Claim::ExtraRoles => {
             let Occurrence::Possible(witness) = question.occurrence() else { return None };
             let texts = [
-                say!(language, "witness-history"),
-                say!(language, "witness-history-start"),
-                say!(language, "witness-history-end"),
+                text!(language, "witness-history"),
+                text!(language, "witness-history-start"),
+                text!(language, "witness-history-end"),
             ];
             (*witness, texts.map(str::to_owned))
         }
         Claim::Elected => {
-            let title = say!(language, "witness-election", server = server);
+            let title = text!(language, "witness-election", server = server);
             (
                 question.election(server)?,
                 [title, table::election(question, server, language), String::new()],
@@ -213,8 +213,8 @@ fn witness_scenario(
             let term = *question.logs.of(server).get(index.checked_sub(1)?)?;
             let first = table::fate(question, (server, index), &fate, language);
             let Fate::Lost(witness) = fate else { return None };
-            let last = say!(language, "witness-loss-end", index = index, term = term);
-            (*witness, [say!(language, "witness-loss", index = index), first, last])
+            let last = text!(language, "witness-loss-end", index = index, term = term);
+            (*witness, [text!(language, "witness-loss", index = index), first, last])
         }
     };
     Some(table::scenario(witness, &texts, language))

@@ -10,9 +10,9 @@ use crate::state::msg::Msg;
 use crate::state::notice::Notice;
 use crate::state::store::{Handler, Store};
 use crate::state::tool_id::ToolId;
-use playback::{Correction, Destination, Remark};
+use playback::{Correction, Destination, RunNotice};
 use raft::{Rule, RuleSet};
-use scenario::{explain_difference, say};
+use scenario::{explain_difference, text};
 use state::ViolationMsg;
 use std::rc::Rc;
 use view::ViolationView;
@@ -59,7 +59,7 @@ fn replay(store: &mut Store) {
 
     let language = store.language;
     let (correction, name) = if store.play.edit_count() > 0 {
-        (Correction::Edits, say!(language, "replay-without-edits").to_owned())
+        (Correction::Edits, text!(language, "replay-without-edits").to_owned())
     } else {
         rules_to_enable(store)
     };
@@ -75,13 +75,13 @@ fn replay(store: &mut Store) {
             store.notices.show(Notice::Replay(match difference {
                 Some(difference) => {
                     let [before, now] = explain_difference(&difference, language);
-                    say!(language, "replay-differs", now = now, before = before)
+                    text!(language, "replay-differs", now = now, before = before)
                 }
-                None if is_safe => say!(language, "replay-same-safe").to_owned(),
-                None => say!(language, "replay-same").to_owned(),
+                None if is_safe => text!(language, "replay-same-safe").to_owned(),
+                None => text!(language, "replay-same").to_owned(),
             }));
         }
-        Err(error) => store.notices.show(Notice::Run(Remark::ActionFailed(error))),
+        Err(error) => store.notices.show(Notice::Run(RunNotice::ActionFailed(error))),
     }
 }
 
@@ -91,11 +91,14 @@ fn rules_to_enable(store: &Store) -> (Correction, String) {
     let steps = store.play.causal_chain().into_iter().flat_map(|chain| &chain.steps);
     let blamed: RuleSet = steps.filter_map(|step| Some(step.skipped_rule.as_ref()?.rule)).collect();
     if blamed.is_empty() || blamed == disabled {
-        return (Correction::Rules(disabled), say!(store.language, "replay-with-rules").to_owned());
+        return (
+            Correction::Rules(disabled),
+            text!(store.language, "replay-with-rules").to_owned(),
+        );
     }
 
     let names: Vec<&str> = blamed.iter().map(Rule::id).collect();
-    (Correction::Rules(blamed), say!(store.language, "replay-with-some", rules = names.join(", ")))
+    (Correction::Rules(blamed), text!(store.language, "replay-with-some", rules = names.join(", ")))
 }
 
 /// Replaces the run by a corrected one at the same moment. The lesson view shows a violation at its note, without an

@@ -3,7 +3,7 @@
 use crate::panel::{StepView, ViolationSummary};
 use crate::state::store::Store;
 use playback::messages::causes;
-use scenario::say;
+use scenario::text;
 
 /// A violation as a short story.
 #[derive(Clone, Debug, PartialEq)]
@@ -37,7 +37,7 @@ impl ViolationView {
         let mut heading = violation.summary.clone();
         if shows_chain == Some(false) {
             rows = causes(&store.play, &violation.steps, language);
-            heading = say!(language, "violation-story").to_owned();
+            heading = text!(language, "violation-story").to_owned();
         }
         if !is_log {
             rows.reverse();

@@ -173,11 +173,11 @@ fn every_mistake_is_shown_and_corrected_by_a_press() {
                 panic!("another tool")
             }
         };
-    let mistakes = view(&store).mistakes;
+    let mistakes = view(&store).errors;
     assert_eq!(mistakes.iter().map(|it| it.line).collect::<Vec<_>>(), [3, 4, 5]);
     assert_eq!(mistakes[0].correction.as_deref(), Some("Change to 1.5s"));
     let mut presses = 0;
-    while !view(&store).mistakes.is_empty() {
+    while !view(&store).errors.is_empty() {
         store.dispatch(Msg::Scenario(ScenarioMsg::Correct(0)));
         presses += 1;
         assert!(presses < 9, "{:?}", view(&store));
@@ -186,14 +186,14 @@ fn every_mistake_is_shown_and_corrected_by_a_press() {
     // A unit that is missing is one that makes sense there.
     assert!(text.ends_with("at 1.5s crash S1\nat 2s heal\nat 2100ms heal\n"), "{text}");
     store.dispatch(Msg::Scenario(ScenarioMsg::NewLesson));
-    assert!(view(&store).mistakes.is_empty() && view(&store).text.contains("note "));
+    assert!(view(&store).errors.is_empty() && view(&store).text.contains("note "));
     // A file of Windows' own editor.
     let file: Vec<u8> =
         [0xff, 0xfe].into_iter().chain("seed".encode_utf16().flat_map(u16::to_le_bytes)).collect();
     store.dispatch(Msg::Scenario(ScenarioMsg::File(file)));
     assert_eq!(view(&store).text, "seed");
     store.dispatch(Msg::Scenario(ScenarioMsg::File(b"note caf\xe9".to_vec())));
-    assert!(view(&store).mistakes[0].says.contains("UTF-8"));
+    assert!(view(&store).errors[0].message.contains("UTF-8"));
 }
 
 #[test]

@@ -135,7 +135,7 @@ fn a_setting_is_typed_in_the_unit_that_it_has() {
         };
         let mut rows = view.groups.iter().flat_map(|group| &group.rows);
         let row = rows.find(|row| row.setting == Some(setting)).expect("its row");
-        assert_eq!((row.text.as_str(), row.is_wrong), (expected, false), "{name} {typed}");
+        assert_eq!((row.text.as_str(), row.is_invalid), (expected, false), "{name} {typed}");
     }
 }
 

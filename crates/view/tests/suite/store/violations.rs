@@ -35,7 +35,7 @@ fn where_a_property_breaks_play_stops_and_the_page_tells_how_it_came_about() {
     let told = page.run.why.violation.expect("it broke again");
     assert_eq!(told.title, "Violated at 2.440 s: Leader Completeness");
     assert_eq!(
-        told.says,
+        told.text,
         "S3 is leader in term 4 without the committed entry at index 2. x = 7 was acknowledged at 1.585."
     );
     assert_eq!(told.section, "§5.4");

@@ -3,7 +3,7 @@
 use crate::panel::header::other_settings;
 use raft::{NodeId, NodeSet};
 use scenario::typography::{colon, comma};
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::{Settings, Sites};
 
 /// The servers and the sites with which each run of a study starts.
@@ -21,8 +21,8 @@ impl Deployment {
     pub(super) fn of(settings: &Settings, language: Language) -> Self {
         let servers = NodeSet::first(settings.servers);
         let size = match servers.len() {
-            1 => say!(language, "trials-one-server").to_owned(),
-            count => say!(language, "trials-servers", count = count),
+            1 => text!(language, "trials-one-server").to_owned(),
+            count => text!(language, "trials-servers", count = count),
         };
         let mut parts = vec![size];
         parts.extend(other_settings(settings, language));
@@ -53,5 +53,5 @@ fn round_trips(sites: &Sites, language: Language) -> String {
     if pairs.is_empty() {
         return String::new();
     }
-    [say!(language, "site-round-trips"), colon(language), &pairs.join(comma(language))].concat()
+    [text!(language, "site-round-trips"), colon(language), &pairs.join(comma(language))].concat()
 }

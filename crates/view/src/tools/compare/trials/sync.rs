@@ -46,7 +46,7 @@ fn update_study(store: &mut Store) {
 
     let (mut options, invalid) = Options::from_words(&state.words);
     if let Some(word) = invalid.first() {
-        store.notices.show(Notice::BadWord((*word).to_owned()));
+        store.notices.show(Notice::BadViewOption((*word).to_owned()));
     }
     if let Some(results) = old.as_ref().filter(|old| old.words == state.words) {
         if results.script == scenario.script && results.written_end == written_end {

@@ -7,7 +7,7 @@ use crate::state::choice::Theme;
 use crate::state::store::Store;
 use playback::failover::{Measure, Options, Study};
 use playback::messages::failover::{Example, Report, exact_time, grouped, obstacle_reason};
-use scenario::{Language, link, say};
+use scenario::{Language, link, text};
 use std::rc::Rc;
 
 /// The part of the Compare tool that is about many runs.
@@ -76,14 +76,14 @@ impl TrialsView {
                 (Some(obstacle_reason(*obstacle, language).to_owned()), None)
             }
             Some(Refusal::Profile(unreal)) => {
-                let label = say!(language, "trials-use-real", profile = unreal.profile.real().id);
+                let label = text!(language, "trials-use-real", profile = unreal.profile.real().id);
                 (Some(unreal.refusal(language)), Some(label))
             }
         };
 
         let seed = store.timeline().branch().script().seed;
         Self {
-            label: say!(language, "trials-many", count = grouped(options.seeds as usize)),
+            label: text!(language, "trials-many", count = grouped(options.seeds as usize)),
             is_on: !state.words.is_empty(),
             open_seed: if state.origin.is_some() { Some(seed) } else { None },
             obstacle,
@@ -125,7 +125,7 @@ impl StudyView {
         let is_count = plot.measure == Measure::NeedlessElections;
         let value = if is_count { value.to_string() } else { exact_time(value) };
         let seed = self.first_seed.wrapping_add(trial as u64);
-        say!(language, "trials-point", value = value, seed = seed)
+        text!(language, "trials-point", value = value, seed = seed)
     }
 
     /// The message that opens the trial of a point.
@@ -165,11 +165,11 @@ impl TrialProgress {
             return None;
         }
 
-        let runs = say!(language, "trials-progress", count = grouped(played), all = grouped(all));
+        let runs = text!(language, "trials-progress", count = grouped(played), all = grouped(all));
         let text = match work {
             Work::Waiting | Work::Running => runs,
-            Work::Cancelled => say!(language, "trials-cancelled", runs = runs),
-            Work::Failed => say!(language, "trials-failed", runs = runs),
+            Work::Cancelled => text!(language, "trials-cancelled", runs = runs),
+            Work::Failed => text!(language, "trials-failed", runs = runs),
         };
         Some(Self { played, all, text, is_running: matches!(work, Work::Waiting | Work::Running) })
     }

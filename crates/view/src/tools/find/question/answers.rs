@@ -4,7 +4,7 @@ use crate::state::store::Store;
 use crate::tools::find::question::model::{Answers, SearchView};
 use playback::messages::{entry, search, table};
 use raft::{Index, LogPosition, NodeId};
-use scenario::{Language, key, say};
+use scenario::{Language, key, text};
 use sim::Timeline;
 use sim_search::{Fate, Goal, Question, Unsupported, is_safely_committed};
 
@@ -77,12 +77,12 @@ impl Answers {
         if leads {
             answers
                 .election
-                .get_or_insert_with(|| (say!(language, "elect-leads", server = id), false));
+                .get_or_insert_with(|| (text!(language, "elect-leads", server = id), false));
         }
         // The searches answer in the place of "not known".
         answers.fate.take_if(|_| answers.is_open);
         let word =
-            language.say(if answers.is_lost { key!("search-yes") } else { key!("search-no") });
+            language.text(if answers.is_lost { key!("search-yes") } else { key!("search-no") });
         let loss = entry.map(Goal::Loss);
         if !answers.is_open {
             answers.heading = loss.map(|it| (search::question(it, language), word));
@@ -117,7 +117,7 @@ impl Answers {
                 logs.electable(question.up).contains(id) && question.election(id).is_some();
             answers.election = Some((table::election(question, id, language), has_run));
             answers.votes = table::votes(question, id, language);
-            answers.unsupported = question.is_disrupted().then(|| say!(language, "elect-assumes"));
+            answers.unsupported = question.is_disrupted().then(|| text!(language, "elect-assumes"));
         }
         answers.assumptions = table::server_assumptions(question.world(), language);
         answers

@@ -2,7 +2,7 @@
 
 use playback::messages::table::narrated;
 use raft::{Fired, NodeId, Rule};
-use scenario::{Circumstances, Claim, Expect, Language, Scenario, SourceLine, did_in};
+use scenario::{Circumstances, Claim, Expect, Language, Scenario, SourceLine, decision_in};
 use sim::{Action, Record, Run, Script, Time, Timeline, Violation, WorldInput};
 
 /// A run that continues a moment.
@@ -59,10 +59,10 @@ impl Turn {
             .then(|| Self::Action(Box::new(record.clone())))
     }
 
-    fn say(&self, language: Language) -> String {
+    fn text(&self, language: Language) -> String {
         match self {
             Self::Action(record) => scenario::headline(record, language),
-            Self::Rule(record, server, fired) => did_in(record, *server, fired, language),
+            Self::Rule(record, server, fired) => decision_in(record, *server, fired, language),
         }
     }
 }
@@ -97,12 +97,12 @@ impl Story {
     pub(crate) fn summary(&self, max: usize, language: Language) -> Vec<String> {
         let last = &self.turns[self.turns.len().saturating_sub(max)..];
         let skipped = (last.len() < self.turns.len()).then(|| "…".to_owned());
-        skipped.into_iter().chain(last.iter().map(|(_, it)| it.say(language))).collect()
+        skipped.into_iter().chain(last.iter().map(|(_, it)| it.text(language))).collect()
     }
 
     /// The run with a note for each step that matters, between a first and a last one.
     pub(crate) fn scenario(&self, texts: &[String; 3], language: Language) -> Scenario {
-        let notes: Vec<_> = self.turns.iter().map(|(at, it)| (*at, it.say(language))).collect();
+        let notes: Vec<_> = self.turns.iter().map(|(at, it)| (*at, it.text(language))).collect();
         let mut scenario =
             narrated(self.script.clone(), (self.begins, &notes, self.end), texts, language);
         let expect = |(at, it): (Time, Violation)| Expect {

@@ -40,7 +40,7 @@ pub(crate) fn handle_search(store: &mut Store, msg: SearchMsg) -> Option<Effect>
         SearchMsg::Start(goal) => start_search(store, goal),
         SearchMsg::Resume { word, is_typed } => {
             if !start_named(store, &word) && is_typed {
-                store.notices.show(Notice::BadWord(word));
+                store.notices.show(Notice::BadViewOption(word));
             }
         }
         SearchMsg::Stop => store.searches.running = None,

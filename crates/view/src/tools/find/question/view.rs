@@ -5,7 +5,7 @@ use crate::tools::find::question::model::{Offer, SearchView};
 use crate::tools::find::question::story::Story;
 use playback::messages::{search, table};
 use scenario::typography::join;
-use scenario::{Language, Scenario, key, say};
+use scenario::{Language, Scenario, key, text};
 use sim::Timeline;
 use sim_search::{Answer, Goal, Obstacle, Report, obstacle, refusal};
 
@@ -20,7 +20,7 @@ pub(crate) fn texts(
     language: Language,
 ) -> [String; 3] {
     let first = language
-        .say(if is_shortest { key!("search-first-note") } else { key!("search-first-note-any") })
+        .text(if is_shortest { key!("search-first-note") } else { key!("search-first-note-any") })
         .to_owned();
     match goal {
         Goal::Violation(_) => {
@@ -33,12 +33,12 @@ pub(crate) fn texts(
             ]
         }
         Goal::Loss(it) => [
-            say!(language, "witness-loss", index = it.index),
+            text!(language, "witness-loss", index = it.index),
             first,
-            say!(language, "witness-loss-end", index = it.index, term = it.term),
+            text!(language, "witness-loss-end", index = it.index, term = it.term),
         ],
         Goal::Election(id) => {
-            [say!(language, "witness-election", server = id), first, String::new()]
+            [text!(language, "witness-election", server = id), first, String::new()]
         }
     }
 }
@@ -46,15 +46,15 @@ pub(crate) fn texts(
 /// The sentence after `Yes.`
 fn outcome(goal: Goal, story: &Story, is_random: bool, language: Language) -> String {
     let steps = match story.steps {
-        0 if is_random => say!(language, "search-steps.alone").to_owned(),
-        0 => say!(language, "search-steps.none").to_owned(),
-        1 => say!(language, "search-steps.one").to_owned(),
-        count => say!(language, "search-steps", count = count),
+        0 if is_random => text!(language, "search-steps.alone").to_owned(),
+        0 => text!(language, "search-steps.none").to_owned(),
+        1 => text!(language, "search-steps.one").to_owned(),
+        count => text!(language, "search-steps", count = count),
     };
     let asks_for_violation = matches!(goal, Goal::Violation(_));
     let property = if asks_for_violation { story.violation.map(|it| it.1.property) } else { None };
     let violates = property.map(|it| {
-        say!(language, "search-violates", property = language.part("property", it.id(), 0))
+        text!(language, "search-violates", property = language.part("property", it.id(), 0))
     });
     join(violates.into_iter().chain([steps]))
 }
@@ -63,9 +63,9 @@ fn outcome(goal: Goal, story: &Story, is_random: bool, language: Language) -> St
 #[must_use]
 pub fn figure_8_title(is_later: bool, language: Language) -> &'static str {
     if is_later {
-        say!(language, "search-figure-8-later")
+        text!(language, "search-figure-8-later")
     } else {
-        say!(language, "search-figure-8")
+        text!(language, "search-figure-8")
     }
 }
 
@@ -83,7 +83,7 @@ impl SearchView {
         if let Some(it) = refusal(timeline, goal) {
             let sentence = search::obstacle(it, language).0;
             match matches!(it, Obstacle::Violated(_)) {
-                true => view.verdict = Some((say!(language, "search-yes").to_owned(), sentence)),
+                true => view.verdict = Some((text!(language, "search-yes").to_owned(), sentence)),
                 false => view.sentences.push(sentence),
             }
             view.offer = None;
@@ -143,7 +143,7 @@ impl SearchView {
         let runs = search::grouped(report.random_runs as usize);
         view.offer = Some(if is_running { Offer::Stop } else { Offer::Further });
         view.progress = is_running.then(|| {
-            say!(language, "search-progress", states = search::grouped(report.states), runs = runs)
+            text!(language, "search-progress", states = search::grouped(report.states), runs = runs)
         });
         let scope = search::scope(report, language);
         let rest = search::rest(report, is_running, language);
@@ -153,7 +153,7 @@ impl SearchView {
             Answer::Found(story) => {
                 let [.., last] = texts(goal, story, report.is_shortest, language);
                 view.verdict = Some((
-                    say!(language, "search-yes").to_owned(),
+                    text!(language, "search-yes").to_owned(),
                     outcome(goal, story, report.is_random, language),
                 ));
                 view.steps = story.summary(MAX_STEPS, language);
@@ -165,8 +165,8 @@ impl SearchView {
             // The searches tried only empty logs in their place.
             Answer::NoneWithin(..) if timeline.world().has_unknown_logs() => {
                 view.verdict = Some((
-                    say!(language, "search-not-known").to_owned(),
-                    say!(language, "search-none-unknown").to_owned(),
+                    text!(language, "search-not-known").to_owned(),
+                    text!(language, "search-none-unknown").to_owned(),
                 ));
             }
             Answer::NoneWithin(..) => {
@@ -176,24 +176,24 @@ impl SearchView {
                     key!("search-none-random")
                 };
                 view.verdict = Some((
-                    say!(language, "search-no").to_owned(),
-                    language.say_of(line, &[("runs", &runs)]),
+                    text!(language, "search-no").to_owned(),
+                    language.format(line, &[("runs", &runs)]),
                 ));
                 view.sentences = search::hints(timeline.world(), language);
-                view.details.push(say!(language, "search-assumes").to_owned());
+                view.details.push(text!(language, "search-assumes").to_owned());
             }
             Answer::NotFinished if report.random_runs == 0 => {
                 view.verdict =
-                    Some((say!(language, "search-not-finished").to_owned(), String::new()))
+                    Some((text!(language, "search-not-finished").to_owned(), String::new()))
             }
             Answer::NotFinished => {
                 view.verdict =
-                    Some((say!(language, "search-not-found", runs = runs), String::new()))
+                    Some((text!(language, "search-not-found", runs = runs), String::new()))
             }
         }
         view.sentences.extend(table::server_assumptions(timeline.world(), language));
         let alone = obstacle(timeline, goal).map(|it| search::obstacle(it, language).0);
-        view.sentences.extend(alone.map(|it| join([say!(language, "search-random-alone"), &it])));
+        view.sentences.extend(alone.map(|it| join([text!(language, "search-random-alone"), &it])));
         view
     }
 }

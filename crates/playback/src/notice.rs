@@ -1,12 +1,12 @@
 //! Remarks to the user who asked for something.
 
 use scenario::limits::MAX_RECORDS;
-use scenario::{Language, say};
+use scenario::{Language, text};
 use sim::{ActionError, ENGINE_VERSION, Refusal, Timeline};
 
 /// Something that the user should know about what they asked for.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Remark {
+pub enum RunNotice {
     /// The run that the link names looks different in this engine.
     RunDiffers {
         /// The engine that made the link.
@@ -24,21 +24,21 @@ pub enum Remark {
     ActionFailed(ActionError),
 }
 
-impl Remark {
+impl RunNotice {
     /// The remark in a sentence or two.
     #[must_use]
-    pub fn say(&self, language: Language) -> String {
+    pub fn text(&self, language: Language) -> String {
         match self {
             Self::RunDiffers { engine } => {
-                say!(language, "run-differs", theirs = engine, ours = ENGINE_VERSION)
+                text!(language, "run-differs", theirs = engine, ours = ENGINE_VERSION)
             }
-            Self::LessonGone(name) => say!(language, "lesson-gone", name = name),
-            Self::TooFar => say!(language, "too-far", most = MAX_RECORDS),
+            Self::LessonGone(name) => text!(language, "lesson-gone", name = name),
+            Self::TooFar => text!(language, "too-far", most = MAX_RECORDS),
             Self::Nowhere => String::new(),
-            Self::HoldsProgram => say!(language, "holds-program").to_owned(),
+            Self::HoldsProgram => text!(language, "holds-program").to_owned(),
             Self::ActionFailed(ActionError::Refused(why)) => refusal(why, language),
             Self::ActionFailed(ActionError::TooManyBranches) => {
-                say!(language, "too-many-branches", most = Timeline::MAX_BRANCHES)
+                text!(language, "too-many-branches", most = Timeline::MAX_BRANCHES)
             }
         }
     }

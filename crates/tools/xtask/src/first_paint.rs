@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use std::fs;
 
 /// The attributes and classes that scripts give the page before the program starts.
-const OF_SCRIPTS: [&str; 6] =
+const SET_BY_SCRIPTS: [&str; 6] =
     ["data-loader", "data-waits", "data-embed", "data-since", "data-theme", "is-pressed"];
 /// Rules with a name by which others use them.
 const NAMED: [&str; 2] = ["@keyframes ", "@property "];
@@ -65,7 +65,7 @@ impl<'a> Markup<'a> {
     fn of(html: &'a str) -> Self {
         // A word of a text, too: a rule too many does no harm.
         let words = html.split(|it: char| it.is_whitespace() || "<>/=\"'".contains(it));
-        Self(["html", "body"].into_iter().chain(OF_SCRIPTS).chain(words).collect())
+        Self(["html", "body"].into_iter().chain(SET_BY_SCRIPTS).chain(words).collect())
     }
 
     /// True if an element may have all that this selector names. What stands in round brackets is a
@@ -121,8 +121,10 @@ fn rules(styles: &str, markup: &Markup<'_>) -> Vec<(String, String)> {
                 kept.push((head.to_owned(), body));
             }
         } else {
-            let selectors: Vec<&str> =
-                parted(head).into_iter().filter(|selector| markup.may_have(selector)).collect();
+            let selectors: Vec<&str> = split_selectors(head)
+                .into_iter()
+                .filter(|selector| markup.may_have(selector))
+                .collect();
             if !selectors.is_empty() {
                 kept.push((selectors.join(","), body.to_owned()));
             }
@@ -132,7 +134,7 @@ fn rules(styles: &str, markup: &Markup<'_>) -> Vec<(String, String)> {
 }
 
 /// The selectors of a list. Commas within brackets belong to one.
-fn parted(list: &str) -> Vec<&str> {
+fn split_selectors(list: &str) -> Vec<&str> {
     let mut depth = 0;
     let parts = list.split(|letter| {
         depth += i32::from(letter == '(') - i32::from(letter == ')');
