@@ -91,7 +91,8 @@ impl Options {
             pairs.push((name.clone(), value.clone()));
         }
 
-        let fresh = scenario::fresh(&pairs).map_err(|error| error.text(Language::ENGLISH))?;
+        let fresh =
+            scenario::fresh_cluster(&pairs).map_err(|error| error.text(Language::ENGLISH))?;
         Ok(run_of_script(fresh.script))
     }
 }
@@ -101,7 +102,7 @@ fn open_link(link: &str) -> Result<InitialRun, String> {
     let opened = opened.map_err(|error| error.text(Language::ENGLISH))?;
 
     match opened.run {
-        Run::Greeting => Err(format!("expected a link, found \"{link}\"")),
+        Run::Default => Err(format!("expected a link, found \"{link}\"")),
         Run::Lesson(lesson) => parse_scenario(lesson.text),
         Run::Fresh(fresh) => Ok(run_of_script(fresh.script)),
         Run::Link(link) => Ok(InitialRun::Link(link)),

@@ -88,7 +88,7 @@ impl Playground {
     fn of_scenario(scenario: Scenario, language: Language) -> Self {
         let mut playback = Playback::new(scenario.script.clone());
         // This performs the actions at time 0.
-        playback.leap_to(Time::ZERO);
+        playback.seek_at_once(Time::ZERO);
         Self { timeline: playback.into_timeline(), scenario, language, differs: false }
     }
 
@@ -100,7 +100,7 @@ impl Playground {
         let Opened { mut playback, notice, .. } = Playback::open(Run::Link(Box::new(link)));
 
         // Opening replays only a part of a long run, and the digest is compared at the link's moment.
-        let notice = if notice.is_some() { notice } else { playback.arrive() };
+        let notice = if notice.is_some() { notice } else { playback.finish_seek() };
         let differs = matches!(notice, Some(RunNotice::RunDiffers { .. }));
         Self { timeline: playback.into_timeline(), scenario, language, differs }
     }

@@ -1,19 +1,19 @@
 //! A run or the log of another cluster, at a moment.
 //!
-//! [`Playback::open`] opens whatever [`scenario::open`] reads, [`Playback::go`] moves in time,
-//! [`Playback::act`] does something to the cluster, and [`Playback::shown`] gives the state as plain
+//! [`Playback::open`] opens whatever [`scenario::open`] reads, [`Playback::seek`] moves in time,
+//! [`Playback::act`] does something to the cluster, and [`Playback::observed`] gives the state as plain
 //! values. [`Playback::link`] and [`Playback::scenario`] give the run back. The page, pictures, books
 //! and the command line all open their runs here.
 //!
 //! # Layout
 //!
 //! Its folders, from the top layer down: `update`, `messages` (sentences, also those about tables
-//! and searches, which the CLI shares), `playback` and `shown`, `state`, `health` and
+//! and searches, which the CLI shares), `playback` and `observed`, `state`, `health` and
 //! `failover`.
 //!
 //! # Invariants
 //!
-//! - Panels read `Observed`, which both runs and imported logs provide. Data that only the
+//! - Panels read `ObservedCluster`, which both runs and imported logs provide. Data that only the
 //!   simulator has is an `Option`, so the compiler enforces this.
 //! - A run's visit, link and text all open the same run (`crates/view/tests/suite/store`).
 //! - Nothing here depends on a page, a browser or a clock.
@@ -23,8 +23,8 @@ pub mod failover;
 mod health;
 pub mod messages;
 mod notice;
+mod observed;
 mod playback;
-mod shown;
 mod state;
 mod update;
 
@@ -34,14 +34,14 @@ pub use health::{
     founder, is_cut_off, removed_servers,
 };
 pub use notice::{RunNotice, refusal};
+pub use observed::{ObservedCluster, ObservedServer, UnknownValues};
 pub use playback::Playback;
-pub use shown::{Gaps, Observed, Seen};
 pub use state::explanation::Explanation;
-pub use state::lesson::{Answered, Lesson, Passage};
+pub use state::lesson::{GivenAnswer, Lesson, Passage};
 pub use state::log::{OpenLog, Position, record_of};
+pub use state::log_stream::{Chunk, LogStream, is_tar};
 pub use state::pair::Pair;
-pub use state::reading::{Chunk, Reading, is_tar};
-pub use update::actions::Done;
+pub use update::actions::ActionResult;
 pub use update::lesson::{Next, is_harmful};
 pub use update::open::{GREETING_SEED, Opened, Opening};
 pub use update::replay::Correction;

@@ -6,7 +6,7 @@ use crate::state::lesson::Lesson;
 use crate::state::log::OpenLog;
 use crate::state::pair::Pair;
 use crate::state::seek_target::SeekTarget;
-use crate::state::undo::Deeds;
+use crate::state::undo::UndoStack;
 use scenario::link::{LinkError, ShareLink};
 use scenario::{Moment, Pin, Scenario};
 use sim::{BranchId, CausalChain, History, Script, SortedMap, Time, Timeline};
@@ -20,19 +20,19 @@ pub struct Playback {
     pub(crate) log: Option<OpenLog>,
     pub(crate) pair: Option<Pair>,
     /// The branch that a comparison made and that has no name yet.
-    pub(crate) unnamed: Option<BranchId>,
+    pub(crate) unnamed_branch: Option<BranchId>,
     /// The destination, while it is too far away to be reached at once.
     pub(crate) heading: Option<SeekTarget>,
     pub(crate) lesson: Option<Lesson>,
     /// The branch that the lesson's notes are about.
-    pub(crate) home: BranchId,
+    pub(crate) lesson_branch: BranchId,
     /// The notes that other branches show; none for a branch that shows no notes.
-    pub(crate) shelved: SortedMap<BranchId, Option<Lesson>>,
+    pub(crate) other_lessons: SortedMap<BranchId, Option<Lesson>>,
     /// The pins that the user chose, with the moment of the `pin` line that they replace.
     pub(crate) pins: Option<(Option<Moment>, Vec<Pin>)>,
     pub(crate) explanation: Explanation,
     pub(crate) names: SortedMap<BranchId, String>,
-    pub(crate) undo_stack: Deeds,
+    pub(crate) undo_stack: UndoStack,
 }
 
 impl Playback {
@@ -47,15 +47,15 @@ impl Playback {
             timeline,
             log: None,
             pair: None,
-            unnamed: None,
+            unnamed_branch: None,
             heading: None,
             lesson: None,
-            home: BranchId::default(),
-            shelved: SortedMap::new(),
+            lesson_branch: BranchId::default(),
+            other_lessons: SortedMap::new(),
             pins: None,
             explanation: Explanation::default(),
             names: SortedMap::new(),
-            undo_stack: Deeds::default(),
+            undo_stack: UndoStack::default(),
         }
     }
 
@@ -192,7 +192,7 @@ impl Playback {
                 && lesson.is_second_run_at(*place) != Some(!is_second_run)
         });
         let place = last.unwrap_or(0);
-        let is_shown = notes.get(place)?.moment.at == notes.get(lesson.place)?.moment.at;
+        let is_shown = notes.get(place)?.moment.at == notes.get(lesson.note_index)?.moment.at;
         if is_shown { None } else { Some(place) }
     }
 
@@ -208,8 +208,8 @@ impl Playback {
     /// # Errors
     /// What of it no link can hold.
     pub fn link(&self) -> Result<String, LinkError> {
-        let (branch, world) = self.own_run();
-        let mut lesson = self.shared_lesson().map(|lesson| lesson.reading());
+        let (branch, world) = self.user_run();
+        let mut lesson = self.shared_lesson().map(|lesson| lesson.position());
         if let Some(reading) = &mut lesson
             && self.link_follows_notes()
             && let Some(place) = self.other_note_at(world.now())
@@ -238,7 +238,7 @@ impl Playback {
     /// run only.
     #[must_use]
     pub fn scenario(&self) -> Scenario {
-        let (branch, _) = self.own_run();
+        let (branch, _) = self.user_run();
         let script = branch.script().clone();
         match self.shared_lesson().as_deref() {
             Some(lesson) if lesson.name.is_none() || !self.lesson_is_left() => {
@@ -291,7 +291,7 @@ impl Playback {
     #[must_use]
     pub fn judged_scenario(&self) -> Scenario {
         let script = self.timeline.branch().script().clone();
-        match self.lesson.as_ref().and_then(|lesson| self.on_own_branch(Cow::Borrowed(lesson))) {
+        match self.lesson.as_ref().and_then(|lesson| self.on_user_branch(Cow::Borrowed(lesson))) {
             Some(lesson) => Scenario { script, ..lesson.scenario.clone() },
             None => self.scenario(),
         }

@@ -107,7 +107,7 @@ fn check_source(source: &Source, server: Option<&Server>) -> Checked {
         Ok(examined) => Checked {
             name: source.name.clone(),
             result: Ok(examined.failures),
-            expectations: examined.scenario.expects.len(),
+            expectations: examined.scenario.expectations.len(),
             took: start.elapsed(),
             warnings: examined.warnings,
             tested: user_server::implementation_name(examined.server.as_ref()),

@@ -14,7 +14,7 @@ use finding::Finding;
 use raft::{Rule, RuleSet};
 use scenario::Language;
 use sim::{Action, Property, Settings};
-use sim_search::{FaultMix, Wanted};
+use sim_search::{FaultMix, SearchSpec};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
@@ -50,8 +50,8 @@ pub(crate) fn find(args: &Find) -> Result<ExitCode> {
     }
 
     if args.exhaustive {
-        let wanted = search_target(args, script.as_ref().map(|script| script.settings))?;
-        return exhaustive::find(args, &wanted, script, user_server.is_some());
+        let spec = search_target(args, script.as_ref().map(|script| script.settings))?;
+        return exhaustive::find(args, &spec, script, user_server.is_some());
     }
 
     // The session keeps the user's program loaded until the search ends.
@@ -69,16 +69,16 @@ pub(crate) fn find(args: &Find) -> Result<ExitCode> {
         script.settings.start = sim::InitialLogs::default();
     }
 
-    let mut wanted = search_target(args, script.as_ref().map(|script| script.settings))?;
-    check_initial_logs(&wanted.settings)?;
+    let mut spec = search_target(args, script.as_ref().map(|script| script.settings))?;
+    check_initial_logs(&spec.settings)?;
 
-    wanted.settings.user_servers = session.as_ref().map(|session| session.program());
+    spec.settings.user_servers = session.as_ref().map(|session| session.program());
     if let Some(script) = &mut script {
-        script.settings.user_servers = wanted.settings.user_servers;
+        script.settings.user_servers = spec.settings.user_servers;
     }
 
     let campaign = Campaign {
-        wanted,
+        spec,
         // The scenario's actions count only with `--at`.
         continues_from: script.zip(args.at),
         time_limit: match args.records {
@@ -173,7 +173,7 @@ fn search(
         None => {
             campaign.time_limit = campaign.time_limit.saturating_sub(start.elapsed());
             let result = campaign.run(|found| {
-                let finding = Finding::of(found.clone(), server, campaign.wanted.property)?;
+                let finding = Finding::of(found.clone(), server, campaign.spec.property)?;
                 announce(args, &finding, start.elapsed(), code)?;
                 shortest = Some(finding);
                 Ok(())
@@ -208,7 +208,7 @@ fn announce(args: &Find, finding: &Finding, elapsed: Duration, code: &str) -> Re
 }
 
 /// The subject of the search: these settings, or any settings.
-fn search_target(args: &Find, given: Option<Settings>) -> Result<Wanted> {
+fn search_target(args: &Find, given: Option<Settings>) -> Result<SearchSpec> {
     let mut settings = given.unwrap_or_default();
     // Only a run that is continued keeps its revision of the simulator.
     if args.at.is_none() {
@@ -227,7 +227,7 @@ fn search_target(args: &Find, given: Option<Settings>) -> Result<Wanted> {
     for (fault, frequency) in &args.faults {
         mix = mix.with(*fault, *frequency);
     }
-    Ok(Wanted { settings, property, varies_settings: given.is_none(), mix })
+    Ok(SearchSpec { settings, property, varies_settings: given.is_none(), mix })
 }
 
 fn parse_rule(id: &str) -> Result<Rule> {
@@ -254,14 +254,14 @@ fn parse_property(id: &str) -> Result<Property> {
 fn search_without_each_rule(campaign: &Campaign) -> Result<ExitCode> {
     print(&report::table_head())?;
     for rule in Rule::ALL.iter().copied().filter(|rule| rule.can_be_off()) {
-        let mut wanted = campaign.wanted;
-        wanted.settings.raft.off = RuleSet::NONE.with(rule);
+        let mut spec = campaign.spec;
+        spec.settings.raft.off = RuleSet::NONE.with(rule);
 
         let mut results = Vec::new();
         for round in 0..SEARCHES_PER_RULE {
             let seed = campaign.seed.wrapping_add(round * SEED_STRIDE);
             // The findings are not announced one by one.
-            results.push(Campaign { wanted, seed, ..campaign.clone() }.run(|_| Ok(()))?);
+            results.push(Campaign { spec, seed, ..campaign.clone() }.run(|_| Ok(()))?);
         }
         print(&report::row(rule, &mut results))?;
     }

@@ -89,7 +89,7 @@ impl Source {
     pub(crate) fn open(&self) -> Result<OpenedRun> {
         match scenario::open(&self.bytes) {
             // The addresses in a log pass for a link without a run.
-            Ok(OpenedRun { run: Run::Greeting, .. }) | Err(_) if self.is_log() => Err(format!(
+            Ok(OpenedRun { run: Run::Default, .. }) | Err(_) if self.is_log() => Err(format!(
                 "{0}: expected a run, found a log; `raft-lab show {0}` reads it",
                 self.name
             )),
@@ -108,7 +108,7 @@ impl Source {
         match opened.run {
             Run::Scenario(scenario) => Ok(*scenario),
             Run::Lesson(lesson) => scenario::parse(lesson.text).map_err(|why| why.to_string()),
-            Run::Greeting => Err(format!("{}: expected a run, found an empty text", self.name)),
+            Run::Default => Err(format!("{}: expected a run, found an empty text", self.name)),
             Run::Fresh(_) | Run::Link(_) => Ok(open_at_moment(opened.run)?.scenario()),
         }
     }
@@ -145,7 +145,7 @@ fn resembles_link(argument: &str) -> bool {
 /// The run, played to its moment.
 pub(crate) fn open_at_moment(run: Run) -> Result<Playback> {
     let Opened { mut playback, notice, .. } = Playback::open(run);
-    match notice.or_else(|| playback.arrive()) {
+    match notice.or_else(|| playback.finish_seek()) {
         Some(notice) => Err(notice.text(Language::ENGLISH)),
         None => Ok(playback),
     }

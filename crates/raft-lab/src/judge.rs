@@ -5,7 +5,7 @@ use crate::user_server::Server;
 use crate::{Result, blame, user_server};
 use scenario::limits::MAX_RECORDS;
 use scenario::{
-    CHECKED_MOVES, Claim, Language, LineWarning, Played, Proof, Scenario, Solutions, Warning,
+    CHECKED_MOVES, Claim, Language, LineWarning, Played, Scenario, Solutions, SolvedLevel, Warning,
     blind_spot, has_expectation_for, line_warnings,
 };
 use sim::{Property, World};
@@ -149,7 +149,7 @@ pub(crate) fn examine(
         && matches!(judgement.outcome, Outcome::Stopped { .. })
     {
         until_exception =
-            Some(Scenario { end: judgement.at.0, expects: Vec::new(), ..scenario.clone() });
+            Some(Scenario { end: judgement.at.0, expectations: Vec::new(), ..scenario.clone() });
     }
     let played = user_server::with_server(
         server.as_ref(),
@@ -173,9 +173,9 @@ pub(crate) fn examine(
     }));
 
     let solutions = user_server::with_server(server.as_ref(), &scenario, Solutions::of)?;
-    remarks.extend(solutions.iter().flat_map(Solutions::remarks));
-    if let Ok(proof) = Proof::of(&scenario, CHECKED_MOVES) {
-        remarks.push(proof.remark());
+    remarks.extend(solutions.iter().flat_map(Solutions::summary));
+    if let Ok(proof) = SolvedLevel::of(&scenario, CHECKED_MOVES) {
+        remarks.push(proof.summary());
     }
     let violations = match &solutions {
         Some(solutions) => unexpected_in_wins(&scenario, solutions, language),
@@ -206,7 +206,7 @@ impl Examined {
             return;
         };
         let expects_violation =
-            scenario.expects.iter().any(|expect| matches!(expect.claim, Claim::Violates(..)));
+            scenario.expectations.iter().any(|expect| matches!(expect.claim, Claim::Violates(..)));
         let replaces_program = is_server_given && !scenario.program.is_empty();
 
         match judgement.outcome {
@@ -302,7 +302,7 @@ fn failed_expectations(scenario: &Scenario, played: &Played) -> Vec<Failed> {
         }
     }
 
-    if !played.is_whole {
+    if !played.is_complete {
         let expected = format!("its end, {}", scenario.end);
         let found = format!(
             "the limit of {} events was reached at {}; shorten the run",

@@ -37,7 +37,7 @@ pub(crate) fn fragment(run: &str) -> Result<String> {
     let opened = Source::read_and_warn(run)?.open()?;
     Ok(match &opened.run {
         Run::Lesson(lesson) => format!("lesson/{}", lesson.name),
-        Run::Greeting => String::new(),
+        Run::Default => String::new(),
         Run::Fresh(_) | Run::Link(_) | Run::Scenario(_) => {
             let link = input::open_at_moment(opened.run)?.link();
             link.map_err(|error| scenario::explain_link_error(&error, Language::ENGLISH))?
@@ -51,7 +51,7 @@ fn fragment_at(run: &str, moment: Moment) -> Result<String> {
     let at = moment.time_in(&opened)?;
 
     let mut playback = input::open_at_moment(opened.run)?;
-    if let Some(notice) = playback.go(Destination::Time(at)).or_else(|| playback.arrive()) {
+    if let Some(notice) = playback.seek(Destination::Time(at)).or_else(|| playback.finish_seek()) {
         return Err(notice.text(Language::ENGLISH));
     }
     playback.show_note_at(at);
@@ -62,7 +62,7 @@ pub(crate) fn text(args: &Text) -> Result<ExitCode> {
     let source = Source::read_and_warn(&args.run)?;
     let text = match source.open()?.run {
         Run::Lesson(lesson) => lesson.text.to_owned(),
-        Run::Greeting | Run::Fresh(_) | Run::Link(_) | Run::Scenario(_) => {
+        Run::Default | Run::Fresh(_) | Run::Link(_) | Run::Scenario(_) => {
             scenario::print(&source.scenario()?)
         }
     };

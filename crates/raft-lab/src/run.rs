@@ -57,7 +57,7 @@ fn print_text(
     let title = if title.is_empty() { String::new() } else { format!("{title}\n\n") };
 
     // Only a finished run of the built-in Raft can be played ahead for a forecast.
-    let (forecast, history) = if played.is_whole && server.is_none() {
+    let (forecast, history) = if played.is_complete && server.is_none() {
         let playback = replay(source, played)?;
         let origin = playback.forecast_origin();
         let forecast = origin.and_then(|origin| Forecast::at(playback.timeline(), origin));
@@ -97,8 +97,8 @@ fn print_text(
 fn replay(source: &Source, played: &Played) -> Result<Playback> {
     let mut playback = Playback::open(source.open()?.run).playback;
     playback.end_comparison();
-    playback.go(Destination::Time(played.world.now()));
-    playback.arrive();
+    playback.seek(Destination::Time(played.world.now()));
+    playback.finish_seek();
     Ok(playback)
 }
 

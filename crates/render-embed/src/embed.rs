@@ -71,7 +71,7 @@ fn warnings(text: &str, src: &str) -> Vec<Error> {
 
     // A reader would meet an unwinnable task, or a false closing sentence.
     if let Ok(scenario) = scenario::parse(text)
-        && (scenario.is_operated() || scenario.is_puzzle())
+        && (scenario.is_interactive() || scenario.is_puzzle())
     {
         for failure in scenario::check(&scenario) {
             let why = format!("expected {}, found {}", failure.expected, failure.found);

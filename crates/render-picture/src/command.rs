@@ -194,7 +194,7 @@ fn render(args: &Arguments) -> Result<Vec<u8>, String> {
     // A scenario's text is its whole run; a link is a moment.
     let whole = match &opened.run {
         Run::Scenario(scenario) if args.text => Some(scenario.end),
-        Run::Greeting | Run::Lesson(_) | Run::Fresh(_) | Run::Link(_) | Run::Scenario(_) => None,
+        Run::Default | Run::Lesson(_) | Run::Fresh(_) | Run::Link(_) | Run::Scenario(_) => None,
     };
     let to = args.to.map(|moment| moment.time_in(&opened)).transpose()?;
     let end = args.mermaid.map(|(_, end)| end).or(to).or(whole);

@@ -327,7 +327,7 @@ fn spare_height(store: &Store, chrome: &Chrome, has_stage: bool, is_narrow: bool
     let has_buttons = has_ring && !embed.is_readonly;
     let has_note = has(Panel::Tab(Tab::Lesson));
     let has_question = LessonPanel::of(store).is_some_and(|it| it.question.is_some());
-    let server_count = store.playback().shown().servers.len();
+    let server_count = store.playback().observed().servers.len();
     // For a wide and for a narrow player.
     let parts = [
         (true, [-44.0, -10.0]),

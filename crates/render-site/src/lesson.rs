@@ -53,7 +53,7 @@ impl Lesson {
     }
 
     pub(crate) fn own(mut scenario: Scenario) -> Self {
-        let task = if scenario.is_operated() { Some(address(&scenario)) } else { None };
+        let task = if scenario.is_interactive() { Some(address(&scenario)) } else { None };
         for goal in &mut scenario.teaching.goals {
             goal.buttons.clear();
             goal.wrong_choices.clear();

@@ -4,7 +4,7 @@
 //! Editors, mail programs and chats change what they pass on: they encode signs, add quotation marks
 //! or a full stop, and break lines. What can still have only one meaning is read as that.
 
-use crate::format::parameters::{Fresh, ParameterError, parameters};
+use crate::format::parameters::{FreshCluster, ParameterError, parameters};
 use crate::format::parse::{ParseErrors, line_keywords, parse_all, parse_built_in};
 use crate::language::Language;
 use crate::library::lessons::{self, Lesson};
@@ -27,7 +27,7 @@ pub struct OpenedRun {
     /// The run.
     pub run: Run,
     /// The words behind `;`: servers, tabs and tools that a shared link shows.
-    pub shown: Vec<String>,
+    pub view_options: Vec<String>,
     /// The text of a scenario, if that was opened.
     pub text: Option<String>,
 }
@@ -36,11 +36,11 @@ pub struct OpenedRun {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Run {
     /// The default cluster, if the input names no run.
-    Greeting,
+    Default,
     /// A lesson, from its beginning.
     Lesson(&'static Lesson),
     /// A fresh cluster of these settings.
-    Fresh(Box<Fresh>),
+    Fresh(Box<FreshCluster>),
     /// A moment of a shared run.
     Link(Box<ShareLink>),
     /// A scenario's text.
@@ -121,28 +121,28 @@ pub fn open_built_in(bytes: &[u8]) -> Result<OpenedRun, OpenError> {
 /// The scenario of a run that is a puzzle, as text or in a share link.
 #[must_use]
 pub fn puzzle_in(run: Run) -> Option<Scenario> {
-    own_scenario(run).filter(Scenario::is_puzzle)
+    embedded_scenario(run).filter(Scenario::is_puzzle)
 }
 
 /// True if a run is a task with buttons, as text or in a share link that leads no further than its goal.
 #[must_use]
 pub fn is_task(run: Run) -> bool {
     let time = if let Run::Link(link) = &run { link.moment.time } else { sim::Time::ZERO };
-    let Some(scenario) = own_scenario(run) else { return false };
+    let Some(scenario) = embedded_scenario(run) else { return false };
 
     let is_ahead = scenario.teaching.goals.iter().all(|goal| time <= goal.moment.at);
-    scenario.is_operated() && scenario.program.is_empty() && is_ahead
+    scenario.is_interactive() && scenario.program.is_empty() && is_ahead
 }
 
 /// The scenario that a run brings with it, as text or in a share link.
-fn own_scenario(run: Run) -> Option<Scenario> {
+fn embedded_scenario(run: Run) -> Option<Scenario> {
     match run {
         Run::Scenario(scenario) => Some(*scenario),
         Run::Link(link) => {
             let texts = parse_built_in(&link.lesson?.text).ok()?;
             Some(Scenario { script: link.script, ..texts })
         }
-        Run::Greeting | Run::Lesson(_) | Run::Fresh(_) => None,
+        Run::Default | Run::Lesson(_) | Run::Fresh(_) => None,
     }
 }
 
@@ -173,7 +173,7 @@ fn open_with(bytes: &[u8], parse: Parser) -> Result<OpenedRun, OpenError> {
 fn open_scenario(text: &str, parse: Parser) -> Result<OpenedRun, OpenError> {
     let scenario = parse(text).map_err(|errors| OpenError::Scenario(Box::new(errors)))?;
     let run = Run::Scenario(Box::new(scenario));
-    Ok(OpenedRun { run, shown: Vec::new(), text: Some(text.to_owned()) })
+    Ok(OpenedRun { run, view_options: Vec::new(), text: Some(text.to_owned()) })
 }
 
 /// Opens a fragment, or an address with one.
@@ -189,7 +189,7 @@ fn open_address(text: &str, parse: Parser) -> Result<OpenedRun, OpenError> {
     let fragment = fragment.replace("&amp;", "&");
     let (run, shown) = fragment.split_once(';').unwrap_or((&fragment, ""));
     let shown = shown.split(';').filter(|word| !word.is_empty()).map(trim_view_option).collect();
-    Ok(OpenedRun { run: run_of_fragment(run)?, shown, text: None })
+    Ok(OpenedRun { run: run_of_fragment(run)?, view_options: shown, text: None })
 }
 
 /// Opens a percent-encoded scenario, which view options may follow.
@@ -205,7 +205,7 @@ fn open_inline_scenario(mut text: &str, parse: Parser) -> Result<OpenedRun, Open
     // If the whole fragment was encoded, `clean_fragment` has decoded the text already.
     let is_decoded = text.contains(char::is_whitespace) && !text.contains("%20");
     let text = if is_decoded { text.replace("%25", "%") } else { unescaped(text) };
-    Ok(OpenedRun { shown, ..open_scenario(&text, parse)? })
+    Ok(OpenedRun { view_options: shown, ..open_scenario(&text, parse)? })
 }
 
 /// True if an address may end before this character. Mail programs and networks add parameters of their own, and
@@ -289,7 +289,7 @@ const LAB: &str = "lab";
 /// Opens a fragment without its options: a lesson's name, parameters or a share link.
 fn run_of_fragment(run: &str) -> Result<Run, OpenError> {
     if run.is_empty() || run == LAB {
-        return Ok(Run::Greeting);
+        return Ok(Run::Default);
     }
     if let Some(lesson) = lessons::find(run.strip_prefix("lesson/").unwrap_or(run)) {
         return Ok(Run::Lesson(lesson));
@@ -298,7 +298,7 @@ fn run_of_fragment(run: &str) -> Result<Run, OpenError> {
     // The address may be followed by markup or by the rest of a sentence.
     if let Some((before, _)) = run.split_once(ends_address)
         && !before.is_empty()
-        && let Ok(run @ (Run::Greeting | Run::Lesson(_) | Run::Link(_))) = run_of_fragment(before)
+        && let Ok(run @ (Run::Default | Run::Lesson(_) | Run::Link(_))) = run_of_fragment(before)
     {
         return Ok(run);
     }

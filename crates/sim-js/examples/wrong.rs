@@ -8,7 +8,7 @@ mod bugs;
 
 use sim::Script;
 use sim_js::{Judgement, Session, first_failure, judge};
-use sim_search::{FaultMix, MAX_RECORDS, Search, Wanted};
+use sim_search::{FaultMix, MAX_RECORDS, Search, SearchSpec};
 use std::time::Instant;
 
 const MAX_CLUSTERS: u64 = 10_000;
@@ -20,9 +20,9 @@ fn search(code: &str, seed: u64) -> Option<(u64, Judgement)> {
     }
     let session = Session::new(code).ok()?;
     let settings = session.script(&Script::default()).settings;
-    let wanted =
-        Wanted { settings, property: None, varies_settings: true, mix: FaultMix::default() };
-    let mut search = Search::new(wanted, seed);
+    let spec =
+        SearchSpec { settings, property: None, varies_settings: true, mix: FaultMix::default() };
+    let mut search = Search::new(spec, seed);
     let clusters = (1..=MAX_CLUSTERS).find(|_| search.advance(1).is_shorter)?;
     let found = search.shortest()?;
     Some((clusters, judge(code, &found.script, found.at, MAX_RECORDS).ok()?))

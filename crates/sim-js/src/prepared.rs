@@ -6,7 +6,7 @@ use crate::js::script_error::ScriptError;
 use crate::judge::verdict::{Judgement, Outcome, judge};
 use scenario::Scenario;
 use sim::{Script, Time, Violation};
-use sim_search::{Failure, Found, MAX_RECORDS};
+use sim_search::{Counterexample, Failure, MAX_RECORDS};
 
 /// The number of records spent on shortening a run. It is fixed, so that every machine gets the same result.
 const SHRINK_BUDGET: u64 = 20_000;
@@ -56,9 +56,13 @@ fn shortened(
     at: Time,
 ) -> Result<FailedRun, ScriptError> {
     let session = Session::new(code)?;
-    let found =
-        Found { script: session.script(script), failure: Failure::Violation(violation), at };
-    let (Found { mut script, at: end, .. }, lengths) = sim_search::shrink(found, SHRINK_BUDGET);
+    let found = Counterexample {
+        script: session.script(script),
+        failure: Failure::Violation(violation),
+        at,
+    };
+    let (Counterexample { mut script, at: end, .. }, lengths) =
+        sim_search::shrink(found, SHRINK_BUDGET);
 
     // The session ends with this function, so the script must not refer to it.
     script.settings.user_servers = None;

@@ -6,7 +6,7 @@ use sim::{Run, Script, ServerAction, Time, Timeline};
 use sim_js::{
     COURSE, Judgement, Outcome, SERVER, Session, first_failure, judge, standalone_server,
 };
-use sim_search::{FaultMix, MAX_RECORDS, Search, Stall, Wanted};
+use sim_search::{FaultMix, MAX_RECORDS, Search, SearchSpec, Stall};
 use std::fs;
 
 fn files(folder: &str) -> Vec<(String, String)> {
@@ -66,9 +66,13 @@ fn the_search_accuses_no_correct_server() {
     for (name, code) in test_scale::sample(files("servers")) {
         let session = Session::new(&code).unwrap();
         let settings = session.script(&Script::default()).settings;
-        let wanted =
-            Wanted { settings, property: None, varies_settings: true, mix: FaultMix::default() };
-        let mut search = Search::new(wanted, name.len() as u64);
+        let spec = SearchSpec {
+            settings,
+            property: None,
+            varies_settings: true,
+            mix: FaultMix::default(),
+        };
+        let mut search = Search::new(spec, name.len() as u64);
         assert!(10 < search.advance(records).worlds, "{name}");
         assert_eq!(search.shortest(), None, "{name}");
     }

@@ -3,8 +3,8 @@
 //!     cargo bench -p sim-search
 
 use sim::{Settings, Time};
-use sim_search::history::{Effect, Operation, Verdict, judge};
-use sim_search::{FaultMix, Search, Wanted};
+use sim_search::history::{Effect, Operation, Verdict, check_key};
+use sim_search::{FaultMix, Search, SearchSpec};
 use std::time::Instant;
 
 /// The number of measurements, of which the median is printed.
@@ -21,9 +21,13 @@ fn main() {
     let rate = median(|| {
         seed += 1;
         let settings = Settings::default();
-        let wanted =
-            Wanted { settings, property: None, varies_settings: true, mix: FaultMix::default() };
-        let (mut search, begin) = (Search::new(wanted, seed), Instant::now());
+        let spec = SearchSpec {
+            settings,
+            property: None,
+            varies_settings: true,
+            mix: FaultMix::default(),
+        };
+        let (mut search, begin) = (Search::new(spec, seed), Instant::now());
         let progress = search.advance(2_000_000);
         u128::from(progress.worlds) * 1_000_000 / begin.elapsed().as_micros().max(1)
     });
@@ -31,7 +35,7 @@ fn main() {
     let operations: Vec<Operation> = (1..=100_000).map(put).collect();
     let took = median(|| {
         let begin = Instant::now();
-        assert_eq!(judge(&operations, 1_000), Verdict::Linearizable);
+        assert_eq!(check_key(&operations, 1_000), Verdict::Linearizable);
         begin.elapsed().as_millis()
     });
     println!("{took} ms for a history of 100,000 operations with distinct values");
@@ -41,5 +45,5 @@ fn main() {
 fn put(request: u64) -> Operation {
     let (begin, end) = (Time(10 * request), Some(Time(10 * request + 15)));
     let effect = Effect::Put(request.to_string());
-    Operation { request, begin, end, effect, answer: None, place: Some(request) }
+    Operation { request, begin, end, effect, answer: None, index: Some(request) }
 }

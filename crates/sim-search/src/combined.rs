@@ -8,7 +8,7 @@ use crate::exhaustive::replay::Example;
 use crate::exhaustive::search::{Answer, Exhaustive, Plan, Report};
 use crate::exhaustive::start::{Obstacle, meaningless_question, obstacle};
 use crate::faults::{Fault, FaultMix, Frequency};
-use crate::judge::{MAX_RECORDS, Played, Wanted};
+use crate::judge::{MAX_RECORDS, SearchSpec, SearchWork};
 use crate::random::attempt::Attempt;
 use crate::random::generator::Generator;
 use crate::random::theme::Theme;
@@ -29,7 +29,7 @@ const SHRINK_RECORDS: u64 = 500_000;
 pub struct Combined {
     /// Each is none if it cannot search this moment, or has ended.
     exhaustive: Option<Exhaustive>,
-    random: Option<(Generator, Played)>,
+    random: Option<(Generator, SearchWork)>,
     turns: u32,
     report: Report,
 }
@@ -66,14 +66,15 @@ fn mix(timeline: &Timeline) -> FaultMix {
 }
 
 /// The generator of random runs from the current moment, and its counters; none if the run is too long.
-fn random_search(timeline: &Timeline, goal: Goal) -> Option<(Generator, Played)> {
+fn random_search(timeline: &Timeline, goal: Goal) -> Option<(Generator, SearchWork)> {
     let target = Target::new(goal, timeline.world());
     let begin = Attempt::towards(timeline.script_so_far(), timeline.now(), target)?;
-    let played = Played { max_records: begin.max_records, target: Some(target), ..Played::NONE };
+    let played =
+        SearchWork { max_records: begin.max_records, target: Some(target), ..SearchWork::NONE };
 
     let settings = *timeline.world().settings();
-    let wanted = Wanted { settings, property: None, varies_settings: false, mix: mix(timeline) };
-    let mut generator = Generator::new(wanted, 1);
+    let spec = SearchSpec { settings, property: None, varies_settings: false, mix: mix(timeline) };
+    let mut generator = Generator::new(spec, 1);
     generator.begin = Some(begin);
     Some((generator, played))
 }

@@ -11,7 +11,7 @@ use sim::{
 
 /// The subject of a search.
 #[derive(Clone, Copy, Debug)]
-pub struct Wanted {
+pub struct SearchSpec {
     /// The settings, with the rules that are off.
     pub settings: Settings,
     /// The property to violate, or `None` for any failure.
@@ -24,7 +24,7 @@ pub struct Wanted {
 
 /// A run that fails.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Found {
+pub struct Counterexample {
     /// The script.
     pub script: Script,
     /// The failure.
@@ -69,7 +69,7 @@ const AGREEMENT_TIMEOUTS: u64 = 25;
 
 /// The work done so far. A search is cut into slices by its records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Played {
+pub(crate) struct SearchWork {
     pub(crate) worlds: u64,
     pub(crate) records: u64,
     /// The limit for a single run.
@@ -78,7 +78,7 @@ pub(crate) struct Played {
     pub(crate) target: Option<Target>,
 }
 
-impl Played {
+impl SearchWork {
     pub(crate) const NONE: Self =
         Self { worlds: 0, records: 0, max_records: MAX_RECORDS, target: None };
 
@@ -192,7 +192,7 @@ impl Played {
     }
 
     /// True if the same run does not fail with all rules on.
-    pub(crate) fn is_safe_with_rules(&mut self, found: &Found) -> bool {
+    pub(crate) fn is_safe_with_rules(&mut self, found: &Counterexample) -> bool {
         if self.target.is_some() || keeps_all_rules(&found.script) {
             return true;
         }
@@ -211,7 +211,7 @@ impl Played {
     ///
     /// With all rules enabled, a safety violation must not occur under other seeds. A lack of progress has many
     /// causes, so it must only be much rarer. The failure of a user server counts even if it needs this very seed.
-    pub(crate) fn is_attributable(&mut self, found: &Found) -> bool {
+    pub(crate) fn is_attributable(&mut self, found: &Counterexample) -> bool {
         if keeps_all_rules(&found.script) || found.script.settings.user_servers.is_some() {
             return true;
         }
@@ -226,7 +226,7 @@ impl Played {
     }
 
     /// The number of other seeds under which a script fails as the found run does.
-    fn count_failures(&mut self, script: &Script, found: &Found) -> usize {
+    fn count_failures(&mut self, script: &Script, found: &Counterexample) -> usize {
         let end = found.at + Duration::ms(100);
         let mut count = 0;
         for offset in 1..=CONTROL_SEEDS {

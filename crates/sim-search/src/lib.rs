@@ -16,7 +16,7 @@
 //! println!("{:?} after {} actions", found.failure, found.script.acts.len());
 //! ```
 //!
-//! [`Wanted`] says what to look for, and which settings and faults may be tried. The rules are those of
+//! [`SearchSpec`] says what to look for, and which settings and faults may be tried. The rules are those of
 //! the package `raft-core`, which this example imports as `raft`.
 //!
 //! [`Search::advance`] plays random clusters, and shortens each run that fails. Call it again if
@@ -76,19 +76,19 @@ pub mod history {
 }
 
 pub use combined::{Combined, refusal};
+pub use exhaustive::bound_schedule::{Requirement, requirement, small_cluster};
 pub use exhaustive::bounds::{Bound, Bounds};
 pub use exhaustive::goal::Goal;
-pub use exhaustive::ladder::{Requirement, requirement, small_cluster};
 pub use exhaustive::model::{Model, State, Step};
 pub use exhaustive::pass::{Pass, Status};
 pub use exhaustive::reductions::Reductions;
 pub use exhaustive::replay::Example;
-pub use exhaustive::search::{Answer, Exhaustive, Halt, Plan, Report};
+pub use exhaustive::search::{Answer, Exhaustive, Plan, Report, StopReason};
 pub use exhaustive::start::{Obstacle, Start, obstacle};
 pub use faults::{Fault, FaultMix, Frequency};
-pub use judge::{Failure, Found, MAX_RECORDS, Wanted, is_limit};
+pub use judge::{Counterexample, Failure, MAX_RECORDS, SearchSpec, is_limit};
 pub use liveness::{Liveness, LivenessWatch, Stall};
-pub use random::coverage::Reached;
+pub use random::coverage::RuleCoverage;
 pub use random::search::{Phase, Progress, Search, half_shortened, is_at_limit, run_length};
 pub use shrink::effect::{Effect, effects};
 pub use shrink::shrink;

@@ -17,7 +17,7 @@ use sim::{
 pub struct Operation {
     /// The number of the request.
     pub request: u64,
-    /// The moment of the request. Only the order of moments counts, so [`judge_all`] gives the numbers of
+    /// The moment of the request. Only the order of moments counts, so [`check_all`] gives the numbers of
     /// records, which also order what happens in one microsecond.
     pub begin: Time,
     /// The moment of the answer, if there was one.
@@ -27,7 +27,7 @@ pub struct Operation {
     /// The answer; none if it is unknown, or says nothing of the value.
     pub answer: Option<Answer>,
     /// The position in the log. It only suggests the first order to try.
-    pub place: Option<u64>,
+    pub index: Option<u64>,
 }
 
 /// The effect of an operation.
@@ -51,7 +51,7 @@ pub enum Answer {
     /// The value, if the key has one. An append returns the value after it.
     Value(Option<String>),
     /// True if the key was there, or had the expected value.
-    Was(bool),
+    Previous(bool),
 }
 
 /// The judgement of a history.
@@ -88,7 +88,7 @@ impl Operation {
             None => true,
             Some(Answer::Value(seen)) if matches!(self.effect, Effect::Append(_)) => *seen == next,
             Some(Answer::Value(seen)) => seen == value,
-            Some(Answer::Was(seen)) => *seen == succeeded,
+            Some(Answer::Previous(seen)) => *seen == succeeded,
         };
         if fits { Some(next) } else { None }
     }
@@ -96,7 +96,7 @@ impl Operation {
 
 /// Checks the operations on one key, with at most `steps` steps of search.
 #[must_use]
-pub fn judge(operations: &[Operation], steps: usize) -> Verdict {
+pub fn check_key(operations: &[Operation], steps: usize) -> Verdict {
     if log_explains(operations) {
         return Verdict::Linearizable;
     }
@@ -110,12 +110,12 @@ pub fn judge(operations: &[Operation], steps: usize) -> Verdict {
 /// True if the order of the log explains all answers, which is the usual case.
 fn log_explains(operations: &[Operation]) -> bool {
     let mut placed: Vec<&Operation> =
-        operations.iter().filter(|operation| operation.place.is_some()).collect();
-    if operations.iter().any(|operation| operation.place.is_none() && operation.end.is_some()) {
+        operations.iter().filter(|operation| operation.index.is_some()).collect();
+    if operations.iter().any(|operation| operation.index.is_none() && operation.end.is_some()) {
         return false;
     }
 
-    placed.sort_by_key(|operation| (operation.place, operation.begin));
+    placed.sort_by_key(|operation| (operation.index, operation.begin));
     let mut order = Order::default();
 
     // A read returns the value at the time when it is served, which can be that of a later place than its own.
@@ -219,11 +219,11 @@ fn known_at(operations: &[Operation], now: Time) -> Vec<Operation> {
 
 /// Judges what all clients of this cluster saw: the first key that is not linearizable decides.
 #[must_use]
-pub fn judge_all(world: &World, steps: usize) -> Verdict {
+pub fn check_all(world: &World, steps: usize) -> Verdict {
     let Ok(keys) = by_key(world) else { return Verdict::Undecided };
     let mut verdict = Verdict::Linearizable;
     for operations in keys {
-        match judge(&operations, steps) {
+        match check_key(&operations, steps) {
             Verdict::Linearizable => {}
             Verdict::Undecided => verdict = Verdict::Undecided,
             impossible @ Verdict::Impossible(_) => return impossible,
@@ -237,7 +237,7 @@ pub fn judge_all(world: &World, steps: usize) -> Verdict {
 #[must_use]
 pub fn contradiction(world: &World, steps: usize) -> Vec<u64> {
     let keys = by_key(world).unwrap_or_default();
-    let mut impossible = keys.iter().filter_map(|operations| match judge(operations, steps) {
+    let mut impossible = keys.iter().filter_map(|operations| match check_key(operations, steps) {
         Verdict::Impossible(request) => Some((operations, request)),
         Verdict::Linearizable | Verdict::Undecided => None,
     });
@@ -275,7 +275,7 @@ pub fn contradiction(world: &World, steps: usize) -> Vec<u64> {
 }
 
 /// The operations of each key.
-fn by_key(world: &World) -> Result<Vec<Vec<Operation>>, SeveralKeys> {
+fn by_key(world: &World) -> Result<Vec<Vec<Operation>>, MultipleKeys> {
     let mut keys: SortedMap<String, Vec<Operation>> = SortedMap::new();
     for status in world.completed_from(0).chain(world.pending()) {
         if let Some((key, operation)) = operation(world, status)? {
@@ -325,20 +325,20 @@ fn initial_writes(world: &World, key: &str) -> Vec<Operation> {
             end: if was_committed_at_start { Some(Time::ZERO) } else { None },
             effect: Effect::Put(value),
             answer: None,
-            place: Some(place_of_write(position.index)),
+            index: Some(place_of_write(position.index)),
         });
     }
     writes
 }
 
 /// A request covers several keys at once, so the keys cannot be checked one by one.
-struct SeveralKeys;
+struct MultipleKeys;
 
 /// The request as an operation on its key; none if it has no effect and promises nothing.
 fn operation(
     world: &World,
     status: &ClientRequest,
-) -> Result<Option<(String, Operation)>, SeveralKeys> {
+) -> Result<Option<(String, Operation)>, MultipleKeys> {
     let (key, effect) = match &status.operation {
         ClientOperation::Command(command) => match command {
             Command::Put { key, value } => (key, Effect::Put(value.clone())),
@@ -360,7 +360,7 @@ fn operation(
         }
     };
     if matches!(Keys::of(key), Keys::Prefix(_)) {
-        return Err(SeveralKeys);
+        return Err(MultipleKeys);
     }
 
     // Record numbers serve as times, because only their order counts. An unanswered request gets its place below.
@@ -386,7 +386,7 @@ fn operation(
         Some(Response::Value(value)) => {
             Some(Answer::Value(value.as_deref().map(ToString::to_string)))
         }
-        Some(Response::Deleted(was) | Response::Compared(was)) => Some(Answer::Was(*was)),
+        Some(Response::Deleted(was) | Response::Compared(was)) => Some(Answer::Previous(*was)),
         // Nothing was executed.
         Some(Response::NoSession | Response::TooLong) => return Ok(None),
         Some(Response::Done | Response::Found { .. } | Response::Line(_)) | None => None,
@@ -401,7 +401,7 @@ fn operation(
     // A retry in a session takes the number of its first attempt, so that `merged` joins them.
     let first_attempt = if status.serial.is_some() { status.retry_of } else { None };
     let request = first_attempt.unwrap_or(status.id).0;
-    let operation = Operation { request, begin: Time(asked), end, effect, answer, place };
+    let operation = Operation { request, begin: Time(asked), end, effect, answer, index: place };
     Ok(Some((key.clone(), operation)))
 }
 
@@ -424,7 +424,7 @@ fn merged(operations: &[Operation]) -> Vec<Operation> {
             existing.end = operation.end;
             existing.answer = operation.answer.clone();
         }
-        existing.place = [existing.place, operation.place].into_iter().flatten().min();
+        existing.index = [existing.index, operation.index].into_iter().flatten().min();
     }
     merged
 }

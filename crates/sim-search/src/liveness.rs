@@ -47,7 +47,7 @@ pub enum Liveness {
 #[derive(Clone, Debug)]
 pub struct LivenessWatch {
     /// The time from which earlier faults have no effect; none if faults remain.
-    calm_from: Option<Time>,
+    stable_from: Option<Time>,
     first_record: u64,
     /// The number of each disk's last sync at the start. That sync may be slower than the settings say.
     syncs: Vec<u64>,
@@ -84,7 +84,7 @@ impl LivenessWatch {
         };
 
         Self {
-            calm_from: if is_calm(script, world) { Some(calm_from(world)) } else { None },
+            stable_from: if is_stable(script, world) { Some(stable_from(world)) } else { None },
             first_record: record.number,
             syncs: world.servers().iter().map(|server| server.disk().syncs()).collect(),
             stable: None,
@@ -96,7 +96,7 @@ impl LivenessWatch {
     /// The result, once it is certain. Must see every record.
     pub fn observe(&mut self, world: &World) -> Option<Liveness> {
         let is_over_budget = world.record().number - self.first_record >= MAX_RECORDS;
-        let Some(mut calm_from) = self.calm_from else { return Some(Liveness::Unknown) };
+        let Some(mut calm_from) = self.stable_from else { return Some(Liveness::Unknown) };
         if is_over_budget {
             return Some(Liveness::Unknown);
         }
@@ -105,14 +105,14 @@ impl LivenessWatch {
         let mut disks = world.servers().iter().map(Server::disk).zip(&self.syncs);
         if disks.any(|(disk, first)| disk.is_syncing() && disk.syncs() == *first) {
             calm_from = calm_from.max(world.now());
-            self.calm_from = Some(calm_from);
+            self.stable_from = Some(calm_from);
         }
 
         // A back-off from a running follower ends by itself.
         let mut back_offs = world.servers().iter().flat_map(|server| world.back_offs(server));
         if back_offs.any(|(id, _)| running(world).any(|server| server.node().id() == id)) {
             calm_from = calm_from.max(world.now());
-            self.calm_from = Some(calm_from);
+            self.stable_from = Some(calm_from);
         }
 
         match leader(world) {
@@ -227,7 +227,7 @@ const fn is_lasting(action: &Action) -> bool {
 
 /// True if a majority is up, healthy and connected, under the timing requirement of §5.6. In manual mode nothing
 /// happens by itself, so no progress is due.
-fn is_calm(script: &Script, world: &World) -> bool {
+fn is_stable(script: &Script, world: &World) -> bool {
     world.settings().is_timely()
         && !world.settings().manual
         && world.allows(&LinkAction::Heal().into()).is_err()
@@ -237,7 +237,7 @@ fn is_calm(script: &Script, world: &World) -> bool {
 }
 
 /// The time by which the messages and timers that began under earlier conditions are over.
-fn calm_from(world: &World) -> Time {
+fn stable_from(world: &World) -> Time {
     let arrivals = world.messages().map(|flight| flight.arrives_at);
     let heartbeats =
         running(world).filter_map(|server| server.running()?.deadline(Timer::Heartbeat));

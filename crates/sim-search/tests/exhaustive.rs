@@ -9,8 +9,8 @@ use sim::{
 };
 use sim_search::Bound::{Commands, Crashes, Duplicates, Heartbeats, Stalls, Terms, Timeouts};
 use sim_search::{
-    Answer, Bound, Bounds, Driver, Example, Exhaustive, Goal, Halt, Model, Obstacle, Origin, Pass,
-    Plan, Reductions, Report, Start, Status, small_cluster,
+    Answer, Bound, Bounds, Driver, Example, Exhaustive, Goal, Model, Obstacle, Origin, Pass, Plan,
+    Reductions, Report, Start, Status, StopReason, small_cluster,
 };
 use std::collections::BTreeSet;
 
@@ -113,7 +113,7 @@ fn nothing_is_violated_with_all_rules_on() {
     ] {
         let report = search(&new(settings), ANY, Plan::Within(within));
         assert!(matches!(report.answer, Answer::NoneWithin(_, 100..)), "{report:?}");
-        assert_eq!(report.halt, Some(Halt::Complete));
+        assert_eq!(report.stop_reason, Some(StopReason::Complete));
     }
 }
 
@@ -389,7 +389,7 @@ fn every_path_from_a_moment_of_a_run_replays() {
         for server in 1..=3 {
             let within = Plan::Within(bounds(&[(Terms, 1), (Crashes, 1)]));
             let report = search(&timeline, Goal::Election(id(server)), within);
-            assert_ne!(report.halt, Some(Halt::Replay), "seed {seed}");
+            assert_ne!(report.stop_reason, Some(StopReason::Replay), "seed {seed}");
             count += usize::from(matches!(report.answer, Answer::Found(_)));
         }
     }
@@ -404,7 +404,7 @@ fn a_search_that_runs_out_of_memory_keeps_only_what_it_has_finished() {
         search.report().clone()
     };
     let large = report(Plan::Within(bounds(&[(Terms, 9)])));
-    assert_eq!((large.answer, large.halt), (Answer::NotFinished, Some(Halt::Memory)));
+    assert_eq!((large.answer, large.stop_reason), (Answer::NotFinished, Some(StopReason::Memory)));
     let Report { answer: Answer::NoneWithin(finished, _), bounds, .. } = report(Plan::Rising)
     else {
         panic!()

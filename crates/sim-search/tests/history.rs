@@ -5,14 +5,16 @@ use sim::{
     Action, ClientAction, LinkAction, ReadMethod, RequestStatus, Run, Script, Settings, Target,
     Time, TimedAction,
 };
-use sim_search::history::{Answer, Effect, Operation, Verdict, contradiction, judge, judge_all};
+use sim_search::history::{
+    Answer, Effect, Operation, Verdict, check_all, check_key, contradiction,
+};
 
 const STEPS: usize = 100_000;
 
 fn operation(request: u64, begin: u64, end: u64, effect: Effect, seen: Option<&str>) -> Operation {
     let answer = (effect == Effect::Read).then(|| Answer::Value(seen.map(str::to_owned)));
     let (begin, end) = (Time(begin), Some(Time(end)));
-    Operation { request, begin, end, effect, answer, place: None }
+    Operation { request, begin, end, effect, answer, index: None }
 }
 
 fn put(request: u64, begin: u64, end: u64, value: &str) -> Operation {
@@ -26,26 +28,26 @@ fn read(request: u64, begin: u64, end: u64, seen: Option<&str>) -> Operation {
 #[test]
 fn a_read_sees_what_was_answered_before_it_began() {
     let old = [put(1, 0, 10, "a"), put(2, 20, 30, "b"), read(3, 40, 50, Some("a"))];
-    assert_eq!(judge(&old, STEPS), Verdict::Impossible(3));
+    assert_eq!(check_key(&old, STEPS), Verdict::Impossible(3));
     let meanwhile = [put(1, 0, 10, "a"), put(2, 20, 45, "b"), read(3, 40, 50, Some("a"))];
-    assert_eq!(judge(&meanwhile, STEPS), Verdict::Linearizable);
+    assert_eq!(check_key(&meanwhile, STEPS), Verdict::Linearizable);
     let back = [
         put(1, 0, 10, "a"),
         put(2, 20, 90, "b"),
         read(3, 30, 40, Some("b")),
         read(4, 50, 60, Some("a")),
     ];
-    assert_eq!(judge(&back, STEPS), Verdict::Impossible(4), "it does not go back");
+    assert_eq!(check_key(&back, STEPS), Verdict::Impossible(4), "it does not go back");
 }
 
 #[test]
 fn a_request_without_an_answer_takes_effect_later_or_never() {
     let lost = Operation { end: None, ..put(1, 0, 0, "a") };
     for seen in [None, Some("a")] {
-        assert_eq!(judge(&[lost.clone(), read(2, 50, 60, seen)], STEPS), Verdict::Linearizable);
+        assert_eq!(check_key(&[lost.clone(), read(2, 50, 60, seen)], STEPS), Verdict::Linearizable);
     }
     let gone = [lost, read(2, 50, 60, Some("a")), read(3, 70, 80, None)];
-    assert_eq!(judge(&gone, STEPS), Verdict::Impossible(3));
+    assert_eq!(check_key(&gone, STEPS), Verdict::Impossible(3));
 }
 
 /// True if some order explains all answers. Operations without an answer may be left out.
@@ -102,7 +104,7 @@ fn the_search_says_what_trying_every_order_says() {
             })
             .collect();
         let expected = by_trying(&operations, None, &mut vec![false; operations.len()]);
-        let judged = judge(&operations, STEPS);
+        let judged = check_key(&operations, STEPS);
         assert_eq!(judged == Verdict::Linearizable, expected, "{operations:?}");
         assert_ne!(judged, Verdict::Undecided);
         possible += u32::from(expected);
@@ -147,17 +149,17 @@ fn a_read_sees_what_was_answered_in_the_microsecond_in_which_it_is_asked() {
         run.world().completed_from(0).find(|request| request.id.0 == 2).expect("it is answered");
     let RequestStatus::Completed { at, .. } = written.status else { panic!("it is answered") };
     let before = reader_at(off, (at, 0));
-    assert_eq!(judge_all(before.world(), STEPS), Verdict::Linearizable);
+    assert_eq!(check_all(before.world(), STEPS), Verdict::Linearizable);
     let after = reader_at(off, (at, 1));
-    assert_eq!(judge_all(after.world(), STEPS), Verdict::Impossible(3));
+    assert_eq!(check_all(after.world(), STEPS), Verdict::Impossible(3));
 }
 
 #[test]
 fn the_clients_of_a_cluster_see_a_linearizable_history_while_all_rules_are_on() {
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "confirms-leadership");
     let off = RuleSet::NONE.with(rule.expect("a rule"));
-    assert_eq!(judge_all(stale_reader(RuleSet::NONE).world(), STEPS), Verdict::Linearizable);
-    assert_eq!(judge_all(stale_reader(off).world(), STEPS), Verdict::Impossible(3));
+    assert_eq!(check_all(stale_reader(RuleSet::NONE).world(), STEPS), Verdict::Linearizable);
+    assert_eq!(check_all(stale_reader(off).world(), STEPS), Verdict::Impossible(3));
     // The second write began after the answer to the first, whose value the read sees after both.
     assert_eq!(contradiction(stale_reader(off).world(), STEPS), [1, 2, 3]);
     assert_eq!(contradiction(stale_reader(RuleSet::NONE).world(), STEPS), [0; 0]);

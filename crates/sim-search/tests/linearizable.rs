@@ -8,7 +8,7 @@ use sim::{
     Action, CallerAction, ClientAction, ClientId, Duration, LinkAction, LinkSelector, ReadMethod,
     Run, Script, ServerAction, Target, Time, TimedAction,
 };
-use sim_search::history::{Answer, Effect, Operation, Verdict, judge, judge_all};
+use sim_search::history::{Answer, Effect, Operation, Verdict, check_all, check_key};
 use std::cell::Cell;
 
 const STEPS: usize = 200_000;
@@ -65,7 +65,7 @@ fn every_history_of_a_correct_cluster_is_linearizable() {
         let mut run = Run::new(&script);
         while run.step(&script, at + Duration::ms(500)).is_some() {}
         acknowledged.set(acknowledged.get() + run.world().commands_acknowledged());
-        prop_assert_eq!(judge_all(run.world(), STEPS), Verdict::Linearizable);
+        prop_assert_eq!(check_all(run.world(), STEPS), Verdict::Linearizable);
         Ok(())
     });
     result.unwrap();
@@ -80,11 +80,11 @@ fn an_append_returns_the_value_after_it() {
         end: Some(Time(10 * request + 5)),
         effect: Effect::Append("a".into()),
         answer: Some(Answer::Value(Some(seen.into()))),
-        place: None,
+        index: None,
     };
-    assert_eq!(judge(&[append(1, "a"), append(2, "aa")], STEPS), Verdict::Linearizable);
+    assert_eq!(check_key(&[append(1, "a"), append(2, "aa")], STEPS), Verdict::Linearizable);
     for wrong in ["a", "aaa"] {
-        assert_eq!(judge(&[append(1, "a"), append(2, wrong)], STEPS), Verdict::Impossible(2));
+        assert_eq!(check_key(&[append(1, "a"), append(2, wrong)], STEPS), Verdict::Impossible(2));
     }
 }
 
@@ -112,7 +112,7 @@ fn reads_that_overlap_writes_need_no_search() {
             let mut run = Run::new(&script);
             while run.step(&script, Time::ms(4_000)).is_some() {}
             assert_eq!(run.world().commands_acknowledged(), 400);
-            assert_eq!(judge_all(run.world(), 0), Verdict::Linearizable, "{by:?} {seed}");
+            assert_eq!(check_all(run.world(), 0), Verdict::Linearizable, "{by:?} {seed}");
         }
     }
 }

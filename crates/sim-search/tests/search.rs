@@ -4,23 +4,23 @@ use raft::{Rule, RuleSet};
 use sim::{
     Action, ClientAction, Duration, RoleKind, Run, Script, Settings, Target, Time, TimedAction,
 };
-use sim_search::{Fault, FaultMix, Found, Frequency, Search, Wanted};
+use sim_search::{Counterexample, Fault, FaultMix, Frequency, Search, SearchSpec};
 
-fn without(id: &str) -> Wanted {
+fn without(id: &str) -> SearchSpec {
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == id).expect("a rule");
     anything(RuleSet::NONE.with(rule))
 }
 
 /// Any failure, under any settings, without these rules.
-fn anything(off: RuleSet) -> Wanted {
+fn anything(off: RuleSet) -> SearchSpec {
     let mut settings = Settings::default();
     settings.raft.off = off;
-    Wanted { settings, property: None, varies_settings: true, mix: FaultMix::default() }
+    SearchSpec { settings, property: None, varies_settings: true, mix: FaultMix::default() }
 }
 
 /// The shortest run after this many slices of work.
-fn shortest(wanted: Wanted, slices: u64, records: u64) -> Option<Found> {
-    let mut search = Search::new(wanted, 7);
+fn shortest(spec: SearchSpec, slices: u64, records: u64) -> Option<Counterexample> {
+    let mut search = Search::new(spec, 7);
     for _ in 0..slices {
         search.advance(records);
     }
@@ -71,7 +71,7 @@ fn a_rule_that_is_passed_over_in_silence_is_counted() {
         while search.shortest().is_none() {
             assert!(search.advance(50_000).records < 20_000_000, "{id}: nothing");
         }
-        let Found { script, at, .. } = search.shortest().expect("it is there");
+        let Counterexample { script, at, .. } = search.shortest().expect("it is there");
         let mut run = Run::new(script);
         while run.step(script, *at).is_some() {}
         let off = script.settings.raft.off.iter().next().expect("a rule is off");
@@ -159,8 +159,8 @@ fn a_search_goes_on_from_a_moment_of_a_run() {
     let before = TimedAction { at: Time::ms(300), after: 0, action: write.clone().into() };
     let later = TimedAction { at: Time::ms(900), after: 0, action: write.into() };
     let script = Script { seed: 5, actions: vec![before.clone(), later], ..Script::default() };
-    let (wanted, at) = (without("up-to-date-log"), Time::ms(500));
-    let mut search = Search::after(wanted, script.clone(), at, 7).expect("nothing broke");
+    let (spec, at) = (without("up-to-date-log"), Time::ms(500));
+    let mut search = Search::after(spec, script.clone(), at, 7).expect("nothing broke");
     while search.shortest().is_none() {
         assert!(search.advance(50_000).records < 5_000_000);
     }
@@ -182,14 +182,14 @@ fn nothing_goes_on_from_a_moment_after_a_violation() {
 #[test]
 #[ignore = "slow"]
 fn only_what_may_go_wrong_does() {
-    let mut wanted = without("up-to-date-log");
-    let breaks = |wanted: Wanted| shortest(wanted, 20, 50_000).expect("a run that breaks");
-    let cuts = |found: &Found| {
+    let mut spec = without("up-to-date-log");
+    let breaks = |spec: SearchSpec| shortest(spec, 20, 50_000).expect("a run that breaks");
+    let cuts = |found: &Counterexample| {
         found.script.actions.iter().any(|cue| matches!(cue.action, Action::Link(_)))
     };
     for fault in Fault::ALL {
-        wanted.mix = wanted.mix.with(fault, Frequency::Never);
+        spec.mix = spec.mix.with(fault, Frequency::Never);
     }
     // Of the faults are left timeouts at the wrong moment.
-    assert!(!cuts(&breaks(wanted)));
+    assert!(!cuts(&breaks(spec)));
 }

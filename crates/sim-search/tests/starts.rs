@@ -5,7 +5,7 @@ mod common;
 
 use common::{Dice, act, ask, play, put, report};
 use sim::{Command, InitialLogs, InitialRow, Script, Settings, Target, Time, Timeline};
-use sim_search::history::{Verdict, judge_all};
+use sim_search::history::{Verdict, check_all};
 use sim_search::{Occurrence, Question};
 
 /// Rows that are prefixes of one or two logs, with commands, commit indexes and perhaps a leader.
@@ -61,7 +61,7 @@ fn servers_converge_and_reads_are_linearizable_from_every_start_that_can_occur()
         let run = play(&script, Time::ms(3_000));
         assert_eq!(run.world().commands_acknowledged(), 3, "{rows:?}");
         assert_eq!(run.world().violations(), [], "{rows:?}");
-        assert_eq!(judge_all(run.world(), 10_000), Verdict::Linearizable, "{rows:?}");
+        assert_eq!(check_all(run.world(), 10_000), Verdict::Linearizable, "{rows:?}");
     }
     assert!(seeds / 5 < played, "{played} of {seeds} starts can occur");
 }

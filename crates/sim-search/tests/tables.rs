@@ -178,7 +178,7 @@ fn entries_of_small_tables_are_lost_exactly_if_brute_force_loses_them() {
             let timeline =
                 stating(&table, |rows| (0..servers).for_each(|it| rows[it].is_down = is_down(it)));
             let question = Question::of(&timeline).unwrap();
-            if question.doubt().is_some() {
+            if question.unsupported().is_some() {
                 continue;
             }
             let futures = reachable(
@@ -357,7 +357,8 @@ fn random_runs_are_never_impossible_and_keep_what_is_called_safe() {
             timeline.seek(Time(timeline.now().0 + dice.one_of(&[300, 9_000, 120_000])));
             let action = do_something(timeline.world(), dice, count);
             timeline.act(action).unwrap();
-            let Some(question) = Question::of(&timeline).ok().filter(|it| it.doubt().is_none())
+            let Some(question) =
+                Question::of(&timeline).ok().filter(|it| it.unsupported().is_none())
             else {
                 break;
             };
@@ -403,7 +404,7 @@ fn nothing_uncommitted_is_called_safe_while_a_leader_may_exist() {
         let mut damaged = timeline.clone();
         damaged.act(ServerAction::Crash(server(2))).unwrap();
         damaged.act(damage).unwrap();
-        assert_eq!(Question::of(&damaged).unwrap().doubt(), Some(Unsupported::DamagedDisk));
+        assert_eq!(Question::of(&damaged).unwrap().unsupported(), Some(Unsupported::DamagedDisk));
         assert!(!Question::of(&damaged).unwrap().knows_votes());
         assert!(!matches!(fate(&damaged), Fate::Safe | Fate::Committed));
     }

@@ -6,7 +6,7 @@ use scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use sim::{Duration, Script};
 use sim_js::{ScriptError, Session, first_failure};
-use sim_search::{FaultMix, Phase, Search, Wanted, is_at_limit, shrink};
+use sim_search::{FaultMix, Phase, Search, SearchSpec, is_at_limit, shrink};
 
 /// The task of one worker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -118,15 +118,15 @@ fn search(
     notify: &mut dyn FnMut(WorkerMsg) -> bool,
 ) -> Option<(Scenario, Vec<u32>)> {
     let settings = session.script(&Script::default()).settings;
-    let wanted =
-        Wanted { settings, property: None, varies_settings: true, mix: FaultMix::default() };
-    let mut search = Search::new(wanted, u64::from(seed));
+    let spec =
+        SearchSpec { settings, property: None, varies_settings: true, mix: FaultMix::default() };
+    let mut search = Search::new(spec, u64::from(seed));
 
     let mut passed = Vec::new();
     let mut progress = search.advance(1);
     while search.shortest().is_none() {
         if let Some((script, term)) = search.take_last()
-            && progress.phase == Phase::Searches
+            && progress.phase == Phase::Searching
         {
             let end =
                 script.actions.last().map(|timed| timed.at).unwrap_or_default() + AFTER_LAST_ACTION;

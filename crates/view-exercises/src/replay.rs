@@ -119,9 +119,9 @@ impl Replay {
     pub(crate) fn step(&mut self, is_forward: bool) {
         self.is_playing = false;
         if !is_forward {
-            self.play.go(Destination::Previous);
+            self.play.seek(Destination::Previous);
         } else if !self.is_at_stop() {
-            self.play.go(Destination::Next);
+            self.play.seek(Destination::Next);
         }
     }
 

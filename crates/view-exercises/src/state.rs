@@ -218,7 +218,7 @@ impl ExerciseState {
             first.and_then(|run| Replay::new(template, &run, opens_at, (opens_at, u64::MAX)));
 
         if let Some(replay) = &mut self.replay {
-            replay.play.leap_to(opens_at);
+            replay.play.seek_at_once(opens_at);
             replay.is_playing = false;
         }
     }

@@ -79,7 +79,7 @@ impl ExerciseState {
     /// Takes over the code of a share link, and starts to play its run.
     fn open_link(&mut self, text: &str, out: &mut Vec<Effect>) -> Result<(), LinkError> {
         let (link, shown) = match scenario::open(text.as_bytes()) {
-            Ok(OpenedRun { run: Run::Link(link), shown, .. }) => (link, shown),
+            Ok(OpenedRun { run: Run::Link(link), view_options: shown, .. }) => (link, shown),
             Err(OpenError::Link(error)) => return Err(error),
             Ok(_) | Err(_) => return Err(LinkError::Typo),
         };
@@ -425,9 +425,9 @@ impl ExerciseState {
         // A link from before the first run has no moment of its own.
         if (1..=replay.play.record()).contains(&link.moment.record) {
             if link.moment.record < replay.play.record() {
-                replay.play.go(playback::Destination::Record(link.moment.record));
+                replay.play.seek(playback::Destination::Record(link.moment.record));
             }
-            if link.judge(replay.play.timeline().world()) != link::Replay::Same {
+            if link.compare(replay.play.timeline().world()) != link::Replay::Same {
                 self.notice = Some(Notice::Text(scenario::key!("exercise.other-run")));
             }
         }

@@ -254,7 +254,7 @@ fn the_lab_shows_the_same_run_links_to_it_and_offers_no_action_that_the_code_lac
     assert_eq!(again.timeline().world().digest(), lab.timeline().world().digest());
     let kept = again.playback().with_branches_of(&lab.visit()).unwrap();
     assert_eq!(kept.timeline().world().digest(), lab.timeline().world().digest());
-    assert!(playback::Playback::returned(&lab.visit()).is_none(), "never with our algorithm");
+    assert!(playback::Playback::from_visit(&lab.visit()).is_none(), "never with our algorithm");
     // The quote marks a sentence that is shown: the page also holds the language with all its texts.
     assert!(!format!("{:?}", view::Page::of_one_run(&lab)).contains("\"Nothing changed"));
     assert_eq!(lab.scenario().program, EXERCISES[1].template);

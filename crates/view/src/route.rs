@@ -71,7 +71,7 @@ impl Route {
         }
 
         let Ok(opened) = open_built_in(location.fragment.as_bytes()) else { return route };
-        if opened.shown.is_empty() && is_task(opened.run) { Self::Task } else { route }
+        if opened.view_options.is_empty() && is_task(opened.run) { Self::Task } else { route }
     }
 }
 

@@ -103,7 +103,7 @@ impl RunView {
 
     fn new(store: &Store, tools: &mut Views, placement: Placement<'_>) -> Self {
         let Placement { table, lanes, pointed, controls, headline, is_in_lab } = placement;
-        let shown = store.play.shown();
+        let shown = store.play.observed();
         let why = WhyPanel::of(store, tools);
         let timeline = TimelinePanel::of(store, &shown, is_in_lab);
 

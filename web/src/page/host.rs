@@ -7,9 +7,9 @@ use crate::ports::{self, Listener};
 use gloo_timers::callback::Timeout;
 use serde::{Deserialize, Serialize};
 use view::TaskView;
-use view::events::{Teller, Told};
+use view::events::{HostEvent, HostReporter};
 use view::panel::Chrome;
-use view::queries::{Asked, State};
+use view::queries::{HostRequest, State};
 use view::store::Store;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -23,7 +23,7 @@ const PAUSE_MS: f64 = 100.0;
 /// The two words with which a frame and the page around it meet.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Greeting {
+struct Handshake {
     raft_playground: u32,
 }
 
@@ -41,19 +41,19 @@ pub(crate) enum FromHost {
     /// The port for the conversation.
     Connected(MessagePort),
     /// A query.
-    Query(Asked),
+    Query(HostRequest),
 }
 
 /// The page around this one.
 pub(crate) struct Host {
     port: Option<MessagePort>,
-    teller: Teller,
+    reporter: HostReporter,
     /// The task that was reported last.
     task: TaskView,
     height: f64,
     reported_at: f64,
-    hears: Closure<dyn FnMut(MessageEvent)>,
-    _greeted: Listener,
+    on_message: Closure<dyn FnMut(MessageEvent)>,
+    _handshake: Listener,
 }
 
 impl Host {
@@ -65,7 +65,7 @@ impl Host {
         let on_message = move |event: web_sys::Event| {
             let Ok(event) = event.dyn_into::<MessageEvent>() else { return };
             let from = event.source().map(JsValue::from);
-            let greeting: Result<Greeting, _> = serde_wasm_bindgen::from_value(event.data());
+            let greeting: Result<Handshake, _> = serde_wasm_bindgen::from_value(event.data());
             let is_greeting = greeting.is_ok_and(|it| it.raft_playground == VERSION);
             let port = event.ports().get(0).dyn_into::<MessagePort>();
             if let (true, true, Ok(port)) =
@@ -75,26 +75,26 @@ impl Host {
             }
         };
         let greeted = Listener::new(ports::window().into(), "message", on_message);
-        let greeting = serde_wasm_bindgen::to_value(&Greeting { raft_playground: VERSION });
+        let greeting = serde_wasm_bindgen::to_value(&Handshake { raft_playground: VERSION });
         if let (Some(around), Ok(greeting)) = (around, greeting) {
             // Nothing is said here that not everyone may know.
             drop(around.post_message(&greeting, "*"));
         }
         let hears = Closure::new(move |event: MessageEvent| {
             // Other messages than queries are ignored.
-            if let Ok(content) = serde_wasm_bindgen::from_value::<Asked>(event.data()) {
+            if let Ok(content) = serde_wasm_bindgen::from_value::<HostRequest>(event.data()) {
                 notify.emit(FromHost::Query(content));
             }
         });
-        let teller = Teller::default();
+        let reporter = HostReporter::default();
         Self {
             port: None,
-            teller,
+            reporter,
             task: TaskView::default(),
             height: 0.0,
             reported_at: 0.0,
-            hears,
-            _greeted: greeted,
+            on_message: hears,
+            _handshake: greeted,
         }
     }
 
@@ -108,21 +108,21 @@ impl Host {
     /// Accepts a port, and reports why there is no run.
     pub(crate) fn connect_without_run(&mut self, port: MessagePort, why: &str) {
         self.accept(port, String::new(), 0.0);
-        self.post(&Told::Error { message: why.to_owned() });
+        self.post(&HostEvent::Error { message: why.to_owned() });
     }
 
     /// Replaces any earlier port, and reports that the player is ready.
     fn accept(&mut self, port: MessagePort, title: String, end: f64) {
-        port.set_onmessage(Some(self.hears.as_ref().unchecked_ref()));
+        port.set_onmessage(Some(self.on_message.as_ref().unchecked_ref()));
         if let Some(old) = self.port.replace(port) {
             old.close();
         }
-        self.teller = Teller::default();
+        self.reporter = HostReporter::default();
         self.task = TaskView::default();
 
-        self.post(&Told::Ready { title, end });
+        self.post(&HostEvent::Ready { title, end });
         if self.height > 0.0 {
-            self.post(&Told::Resize { height: self.height });
+            self.post(&HostEvent::Resize { height: self.height });
         }
     }
 
@@ -140,7 +140,7 @@ impl Host {
             return;
         }
         self.reported_at = now;
-        for news in self.teller.news(store, chrome.notice.as_ref()) {
+        for news in self.reporter.take_events(store, chrome.notice.as_ref()) {
             self.post(&news);
         }
     }
@@ -149,7 +149,7 @@ impl Host {
     pub(crate) fn report_height(&mut self, height: f64) {
         if height != self.height {
             self.height = height;
-            self.post(&Told::Resize { height });
+            self.post(&HostEvent::Resize { height });
         }
     }
 
@@ -163,12 +163,12 @@ impl Host {
     }
 
     /// Accepts a query to open a run that this screen cannot show. The next screen greets the host anew.
-    pub(crate) fn open_other_screen(&self, query: &Asked) {
+    pub(crate) fn open_other_screen(&self, query: &HostRequest) {
         // That greeting cancels open queries, so the answer must arrive first.
         const ANSWER_MS: u32 = 50;
 
         self.answer(query.id, Ok(None));
-        let address = format!("#{}", fragment_of(&query.with));
+        let address = format!("#{}", fragment_of(&query.argument));
         Timeout::new(ANSWER_MS, move || drop(ports::window().location().replace(&address)))
             .forget();
     }

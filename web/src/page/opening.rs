@@ -68,7 +68,7 @@ pub(super) fn names_lesson(run: &str) -> bool {
     match opened.run {
         Run::Lesson(_) => true,
         Run::Link(link) => link.lesson.is_some_and(|reading| !reading.name.is_empty()),
-        Run::Greeting | Run::Fresh(_) | Run::Scenario(_) => false,
+        Run::Default | Run::Fresh(_) | Run::Scenario(_) => false,
     }
 }
 

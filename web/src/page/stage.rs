@@ -7,7 +7,7 @@ use super::stage_parts::{clients, faults, runs, violation, with_servers};
 use crate::panel::button::{button, on_click};
 use crate::panel::lesson::{NOTE, exercise_link, onward, steps};
 use crate::panel::pins::pinned;
-use crate::panel::question::{aims, verdict};
+use crate::panel::question::{conditions, verdict};
 use crate::panel::word::{Reach, definition, with_glossary};
 use crate::scene::{AGAIN, glyph, scene};
 use crate::site;
@@ -250,7 +250,7 @@ impl App {
                 </h2>
                 if let Some(goal) = &lesson.goal {
                     <div class="goal">
-                        { aims(goal) }
+                        { conditions(goal) }
                         if goal.reached.is_none() {
                             <small>{ text!(language, "stage-crash") }</small>
                         }

@@ -7,7 +7,7 @@ use super::opening::names_lesson;
 use crate::downloads::{self, Failure, Request};
 use scenario::{has_lessons, text};
 use view::msg::Msg;
-use view::queries::{Asked, Question};
+use view::queries::{HostCommand, HostRequest};
 use view::words::{self, Language};
 use yew::prelude::*;
 
@@ -42,9 +42,11 @@ impl Texts {
 fn opens_lesson(msg: &AppMsg) -> bool {
     match msg {
         AppMsg::Store(Msg::Fragment(run))
-        | AppMsg::Host(FromHost::Query(Asked { ask: Question::Open, with: run, .. })) => {
-            names_lesson(run)
-        }
+        | AppMsg::Host(FromHost::Query(HostRequest {
+            command: HostCommand::Open,
+            argument: run,
+            ..
+        })) => names_lesson(run),
         AppMsg::Store(Msg::Return(visit) | Msg::Reload(visit)) => visit.names_lesson(),
         _ => false,
     }
@@ -54,7 +56,11 @@ fn opens_lesson(msg: &AppMsg) -> bool {
 fn chosen_language(msg: &AppMsg) -> Option<Language> {
     match msg {
         AppMsg::Store(Msg::Speak(language)) => Some(*language),
-        AppMsg::Host(FromHost::Query(Asked { ask: Question::Set, with: option, .. })) => {
+        AppMsg::Host(FromHost::Query(HostRequest {
+            command: HostCommand::Set,
+            argument: option,
+            ..
+        })) => {
             let option = option.to_ascii_lowercase();
             words::of_codes([option.strip_prefix("lang=")?.trim()])
         }

@@ -4,7 +4,7 @@ use super::button::{button, on_click};
 use crate::dispatch::Dispatch;
 use scenario::text;
 use view::msg::Msg;
-use view::panel::{AimView, AnswerView, GoalView, QuestionView};
+use view::panel::{AnswerView, ConditionView, GoalView, QuestionView};
 use view::words::Language;
 use yew::prelude::*;
 
@@ -82,7 +82,7 @@ pub(crate) fn goal(goal: &GoalView, language: Language, dispatch: &Dispatch) -> 
                 { " " }
                 { &goal.text }
             </p>
-            { aims(goal) }
+            { conditions(goal) }
             <div class="tally">
                 <span
                     key={faults.clone()}
@@ -101,17 +101,17 @@ pub(crate) fn goal(goal: &GoalView, language: Language, dispatch: &Dispatch) -> 
 }
 
 /// The facts that must hold, each with its state.
-pub(crate) fn aims(goal: &GoalView) -> Html {
-    html! { <ul>{ for goal.aims.iter().map(aim_item) }</ul> }
+pub(crate) fn conditions(goal: &GoalView) -> Html {
+    html! { <ul>{ for goal.conditions.iter().map(condition_item) }</ul> }
 }
 
-fn aim_item(aim: &AimView) -> Html {
-    let (sign, class) = if aim.is_reached { ("✓", "holds") } else { ("◌", "waits") };
+fn condition_item(condition: &ConditionView) -> Html {
+    let (sign, class) = if condition.is_reached { ("✓", "holds") } else { ("◌", "waits") };
     html! {
-        <li key={format!("{} {} {}", aim.text, aim.state, aim.is_reached)} {class}>
+        <li key={format!("{} {} {}", condition.text, condition.state, condition.is_reached)} {class}>
             <span aria-hidden="true">{ sign }</span>
-            <span>{ &aim.text }</span>
-            <small>{ &aim.state }</small>
+            <span>{ &condition.text }</span>
+            <small>{ &condition.state }</small>
         </li>
     }
 }

@@ -18,7 +18,7 @@ use view::embed::Embed;
 use view::geometry::Size;
 use view::panel::Motion;
 use view::puzzle::{Address, FigureLayout, LEVELS, Phase, PuzzleMsg, PuzzleView, Session};
-use view::queries::{Asked, Question, State};
+use view::queries::{HostCommand, HostRequest, State};
 use view::tools::is_local;
 use view::words::Language;
 use view::{Route, Section};
@@ -255,27 +255,27 @@ impl Puzzle {
             (FromHost::Connected(port), Err(why)) => host.connect_without_run(port, why),
             (FromHost::Query(query), _) => {
                 self.answer(ctx, &query);
-                if query.ask == Question::Reset {
+                if query.command == HostCommand::Reset {
                     self.handle(PuzzleMsg::StartAgain);
                 }
             }
         }
     }
 
-    fn answer(&self, ctx: &Context<Self>, query: &Asked) {
+    fn answer(&self, ctx: &Context<Self>, query: &HostRequest) {
         let Some(host) = &self.host else { return };
-        let response = match (query.ask, &self.open) {
-            (Question::Open, _) => return host.open_other_screen(query),
-            (Question::Set, _) => {
-                self.set_option(ctx, &query.with);
+        let response = match (query.command, &self.open) {
+            (HostCommand::Open, _) => return host.open_other_screen(query),
+            (HostCommand::Set, _) => {
+                self.set_option(ctx, &query.argument);
                 Ok(None)
             }
-            (Question::Reset, _) => Ok(None),
-            (Question::Press, _) => Err(text!(self.language, "puzzle-only-moves")),
+            (HostCommand::Reset, _) => Ok(None),
+            (HostCommand::Press, _) => Err(text!(self.language, "puzzle-only-moves")),
             (_, Err(why)) => Err(why.as_str()),
-            (Question::State, Ok((session, _))) => Ok(Some(State::of(session.store()))),
-            (Question::Play | Question::Pause, Ok(_)) => Ok(None),
-            (Question::Seek | Question::Act, Ok(_)) => {
+            (HostCommand::State, Ok((session, _))) => Ok(Some(State::of(session.store()))),
+            (HostCommand::Play | HostCommand::Pause, Ok(_)) => Ok(None),
+            (HostCommand::Seek | HostCommand::Act, Ok(_)) => {
                 Err(text!(self.language, "puzzle-only-moves"))
             }
         };

@@ -111,16 +111,21 @@ impl<'a> Check<'a> {
     /// numbers of requests that it can name.
     fn unmet_expectation(&self, plan: &Plan, position: usize) -> Option<Failure> {
         // The crash of a site replaces the actions, and a task's expectations are about its reader's clicks.
-        let Scenario { expects, end, .. } = self.scenario;
-        let is_task = self.scenario.is_operated() || self.scenario.is_puzzle();
-        if expects.is_empty() || plan.crash.is_some() || is_task {
+        let Scenario { expectations, end, .. } = self.scenario;
+        let is_task = self.scenario.is_interactive() || self.scenario.is_puzzle();
+        if expectations.is_empty() || plan.crash.is_some() || is_task {
             return None;
         }
 
         let script = plan.without_probes(position);
         let notes = self.scenario.notes.clone();
-        let mut run =
-            Scenario { script, notes, expects: expects.clone(), end: *end, ..Scenario::default() };
+        let mut run = Scenario {
+            script,
+            notes,
+            expectations: expectations.clone(),
+            end: *end,
+            ..Scenario::default()
+        };
         if self.has_default_end {
             run.end = default_end(&run);
         }
@@ -145,7 +150,7 @@ impl<'a> Check<'a> {
 
 fn expected_requests(scenario: &Scenario) -> Vec<(Time, String)> {
     let mut numbers = Vec::new();
-    for expect in &scenario.expects {
+    for expect in &scenario.expectations {
         if let Claim::At(_, Fact::Request { number, .. })
         | Claim::Finally(Fact::Request { number, .. }) = &expect.claim
         {

@@ -25,21 +25,21 @@ pub enum Condition {
     /// The leader reaches too few voters, although the network connects it to enough. Others are down.
     NoMajority { leader: NodeId, reach: Count },
     /// The leader's messages reach a majority, but those of too few voters reach the leader.
-    Deaf { leader: NodeId, heard: Count },
+    NoAcknowledgements { leader: NodeId, heard: Count },
     /// The heartbeats of that leader still reach a majority.
-    StillHeard,
+    HeartbeatsArrive,
     /// Nobody leads, and no voter reaches a majority.
-    Split,
+    NoConnectedMajority,
     /// These servers cannot write to their disks, and they lead or are needed for a majority.
     Stalled(NodeSet),
     /// These servers have lost their disks, and are needed for a majority.
     Wiped(NodeSet),
     /// These followers have lost entries that they acknowledged, which the leader never sends again.
-    Emptied(NodeSet),
+    LostEntries(NodeSet),
     /// The leader reaches these followers, but holds back their entries for a while. It may need them for a majority.
     BackedOff { leader: NodeId, servers: NodeSet, is_needed: bool },
     /// Only these voters reach a majority, and their logs are too old to get its votes.
-    Outdated(NodeSet),
+    StaleLogs(NodeSet),
     /// A joint configuration, with the numbers of its old and its new voters.
     Joint { old: usize, new: usize },
     /// Manual mode, with the number of waiting messages.
@@ -47,12 +47,12 @@ pub enum Condition {
     /// Nobody leads, although a majority is up and connected.
     Leaderless(Count),
     /// These running members cannot exchange messages with the leader, which does not need them.
-    Apart { leader: NodeId, servers: NodeSet },
+    Unreachable { leader: NodeId, servers: NodeSet },
     /// A leader reaches a majority.
-    Leads { leader: NodeId, term: Term, up: Count },
+    HasLeader { leader: NodeId, term: Term, up: Count },
     /// The voters that are down, those that are frozen, of those the ones that only a sync blocks, and
     /// the sites whose servers are all down.
-    Absent { down: NodeSet, frozen: NodeSet, blocked: NodeSet, sites: Vec<Site> },
+    Unavailable { down: NodeSet, frozen: NodeSet, blocked: NodeSet, sites: Vec<Site> },
     /// The leader's own site has a majority.
     LocalMajority(Site),
     /// The leader's nearest majority needs one of these sites, which are this round trip away.
@@ -72,8 +72,8 @@ impl Condition {
             Self::NoQuorum(_)
                 | Self::CutOff { .. }
                 | Self::NoMajority { .. }
-                | Self::Deaf { .. }
-                | Self::Split
+                | Self::NoAcknowledgements { .. }
+                | Self::NoConnectedMajority
                 | Self::Wiped(_)
                 | Self::BackedOff { is_needed: true, .. }
         )
@@ -86,26 +86,26 @@ impl Condition {
             | Self::Disagree(_)
             | Self::CutOff { .. }
             | Self::NoMajority { .. }
-            | Self::Deaf { .. }
-            | Self::Split
+            | Self::NoAcknowledgements { .. }
+            | Self::NoConnectedMajority
             | Self::Stalled(_)
             | Self::Wiped(_)
-            | Self::Emptied(_)
-            | Self::Outdated(_) => true,
+            | Self::LostEntries(_)
+            | Self::StaleLogs(_) => true,
             Self::Violated { .. }
             | Self::Separate { .. }
             | Self::Clusters(_)
             | Self::Deposed { .. }
-            | Self::StillHeard
+            | Self::HeartbeatsArrive
             | Self::Joint { .. }
             | Self::Manual(_)
             | Self::Leaderless(_)
             | Self::BackedOff { .. }
-            | Self::Apart { .. }
-            | Self::Leads { .. }
+            | Self::Unreachable { .. }
+            | Self::HasLeader { .. }
             | Self::LocalMajority(_)
             | Self::RemoteMajority(..)
-            | Self::Absent { .. } => false,
+            | Self::Unavailable { .. } => false,
         }
     }
 }

@@ -62,15 +62,15 @@ impl Repair {
                 [before.map(Self::Rewind), None]
             }
             Condition::NoQuorum(_) | Condition::Wiped(_) => [revive(), recover()],
-            Condition::Deposed { .. } | Condition::Apart { .. } | Condition::Deaf { .. } => {
-                [Some(Self::Heal), None]
-            }
+            Condition::Deposed { .. }
+            | Condition::Unreachable { .. }
+            | Condition::NoAcknowledgements { .. } => [Some(Self::Heal), None],
             Condition::CutOff { .. }
             | Condition::NoMajority { .. }
-            | Condition::Split
-            | Condition::Emptied(_)
-            | Condition::Outdated(_) => [Some(Self::Heal), revive()],
-            Condition::Absent { .. } => [revive(), None],
+            | Condition::NoConnectedMajority
+            | Condition::LostEntries(_)
+            | Condition::StaleLogs(_) => [Some(Self::Heal), revive()],
+            Condition::Unavailable { .. } => [revive(), None],
             Condition::Stalled(servers) => [servers.iter().next().map(Self::Disk), None],
             Condition::Manual(_) => {
                 let oldest = world.messages().min_by_key(|it| (it.sent_at, it.id));
@@ -81,10 +81,10 @@ impl Repair {
             | Condition::Joint { .. }
             | Condition::Leaderless(_)
             | Condition::BackedOff { .. }
-            | Condition::StillHeard
+            | Condition::HeartbeatsArrive
             | Condition::LocalMajority(_)
             | Condition::RemoteMajority(..)
-            | Condition::Leads { .. } => [None, None],
+            | Condition::HasLeader { .. } => [None, None],
         };
         repairs.into_iter().flatten().filter(is_possible).collect()
     }

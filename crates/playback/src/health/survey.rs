@@ -149,8 +149,8 @@ impl<'a> Survey<'a> {
         if !reach.is_majority() {
             let hears = |id: &NodeId| passes(self.world, leader, *id);
             if self.count(self.running.iter().filter(hears).collect()).is_majority() {
-                conditions.push(Condition::Deaf { leader, heard: reach });
-                conditions.push(Condition::StillHeard);
+                conditions.push(Condition::NoAcknowledgements { leader, heard: reach });
+                conditions.push(Condition::HeartbeatsArrive);
                 return conditions;
             }
 
@@ -176,7 +176,7 @@ impl<'a> Survey<'a> {
 
         let emptied = self.emptied(server).intersection(self.able(reached));
         if !self.count(self.able(reached).without(emptied)).is_majority() {
-            conditions.push(Condition::Emptied(emptied));
+            conditions.push(Condition::LostEntries(emptied));
             return conditions;
         }
 
@@ -187,17 +187,17 @@ impl<'a> Survey<'a> {
 
         conditions.extend(self.modes());
         if stale.is_empty() && !is_needed {
-            conditions.push(Condition::Leads { leader, term, up: self.count(self.running) });
+            conditions.push(Condition::HasLeader { leader, term, up: self.count(self.running) });
         }
         if !backed_off.is_empty() {
             conditions.push(Condition::BackedOff { leader, servers: backed_off, is_needed });
         }
         if !emptied.is_empty() {
-            conditions.push(Condition::Emptied(emptied));
+            conditions.push(Condition::LostEntries(emptied));
         }
         let apart = self.configuration.members().intersection(self.running).without(reached);
         if !apart.is_empty() {
-            conditions.push(Condition::Apart { leader, servers: apart });
+            conditions.push(Condition::Unreachable { leader, servers: apart });
         }
         conditions
     }
@@ -205,7 +205,7 @@ impl<'a> Survey<'a> {
     fn without_leader(&self) -> Vec<Condition> {
         let candidates = self.well_connected();
         if candidates.is_empty() {
-            return vec![Condition::Split];
+            return vec![Condition::NoConnectedMajority];
         }
         let has_disks = |id: &NodeId| self.count(self.able(self.reached_by(*id))).is_majority();
         let candidates_with_disks: NodeSet =
@@ -217,7 +217,7 @@ impl<'a> Survey<'a> {
         let can_elect = servers.any(|it| self.count(self.supporters(it)).is_majority());
         let compares_logs = self.follows_all_rules() && !self.world.settings().raft.paxos;
         if compares_logs && !can_elect {
-            return vec![Condition::Outdated(candidates_with_disks)];
+            return vec![Condition::StaleLogs(candidates_with_disks)];
         }
 
         let mut conditions = self.modes();
@@ -294,7 +294,7 @@ impl<'a> Survey<'a> {
         let mut sites = self.world.settings().sites.among(self.world.all_servers());
         sites.retain(|site| site.servers().without(down).is_empty());
         let blocked = frozen.without(servers_where(self.world, Server::is_paused));
-        Condition::Absent { down, frozen, blocked, sites }
+        Condition::Unavailable { down, frozen, blocked, sites }
     }
 
     /// The site for which the leader's writes wait.

@@ -1,7 +1,7 @@
 //! The explanation of the property that broke at the moment that is shown.
 
 use super::story::Narrator;
-use super::violation::{Concern, SkippedRuleView, StepKind, StepView, ViolationSummary};
+use super::violation::{SkippedRuleView, StepKind, StepView, ViolationMark, ViolationSummary};
 use super::{entry, lines, record, table};
 use crate::clock;
 use crate::playback::Playback;
@@ -197,9 +197,9 @@ fn entries(
 
 /// The step of the explanation that concerns this server last.
 #[must_use]
-pub fn concern(playback: &Playback, server: NodeId) -> Option<Concern> {
+pub fn violation_mark(playback: &Playback, server: NodeId) -> Option<ViolationMark> {
     if let Some(log) = playback.log() {
-        return lines::concern(log, server);
+        return lines::violation_mark(log, server);
     }
     let chain = playback.causal_chain()?;
     if !chain.involved_servers().contains(server) {
@@ -207,12 +207,12 @@ pub fn concern(playback: &Playback, server: NodeId) -> Option<Concern> {
     }
     let place = chain.steps.iter().rposition(|step| step.server == Some(server))?;
     let step = &chain.steps[place];
-    Some(Concern { number: place + 1, kind: kind(chain, step), term: step.term })
+    Some(ViolationMark { number: place + 1, kind: kind(chain, step), term: step.term })
 }
 
 /// The mark of the server that acts at the shown moment, while a violation is explained.
 #[must_use]
-pub fn selected_step(playback: &Playback, server: NodeId) -> Option<Concern> {
+pub fn selected_step(playback: &Playback, server: NodeId) -> Option<ViolationMark> {
     let actor = match playback.log() {
         Some(log) if log.causal_chain().is_some() => log.trace.moment(log.record)?.server,
         None if playback.causal_chain().is_some() => {
@@ -226,7 +226,7 @@ pub fn selected_step(playback: &Playback, server: NodeId) -> Option<Concern> {
     if actor != server {
         return None;
     }
-    Some(Concern { number: 0, kind: StepKind::Rule, term: Term(0) })
+    Some(ViolationMark { number: 0, kind: StepKind::Rule, term: Term(0) })
 }
 
 /// The index of the entry that the explanation is about.

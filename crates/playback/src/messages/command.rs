@@ -29,7 +29,7 @@ fn unescaped(text: &str) -> String {
 
 /// A command as [`short`] writes it, however long it is.
 #[must_use]
-pub fn whole(command: &str) -> String {
+pub fn full(command: &str) -> String {
     let text = unescaped(command);
     if written(&text).is_some() { short(command) } else { text }
 }

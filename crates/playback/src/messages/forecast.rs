@@ -7,7 +7,7 @@ use crate::health::forecast::{Fate, Fault, Forecast, Outcome, PROBES, Premises};
 use crate::health::{Condition, Health, removed_servers};
 use raft::{NodeSet, RequestId};
 use scenario::typography::join;
-use scenario::{Circumstances, Language, text};
+use scenario::{Departures, Language, text};
 use sim::quorum::servers_where;
 use sim::{Duration, NetworkFault, ServerFault, World};
 
@@ -27,18 +27,18 @@ impl Forecast {
             return report;
         }
 
-        (report.outlook, report.numbers) = match self.seen.outcome {
+        (report.outlook, report.numbers) = match self.observation.outcome {
             Outcome::Works => wording.working(),
             Outcome::Unstable => wording.unstable(),
             Outcome::Stuck => wording.stuck(),
         };
         report.causes = wording.reason();
-        report.outcome = Some(self.seen.outcome);
+        report.outcome = Some(self.observation.outcome);
         report.fates = wording.fates();
 
         if let Some((record, violation)) = world.violations().first() {
             // The cause of a stall, or its remedy, would pass for that of the violation.
-            let origin = Circumstances::of(world, *record).origin(violation, language);
+            let origin = Departures::of(world, *record).origin(violation, language);
             let deposed =
                 health.conditions.iter().find(|it| matches!(it, Condition::Deposed { .. }));
             let deposed = deposed.map(|it| wording.added(it)).unwrap_or_default();
@@ -77,7 +77,7 @@ impl Forecast {
         let premises = Premises::of(world);
 
         // The facts of an unstable cluster change all the time.
-        let stays_unstable = self.seen.outcome == Outcome::Unstable
+        let stays_unstable = self.observation.outcome == Outcome::Unstable
             && has_same_action
             && health.violated() == earlier.violated();
         if (health == earlier || stays_unstable) && premises == self.premises {
@@ -93,9 +93,9 @@ impl Forecast {
         report.repairs.clear();
 
         // A leader that has kept its majority can still commit.
-        if let Some(Condition::Leads { term, .. }) = health.conditions.first()
-            && matches!(earlier.conditions.first(), Some(Condition::Leads { term: old, .. }) if old == term)
-            && self.seen.outcome == Outcome::Works
+        if let Some(Condition::HasLeader { term, .. }) = health.conditions.first()
+            && matches!(earlier.conditions.first(), Some(Condition::HasLeader { term: old, .. }) if old == term)
+            && self.observation.outcome == Outcome::Works
             && premises.adds_only_stops_to(&self.premises)
         {
             report.outlook = text!(language, "forecast-works");
@@ -117,7 +117,7 @@ impl Wording<'_> {
     fn working(&self) -> (&'static str, String) {
         const SECOND: u64 = 1_000_000;
         let language = self.language;
-        let seen = &self.forecast.seen;
+        let seen = &self.forecast.observation;
 
         let now = (self.world.now(), self.world.record().number);
         let has_failure_ahead = seen.last_failure.is_some_and(|sent| sent >= now);
@@ -140,7 +140,7 @@ impl Wording<'_> {
 
     fn unstable(&self) -> (&'static str, String) {
         let language = self.language;
-        let seen = &self.forecast.seen;
+        let seen = &self.forecast.observation;
         let time = self.seconds(seen.horizon);
         let leaders = seen.leaders;
 
@@ -174,7 +174,7 @@ impl Wording<'_> {
 
     fn stuck(&self) -> (&'static str, String) {
         let language = self.language;
-        let seen = &self.forecast.seen;
+        let seen = &self.forecast.observation;
         if self.obstacle().is_some() {
             return (text!(language, "forecast-no-commit"), String::new());
         }
@@ -204,7 +204,7 @@ impl Wording<'_> {
 
     /// The obstacle that explains why writes fail, the cause, and then all other faults.
     fn reason(&self) -> String {
-        let seen = &self.forecast.seen;
+        let seen = &self.forecast.observation;
         let obstacle = match seen.outcome {
             Outcome::Works => return self.harmless_faults(),
             Outcome::Unstable => None,
@@ -221,13 +221,13 @@ impl Wording<'_> {
     /// The faults of a cluster without a quorum. No single crash is more to blame than the others.
     fn missing_voters(&self) -> String {
         let absent =
-            self.health.conditions.iter().find(|it| matches!(it, Condition::Absent { .. }));
+            self.health.conditions.iter().find(|it| matches!(it, Condition::Unavailable { .. }));
         if self.forecast.repair.as_ref().is_some_and(|repair| repair.faults.len() > 1) {
             return self.cause_with(absent);
         }
 
         let sentence = absent.map(|it| self.added(it)).unwrap_or_default();
-        join([sentence, self.other_faults(self.faults_beside(absent.into_iter()))])
+        join([sentence, self.other_faults(self.unnamed_faults(absent.into_iter()))])
     }
 
     fn candidates(&self, servers: NodeSet) -> String {
@@ -279,7 +279,7 @@ impl Wording<'_> {
     }
 
     /// The faults that the sentences about these conditions do not name.
-    fn faults_beside<'a>(&self, conditions: impl Iterator<Item = &'a Condition>) -> Vec<Fault> {
+    fn unnamed_faults<'a>(&self, conditions: impl Iterator<Item = &'a Condition>) -> Vec<Fault> {
         let mut faults = Fault::all(self.world);
         for condition in conditions {
             faults.retain(|fault| !implies(condition, *fault));
@@ -289,7 +289,7 @@ impl Wording<'_> {
 
     /// The faults of a working cluster that its facts do not name, and the distance that its writes wait for.
     fn harmless_faults(&self) -> String {
-        let others = self.faults_beside(self.facts().iter());
+        let others = self.unnamed_faults(self.facts().iter());
         let names_fault = others.len() < Fault::all(self.world).len();
         let distance = self.health.conditions.iter().find(|it| it.is_distance());
         join([
@@ -353,7 +353,7 @@ impl Wording<'_> {
 
     fn fates(&self) -> Vec<(RequestId, String)> {
         let language = self.language;
-        let seen = &self.forecast.seen;
+        let seen = &self.forecast.observation;
         let count = self.world.pending().count();
 
         let mut fates = Vec::new();
@@ -393,17 +393,19 @@ impl Wording<'_> {
 fn implies(condition: &Condition, fault: Fault) -> bool {
     match (condition, fault) {
         (
-            Condition::Absent { down, frozen, .. },
+            Condition::Unavailable { down, frozen, .. },
             Fault::Server(id, ServerFault::Down | ServerFault::Frozen | ServerFault::Blocked),
         ) => down.union(*frozen).contains(id),
-        (Condition::Absent { down, frozen, .. }, Fault::Site(site, _)) => {
+        (Condition::Unavailable { down, frozen, .. }, Fault::Site(site, _)) => {
             site.servers().without(down.union(*frozen)).is_empty()
         }
         (Condition::Stalled(servers), Fault::Server(id, fault)) => {
             fault.blocks_disk() && servers.contains(id)
         }
         (
-            Condition::Apart { .. } | Condition::CutOff { .. } | Condition::Deaf { .. },
+            Condition::Unreachable { .. }
+            | Condition::CutOff { .. }
+            | Condition::NoAcknowledgements { .. },
             Fault::Network(NetworkFault::Partition),
         ) => true,
         (_, _) => false,

@@ -48,18 +48,20 @@ impl Condition {
             Self::NoMajority { leader, reach } => {
                 shortfall(key!("health-no-majority"), leader, reach)
             }
-            Self::Deaf { leader, heard } => shortfall(key!("health-deaf"), leader, heard),
-            Self::StillHeard => text!(language, "health-still-heard").to_owned(),
-            Self::Split => text!(language, "health-split").to_owned(),
+            Self::NoAcknowledgements { leader, heard } => {
+                shortfall(key!("health-deaf"), leader, heard)
+            }
+            Self::HeartbeatsArrive => text!(language, "health-still-heard").to_owned(),
+            Self::NoConnectedMajority => text!(language, "health-split").to_owned(),
             Self::Stalled(servers) => text!(language, "health-stalled", servers = list(servers)),
-            Self::Emptied(servers) => {
+            Self::LostEntries(servers) => {
                 text!(language, "health-emptied", servers = list(servers))
             }
             Self::BackedOff { leader, servers, .. } => {
                 text!(language, "health-backed-off", leader = leader, servers = list(servers))
             }
             Self::Wiped(servers) => text!(language, "health-wiped", servers = list(servers)),
-            Self::Outdated(servers) => text!(language, "health-outdated", servers = list(servers)),
+            Self::StaleLogs(servers) => text!(language, "health-outdated", servers = list(servers)),
             Self::Disagree([(one, first), (other, second)]) => {
                 text!(
                     language,
@@ -81,16 +83,16 @@ impl Condition {
             Self::Leaderless(up) => {
                 text!(language, "health-leaderless", count = count_of(*up, language))
             }
-            Self::Apart { leader, servers } if servers.len() == 1 => {
+            Self::Unreachable { leader, servers } if servers.len() == 1 => {
                 text!(language, "health-apart-one", servers = list(servers), leader = leader)
             }
-            Self::Apart { leader, servers } => {
+            Self::Unreachable { leader, servers } => {
                 text!(language, "health-apart", servers = list(servers), leader = leader)
             }
-            Self::Leads { leader, term, up } if up.of == 1 => {
+            Self::HasLeader { leader, term, up } if up.of == 1 => {
                 text!(language, "stage-leads", server = leader, term = term)
             }
-            Self::Leads { leader, term, up } => {
+            Self::HasLeader { leader, term, up } => {
                 text!(
                     language,
                     "health-leads",
@@ -99,7 +101,7 @@ impl Condition {
                     count = count_of(*up, language)
                 )
             }
-            Self::Absent { down, frozen, blocked, sites } => {
+            Self::Unavailable { down, frozen, blocked, sites } => {
                 let others = absent(*down, frozen.without(*blocked), sites, language);
                 if blocked.is_empty() {
                     return others;

@@ -3,7 +3,7 @@
 use super::file::is_named_by_number;
 use super::quote::{location, name, sentence};
 use super::verdict::violation;
-use super::violation::{Concern, LineView, StepKind, StepView, ViolationSummary};
+use super::violation::{LineView, StepKind, StepView, ViolationMark, ViolationSummary};
 use crate::clock;
 use crate::state::log::OpenLog;
 use log_reader::{Evidence, Fact, Field, StateAt, Trace};
@@ -73,12 +73,12 @@ fn kind(log: &OpenLog, it: &Evidence) -> StepKind {
 }
 
 /// The last line about this server that shows how the property broke.
-pub(super) fn concern(log: &OpenLog, id: NodeId) -> Option<Concern> {
+pub(super) fn violation_mark(log: &OpenLog, id: NodeId) -> Option<ViolationMark> {
     let evidence = &log.causal_chain()?.evidence;
     let moment = |it: &Evidence| log.trace.moment(it.record).filter(|it| it.server == id);
     let place = evidence.iter().rposition(|it| moment(it).is_some())?;
     let term = moment(&evidence[place])?.state.term;
-    Some(Concern { number: place + 1, kind: kind(log, &evidence[place]), term })
+    Some(ViolationMark { number: place + 1, kind: kind(log, &evidence[place]), term })
 }
 
 /// The letters of a long line that are shown before and after the part that matters.

@@ -29,7 +29,7 @@ mod voters;
 
 pub use crate::notice::refusal;
 pub use activity::activity;
-pub use causal_chain::{concern, index, selected_step};
+pub use causal_chain::{index, selected_step, violation_mark};
 pub use change::{change_names, profile_name, run_names};
 pub use diagnosis::{Diagnosis, Period, lesson};
 pub use fault::{fault_label, network_labels, setting_label};
@@ -49,4 +49,4 @@ pub use verdict::{
     Claim, PROPERTIES, checked, file_notes, guesses, log_refusal, skipped_files, skipped_id,
     violation, warnings,
 };
-pub use violation::{Concern, LineView, StepKind, StepView, ViolationSummary};
+pub use violation::{LineView, StepKind, StepView, ViolationMark, ViolationSummary};

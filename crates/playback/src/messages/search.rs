@@ -3,7 +3,7 @@
 use scenario::typography::comma;
 use scenario::{Language, key, text};
 use sim::World;
-use sim_search::{Answer, Bound, Bounds, Goal, Halt, Obstacle, Report, requirement};
+use sim_search::{Answer, Bound, Bounds, Goal, Obstacle, Report, StopReason, requirement};
 
 /// A number with a comma between its groups of three digits.
 #[must_use]
@@ -67,11 +67,11 @@ pub fn also_finished<T>(report: &Report<T>, language: Language) -> Vec<String> {
 /// The bounds that have no answer, and why.
 #[must_use]
 pub fn rest<T>(report: &Report<T>, is_running: bool, language: Language) -> Option<String> {
-    let line = match (&report.answer, report.halt) {
+    let line = match (&report.answer, report.stop_reason) {
         _ if report.bounds == Bounds::default() => return None,
-        (Answer::Found(_), _) | (_, Some(Halt::Complete)) => return None,
-        (_, Some(Halt::Memory)) => key!("search-memory"),
-        (_, Some(Halt::Replay)) => key!("search-replay"),
+        (Answer::Found(_), _) | (_, Some(StopReason::Complete)) => return None,
+        (_, Some(StopReason::Memory)) => key!("search-memory"),
+        (_, Some(StopReason::Replay)) => key!("search-replay"),
         (_, None) if is_running => key!("search-running"),
         (_, None) => key!("search-stopped"),
     };

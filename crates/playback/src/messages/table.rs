@@ -78,7 +78,7 @@ pub fn occurrence(question: &Question<'_>, answer: &Occurrence, language: Langua
             join([text!(language, "table-start-impossible"), &flaw(logs, *why, language)])
         }
         Occurrence::Possible(witness)
-            if witness.reigns.last().is_some_and(|(_, it)| logs.highest() < it.term) =>
+            if witness.leaderships.last().is_some_and(|(_, it)| logs.highest() < it.term) =>
         {
             text!(language, "table-possible-later", term = logs.highest())
         }
@@ -309,8 +309,8 @@ pub fn fate(
         Fate::OnlyDown => (text!(language, "fate-only-down", entry = entry), None),
         Fate::Lost(witness) => {
             let leader =
-                witness.reigns.last().map(|(_, it)| it.leader.to_string()).unwrap_or_default();
-            let first = match witness.reigns.len() - 1 {
+                witness.leaderships.last().map(|(_, it)| it.leader.to_string()).unwrap_or_default();
+            let first = match witness.leaderships.len() - 1 {
                 0 => text!(language, "fate-lost", entry = entry, leader = leader),
                 count => {
                     let lost = text!(
@@ -339,7 +339,7 @@ pub fn fate(
                 .or((!question.unknown().is_empty()).then(|| text!(language, "fate-unknown-logs")));
             (
                 text!(language, "fate-unknown", entry = entry),
-                question.doubt().map(|it| unsupported(it, language)).or(busy),
+                question.unsupported().map(|it| unsupported(it, language)).or(busy),
             )
         }
     };
@@ -381,7 +381,7 @@ fn reign_with_votes(leadership: &Leadership, votes: &str, language: Language) ->
 pub fn scenario(witness: Witness, texts: &[String; 3], language: Language) -> Scenario {
     let mut run = Run::new(&witness.script);
     let mut notes = Vec::new();
-    for (at, leadership) in &witness.reigns {
+    for (at, leadership) in &witness.leaderships {
         let mut votes = String::new();
         while let Some(record) = run.step(&witness.script, *at) {
             let has_won = record.consequences.change.is_some_and(|change| {
@@ -393,8 +393,8 @@ pub fn scenario(witness: Witness, texts: &[String; 3], language: Language) -> Sc
         }
         notes.push((*at, reign_with_votes(leadership, &votes, language)));
     }
-    let end = notes.last().map_or(witness.begins, |it| it.0);
-    narrated(witness.script, (witness.begins, &notes, end), texts, language)
+    let end = notes.last().map_or(witness.start, |it| it.0);
+    narrated(witness.script, (witness.start, &notes, end), texts, language)
 }
 
 /// A script with a title, a first note, these notes and a last sentence.

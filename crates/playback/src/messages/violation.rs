@@ -94,7 +94,7 @@ pub enum StepKind {
 
 /// The mark beside an affected server or entry: the last step that concerns it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Concern {
+pub struct ViolationMark {
     /// The number of the step, or 0 for the one that is selected.
     pub number: usize,
     /// The kind of the step, which decides its shape.

@@ -1,6 +1,6 @@
 //! An open lesson.
 
-use scenario::link::{Reached, Reading};
+use scenario::link::{LessonPosition, RunPosition};
 use scenario::{Answer, Choice, Goal, Moment, Question, Scenario};
 use serde::{Deserialize, Serialize};
 use sim::{BranchId, BranchScript, Duration, Script, Settings, SortedMap, Time, Timeline};
@@ -13,21 +13,21 @@ pub struct Lesson {
     /// The texts and the run.
     pub scenario: Scenario,
     /// The number of the note that is shown, from 0.
-    pub place: usize,
+    pub note_index: usize,
     /// The passage that is playing, up to the moment of the next note.
     pub passage: Option<Passage>,
     /// True if its panel is closed. A scenario of the reader's own stays with its run: links and the
     /// browser's history keep its title, notes and expectations.
     pub is_closed: bool,
     /// The reader's answers, by the number of the note that has the question.
-    pub answers: SortedMap<usize, Answered>,
+    pub answers: SortedMap<usize, GivenAnswer>,
     /// The number of faults with which the goal of this note was reached.
-    pub reached: Option<usize>,
+    pub goal_faults: Option<usize>,
 }
 
 /// An answer to a question.
 #[derive(Clone, Debug)]
-pub struct Answered {
+pub struct GivenAnswer {
     /// The place of the answer in the list.
     pub chosen: usize,
     /// All answers; those that name a role have the server that had it then.
@@ -46,19 +46,19 @@ pub(crate) struct SavedProgress {
 impl Lesson {
     pub(crate) fn progress(&self) -> SavedProgress {
         let server = |it: &Choice| if let Choice::Server(id) = it { id.number() } else { 0 };
-        let answer = |(note, it): (&usize, &Answered)| {
+        let answer = |(note, it): (&usize, &GivenAnswer)| {
             (*note, it.chosen, it.choices.iter().map(server).collect())
         };
         SavedProgress {
             is_closed: self.is_closed,
-            reached: self.reached,
+            reached: self.goal_faults,
             answers: self.answers.iter().map(answer).collect(),
         }
     }
 
     pub(crate) fn with_progress(mut self, progress: &SavedProgress) -> Self {
         self.is_closed = progress.is_closed;
-        self.reached = progress.reached;
+        self.goal_faults = progress.reached;
         for (note, chosen, servers) in &progress.answers {
             let Some(question) = self
                 .question_at(*note)
@@ -70,7 +70,7 @@ impl Lesson {
                 raft::NodeId::new(*server).map_or_else(|| answer.choice.clone(), Choice::Server)
             };
             let choices = question.answers.iter().zip(servers).map(choice).collect();
-            self.answers.insert(*note, Answered { chosen: *chosen, choices });
+            self.answers.insert(*note, GivenAnswer { chosen: *chosen, choices });
         }
         self
     }
@@ -81,11 +81,11 @@ impl Lesson {
         Self {
             name,
             scenario,
-            place,
+            note_index: place,
             passage: None,
             is_closed: false,
             answers: SortedMap::new(),
-            reached: None,
+            goal_faults: None,
         }
     }
 
@@ -110,7 +110,7 @@ impl Lesson {
     /// The task of the current note.
     #[must_use]
     pub fn goal(&self) -> Option<&Goal> {
-        self.scenario.teaching.goal_at(self.scenario.notes.get(self.place)?.moment)
+        self.scenario.teaching.goal_at(self.scenario.notes.get(self.note_index)?.moment)
     }
 
     /// The lesson of this name at its note `place`, or at its last; nothing if there is none.
@@ -137,7 +137,7 @@ impl Lesson {
     pub fn of(scenario: Scenario, place: usize) -> Option<Self> {
         let has_text = !scenario.title.is_empty()
             || !scenario.notes.is_empty()
-            || !scenario.expects.is_empty()
+            || !scenario.expectations.is_empty()
             || !scenario.teaching.is_empty()
             || scenario.end != scenario.default_end();
         has_text.then(|| Self::at(None, scenario, place))
@@ -177,12 +177,12 @@ impl Lesson {
         } else {
             scenario.end.max(scenario.last_named())
         };
-        Self::of(scenario, self.place)
+        Self::of(scenario, self.note_index)
     }
 
     /// The text of its scenario without the actions, for a link, which has those already.
     #[must_use]
-    pub(crate) fn words(&self) -> String {
+    pub(crate) fn text_without_actions(&self) -> String {
         // The texts may name servers that join by an action.
         let Script { settings: Settings { servers, .. }, actions, .. } = &self.scenario.script;
         let joined = actions
@@ -198,30 +198,30 @@ impl Lesson {
 
     /// The part of a link that describes it.
     #[must_use]
-    pub fn reading(&self) -> Reading {
-        Reading {
+    pub fn position(&self) -> LessonPosition {
+        LessonPosition {
             name: self.name.unwrap_or_default().to_owned(),
-            text: if self.name.is_none() { self.words() } else { String::new() },
-            note: u32::try_from(self.place).unwrap_or_default(),
+            text: if self.name.is_none() { self.text_without_actions() } else { String::new() },
+            note: u32::try_from(self.note_index).unwrap_or_default(),
         }
     }
 
     /// A scenario with these texts and the actions of the script.
-    pub(crate) fn written(words: &str, script: &Script, place: usize) -> Option<Self> {
+    pub(crate) fn from_text(words: &str, script: &Script, place: usize) -> Option<Self> {
         let scenario = scenario::parse(words).ok()?;
         Self::of(Scenario { script: script.clone(), ..scenario }, place)
     }
 
     /// The name of the lesson that comes after it, if one does.
     #[must_use]
-    pub fn following(&self) -> Option<&'static str> {
+    pub fn next_name(&self) -> Option<&'static str> {
         let name = self.name?;
         let mut later = scenario::lessons::ALL.iter().skip_while(|lesson| lesson.name != name);
         later.nth(1).map(|lesson| lesson.name)
     }
 
     /// The lesson's run; and if `script` has left it, that too, as the branch that is shown.
-    pub(crate) fn timeline_with(&self, script: &Script, moment: Reached) -> Timeline {
+    pub(crate) fn timeline_with(&self, script: &Script, moment: RunPosition) -> Timeline {
         let own = &self.scenario.script;
         let alone = || Timeline::new(own.clone());
         if script == own {

@@ -107,7 +107,7 @@ impl OpenLog {
 
     /// The same text, read with the typed patterns; or with the mistake in them.
     #[must_use]
-    pub fn read_again(self) -> Self {
+    pub fn reparse(self) -> Self {
         let lines = self.patterns.lines().filter(|line| !line.trim().is_empty());
         match lines.map(Pattern::read).collect::<Result<Vec<_>, _>>() {
             Ok(mut patterns) => {

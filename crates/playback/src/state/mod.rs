@@ -3,7 +3,7 @@
 pub(crate) mod explanation;
 pub(crate) mod lesson;
 pub(crate) mod log;
+pub(crate) mod log_stream;
 pub(crate) mod pair;
-pub(crate) mod reading;
 pub(crate) mod seek_target;
 pub(crate) mod undo;

@@ -6,10 +6,10 @@ use sim::{Action, BranchId, Time, Timeline};
 
 /// The actions that the user can undo.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Deeds {
+pub(crate) struct UndoStack {
     count: usize,
     /// The actions that were done together, each with its record.
-    together: Vec<Vec<(u64, Action)>>,
+    grouped: Vec<Vec<(u64, Action)>>,
     /// The moments from which the run of an answer was opened, which counts as an action.
     questions: Vec<Question>,
 }
@@ -17,39 +17,39 @@ pub(crate) struct Deeds {
 /// The count of actions with the opening of an answer, and the branch, time and record of its question.
 pub(crate) type Question = (usize, usize, u64, u64);
 
-impl Deeds {
+impl UndoStack {
     /// For the browser's history.
-    pub(crate) fn keep(&self) -> SavedActions {
+    pub(crate) fn save(&self) -> SavedActions {
         let written = |actions: &Vec<(u64, Action)>| {
             actions
                 .iter()
                 .map(|(record, action)| (*record, scenario::action_text(action)))
                 .collect()
         };
-        let together = self.together.iter().map(written).collect();
+        let together = self.grouped.iter().map(written).collect();
         SavedActions { count: self.count, together, questions: self.questions.clone() }
     }
 
     /// The actions that a visit kept, for a cluster with these servers.
-    pub(crate) fn kept(kept: &SavedActions, servers: NodeSet) -> Self {
+    pub(crate) fn restore(kept: &SavedActions, servers: NodeSet) -> Self {
         let read = |actions: &Vec<(u64, String)>| -> Option<Vec<(u64, Action)>> {
             let action = |text: &str| scenario::parse_action(text, servers).ok();
             actions.iter().map(|(record, text)| Some((*record, action(text)?))).collect()
         };
         let together = kept.together.iter().filter_map(read).collect();
-        Self { count: kept.count, together, questions: kept.questions.clone() }
+        Self { count: kept.count, grouped: together, questions: kept.questions.clone() }
     }
 
     /// Records actions that were done together, and are undone together.
     pub(crate) fn push(&mut self, actions: Vec<(u64, Action)>) {
         self.count += 1;
         if 1 < actions.len() {
-            self.together.push(actions);
+            self.grouped.push(actions);
         }
     }
 
     /// Records that the run of an answer was opened from this moment.
-    pub(crate) fn asked(&mut self, (branch, time, record): (BranchId, Time, u64)) {
+    pub(crate) fn push_question(&mut self, (branch, time, record): (BranchId, Time, u64)) {
         self.count += 1;
         self.questions.push((self.count, branch.0, time.0, record));
     }
@@ -76,7 +76,7 @@ impl Deeds {
         let is_in = |actions: &&Vec<(u64, Action)>| {
             actions.iter().any(|(record, other)| *record == last && other == action)
         };
-        let Some(actions) = self.together.iter().rev().find(is_in) else {
+        let Some(actions) = self.grouped.iter().rev().find(is_in) else {
             return Some((last, vec![action.clone()]));
         };
         let past = actions.iter().take_while(|(record, _)| *record <= last);

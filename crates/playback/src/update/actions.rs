@@ -5,7 +5,7 @@ use sim::{Action, ActionError};
 
 /// The result of the actions that the user chose.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Done {
+pub struct ActionResult {
     /// The number of actions that were possible.
     pub count: usize,
     /// The last reason why one was not.
@@ -14,7 +14,7 @@ pub struct Done {
 
 impl Playback {
     /// Performs actions at this moment, which can be undone together. In the past this starts a branch.
-    pub fn act(&mut self, actions: impl IntoIterator<Item = Action>) -> Done {
+    pub fn act(&mut self, actions: impl IntoIterator<Item = Action>) -> ActionResult {
         self.leave_passage();
 
         let mut performed = Vec::new();
@@ -46,7 +46,7 @@ impl Playback {
         if count > 0 {
             self.undo_stack.push(performed);
         }
-        Done { count, refused }
+        ActionResult { count, refused }
     }
 
     /// The actions that [`Playback::undo_actions`] would undo.

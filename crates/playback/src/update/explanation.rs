@@ -20,7 +20,7 @@ impl Playback {
     }
 
     /// Puts it back.
-    pub fn put_explanation(&mut self, explanation: Explanation) {
+    pub fn restore_explanation(&mut self, explanation: Explanation) {
         self.explanation = explanation;
     }
 

@@ -2,7 +2,7 @@
 
 use crate::notice::RunNotice;
 use crate::playback::Playback;
-use crate::state::lesson::{Answered, Passage};
+use crate::state::lesson::{GivenAnswer, Passage};
 use crate::update::open::Opening;
 use scenario::{Choice, Goal, Language, Moment, Question, progress};
 use sim::{Action, MarkKind, Time};
@@ -25,12 +25,12 @@ impl Playback {
     pub fn go_to_note(&mut self, place: usize) -> Option<RunNotice> {
         let lesson = self.lesson.as_mut()?;
         let at = lesson.scenario.notes.get(place)?.moment.at;
-        lesson.place = place;
+        lesson.note_index = place;
         lesson.passage = None;
-        lesson.reached = None;
+        lesson.goal_faults = None;
         if self.lesson_is_left() {
             self.end_comparison();
-            self.timeline.switch(self.home);
+            self.timeline.switch(self.lesson_branch);
         }
         let notice = self.show_run_of(place);
         self.start_seek(at).or(notice)
@@ -62,8 +62,8 @@ impl Playback {
         if let Some(place) = self.other_note_at(time)
             && let Some(lesson) = &mut self.lesson
         {
-            lesson.place = place;
-            lesson.reached = None;
+            lesson.note_index = place;
+            lesson.goal_faults = None;
         }
     }
 
@@ -71,10 +71,11 @@ impl Playback {
     pub fn next_note(&mut self) -> Option<Next> {
         let is_left = self.lesson_is_left();
         let lesson = self.lesson.as_mut()?;
-        let next = (lesson.place + 1).min(lesson.scenario.notes.len().saturating_sub(1));
+        let next = (lesson.note_index + 1).min(lesson.scenario.notes.len().saturating_sub(1));
         let until = lesson.scenario.notes.get(next)?.moment.at;
         let now = self.timeline.now();
-        let jumps = next == lesson.place || is_left || lesson.passage.is_some() || until <= now;
+        let jumps =
+            next == lesson.note_index || is_left || lesson.passage.is_some() || until <= now;
         if jumps {
             return Some(Next::AtNote(self.go_to_note(next)));
         }
@@ -84,14 +85,14 @@ impl Playback {
 
     /// Goes back to the current note, or from there to the one before.
     pub fn previous_note(&mut self) -> Option<RunNotice> {
-        let place = self.lesson.as_ref()?.place;
+        let place = self.lesson.as_ref()?.note_index;
         self.go_to_note(if self.is_at_note() { place.saturating_sub(1) } else { place })
     }
 
     /// True if the run is at the moment of the current note.
     #[must_use]
     pub fn is_at_note(&self) -> bool {
-        let note = self.lesson.as_ref().and_then(|it| it.scenario.notes.get(it.place));
+        let note = self.lesson.as_ref().and_then(|it| it.scenario.notes.get(it.note_index));
         note.is_some_and(|note| note.moment.at == self.timeline.now()) && !self.lesson_is_left()
     }
 
@@ -109,9 +110,9 @@ impl Playback {
             return false;
         }
         lesson.passage = None;
-        lesson.reached = None;
-        lesson.place += 1;
-        let place = lesson.place;
+        lesson.goal_faults = None;
+        lesson.note_index += 1;
+        let place = lesson.note_index;
         // Without a branch for the second run, the first one stays.
         self.show_run_of(place);
         true
@@ -124,8 +125,8 @@ impl Playback {
             return false;
         };
         let is_second_run = self.pair.as_ref().is_some_and(|pair| pair.is_changed);
-        let mut expects = lesson.scenario.expects.iter();
-        is_second_run || expects.any(|it| matches!(it.claim, scenario::Claim::Violates(..)))
+        let mut expectations = lesson.scenario.expectations.iter();
+        is_second_run || expectations.any(|it| matches!(it.claim, scenario::Claim::Violates(..)))
     }
 
     /// The reader goes elsewhere while a passage is being played.
@@ -138,7 +139,7 @@ impl Playback {
     /// True if the reader acted, so that another branch than the lesson's is shown.
     #[must_use]
     pub fn lesson_is_left(&self) -> bool {
-        self.own_branch() != self.home
+        self.user_branch() != self.lesson_branch
     }
 
     /// Closes the panel of the lesson. One that has a name can be opened again by it; a scenario of the
@@ -147,7 +148,7 @@ impl Playback {
         let Some(lesson) = &mut self.lesson else { return false };
         lesson.is_closed = true;
         lesson.passage = None;
-        let is_read = lesson.place + 1 == lesson.scenario.notes.len();
+        let is_read = lesson.note_index + 1 == lesson.scenario.notes.len();
         if lesson.name.is_some() {
             self.lesson = None;
         }
@@ -158,7 +159,7 @@ impl Playback {
     pub fn reopen_lesson(&mut self) -> Option<RunNotice> {
         let lesson = self.lesson.as_mut()?;
         lesson.is_closed = false;
-        let place = lesson.place;
+        let place = lesson.note_index;
         self.go_to_note(place)
     }
 
@@ -166,8 +167,8 @@ impl Playback {
     #[must_use]
     pub fn open_question(&self) -> Option<&Question> {
         let lesson = self.lesson().filter(|lesson| !lesson.is_closed)?;
-        let question = lesson.question_at(lesson.place)?;
-        let is_answered = lesson.answers.get(&lesson.place).is_some();
+        let question = lesson.question_at(lesson.note_index)?;
+        let is_answered = lesson.answers.get(&lesson.note_index).is_some();
         (!is_answered && self.is_at_note()).then_some(question)
     }
 
@@ -176,7 +177,7 @@ impl Playback {
     pub fn seen_until(&self) -> Time {
         let asking = self.lesson().filter(|it| !it.is_closed && !self.lesson_is_left());
         let next = asking.and_then(|lesson| {
-            let mut notes = lesson.scenario.notes.iter().enumerate().skip(lesson.place);
+            let mut notes = lesson.scenario.notes.iter().enumerate().skip(lesson.note_index);
             let asks = |place: &usize| {
                 lesson.question_at(*place).is_some() && lesson.answers.get(place).is_none()
             };
@@ -213,13 +214,13 @@ impl Playback {
     /// branch, so it does not leave the lesson.
     #[must_use]
     pub fn is_as_written(&self) -> bool {
-        self.lesson().is_some_and(|lesson| lesson.scenario.script == *self.own_run().0.script())
+        self.lesson().is_some_and(|lesson| lesson.scenario.script == *self.user_run().0.script())
     }
 
     /// True if the shown moment is the one at which the open lesson begins.
     #[must_use]
     pub fn is_at_first_note(&self) -> bool {
-        let is_first = self.lesson().is_some_and(|lesson| lesson.place == 0);
+        let is_first = self.lesson().is_some_and(|lesson| lesson.note_index == 0);
         is_first && self.is_at_note() && !self.timeline.has_due_step()
     }
 
@@ -231,7 +232,7 @@ impl Playback {
         }
         let choices = self.answers_now(question);
         if let Some(lesson) = &mut self.lesson {
-            lesson.answers.insert(lesson.place, Answered { chosen, choices });
+            lesson.answers.insert(lesson.note_index, GivenAnswer { chosen, choices });
         }
         true
     }
@@ -249,18 +250,18 @@ impl Playback {
     /// True if all facts of the goal hold for the first time.
     pub fn reaches_goal(&mut self) -> bool {
         let Some(lesson) = self.lesson.as_ref().filter(|it| !it.is_closed) else { return false };
-        if lesson.reached.is_some() {
+        if lesson.goal_faults.is_some() {
             return false;
         }
         let Some(goal) = lesson.goal() else { return false };
         let world = self.timeline.world();
-        let holds = |aim| progress(aim, world, Language::ENGLISH).is_reached;
-        if self.timeline.now() < goal.moment.at || !goal.aims().all(holds) {
+        let holds = |condition| progress(condition, world, Language::ENGLISH).is_reached;
+        if self.timeline.now() < goal.moment.at || !goal.conditions().all(holds) {
             return false;
         }
         let faults = self.faults_since(goal);
         if let Some(lesson) = &mut self.lesson {
-            lesson.reached = Some(faults);
+            lesson.goal_faults = Some(faults);
         }
         true
     }
@@ -281,13 +282,13 @@ impl Playback {
     pub fn before_goal(&self) -> Option<Opening> {
         let mut lesson = self.lesson.clone()?;
         let moment = lesson.goal()?.moment;
-        let place = lesson.place;
+        let place = lesson.note_index;
         let script = &mut lesson.scenario.script;
         if lesson.name.is_none() {
             // A link to a run in the middle of the task has the reader's actions too.
             script.actions.retain(|timed| Moment::from(timed) <= moment);
         }
-        lesson.reached = None;
+        lesson.goal_faults = None;
         Some(Opening::of_lesson(lesson, place))
     }
 }

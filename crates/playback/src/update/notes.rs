@@ -3,7 +3,7 @@
 use crate::playback::Playback;
 use crate::state::lesson::Lesson;
 use scenario::limits::{MAX_NOTES, MAX_TEXT_BYTES};
-use scenario::{Language, Marked, Moment, Note, Pin, Scenario};
+use scenario::{Highlight, Language, Moment, Note, Pin, Scenario};
 use sim::{BranchId, Time};
 
 impl Playback {
@@ -46,17 +46,17 @@ impl Playback {
     fn replace_notes(&mut self, lesson: Option<Lesson>) {
         let old = core::mem::replace(&mut self.lesson, lesson);
         if self.lesson_is_left() {
-            self.shelved.insert(self.home, old.filter(|old| old.name.is_none()));
+            self.other_lessons.insert(self.lesson_branch, old.filter(|old| old.name.is_none()));
         }
-        self.home = self.own_branch();
+        self.lesson_branch = self.user_branch();
     }
 
     /// Shows the notes about the current branch, or else those of the nearest branch that it has left. True if the
     /// notes have changed.
-    pub fn unshelve_notes(&mut self) -> bool {
-        let mut branch = self.own_branch();
-        while branch != self.home {
-            if let Some(lesson) = self.shelved.remove(&branch) {
+    pub fn restore_notes(&mut self) -> bool {
+        let mut branch = self.user_branch();
+        while branch != self.lesson_branch {
+            if let Some(lesson) = self.other_lessons.remove(&branch) {
                 self.swap_notes(branch, lesson);
                 return true;
             }
@@ -67,8 +67,8 @@ impl Playback {
     }
 
     fn swap_notes(&mut self, home: BranchId, lesson: Option<Lesson>) {
-        self.shelved.insert(self.home, core::mem::replace(&mut self.lesson, lesson));
-        self.home = home;
+        self.other_lessons.insert(self.lesson_branch, core::mem::replace(&mut self.lesson, lesson));
+        self.lesson_branch = home;
     }
 
     /// Continues this moment with a scenario, on a new branch with its notes and its title. The other branches
@@ -79,11 +79,11 @@ impl Playback {
             return false;
         }
         self.leave_passage();
-        self.undo_stack.asked(question);
-        self.swap_notes(self.own_branch(), Lesson::of(scenario.clone(), 0));
-        for other in (0..self.home.0).map(BranchId) {
-            if self.shelved.get(&other).is_none() {
-                self.shelved.insert(other, None);
+        self.undo_stack.push_question(question);
+        self.swap_notes(self.user_branch(), Lesson::of(scenario.clone(), 0));
+        for other in (0..self.lesson_branch.0).map(BranchId) {
+            if self.other_lessons.get(&other).is_none() {
+                self.other_lessons.insert(other, None);
             }
         }
         self.go_to_note(0);
@@ -91,7 +91,7 @@ impl Playback {
     }
 
     /// Adds these notes to the current branch, each at its time and with its marks.
-    pub fn write_notes(&mut self, language: Language, notes: Vec<(Time, &str, Vec<Marked>)>) {
+    pub fn write_notes(&mut self, language: Language, notes: Vec<(Time, &str, Vec<Highlight>)>) {
         let mut scenario = self.scenario();
         for (time, text, marks) in notes {
             let moment = Moment::new(time);
@@ -125,10 +125,10 @@ impl Playback {
             notes.remove(place);
             teaching.marks.retain(|(at, _)| *at != moment);
         } else if let Some(pins) = self.chosen_pins() {
-            teaching.marks.retain(|(at, it)| *at != moment || !matches!(it, Marked::Pin(_)));
+            teaching.marks.retain(|(at, it)| *at != moment || !matches!(it, Highlight::Pin(_)));
             let pins = pins.iter().copied().map(Some).chain(pins.is_empty().then_some(None));
             let end = teaching.marks.partition_point(|(at, _)| *at <= moment);
-            teaching.marks.splice(end..end, pins.map(|it| (moment, Marked::Pin(it))));
+            teaching.marks.splice(end..end, pins.map(|it| (moment, Highlight::Pin(it))));
             self.pins = None;
         }
         scenario.end = if had_usual_end {

@@ -38,7 +38,7 @@ pub struct Opened {
     /// The run at its moment.
     pub playback: Playback,
     /// True if it is meant to play from there.
-    pub plays: bool,
+    pub should_play: bool,
     /// Something that the user should know about it.
     pub notice: Option<RunNotice>,
 }
@@ -46,7 +46,7 @@ pub struct Opened {
 impl From<Run> for Opening {
     fn from(run: Run) -> Self {
         match run {
-            Run::Greeting => Self::greeting(GREETING_SEED),
+            Run::Default => Self::greeting(GREETING_SEED),
             Run::Lesson(lesson) => {
                 Self::lesson(lesson.name, 0).unwrap_or_else(|| Self::greeting(GREETING_SEED))
             }
@@ -107,7 +107,7 @@ impl Opening {
         if let Some(reading) = &link.lesson {
             let note = reading.note as usize;
             lesson = Lesson::open_for(&reading.name, &link.script, note)
-                .or_else(|| Lesson::written(&reading.text, &link.script, note));
+                .or_else(|| Lesson::from_text(&reading.text, &link.script, note));
             if lesson.is_none() {
                 notice = Some(RunNotice::LessonGone(reading.name.clone()));
             }
@@ -142,6 +142,10 @@ impl Playback {
         };
 
         playback.sync_pair();
-        Opened { playback, plays, notice: notice.or(seek_remark).or(comparison_remark) }
+        Opened {
+            playback,
+            should_play: plays,
+            notice: notice.or(seek_remark).or(comparison_remark),
+        }
     }
 }

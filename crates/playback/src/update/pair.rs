@@ -25,7 +25,7 @@ impl Playback {
         let record = self.timeline.record();
         let begun = comparison.begin(&mut self.timeline).map(|since| {
             self.pair = self.pair_of(comparison, since);
-            self.unnamed = self.timeline.compared().map(|(id, _)| id);
+            self.unnamed_branch = self.timeline.compared().map(|(id, _)| id);
         });
         self.timeline.seek_moment(now, record);
         begun
@@ -34,7 +34,7 @@ impl Playback {
     /// The branch with the difference, if it was made since the last call. Whoever has words names it
     /// after the difference.
     pub fn take_unnamed(&mut self) -> Option<BranchId> {
-        self.unnamed.take()
+        self.unnamed_branch.take()
     }
 
     /// The pair as a visit keeps it.

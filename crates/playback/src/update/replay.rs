@@ -62,13 +62,13 @@ impl Playback {
         match &difference {
             // A manual step includes the disk writes after its action.
             Some(Difference { records: [_, Some(now)], .. }) => {
-                self.arrive_at(now.time, now.number);
+                self.seek_within(now.time, now.number);
                 if self.is_manual() {
-                    self.arrive_at(now.time, u64::MAX);
+                    self.seek_within(now.time, u64::MAX);
                 }
             }
-            Some(Difference { at, .. }) => self.arrive_at(*at, u64::MAX),
-            None => self.arrive_at(end, u64::MAX),
+            Some(Difference { at, .. }) => self.seek_within(*at, u64::MAX),
+            None => self.seek_within(end, u64::MAX),
         }
         Ok(difference)
     }

@@ -32,8 +32,8 @@ impl Playback {
     /// The same with each call after it.
     const MAX_PER_FRAME: usize = 10_000;
 
-    /// Goes to a moment: at once if it is near, otherwise [`Playback::go_on`] continues.
-    pub fn go(&mut self, to: Destination) -> Option<RunNotice> {
+    /// Goes to a moment: at once if it is near, otherwise [`Playback::continue_seek`] continues.
+    pub fn seek(&mut self, to: Destination) -> Option<RunNotice> {
         if self.log.is_some() {
             return self.seek_in_log(to);
         }
@@ -61,21 +61,21 @@ impl Playback {
     }
 
     /// Goes to a time at once, however far away it is.
-    pub fn leap_to(&mut self, time: Time) {
+    pub fn seek_at_once(&mut self, time: Time) {
         self.timeline.seek(time);
     }
 
     /// Goes to a time at once, but not beyond this record or the limit of a run.
-    pub fn arrive_at(&mut self, time: Time, record: u64) {
+    pub fn seek_within(&mut self, time: Time, record: u64) {
         self.heading = Some(SeekTarget { time, record, link: None });
-        self.arrive();
+        self.finish_seek();
     }
 
     /// Starts a seek to a time, but not beyond this record, and continues it for one frame.
-    pub fn head_for(&mut self, time: Time, record: u64) -> Option<RunNotice> {
+    pub fn start_seek_within(&mut self, time: Time, record: u64) -> Option<RunNotice> {
         self.leave_passage();
         self.heading = Some(SeekTarget { time, record, link: None });
-        self.go_on()
+        self.continue_seek()
     }
 
     /// The time and the last record of the moment that is shown, or that a long seek goes to.
@@ -104,12 +104,12 @@ impl Playback {
     }
 
     /// Continues to a distant moment, for as long as a frame of the screen has time.
-    pub fn go_on(&mut self) -> Option<RunNotice> {
+    pub fn continue_seek(&mut self) -> Option<RunNotice> {
         self.advance_seek(Self::MAX_PER_FRAME)
     }
 
     /// Continues until the moment is reached.
-    pub fn arrive(&mut self) -> Option<RunNotice> {
+    pub fn finish_seek(&mut self) -> Option<RunNotice> {
         while self.heading.is_some() {
             if let Some(notice) = self.advance_seek(Self::MAX_AT_ONCE) {
                 return Some(notice);
@@ -138,7 +138,7 @@ impl Playback {
         if self.link_follows_notes() {
             self.show_note_at(link.moment.time);
         }
-        match link.judge(self.timeline.world()) {
+        match link.compare(self.timeline.world()) {
             Replay::Differs { engine } => Some(RunNotice::RunDiffers { engine }),
             Replay::Same => None,
         }

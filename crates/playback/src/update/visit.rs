@@ -4,8 +4,8 @@
 use crate::playback::Playback;
 use crate::state::lesson::{Lesson, SavedProgress};
 use crate::state::pair::SavedPair;
-use crate::state::undo::{Deeds, SavedActions};
-use scenario::link::{self, Reached, ShareLink};
+use crate::state::undo::{SavedActions, UndoStack};
+use scenario::link::{self, RunPosition, ShareLink};
 use scenario::{Pin, Scenario};
 use serde::{Deserialize, Serialize};
 use sim::{Branch, BranchId, BranchScript, ENGINE_VERSION, Time, Timeline};
@@ -23,7 +23,8 @@ pub struct Visit {
     pub(crate) record: u64,
     pub(crate) lesson: Option<(String, usize)>,
     /// The texts of a reader's own scenario, and the number of the current note.
-    pub(crate) written: Option<(String, usize)>,
+    #[serde(rename = "written")]
+    pub(crate) lesson_text: Option<(String, usize)>,
     /// The number of the selected server.
     pub selected: Option<u8>,
     /// True if its lesson is shown on the stage. Older visits are in the lab.
@@ -31,7 +32,8 @@ pub struct Visit {
     pub is_on_stage: bool,
     /// The actions that can be undone. Older visits have none.
     #[serde(default)]
-    pub(crate) own: SavedActions,
+    #[serde(rename = "own")]
+    pub(crate) undoable_actions: SavedActions,
     /// The run beside the current one. Older visits have none.
     #[serde(default)]
     pub(crate) pair: Option<SavedPair>,
@@ -41,7 +43,8 @@ pub struct Visit {
     pub(crate) has_user_code: bool,
     /// The branch that the notes are about.
     #[serde(default)]
-    pub(crate) home: usize,
+    #[serde(rename = "home")]
+    pub(crate) lesson_branch: usize,
     /// The pins that the user chose, as options of an address.
     #[serde(default)]
     pub(crate) pins: Option<Vec<String>>,
@@ -141,7 +144,7 @@ impl Visit {
     /// True if the branches of both have the same scripts.
     #[must_use]
     pub fn has_same_actions(&self, other: &Self) -> bool {
-        let script = |it: &SavedBranch| it.kept().map(|it| it.script);
+        let script = |it: &SavedBranch| it.restore().map(|it| it.script);
         let is_same = |(one, other): (&SavedBranch, &SavedBranch)| {
             one.link == other.link || script(one) == script(other)
         };
@@ -153,7 +156,7 @@ impl Visit {
         // Either run of a comparison may be the one that is shown.
         let base =
             self.pair.as_ref().filter(|it| it.is_changed).map_or(self.current, |it| it.compared);
-        let texts = [&self.lesson, &self.written].map(|it| it.as_ref().map(|it| &it.0));
+        let texts = [&self.lesson, &self.lesson_text].map(|it| it.as_ref().map(|it| &it.0));
         (
             base,
             texts,
@@ -166,12 +169,14 @@ impl Visit {
     /// The script of the shown branch, with the title and the notes. The run is not played for it.
     #[must_use]
     pub fn scenario(&self) -> Option<Scenario> {
-        let script = self.branches.get(self.current)?.kept()?.script;
-        let lesson = match (&self.lesson, &self.written) {
+        let script = self.branches.get(self.current)?.restore()?.script;
+        let lesson = match (&self.lesson, &self.lesson_text) {
             (Some((name, _)), _) => Lesson::open_for(name, &script, 0),
-            (None, Some((words, _))) => {
-                Lesson::written(words, &self.branches.get(self.home)?.kept()?.script, 0)
-            }
+            (None, Some((words, _))) => Lesson::from_text(
+                words,
+                &self.branches.get(self.lesson_branch)?.restore()?.script,
+                0,
+            ),
             (None, None) => None,
         };
         let texts = lesson.map(|lesson| Scenario::clone(&lesson.scenario)).unwrap_or_default();
@@ -200,7 +205,7 @@ impl Visit {
             || self.scenario().is_some_and(|run| !run.script.settings.start.is_empty());
 
         texts.any(|text| !text.is_empty())
-            || self.written.is_some()
+            || self.lesson_text.is_some()
             || self.trial_origin().is_some_and(Self::has_writing)
             || has_initial_logs()
     }
@@ -235,7 +240,7 @@ impl Visit {
         let branches =
             self.branches.iter().map(|it| it.link.len() + it.notes.as_ref().map_or(0, String::len));
         500 + self.fragment.len()
-            + self.written.as_ref().map_or(0, |it| it.0.len())
+            + self.lesson_text.as_ref().map_or(0, |it| it.0.len())
             + self.text.as_ref().map_or(0, String::len)
             + self.trial_origin().map_or(0, Self::bytes)
             + branches.sum::<usize>()
@@ -254,8 +259,8 @@ pub(crate) struct SavedBranch {
 }
 
 impl SavedBranch {
-    pub(crate) fn kept(&self) -> Option<BranchScript> {
-        let ShareLink { script, moment: Reached { time, record }, .. } =
+    pub(crate) fn restore(&self) -> Option<BranchScript> {
+        let ShareLink { script, moment: RunPosition { time, record }, .. } =
             link::decode(&self.link).ok()?;
         let parent = self.parent.map(|(id, shared)| (BranchId(id), shared));
         Some(BranchScript { script, parent, end: (time, record) })
@@ -269,7 +274,7 @@ impl Playback {
     pub fn visit(&self) -> Visit {
         let branches = self.timeline.branches().iter().enumerate();
         let branches: Option<Vec<SavedBranch>> =
-            branches.map(|(place, branch)| self.keep(BranchId(place), branch)).collect();
+            branches.map(|(place, branch)| self.save_branch(BranchId(place), branch)).collect();
         let lesson = self.lesson.as_ref();
         let written = lesson.filter(|lesson| lesson.name.is_none());
         Visit {
@@ -279,14 +284,14 @@ impl Playback {
             current: self.timeline.current().0,
             time: self.timeline.now().0,
             record: self.timeline.record(),
-            lesson: lesson.and_then(|lesson| Some((lesson.name?.to_owned(), lesson.place))),
-            written: written.map(|lesson| (lesson.words(), lesson.place)),
+            lesson: lesson.and_then(|lesson| Some((lesson.name?.to_owned(), lesson.note_index))),
+            lesson_text: written.map(|lesson| (lesson.text_without_actions(), lesson.note_index)),
             selected: None,
             is_on_stage: false,
-            own: self.undo_stack.keep(),
+            undoable_actions: self.undo_stack.save(),
             pair: self.saved_pair(),
             has_user_code: self.timeline.world().settings().user_servers.is_some(),
-            home: self.home.0,
+            lesson_branch: self.lesson_branch.0,
             pins: self.chosen_pins().map(|pins| pins.iter().map(|it| it.option()).collect()),
             text: None,
             draft: None,
@@ -305,7 +310,7 @@ impl Playback {
     /// The run of a visit; none if another engine made it, or if it cannot be restored. After Back and
     /// Forward, which undo each other, there is nothing to undo.
     #[must_use]
-    pub fn returned(visit: &Visit) -> Option<Self> {
+    pub fn from_visit(visit: &Visit) -> Option<Self> {
         Self::restored(visit, None)
     }
 
@@ -317,7 +322,7 @@ impl Playback {
 
     fn restored(visit: &Visit, user_servers: Option<sim::UserServers>) -> Option<Self> {
         let kept =
-            visit.branches.iter().map(SavedBranch::kept).collect::<Option<Vec<BranchScript>>>();
+            visit.branches.iter().map(SavedBranch::restore).collect::<Option<Vec<BranchScript>>>();
         if visit.engine != ENGINE_VERSION || visit.has_user_code != user_servers.is_some() {
             return None;
         }
@@ -338,20 +343,23 @@ impl Playback {
         let named = visit.lesson.as_ref().and_then(|(name, place)| {
             Lesson::open_for(name, playback.timeline.branch().script(), *place)
         });
-        playback.home = BranchId(visit.home);
-        let first =
-            playback.timeline.branches().get(visit.home).map(|branch| branch.script().clone());
-        let written = visit.written.as_ref().zip(first);
+        playback.lesson_branch = BranchId(visit.lesson_branch);
+        let first = playback
+            .timeline
+            .branches()
+            .get(visit.lesson_branch)
+            .map(|branch| branch.script().clone());
+        let written = visit.lesson_text.as_ref().zip(first);
         let written =
-            || written.and_then(|((words, place), it)| Lesson::written(words, &it, *place));
+            || written.and_then(|((words, place), it)| Lesson::from_text(words, &it, *place));
         playback.lesson = named.or_else(written).map(|it| it.with_progress(&visit.progress));
         for (place, (kept, branch)) in
             visit.branches.iter().zip(playback.timeline.branches()).enumerate()
         {
             if let Some(words) = &kept.notes {
                 playback
-                    .shelved
-                    .insert(BranchId(place), Lesson::written(words, branch.script(), 0));
+                    .other_lessons
+                    .insert(BranchId(place), Lesson::from_text(words, branch.script(), 0));
             }
         }
         if let Some(pins) = &visit.pins {
@@ -364,24 +372,25 @@ impl Playback {
     /// The same for a reloaded page, with the actions that can be undone.
     #[must_use]
     pub fn reloaded(visit: &Visit) -> Option<Self> {
-        let mut playback = Self::returned(visit)?;
-        playback.undo_stack = Deeds::kept(&visit.own, playback.timeline.world().all_servers());
+        let mut playback = Self::from_visit(visit)?;
+        playback.undo_stack =
+            UndoStack::restore(&visit.undoable_actions, playback.timeline.world().all_servers());
         Some(playback)
     }
 
-    fn keep(&self, id: BranchId, branch: &Branch) -> Option<SavedBranch> {
+    fn save_branch(&self, id: BranchId, branch: &Branch) -> Option<SavedBranch> {
         let BranchScript { mut script, parent, end: (time, record) } = branch.save();
         script.settings.user_servers = None;
-        let moment = Reached { time, record };
+        let moment = RunPosition { time, record };
         let link = ShareLink { script, moment, engine: ENGINE_VERSION, digest: 0, lesson: None };
         Some(SavedBranch {
             link: link::encode(&link).ok()?,
             parent: parent.map(|(id, shared)| (id.0, shared)),
             name: self.names.get(&id).cloned(),
             notes: self
-                .shelved
+                .other_lessons
                 .get(&id)
-                .map(|it| it.as_ref().map(Lesson::words).unwrap_or_default()),
+                .map(|it| it.as_ref().map(Lesson::text_without_actions).unwrap_or_default()),
         })
     }
 }

@@ -150,7 +150,8 @@ fn open(args: &Analyze) -> Result<Playback> {
 
     let mut playback = open_at_moment(run)?;
     if let Some(at) = at
-        && let Some(notice) = playback.go(Destination::Time(at)).or_else(|| playback.arrive())
+        && let Some(notice) =
+            playback.seek(Destination::Time(at)).or_else(|| playback.finish_seek())
     {
         return Err(notice.text(args.language.value));
     }
@@ -161,11 +162,14 @@ impl Analysis {
     fn of(question: &Question<'_>, language: Language) -> Self {
         let logs = &question.logs;
         let occurrence = question.occurrence();
-        let doubt = question.doubt();
+        let doubt = question.unsupported();
         let (possible, history) = match &occurrence {
             Occurrence::Possible(history) => {
-                let reigns = history.reigns.iter().map(|(_, reign)| table::reign(reign, language));
-                (Some(true), reigns.collect())
+                let leaderships = history
+                    .leaderships
+                    .iter()
+                    .map(|(_, leadership)| table::reign(leadership, language));
+                (Some(true), leaderships.collect())
             }
             Occurrence::Impossible(_) => (Some(false), Vec::new()),
             Occurrence::Unknown => (None, Vec::new()),

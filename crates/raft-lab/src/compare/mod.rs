@@ -61,7 +61,7 @@ pub(crate) fn compare(args: &Compare) -> Result<ExitCode> {
 
 /// The options of a plot's link or the scenario's `compare` line. `--with` replaces their differences.
 fn options(args: &Compare, source: &Source, scenario: &Scenario) -> Result<Options> {
-    let (mut options, _) = Options::from_words(&source.open()?.shown);
+    let (mut options, _) = Options::from_words(&source.open()?.view_options);
     if args.with.len() > Options::MAX_CHANGES {
         let max = Options::MAX_CHANGES;
         return Err(format!("--with: expected at most {max}, found {}", args.with.len()));

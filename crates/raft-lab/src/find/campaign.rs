@@ -2,7 +2,7 @@
 
 use crate::{Result, interrupt};
 use sim::{Script, Time};
-use sim_search::{Found, Reached, Search, Wanted, half_shortened, is_at_limit};
+use sim_search::{Counterexample, RuleCoverage, Search, SearchSpec, half_shortened, is_at_limit};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::thread;
@@ -17,7 +17,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// A search on several processors, and perhaps on several machines.
 #[derive(Clone, Debug)]
 pub(crate) struct Campaign {
-    pub(crate) wanted: Wanted,
+    pub(crate) spec: SearchSpec,
     /// The run and the moment that every random run continues; none if each starts a new cluster.
     pub(crate) continues_from: Option<(Script, Time)>,
     /// The time after which it ends.
@@ -33,14 +33,14 @@ pub(crate) struct Campaign {
 /// The result of a search.
 #[derive(Debug, Default)]
 pub(crate) struct SearchResult {
-    pub(crate) shortest: Option<Found>,
+    pub(crate) shortest: Option<Counterexample>,
     /// The time until the first run was found.
     pub(crate) first: Option<Duration>,
     pub(crate) worlds: u64,
     pub(crate) records: u64,
     pub(crate) took: Duration,
     /// The rules that decided in some cluster.
-    pub(crate) reached: Reached,
+    pub(crate) coverage: RuleCoverage,
 }
 
 /// The state that the threads of a search share.
@@ -49,17 +49,20 @@ struct Shared {
     must_stop: AtomicBool,
     worlds: AtomicU64,
     records: AtomicU64,
-    reached: Mutex<Reached>,
+    coverage: Mutex<RuleCoverage>,
 }
 
 /// The length of a run. The seed decides a tie, so that the order in which threads report does not.
-fn shortness_key(found: &Found) -> (usize, u8, (u64, u64)) {
+fn shortness_key(found: &Counterexample) -> (usize, u8, (u64, u64)) {
     sim_search::run_length(&found.script, (found.at.0, found.script.seed))
 }
 
 impl Campaign {
     /// Searches, and passes on each run that is shorter than the last one.
-    pub(crate) fn run(&self, mut notify: impl FnMut(&Found) -> Result<()>) -> Result<SearchResult> {
+    pub(crate) fn run(
+        &self,
+        mut notify: impl FnMut(&Counterexample) -> Result<()>,
+    ) -> Result<SearchResult> {
         let start = Instant::now();
         let shared = Shared::default();
         let (sender, finds) = mpsc::channel();
@@ -103,14 +106,14 @@ impl Campaign {
         Ok(SearchResult {
             worlds: shared.worlds.into_inner(),
             records: shared.records.into_inner(),
-            reached: shared.reached.into_inner().unwrap_or_else(PoisonError::into_inner),
+            coverage: shared.coverage.into_inner().unwrap_or_else(PoisonError::into_inner),
             took: start.elapsed(),
             ..result
         })
     }
 
     /// Searches on one thread, and sends each run that is shorter than its previous one.
-    fn work(&self, job: u64, shared: &Shared, finds: &mpsc::Sender<Found>) {
+    fn work(&self, job: u64, shared: &Shared, finds: &mpsc::Sender<Counterexample>) {
         let Some(mut search) = self.search(self.seed_of(job)) else { return };
         let mut worlds = 0;
         let mut records = 0;
@@ -138,15 +141,15 @@ impl Campaign {
         if let Some(found) = half_shortened(&search) {
             drop(finds.send(found.clone()));
         }
-        let mut reached = shared.reached.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut reached = shared.coverage.lock().unwrap_or_else(PoisonError::into_inner);
         *reached = reached.or(search.reached());
     }
 
     /// A search with this seed; none if the run cannot be continued from its moment.
     pub(crate) fn search(&self, seed: u64) -> Option<Search> {
         match &self.continues_from {
-            Some((script, at)) => Search::after(self.wanted, script.clone(), *at, seed),
-            None => Some(Search::new(self.wanted, seed)),
+            Some((script, at)) => Search::after(self.spec, script.clone(), *at, seed),
+            None => Some(Search::new(self.spec, seed)),
         }
     }
 

@@ -9,8 +9,8 @@ use playback::messages::search as sentences;
 use scenario::Language;
 use sim::{Action, Script, SettingValue, Settings, Timeline, World, set};
 use sim_search::{
-    Answer, Bound, Bounds, Exhaustive, Failure, Found, Goal, Halt, Obstacle, Plan, Report, Wanted,
-    small_cluster,
+    Answer, Bound, Bounds, Counterexample, Exhaustive, Failure, Goal, Obstacle, Plan, Report,
+    SearchSpec, StopReason, small_cluster,
 };
 use std::process::ExitCode;
 
@@ -20,7 +20,7 @@ const ENGLISH: Language = Language::ENGLISH;
 
 pub(super) fn find(
     args: &Find,
-    wanted: &Wanted,
+    spec: &SearchSpec,
     script: Option<Script>,
     has_user_server: bool,
 ) -> Result<ExitCode> {
@@ -33,14 +33,14 @@ pub(super) fn find(
         }
     }
 
-    let timeline = starting_timeline(args, wanted.settings, script)?;
+    let timeline = starting_timeline(args, spec.settings, script)?;
     let mut bounds = Bounds::default();
     for (bound, count) in &args.bounds {
         bounds = bounds.with(*bound, *count);
     }
     let plan = if args.bounds.is_empty() { Plan::Rising } else { Plan::Within(bounds) };
 
-    let goal = Goal::Violation(wanted.property);
+    let goal = Goal::Violation(spec.property);
     let bytes = usize::from(args.memory) << 20;
     let mut search = Exhaustive::new(&timeline, goal, plan, bytes).map_err(refusal)?;
     let took = advance_until_stopped(|| search.advance(STATES_PER_SLICE).is_final(), args.seconds)?;
@@ -50,12 +50,12 @@ pub(super) fn find(
         && let Some(violation) = run.violation
         && let Some(last) = run.script.actions.last()
     {
-        let found = Found {
+        let found = Counterexample {
             script: run.script.clone(),
             failure: Failure::Violation(violation),
             at: last.at,
         };
-        let finding = Finding::of(found, None, wanted.property)?;
+        let finding = Finding::of(found, None, spec.property)?;
         if args.json {
             print(&report::json_line(&finding, took, ""))?;
         } else {
@@ -71,7 +71,9 @@ pub(super) fn find(
     Ok(match result.answer {
         Answer::Found(_) => ExitCode::from(FAILED),
         // A path that the simulator could not follow may still stand for a violation.
-        Answer::NoneWithin(..) if result.halt != Some(Halt::Replay) => ExitCode::SUCCESS,
+        Answer::NoneWithin(..) if result.stop_reason != Some(StopReason::Replay) => {
+            ExitCode::SUCCESS
+        }
         Answer::NoneWithin(..) | Answer::NotFinished => ExitCode::from(NO_VERDICT),
     })
 }
@@ -143,8 +145,8 @@ fn answer_text(result: &Report, world: &World) -> String {
         Answer::NotFinished => {}
     }
 
-    let fix = match result.halt {
-        Some(Halt::Memory) => " Raise --memory to search further.",
+    let fix = match result.stop_reason {
+        Some(StopReason::Memory) => " Raise --memory to search further.",
         Some(_) => "",
         None => " Raise --seconds to search further.",
     };

@@ -5,12 +5,12 @@ use crate::{Result, blame};
 use scenario::Language;
 use sim::Property;
 use sim_js::{Blame, FailedRun, Judgement, Outcome, first_failure};
-use sim_search::{Failure, Found, MAX_RECORDS, is_limit};
+use sim_search::{Counterexample, Failure, MAX_RECORDS, is_limit};
 
 /// A run that does not pass.
 #[derive(Debug)]
 pub(super) struct Finding {
-    pub(super) found: Found,
+    pub(super) found: Counterexample,
     /// The property, or a word for the kind of failure.
     pub(super) kind: &'static str,
     pub(super) explanation: String,
@@ -20,7 +20,7 @@ pub(super) struct Finding {
 impl Finding {
     /// Describes a run of the search. `wanted` is the only property that counts, if there is one.
     pub(super) fn of(
-        found: Found,
+        found: Counterexample,
         server: Option<&Server>,
         wanted: Option<Property>,
     ) -> Result<Self> {
@@ -41,17 +41,17 @@ impl Finding {
         let failed = first_failure(&server.code).map_err(|why| server.load_error(&why))?;
         let Some(FailedRun { run, judgement, .. }) = failed else { return Ok(None) };
 
-        let found = Found { script: run.script, failure: Failure::Stuck, at: run.end };
+        let found = Counterexample { script: run.script, failure: Failure::Stuck, at: run.end };
         Ok(Some(Self::from_judgement(found, server, judgement)?))
     }
 
-    fn without_blame(found: Found) -> Self {
+    fn without_blame(found: Counterexample) -> Self {
         let (kind, explanation) = match &found.failure {
             Failure::Violation(violation) => {
                 // A search that continues a run inherits its forced recoveries and variants.
                 let mut run = sim::Run::new(&found.script);
                 while run.step(&found.script, found.at).is_some() {}
-                let circumstances = scenario::Circumstances::of(run.world(), u64::MAX);
+                let circumstances = scenario::Departures::of(run.world(), u64::MAX);
                 (violation.property.id(), circumstances.explain(violation, Language::ENGLISH))
             }
             Failure::Stuck => (
@@ -63,7 +63,11 @@ impl Finding {
     }
 
     /// The finding for a judged run of a user server, cut off at its failure.
-    fn from_judgement(mut found: Found, server: &Server, judgement: Judgement) -> Result<Self> {
+    fn from_judgement(
+        mut found: Counterexample,
+        server: &Server,
+        judgement: Judgement,
+    ) -> Result<Self> {
         let Judgement { outcome, at: (at, _), blame, .. } = judgement;
         found.script.actions.retain(|timed| timed.at <= at);
         found.at = at;

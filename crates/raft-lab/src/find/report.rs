@@ -3,11 +3,11 @@
 use super::campaign::SearchResult;
 use super::finding::Finding;
 use raft::Rule;
-use scenario::{Claim, Expect, Language, SourceLine};
+use scenario::{Claim, Expectation, Language, SourceLine};
 use serde::Serialize;
 use sim::Run;
 use sim_js::Session;
-use sim_search::{Failure, Found};
+use sim_search::{Counterexample, Failure};
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -60,12 +60,12 @@ pub(super) fn scenario_text(
     }
 
     // A user's server reports no rules, so it gets no notes. A replay finds all that it violates.
-    run.expects = expected_violations(found, code);
+    run.expectations = expected_violations(found, code);
     format!("{}{comment}\nprogram\n{code}", scenario::print(&run))
 }
 
 /// An expectation for each property that a user server violates in the run: `check` fails on any other.
-fn expected_violations(found: &Found, code: &str) -> Vec<Expect> {
+fn expected_violations(found: &Counterexample, code: &str) -> Vec<Expectation> {
     let Failure::Violation(_) = found.failure else { return Vec::new() };
     let Ok(session) = Session::new(code) else { return Vec::new() };
     let script = session.script(&found.script);
@@ -80,11 +80,14 @@ fn expected_violations(found: &Found, code: &str) -> Vec<Expect> {
 
     first_times
         .into_iter()
-        .map(|(property, at)| Expect { line: SourceLine(0), claim: Claim::Violates(at, property) })
+        .map(|(property, at)| Expectation {
+            line: SourceLine(0),
+            claim: Claim::Violates(at, property),
+        })
         .collect()
 }
 
-fn property(found: &Found) -> &'static str {
+fn property(found: &Counterexample) -> &'static str {
     found.failure.property().map_or("agreement", |property| property.id())
 }
 
@@ -147,7 +150,7 @@ pub(super) fn statistics(result: &SearchResult, jobs: usize, has_user_server: bo
         return format!("nothing found in {seconds} s: {clusters}; `--seconds 60` searches longer");
     }
 
-    let missing: Vec<&str> = result.reached.missing().map(Rule::id).collect();
+    let missing: Vec<&str> = result.coverage.missing().map(Rule::id).collect();
     if missing.is_empty() {
         return format!("nothing found; {clusters}");
     }

@@ -2,7 +2,7 @@
 
 use super::requests::value;
 use super::text::NAME_WIDTH;
-use scenario::{Circumstances, Language, described};
+use scenario::{Departures, Language, described};
 use sim::{
     ClientOperation, ClientRequest, Command, Outcome, Property, ReadMethod, RequestStatus,
     Response, World,
@@ -14,7 +14,7 @@ const MAX_LINEARIZABILITY_STEPS: usize = 30_000;
 
 /// The judgement of what clients saw, without a look into the servers. It repeats no cause that the summary has.
 pub(super) fn linearizability_text(world: &World, summary: &str, language: Language) -> String {
-    match history::judge_all(world, MAX_LINEARIZABILITY_STEPS) {
+    match history::check_all(world, MAX_LINEARIZABILITY_STEPS) {
         Verdict::Linearizable if has_query(world) => {
             "history of the keys is linearizable; that of the journal was not checked".to_owned()
         }
@@ -35,7 +35,7 @@ pub(super) fn linearizability_text(world: &World, summary: &str, language: Langu
             }
 
             let record = find_request(world, request).map_or(u64::MAX, |request| request.records.1);
-            match Circumstances::of(world, record).cause(Property::LinearizableReads, language) {
+            match Departures::of(world, record).cause(Property::LinearizableReads, language) {
                 Some(cause) if !summary.contains(&cause) => {
                     format!("{text}\n{:NAME_WIDTH$} {cause}", "")
                 }

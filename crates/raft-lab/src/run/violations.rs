@@ -4,7 +4,7 @@
 use super::text::row;
 use playback::messages::Narrator;
 use scenario::typography::join;
-use scenario::{Circumstances, Language, explain_violation, explain_violation_in};
+use scenario::{Departures, Language, explain_violation, explain_violation_in};
 use sim::World;
 
 /// The first violation of one property at one index.
@@ -30,7 +30,7 @@ impl FirstViolation {
                 continue;
             }
 
-            let cause = Circumstances::of(world, *record).cause(violation.property, language);
+            let cause = Departures::of(world, *record).cause(violation.property, language);
             keys.push(key);
             all.push(Self {
                 property: violation.property.id(),

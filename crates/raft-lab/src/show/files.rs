@@ -163,7 +163,7 @@ impl LogFiles {
     fn add(&mut self, path: &str, bytes: Vec<u8>, depth: usize) -> Result<()> {
         let is_archive = is_gzip(&bytes) || is_tar(&bytes);
         if !is_archive || depth == 2 * MAX_NESTED {
-            self.chunks.push(Chunk::whole(path.to_owned(), bytes));
+            self.chunks.push(Chunk::complete(path.to_owned(), bytes));
             return Ok(());
         }
 

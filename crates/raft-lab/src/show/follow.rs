@@ -7,7 +7,7 @@ use crate::arguments::Show;
 use crate::{Result, interrupt, print};
 use log_reader::{FileSkipReason, Status, Trace};
 use playback::messages::{Diagnosis, Nouns, guesses, location, sentence, skipped_files};
-use playback::{OpenLog, Reading, is_tar};
+use playback::{LogStream, OpenLog, is_tar};
 use scenario::{Language, text};
 use std::collections::HashSet;
 use std::io::Read;
@@ -36,7 +36,7 @@ pub(crate) fn follow(args: &Show) -> Result<ExitCode> {
         }
     }
 
-    let mut reading = Reading::new(files.chunks, &files.skipped, options);
+    let mut reading = LogStream::new(files.chunks, &files.skipped, options);
     let mut reported = Reported::default();
     let mut has_grown = true;
     loop {
@@ -129,7 +129,7 @@ impl Reported {
     fn new_leaders(&mut self, number: usize, trace: &Trace, args: &Show) -> Vec<String> {
         let language = args.language.value;
         let all = trace.leaders();
-        let seen = self.seen[number];
+        let server = self.seen[number];
         self.seen[number] = Seen {
             records: trace.records(),
             leaders: all.len(),
@@ -142,7 +142,7 @@ impl Reported {
         }
         lines.retain(|note| self.keys.insert(note.clone()));
 
-        let omitted = if seen.records == 0 && !args.verbose {
+        let omitted = if server.records == 0 && !args.verbose {
             all.len().saturating_sub(MAX_INITIAL_LEADERS)
         } else {
             0
@@ -153,7 +153,7 @@ impl Reported {
 
         // A late line may have inserted a leader before the known ones.
         let first =
-            if leader_line(trace, seen.leaders) == seen.last_line { seen.leaders } else { 0 };
+            if leader_line(trace, server.leaders) == server.last_line { server.leaders } else { 0 };
 
         // The key identifies a cluster by its name, or a later run of a test by its first line.
         let is_later_run = trace.run().is_some_and(|run| run > 1);

@@ -13,7 +13,7 @@ use crate::{Context, FAILED, Result, browser, page, print};
 use log_reader::{Assumption, DateOrder, Options, Pattern, Unit};
 use output_files::{File, Replaces};
 use playback::messages::{log_refusal, pattern_error};
-use playback::{OpenLog, Reading};
+use playback::{LogStream, OpenLog};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -21,7 +21,7 @@ use std::process::ExitCode;
 pub(crate) fn show(args: &Show) -> Result<ExitCode> {
     let options = options(args)?;
     let found = files::read_all(&args.log, args.language.value)?;
-    let log = open(&mut Reading::new(found.chunks, &found.skipped, options), args)?;
+    let log = open(&mut LogStream::new(found.chunks, &found.skipped, options), args)?;
     if log.trace.records() == 0 {
         return Err(text::no_events_error(&log, args));
     }
@@ -36,7 +36,7 @@ pub(crate) fn show(args: &Show) -> Result<ExitCode> {
     Ok(exit_code(&log))
 }
 
-fn open(reading: &mut Reading, args: &Show) -> Result<OpenLog> {
+fn open(reading: &mut LogStream, args: &Show) -> Result<OpenLog> {
     reading
         .open()
         .map_err(|limit| log_refusal(limit, args.language.value))

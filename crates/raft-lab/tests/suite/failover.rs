@@ -89,7 +89,7 @@ pub(crate) fn assert_replays(run: &Value) {
     while replay.world().record().number < link.moment.record {
         replay.step(&link.script, link.moment.time).expect("the link's record");
     }
-    assert_eq!(link.judge(replay.world()), scenario::link::Replay::Same, "{run}");
+    assert_eq!(link.compare(replay.world()), scenario::link::Replay::Same, "{run}");
     if run["outcome"] == "skipped" {
         return assert!(run["failover"].is_null());
     }

@@ -23,8 +23,8 @@ fn a_write_that_is_lost_behind_a_later_one_violates_the_properties_of_clients() 
     ] {
         for settings in ["", "raft snapshot-every 3"] {
             let run = LOST.replace("put x 1", write);
-            let expects = "expect finally acknowledged-is-kept breaks\nexpect finally reads-are-current breaks";
-            let (code, text) = check(&format!("{settings}\n{run}at 1.5s {read}\n{expects}"));
+            let expectations = "expect finally acknowledged-is-kept breaks\nexpect finally reads-are-current breaks";
+            let (code, text) = check(&format!("{settings}\n{run}at 1.5s {read}\n{expectations}"));
             assert_eq!(code, 0, "{read}, {settings}: {text}");
         }
     }
@@ -32,11 +32,12 @@ fn a_write_that_is_lost_behind_a_later_one_violates_the_properties_of_clients() 
 
 #[test]
 fn a_read_that_the_lost_write_does_not_affect_is_current() {
-    let expects = "expect finally acknowledged-is-kept breaks\nexpect always reads-are-current";
+    let expectations =
+        "expect finally acknowledged-is-kept breaks\nexpect always reads-are-current";
     for lines in
         ["at 1.5s get y", "at 1.3s put x 3\nat 1.5s get x", "at 1.3s delete x\nat 1.5s get x"]
     {
-        let (code, text) = check(&format!("{LOST}{lines}\n{expects}"));
+        let (code, text) = check(&format!("{LOST}{lines}\n{expectations}"));
         assert_eq!(code, 0, "{lines}: {text}");
     }
 }

@@ -157,8 +157,8 @@ fn verdict_of_the_page(code: &str) -> (Option<&'static str>, u32, String) {
         is_done: false,
     });
     let Some(Effect::StartWorkers(jobs)) = page.update(Msg::Search).pop() else { panic!("no job") };
-    jobs[0].run(&mut |news| {
-        page.update(Msg::Worker(news)).iter().all(|it| !matches!(it, Effect::StartWorkers(_)))
+    jobs[0].run(&mut |progress| {
+        page.update(Msg::Worker(progress)).iter().all(|it| !matches!(it, Effect::StartWorkers(_)))
     });
     while page.is_moving() {
         page.update(Msg::Tick(1_000.0));

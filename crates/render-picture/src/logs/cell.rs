@@ -85,8 +85,8 @@ pub(super) fn draw(cell: &CellDrawing, rect: Rect, is_pale: bool) -> Shape {
             CellMark::Acting => {
                 shapes.push(inset(rect, -1.5).stroke(Colour::Danger, 2.5).dashed(2.5, 2.5));
             }
-            CellMark::Concerned => {
-                shapes.push(inset(rect, -1.5).stroke(Colour::Danger, 2.5).marked(Mark::Concerned));
+            CellMark::Involved => {
+                shapes.push(inset(rect, -1.5).stroke(Colour::Danger, 2.5).marked(Mark::Involved));
             }
         }
     }

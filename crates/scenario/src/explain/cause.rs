@@ -19,7 +19,7 @@ const MAX_NAMED: usize = 5;
 
 /// The things in a run that are outside Raft's guarantees.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Circumstances {
+pub struct Departures {
     /// The first forced recoveries.
     recoveries: Vec<PastRecovery>,
     /// The number of later ones.
@@ -40,7 +40,7 @@ pub struct Circumstances {
     has_leases: bool,
 }
 
-impl Circumstances {
+impl Departures {
     /// Those of a run so far. Only the forced recoveries and edits up to this record count.
     #[must_use]
     pub fn of(world: &World, record: u64) -> Self {
@@ -227,5 +227,5 @@ pub fn explain_violation_in(
     violation: &Violation,
     language: Language,
 ) -> String {
-    Circumstances::of(world, record).explain(violation, language)
+    Departures::of(world, record).explain(violation, language)
 }

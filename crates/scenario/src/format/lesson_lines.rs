@@ -5,13 +5,13 @@ use crate::format::reading::{
 };
 use crate::language::phrase::phrase;
 use crate::language::text::Text;
-use crate::model::aim;
 use crate::model::comparison::Comparison;
+use crate::model::condition;
 use crate::model::expect::SourceLine;
-use crate::model::marked::Marked;
+use crate::model::highlight::Highlight;
 use crate::model::moment::Moment;
 use crate::model::pin::Pin;
-use crate::model::teaching::{Answer, Choice, Condition, Goal, Question, Teaching};
+use crate::model::teaching::{Answer, Choice, Goal, GoalLine, Question, Teaching};
 use crate::syntax::error::ParseError;
 use crate::syntax::limits::{MAX_ANSWERS, MAX_MINUTES};
 use crate::syntax::words::Words;
@@ -147,11 +147,11 @@ impl LessonReader {
             LessonLine::Mark | LessonLine::Pin => self.read_marks(kind, words, moment, servers),
             LessonLine::When => {
                 let goal = current_goal(self.teaching.goals.last_mut(), moment, &words)?;
-                if goal.conditions.len() == MAX_ANSWERS {
+                if goal.lines.len() == MAX_ANSWERS {
                     return Err(too_many_error(&words, phrase!("wants-aims", most = MAX_ANSWERS)));
                 }
-                let aim = aim::parse(&mut words, servers)?;
-                goal.conditions.push(Condition { line: SourceLine(words.line()), aim });
+                let condition = condition::parse(&mut words, servers)?;
+                goal.lines.push(GoalLine { line: SourceLine(words.line()), condition });
                 words.end()
             }
             LessonLine::Then => {
@@ -173,15 +173,15 @@ impl LessonReader {
         let marks = &mut self.teaching.marks;
         loop {
             if kind == LessonLine::Pin {
-                marks.push((moment, Marked::Pin(Pin::parse(&mut words, servers)?)));
+                marks.push((moment, Highlight::Pin(Pin::parse(&mut words, servers)?)));
             } else {
                 // The canonical text has a note's marks before its pins.
                 let pins = marks
                     .iter()
                     .rev()
-                    .take_while(|(at, mark)| *at == moment && matches!(mark, Marked::Pin(_)));
+                    .take_while(|(at, mark)| *at == moment && matches!(mark, Highlight::Pin(_)));
                 let position = marks.len() - pins.count();
-                marks.insert(position, (moment, Marked::parse(&mut words, servers)?));
+                marks.insert(position, (moment, Highlight::parse(&mut words, servers)?));
             }
 
             if words.clone().item().is_none() {
@@ -292,7 +292,7 @@ impl LessonReader {
         }
 
         for (goal, error) in teaching.goals.iter().zip(missing_when_errors) {
-            if goal.conditions.is_empty()
+            if goal.lines.is_empty()
                 && let Some(error) = error
             {
                 insert_by_line(mistakes, error);

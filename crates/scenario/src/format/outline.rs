@@ -30,7 +30,7 @@ impl Outline {
         }
 
         let is_blank = words.peek().is_none();
-        if let Some(expect) = scenario.expects.last()
+        if let Some(expect) = scenario.expectations.last()
             && expect.line.0 == line
         {
             self.times.push((line, expect.claim.at()));

@@ -18,7 +18,7 @@ use sim::{Script, Setting, Time};
 
 /// A fresh cluster, and the moment that is shown of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fresh {
+pub struct FreshCluster {
     /// The settings and the seed, without actions.
     pub script: Script,
     /// The moment.
@@ -56,7 +56,7 @@ impl ParameterError {
 ///
 /// # Errors
 /// The text is too long, or a parameter lacks its `=`; otherwise as for [`fresh`].
-pub fn parameters(text: &str) -> Result<Fresh, ParameterError> {
+pub fn parameters(text: &str) -> Result<FreshCluster, ParameterError> {
     if text.len() > MAX_LINK_BYTES {
         let expected = phrase!("wants-text", most = MAX_LINK_BYTES);
         return Err(mismatch_error(text, expected, phrase!("found-bytes", count = text.len())));
@@ -75,14 +75,14 @@ pub fn parameters(text: &str) -> Result<Fresh, ParameterError> {
         // A URL writes the setting `network loss` as `network.loss`.
         pairs.push((decoded(name).replace('.', " "), decoded(value)));
     }
-    fresh(&pairs)
+    fresh_cluster(&pairs)
 }
 
 /// Parses names and values, such as `network loss` and `5%`, into a new cluster.
 ///
 /// # Errors
 /// The first invalid parameter.
-pub fn fresh(pairs: &[(String, String)]) -> Result<Fresh, ParameterError> {
+pub fn fresh_cluster(pairs: &[(String, String)]) -> Result<FreshCluster, ParameterError> {
     let header = format!("raft-scenario {TEXT_VERSION}\n");
     let mut lines = Vec::new();
     let mut at = Time::ZERO;
@@ -141,7 +141,7 @@ pub fn fresh(pairs: &[(String, String)]) -> Result<Fresh, ParameterError> {
     let all = format!("{header}{}", lines.concat());
     let scenario =
         parse(&all).map_err(|error| from_parse_error(lines.concat().trim_end(), error))?;
-    Ok(Fresh { script: scenario.script, at })
+    Ok(FreshCluster { script: scenario.script, at })
 }
 
 /// A moment, as a scenario writes it: `1.6s`, `400ms`.
@@ -168,7 +168,7 @@ mod tests {
     use super::*;
     use sim::Duration;
 
-    fn of(text: &str) -> Fresh {
+    fn of(text: &str) -> FreshCluster {
         parameters(text).unwrap_or_else(|error| panic!("{text}: {error:?}"))
     }
 
@@ -183,7 +183,7 @@ mod tests {
         assert_eq!((fresh.at, fresh.script.actions.len()), (Time::ms(1_500), 0));
         assert_eq!(
             of(""),
-            Fresh { script: parse("raft-scenario 1").expect("it").script, at: Time::ZERO }
+            FreshCluster { script: parse("raft-scenario 1").expect("it").script, at: Time::ZERO }
         );
         let loss = |text: &str| of(text).script.settings.link.loss_ppm;
         for text in

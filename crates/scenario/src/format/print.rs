@@ -5,7 +5,7 @@ use crate::format::parse::{PROGRAM_KEYWORD, TEXT_VERSION};
 use crate::language::Language;
 use crate::language::text::Text;
 use crate::language::typography::breakable;
-use crate::model::marked::Marked;
+use crate::model::highlight::Highlight;
 use crate::model::moment::Moment;
 use crate::model::puzzle::Move;
 use crate::model::scenario::Scenario;
@@ -53,10 +53,10 @@ impl fmt::Display for Scenario {
         write_settings(self, f)?;
         write_actions_and_notes(self, f)?;
 
-        if !self.expects.is_empty() {
+        if !self.expectations.is_empty() {
             writeln!(f)?;
         }
-        for expect in &self.expects {
+        for expect in &self.expectations {
             writeln!(f, "expect {}", expect.claim)?;
         }
 
@@ -165,7 +165,7 @@ fn write_lesson_lines(
     let mut marks = Vec::new();
     let mut pins = Vec::new();
     for mark in scenario.teaching.marks_at(moment) {
-        if matches!(mark, Marked::Pin(_)) {
+        if matches!(mark, Highlight::Pin(_)) {
             pins.push(mark.to_string());
         } else {
             marks.push(mark.to_string());
@@ -184,8 +184,8 @@ fn write_lesson_lines(
     if let Some(goal) = scenario.teaching.goal_at(moment) {
         write_wrapped(f, "goal", &goal.text)?;
         write_buttons(f, goal, scenario)?;
-        for aim in goal.aims() {
-            writeln!(f, "when {aim}")?;
+        for condition in goal.conditions() {
+            writeln!(f, "when {condition}")?;
         }
         write_puzzle(f, goal, scenario)?;
         write_wrapped(f, "then", &goal.reason)?;

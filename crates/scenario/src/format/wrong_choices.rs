@@ -3,8 +3,8 @@
 use crate::format::reading::{add_text, read_language, too_many_error};
 use crate::language::phrase::phrase;
 use crate::language::text::Text;
-use crate::model::aim::Aim;
 use crate::model::button::WrongChoice;
+use crate::model::condition::Condition;
 use crate::model::expect::SourceLine;
 use crate::model::teaching::Teaching;
 use crate::syntax::error::ParseError;
@@ -25,7 +25,7 @@ impl WrongChoiceReader {
     pub(crate) fn add_conditions(
         &mut self,
         words: &Words<'_>,
-        conditions: Result<Vec<Aim>, ParseError>,
+        conditions: Result<Vec<Condition>, ParseError>,
     ) -> Result<(), ParseError> {
         if self.missing_sentence.is_none() {
             let line = SourceLine(words.line());

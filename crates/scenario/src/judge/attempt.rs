@@ -41,7 +41,7 @@ pub struct Attempt {
     /// The time and the record at which it did.
     pub won_at: Option<(Time, u64)>,
     /// For each condition of the goal, true if it has held at some time.
-    pub(crate) aims_held: Vec<bool>,
+    pub(crate) conditions_held: Vec<bool>,
     /// True if a turn reached the limit of records.
     pub(crate) is_cut_short: bool,
     pub(crate) script: Script,
@@ -62,7 +62,7 @@ impl Attempt {
     /// The start of a scenario's task; none unless it is operated by buttons.
     #[must_use]
     pub fn start(scenario: &Scenario) -> Option<Self> {
-        if scenario.is_operated() { Self::at_goal(scenario) } else { None }
+        if scenario.is_interactive() { Self::at_goal(scenario) } else { None }
     }
 
     /// The run at the scenario's first goal.
@@ -77,7 +77,7 @@ impl Attempt {
             clicks: Vec::new(),
             won_after: None,
             won_at: None,
-            aims_held: alloc::vec![false; goal.conditions.len()],
+            conditions_held: alloc::vec![false; goal.lines.len()],
             is_cut_short: run.world().now() < goal.moment.at,
             turn: scenario.end.since(goal.moment.at),
             goal,
@@ -107,7 +107,7 @@ impl Attempt {
     /// True if no few further clicks win.
     #[must_use]
     pub fn is_dead_end(&self) -> bool {
-        self.sequels(CLICKS_AHEAD).iter().all(|sequel| sequel.won_after.is_none())
+        self.continuations(CLICKS_AHEAD).iter().all(|sequel| sequel.won_after.is_none())
     }
 
     /// The reason why the button at this position does nothing now.
@@ -155,7 +155,7 @@ impl Attempt {
 
     /// Every sequence of up to so many further clicks, the shortest first. None goes on after a win.
     #[must_use]
-    pub fn sequels(&self, max_clicks: usize) -> Vec<Self> {
+    pub fn continuations(&self, max_clicks: usize) -> Vec<Self> {
         let mut all = Vec::from([self.clone()]);
         let mut next = 0;
         while let Some(attempt) = all.get(next).cloned() {
@@ -198,8 +198,8 @@ impl Attempt {
 
     fn judge(&mut self) {
         let mut is_reached = true;
-        for (aim, has_held) in self.goal.aims().zip(&mut self.aims_held) {
-            let holds = progress(aim, self.run.world(), Language::ENGLISH).is_reached;
+        for (condition, has_held) in self.goal.conditions().zip(&mut self.conditions_held) {
+            let holds = progress(condition, self.run.world(), Language::ENGLISH).is_reached;
             *has_held |= holds;
             is_reached &= holds;
         }

@@ -66,7 +66,7 @@ fn violated(world: &World) -> impl Iterator<Item = Property> {
 /// True if an expectation is about this property.
 #[must_use]
 pub fn has_expectation_for(scenario: &Scenario, property: Property) -> bool {
-    scenario.expects.iter().any(|expect| match expect.claim {
+    scenario.expectations.iter().any(|expect| match expect.claim {
         Claim::Violates(_, named) => named == property,
         Claim::Always(named) => named.is_none_or(|named| named == property),
         Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) => false,

@@ -2,10 +2,10 @@
 
 use crate::explain::cause::explain_violation_in;
 use crate::judge::attempt::Attempt;
-use crate::judge::facts::against;
-use crate::judge::puzzle::proof::{CHECKED_MOVES, Proof};
-use crate::judge::solutions::{Flaw, Solutions};
-use crate::model::expect::{Claim, Expect};
+use crate::judge::facts::check_fact;
+use crate::judge::puzzle::proof::{CHECKED_MOVES, SolvedLevel};
+use crate::judge::solutions::{Solutions, TaskError};
+use crate::model::expect::{Claim, Expectation};
 use crate::model::scenario::Scenario;
 use crate::play::Play;
 use crate::syntax::error::ParseError;
@@ -70,15 +70,15 @@ pub fn verdicts(scenario: &Scenario) -> Vec<Verdict> {
 /// The verdicts of a task or a puzzle. A failure names the fewest clicks that lead to it.
 fn verdicts_after_wins(scenario: &Scenario) -> Option<Vec<Verdict>> {
     if scenario.is_puzzle() {
-        return Some(match Proof::of(scenario, CHECKED_MOVES) {
+        return Some(match SolvedLevel::of(scenario, CHECKED_MOVES) {
             Ok(proof) => verdicts_after(&proof.solved.attempt, scenario),
-            Err(flaw) => verdicts_of_flaw(flaw, scenario),
+            Err(flaw) => verdicts_of_error(flaw, scenario),
         });
     }
 
     let solutions = Solutions::of(scenario)?;
-    if let Some(flaw) = solutions.flaw() {
-        return Some(verdicts_of_flaw(flaw, scenario));
+    if let Some(flaw) = solutions.error() {
+        return Some(verdicts_of_error(flaw, scenario));
     }
 
     let mut verdicts: Vec<Verdict> = Vec::new();
@@ -104,8 +104,8 @@ fn verdicts_after_wins(scenario: &Scenario) -> Option<Vec<Verdict>> {
     Some(verdicts)
 }
 
-fn verdicts_of_flaw(flaw: Flaw, scenario: &Scenario) -> Vec<Verdict> {
-    let Flaw { line, expected, found } = flaw;
+fn verdicts_of_error(flaw: TaskError, scenario: &Scenario) -> Vec<Verdict> {
+    let TaskError { line, expected, found } = flaw;
     Vec::from([Verdict { line, expected, at: scenario.end, found: Some(found) }])
 }
 
@@ -127,7 +127,7 @@ pub struct Played {
     /// The cluster at the end.
     pub world: World,
     /// True if the end was reached within the [limit](crate::limits::MAX_RECORDS) of records.
-    pub is_whole: bool,
+    pub is_complete: bool,
 }
 
 /// Plays the scenario to its end, and judges its expectations.
@@ -136,7 +136,7 @@ pub fn play(scenario: &Scenario) -> Played {
     let (verdicts, mut play) = verdicts_within(scenario, MAX_RECORDS);
     while play.step(scenario.end).is_some() {}
     let verdicts = verdicts_after_wins(scenario).unwrap_or(verdicts);
-    Played { verdicts, is_whole: !play.is_exhausted(), world: play.world().clone() }
+    Played { verdicts, is_complete: !play.is_exhausted(), world: play.world().clone() }
 }
 
 fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
@@ -149,20 +149,20 @@ fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
         .map(|(_, violation)| (Time::ZERO, violation.property))
         .collect();
 
-    let verdict = |expect: &Expect| Verdict {
+    let verdict = |expect: &Expectation| Verdict {
         line: expect.line.0,
         expected: expect.claim.to_string(),
         at: expect.claim.at().unwrap_or(scenario.end),
         found: None,
     };
-    let mut verdicts: Vec<Verdict> = scenario.expects.iter().map(verdict).collect();
+    let mut verdicts: Vec<Verdict> = scenario.expectations.iter().map(verdict).collect();
     let mut order: Vec<usize> = (0..verdicts.len()).collect();
     // Claims about the end are judged after all events of that moment.
     sim::sort_by_key(&mut order, |place| {
-        (verdicts[*place].at, scenario.expects[*place].claim.at().is_none())
+        (verdicts[*place].at, scenario.expectations[*place].claim.at().is_none())
     });
     for place in order {
-        let claim = &scenario.expects[place].claim;
+        let claim = &scenario.expectations[place].claim;
         let verdict = &mut verdicts[place];
         while let Some(record) = play.step(verdict.at) {
             let time = record.time;
@@ -191,8 +191,8 @@ fn judge(
     record: &[(Time, Property)],
 ) -> Option<String> {
     match claim {
-        Claim::At(_, fact) | Claim::Finally(fact) => against(fact, world).err(),
-        Claim::Costs(cost) => cost.against(&scenario.script, scenario.end, world),
+        Claim::At(_, fact) | Claim::Finally(fact) => check_fact(fact, world).err(),
+        Claim::Costs(cost) => cost.check(&scenario.script, scenario.end, world),
         Claim::Always(property) => first_violation(*property, world),
         Claim::Violates(time, property) => check_violated_at(record, *time, *property),
     }
@@ -227,7 +227,7 @@ pub fn holds(text: &str, world: &World) -> Result<bool, ParseError> {
     let mut words = Words::new(1, text);
     let fact = crate::model::expect::fact_or_detail(&mut words, world.all_servers())?;
     words.end()?;
-    Ok(against(&fact, world).is_ok())
+    Ok(check_fact(&fact, world).is_ok())
 }
 
 #[cfg(test)]

@@ -8,12 +8,12 @@ use raft::{Entry, Index, Payload};
 use sim::{ClientRequest, Outcome, RequestStatus, Response, Server, World};
 
 /// True if the fact of a goal holds now.
-pub(crate) fn is_so(fact: &Fact, world: &World) -> bool {
-    against(fact, world).is_ok()
+pub(crate) fn fact_holds(fact: &Fact, world: &World) -> bool {
+    check_fact(fact, world).is_ok()
 }
 
 /// The actual state as an error, if it contradicts the fact.
-pub(super) fn against(fact: &Fact, world: &World) -> Result<(), String> {
+pub(super) fn check_fact(fact: &Fact, world: &World) -> Result<(), String> {
     let known = |server| {
         let found = world.server(world.named(server));
         found.ok_or_else(|| crate::syntax::value::with_roles(format!("no {server}")))
@@ -32,7 +32,7 @@ pub(super) fn against(fact: &Fact, world: &World) -> Result<(), String> {
             let is = found == Some(value);
             if is { Ok(()) } else { Err(has(world.named(*server), key, found)) }
         }
-        Fact::HasNo { server, key } => {
+        Fact::LacksKey { server, key } => {
             let found = stored(known(*server)?, key)?;
             if found.is_none() { Ok(()) } else { Err(has(world.named(*server), key, found)) }
         }

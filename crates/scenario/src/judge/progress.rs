@@ -2,9 +2,9 @@
 
 use crate::explain::counts::count_of;
 use crate::judge::detail::is_put;
-use crate::judge::facts::is_so;
+use crate::judge::facts::fact_holds;
 use crate::language::Language;
-use crate::model::aim::Aim;
+use crate::model::condition::Condition;
 use crate::text;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -22,19 +22,19 @@ pub struct Progress {
 
 /// The state of this aim in this world.
 #[must_use]
-pub fn progress(aim: &Aim, world: &World, language: Language) -> Progress {
+pub fn progress(condition: &Condition, world: &World, language: Language) -> Progress {
     let is = |is_reached| Progress { is_reached, state: String::new() };
-    match aim {
-        Aim::Down(count) => {
+    match condition {
+        Condition::Down(count) => {
             let down = world.servers().iter().filter(|it| it.role() == RoleKind::Down);
             let names: Vec<String> = down.map(|it| it.node().id().to_string()).collect();
             Progress { is_reached: *count as usize <= names.len(), state: names.join(", ") }
         }
-        Aim::Committed { key, value } => copies(key, value, world, language),
-        Aim::Violated(property) => {
+        Condition::Committed { key, value } => copies(key, value, world, language),
+        Condition::Violated(property) => {
             is(world.violations().iter().any(|(_, it)| it.property == *property))
         }
-        Aim::Fact(fact) => is(is_so(fact, world)),
+        Condition::Fact(fact) => is(fact_holds(fact, world)),
     }
 }
 

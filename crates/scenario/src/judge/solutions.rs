@@ -12,14 +12,14 @@ const MAX_CLICKS: usize = 4;
 
 /// A mistake in a task or a puzzle that only playing it reveals.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Flaw {
+pub struct TaskError {
     pub(crate) line: u32,
     pub(crate) expected: String,
     /// The actual behaviour, and a fix.
     pub(crate) found: String,
 }
 
-impl Flaw {
+impl TaskError {
     pub(crate) fn new(line: u32, expected: impl Into<String>, found: impl Into<String>) -> Self {
         Self { line, expected: expected.into(), found: found.into() }
     }
@@ -39,7 +39,7 @@ impl Solutions {
     #[must_use]
     pub fn of(scenario: &Scenario) -> Option<Self> {
         let mut idle = Attempt::start(scenario)?;
-        let attempts = idle.sequels(MAX_CLICKS);
+        let attempts = idle.continuations(MAX_CLICKS);
         idle.play_turn();
         Some(Self { attempts, needs_no_click: idle.won_after.is_some() })
     }
@@ -57,11 +57,11 @@ impl Solutions {
     }
 
     /// The reason why the task cannot be played as it is meant.
-    pub(crate) fn flaw(&self) -> Option<Flaw> {
+    pub(crate) fn error(&self) -> Option<TaskError> {
         let start = &self.attempts[0];
         if self.attempts.iter().any(|attempt| attempt.is_cut_short) {
             let expected = format!("turns of at most {MAX_TURN_RECORDS} events");
-            return Some(Flaw::new(
+            return Some(TaskError::new(
                 start.goal.buttons[0].line.0,
                 expected,
                 "a longer one; write an earlier end",
@@ -69,8 +69,8 @@ impl Solutions {
         }
         if self.needs_no_click {
             let found = "that it holds without one; add a when line that only a button makes true";
-            return Some(Flaw::new(
-                start.goal.conditions[0].line.0,
+            return Some(TaskError::new(
+                start.goal.lines[0].line.0,
                 "a goal that needs a click",
                 found,
             ));
@@ -81,11 +81,11 @@ impl Solutions {
 
         let impossible = self.impossible_condition();
         let obstacle = match impossible {
-            Some(position) => format!("\"{}\" never holds", start.goal.conditions[position].aim),
+            Some(position) => format!("\"{}\" never holds", start.goal.lines[position].condition),
             None => "its conditions never hold together".into(),
         };
-        Some(Flaw::new(
-            start.goal.conditions[impossible.unwrap_or(0)].line.0,
+        Some(TaskError::new(
+            start.goal.lines[impossible.unwrap_or(0)].line.0,
             format!("the goal to be reached within {MAX_CLICKS} clicks"),
             format!("that {obstacle}; check the when lines, or write a later end for longer turns"),
         ))
@@ -112,13 +112,15 @@ impl Solutions {
 
     /// The position of the first condition that no clicks make true.
     fn impossible_condition(&self) -> Option<usize> {
-        let mut positions = 0..self.attempts[0].goal.conditions.len();
-        positions.find(|position| !self.attempts.iter().any(|attempt| attempt.aims_held[*position]))
+        let mut positions = 0..self.attempts[0].goal.lines.len();
+        positions.find(|position| {
+            !self.attempts.iter().any(|attempt| attempt.conditions_held[*position])
+        })
     }
 
     /// The number of wins with the shortest one, a dead end without a sentence, and each button that never works.
     #[must_use]
-    pub fn remarks(&self) -> Vec<String> {
+    pub fn summary(&self) -> Vec<String> {
         let mut remarks = Vec::new();
         if let Some((shortest, _)) = self.wins().next() {
             remarks.push(format!(

@@ -9,7 +9,7 @@ use crate::model::expect::{Claim, Fact};
 use crate::model::scenario::Scenario;
 use crate::syntax::error::Severity;
 use crate::syntax::profile::Profile;
-use crate::{Marked, text};
+use crate::{Highlight, text};
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -112,7 +112,7 @@ fn about_timeouts(text: &str, scenario: &Scenario, language: Language) -> Option
 /// The doubt about `mark second-run` in a lesson without a comparison.
 fn about_second_run(text: &str, scenario: &Scenario, language: Language) -> Option<LineWarning> {
     let teaching = &scenario.teaching;
-    if teaching.comparison.is_some() || !teaching.has_mark(&Marked::SecondRun) {
+    if teaching.comparison.is_some() || !teaching.has_mark(&Highlight::SecondRun) {
         return None;
     }
     let is_mark = |line: &str| {
@@ -166,11 +166,11 @@ fn in_command(command: &str, language: Language) -> Option<String> {
 fn about_expectations(scenario: &Scenario, language: Language) -> Vec<LineWarning> {
     let written = written_keys(scenario);
     let mut all = Vec::new();
-    for expect in &scenario.expects {
+    for expect in &scenario.expectations {
         let (Claim::At(_, fact) | Claim::Finally(fact)) = &expect.claim else { continue };
         let (key, value) = match fact {
             Fact::Has { key, value, .. } => (key, value.as_str()),
-            Fact::HasNo { key, .. } => (key, ""),
+            Fact::LacksKey { key, .. } => (key, ""),
             Fact::HasRole { .. }
             | Fact::Commit { .. }
             | Fact::LogsEqual

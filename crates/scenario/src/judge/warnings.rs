@@ -53,7 +53,7 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
             .map(|why| if names_role { text!(language, "warn-role", why = why) } else { why })
             .or_else(|| stays_silent(&action, play.world(), language));
         let is_idle = idle.is_some();
-        let why = idle.or(rejection).or_else(|| doubt(&action, play.world(), language));
+        let why = idle.or(rejection).or_else(|| ambiguity(&action, play.world(), language));
         all.extend(why.map(|why| Warning { position, action, is_idle, why }));
     }
 
@@ -116,7 +116,7 @@ pub fn stays_silent(action: &Action, world: &World, language: Language) -> Optio
 }
 
 /// The actual meaning of an action that is easy to misread.
-fn doubt(action: &Action, world: &World, language: Language) -> Option<String> {
+fn ambiguity(action: &Action, world: &World, language: Language) -> Option<String> {
     if let Action::Link(LinkAction::Partition(groups)) = action
         && let [group] = groups[..]
         && let [one, other] = group.iter().collect::<Vec<_>>()[..]

@@ -16,7 +16,7 @@ pub fn template(language: Language) -> String {
     ]
     .map(|text| language.prefix(text) + text);
     let question = text!(language, "template-question");
-    let [settings, actions, notes, expects] = [
+    let [settings, actions, notes, expectations] = [
         text!(language, "template-settings"),
         text!(language, "template-acts"),
         text!(language, "template-notes"),
@@ -48,7 +48,7 @@ wrong no
 at 1s
 note {second}
 
-# {expects}
+# {expectations}
 expect finally S1 is down
 expect always all
 "

@@ -91,7 +91,7 @@ impl<'a> ActionCoder<'a> {
                 .map(|down| [false, true].map(|is_partitioned| verb_model(down, is_partitioned))),
             time_delta: Number::for_durations(),
             after: small.clone(),
-            likely: Bit::weighing(1, 15),
+            likely: Bit::with_weight(1, 15),
             group_count: small.clone(),
             message: Number::of_messages(),
             to_server: Bit::NEW,

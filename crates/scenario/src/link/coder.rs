@@ -26,7 +26,7 @@ impl Bit {
     const MEMORY: u32 = 100;
 
     /// A model whose initial probabilities are proportional to these weights.
-    pub(super) fn weighing(zero: u32, one: u32) -> Self {
+    pub(super) fn with_weight(zero: u32, one: u32) -> Self {
         let all = u64::from(zero) + u64::from(one);
         let share = (u64::from(zero) * u64::from(Self::ONE)).checked_div(all);
         let share = share.map_or(Self::ONE / 2, |share| share as u32);
@@ -231,7 +231,7 @@ impl<const SIZE: usize> Tree<SIZE> {
                     Some(number) => weight(number as u64),
                     None => weights[child],
                 });
-            nodes[node] = Bit::weighing(zero, one);
+            nodes[node] = Bit::with_weight(zero, one);
             weights[node] = zero + one;
         }
         Self { nodes, depth }

@@ -41,7 +41,7 @@ pub struct ShareLink {
     /// The script.
     pub script: Script,
     /// The moment that it shows.
-    pub moment: Reached,
+    pub moment: RunPosition,
     /// The version of the engine that made it.
     pub engine: u32,
     /// The lower half of the run's digest at that moment. It guards against another engine, not
@@ -49,12 +49,12 @@ pub struct ShareLink {
     /// million, and the other half would cost six characters in every link.
     pub digest: u32,
     /// The lesson in which it was made, and which of its notes was shown.
-    pub lesson: Option<Reading>,
+    pub lesson: Option<LessonPosition>,
 }
 
 /// A lesson being read.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reading {
+pub struct LessonPosition {
     /// The lesson's name; see [`crate::lessons`]. Empty for a scenario of its own.
     pub name: String,
     /// The title, notes and expectations of a scenario as text; empty without one.
@@ -66,7 +66,7 @@ pub struct Reading {
 /// A moment of a run. The record alone would not say how long ago it was made, and the time alone
 /// not which of several records in one microsecond is the last.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Reached {
+pub struct RunPosition {
     /// The time.
     pub time: Time,
     /// The number of the last record; 0 before the first.
@@ -77,7 +77,7 @@ impl ShareLink {
     /// A link to where `world` is, which `script` led to.
     #[must_use]
     pub fn to(script: Script, world: &World) -> Self {
-        let moment = Reached { time: world.now(), record: world.record().number };
+        let moment = RunPosition { time: world.now(), record: world.record().number };
         Self {
             script,
             moment,
@@ -103,7 +103,7 @@ pub enum Replay {
 impl ShareLink {
     /// Compares `world`, at the link's moment, with the shared run.
     #[must_use]
-    pub fn judge(&self, world: &World) -> Replay {
+    pub fn compare(&self, world: &World) -> Replay {
         let is_same = world.record().number == self.moment.record
             && lower_half(world.digest()) == self.digest;
         if is_same { Replay::Same } else { Replay::Differs { engine: self.engine } }
@@ -116,7 +116,7 @@ impl ShareLink {
         while play.world().record().number < self.moment.record
             && play.step(self.moment.time).is_some()
         {}
-        self.judge(play.world())
+        self.compare(play.world())
     }
 }
 
@@ -219,8 +219,8 @@ fn code_moment(
     coder: &mut dyn Coder,
     number: &mut Number,
     last_action_at: Time,
-    known: Reached,
-) -> Result<Reached, LinkError> {
+    known: RunPosition,
+) -> Result<RunPosition, LinkError> {
     let origin = last_action_at.0 as i64;
     let offset = number.code(coder, zigzag((known.time.0 as i64).wrapping_sub(origin)))?;
     let Some(micros @ 0..) = origin.checked_add(unzigzag(offset)) else {
@@ -235,11 +235,11 @@ fn code_moment(
     if record > MAX_RECORDS {
         return Err(LinkError::TooLong);
     }
-    Ok(Reached { time, record })
+    Ok(RunPosition { time, record })
 }
 
 /// The oldest version that can hold this lesson.
-const fn lesson_format(lesson: Option<&Reading>) -> u8 {
+const fn lesson_format(lesson: Option<&LessonPosition>) -> u8 {
     match lesson {
         None => WITHOUT_LESSON,
         Some(reading) if reading.text.is_empty() => WITH_LESSON,
@@ -252,15 +252,17 @@ fn code_lesson(
     coder: &mut dyn Coder,
     version: u8,
     number: &mut Number,
-    known: Option<&Reading>,
-) -> Result<Reading, LinkError> {
+    known: Option<&LessonPosition>,
+) -> Result<LessonPosition, LinkError> {
     let note = number.code(coder, known.map_or(0, |reading| u64::from(reading.note)))?;
     let note = u32::try_from(note).map_err(|_| bad("a note of a number over 32 bits"))?;
 
     let (name, text) = known.map_or(("", ""), |reading| (&reading.name, &reading.text));
     let reading = match version {
-        WITH_LESSON => Reading { name: strings::name(coder, name)?, text: String::new(), note },
-        _ => Reading { name: String::new(), text: strings::text(coder, text)?, note },
+        WITH_LESSON => {
+            LessonPosition { name: strings::name(coder, name)?, text: String::new(), note }
+        }
+        _ => LessonPosition { name: String::new(), text: strings::text(coder, text)?, note },
     };
 
     let is_empty = reading.name.is_empty() && reading.text.is_empty();

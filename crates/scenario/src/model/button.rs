@@ -1,7 +1,7 @@
 //! The `button` and `do` lines of a goal, with which a reader operates a figure, and the lines about wrong choices.
 
 use crate::language::text::Text;
-use crate::model::aim::Aim;
+use crate::model::condition::Condition;
 use crate::model::expect::SourceLine;
 use alloc::vec::Vec;
 use sim::Action;
@@ -21,7 +21,7 @@ pub struct Button {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WrongChoice {
     /// The conditions, which must all hold at the end of a turn.
-    pub conditions: Vec<Aim>,
+    pub conditions: Vec<Condition>,
     /// The sentence that is then shown.
     pub text: Text,
     /// The line of its first condition.

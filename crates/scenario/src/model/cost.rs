@@ -115,7 +115,7 @@ impl Cost {
     }
 
     /// The actual ratio, if it contradicts the claim. `world` is the script's own run at its end.
-    pub(crate) fn against(&self, script: &Script, end: Time, world: &World) -> Option<String> {
+    pub(crate) fn check(&self, script: &Script, end: Time, world: &World) -> Option<String> {
         let mut script = script.clone();
         self.setting.set(&mut script.settings, self.value);
         let mut other = Play::new(&script, MAX_RECORDS);

@@ -17,7 +17,7 @@ use sim::{Property, RoleKind, Time};
 
 /// An expectation, and where it is written.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Expect {
+pub struct Expectation {
     /// The line that says it.
     pub line: SourceLine,
     /// The claim.
@@ -74,7 +74,7 @@ pub enum Fact {
         value: String,
     },
     /// `S2 has no x`.
-    HasNo {
+    LacksKey {
         /// The server.
         server: NodeId,
         /// The key.
@@ -134,7 +134,7 @@ impl Fact {
                 Self::HasRole { server, role, term: None },
                 Self::HasRole { server, role, term: Some(Term(1)) },
                 Self::Has { server, key: key.clone(), value },
-                Self::HasNo { server, key },
+                Self::LacksKey { server, key },
                 Self::Commit { server, index: Index(4) },
                 Self::LogsEqual,
                 Self::NoLeader,
@@ -150,7 +150,7 @@ impl Fact {
         match self {
             Self::HasRole { .. } => "stands",
             Self::Has { .. } => "has",
-            Self::HasNo { .. } => "has-no",
+            Self::LacksKey { .. } => "has-no",
             Self::Commit { .. } => "commit",
             Self::LogsEqual => "logs-equal",
             Self::NoLeader => "no-leader",
@@ -335,7 +335,7 @@ fn about_server(words: &mut Words<'_>, servers: NodeSet) -> Result<Fact, ParseEr
     let absent = ahead.take("no") && ahead.next().is_some() && ahead.next().is_none();
     if absent {
         words.next();
-        return Ok(Fact::HasNo { server, key: verb::text(words, &verb::a_key())? });
+        return Ok(Fact::LacksKey { server, key: verb::text(words, &verb::a_key())? });
     }
     let key = verb::text(words, &verb::a_key())?;
     words.value(&phrase!("wants-equals"), |word| if word == "=" { Some(()) } else { None })?;
@@ -383,7 +383,7 @@ impl fmt::Display for Fact {
                 term.map_or(Ok(()), |term| write!(f, " in term {term}"))
             }
             Self::Has { server, key, value } => write!(f, "{} has {key} = {value}", name(server)),
-            Self::HasNo { server, key } => write!(f, "{} has no {key}", name(server)),
+            Self::LacksKey { server, key } => write!(f, "{} has no {key}", name(server)),
             Self::Commit { server, index } => write!(f, "commit of {} is {index}", name(server)),
             Self::LogsEqual => f.write_str("all logs equal"),
             Self::NoLeader => f.write_str("no leader"),

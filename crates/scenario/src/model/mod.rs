@@ -1,12 +1,12 @@
 //! A scenario as a value: its moments, expectations, goals and questions.
 
-pub(crate) mod aim;
 pub(crate) mod button;
 pub(crate) mod comparison;
+pub(crate) mod condition;
 pub(crate) mod cost;
 pub(crate) mod detail;
 pub(crate) mod expect;
-pub(crate) mod marked;
+pub(crate) mod highlight;
 pub(crate) mod moment;
 pub(crate) mod pin;
 pub(crate) mod puzzle;

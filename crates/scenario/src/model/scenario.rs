@@ -2,7 +2,7 @@
 
 use crate::language::Language;
 use crate::language::text::Text;
-use crate::model::expect::Expect;
+use crate::model::expect::Expectation;
 use crate::model::moment::Moment;
 use crate::model::teaching::Teaching;
 use alloc::string::String;
@@ -19,7 +19,7 @@ pub struct Scenario {
     /// The notes, ordered by moment, at most one for each.
     pub notes: Vec<Note>,
     /// The expectations, in the order of the text.
-    pub expects: Vec<Expect>,
+    pub expectations: Vec<Expectation>,
     /// Until when it runs.
     pub end: Time,
     /// The parts that a lesson has beside its notes.
@@ -52,13 +52,13 @@ impl Scenario {
     pub fn last_named(&self) -> Time {
         let actions = self.script.actions.iter().map(|action| action.at);
         let notes = self.notes.iter().map(|note| note.moment.at);
-        let expects = self.expects.iter().filter_map(|expect| expect.claim.at());
-        actions.chain(notes).chain(expects).max().unwrap_or_default()
+        let expectations = self.expectations.iter().filter_map(|expect| expect.claim.at());
+        actions.chain(notes).chain(expectations).max().unwrap_or_default()
     }
 
     /// True if it has buttons, and leaves everything after its goal to them. A run that was continued in the lab does not.
     #[must_use]
-    pub fn is_operated(&self) -> bool {
+    pub fn is_interactive(&self) -> bool {
         self.teaching.buttons().next().is_some()
             && self.teaching.puzzle().is_none()
             && self.waits_at_goal()

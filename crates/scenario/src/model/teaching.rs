@@ -1,11 +1,11 @@
 //! The parts of a lesson beside its notes: questions, goals, and what a list of lessons says of it.
 
 use crate::language::text::Text;
-use crate::model::aim::Aim;
 use crate::model::button::{Button, WrongChoice};
 use crate::model::comparison::Comparison;
+use crate::model::condition::Condition;
 use crate::model::expect::SourceLine;
-use crate::model::marked::Marked;
+use crate::model::highlight::Highlight;
 use crate::model::moment::Moment;
 use crate::model::pin::Pin;
 use crate::model::puzzle::PuzzleLines;
@@ -29,7 +29,7 @@ pub struct Teaching {
     /// The tasks, ordered by moment, at most one for each.
     pub goals: Vec<Goal>,
     /// The things that the stage points at, each with the moment of its note.
-    pub marks: Vec<(Moment, Marked)>,
+    pub marks: Vec<(Moment, Highlight)>,
 }
 
 /// A question to the reader. The run after its moment answers it.
@@ -75,7 +75,7 @@ pub struct Goal {
     /// The task.
     pub text: Text,
     /// The conditions, which must hold together.
-    pub conditions: Vec<Condition>,
+    pub lines: Vec<GoalLine>,
     /// The reason why it worked, to read afterwards.
     pub reason: Text,
     /// The buttons with which a reader operates a figure, in order.
@@ -88,11 +88,11 @@ pub struct Goal {
 
 /// One `when` line of a goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Condition {
+pub struct GoalLine {
     /// The line that says it.
     pub line: SourceLine,
     /// The fact.
-    pub aim: Aim,
+    pub condition: Condition,
 }
 
 impl Goal {
@@ -102,7 +102,7 @@ impl Goal {
         Self {
             moment,
             text: Text::default(),
-            conditions: Vec::new(),
+            lines: Vec::new(),
             reason: Text::default(),
             buttons: Vec::new(),
             wrong_choices: Vec::new(),
@@ -111,8 +111,8 @@ impl Goal {
     }
 
     /// The facts that must hold together.
-    pub fn aims(&self) -> impl Iterator<Item = &Aim> + Clone {
-        self.conditions.iter().map(|condition| &condition.aim)
+    pub fn conditions(&self) -> impl Iterator<Item = &Condition> + Clone {
+        self.lines.iter().map(|condition| &condition.condition)
     }
 }
 
@@ -130,7 +130,7 @@ impl Teaching {
     }
 
     /// The marks at exactly this moment.
-    pub fn marks_at(&self, moment: Moment) -> impl Iterator<Item = &Marked> {
+    pub fn marks_at(&self, moment: Moment) -> impl Iterator<Item = &Highlight> {
         self.marks.iter().filter(move |(at, _)| *at == moment).map(|(_, marked)| marked)
     }
 
@@ -146,29 +146,29 @@ impl Teaching {
 
     /// True if any note has this mark.
     #[must_use]
-    pub fn has_mark(&self, mark: &Marked) -> bool {
+    pub fn has_mark(&self, mark: &Highlight) -> bool {
         self.marks.iter().any(|(_, it)| it == mark)
     }
 
     /// True if the note at this moment is about the second run. None if the lesson leaves the choice to its reader.
     #[must_use]
     pub fn is_second_run_at(&self, moment: Moment) -> Option<bool> {
-        if self.comparison.is_none() || !self.has_mark(&Marked::SecondRun) {
+        if self.comparison.is_none() || !self.has_mark(&Highlight::SecondRun) {
             return None;
         }
-        let last_choice = self
-            .marks
-            .iter()
-            .rfind(|(at, it)| *at <= moment && matches!(it, Marked::FirstRun | Marked::SecondRun));
-        Some(matches!(last_choice, Some((_, Marked::SecondRun))))
+        let last_choice = self.marks.iter().rfind(|(at, it)| {
+            *at <= moment && matches!(it, Highlight::FirstRun | Highlight::SecondRun)
+        });
+        Some(matches!(last_choice, Some((_, Highlight::SecondRun))))
     }
 
     /// The pins of the last `pin` line up to this moment, with the moment of that line.
     #[must_use]
     pub fn pins_at(&self, moment: Moment) -> Option<(Moment, Vec<Pin>)> {
-        let is_pin = |(at, it): &&(Moment, Marked)| *at <= moment && matches!(it, Marked::Pin(_));
+        let is_pin =
+            |(at, it): &&(Moment, Highlight)| *at <= moment && matches!(it, Highlight::Pin(_));
         let (last, _) = self.marks.iter().rfind(is_pin)?;
-        let pin = |it: &Marked| if let Marked::Pin(pin) = it { *pin } else { None };
+        let pin = |it: &Highlight| if let Highlight::Pin(pin) = it { *pin } else { None };
         Some((*last, self.marks_at(*last).filter_map(pin).collect()))
     }
 

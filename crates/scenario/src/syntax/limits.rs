@@ -15,7 +15,7 @@ pub(crate) const MAX_ANSWERS: usize = 25;
 /// The most minutes that a lesson says it takes.
 pub(crate) const MAX_MINUTES: u32 = 600;
 /// The most expectations of a scenario.
-pub(crate) const MAX_EXPECTS: usize = 1_000;
+pub(crate) const MAX_EXPECTATIONS: usize = 1_000;
 /// The longest title or note in one language, in bytes.
 pub const MAX_TEXT_BYTES: usize = 2_000;
 /// The latest moment that a scenario or a link may name: a day.

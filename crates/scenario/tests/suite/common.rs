@@ -4,8 +4,8 @@
 
 use raft::{Index, NodeId, NodeSet, RequestId, Rule, Term};
 use scenario::{
-    Aim, Answer, Change, Choice, Claim, Comparison, Condition, Cost, Expect, Fact, Goal, Language,
-    Metric, Moment, Profile, Question, RequestFate, Scenario, SourceLine, Teaching, Text,
+    Answer, Change, Choice, Claim, Comparison, Condition, Cost, Expectation, Fact, Goal, GoalLine,
+    Language, Metric, Moment, Profile, Question, RequestFate, Scenario, SourceLine, Teaching, Text,
 };
 use sim::{
     Action, Bounds, ClientAction, ClientId, Duration, DurationRange, LikelyServer, LinkAction,
@@ -232,7 +232,7 @@ fn fact(chance: &mut Chance, servers: u8) -> Fact {
             term: chance.of(&[None, Some(Term(0)), Some(Term(7))]),
         },
         1 => Fact::Has { server, key: word(chance), value: word(chance) },
-        2 => Fact::HasNo { server, key: word(chance) },
+        2 => Fact::LacksKey { server, key: word(chance) },
         3 => Fact::Commit { server, index: Index(chance.below(99)) },
         4 => chance.of(&[Fact::LogsEqual, Fact::NoLeader]),
         _ => Fact::Request {
@@ -308,7 +308,7 @@ pub(crate) fn scenario(seed: u64) -> Scenario {
             }
             _ => Claim::Always(Some(chance.of(Property::ALL))),
         };
-        scenario.expects.push(Expect { line: SourceLine(0), claim });
+        scenario.expectations.push(Expectation { line: SourceLine(0), claim });
     }
     scenario.end = scenario.default_end();
     if chance.one_in(3) {
@@ -340,14 +340,15 @@ fn teaching(chance: &mut Chance, scenario: &Scenario) -> Teaching {
         }
         if chance.one_in(3) {
             let property = chance.of(Property::ALL);
-            let committed = Aim::Committed { key: "x".into(), value: "2".into() };
-            let fact = Aim::Fact(fact(chance, servers));
-            let aims = [Aim::Down(2), committed, Aim::Violated(property), fact];
-            let conditions = aims.map(|aim| Condition { line: SourceLine(0), aim }).into();
+            let committed = Condition::Committed { key: "x".into(), value: "2".into() };
+            let fact = Condition::Fact(fact(chance, servers));
+            let aims = [Condition::Down(2), committed, Condition::Violated(property), fact];
+            let conditions =
+                aims.map(|condition| GoalLine { line: SourceLine(0), condition }).into();
             let reason = title(&text(chance));
             teaching.goals.push(Goal {
                 text: title(&text(chance)),
-                conditions,
+                lines: conditions,
                 reason,
                 ..Goal::at(moment)
             });

@@ -39,7 +39,7 @@ fn without_the_rule_what_the_run_expects_is_so() {
 #[test]
 fn it_is_what_the_rule_is_there_for() {
     for (rule, scenario) in runs() {
-        let last = scenario.expects.last().expect("it expects something");
+        let last = scenario.expectations.last().expect("it expects something");
         let broken = match &last.claim {
             Claim::Violates(_, property) => Some(*property),
             Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) | Claim::Always(_) => None,

@@ -159,7 +159,7 @@ fn random_edits_among_all_other_faults_replay_from_text_and_link() {
         let end = timeline.now();
         let script = timeline.branch().script().clone();
         let text = print(&Scenario { script: script.clone(), end, ..Scenario::default() });
-        let moment = link::Reached { time: end, record: 0 };
+        let moment = link::RunPosition { time: end, record: 0 };
         let shared = link::ShareLink {
             script,
             moment,

@@ -300,6 +300,6 @@ fn an_expectation_takes_the_words_of_the_page() {
         ("finally log=1 committed", "finally log = 1 committed"),
     ] {
         let scenario = scenario::parse(&format!("raft-scenario 1\nexpect {written}")).unwrap();
-        assert_eq!(scenario.expects[0].claim.to_string(), canonical);
+        assert_eq!(scenario.expectations[0].claim.to_string(), canonical);
     }
 }

@@ -20,7 +20,7 @@ fn each_run_costs_as_much_more_otherwise_as_it_says() {
         }
         // The run is about the setting that gives it its name, and makes no such difference by
         // itself.
-        let [expect] = scenario.expects.as_slice() else { panic!("{name}: one expectation") };
+        let [expect] = scenario.expectations.as_slice() else { panic!("{name}: one expectation") };
         let Claim::Costs(cost) = &expect.claim else { panic!("{name}: {expect:?}") };
         assert!(cost.setting.id().ends_with(name), "{name}: {}", cost.setting.name);
         cost.setting.set(&mut scenario.script.settings, cost.value);
@@ -33,7 +33,7 @@ fn each_run_costs_as_much_more_otherwise_as_it_says() {
 fn every_metric_has_a_run() {
     let costs: Vec<_> = corpus::FLOW
         .iter()
-        .flat_map(|(_, text)| parse(text).expect("a scenario").expects)
+        .flat_map(|(_, text)| parse(text).expect("a scenario").expectations)
         .filter_map(|expect| if let Claim::Costs(cost) = expect.claim { Some(cost) } else { None })
         .collect();
     for metric in Metric::ALL {

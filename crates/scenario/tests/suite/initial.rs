@@ -22,9 +22,9 @@ fn a_table_survives_its_text_and_its_link() {
 
 #[test]
 fn a_run_starts_with_the_leader_the_commands_and_the_indexes_of_its_table() {
-    let expects = "expect at 0ms S1 is leader in term 4\nexpect at 0ms S1 has y = 1\nexpect at 0ms S2 has x = 3\n\
+    let expectations = "expect at 0ms S1 is leader in term 4\nexpect at 0ms S1 has y = 1\nexpect at 0ms S2 has x = 3\n\
         expect at 0ms S2 has no y\nexpect at 2s S1 is leader in term 4\nexpect at 2s S5 has y = 1\nexpect always all\nend 2s";
-    let table = scenario(&format!("{TABLE}{expects}"));
+    let table = scenario(&format!("{TABLE}{expectations}"));
     assert_eq!(check(&table), []);
     let mut timeline = Timeline::new(table.script);
     let raft::Role::Leader(leader) = timeline.world().servers()[0].node().role() else {

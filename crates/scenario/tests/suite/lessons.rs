@@ -10,7 +10,7 @@ fn every_lesson_comes_out_as_it_says() {
             parse(lesson.text).unwrap_or_else(|error| panic!("{}: {error}", lesson.name));
         let failures: Vec<_> = check(&scenario).iter().map(ToString::to_string).collect();
         assert!(failures.is_empty(), "{}:\n{}", lesson.name, failures.join("\n"));
-        assert!(!scenario.expects.is_empty());
+        assert!(!scenario.expectations.is_empty());
     }
 }
 

@@ -2,7 +2,9 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use crate::common::Chance;
-use scenario::link::{self, LINK_VERSION, LinkError, Reached, Reading, Replay, ShareLink};
+use scenario::link::{
+    self, LINK_VERSION, LessonPosition, LinkError, Replay, RunPosition, ShareLink,
+};
 use scenario::{lessons, limits, parse};
 use sim::{
     Action, ClientAction, DurationRange, ENGINE_VERSION, LinkAction, MemberAction, Run, Script,
@@ -15,7 +17,7 @@ const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxy
 
 fn link_of(script: Script) -> ShareLink {
     let time = script.actions.last().map_or(Time::ZERO, |action| Time(action.at.0 + 987_654));
-    let moment = Reached { time, record: time.0 / 4_321 };
+    let moment = RunPosition { time, record: time.0 / 4_321 };
     ShareLink { script, moment, engine: ENGINE_VERSION, digest: 0x9e37_79b9, lesson: None }
 }
 
@@ -90,19 +92,19 @@ fn a_link_remembers_the_lesson_it_was_made_in() {
         let bare = link_of(crate::common::scenario(seed).script);
         assert_eq!(opened(&link::encode(&bare).unwrap()).first(), Some(&1), "its format");
         let name = lessons::ALL[seed as usize % lessons::ALL.len()].name.to_owned();
-        let lesson = Some(Reading { name, note, text: String::new() });
+        let lesson = Some(LessonPosition { name, note, text: String::new() });
         let link = ShareLink { lesson, ..bare.clone() };
         let text = link::encode(&link).unwrap();
         assert_eq!(opened(&text).first(), Some(&2), "its format");
         assert_eq!(link::decode(&text), Ok(link), "seed {seed}: {text}");
         let text = scenario::print(&crate::common::scenario(seed));
-        let lesson = Some(Reading { name: String::new(), note, text });
+        let lesson = Some(LessonPosition { name: String::new(), note, text });
         let link = ShareLink { lesson, ..bare };
         let text = link::encode(&link).unwrap();
         assert_eq!(opened(&text).first(), Some(&3), "its format");
         assert_eq!(link::decode(&text), Ok(link), "seed {seed}: {text}");
     }
-    let nameless = Some(Reading { name: String::new(), note: 0, text: String::new() });
+    let nameless = Some(LessonPosition { name: String::new(), note: 0, text: String::new() });
     let link = ShareLink { lesson: nameless, ..link_of(Script::default()) };
     assert!(matches!(link::encode(&link), Err(LinkError::Bad { action: 0, .. })));
 }
@@ -171,7 +173,7 @@ impl Seen {
 #[ignore = "slow"]
 fn hostile_texts_give_links_or_errors() {
     let mut chance = Chance(7);
-    let mut seen = Seen::default();
+    let mut server = Seen::default();
     let good: Vec<_> = (0..64).map(|seed| link_of(crate::common::scenario(seed).script)).collect();
     let good: Vec<_> = good.iter().map(|link| opened(&link::encode(link).unwrap())).collect();
     for round in 0..test_scale::count(200_000) {
@@ -199,10 +201,10 @@ fn hostile_texts_give_links_or_errors() {
             2 => text.truncate(chance.below(text.len() as u64) as usize),
             _ => {}
         }
-        seen.take(&text);
+        server.take(&text);
     }
-    seen.take(&"A".repeat(limits::MAX_LINK_BYTES + 1));
-    println!("{seen:?}");
+    server.take(&"A".repeat(limits::MAX_LINK_BYTES + 1));
+    println!("{server:?}");
     let Seen {
         link,
         too_long,
@@ -214,7 +216,7 @@ fn hostile_texts_give_links_or_errors() {
         newer,
         bad,
         out_of_bounds,
-    } = seen;
+    } = server;
     let all = [
         link,
         too_long,
@@ -334,7 +336,7 @@ fn the_example_of_the_specification_is_this_link() {
     let scenario = parse(
         "raft-scenario 1\nseed 7\nrevision 0\nnetwork loss 1%\nat 400ms put x 1\nat 700ms crash S1",
     );
-    let moment = Reached { time: Time::ms(900), record: 100 };
+    let moment = RunPosition { time: Time::ms(900), record: 100 };
     let script = scenario.unwrap().script;
     let link = ShareLink { script, moment, engine: 1, digest: 0x0123_abcd, lesson: None };
     let text = link::encode(&link).unwrap();
@@ -362,8 +364,8 @@ fn a_link_holds_who_has_a_role() {
     assert_eq!(scenario::parse(&words).as_ref(), Ok(&scenario));
     for lesson in [
         None,
-        Some(Reading { name: "clean-election".into(), text: String::new(), note: 2 }),
-        Some(Reading { name: String::new(), text: words, note: 0 }),
+        Some(LessonPosition { name: "clean-election".into(), text: String::new(), note: 2 }),
+        Some(LessonPosition { name: String::new(), text: words, note: 0 }),
     ] {
         let world = sim::World::new(scenario.script.settings, 7);
         let link = ShareLink { lesson, ..ShareLink::to(scenario.script.clone(), &world) };

@@ -37,15 +37,16 @@ fn an_address_opens_the_same_run_with_its_signs_encoded() {
     ] {
         assert_eq!(run(text), fresh, "{text}");
     }
-    assert_eq!(run(""), Run::Greeting);
-    assert_eq!(run("#lab"), Run::Greeting);
-    assert_eq!(run("https://a.example/#lab?utm_source=mail"), Run::Greeting);
-    assert_eq!(run("https://a.example/raft/"), Run::Greeting);
+    assert_eq!(run(""), Run::Default);
+    assert_eq!(run("#lab"), Run::Default);
+    assert_eq!(run("https://a.example/#lab?utm_source=mail"), Run::Default);
+    assert_eq!(run("https://a.example/raft/"), Run::Default);
 }
 
 #[test]
 fn what_is_shown_besides_is_told_apart() {
-    let OpenedRun { run, shown, .. } = open(b"lesson/stale-read%3BS1%3Blogs").unwrap();
+    let OpenedRun { run, view_options: shown, .. } =
+        open(b"lesson/stale-read%3BS1%3Blogs").unwrap();
     assert_eq!((run, shown), (lesson("stale-read"), vec!["S1".to_owned(), "logs".to_owned()]));
 }
 
@@ -132,7 +133,7 @@ fn what_cannot_be_opened_says_why() {
 #[test]
 fn a_link_ends_where_a_korean_or_chinese_sentence_continues() {
     let script = parse("raft-scenario 1\nat 1s put 재고 15").unwrap().script;
-    let moment = link::Reached { time: Time::ms(1_500), record: 0 };
+    let moment = link::RunPosition { time: Time::ms(1_500), record: 0 };
     let shared = ShareLink { script, moment, engine: sim::ENGINE_VERSION, digest: 0, lesson: None };
     let shared = link::encode(&shared).unwrap();
     for address in [&shared, "lesson/snapshots", "lesson/snapshots;step.2", "servers=3&seed=7"] {

@@ -46,12 +46,12 @@ fn used(scenario: &Scenario) -> Vec<String> {
             | OperandValue::Choices(..) => None,
         }));
     }
-    for expect in &scenario.expects {
+    for expect in &scenario.expectations {
         used.push(match &expect.claim {
             Claim::At(_, fact) | Claim::Finally(fact) => match fact {
                 Fact::HasRole { role, term, .. } => format!("{role:?} {}", term.is_some()),
                 Fact::Has { .. } => "has".into(),
-                Fact::HasNo { .. } => "has no".into(),
+                Fact::LacksKey { .. } => "has no".into(),
                 Fact::Commit { .. } => "commit".into(),
                 Fact::LogsEqual => "logs equal".into(),
                 Fact::NoLeader => "no leader".into(),
@@ -138,7 +138,7 @@ expect     finally all logs equal
     assert_eq!(scenario.title.read(Language::KOREAN), "A cut-off leader cannot commit");
     assert_eq!(scenario.script.actions.len(), 4);
     assert_eq!(scenario.notes[0].moment, Moment::new(Time::ms(700)));
-    assert_eq!(scenario.expects.iter().map(|e| e.line.0).collect::<Vec<_>>(), [11, 12, 13]);
+    assert_eq!(scenario.expectations.iter().map(|e| e.line.0).collect::<Vec<_>>(), [11, 12, 13]);
     assert_eq!(scenario.end, Time::ms(3_000));
     assert_eq!(scenario::check(&scenario), []);
 }
@@ -196,8 +196,8 @@ then Three are a majority.
     let Choice::Phrase(kept) = &questions[1].answers[0].choice else { panic!("a phrase") };
     assert_eq!((kept.get(Language::ENGLISH), questions[1].answers.len()), (Some("It is kept"), 2));
     assert_eq!(kept.get(Language::KOREAN), Some("남는다"));
-    let aims: Vec<_> = goals[0].aims().map(ToString::to_string).collect();
-    assert_eq!(aims, ["2 servers down", "x = 2 committed", "leader is leader"]);
+    let conditions: Vec<_> = goals[0].conditions().map(ToString::to_string).collect();
+    assert_eq!(conditions, ["2 servers down", "x = 2 committed", "leader is leader"]);
     assert_eq!(parse(&print(&scenario)).unwrap(), scenario);
     assert_eq!(scenario::tidy(text).map(|text| parse(&text)), Ok(Ok(scenario)));
 }
@@ -430,8 +430,8 @@ fn every_limit_is_an_error_that_names_it() {
     assert!(told(&(actions + "at 1ms heal")).contains("at most 10000 actions, found one more"));
     assert!(told(&"\n".repeat(20_000)).contains("at most 20000 lines, found one more"));
     assert!(told(&" ".repeat(1 << 20)).contains("a text of at most 1048576 bytes"));
-    let expects = "expect always all\n".repeat(1_001);
-    assert!(told(&expects).contains("at most 1000 expectations, found one more"));
+    let expectations = "expect always all\n".repeat(1_001);
+    assert!(told(&expectations).contains("at most 1000 expectations, found one more"));
     let notes: String = (0..1_001).map(|ms| format!("at {ms}ms\nnote n\n")).collect();
     assert!(told(&notes).contains("at most 1000 notes, found one more"));
     let long = format!("note {}", "a".repeat(2_001));

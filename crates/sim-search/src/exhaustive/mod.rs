@@ -3,15 +3,15 @@
 //! Each step of the model is an action of manual mode, so a path is a scenario. A message is lost by never being
 //! delivered. From the top layer down:
 //!
-//! - `search` tries the bounds that the `ladder` chooses, and has `replay` confirm each path in the simulator;
+//! - `search` tries the bounds that the `bound_schedule` chooses, and has `replay` confirm each path in the simulator;
 //! - `pass` searches within fixed `bounds`, and keeps its states in a `store`;
 //! - `model` has the states and their steps, and applies the `reductions`;
 //! - `tables` numbers servers and messages, so that the core runs once for each server state and input;
 //! - `replica` is one server with its disk and timers, and `start` prepares them from a moment of a run.
 
+pub(crate) mod bound_schedule;
 pub(crate) mod bounds;
 pub(crate) mod goal;
-pub(crate) mod ladder;
 pub(crate) mod model;
 pub(crate) mod pass;
 pub(crate) mod reductions;

@@ -1,8 +1,8 @@
 //! The search that raises its bounds step by step, and its three answers.
 
+use crate::exhaustive::bound_schedule::{BoundSchedule, with_timeouts};
 use crate::exhaustive::bounds::{Bound, Bounds};
 use crate::exhaustive::goal::Goal;
-use crate::exhaustive::ladder::{Ladder, with_timeouts};
 use crate::exhaustive::model::replica::Event;
 use crate::exhaustive::model::{Model, Step};
 use crate::exhaustive::pass::{Pass, Status};
@@ -34,7 +34,7 @@ pub enum Answer<T> {
 
 /// The reason why a search has ended without an example.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Halt {
+pub enum StopReason {
     /// The requested bounds are searched.
     Complete,
     /// The memory limit is reached.
@@ -53,7 +53,7 @@ pub struct Report<T = Example> {
     /// The number of states within those so far.
     pub states: usize,
     /// The reason why the search cannot continue.
-    pub halt: Option<Halt>,
+    pub stop_reason: Option<StopReason>,
     /// The number of steps of the path that was found, if its run has more actions than that.
     pub depth: Option<usize>,
     /// True if no run within the bounds has fewer steps than the one that was found. With unfinished writes that is not
@@ -73,7 +73,7 @@ impl<T> Default for Report<T> {
             answer: Answer::NotFinished,
             bounds: Bounds::default(),
             states: 0,
-            halt: None,
+            stop_reason: None,
             depth: None,
             is_shortest: false,
             finished: Vec::new(),
@@ -90,7 +90,7 @@ impl<T> Report<T> {
             answer,
             bounds,
             states,
-            halt,
+            stop_reason: halt,
             depth,
             is_shortest,
             finished,
@@ -108,7 +108,7 @@ impl<T> Report<T> {
             answer,
             bounds,
             states,
-            halt,
+            stop_reason: halt,
             depth,
             is_shortest,
             finished,
@@ -120,7 +120,7 @@ impl<T> Report<T> {
     /// True if more work cannot change the answer.
     #[must_use]
     pub const fn is_final(&self) -> bool {
-        self.halt.is_some() || matches!(self.answer, Answer::Found(_))
+        self.stop_reason.is_some() || matches!(self.answer, Answer::Found(_))
     }
 }
 
@@ -130,7 +130,7 @@ pub struct Exhaustive {
     start: Start,
     goal: Goal,
     /// None if the bounds are fixed.
-    ladder: Option<Ladder>,
+    schedule: Option<BoundSchedule>,
     max_bytes: usize,
     pass: Pass,
     report: Report,
@@ -155,17 +155,17 @@ impl Exhaustive {
         }
 
         let mut start = Start::of(timeline)?;
-        let (ladder, bounds) = match plan {
+        let (schedule, bounds) = match plan {
             Plan::Rising => {
-                let mut ladder = Ladder::new();
-                let first = ladder.next(&[], &start.settings);
-                (Some(ladder), first.unwrap_or_default())
+                let mut schedule = BoundSchedule::new();
+                let first = schedule.next(&[], &start.settings);
+                (Some(schedule), first.unwrap_or_default())
             }
             Plan::Within(bounds) => (None, with_timeouts(bounds, &start.settings)),
         };
         // The first bounds allow no crash, so they would answer "No" even if losing unfinished writes reaches the
         // goal. Such a crash therefore counts against no bound.
-        if ladder.is_some() {
+        if schedule.is_some() {
             start.allow_lost_writes();
         }
 
@@ -175,7 +175,7 @@ impl Exhaustive {
             max_bytes: max_bytes.min(MAX_BYTES),
             start,
             goal,
-            ladder,
+            schedule,
         };
 
         // The recovery may reach the goal before the first step.
@@ -216,19 +216,19 @@ impl Exhaustive {
         let report = &mut self.report;
         report.states = self.pass.states();
 
-        match (status, &mut self.ladder) {
+        match (status, &mut self.schedule) {
             (Status::Open, _) if self.pass.bytes() > self.max_bytes => {
-                report.halt = Some(Halt::Memory)
+                report.stop_reason = Some(StopReason::Memory)
             }
-            (Status::Open, Some(ladder)) if report.states > ladder.max_states => {
-                ladder.abandon(report.bounds);
+            (Status::Open, Some(schedule)) if report.states > schedule.max_states => {
+                schedule.abandon(report.bounds);
                 self.next_pass();
             }
             (Status::Open, _) => {}
             (Status::Reached(path), _) => {
                 let is_confirmed = self.confirm(&path);
                 if !is_confirmed {
-                    self.report.halt = Some(Halt::Replay);
+                    self.report.stop_reason = Some(StopReason::Replay);
                 }
             }
             (Status::Exhausted, _) => {
@@ -252,12 +252,12 @@ impl Exhaustive {
 
     /// Starts over with the next bounds of the ladder, or halts if there are none.
     fn next_pass(&mut self) {
-        let next = match &mut self.ladder {
-            Some(ladder) => ladder.next(&self.report.finished, &self.start.settings),
+        let next = match &mut self.schedule {
+            Some(schedule) => schedule.next(&self.report.finished, &self.start.settings),
             None => None,
         };
         let Some(bounds) = next else {
-            self.report.halt = Some(Halt::Complete);
+            self.report.stop_reason = Some(StopReason::Complete);
             return;
         };
 

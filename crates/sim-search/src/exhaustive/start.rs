@@ -1,7 +1,7 @@
 //! The moment from which a search starts.
 
+use crate::exhaustive::bound_schedule::is_modelled;
 use crate::exhaustive::goal::Goal;
-use crate::exhaustive::ladder::is_modelled;
 use crate::exhaustive::model::replica::Replica;
 use crate::table::answers::{Question, Unsupported};
 use crate::table::witness::Origin;

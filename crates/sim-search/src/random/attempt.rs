@@ -1,7 +1,7 @@
 //! A run whose actions are decided while it plays.
 
 use crate::judge::{
-    Failure, Found, MAX_RECORDS, MAX_WAITING, is_limit, is_stuck, must_agree, quiet_end,
+    Counterexample, Failure, MAX_RECORDS, MAX_WAITING, is_limit, is_stuck, must_agree, quiet_end,
     stall_shown_at,
 };
 use crate::target::Target;
@@ -160,14 +160,14 @@ impl Attempt {
     }
 
     /// Plays until all servers must agree. Returns the run if they do not, or if it fails before.
-    pub(crate) fn wait_for_agreement(mut self) -> Option<Found> {
+    pub(crate) fn wait_for_agreement(mut self) -> Option<Counterexample> {
         let end = quiet_end(&self.script);
         self.max_records += MAX_WAITING;
         self.play(end);
 
         let has_failed = self.violation.is_some() || self.failed_at.is_some();
         if !has_failed && must_agree(&self.script) && is_stuck(self.run.world()) {
-            return Some(Found { script: self.script, failure: Failure::Stuck, at: end });
+            return Some(Counterexample { script: self.script, failure: Failure::Stuck, at: end });
         }
         self.found()
     }
@@ -185,12 +185,12 @@ impl Attempt {
     }
 
     /// The run with its failure, if it has failed.
-    pub(crate) fn found(self) -> Option<Found> {
+    pub(crate) fn found(self) -> Option<Counterexample> {
         if let Some(at) = self.failed_at {
-            return Some(Found { script: self.script, failure: Failure::Stuck, at });
+            return Some(Counterexample { script: self.script, failure: Failure::Stuck, at });
         }
         let (violation, at) = self.violation?;
-        Some(Found { script: self.script, failure: Failure::Violation(violation), at })
+        Some(Counterexample { script: self.script, failure: Failure::Violation(violation), at })
     }
 }
 

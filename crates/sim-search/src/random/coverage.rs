@@ -5,9 +5,9 @@ use sim::World;
 
 /// The rules that fired at least once.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Reached(u128);
+pub struct RuleCoverage(u128);
 
-impl Reached {
+impl RuleCoverage {
     /// No rule.
     pub(crate) const NONE: Self = Self(0);
 

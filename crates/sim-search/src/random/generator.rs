@@ -1,16 +1,16 @@
 //! Random clusters, and the moments at which a rule that is off would have decided.
 
 use crate::faults::{Fault, Frequency};
-use crate::judge::{Failure, Found, Played, Wanted};
+use crate::judge::{Counterexample, Failure, SearchSpec, SearchWork};
 use crate::random::action::restartable;
 use crate::random::attempt::{Attempt, LENGTH};
-use crate::random::coverage::Reached;
+use crate::random::coverage::RuleCoverage;
 use crate::random::probe::probe;
 use crate::random::recipe::Recipe;
 use crate::random::rng::Rng;
 use crate::random::schedule::{self, Schedule};
 use crate::random::theme::{self, Theme};
-use crate::shrink::Past;
+use crate::shrink::Prefix;
 use alloc::vec::Vec;
 use raft::{NodeSet, Term};
 use sim::{Action, Duration, LinkAction, Property, Script, ServerAction, Time};
@@ -21,7 +21,7 @@ const MAX_MOMENTS: usize = 64;
 /// The source of random runs.
 #[derive(Clone, Debug)]
 pub(crate) struct Generator {
-    wanted: Wanted,
+    spec: SearchSpec,
     /// The run from whose end each one continues; none if each starts from scratch.
     pub(crate) begin: Option<Attempt>,
     rng: Rng,
@@ -29,7 +29,7 @@ pub(crate) struct Generator {
     moments: Vec<(Attempt, Theme)>,
     /// The place of the moment that the next one replaces.
     oldest: usize,
-    pub(crate) reached: Reached,
+    pub(crate) reached: RuleCoverage,
     /// The last script for a user server, and its highest term while faults lasted.
     pub(crate) last: Option<(Script, Term)>,
     /// True if a user server reached a limit in the last run.
@@ -45,11 +45,11 @@ struct Opening {
 }
 
 impl Generator {
-    pub(crate) const fn new(wanted: Wanted, seed: u64) -> Self {
+    pub(crate) const fn new(spec: SearchSpec, seed: u64) -> Self {
         let rng = Rng::new(seed);
-        let reached = Reached::NONE;
+        let reached = RuleCoverage::NONE;
         Self {
-            wanted,
+            spec,
             begin: None,
             rng,
             moments: Vec::new(),
@@ -66,14 +66,14 @@ impl Generator {
     }
 
     /// The part that every run has in common; none if each starts from scratch.
-    pub(crate) fn past(&self) -> Option<Past> {
+    pub(crate) fn past(&self) -> Option<Prefix> {
         let begin = self.begin.as_ref()?;
-        Some(Past { actions: begin.script.actions.len(), end: begin.run.world().now() })
+        Some(Prefix { actions: begin.script.actions.len(), end: begin.run.world().now() })
     }
 
     /// Plays a random run until it violates a wanted property, or ends.
-    pub(crate) fn play(&mut self, played: &mut Played) -> Option<Found> {
-        if self.wanted.settings.user_servers.is_some() {
+    pub(crate) fn play(&mut self, played: &mut SearchWork) -> Option<Counterexample> {
+        if self.spec.settings.user_servers.is_some() {
             return self.play_user_server(played);
         }
 
@@ -88,12 +88,12 @@ impl Generator {
             heal(&mut attempt);
         }
         if !resumes && self.rng.once_in(2) {
-            let mix = self.wanted.mix;
+            let mix = self.spec.mix;
             let rng = &mut self.rng;
             Recipe { attempt: &mut attempt, mix, rng }.follow(theme, awaits_agreement);
         }
         self.inject_faults(&mut attempt, theme);
-        self.reached = self.reached.or(Reached::in_world(attempt.run.world()));
+        self.reached = self.reached.or(RuleCoverage::in_world(attempt.run.world()));
 
         if awaits_agreement {
             heal(&mut attempt);
@@ -108,9 +108,9 @@ impl Generator {
     }
 
     /// Plays a schedule of short terms or random faults, and then checks progress.
-    fn play_user_server(&mut self, played: &mut Played) -> Option<Found> {
-        self.wanted.mix = self.wanted.mix.with(Fault::Members, Frequency::Never);
-        let Wanted { mut settings, property, varies_settings, mix } = self.wanted;
+    fn play_user_server(&mut self, played: &mut SearchWork) -> Option<Counterexample> {
+        self.spec.mix = self.spec.mix.with(Fault::Members, Frequency::Never);
+        let SearchSpec { mut settings, property, varies_settings, mix } = self.spec;
         let Opening { mut attempt, theme, awaits_agreement } = self.fresh();
         let records_before = attempt.records;
 
@@ -152,14 +152,14 @@ impl Generator {
         if self.is_at_limit {
             // One more record takes a replay over the limit.
             let at = attempt.run.world().next().map_or(attempt.run.world().now(), |(at, _)| at);
-            return Some(Found { script: attempt.script, failure: Failure::Stuck, at });
+            return Some(Counterexample { script: attempt.script, failure: Failure::Stuck, at });
         }
         attempt.found()
     }
 
     /// The servers that run during the progress check: all of them, or a bare majority.
     fn survivors(&mut self, all: NodeSet) -> Option<NodeSet> {
-        let leaves_bare_majority = self.wanted.mix.has(Fault::Crashes) && self.rng.once_in(2);
+        let leaves_bare_majority = self.spec.mix.has(Fault::Crashes) && self.rng.once_in(2);
         if !leaves_bare_majority {
             return Some(all);
         }
@@ -180,7 +180,7 @@ impl Generator {
 
     /// A new cluster with a random theme, or a copy of the run that all others continue.
     fn fresh(&mut self) -> Opening {
-        let Wanted { mut settings, property, varies_settings, .. } = self.wanted;
+        let SearchSpec { mut settings, property, varies_settings, .. } = self.spec;
         let is_user_server = settings.user_servers.is_some();
         let theme = if is_user_server {
             Theme::basic(&mut self.rng)
@@ -211,7 +211,7 @@ impl Generator {
 
             // The sites decide the number of servers.
             if !settings.sites.is_empty() {
-                settings.servers = self.wanted.settings.servers;
+                settings.servers = self.spec.settings.servers;
             }
         }
 
@@ -263,7 +263,7 @@ impl Generator {
         let theme = if is_mixed { Theme::basic(&mut self.rng) } else { theme };
 
         for _ in 0..TRIES {
-            let Some(kind) = theme.action_kind(self.wanted.mix, &mut self.rng) else { continue };
+            let Some(kind) = theme.action_kind(self.spec.mix, &mut self.rng) else { continue };
             let Some(action) = kind.action(world, count + 1, &mut self.rng) else { continue };
             if world.allows(&action).is_ok() {
                 return Some(action);

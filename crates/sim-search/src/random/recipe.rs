@@ -23,8 +23,8 @@ impl Recipe<'_> {
     /// Plays the opening for this theme. Returns `None` if it cannot be completed; its actions so far remain.
     pub(crate) fn follow(mut self, theme: Theme, awaits_agreement: bool) -> Option<()> {
         match theme {
-            Theme::Reads | Theme::Leases => self.ask_an_old_leader(theme == Theme::Leases),
-            Theme::Elections => self.ask_late_for_a_vote(),
+            Theme::Reads | Theme::Leases => self.read_from_old_leader(theme == Theme::Leases),
+            Theme::Elections => self.delay_vote_request(),
             Theme::Log if awaits_agreement => self.campaign_with_stale_log(),
             Theme::Log | Theme::Snapshots => self.write_to_an_old_leader(),
             Theme::Disks | Theme::LostDisks | Theme::Sessions | Theme::Members => None,
@@ -33,7 +33,7 @@ impl Recipe<'_> {
 
     /// Cuts off a leader, lets the others elect a new one and write there, and asks the old one. It
     /// may have a slow clock, or be about to hand leadership over.
-    fn ask_an_old_leader(&mut self, by_lease: bool) -> Option<()> {
+    fn read_from_old_leader(&mut self, by_lease: bool) -> Option<()> {
         if !self.mix.has(Fault::Links) {
             return None;
         }
@@ -111,7 +111,7 @@ impl Recipe<'_> {
 
     /// Delays a candidate's RequestVote until another server leads the same term. That leader has an extra
     /// entry, so its first AppendEntries is rejected.
-    fn ask_late_for_a_vote(&mut self) -> Option<()> {
+    fn delay_vote_request(&mut self) -> Option<()> {
         for fault in [Fault::Links, Fault::Messages, Fault::Crashes] {
             if !self.mix.has(fault) {
                 return None;

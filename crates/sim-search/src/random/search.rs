@@ -1,8 +1,8 @@
 //! The random search: it plays clusters until one fails, shortens that run, and starts over.
 
-use crate::judge::{Found, Played, Wanted};
+use crate::judge::{Counterexample, SearchSpec, SearchWork};
 use crate::random::attempt::Attempt;
-use crate::random::coverage::Reached;
+use crate::random::coverage::RuleCoverage;
 use crate::random::generator::Generator;
 use crate::shrink::Shrinker;
 use sim::{Script, Time};
@@ -12,8 +12,8 @@ use sim::{Script, Time};
 pub struct Search {
     generator: Generator,
     shrinker: Option<Shrinker>,
-    shortest: Option<Found>,
-    played: Played,
+    shortest: Option<Counterexample>,
+    played: SearchWork,
 }
 
 /// The state of a search after a slice of work.
@@ -33,9 +33,9 @@ pub struct Progress {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
     /// Plays random clusters.
-    Searches,
+    Searching,
     /// Shortens a run.
-    Shortens {
+    Shrinking {
         /// The number of its actions.
         actions: usize,
     },
@@ -44,22 +44,22 @@ pub enum Phase {
 impl Search {
     /// A search that has done nothing yet.
     #[must_use]
-    pub const fn new(mut wanted: Wanted, seed: u64) -> Self {
+    pub const fn new(mut spec: SearchSpec, seed: u64) -> Self {
         // The search needs messages and timers that happen by themselves.
-        wanted.settings.manual = false;
-        let generator = Generator::new(wanted, seed);
-        let played = Played::NONE;
+        spec.settings.manual = false;
+        let generator = Generator::new(spec, seed);
+        let played = SearchWork::NONE;
         Self { generator, shrinker: None, shortest: None, played }
     }
 
     /// Creates a search that continues a run from this moment, and never changes its past.
     ///
-    /// The rules that `wanted` disables are off from then on; the other settings are the run's. Returns `None` if
+    /// The rules that `spec` disables are off from then on; the other settings are the run's. Returns `None` if
     /// the run has already violated a property, or has too many records.
     #[must_use]
-    pub fn after(wanted: Wanted, script: Script, at: Time, seed: u64) -> Option<Self> {
-        let begin = Attempt::after(script, at, wanted.settings.raft.off, wanted.property)?;
-        let mut search = Self::new(wanted, seed);
+    pub fn after(spec: SearchSpec, script: Script, at: Time, seed: u64) -> Option<Self> {
+        let begin = Attempt::after(script, at, spec.settings.raft.off, spec.property)?;
+        let mut search = Self::new(spec, seed);
         search.played.max_records = begin.max_records;
         search.generator.begin = Some(begin);
         Some(search)
@@ -88,15 +88,15 @@ impl Search {
         }
 
         let phase = match &self.shrinker {
-            None => Phase::Searches,
-            Some(shrinker) => Phase::Shortens { actions: shrinker.best.script.actions.len() },
+            None => Phase::Searching,
+            Some(shrinker) => Phase::Shrinking { actions: shrinker.best.script.actions.len() },
         };
         Progress { worlds: self.played.worlds, records: self.played.records, phase, is_shorter }
     }
 
     /// The shortest run found so far.
     #[must_use]
-    pub const fn shortest(&self) -> Option<&Found> {
+    pub const fn shortest(&self) -> Option<&Counterexample> {
         self.shortest.as_ref()
     }
 
@@ -107,7 +107,7 @@ impl Search {
 
     /// The rules that have fired so far.
     #[must_use]
-    pub const fn reached(&self) -> Reached {
+    pub const fn reached(&self) -> RuleCoverage {
         self.generator.reached
     }
 
@@ -133,7 +133,7 @@ impl Search {
     /// Keeps the shortened run, and returns true, if it is the shortest so far and did not fail by chance.
     fn accept(&mut self) -> bool {
         let Some(Shrinker { best, .. }) = self.shrinker.take() else { return false };
-        let length = |found: &Found| run_length(&found.script, found.at);
+        let length = |found: &Counterexample| run_length(&found.script, found.at);
         let is_shorter = self.shortest.as_ref().is_none_or(|last| length(&best) < length(last));
         if !is_shorter || !self.played.is_attributable(&best) {
             return false;
@@ -152,7 +152,7 @@ pub const fn is_at_limit(search: &Search) -> bool {
 
 /// The run of a user server that is being shortened. Unlike others, it needs no final check against luck.
 #[must_use]
-pub fn half_shortened(search: &Search) -> Option<&Found> {
+pub fn half_shortened(search: &Search) -> Option<&Counterexample> {
     let best = &search.shrinker.as_ref()?.best;
     if best.script.settings.user_servers.is_some() { Some(best) } else { None }
 }

@@ -37,7 +37,7 @@ pub fn effects(script: &Script, property: Option<Property>, at: Time) -> Vec<Eff
     let failure = FailedRun {
         script,
         property,
-        whole: Decisions::of(script, at),
+        decisions: Decisions::of(script, at),
         influence: Influence::of(script, at),
         causal_chain: property.and_then(|property| causal_chain(script, property, at)),
     };
@@ -60,7 +60,7 @@ pub fn effects(script: &Script, property: Option<Property>, at: Time) -> Vec<Eff
 struct FailedRun<'a> {
     script: &'a Script,
     property: Option<Property>,
-    whole: Decisions,
+    decisions: Decisions,
     influence: Influence,
     /// The decisions that led to the violation, if a property was violated.
     causal_chain: Option<Vec<Decision>>,
@@ -71,14 +71,14 @@ impl FailedRun<'_> {
     fn effect_of(&self, action: usize, without_action: &Decisions) -> Effect {
         let begin = self.script.actions[action].at;
         let needs_action =
-            |decision: &&Decision| decision.at >= begin && !without_action.makes(decision);
+            |decision: &&Decision| decision.at >= begin && !without_action.contains(decision);
         let may_be_caused =
             |decision: &&Decision| self.influence.may_cause(action, decision.record);
 
         // A stuck run has no causal chain, so all decisions of the two runs are compared.
         let first_missing = match &self.causal_chain {
             Some(causal_chain) => causal_chain.iter().filter(needs_action).find(may_be_caused),
-            None => self.whole.first_not_in(without_action, may_be_caused),
+            None => self.decisions.first_not_in(without_action, may_be_caused),
         };
         let Some(first) = first_missing else {
             let still_fails =
@@ -87,7 +87,7 @@ impl FailedRun<'_> {
         };
 
         let in_same_record =
-            self.whole.all.iter().filter(|decision| decision.record == first.record);
+            self.decisions.all.iter().filter(|decision| decision.record == first.record);
         let mut rules: Vec<Fired> =
             in_same_record.filter(needs_action).map(|decision| decision.fired).collect();
         if rules.is_empty() {
@@ -158,7 +158,7 @@ impl Decisions {
     }
 
     /// True if the same server decides the same, at any time.
-    fn makes(&self, decision: &Decision) -> bool {
+    fn contains(&self, decision: &Decision) -> bool {
         self.all.iter().any(|own| own.server == decision.server && own.fired == decision.fired)
     }
 

@@ -3,7 +3,7 @@
 pub(crate) mod effect;
 pub(crate) mod influence;
 
-use crate::judge::{Found, Played};
+use crate::judge::{Counterexample, SearchWork};
 use alloc::vec::Vec;
 use sim::{Duration, Script, Setting, SettingValue, Time, TimedAction};
 
@@ -25,7 +25,7 @@ enum Pass {
 
 /// The first part of a run, which stays as it is.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Past {
+pub(crate) struct Prefix {
     /// The number of its actions.
     pub(crate) actions: usize,
     pub(crate) end: Time,
@@ -34,14 +34,14 @@ pub(crate) struct Past {
 /// A run that is being made shorter.
 #[derive(Clone, Debug)]
 pub(crate) struct Shrinker {
-    pub(crate) best: Found,
+    pub(crate) best: Counterexample,
     pass: Pass,
     /// The number of candidates that this pass has rejected.
     rejected: usize,
     /// True if a candidate was accepted since the first pass.
     is_shorter: bool,
     /// The part that stays as it is; none if everything may change.
-    past: Option<Past>,
+    prefix: Option<Prefix>,
 }
 
 /// The number of other seeds that are tried for each action.
@@ -94,13 +94,13 @@ fn reseeded(script: &Script, attempt: usize) -> Option<Script> {
 }
 
 impl Shrinker {
-    pub(crate) fn new(found: Found, past: Option<Past>) -> Self {
+    pub(crate) fn new(found: Counterexample, past: Option<Prefix>) -> Self {
         let pass = first_pass(&found.script);
-        Self { best: found, pass, rejected: 0, is_shorter: false, past }
+        Self { best: found, pass, rejected: 0, is_shorter: false, prefix: past }
     }
 
     /// Tries one candidate. False if there are no more.
-    pub(crate) fn advance(&mut self, played: &mut Played) -> bool {
+    pub(crate) fn advance(&mut self, played: &mut SearchWork) -> bool {
         let Some(candidate) = self.candidate() else { return self.next_pass() };
 
         // A run that breaks later than this is no simpler.
@@ -110,7 +110,7 @@ impl Shrinker {
             return true;
         };
 
-        let found = Found { script: without_later(candidate, at), failure, at };
+        let found = Counterexample { script: without_later(candidate, at), failure, at };
         if played.is_safe_with_rules(&found) {
             debug_assert!(found.script.actions.len() <= self.best.script.actions.len());
             self.best = found;
@@ -127,7 +127,7 @@ impl Shrinker {
         match self.pass {
             Pass::Drop(size) => self.without_actions(size),
             // These would change the part of the run that stays.
-            Pass::Servers | Pass::Settings | Pass::Reseed if self.past.is_some() => None,
+            Pass::Servers | Pass::Settings | Pass::Reseed if self.prefix.is_some() => None,
             Pass::Servers if self.rejected == 0 => with_fewer_servers(script),
             Pass::Settings => with_default_setting(script, self.rejected),
             Pass::Round(unit) => self.with_rounded_time(unit),
@@ -138,7 +138,7 @@ impl Shrinker {
 
     /// The number of actions that stay as they are.
     fn fixed_actions(&self) -> usize {
-        self.past.map_or(0, |past| past.actions)
+        self.prefix.map_or(0, |past| past.actions)
     }
 
     /// The script without its next `size` actions, counted from the end: later actions depend on earlier ones.
@@ -159,7 +159,7 @@ impl Shrinker {
 
         let mut odd = script.actions.iter_mut().skip(self.fixed_actions()).filter(|timed| {
             let time = rounded(timed.at, unit);
-            let stays_after_past = self.past.is_none_or(|past| time > past.end);
+            let stays_after_past = self.prefix.is_none_or(|past| time > past.end);
             stays_after_past && (timed.at != time || timed.after > 0)
         });
         let timed = odd.nth(self.rejected)?;
@@ -216,9 +216,9 @@ fn without_later(mut script: Script, at: Time) -> Script {
 /// Shortens a failing run within a budget of records. Also returns the numbers of actions on the way,
 /// from the first run's to the last one's.
 #[must_use]
-pub fn shrink(found: Found, records: u64) -> (Found, Vec<u32>) {
+pub fn shrink(found: Counterexample, records: u64) -> (Counterexample, Vec<u32>) {
     let mut lengths = alloc::vec![found.script.actions.len() as u32];
-    let mut played = Played::NONE;
+    let mut played = SearchWork::NONE;
     let mut shrinker = Shrinker::new(found, None);
     while played.records < records && shrinker.advance(&mut played) {
         lengths.push(shrinker.best.script.actions.len() as u32);

@@ -73,7 +73,7 @@ pub struct Question<'a> {
     pub logs: Logs,
     /// The servers that are up, or may restart.
     pub up: NodeSet,
-    doubt: OnceCell<Option<Unsupported>>,
+    unsupported: OnceCell<Option<Unsupported>>,
 }
 
 /// The terms of each server's entries.
@@ -126,7 +126,7 @@ impl<'a> Question<'a> {
             timeline,
             logs: logs_of(world),
             up: world.all_servers().without(world.stay_down()),
-            doubt: OnceCell::new(),
+            unsupported: OnceCell::new(),
         })
     }
 
@@ -138,19 +138,20 @@ impl<'a> Question<'a> {
 
     /// The reason why Raft's guarantees do not hold in this run, if there is one.
     #[must_use]
-    pub fn doubt(&self) -> Option<Unsupported> {
-        *self.doubt.get_or_init(|| doubt(self.timeline))
+    pub fn unsupported(&self) -> Option<Unsupported> {
+        *self.unsupported.get_or_init(|| unsupported(self.timeline))
     }
 
     /// True if the votes in a new term follow from the logs. A server with a damaged disk may refuse to vote.
     #[must_use]
     pub fn knows_votes(&self) -> bool {
-        self.doubt().is_none()
+        self.unsupported().is_none()
     }
 
     /// True if the verdict is about the initial state: at the start, and later if that state cannot occur.
     fn judges_start(&self) -> bool {
-        self.world().record().number == 0 || self.doubt() == Some(Unsupported::ImpossibleStart)
+        self.world().record().number == 0
+            || self.unsupported() == Some(Unsupported::ImpossibleStart)
     }
 
     /// The facts that a history must explain. An initial leader, commit indexes and unknown logs hold only at the start.
@@ -216,7 +217,7 @@ impl<'a> Question<'a> {
         let is_safe =
             world.violations().iter().all(|(_, violation)| violation.property.is_liveness());
         let start = occurrence(&Table::initial(world.settings()));
-        is_safe && self.doubt().is_none() && matches!(start, Occurrence::Possible(_))
+        is_safe && self.unsupported().is_none() && matches!(start, Occurrence::Possible(_))
     }
 
     /// The size of the smallest larger cluster in which these logs can occur, and the log of each added server.
@@ -304,7 +305,7 @@ impl<'a> Question<'a> {
     /// guarantees do not hold. An unknown log may be the most up to date, so then only committed entries count.
     #[must_use]
     pub fn safe_lengths(&self) -> Option<Vec<usize>> {
-        if self.doubt().is_some() {
+        if self.unsupported().is_some() {
             return None;
         }
         let knows_all_copies = self.is_at_rest() && self.are_all_logs_known();
@@ -381,7 +382,7 @@ impl<'a> Question<'a> {
             return Fate::Unknown;
         };
 
-        if !self.is_kept(&self.logs, prefix) && self.is_at_rest() && self.are_all_logs_known() {
+        if !self.is_stored(&self.logs, prefix) && self.is_at_rest() && self.are_all_logs_known() {
             return Fate::OnlyDown;
         }
 
@@ -393,7 +394,7 @@ impl<'a> Question<'a> {
         }
 
         // A run would treat the unknown logs as empty, which they cannot be here, so it would prove nothing.
-        if self.doubt() == Some(Unsupported::UnknownLogs) {
+        if self.unsupported() == Some(Unsupported::UnknownLogs) {
             return Fate::Unknown;
         }
 
@@ -407,7 +408,7 @@ impl<'a> Question<'a> {
     }
 
     /// True if a server that does not stay down has the last entry of `prefix`.
-    fn is_kept(&self, logs: &Logs, prefix: &[u64]) -> bool {
+    fn is_stored(&self, logs: &Logs, prefix: &[u64]) -> bool {
         self.up.iter().any(|server| logs.of(server).get(prefix.len() - 1) == prefix.last())
     }
 
@@ -420,12 +421,12 @@ impl<'a> Question<'a> {
 
         let plan = plan_loss(&logs_of(&driver.world), prefix, self.up)?;
         driver.play(&plan)?;
-        if self.is_kept(&logs_of(&driver.world), prefix) { None } else { Some(driver.witness) }
+        if self.is_stored(&logs_of(&driver.world), prefix) { None } else { Some(driver.witness) }
     }
 }
 
 /// A reason why Raft's guarantees do not hold at the current moment of a run.
-fn doubt(timeline: &Timeline) -> Option<Unsupported> {
+fn unsupported(timeline: &Timeline) -> Option<Unsupported> {
     // The last one is that of the start, if there is one, and that explains the most.
     Some(match timeline.world().past_departures().against_log_safety().last()? {
         PastDeparture::Recovery(_) => Unsupported::Membership,

@@ -16,9 +16,9 @@ pub struct Witness {
     /// The run.
     pub script: Script,
     /// The time at which the steps begin.
-    pub begins: Time,
+    pub start: Time,
     /// The work of each leader, with its real term, and the time at which it is done.
-    pub reigns: Vec<(Time, Leadership)>,
+    pub leaderships: Vec<(Time, Leadership)>,
     /// True if the steps switch the leader's no-op off.
     pub skips_noop: bool,
     /// True if the steps limit each message to one entry.
@@ -32,7 +32,13 @@ impl Witness {
     }
 
     const fn new(script: Script, begins: Time) -> Self {
-        Self { script, begins, reigns: Vec::new(), skips_noop: false, limits_batch: false }
+        Self {
+            script,
+            start: begins,
+            leaderships: Vec::new(),
+            skips_noop: false,
+            limits_batch: false,
+        }
     }
 }
 
@@ -230,7 +236,9 @@ impl Driver {
             }
         }
 
-        self.witness.reigns.push((self.world.now(), Leadership { term, ..leadership.clone() }));
+        self.witness
+            .leaderships
+            .push((self.world.now(), Leadership { term, ..leadership.clone() }));
         Some(())
     }
 

@@ -107,7 +107,7 @@ impl LinkAction {
     }
 }
 
-/// True if `is_so` holds for any of these links.
+/// True if `fact_holds` holds for any of these links.
 fn any(cluster: &Cluster, links: LinkSelector, is_so: impl Fn((NodeId, NodeId)) -> bool) -> bool {
     links.among(cluster.all_servers()).any(is_so)
 }

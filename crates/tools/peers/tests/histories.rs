@@ -1,7 +1,7 @@
 //! Histories of clients, judged by our search and by another checker, `stateright`.
 
 use sim::Time;
-use sim_search::history::{Answer, Effect, Operation, Verdict, judge};
+use sim_search::history::{Answer, Effect, Operation, Verdict, check_key};
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 
 /// The value of one key, for the other checker.
@@ -27,9 +27,9 @@ impl SequentialSpec for Register {
                 if was {
                     self.0 = Some(value.clone());
                 }
-                Some(Answer::Was(was))
+                Some(Answer::Previous(was))
             }
-            Effect::Delete => Some(Answer::Was(self.0.take().is_some())),
+            Effect::Delete => Some(Answer::Previous(self.0.take().is_some())),
             Effect::Read => Some(Answer::Value(self.0.clone())),
         }
     }
@@ -76,16 +76,16 @@ impl Dice {
             3 => (Effect::Append(self.value()), None),
             4 => {
                 let effect = Effect::CompareAndSet(self.value(), self.value());
-                (effect, Some(Answer::Was(self.below(2) == 0)))
+                (effect, Some(Answer::Previous(self.below(2) == 0)))
             }
-            5 => (Effect::Delete, Some(Answer::Was(self.below(2) == 0))),
+            5 => (Effect::Delete, Some(Answer::Previous(self.below(2) == 0))),
             6 => (Effect::Read, Some(Answer::Value(None))),
             _ => (Effect::Read, Some(Answer::Value(Some(self.value())))),
         };
         // The answers of some writes are lost.
         let is_lost = self.below(6) == 0;
         let (end, answer) = if is_lost { (None, None) } else { (Some(Time(end)), answer) };
-        Operation { request, begin: Time(begin), end, effect, answer, place: None }
+        Operation { request, begin: Time(begin), end, effect, answer, index: None }
     }
 }
 
@@ -96,7 +96,7 @@ fn two_checkers_say_the_same_of_every_history() {
     for _ in 0..10_000 {
         let count = 2 + dice.below(5);
         let operations: Vec<Operation> = (1..=count).map(|it| dice.operation(it)).collect();
-        let (ours, theirs) = (judge(&operations, 100_000), theirs(&operations));
+        let (ours, theirs) = (check_key(&operations, 100_000), theirs(&operations));
         assert_eq!(ours == Verdict::Linearizable, theirs, "{operations:?}");
         assert_ne!(ours, Verdict::Undecided);
         possible += u32::from(theirs);

@@ -54,7 +54,7 @@ pub enum CellMark {
     /// The tick on a counted copy, or the leader's `matchIndex`.
     Pointer(Pointer),
     /// A frame, and the number of a step towards a violation.
-    Concerned,
+    Involved,
     /// The selected step towards a violation is that of its server.
     Acting,
 }

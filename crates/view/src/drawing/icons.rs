@@ -137,5 +137,5 @@ pub(crate) fn role(role: RoleKind, term: Term) -> Shape {
 
 /// The ring around the selected step towards a violation.
 pub(crate) fn step(radius: f64) -> Shape {
-    Shape::circle(radius).stroke(Colour::Danger, 2.0).marked(Mark::Concern)
+    Shape::circle(radius).stroke(Colour::Danger, 2.0).marked(Mark::ViolationRing)
 }

@@ -110,7 +110,7 @@ impl LogsDrawing<'_> {
     }
 
     fn sign(&self, row: &LogRow) -> Shape {
-        if self.panel.gaps.role.contains(row.id) {
+        if self.panel.unknown_values.role.contains(row.id) {
             let sign = Shape::text("?", Point::new(0.0, 5.0), Font::TEXT.bold(), Colour::Muted);
             return sign.titled(self.language.part("standing", "unknown", 0));
         }
@@ -149,8 +149,9 @@ impl LogsDrawing<'_> {
         for (_, index, mark) in self.lanes.cell_marks.iter().filter(|(id, ..)| *id == row.id) {
             self.add_mark(&mut cells, *index, mark.clone());
         }
-        if let Some((index, concern)) = row.concern {
-            let mark = if concern.number == 0 { CellMark::Acting } else { CellMark::Concerned };
+        if let Some((index, violation_mark)) = row.violation_mark {
+            let mark =
+                if violation_mark.number == 0 { CellMark::Acting } else { CellMark::Involved };
             self.add_mark(&mut cells, index, mark);
         }
         for cell in cells.iter_mut().filter(|cell| self.is_pointed(row.id, cell)) {
@@ -307,15 +308,15 @@ impl LogsDrawing<'_> {
 
     fn value(&self, position: usize, column: SideColumn) -> SideValue {
         let row = &self.panel.table.rows[position];
-        let gaps = self.panel.gaps;
+        let unknown_values = self.panel.unknown_values;
         let mut value = SideValue { column, text: NONE.to_owned(), next: None, is_lost: false };
         match (column, &row.volatile) {
             (SideColumn::Pinned(variable, _), _) => {
                 let pinned = self.pinned.get(variable).and_then(|it| it.values.get(position));
                 (value.text, value.next) = pinned.cloned().unwrap_or_default();
             }
-            (_, None) => value.is_lost = !gaps.role.contains(row.id),
-            (SideColumn::Commit, _) if gaps.commit.contains(row.id) => {}
+            (_, None) => value.is_lost = !unknown_values.role.contains(row.id),
+            (SideColumn::Commit, _) if unknown_values.commit.contains(row.id) => {}
             (SideColumn::Commit, Some(state)) => value.text = state.commit.0.to_string(),
             (SideColumn::Store, Some(state)) => value.text.clone_from(&state.store),
         }

@@ -115,7 +115,7 @@ marks! {
     /// The number of messages that wait for it.
     Inbox = "inbox-badge",
     /// The ring around the selected step towards a violation.
-    Concern = "concern",
+    ViolationRing = "concern",
 
     /// A time on the axis.
     Tick = "tick",
@@ -169,7 +169,7 @@ marks! {
     /// An entry that is corrupt on disk.
     Corrupt = "is-corrupt",
     /// An entry that a violation concerns.
-    Concerned = "is-concerned",
+    Involved = "is-concerned",
     /// An entry that shows nothing but its term.
     OnlyTerm = "is-only-term",
     /// The leader's `nextIndex` for a server.

@@ -73,7 +73,7 @@ impl ServerLayout<'_> {
 
     /// True if an imported log does not say what its role is now.
     fn is_unknown(&self) -> bool {
-        self.panel.gaps.role.contains(self.server.id)
+        self.panel.unknown_values.role.contains(self.server.id)
     }
 
     /// Adds the outer circle, and the election timer on it.
@@ -140,7 +140,7 @@ impl ServerLayout<'_> {
         if let Some((chunk, chunks)) = server.receiving {
             shapes.push(self.progress_bar((chunk - 1) as f64 / chunks as f64));
         }
-        if server.concern.is_some() {
+        if server.violation_mark.is_some() {
             shapes.push(icons::step(radius + 4.0));
         }
 

@@ -10,7 +10,7 @@ use sim::{Record, Time};
 /// An event for the page around.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(tag = "event", rename_all = "lowercase")]
-pub enum Told {
+pub enum HostEvent {
     /// The playground answers queries, and shows the requested moment.
     Ready {
         /// The title of the run; empty without one.
@@ -66,7 +66,7 @@ pub enum Told {
 
 /// The state that was reported last.
 #[derive(Clone, Debug, Default)]
-pub struct Teller {
+pub struct HostReporter {
     time: Option<(Time, u64, bool)>,
     link: String,
     record: Option<u64>,
@@ -74,50 +74,52 @@ pub struct Teller {
     error: Option<String>,
 }
 
-impl Teller {
+impl HostReporter {
     /// The events since the last call.
     #[must_use]
-    pub fn news(&mut self, store: &Store, notice: Option<&NoticeView>) -> Vec<Told> {
+    pub fn take_events(&mut self, store: &Store, notice: Option<&NoticeView>) -> Vec<HostEvent> {
         let mut news = Vec::new();
         if store.embed_error().is_none() {
             self.push_run_events(store, &mut news);
         }
         let error = notice.filter(|it| it.is_error).map(|it| it.text.clone());
         if self.error != error {
-            news.extend(error.clone().map(|text| Told::Error { message: text }));
+            news.extend(error.clone().map(|text| HostEvent::Error { message: text }));
             self.error = error;
         }
         news
     }
 
-    fn push_run_events(&mut self, store: &Store, news: &mut Vec<Told>) {
+    fn push_run_events(&mut self, store: &Store, news: &mut Vec<HostEvent>) {
         let last = store.timeline().world().record();
         let now = store.timeline().now();
         let number = store.timeline().record();
         let playing = store.is_moving();
         if self.time.replace((now, number, playing)) != Some((now, number, playing)) {
-            news.push(Told::Time { time: ms(now), record: number, playing });
+            news.push(HostEvent::Time { time: ms(now), record: number, playing });
         }
         if let Some(embedded) = &store.embedded
             && embedded.link != self.link
         {
             self.link.clone_from(&embedded.link);
-            news.push(Told::Link { link: self.link.clone() });
+            news.push(HostEvent::Link { link: self.link.clone() });
         }
         self.push_records(store, news);
         let record = (!last.consequences.violations.is_empty()).then_some(last.number);
         if record.is_some() && self.violation_record != record {
-            news.extend(last.consequences.violations.iter().map(|violation| Told::Violation {
-                time: ms(last.time),
-                record: last.number,
-                property: violation.property.id(),
+            news.extend(last.consequences.violations.iter().map(|violation| {
+                HostEvent::Violation {
+                    time: ms(last.time),
+                    record: last.number,
+                    property: violation.property.id(),
+                }
             }));
         }
         self.violation_record = record;
     }
 
     /// Adds the records since the last call, in order. After a step back only the last one.
-    fn push_records(&mut self, store: &Store, news: &mut Vec<Told>) {
+    fn push_records(&mut self, store: &Store, news: &mut Vec<HostEvent>) {
         let here = store.timeline().record();
         let reported = self.record.filter(|reported| *reported <= here);
         let is_new = |record: &&Record| reported.is_none_or(|reported| reported < record.number);
@@ -125,7 +127,7 @@ impl Teller {
         let mut new: Vec<&Record> =
             store.timeline().recent().rev().take_while(is_new).take(max).collect();
         new.reverse();
-        news.extend(new.into_iter().map(|record| Told::Record {
+        news.extend(new.into_iter().map(|record| HostEvent::Record {
             time: ms(record.time),
             record: record.number,
             text: headline(store.timeline(), record, store.language),

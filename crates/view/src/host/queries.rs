@@ -16,20 +16,22 @@ use sim::Time;
 
 /// One question.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-pub struct Asked {
+pub struct HostRequest {
     /// The number that its answer has.
     pub id: u32,
     /// The query.
-    pub ask: Question,
+    #[serde(rename = "ask")]
+    pub command: HostCommand,
     /// The argument: a time in milliseconds, an action, a link.
     #[serde(default)]
-    pub with: String,
+    #[serde(rename = "with")]
+    pub argument: String,
 }
 
 /// All that can be asked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Question {
+pub enum HostCommand {
     /// Play.
     Play,
     /// Pause.
@@ -70,27 +72,29 @@ pub struct State {
     pub servers: Vec<ServerSummary>,
 }
 
-impl Asked {
+impl HostRequest {
     /// The message that carries out the query; none if nothing needs to change.
     ///
     /// # Errors
     /// Why it cannot be done, in the page's language.
     pub fn msg(&self, store: &Store) -> Result<Option<Msg>, String> {
-        let needs_run =
-            !matches!(self.ask, Question::Open | Question::Set | Question::Press | Question::Reset);
+        let needs_run = !matches!(
+            self.command,
+            HostCommand::Open | HostCommand::Set | HostCommand::Press | HostCommand::Reset
+        );
         if needs_run && let Some(error) = store.embed_error() {
             return Err(error.text(store.language));
         }
-        let msg = match self.ask {
-            Question::Play => (!store.is_moving()).then_some(Msg::PlayOrPause),
-            Question::Pause => store.is_moving().then_some(Msg::PlayOrPause),
-            Question::Seek => Some(Msg::Seek(self.time(store)?)),
-            Question::Act => Some(self.action(store)?),
-            Question::Open => Some(self.open(store)?),
-            Question::Set => Some(self.option(store)?),
-            Question::State => None,
-            Question::Press => Some(Msg::Figure(task::click(store, &self.with)?)),
-            Question::Reset => Some(Msg::Figure(FigureMsg::StartAgain)),
+        let msg = match self.command {
+            HostCommand::Play => (!store.is_moving()).then_some(Msg::PlayOrPause),
+            HostCommand::Pause => store.is_moving().then_some(Msg::PlayOrPause),
+            HostCommand::Seek => Some(Msg::Seek(self.time(store)?)),
+            HostCommand::Act => Some(self.action(store)?),
+            HostCommand::Open => Some(self.open(store)?),
+            HostCommand::Set => Some(self.option(store)?),
+            HostCommand::State => None,
+            HostCommand::Press => Some(Msg::Figure(task::click(store, &self.argument)?)),
+            HostCommand::Reset => Some(Msg::Figure(FigureMsg::StartAgain)),
         };
         let embed = store.embedded.as_ref().map(|embedded| &embedded.embed);
         match msg {
@@ -102,15 +106,15 @@ impl Asked {
     }
 
     fn time(&self, store: &Store) -> Result<Time, String> {
-        let micros = decimal(&self.with, 3).filter(|micros| *micros <= MAX_TIME.0);
-        let found = self.with.as_str();
+        let micros = decimal(&self.argument, 3).filter(|micros| *micros <= MAX_TIME.0);
+        let found = self.argument.as_str();
         let wrong = || text!(store.language, "mistake", expected = "0 … 86400000", found = found);
         micros.map(Time).ok_or_else(wrong)
     }
 
     fn action(&self, store: &Store) -> Result<Msg, String> {
         let world = store.timeline().world();
-        let actions = scenario::actions(&self.with, world)
+        let actions = scenario::actions(&self.argument, world)
             .map_err(|error| error.full_text(store.language))?;
 
         // An action on a site succeeds if any of its parts does.
@@ -131,14 +135,14 @@ impl Asked {
 
     /// The message that opens a run. An invalid one changes nothing.
     fn open(&self, store: &Store) -> Result<Msg, String> {
-        match scenario::open_built_in(self.with.as_bytes()) {
-            Ok(_) => Ok(Msg::Fragment(self.with.clone())),
+        match scenario::open_built_in(self.argument.as_bytes()) {
+            Ok(_) => Ok(Msg::Fragment(self.argument.clone())),
             Err(error) => Err(error.text(store.language)),
         }
     }
 
     fn option(&self, store: &Store) -> Result<Msg, String> {
-        let (name, value) = self.with.split_once('=').unwrap_or((&self.with, ""));
+        let (name, value) = self.argument.split_once('=').unwrap_or((&self.argument, ""));
         let tried = Embed::default().set(name, value);
         let wrong = |expected: String| {
             text!(store.language, "bad-option", name = name, expected = expected, found = value)

@@ -1,7 +1,7 @@
 //! The checked properties.
 
 use log_reader::Trace;
-use playback::Observed;
+use playback::ObservedCluster;
 use playback::messages::{Narrator, warnings};
 use sim::Property;
 
@@ -47,7 +47,11 @@ impl PropertyBadges {
         badges
     }
 
-    pub(crate) fn of(shown: &Observed<'_>, log: Option<&Trace>, narrator: &Narrator<'_>) -> Self {
+    pub(crate) fn of(
+        shown: &ObservedCluster<'_>,
+        log: Option<&Trace>,
+        narrator: &Narrator<'_>,
+    ) -> Self {
         let badge = |property: &Property| {
             let first = shown.first_violation(*property);
             let describe = |(record, violation)| (record, narrator.violation(record, violation));

@@ -10,7 +10,7 @@ use super::{marks, servers};
 use crate::geometry::{Ring, Size};
 use crate::state::selection::Selection;
 use crate::state::store::Store;
-use playback::{Gaps, Observed, ServerState, clusters, deciding_configuration};
+use playback::{ObservedCluster, ServerState, UnknownValues, clusters, deciding_configuration};
 use raft::{NodeId, NodeSet};
 use scenario::Language;
 use sim::quorum::Count;
@@ -42,7 +42,7 @@ pub struct ClusterPanel {
     /// The servers' names in an imported log.
     pub names: ServerNames,
     /// The values that an imported log does not state.
-    pub gaps: Gaps,
+    pub unknown_values: UnknownValues,
     /// The state of each server; empty for an imported log.
     pub states: Vec<(NodeId, ServerState)>,
     /// The servers of each cluster, if a forced recovery has left several.
@@ -58,11 +58,14 @@ pub struct ClusterPanel {
 }
 
 impl ClusterPanel {
-    pub(crate) fn of(store: &Store, shown: &Observed<'_>) -> Self {
+    pub(crate) fn of(store: &Store, shown: &ObservedCluster<'_>) -> Self {
         let votes_needed = shown.majority.0 as u32;
         let seen = shown.servers.iter().map(|server| servers::seen(store, server, votes_needed));
-        let mut panel =
-            Self { names: ServerNames::of(store), gaps: Gaps::of(&store.play), ..Self::default() };
+        let mut panel = Self {
+            names: ServerNames::of(store),
+            unknown_values: UnknownValues::of(&store.play),
+            ..Self::default()
+        };
 
         // An imported log has no world, and says nothing about the rest.
         let Some(world) = shown.world else {

@@ -1,7 +1,7 @@
 //! The indexes from which the servers' logs differ.
 
 use crate::state::store::Store;
-use playback::{Observed, Seen};
+use playback::{ObservedCluster, ObservedServer};
 use raft::{Index, NodeId, Term};
 use sim::RoleKind;
 
@@ -9,7 +9,10 @@ use sim::RoleKind;
 const SCANNED: u64 = 32;
 
 /// The newest leader, or else the server whose log is the most up to date.
-pub(super) fn reference<'a>(store: &Store, shown: &'a Observed<'_>) -> Option<&'a Seen> {
+pub(super) fn reference<'a>(
+    store: &Store,
+    shown: &'a ObservedCluster<'_>,
+) -> Option<&'a ObservedServer> {
     let leaders = shown.servers.iter().filter(|server| server.role == RoleKind::Leader);
     leaders.max_by_key(|server| server.term).or_else(|| {
         shown
@@ -25,7 +28,11 @@ pub(super) fn can_overwrite(leader_term: Term, last_term: Term) -> bool {
 }
 
 /// The first index at which two servers have entries of different terms.
-pub(super) fn first_conflict(store: &Store, one: &Seen, other: &Seen) -> Option<u64> {
+pub(super) fn first_conflict(
+    store: &Store,
+    one: &ObservedServer,
+    other: &ObservedServer,
+) -> Option<u64> {
     let differs = |index: u64| {
         let terms = term_at(store, one.id, index).zip(term_at(store, other.id, index));
         terms.is_some_and(|(ours, theirs)| ours != theirs)

@@ -4,7 +4,7 @@ use super::log_rows::{LogRow, is_initial, progress};
 use super::overwritten::DeletedEntry;
 use super::table::Table;
 use crate::state::store::Store;
-use playback::Gaps;
+use playback::UnknownValues;
 use playback::messages::entry;
 use raft::{Index, NodeId, Progress};
 use scenario::{Pin, Variable};
@@ -80,7 +80,7 @@ impl LogLane {
         }
 
         let mut committed = None;
-        if table.leader == Some(row.id) && !Gaps::of(&store.play).commit.contains(row.id) {
+        if table.leader == Some(row.id) && !UnknownValues::of(&store.play).commit.contains(row.id) {
             committed = row.volatile.as_ref().map(|state| state.commit);
         }
 

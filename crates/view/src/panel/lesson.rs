@@ -53,8 +53,8 @@ impl LessonPanel {
     pub fn of(store: &Store) -> Option<Self> {
         let lesson = store.play.lesson().filter(|lesson| !lesson.is_closed)?;
         let notes = &lesson.scenario.notes;
-        let note = notes.get(lesson.place)?;
-        let is_last = lesson.place + 1 == notes.len();
+        let note = notes.get(lesson.note_index)?;
+        let is_last = lesson.note_index + 1 == notes.len();
         let goal = GoalView::of(store, lesson);
         let section =
             if is_last { lesson.scenario.teaching.section.clone() } else { String::new() };
@@ -66,7 +66,7 @@ impl LessonPanel {
         let is_embedded = store.embedded.is_some();
         let has_initial_logs = !store.timeline().world().settings().start.is_empty();
         Some(Self {
-            place: lesson.place + 1,
+            place: lesson.note_index + 1,
             of: notes.len(),
             title: title.to_owned(),
             note: note.text.read(store.language).to_owned(),
@@ -76,7 +76,7 @@ impl LessonPanel {
             section,
             is_passing: lesson.passage.is_some(),
             is_last,
-            next_lesson: lesson.following(),
+            next_lesson: lesson.next_name(),
             words: new_words(lesson, store.language),
             exercise: lesson.name.and_then(exercise_after),
             fits_stage: store.fits_stage(),
@@ -89,7 +89,7 @@ impl LessonPanel {
 
 /// The words of Raft that the current note uses, and no earlier one.
 pub(crate) fn new_words(lesson: &Lesson, language: Language) -> Vec<GlossaryTerm> {
-    let notes = lesson.scenario.notes.iter().take(lesson.place + 1);
+    let notes = lesson.scenario.notes.iter().take(lesson.note_index + 1);
     let texts: Vec<&str> = notes.map(|note| note.text.read(language)).collect();
     texts
         .split_last()

@@ -4,8 +4,8 @@ use super::conflicts::can_overwrite;
 use crate::geometry::folds::LogColumn;
 use crate::state::store::Store;
 use crate::text::words::Language;
-use playback::messages::{Concern, command, entry};
-use playback::{Observed, OpenLog, Seen, messages};
+use playback::messages::{ViolationMark, command, entry};
+use playback::{ObservedCluster, ObservedServer, OpenLog, messages};
 use raft::{Entry, Index, Log, LogPosition, Node, NodeId, Payload, Progress, Role, Term};
 use scenario::text;
 use sim::{RoleKind, Server, World};
@@ -31,7 +31,7 @@ pub struct LogRow {
     /// The state in memory, which is lost when the server goes down.
     pub volatile: Option<Volatile>,
     /// The index at which a property broke, with the last step that concerns it.
-    pub concern: Option<(Index, Concern)>,
+    pub violation_mark: Option<(Index, ViolationMark)>,
 }
 
 /// A server's state in memory.
@@ -73,7 +73,7 @@ const MAX_LINES: u64 = 5;
 const MAX_STORED: usize = 6;
 
 /// A few consecutive indexes, from which a `Table` takes its widths before it has columns.
-pub(super) fn sample(store: &Store, shown: &Observed<'_>) -> Vec<LogRow> {
+pub(super) fn sample(store: &Store, shown: &ObservedCluster<'_>) -> Vec<LogRow> {
     let count = 7;
     let last = shown.servers.iter().map(|server| server.last.0).max().unwrap_or_default();
     let newest = last.saturating_sub(count as u64 - 2).max(1);
@@ -91,7 +91,7 @@ pub(super) fn sample(store: &Store, shown: &Observed<'_>) -> Vec<LogRow> {
 /// The logs with one cell for each column. That of a stack is the server's last entry in it.
 pub(super) fn in_columns(
     store: &Store,
-    shown: &Observed<'_>,
+    shown: &ObservedCluster<'_>,
     columns: &[LogColumn],
 ) -> Vec<LogRow> {
     let about = messages::index(&store.play);
@@ -106,7 +106,8 @@ pub(super) fn in_columns(
     };
     for row in &mut rows {
         let selected = || playback::messages::selected_step(&store.play, row.id);
-        row.concern = about.zip(messages::concern(&store.play, row.id).or_else(selected));
+        row.violation_mark =
+            about.zip(messages::violation_mark(&store.play, row.id).or_else(selected));
     }
     name_configurations(&mut rows);
     rows
@@ -173,7 +174,7 @@ fn row(
             applied: node.last_applied(),
             store: stored(server, language),
         }),
-        concern: None,
+        violation_mark: None,
     }
 }
 
@@ -193,7 +194,7 @@ pub(crate) fn compacted(node: &Node) -> LogPosition {
 }
 
 /// The entries that a log tells of. Those before the first that it names are not known.
-fn of_log(log: &OpenLog, servers: &[Seen], columns: &[LogColumn]) -> Vec<LogRow> {
+fn of_log(log: &OpenLog, servers: &[ObservedServer], columns: &[LogColumn]) -> Vec<LogRow> {
     let state = |id: NodeId| log.trace.state(id, log.record).map(|moment| moment.state);
     let leaders = servers.iter().filter(|server| server.role == RoleKind::Leader);
     let leader = leaders.max_by_key(|server| server.term).and_then(|server| state(server.id));
@@ -203,7 +204,7 @@ fn of_log(log: &OpenLog, servers: &[Seen], columns: &[LogColumn]) -> Vec<LogRow>
         let mut places = known.filter_map(|it| log.trace.entry(it.log, index));
         places.any(|theirs| theirs.id == place)
     };
-    let row = |server: &Seen| {
+    let row = |server: &ObservedServer| {
         let is_down = server.role == RoleKind::Down;
         let state = state(server.id)?;
         let last_term = log.trace.entry(state.log, server.last).map_or(Term(0), |it| it.term);
@@ -214,7 +215,7 @@ fn of_log(log: &OpenLog, servers: &[Seen], columns: &[LogColumn]) -> Vec<LogRow>
             let theirs = leader.and_then(|leader| log.trace.entry(leader.log, Index(index)));
             Some(Cell {
                 term: entry.term,
-                label: command::whole(entry.command),
+                label: command::full(entry.command),
                 brief: command::short(entry.command),
                 is_configuration: false,
                 is_committed: Index(index) <= state.commit
@@ -237,7 +238,7 @@ fn of_log(log: &OpenLog, servers: &[Seen], columns: &[LogColumn]) -> Vec<LogRow>
                 applied: server.applied,
                 store: command::stored(&log.trace, &state),
             }),
-            concern: None,
+            violation_mark: None,
         })
     };
     servers.iter().filter_map(row).collect()

@@ -6,7 +6,7 @@ use super::table::Table;
 use crate::state::store::Store;
 use crate::state::writes::NextWrite;
 use playback::messages::Narrator;
-use playback::{Gaps, Observed};
+use playback::{ObservedCluster, UnknownValues};
 use raft::{Index, NodeId};
 use scenario::text;
 use std::ops::RangeInclusive;
@@ -19,7 +19,7 @@ pub struct LogsPanel {
     /// The servers' names in an imported log.
     pub names: ServerNames,
     /// The values that an imported log does not state.
-    pub gaps: Gaps,
+    pub unknown_values: UnknownValues,
     /// The properties that are checked.
     pub badges: PropertyBadges,
     /// The sentence about the first exception in a user server. It takes the place of the badges.
@@ -59,7 +59,7 @@ impl LogControls {
 impl LogsPanel {
     pub(crate) fn of(
         store: &Store,
-        shown: &Observed<'_>,
+        shown: &ObservedCluster<'_>,
         table: Table,
         pointed_cells: Vec<(NodeId, RangeInclusive<Index>)>,
         controls: LogControls,
@@ -74,7 +74,7 @@ impl LogsPanel {
         Self {
             table,
             names: ServerNames::of(store),
-            gaps: Gaps::of(&store.play),
+            unknown_values: UnknownValues::of(&store.play),
             badges: PropertyBadges::of(shown, store.open_trace(), &narrator),
             exception,
             selected: store.selected.server(),

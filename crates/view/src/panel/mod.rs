@@ -78,7 +78,7 @@ pub use pending::{Pending, PendingMessage};
 pub use pins::{Pinned, PinnedCard, PinnedVariable};
 pub(crate) use playback::messages::ViolationSummary;
 pub use playback::messages::{LineView, LogFile, SkippedLinesView, StepKind, StepView};
-pub use question::{AimView, AnswerView, GoalView, QuestionView};
+pub use question::{AnswerView, ConditionView, GoalView, QuestionView};
 pub use requests::{RequestState, RequestView};
 pub use roles::RolesPanel;
 pub use servers::{Joint, ServerView};

@@ -69,7 +69,7 @@ impl Overview {
         };
         let notes = store.play.lesson().map_or(Vec::new(), |lesson| {
             let notes = lesson.scenario.notes.iter().enumerate();
-            notes.map(|(place, note)| (note.moment.at, place <= lesson.place)).collect()
+            notes.map(|(place, note)| (note.moment.at, place <= lesson.note_index)).collect()
         });
         Self {
             to,

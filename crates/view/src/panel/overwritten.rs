@@ -4,7 +4,7 @@ use super::conflicts::term_at;
 use super::requests::{RequestState, RequestView};
 use crate::geometry::folds::LogColumn;
 use crate::state::store::Store;
-use playback::Seen;
+use playback::ObservedServer;
 use playback::messages::Narrator;
 use raft::{Index, NodeId, RequestId};
 use sim::story::{Step, Subject};
@@ -33,7 +33,7 @@ pub(crate) struct DeletedEntry {
 
 impl Deletion {
     /// A server's latest deletion, until it receives an entry that was written after it.
-    pub(super) fn of(store: &Store, server: &Seen) -> Option<Self> {
+    pub(super) fn of(store: &Store, server: &ObservedServer) -> Option<Self> {
         let story = Narrator::of(&store.play, store.language).story;
         let (first_event, first, last) = story.last_deletion(server.id)?;
         let record = story.event(first_event)?.record;

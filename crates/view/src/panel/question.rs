@@ -36,7 +36,7 @@ pub struct GoalView {
     /// The task.
     pub text: String,
     /// The facts that must hold together.
-    pub aims: Vec<AimView>,
+    pub conditions: Vec<ConditionView>,
     /// The number of faults that the reader has caused so far.
     pub faults: usize,
     /// The reason why it worked, once all facts held together.
@@ -45,7 +45,7 @@ pub struct GoalView {
 
 /// A fact that must hold.
 #[derive(Clone, Debug, PartialEq)]
-pub struct AimView {
+pub struct ConditionView {
     /// The fact.
     pub text: String,
     /// True if it holds.
@@ -63,15 +63,16 @@ impl QuestionView {
 
     /// The question of the current note, or else the answered one of the note before.
     pub(super) fn of(store: &Store, lesson: &Lesson) -> Option<Self> {
-        let here = lesson.question_at(lesson.place).map(|question| (lesson.place, question));
+        let here =
+            lesson.question_at(lesson.note_index).map(|question| (lesson.note_index, question));
         let before = || {
-            let place = lesson.place.checked_sub(1)?;
+            let place = lesson.note_index.checked_sub(1)?;
             lesson.answers.get(&place)?;
             lesson.question_at(place).map(|question| (place, question))
         };
         let (place, question) = here.or_else(before)?;
         let answered = lesson.answers.get(&place);
-        let is_here = place == lesson.place;
+        let is_here = place == lesson.note_index;
         // While the run is on its way to the explanation, it has not shown who was right.
         let is_shown = answered.is_some() && !(is_here && lesson.passage.is_some());
         let language = store.language;
@@ -128,16 +129,16 @@ impl GoalView {
     pub(super) fn of(store: &Store, lesson: &Lesson) -> Option<Self> {
         let goal = lesson.goal()?;
         let language = store.language;
-        let aim = |aim: &scenario::Aim| {
-            let state = progress(aim, store.timeline().world(), language);
-            let is_reached = state.is_reached || lesson.reached.is_some();
-            AimView { text: aim.text(language), is_reached, state: state.state }
+        let condition = |condition: &scenario::Condition| {
+            let state = progress(condition, store.timeline().world(), language);
+            let is_reached = state.is_reached || lesson.goal_faults.is_some();
+            ConditionView { text: condition.text(language), is_reached, state: state.state }
         };
         Some(Self {
             text: goal.text.read(language).to_owned(),
-            aims: goal.aims().map(aim).collect(),
-            faults: lesson.reached.unwrap_or_else(|| store.play.faults_since(goal)),
-            reached: lesson.reached.map(|_| goal.reason.read(language).to_owned()),
+            conditions: goal.conditions().map(condition).collect(),
+            faults: lesson.goal_faults.unwrap_or_else(|| store.play.faults_since(goal)),
+            reached: lesson.goal_faults.map(|_| goal.reason.read(language).to_owned()),
         })
     }
 }

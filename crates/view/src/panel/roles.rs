@@ -5,7 +5,7 @@ use super::names::ServerNames;
 use crate::geometry::ExtraRoles;
 use crate::geometry::diagram::RolePair;
 use crate::state::store::Store;
-use playback::{Gaps, Observed, deciding_configuration};
+use playback::{ObservedCluster, UnknownValues, deciding_configuration};
 use raft::{NodeId, Term};
 use scenario::Language;
 use scenario::counts::majority;
@@ -31,8 +31,12 @@ pub struct RolesPanel {
 }
 
 impl RolesPanel {
-    pub(crate) fn of(store: &Store, shown: &Observed<'_>, pointed_arrow: Option<RolePair>) -> Self {
-        let unknown = Gaps::of(&store.play).role;
+    pub(crate) fn of(
+        store: &Store,
+        shown: &ObservedCluster<'_>,
+        pointed_arrow: Option<RolePair>,
+    ) -> Self {
+        let unknown = UnknownValues::of(&store.play).role;
         let known = shown.servers.iter().filter(|server| !unknown.contains(server.id));
         Self {
             servers: known.map(|server| (server.id, server.role, server.term)).collect(),
@@ -46,7 +50,7 @@ impl RolesPanel {
     }
 }
 
-fn occurring_roles(shown: &Observed<'_>) -> ExtraRoles {
+fn occurring_roles(shown: &ObservedCluster<'_>) -> ExtraRoles {
     // The roles of a log are known from its whole length, those of a run from its settings.
     let last_record = if shown.world.is_some() { shown.record } else { u64::MAX };
     let extra_roles = |role, edge| {

@@ -5,8 +5,8 @@ use super::marks::Mark;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::text::words::Language;
-use playback::Seen;
-use playback::messages::Concern;
+use playback::ObservedServer;
+use playback::messages::ViolationMark;
 use raft::{Index, NodeId, NodeSet, Role, Term};
 use scenario::text;
 use sim::{Fate, InFlight, RoleKind, Server, Status, World, quorum};
@@ -56,7 +56,7 @@ pub struct ServerView {
     /// The next chunk of an incoming snapshot, and the number of chunks.
     pub receiving: Option<(u64, u64)>,
     /// The step of a broken property that concerns it last.
-    pub concern: Option<Concern>,
+    pub violation_mark: Option<ViolationMark>,
     /// True if it is shown in the inspector.
     pub is_selected: bool,
     /// The place of this server among the answers of the open question.
@@ -130,7 +130,7 @@ pub(super) fn joint(world: &World) -> Option<Joint> {
 }
 
 /// A server, as far as every kind of run knows it.
-pub(super) fn seen(store: &Store, server: &Seen, votes_needed: u32) -> ServerView {
+pub(super) fn seen(store: &Store, server: &ObservedServer, votes_needed: u32) -> ServerView {
     ServerView {
         id: server.id,
         role: server.role,
@@ -148,7 +148,7 @@ pub(super) fn seen(store: &Store, server: &Seen, votes_needed: u32) -> ServerVie
         refuses_to_start: false,
         transfer_target: None,
         receiving: None,
-        concern: playback::messages::selected_step(&store.play, server.id),
+        violation_mark: playback::messages::selected_step(&store.play, server.id),
         is_selected: store.selected.what == Some(Selection::Server(server.id)),
         answers: None,
     }

@@ -8,7 +8,7 @@ use crate::geometry::code_width;
 use crate::geometry::folds::{Landmarks, LogColumn, MIN_SLOTS, zoomed};
 use crate::state::store::Store;
 use playback::messages::is_named_by_number;
-use playback::{Observed, Seen, messages};
+use playback::{ObservedCluster, ObservedServer, messages};
 use raft::{Body, Index, NodeId, Term};
 use scenario::{Pin, Variable};
 use sim::lanes::Copies;
@@ -109,13 +109,13 @@ pub(crate) struct Stack {
 impl Table {
     /// The table on the page. Its columns stay in place while the run plays or steps.
     pub(crate) fn of(store: &Store) -> Self {
-        let shown = store.play.shown();
+        let shown = store.play.observed();
         Self::new(store, &shown, TableWidths::on_page(store, &shown), kept_columns(store))
     }
 
     /// The columns of the table on the page, with their branch; none while the user has opened a stack.
     pub(crate) fn columns_to_keep(store: &Store) -> Option<(BranchId, Vec<LogColumn>)> {
-        let shown = store.play.shown();
+        let shown = store.play.observed();
         let slots = TableWidths::on_page(store, &shown).slots;
         let Survey { landmarks, .. } = Survey::of(store, &shown);
         if opened_stack(store, &landmarks, slots).is_some() {
@@ -127,7 +127,7 @@ impl Table {
     /// The table in a picture of this width.
     #[must_use]
     pub fn of_picture(store: &Store, width: f64) -> Self {
-        let shown = store.play.shown();
+        let shown = store.play.observed();
         let widths = TableWidths::new(store, &shown, width);
         Self::new(store, &shown, widths, &[])
     }
@@ -135,12 +135,12 @@ impl Table {
     /// The table at another moment of an animation, with the same widths.
     #[must_use]
     pub fn filled(&self, store: &Store) -> Self {
-        Self::new(store, &store.play.shown(), self.widths.clone(), &[])
+        Self::new(store, &store.play.observed(), self.widths.clone(), &[])
     }
 
     fn new(
         store: &Store,
-        shown: &Observed<'_>,
+        shown: &ObservedCluster<'_>,
         widths: TableWidths,
         previous: &[LogColumn],
     ) -> Self {
@@ -223,7 +223,7 @@ struct Survey {
 }
 
 impl Survey {
-    fn of(store: &Store, shown: &Observed<'_>) -> Self {
+    fn of(store: &Store, shown: &ObservedCluster<'_>) -> Self {
         let leaders = shown.servers.iter().filter(|server| server.role == RoleKind::Leader);
         let leader = leaders.max_by_key(|it| (store.selected.server() == Some(it.id), it.term));
         let deletions: Vec<_> =
@@ -237,7 +237,7 @@ impl Survey {
 }
 
 /// The notable indexes, and the servers whose logs the leader would truncate, each with its first conflict.
-fn landmarks(store: &Store, shown: &Observed<'_>) -> (Landmarks, Vec<(NodeId, u64)>) {
+fn landmarks(store: &Store, shown: &ObservedCluster<'_>) -> (Landmarks, Vec<(NodeId, u64)>) {
     let mut landmarks = Landmarks::default();
     let mut diverged = Vec::new();
     let Some(reference) = reference(store, shown) else { return (landmarks, diverged) };
@@ -270,18 +270,18 @@ fn landmarks(store: &Store, shown: &Observed<'_>) -> (Landmarks, Vec<(NodeId, u6
     (landmarks, diverged)
 }
 
-fn last_index(shown: &Observed<'_>) -> Index {
+fn last_index(shown: &ObservedCluster<'_>) -> Index {
     shown.servers.iter().map(|server| server.last).max().unwrap_or_default()
 }
 
 /// The index that a leader commits next.
-fn counted_index(shown: &Observed<'_>, leader: &Seen) -> Index {
+fn counted_index(shown: &ObservedCluster<'_>, leader: &ObservedServer) -> Index {
     let copies = shown.world.and_then(|world| Copies::of(world.server(leader.id)?.node()));
     copies.map_or(leader.commit.next(), |copies| copies.index)
 }
 
 /// The `prevLogIndex` of the selected message.
-fn checked_index(store: &Store, shown: &Observed<'_>) -> Option<Index> {
+fn checked_index(store: &Store, shown: &ObservedCluster<'_>) -> Option<Index> {
     let id = store.selected.message()?;
     let flight = shown.world?.messages().find(|flight| flight.id == id)?;
     let Body::AppendEntriesRequest { previous, .. } = flight.message.body else { return None };
@@ -296,12 +296,12 @@ impl TableWidths {
         self.slot * self.slots as f64 + side - GAP
     }
 
-    fn on_page(store: &Store, shown: &Observed<'_>) -> Self {
+    fn on_page(store: &Store, shown: &ObservedCluster<'_>) -> Self {
         Self::new(store, shown, f64::from(store.layout.log_width.unwrap_or(DEFAULT_WIDTH)))
     }
 
     /// The widths for the run's longest command. In an imported log, that is the longest among the recent ones.
-    fn new(store: &Store, shown: &Observed<'_>, width: f64) -> Self {
+    fn new(store: &Store, shown: &ObservedCluster<'_>, width: f64) -> Self {
         // The names of an imported log take the place of its store.
         let names = store.open_trace().map_or(&[][..], |trace| trace.servers());
         let has_names = names.iter().any(|(id, name)| !is_named_by_number(*id, name));

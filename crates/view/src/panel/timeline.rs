@@ -13,7 +13,7 @@ use crate::state::player::Player;
 use crate::state::store::Store;
 use playback::failover::Period;
 use playback::messages::failover::bracket_label;
-use playback::{Observed, is_harmful};
+use playback::{ObservedCluster, is_harmful};
 use sim::{Annotation, Duration, History, Mark, Stamped, Time};
 
 /// The most lines of console output on the timeline.
@@ -80,7 +80,7 @@ pub struct LeaderBand {
 }
 
 impl TimelinePanel {
-    pub(crate) fn of(store: &Store, shown: &Observed<'_>, is_in_lab: bool) -> Self {
+    pub(crate) fn of(store: &Store, shown: &ObservedCluster<'_>, is_in_lab: bool) -> Self {
         let window = store.window;
         let history = shown.history;
         let until = store.seen_until();
@@ -193,7 +193,7 @@ fn console(store: &Store) -> Vec<Stamped<Annotation>> {
     lines[start.max(end.saturating_sub(MAX_CONSOLE_LINES))..end].to_vec()
 }
 
-fn selected_step(store: &Store, shown: &Observed<'_>) -> Option<(raft::NodeId, sim::Time)> {
+fn selected_step(store: &Store, shown: &ObservedCluster<'_>) -> Option<(raft::NodeId, sim::Time)> {
     let mut servers = shown.servers.iter().map(|server| server.id);
     let server =
         servers.find(|id| playback::messages::selected_step(&store.play, *id).is_some())?;

@@ -4,7 +4,7 @@ use super::buttons;
 use playback::messages::Narrator;
 use raft::Fired;
 use scenario::typography::colon;
-use scenario::{Aim, Game, Language, Move, Turn, explain_violation_in, text};
+use scenario::{Condition, Game, Language, Move, Turn, explain_violation_in, text};
 use sim::story::{EventKind, Row, Step, Subject};
 use sim::{Property, Timeline};
 
@@ -110,7 +110,11 @@ fn sentence(
     }
 
     if let EventKind::Violation(violation, _) = &row.event.kind
-        && !game.attempt.goal.aims().any(|aim| *aim == Aim::Violated(violation.property))
+        && !game
+            .attempt
+            .goal
+            .conditions()
+            .any(|condition| *condition == Condition::Violated(violation.property))
     {
         let is_in_last_turn = game.turns.last().is_some_and(|turn| row.event.record > turn.start.1);
         if game.is_won() && is_in_last_turn {

@@ -258,7 +258,7 @@ impl Session {
             return;
         }
 
-        self.store.play.leap_to(start);
+        self.store.play.seek_at_once(start);
         self.store.play.forget_explanation();
         if let Some(embedded) = &mut self.store.embedded {
             embedded.acted_at = Some(start);
@@ -281,7 +281,7 @@ impl Session {
     fn rest(&mut self) {
         let (time, record) = self.end;
         self.store.player.pause();
-        self.store.play.arrive_at(time, record);
+        self.store.play.seek_within(time, record);
         if self.shown_game().is_won() {
             self.store.play.explain();
         }

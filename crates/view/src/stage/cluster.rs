@@ -84,10 +84,10 @@ impl Stage {
     pub(super) fn ordered(play: &Playback, plan: Plan, order: Order) -> Self {
         let world = play.timeline().world();
         let plan = Plan { columns: plan.columns.max(world.servers().len()), ..plan };
-        let shown = play.shown();
+        let shown = play.observed();
         let motion = Motion::of_run(world);
         let first = if plan.has_indexes { Some(logs::first_index(world, plan)) } else { None };
-        let actor = |seen: &playback::Seen| {
+        let actor = |seen: &playback::ObservedServer| {
             let node = world.server(seen.id).map(sim::Server::node);
             let timer = motion.timers.iter().find(|(id, _)| *id == seen.id);
             Actor {
@@ -195,20 +195,20 @@ impl Actor {
 }
 
 /// The most votes that a candidate needs by its own configuration, and that one's number of voters.
-fn hardest_election(world: &World, servers: &[playback::Seen]) -> Option<(usize, usize)> {
-    let candidates = servers.iter().filter(|seen| Lane::of(seen.role) == Lane::Candidate);
-    let elections = candidates.filter_map(|seen| {
-        let configuration = world.server(seen.id)?.node().configuration().0;
-        let voters = configuration.voters.union(configuration.outgoing).union(seen.votes);
-        Some((votes_needed(configuration, seen.votes), voters.len()))
+fn hardest_election(world: &World, servers: &[playback::ObservedServer]) -> Option<(usize, usize)> {
+    let candidates = servers.iter().filter(|server| Lane::of(server.role) == Lane::Candidate);
+    let elections = candidates.filter_map(|server| {
+        let configuration = world.server(server.id)?.node().configuration().0;
+        let voters = configuration.voters.union(configuration.outgoing).union(server.votes);
+        Some((votes_needed(configuration, server.votes), voters.len()))
     });
     elections.max()
 }
 
 /// The votes of a candidate. Its own is among them, also while that is on its way to the disk.
-pub(crate) fn votes(seen: &playback::Seen) -> usize {
-    let is_writing = seen.role == RoleKind::Candidate && seen.voted_for == Some(seen.id);
-    seen.votes.len().max(usize::from(is_writing))
+pub(crate) fn votes(server: &playback::ObservedServer) -> usize {
+    let is_writing = server.role == RoleKind::Candidate && server.voted_for == Some(server.id);
+    server.votes.len().max(usize::from(is_writing))
 }
 
 /// The change of a role within the last moment.

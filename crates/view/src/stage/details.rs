@@ -9,7 +9,7 @@ use crate::state::store::Store;
 use playback::messages::Narrator;
 use playback::removed_servers;
 use scenario::typography::join;
-use scenario::{Circumstances, Marked, explain_violation, text};
+use scenario::{Departures, Highlight, explain_violation, text};
 
 impl Scene {
     /// Adds the details of an embed or a picture, which follow the time.
@@ -19,7 +19,7 @@ impl Scene {
             store.figure_note().is_some() && !store.staging.has_candidate_lane;
 
         if let Some(lesson) = store.play.lesson()
-            && lesson.scenario.teaching.has_mark(&Marked::Client)
+            && lesson.scenario.teaching.has_mark(&Highlight::Client)
         {
             let step = match store.attempt() {
                 Some(attempt) => Step::since(attempt.goal.moment.at),
@@ -55,7 +55,7 @@ impl Scene {
         self.hides_candidate_lane = !store.staging.has_candidate_lane;
         self.involved = focus::current(store).map(|focus| focus.servers).unwrap_or_default();
         self.runs = runs::tabs(play, lesson, step, language);
-        if lesson.scenario.teaching.has_mark(&Marked::Client) {
+        if lesson.scenario.teaching.has_mark(&Highlight::Client) {
             self.clients = Some(Clients::of(store, &self.stage, step, violation));
         }
         if let Some(violation) = violation {
@@ -69,7 +69,7 @@ impl Scene {
             // A lesson's notes explain its forced recoveries, but an edit is easy to miss.
             let mut cause = None;
             if !world.edits().is_empty() {
-                let circumstances = Circumstances::of(world, world.record().number);
+                let circumstances = Departures::of(world, world.record().number);
                 cause = circumstances.cause(violation.property, language);
                 self.replay = Some(if world.edits().len() == 1 {
                     text!(language, "broke-without-edit")

@@ -13,7 +13,7 @@ use sim::story::Entry;
 
 /// The focus of the step at which a walkthrough stands.
 pub(super) fn current(store: &Store) -> Option<&StepFocus> {
-    let focus = store.step_focuses.get(store.play.lesson()?.place)?;
+    let focus = store.step_focuses.get(store.play.lesson()?.note_index)?;
     if store.play.is_at_note() { Some(focus) } else { None }
 }
 

@@ -6,7 +6,7 @@ use super::lane::Lane;
 use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::{Index, NodeId, Role};
-use scenario::{Marked, Note, text};
+use scenario::{Highlight, Note, text};
 use sim::{Command, MessageKind, World};
 
 /// Frames the entries that the sentence names, and gives a refusal its word.
@@ -61,21 +61,24 @@ pub(super) fn light(stage: &mut Stage, sentence: &str, language: Language) {
 /// Carries out the `mark` lines of a note, which replace what its sentence names.
 pub(super) fn mark(stage: &mut Stage, lesson: &Lesson, note: &Note, world: &World) {
     let marks = lesson.scenario.teaching.marks_at(note.moment);
-    let is_of_entries = |mark: &&Marked| {
-        matches!(mark, Marked::Entry(..) | Marked::Put(..) | Marked::Next(_) | Marked::Nothing)
+    let is_of_entries = |mark: &&Highlight| {
+        matches!(
+            mark,
+            Highlight::Entry(..) | Highlight::Put(..) | Highlight::Next(_) | Highlight::Nothing
+        )
     };
-    let marks: Vec<&Marked> = marks.filter(is_of_entries).collect();
+    let marks: Vec<&Highlight> = marks.filter(is_of_entries).collect();
     if marks.is_empty() {
         return;
     }
     for actor in &mut stage.servers {
         for entry in &mut actor.log {
-            entry.is_lit = marks.contains(&&Marked::Entry(actor.id, entry.index));
+            entry.is_lit = marks.contains(&&Highlight::Entry(actor.id, entry.index));
             if let Some(Command::Put { key, value }) = &entry.command {
-                entry.is_lit |= marks.contains(&&Marked::Put(key.clone(), value.clone()));
+                entry.is_lit |= marks.contains(&&Highlight::Put(key.clone(), value.clone()));
             }
         }
-        let next = if marks.contains(&&Marked::Next(actor.id)) {
+        let next = if marks.contains(&&Highlight::Next(actor.id)) {
             next_index(world, actor.id)
         } else {
             None

@@ -21,7 +21,7 @@ use playback::{Health, Lesson, Playback, Wait};
 use raft::Index;
 use scenario::counts::count_of;
 use scenario::typography::{colon, join, reading_length, sentence_end};
-use scenario::{Aim, GlossaryTerm, Marked, Note, Pin, text};
+use scenario::{Condition, GlossaryTerm, Highlight, Note, Pin, text};
 use sim::{ClientOperation, Outcome, RequestStatus, RoleKind, WorkingLeader};
 
 /// The picture and its text.
@@ -82,12 +82,12 @@ impl Narration {
         let place = scenario::lessons::ALL.iter().position(|it| Some(it.name) == lesson.name);
         narration.number = place.map(|place| place + 1);
         narration.word =
-            store.staging.word.filter(|(_, at)| *at == lesson.place).map(|(word, _)| word);
+            store.staging.word.filter(|(_, at)| *at == lesson.note_index).map(|(word, _)| word);
 
         let is_asking = view.question.as_ref().is_some_and(|it| !it.text.is_empty());
-        let details = NoteDetails::of(lesson, lesson.place, is_asking, language);
+        let details = NoteDetails::of(lesson, lesson.note_index, is_asking, language);
         narration.narrate(lesson, view, details, store);
-        if let Some(note) = lesson.scenario.notes.get(lesson.place)
+        if let Some(note) = lesson.scenario.notes.get(lesson.note_index)
             && play.is_at_note()
         {
             mark(&mut narration.scene.stage, lesson, note, play.timeline().world());
@@ -150,7 +150,7 @@ impl Narration {
     ) {
         let play = &store.play;
         let language = self.scene.language;
-        let asked = lesson.place.checked_sub(1).and_then(|place| lesson.question_at(place));
+        let asked = lesson.note_index.checked_sub(1).and_then(|place| lesson.question_at(place));
         let asked = asked.map_or("", |it| it.text.read(language));
         self.scene.hides_majority = details.hides_majority;
         if let Some(question) = &view.question {
@@ -158,7 +158,7 @@ impl Narration {
         }
 
         let question = view.question.as_ref().filter(|it| !it.text.is_empty());
-        if question.is_some() || lesson.question_at(lesson.place + 1).is_some() {
+        if question.is_some() || lesson.question_at(lesson.note_index + 1).is_some() {
             self.hide_conflicts();
         }
 
@@ -244,8 +244,8 @@ impl Narration {
 pub(crate) fn wanted_write(play: &Playback) -> Option<(String, String)> {
     let world = play.timeline().world();
     let leader = world.server(world.leader()?)?.node();
-    play.lesson()?.goal()?.aims().find_map(|aim| {
-        let Aim::Committed { key, value } = aim else { return None };
+    play.lesson()?.goal()?.conditions().find_map(|condition| {
+        let Condition::Committed { key, value } = condition else { return None };
         (!has(leader, key, value)).then(|| (key.clone(), value.clone()))
     })
 }
@@ -408,8 +408,8 @@ fn first_sentence(note: &str) -> (&str, &str) {
 /// True if a client asked something in the step that led to the current note.
 fn has_request(lesson: &Lesson) -> bool {
     let at = |place: Option<usize>| lesson.scenario.notes.get(place?).map(|note| note.moment.at);
-    let from = at(lesson.place.checked_sub(1));
-    let until = at(Some(lesson.place));
+    let from = at(lesson.note_index.checked_sub(1));
+    let until = at(Some(lesson.note_index));
     let mut actions = lesson.scenario.script.actions.iter();
     actions.any(|timed| {
         timed.action.client_request().is_some() && from < Some(timed.at) && Some(timed.at) <= until
@@ -432,7 +432,7 @@ fn last_reply(
     language: Language,
 ) -> Option<String> {
     let has_card = play.pins().iter().any(|pin| matches!(pin, Pin::Reply(_)))
-        || lesson.scenario.teaching.has_mark(&Marked::Client);
+        || lesson.scenario.teaching.has_mark(&Highlight::Client);
     if has_card || !has_request(lesson) {
         return None;
     }

@@ -57,8 +57,8 @@ fn note_lines(store: &Store) -> Option<usize> {
     }
 
     // A question, its answer and a goal need the room for their buttons.
-    let is_answer = lesson.place > 0 && lesson.question_at(lesson.place - 1).is_some();
-    if is_answer || lesson.question_at(lesson.place).is_some() || lesson.goal().is_some() {
+    let is_answer = lesson.note_index > 0 && lesson.question_at(lesson.note_index - 1).is_some();
+    if is_answer || lesson.question_at(lesson.note_index).is_some() || lesson.goal().is_some() {
         return None;
     }
     if is_walkthrough || !scenario.teaching.is_empty() {

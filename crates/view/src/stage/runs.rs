@@ -41,7 +41,7 @@ pub(super) fn tabs(
         let (branch, world) = runs[side];
         let is_second = side == 1;
         let is_shown = is_second == names.is_changed;
-        let is_later = is_second && !is_shown && lesson.place < first_shown_at;
+        let is_later = is_second && !is_shown && lesson.note_index < first_shown_at;
         let mut leaders = leaders(branch.history().working_leader_changes(), play.now());
         let violation = step.first_violation(branch, world);
         let summary = if is_later {

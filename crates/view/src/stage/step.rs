@@ -19,7 +19,7 @@ pub(super) struct Step {
 impl Step {
     pub(super) fn of(play: &Playback, lesson: &Lesson) -> Self {
         let is_past_note = lesson.passage.is_some();
-        let earlier_notes = lesson.place + usize::from(is_past_note);
+        let earlier_notes = lesson.note_index + usize::from(is_past_note);
         let time_of = |place: usize| lesson.scenario.notes.get(place).map(|note| note.moment.at);
         let last_statement = (0..earlier_notes).rfind(|place| lesson.question_at(*place).is_none());
         Self {
@@ -27,7 +27,7 @@ impl Step {
             violations_after: last_statement.and_then(time_of),
             is_asking: play.open_question().is_some(),
             reveals_second_run: !is_past_note
-                && lesson.first_note_of_second_run() == Some(lesson.place),
+                && lesson.first_note_of_second_run() == Some(lesson.note_index),
         }
     }
 

@@ -6,7 +6,7 @@
 use crate::stage::{has, saved};
 use crate::text::reading_time;
 use crate::text::words::Language;
-use playback::{Observed, Playback, Seen};
+use playback::{ObservedCluster, ObservedServer, Playback};
 use raft::{LogPosition, NodeId, NodeSet, Term};
 use scenario::typography::join;
 use scenario::{Line, key};
@@ -96,7 +96,7 @@ impl Live {
     /// A run at a time, in which x = 1 is saved.
     pub(super) fn new(script: Script, at: Time) -> Self {
         let mut play = Playback::new(script);
-        play.leap_to(at);
+        play.seek_at_once(at);
         Self {
             play,
             caption: Caption::Calm,
@@ -268,7 +268,7 @@ impl Live {
 
     /// The sentence that the state of a run gives.
     fn situation(&self, play: &Playback) -> Caption {
-        let shown = play.shown();
+        let shown = play.observed();
         let world = play.timeline().world();
         let running = running_voters(world);
         if !world.groups().is_empty() {
@@ -294,9 +294,9 @@ impl Live {
         }
     }
 
-    fn election(&self, shown: &Observed<'_>, needed: usize) -> Caption {
-        let asks = |it: &&Seen| it.role == RoleKind::Candidate;
-        let mut asking: Vec<&Seen> = shown.servers.iter().filter(asks).collect();
+    fn election(&self, shown: &ObservedCluster<'_>, needed: usize) -> Caption {
+        let asks = |it: &&ObservedServer| it.role == RoleKind::Candidate;
+        let mut asking: Vec<&ObservedServer> = shown.servers.iter().filter(asks).collect();
         sim::sort_by_key(&mut asking, |it| core::cmp::Reverse((it.term, it.votes.len())));
         match asking[..] {
             [] => match self.gone.last() {
@@ -340,7 +340,7 @@ impl Live {
 
     /// The sentence: what happened, and behind ` | ` why it matters.
     pub(super) fn sentence(&self, language: Language) -> String {
-        let shown = self.play.shown();
+        let shown = self.play.observed();
         let world = self.play.timeline().world();
         let running = running_voters(world);
         let Count { have: up, of: all, .. } = running;
@@ -428,15 +428,15 @@ fn running_voters(world: &World) -> Count {
     Count::of(world, &world.configuration().0, servers_where(world, is_running))
 }
 
-fn is_up_to_date(shown: &Observed<'_>, id: NodeId, leader: NodeId) -> bool {
+fn is_up_to_date(shown: &ObservedCluster<'_>, id: NodeId, leader: NodeId) -> bool {
     let commit = |id: NodeId| shown.servers.iter().find(|it| it.id == id).map(|it| it.commit);
     commit(leader) <= commit(id)
 }
 
 /// True if no candidate of this term can win any more.
-fn is_split(shown: &Observed<'_>, term: Term, needed: usize) -> bool {
+fn is_split(shown: &ObservedCluster<'_>, term: Term, needed: usize) -> bool {
     let up = shown.servers.iter().filter(|it| it.role != RoleKind::Down);
-    let voted = |it: &&Seen| it.term == term && it.voted_for.is_some();
+    let voted = |it: &&ObservedServer| it.term == term && it.voted_for.is_some();
     let free = up.clone().filter(|it| !voted(it)).count();
     let max = shown.servers.iter().map(|candidate| {
         up.clone().filter(|it| voted(it) && it.voted_for == Some(candidate.id)).count()

@@ -5,7 +5,8 @@
 
 use playback::Lesson;
 use scenario::{
-    Choice, Claim, GlossaryTerm, Language, Marked, Pin, Scenario, StageDetail, Text, Variable, text,
+    Choice, Claim, GlossaryTerm, Highlight, Language, Pin, Scenario, StageDetail, Text, Variable,
+    text,
 };
 use sim::Action;
 
@@ -63,7 +64,7 @@ pub(crate) fn has_indexes(lesson: &Scenario) -> bool {
     }
 
     // The sentence about a violation names an index.
-    let is_violated = lesson.expects.iter().any(|it| matches!(it.claim, Claim::Violates(..)));
+    let is_violated = lesson.expectations.iter().any(|it| matches!(it.claim, Claim::Violates(..)));
 
     // A configuration entry is hidden with the no-ops, and a pinned index counts both.
     let scripted = lesson.script.actions.iter().map(|timed| &timed.action);
@@ -78,19 +79,19 @@ pub(crate) fn has_indexes(lesson: &Scenario) -> bool {
         || marks.any(|it| {
             matches!(
                 it,
-                Marked::Indexes
-                    | Marked::Entry(..)
-                    | Marked::Next(_)
-                    | Marked::Show(StageDetail::IndexAnswers)
+                Highlight::Indexes
+                    | Highlight::Entry(..)
+                    | Highlight::Next(_)
+                    | Highlight::Show(StageDetail::IndexAnswers)
             )
         })
         || lesson.notes.iter().any(|it| mentions(&it.text, &["index", "noop", "joint", "snapshot"]))
 }
 
-const fn is_pinned_index(mark: &Marked) -> bool {
+const fn is_pinned_index(mark: &Highlight) -> bool {
     matches!(
         mark,
-        Marked::Pin(Some(Pin::Variable(
+        Highlight::Pin(Some(Pin::Variable(
             Variable::CommitIndex
                 | Variable::LastApplied
                 | Variable::LastLogIndex
@@ -108,10 +109,11 @@ pub(crate) fn has_candidate_lane(lesson: &Scenario) -> bool {
 }
 
 /// The author's choice among these marks: true to show the detail. The last one counts.
-fn choice<'a>(marks: impl Iterator<Item = &'a Marked>, detail: StageDetail) -> Option<bool> {
-    let last =
-        marks.filter(|it| **it == Marked::Show(detail) || **it == Marked::Hide(detail)).last()?;
-    Some(*last == Marked::Show(detail))
+fn choice<'a>(marks: impl Iterator<Item = &'a Highlight>, detail: StageDetail) -> Option<bool> {
+    let last = marks
+        .filter(|it| **it == Highlight::Show(detail) || **it == Highlight::Hide(detail))
+        .last()?;
+    Some(*last == Highlight::Show(detail))
 }
 
 /// The question at this note, if a number is among its answers.

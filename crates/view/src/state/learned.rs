@@ -36,10 +36,11 @@ impl Learned {
     /// Notes how far a lesson of the course was read.
     pub(crate) fn follow(&mut self, lesson: &Lesson) {
         let Some(name) = lesson.name else { return };
-        let is_here = |(begun, place): &(String, usize)| begun == name && *place == lesson.place;
-        if lesson.place + 1 < lesson.scenario.notes.len() {
+        let is_here =
+            |(begun, place): &(String, usize)| begun == name && *place == lesson.note_index;
+        if lesson.note_index + 1 < lesson.scenario.notes.len() {
             if !self.reading.as_ref().is_some_and(is_here) {
-                self.reading = Some((name.to_owned(), lesson.place));
+                self.reading = Some((name.to_owned(), lesson.note_index));
                 self.is_new = true;
             }
         } else if !self.has_finished(name) {

@@ -2,7 +2,7 @@
 
 use super::details;
 use raft::{Index, NodeId, Payload};
-use scenario::{Aim, Attempt, Scenario};
+use scenario::{Attempt, Condition, Scenario};
 use sim::{Action, RoleKind, Run, Script, Server, Timeline, World, WorldInput};
 
 /// The size of the stage. It is counted ahead, so that the picture never jumps.
@@ -60,8 +60,9 @@ impl Outlook {
     /// The needs of a lesson and its second run; none if it is about something that only the lab shows.
     pub(crate) fn of_lesson(lesson: &Scenario) -> Option<Self> {
         let teaching = &lesson.teaching;
-        let mut aims = teaching.goals.iter().flat_map(scenario::Goal::aims);
-        let has_tools = aims.all(|aim| matches!(aim, Aim::Down(_) | Aim::Committed { .. }));
+        let mut conditions = teaching.goals.iter().flat_map(scenario::Goal::conditions);
+        let has_tools = conditions
+            .all(|condition| matches!(condition, Condition::Down(_) | Condition::Committed { .. }));
         // In manual mode, a goal needs the lab's list of pending messages.
         let has_goals = !teaching.goals.is_empty();
         let has_manual_goal = has_goals && has_manual_steps(&lesson.script);
@@ -112,7 +113,7 @@ impl Outlook {
 
         // A task needs room for a click on each of its buttons.
         let attempts =
-            Attempt::start(scenario).map(|start| start.sequels(start.goal.buttons.len()));
+            Attempt::start(scenario).map(|start| start.continuations(start.goal.buttons.len()));
         let mut columns = 0;
         let mut longest = 0;
         for world in attempts.iter().flatten().map(Attempt::world).chain([run.world()]) {

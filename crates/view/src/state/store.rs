@@ -37,7 +37,7 @@ use crate::tools::share::state::ShareState;
 use crate::tools::story::state::StoryState;
 use crate::tools::table::state::{Analysis, Editor};
 use playback::messages::{StateReport, StepFocus};
-use playback::{Done, Health, Opening, Playback, RunNotice};
+use playback::{ActionResult, Health, Opening, Playback, RunNotice};
 use raft::NodeId;
 use scenario::link::LinkError;
 use scenario::{Moment, Scenario};
@@ -414,7 +414,7 @@ impl Store {
             self.notices.show(Notice::Refused(why));
             return false;
         }
-        let Done { count, refused } = self.play.act(actions);
+        let ActionResult { count, refused } = self.play.act(actions);
         self.name_pair();
         if 0 < count {
             self.action_count += 1;

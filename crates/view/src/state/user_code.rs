@@ -1,7 +1,7 @@
 //! A run whose servers run user code, in the lab.
 
 use crate::state::choice::Tool;
-use scenario::link::{self, LinkError, Reached, Reading, ShareLink};
+use scenario::link::{self, LessonPosition, LinkError, RunPosition, ShareLink};
 use sim::{
     Action, ClientAction, ENGINE_VERSION, ReadMethod, Script, ServerAction, Setting, SettingAction,
     Time, World,
@@ -47,14 +47,15 @@ impl UserCode {
             Some(world) => ShareLink::to(script, world),
             None => ShareLink {
                 script,
-                moment: Reached::default(),
+                moment: RunPosition::default(),
                 engine: ENGINE_VERSION,
                 digest: 0,
                 lesson: None,
             },
         };
         let note = u32::try_from(self.end.0.div_ceil(1_000)).unwrap_or(u32::MAX);
-        link.lesson = Some(Reading { name: String::new(), text: self.changes.clone(), note });
+        link.lesson =
+            Some(LessonPosition { name: String::new(), text: self.changes.clone(), note });
         Ok(format!("{}/{}", self.address, link::encode(&link)?))
     }
 }

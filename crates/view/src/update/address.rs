@@ -47,10 +47,10 @@ impl Store {
     pub(super) fn step_address(&self) -> Option<String> {
         let lesson = self.play.lesson()?;
         let is_as_written = self.play.is_at_note() && self.play.is_as_written();
-        if !is_as_written || lesson.place == 0 || self.screen() == Screen::Lab {
+        if !is_as_written || lesson.note_index == 0 || self.screen() == Screen::Lab {
             return None;
         }
-        let step = with_value(ViewOption::Step, lesson.place + 1);
+        let step = with_value(ViewOption::Step, lesson.note_index + 1);
         Some(format!("lesson/{}{BETWEEN}{step}", lesson.name_in_address()?))
     }
 
@@ -84,7 +84,7 @@ impl Store {
 
     /// True if the open scenario is a task with buttons, so that the link to its beginning opens the task's screen.
     pub(crate) fn is_task(&self) -> bool {
-        self.code().is_none() && self.play.lesson().is_some_and(|it| it.scenario.is_operated())
+        self.code().is_none() && self.play.lesson().is_some_and(|it| it.scenario.is_interactive())
     }
 
     /// True if a shared link opens in the lab.
@@ -244,7 +244,7 @@ impl Store {
                 if self.play.pair()?.is_changed {
                     return None;
                 }
-                self.play.arrive();
+                self.play.finish_seek();
                 self.play.sync_pair();
                 self.swap_pair();
             }
@@ -260,7 +260,7 @@ impl Store {
     }
 
     fn show_step(&mut self, place: usize) {
-        self.play.arrive();
+        self.play.finish_seek();
         let notice = self.play.go_to_note(place);
         self.notices.remark(notice);
         self.play.sync_pair();

@@ -36,11 +36,11 @@ impl Store {
 
         let caught = DELAYS_MS.into_iter().find_map(|ms| {
             let delay = (1_000.0 * ms * self.player.rate()) as u64;
-            self.play.leap_to(Time(now.0.saturating_sub(delay)).max(last_action));
+            self.play.seek_at_once(Time(now.0.saturating_sub(delay)).max(last_action));
             self.message_between(one, other)
         });
         if caught.is_none_or(|id| in_flight.contains(&id)) {
-            self.play.leap_to(now);
+            self.play.seek_at_once(now);
         }
         caught
     }

@@ -223,7 +223,7 @@ impl Store {
 
     /// Updates what depends on the run: the run beside it, expectations, goals and explanations.
     fn update_run_dependents(&mut self, is_same_run: bool) {
-        if self.play.unshelve_notes() {
+        if self.play.restore_notes() {
             self.layout.tab = None;
             self.show_notes();
         }
@@ -382,7 +382,7 @@ impl Store {
             branch: timeline.current(),
             time: timeline.now(),
             record: timeline.record(),
-            note: self.play.lesson().map(|lesson| lesson.place),
+            note: self.play.lesson().map(|lesson| lesson.note_index),
         })
     }
 

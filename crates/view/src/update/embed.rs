@@ -62,7 +62,8 @@ impl Store {
     #[must_use]
     pub fn awaits_requests(&self) -> bool {
         let (opening, _) = self.play.destination();
-        !self.scenario().is_operated() && self.first_request().is_some_and(|time| time >= opening)
+        !self.scenario().is_interactive()
+            && self.first_request().is_some_and(|time| time >= opening)
     }
 
     /// Returns from a default outcome to the start, where a script that has named no moment expects to act.
@@ -133,8 +134,8 @@ impl Store {
             embed.at.map(Start::at).or(embed.start).or(outcome.map(Start::at))
         {
             let notice = match record {
-                Some(record) => self.play.head_for(time, record),
-                None => self.play.go(playback::Destination::Time(time)),
+                Some(record) => self.play.start_seek_within(time, record),
+                None => self.play.seek(playback::Destination::Time(time)),
             };
             self.notices.remark(notice);
             self.play.show_note_at(time);
@@ -316,7 +317,7 @@ impl Store {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::host::queries::{Asked, Question};
+    use crate::host::queries::{HostCommand, HostRequest};
     use crate::page::Page;
     use crate::state::choice::Theme;
     use crate::state::msg::Msg;
@@ -478,8 +479,11 @@ mod tests {
             "{text}"
         );
         assert!(!store.is_moving());
-        for ask in [Question::State, Question::Play] {
-            assert_eq!(Asked { id: 1, ask, with: String::new() }.msg(&store), Err(text.clone()));
+        for ask in [HostCommand::State, HostCommand::Play] {
+            assert_eq!(
+                HostRequest { id: 1, command: ask, argument: String::new() }.msg(&store),
+                Err(text.clone())
+            );
         }
         store.dispatch(Msg::Fragment("lesson/cut-off-leader".to_owned()));
         assert!(
@@ -541,11 +545,16 @@ mod tests {
         store.dispatch(Msg::Act(ServerAction::Crash(id).into()));
         for with in ["lesson/none", "raft-scenario 1\nservers many", "servers=many", "Ag7-nothing"]
         {
-            let content = Asked { id: 1, ask: Question::Open, with: with.to_owned() };
+            let content =
+                HostRequest { id: 1, command: HostCommand::Open, argument: with.to_owned() };
             assert!(content.msg(&store).is_err(), "{with}");
         }
         assert_eq!(store.timeline().branch().script().actions.len(), 1);
-        let content = Asked { id: 1, ask: Question::Open, with: "lesson/stale-read;S9".to_owned() };
+        let content = HostRequest {
+            id: 1,
+            command: HostCommand::Open,
+            argument: "lesson/stale-read;S9".to_owned(),
+        };
         assert!(matches!(content.msg(&store), Ok(Some(Msg::Fragment(_)))));
     }
 

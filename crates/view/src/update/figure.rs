@@ -114,7 +114,7 @@ impl Store {
     fn skip_to_end(&mut self) {
         if let Some(end) = self.embedded.as_ref().and_then(|it| it.embed.end) {
             self.seek(end);
-            self.play.arrive();
+            self.play.finish_seek();
         }
     }
 

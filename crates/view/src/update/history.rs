@@ -301,7 +301,7 @@ impl Store {
 
     /// Restores a visit. False, without a change, if that is not possible. True if it is shown.
     pub fn return_to(&mut self, visit: &Visit) -> bool {
-        Playback::returned(visit).map(|play| self.restore(visit, play)).is_some()
+        Playback::from_visit(visit).map(|play| self.restore(visit, play)).is_some()
     }
 
     /// Handles Back and Forward. An entry of the same run only opens and closes views; the moment stays.

@@ -71,7 +71,7 @@ impl Store {
         self.play.swap_pair();
         let seen = see(self);
         self.play.swap_pair();
-        self.play.put_explanation(explanation);
+        self.play.restore_explanation(explanation);
         Some(seen)
     }
 

@@ -34,7 +34,7 @@ impl Store {
 
     pub(crate) fn tick(&mut self, ms: f64) {
         if self.play.is_seeking() {
-            let notice = self.play.go_on();
+            let notice = self.play.continue_seek();
             return self.notices.remark(notice);
         }
         if self.is_searching_line() {
@@ -97,7 +97,7 @@ impl Store {
     /// Pauses, and goes to a moment.
     pub(crate) fn go(&mut self, to: Destination) {
         self.player.pause();
-        let notice = self.play.go(to);
+        let notice = self.play.seek(to);
         self.notices.remark(notice);
     }
 
@@ -109,7 +109,7 @@ impl Store {
 
     pub(crate) fn jump(&mut self, jump: Jump, forward: bool) {
         self.player.pause();
-        if self.play.go(Destination::Event(jump.kind(), forward)) == Some(RunNotice::Nowhere) {
+        if self.play.seek(Destination::Event(jump.kind(), forward)) == Some(RunNotice::Nowhere) {
             self.notices.show(Notice::NothingFound(jump, forward));
         }
     }

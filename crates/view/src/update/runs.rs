@@ -31,7 +31,8 @@ impl Store {
         match scenario::open_built_in(run) {
             Ok(opened) => Self::showing_with(address, opened, language, theme, tools),
             Err(error) => {
-                let greeting = OpenedRun { run: Run::Greeting, shown: Vec::new(), text: None };
+                let greeting =
+                    OpenedRun { run: Run::Default, view_options: Vec::new(), text: None };
                 let mut store = Self::showing_with(address, greeting, language, theme, tools);
                 store.notices.show(Notice::NotOpened(error));
                 store
@@ -52,14 +53,14 @@ impl Store {
         theme: Theme,
         tools: Toolbox,
     ) -> Self {
-        let playback::Opened { playback, plays, notice } = Playback::open(opened.run);
+        let playback::Opened { playback, should_play: plays, notice } = Playback::open(opened.run);
         let mut store = Self::playing(playback, address.to_owned(), language, theme, tools);
         store.player.pause();
         store.begin_run(plays);
         store.notices.remark(notice);
         store.receive();
         store.keep_unreal_profile(opened.text);
-        store.show_words(&opened.shown);
+        store.show_words(&opened.view_options);
         store.window_shows_now();
         store
     }
@@ -71,7 +72,7 @@ impl Store {
 
     /// Shows another run in the place of this one.
     pub(crate) fn open_run(&mut self, opening: impl Into<Opening>) {
-        let Opened { playback, plays, notice } = Playback::open(opening);
+        let Opened { playback, should_play: plays, notice } = Playback::open(opening);
         self.replace(playback);
         self.begin_run(plays);
         self.notices.remark(notice);
@@ -91,7 +92,7 @@ impl Store {
 
     /// Plays the first step of an answer's run that was just opened, on the stage if it fits.
     pub(crate) fn play_answer(&mut self) {
-        self.play.arrive();
+        self.play.finish_seek();
         self.enter(Screen::Stage);
         self.next_note();
     }
@@ -123,7 +124,7 @@ impl Store {
     /// reason.
     pub(crate) fn open_fragment(&mut self, fragment: &str) {
         match scenario::open_built_in(fragment.as_bytes()) {
-            Ok(OpenedRun { run, shown, text }) => {
+            Ok(OpenedRun { run, view_options: shown, text }) => {
                 self.open_run(run);
                 self.keep_unreal_profile(text);
                 self.receive();

@@ -130,7 +130,7 @@ impl Store {
     /// Explains a word: on the stage in the place of the note, until the next press.
     pub(crate) fn explain(&mut self, word: GlossaryTerm) {
         let lesson = if self.staging.screen != Screen::Lab { self.play.lesson() } else { None };
-        match lesson.map(|lesson| (word, lesson.place)) {
+        match lesson.map(|lesson| (word, lesson.note_index)) {
             Some(asked) => {
                 self.staging.word = Some(asked).filter(|it| Some(*it) != self.staging.word)
             }
@@ -180,7 +180,7 @@ impl Store {
         match &self.embedded {
             Some(embedded) => !embedded.embed.is_readonly,
             None => {
-                self.play.lesson().is_some_and(|it| it.goal().is_some() && it.reached.is_none())
+                self.play.lesson().is_some_and(|it| it.goal().is_some() && it.goal_faults.is_none())
             }
         }
     }
@@ -194,10 +194,10 @@ impl Store {
     /// Plays the current step again. A step that changes to the other run plays that from the first difference.
     pub(crate) fn replay(&mut self) {
         let Some(lesson) = self.play.lesson() else { return };
-        let place = lesson.place;
+        let place = lesson.note_index;
         let Some(before) = place.checked_sub(1) else { return };
         let changes_run = lesson.is_second_run_at(before) != lesson.is_second_run_at(place);
-        let notice = self.play.go_to_note(before).or_else(|| self.play.arrive());
+        let notice = self.play.go_to_note(before).or_else(|| self.play.finish_seek());
         self.notices.remark(notice);
         if changes_run {
             let notice = self.play.show_run_of(place);
@@ -206,7 +206,7 @@ impl Store {
                 && difference < self.play.now()
             {
                 self.seek(difference);
-                self.play.arrive();
+                self.play.finish_seek();
             }
         }
         self.next_note();
@@ -214,7 +214,8 @@ impl Store {
 
     /// The message for a presenter's remote; none at the first attempt to pass an open question.
     pub(crate) fn advance(&mut self) -> Option<Msg> {
-        let asks = self.play.open_question().and(self.play.lesson()).map(|lesson| lesson.place);
+        let asks =
+            self.play.open_question().and(self.play.lesson()).map(|lesson| lesson.note_index);
         if asks.is_some() && core::mem::replace(&mut self.staging.waited_at, asks) != asks {
             return None;
         }

@@ -112,7 +112,7 @@ impl Store {
 
     /// The step of the open walkthrough, for a visit.
     pub(super) fn walkthrough_step(&self) -> Option<usize> {
-        Some(self.walkthrough.as_ref()?.play.lesson()?.place)
+        Some(self.walkthrough.as_ref()?.play.lesson()?.note_index)
     }
 
     pub(super) fn resume_walkthrough(&mut self, step: Option<usize>) {

@@ -6,7 +6,7 @@ use raft::{Index, LogPosition, NodeId, Term};
 use scenario::Language;
 use sim::{Field, MessageAction, MessageKind, Time};
 use sim_search::{Goal, Obstacle, Question, Unsupported, is_safely_committed, obstacle};
-use view::events::Teller;
+use view::events::HostReporter;
 use view::tools::ViolationMsg;
 
 use view::msg::Msg;
@@ -56,7 +56,7 @@ fn a_forged_vote_is_previewed_shown_everywhere_and_can_be_replayed_without() {
     for shown in [
         format!("{:?}", page.run.timeline.markers),
         format!("{:?}", page.pending),
-        format!("{:?}", Teller::default().news(&store, None)),
+        format!("{:?}", HostReporter::default().take_events(&store, None)),
     ] {
         assert!(shown.contains("voteGranted: false → true"), "{shown}");
     }

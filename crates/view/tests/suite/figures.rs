@@ -3,7 +3,7 @@
 use sim::Time;
 use view::embed::Embed;
 use view::msg::{Msg, Press};
-use view::queries::{Asked, Question};
+use view::queries::{HostCommand, HostRequest};
 use view::store::Store;
 use view::words::Language;
 use view::{FigureMsg, Page, TaskView};
@@ -21,7 +21,7 @@ fn embed(options: &str, run: &str) -> Store {
 }
 
 fn press(store: &mut Store, button: usize) -> Result<(), String> {
-    let request = Asked { id: 1, ask: Question::Press, with: button.to_string() };
+    let request = HostRequest { id: 1, command: HostCommand::Press, argument: button.to_string() };
     store.dispatch(request.msg(store)?.expect("a message"));
     Ok(())
 }

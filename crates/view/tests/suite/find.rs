@@ -5,7 +5,7 @@ use crate::support::open_any;
 use raft::Rule;
 use sim::{Property, Time};
 use view::choice::Tool;
-use view::finder::{Fault, FaultMix, Finder, Frequency, News, SearchOptions, Task};
+use view::finder::{Fault, FaultMix, Finder, Frequency, SearchOptions, Task, WorkerProgress};
 use view::msg::Msg;
 use view::panel::Content;
 use view::store::Store;
@@ -82,8 +82,8 @@ fn a_found_run_is_read_as_it_was_written_and_its_notes_name_each_action() {
         let task =
             asked(store.dispatch(Msg::Find(FindMsg::Start(rule)))).flatten().expect("a task");
         let mut finder = Finder::new(&Task { seed: 1, ..task }).expect("it can be read");
-        let mut news = (0..200).map(|_| finder.advance());
-        let text = news.find_map(|news| news.found).expect("a run breaks");
+        let mut progress = (0..200).map(|_| finder.advance());
+        let text = progress.find_map(|progress| progress.found).expect("a run breaks");
         let found = scenario::parse(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
         assert_eq!(scenario::print(&found), text);
         let told = view::found::with_notes(found.clone(), Language::ENGLISH);
@@ -104,10 +104,11 @@ fn a_search_ends_and_news_of_an_old_one_change_nothing() {
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "commits");
     store.dispatch(Msg::Find(FindMsg::Start(rule)));
     let run = "raft-scenario 1\nrules off commits\nat 1s crash S1\n".to_owned();
-    let of_another = News { search: 7, worlds: 5, found: Some(run), ..News::default() };
+    let of_another =
+        WorkerProgress { search: 7, worlds: 5, found: Some(run), ..WorkerProgress::default() };
     store.dispatch(Msg::Find(FindMsg::Progress(of_another, 10.0)));
     assert_eq!(view(&store).found, None);
-    let late = News { search: 1, worlds: 5, ..News::default() };
+    let late = WorkerProgress { search: 1, worlds: 5, ..WorkerProgress::default() };
     let stops = asked(store.dispatch(Msg::Find(FindMsg::Progress(late.clone(), 31_000.0))));
     assert_eq!((stops, view(&store).is_running), (Some(None), false), "after half a minute");
     let before = view(&store);

@@ -119,15 +119,17 @@ fn a_goal_is_reached_by_the_readers_actions_and_can_be_begun_again() {
         next(&mut store);
     }
     let goal = lesson(&store).goal.expect("a goal");
-    assert!(goal.reached.is_none() && goal.aims.iter().all(|aim| !aim.is_reached));
+    assert!(
+        goal.reached.is_none() && goal.conditions.iter().all(|condition| !condition.is_reached)
+    );
     let crash = |store: &mut Store, number: u8| {
         store.dispatch(Msg::Act(ServerAction::Crash(NodeId::new(number).unwrap()).into()));
     };
     crash(&mut store, 3);
     crash(&mut store, 4);
     let goal = lesson(&store).goal.unwrap();
-    assert_eq!((goal.faults, &*goal.aims[0].state), (2, "S3, S4"));
-    assert!(goal.aims[0].is_reached && !lesson(&store).is_left);
+    assert_eq!((goal.faults, &*goal.conditions[0].state), (2, "S3, S4"));
+    assert!(goal.conditions[0].is_reached && !lesson(&store).is_left);
     store.dispatch(Msg::Type("put x 2".to_owned()));
     store.dispatch(Msg::Send);
     store.dispatch(Msg::PlayOrPause);

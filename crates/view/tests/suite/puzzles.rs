@@ -3,7 +3,7 @@
 use crate::support::open;
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
-use scenario::{Language, MAX_MOVES, Proof};
+use scenario::{Language, MAX_MOVES, SolvedLevel};
 use view::choice::Theme;
 use view::puzzle::{Address, Advice, LEVELS, Phase, PuzzleMsg, PuzzleView, Rescue, Session};
 use view::{Page, State, puzzle_fragment};
@@ -115,7 +115,7 @@ fn each_level_is_translated_has_a_lesson_and_survives_printing() {
 #[ignore = "slow"]
 fn no_level_has_a_solution_below_its_par() {
     for level in &LEVELS {
-        let proof = Proof::of(&scenario::parse(level.text).unwrap(), MAX_MOVES).unwrap();
+        let proof = SolvedLevel::of(&scenario::parse(level.text).unwrap(), MAX_MOVES).unwrap();
         assert_eq!(proof.searched + 1, proof.solved.level.par(), "{}", level.name);
     }
 }

@@ -4,7 +4,7 @@
 
 use crate::support::{run_view, seek};
 use raft::NodeId;
-use scenario::{Aim, Language};
+use scenario::{Condition, Language};
 use sim::RoleKind;
 use view::Page;
 use view::choice::{Theme, Tool};
@@ -53,9 +53,9 @@ fn the_role_diagram_names_both_majorities() {
 
 #[test]
 fn a_goal_counts_the_half_that_lacks_its_majority() {
-    let aim = Aim::Committed { key: "x".into(), value: "1".into() };
+    let condition = Condition::Committed { key: "x".into(), value: "1".into() };
     let progress =
-        scenario::progress(&aim, open_at(JOINT, 1_400).timeline().world(), Language::ENGLISH);
+        scenario::progress(&condition, open_at(JOINT, 1_400).timeline().world(), Language::ENGLISH);
     assert_eq!(progress.state, "on 2 of 5 old voters, needs 3");
 }
 

@@ -2,7 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use crate::support::open;
-use scenario::link::{self, Reading, ShareLink};
+use scenario::link::{self, LessonPosition, ShareLink};
 use sim::{Run, Settings};
 use view::msg::Msg;
 use view::store::Store;
@@ -15,7 +15,8 @@ fn old_link(lesson: &scenario::lessons::Lesson, note: usize) -> (String, sim::Di
     let mut run = Run::new(&scenario.script);
     while run.step(&scenario.script, scenario.notes[note].moment.at).is_some() {}
 
-    let reading = Reading { name: lesson.name.into(), text: String::new(), note: note as u32 };
+    let reading =
+        LessonPosition { name: lesson.name.into(), text: String::new(), note: note as u32 };
     let link = ShareLink { lesson: Some(reading), ..ShareLink::to(scenario.script, run.world()) };
     (link::encode(&link).unwrap(), run.world().digest())
 }

@@ -3,7 +3,7 @@
 
 use crate::support::open_any;
 use raft::NodeId;
-use scenario::{Language, Marked, lessons};
+use scenario::{Highlight, Language, lessons};
 use sim::Time;
 use view::Page;
 use view::choice::Tool;
@@ -188,7 +188,9 @@ fn every_mark_of_a_lesson_points_at_something() {
             let marks = scenario
                 .teaching
                 .marks_at(note.moment)
-                .filter(|it| matches!(it, Marked::Entry(..) | Marked::Put(..) | Marked::Next(_)))
+                .filter(|it| {
+                    matches!(it, Highlight::Entry(..) | Highlight::Put(..) | Highlight::Next(_))
+                })
                 .count();
             if 0 < marks {
                 let servers = told(&after(lesson.name, step)).scene.stage.servers;

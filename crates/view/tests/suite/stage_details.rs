@@ -24,7 +24,7 @@ fn at(name: &str, step: usize) -> Store {
         store.dispatch(Msg::NextNote);
         play(&mut store);
     }
-    assert_eq!(store.playback().lesson().unwrap().place + 1, step);
+    assert_eq!(store.playback().lesson().unwrap().note_index + 1, step);
     store
 }
 
@@ -267,7 +267,7 @@ fn a_lesson_without_elections_has_no_lane_for_candidates() {
 
 #[test]
 fn arrows_and_space_turn_the_steps_also_in_manual_mode() {
-    let place = |store: &Store| store.playback().lesson().unwrap().place;
+    let place = |store: &Store| store.playback().lesson().unwrap().note_index;
     let mut store = at("figure-7", 4);
     for key in [" ", "ArrowRight"] {
         press(&mut store, key);

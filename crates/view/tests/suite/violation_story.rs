@@ -82,7 +82,7 @@ fn only_the_selected_row_is_marked() {
         assert_eq!(selected, [row.record]);
 
         let servers = Page::of_one_run(&store).run.cluster.servers.clone();
-        let marked = servers.iter().filter(|it| it.concern.is_some()).map(|it| it.id);
+        let marked = servers.iter().filter(|it| it.violation_mark.is_some()).map(|it| it.id);
         assert_eq!(marked.collect::<Vec<_>>(), Vec::from_iter(row.server), "{}", row.headline);
     }
 }

@@ -8,7 +8,7 @@ use playback::{Destination, Playback};
 use raft::{Body, Index, Log, LogPosition, Node, NodeId, Rule, RuleSet, Term};
 use scenario::{Language, corpus, explain_in, explain_violation};
 use sim::{Duration, MessageKind, RoleKind, Run, Script, Settings, Time, World};
-use sim_search::{FaultMix, Search, Wanted};
+use sim_search::{FaultMix, Search, SearchSpec};
 use std::collections::BTreeSet;
 
 /// The numbers in a sentence if it fits a template, in which `#` stands for a number.
@@ -240,8 +240,8 @@ fn is_true_reason(text: &str, before: &World, after: &World) -> Option<bool> {
 /// Checks the entries and the steps that the page lists for the violation in the last record.
 fn check_account(script: &Script, world: &World, history: &History) {
     let mut play = Playback::new(script.clone());
-    play.leap_to(world.now());
-    play.go(Destination::Record(world.record().number));
+    play.seek_at_once(world.now());
+    play.seek(Destination::Record(world.record().number));
     play.explain();
     let view = ViolationSummary::of(&play, Language::ENGLISH).unwrap();
     for text in &view.entries {
@@ -310,13 +310,13 @@ fn the_explanation_of_a_violation_agrees_with_the_run() {
         for seed in 0..test_scale::count(4) {
             let mut settings = Settings::default();
             settings.raft.off = RuleSet::NONE.with(rule);
-            let wanted = Wanted {
+            let spec = SearchSpec {
                 settings,
                 property: None,
                 varies_settings: true,
                 mix: FaultMix::default(),
             };
-            let mut search = Search::new(wanted, seed);
+            let mut search = Search::new(spec, seed);
             (0..40).any(|_| search.advance(1_000).is_shorter);
             runs.extend(search.shortest().map(|it| (it.script.clone(), it.at)));
         }

@@ -106,7 +106,7 @@ fn server_class(server: &ServerView, composed: Option<(Composed, usize)>) -> Cla
         server.is_selected.then_some("is-selected"),
         server.frozen.is_some().then_some("is-frozen"),
         server.refuses_to_start.then_some("is-stopped"),
-        server.concern.is_some().then_some("is-concerned"),
+        server.violation_mark.is_some().then_some("is-concerned"),
         server.answers.is_some().then_some("is-answer"),
         group_class,
     )

@@ -240,7 +240,7 @@ fn cell(cell: CellDrawing, drawing: &LogsDrawing, has_command: bool, is_asked: b
                     <svg x={percent(place.x)} y={percent(place.y)}>{ shape::draw(&shape) }</svg>
                 </svg>
             }),
-            CellMark::Concerned => class.push(Mark::Concerned.name()),
+            CellMark::Involved => class.push(Mark::Involved.name()),
             CellMark::Acting => class.push("is-acting"),
         }
     }

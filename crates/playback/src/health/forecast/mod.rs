@@ -24,7 +24,7 @@ use sim::{RandomFaultsAction, Settings, Timeline, World};
 /// The result of the experiments from one origin.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Forecast {
-    pub(crate) seen: Observation,
+    pub(crate) observation: Observation,
     /// The cluster's conditions at the origin.
     pub(crate) premises: Premises,
     /// The fewest faults whose repair makes writes commit.
@@ -91,7 +91,7 @@ impl Forecast {
             harmless_settings.retain(|fault| fault.is_initial(&initial) && !blamed.contains(fault));
         }
         Some(Self {
-            seen,
+            observation: seen,
             premises,
             repair,
             alternatives,

@@ -102,7 +102,7 @@ impl Report {
             if position >= variants.len() && series.plan == original.plan {
                 continue;
             }
-            let name = if study.series.len() > 1 { Some(&*names.whole[position]) } else { None };
+            let name = if study.series.len() > 1 { Some(&*names.full[position]) } else { None };
             let subject = Subject { position, series, name, language };
             violations.extend(subject.violations());
             notes.extend(subject.unmeasured());
@@ -115,7 +115,7 @@ impl Report {
         }
 
         let mut answer = vec![sentence::answer(original, language)];
-        let limits = limits(study, &names.whole, language);
+        let limits = limits(study, &names.full, language);
         answer.extend(limits.iter().cloned());
         let mut footer = Vec::from_iter(notes::duration(study, language));
         footer.push(text!(language, "trials-client").to_owned());
@@ -150,7 +150,7 @@ struct Names {
     /// Each name below that subject: `1s..1.9s`.
     short: Vec<String>,
     /// Each name by itself: `Election timeout 1s..1.9s`.
-    whole: Vec<String>,
+    full: Vec<String>,
 }
 
 impl Names {
@@ -177,12 +177,12 @@ impl Names {
         match common {
             Some((subject, _)) if !subject.is_empty() => {
                 let short = parts.iter().map(|(_, value)| (*value).to_owned()).collect();
-                Self { subject, short, whole }
+                Self { subject, short, full: whole }
             }
             Some(_) | None => Self {
                 subject: text!(language, "trials-column-variant"),
                 short: whole.clone(),
-                whole,
+                full: whole,
             },
         }
     }
@@ -258,7 +258,7 @@ impl Plot {
     fn of(study: &Study, names: &Names, language: Language) -> Self {
         let measure = study.options.measure;
         let mut curves = Vec::new();
-        for (series, name) in study.variants().iter().zip(&names.whole) {
+        for (series, name) in study.variants().iter().zip(&names.full) {
             let values = Distribution::of(&series.trials, measure);
             curves.push(Curve { name: name.clone(), values });
         }

@@ -107,7 +107,7 @@ impl<'a> Narrator<'a> {
         match (&entry.content, entry.content.command()) {
             (_, Some(Command::Put { key, value })) => format!("{key} = {value}"),
             (_, Some(command)) => format!("“{command}”"),
-            (Content::Text(text), None) => format!("“{}”", command::whole(text)),
+            (Content::Text(text), None) => format!("“{}”", command::full(text)),
             (Content::Payload(Payload::Configuration(new)), None) => self.configuration(new),
             (Content::Payload(Payload::Noop), None) => {
                 text!(language, "story-noop", term = entry.term)
@@ -134,7 +134,7 @@ impl<'a> Narrator<'a> {
     pub fn label(entry: &Entry) -> String {
         match &entry.content {
             Content::Payload(payload) => entry::label_after(None, payload, entry::short),
-            Content::Text(text) => command::whole(text),
+            Content::Text(text) => command::full(text),
             Content::Unknown => String::new(),
         }
     }

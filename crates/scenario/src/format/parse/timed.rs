@@ -8,13 +8,13 @@ use crate::format::reading::{
 };
 use crate::language::Language;
 use crate::language::phrase::phrase;
-use crate::model::aim::Aim;
-use crate::model::expect::{Expect, SourceLine};
+use crate::model::condition::Condition;
+use crate::model::expect::{Expectation, SourceLine};
 use crate::model::moment::Moment;
-use crate::model::{aim, expect};
+use crate::model::{condition, expect};
 use crate::syntax::error::{Correction, ParseError, Severity};
 use crate::syntax::group::Names;
-use crate::syntax::limits::{MAX_ACTIONS, MAX_EXPECTS, MAX_NOTES};
+use crate::syntax::limits::{MAX_ACTIONS, MAX_EXPECTATIONS, MAX_NOTES};
 use crate::syntax::time::read_time;
 use crate::syntax::words::Words;
 use crate::syntax::{value, verb};
@@ -222,16 +222,17 @@ impl Reader {
         self.wrong_choices.add_conditions(&words, conditions)
     }
 
-    fn parse_conditions(&self, mut words: Words<'_>) -> Result<Vec<Aim>, ParseError> {
+    fn parse_conditions(&self, mut words: Words<'_>) -> Result<Vec<Condition>, ParseError> {
         let Some(site) = self.site_that_is_down(words.clone()) else {
-            let condition = aim::parse(&mut words, self.servers())?;
+            let condition = condition::parse(&mut words, self.servers())?;
             return words.end().map(|()| Vec::from([condition]));
         };
 
         let mut conditions = Vec::new();
         for id in site.iter() {
             let fact = format!("{id} is down");
-            conditions.push(aim::parse(&mut Words::new(words.line(), &fact), self.servers())?);
+            conditions
+                .push(condition::parse(&mut Words::new(words.line(), &fact), self.servers())?);
         }
         Ok(conditions)
     }
@@ -242,10 +243,10 @@ impl Reader {
         self.progress.moment.get_or_insert_default();
         let claim = expect::parse(&mut words, self.servers())?;
 
-        if self.scenario.expects.len() == MAX_EXPECTS {
-            return Err(too_many_error(&start, phrase!("wants-expects", most = MAX_EXPECTS)));
+        if self.scenario.expectations.len() == MAX_EXPECTATIONS {
+            return Err(too_many_error(&start, phrase!("wants-expects", most = MAX_EXPECTATIONS)));
         }
-        self.scenario.expects.push(Expect { line: SourceLine(words.line()), claim });
+        self.scenario.expectations.push(Expectation { line: SourceLine(words.line()), claim });
         Ok(())
     }
 

@@ -3,7 +3,7 @@
 use super::level::Level;
 use crate::judge::attempt::{Attempt, Obstacle};
 use crate::language::Language;
-use crate::model::aim::Aim;
+use crate::model::condition::Condition;
 use crate::model::puzzle::{MAX_MOVES, Move, MoveKind};
 use crate::model::scenario::Scenario;
 use crate::syntax::error::ParseError;
@@ -152,9 +152,9 @@ impl Game {
         let goal = &self.attempt.goal;
         let violations = self.world().violations();
 
-        let named = violations
-            .iter()
-            .find(|(_, it)| goal.aims().any(|aim| *aim == Aim::Violated(it.property)));
+        let named = violations.iter().find(|(_, it)| {
+            goal.conditions().any(|condition| *condition == Condition::Violated(it.property))
+        });
         named.or_else(|| violations.iter().rfind(|(record, _)| *record <= won_in))
     }
 

@@ -3,7 +3,7 @@
 use super::game::Game;
 use super::level::Level;
 use crate::judge::attempt::MAX_TURN_RECORDS;
-use crate::judge::solutions::Flaw;
+use crate::judge::solutions::TaskError;
 use crate::language::Language;
 use crate::model::puzzle::Move;
 use crate::model::scenario::Scenario;
@@ -22,7 +22,7 @@ const MAX_SEARCHED_RECORDS: u64 = 5_000_000;
 
 /// A level that has passed its check.
 #[derive(Clone, Debug)]
-pub struct Proof {
+pub struct SolvedLevel {
     /// The game of the author's solution.
     pub solved: Game,
     /// The length up to which no sequence of moves wins.
@@ -36,12 +36,12 @@ enum Search {
     GaveUp,
 }
 
-impl Proof {
+impl SolvedLevel {
     /// Checks a puzzle, and searches for a shorter solution of up to `max_moves`.
     ///
     /// # Errors
     /// The first check that fails.
-    pub fn of(scenario: &Scenario, max_moves: usize) -> Result<Self, Flaw> {
+    pub fn of(scenario: &Scenario, max_moves: usize) -> Result<Self, TaskError> {
         Self::check(scenario, max_moves).map_err(|mut flaw| {
             let turn = scenario.end.since(scenario.last_named());
             if scenario.script.settings.election_timeout.min.0 < IDLE_TURNS as u64 * turn.0 {
@@ -51,7 +51,7 @@ impl Proof {
         })
     }
 
-    fn check(scenario: &Scenario, max_moves: usize) -> Result<Self, Flaw> {
+    fn check(scenario: &Scenario, max_moves: usize) -> Result<Self, TaskError> {
         let level = Rc::new(Level::new(scenario.clone()).map_err(invalid_level)?);
         check_idle_turns(&level)?;
         let solved = play_solution(&level)?;
@@ -72,7 +72,7 @@ impl Proof {
 
     /// The par, and the extent of the search for a shorter solution.
     #[must_use]
-    pub fn remark(&self) -> String {
+    pub fn summary(&self) -> String {
         let par = self.solved.level.par();
         let searched = self.searched;
         if searched + 1 == par {
@@ -84,15 +84,15 @@ impl Proof {
     }
 }
 
-fn invalid_level(error: ParseError) -> Flaw {
+fn invalid_level(error: ParseError) -> TaskError {
     let mut found = error.found(Language::ENGLISH);
     if let Some(hint) = error.hint(Language::ENGLISH) {
         found = format!("{found}; {hint}");
     }
-    Flaw::new(error.line, error.expected(Language::ENGLISH), found)
+    TaskError::new(error.line, error.expected(Language::ENGLISH), found)
 }
 
-fn check_idle_turns(level: &Level) -> Result<(), Flaw> {
+fn check_idle_turns(level: &Level) -> Result<(), TaskError> {
     let mut idle = level.start.clone();
     for _ in 0..IDLE_TURNS {
         idle.play_turn();
@@ -100,7 +100,7 @@ fn check_idle_turns(level: &Level) -> Result<(), Flaw> {
 
     if idle.is_cut_short {
         let expected = format!("turns of at most {MAX_TURN_RECORDS} events");
-        return Err(Flaw::new(
+        return Err(TaskError::new(
             level.lines.moves_line.0,
             expected,
             "a longer one; write an earlier end",
@@ -109,8 +109,8 @@ fn check_idle_turns(level: &Level) -> Result<(), Flaw> {
     if idle.won_after.is_some() {
         let found =
             "that waiting reaches it; change the when lines, or the actions before the goal";
-        return Err(Flaw::new(
-            level.scenario.teaching.goals[0].conditions[0].line.0,
+        return Err(TaskError::new(
+            level.scenario.teaching.goals[0].lines[0].line.0,
             "a goal that needs a move",
             found,
         ));
@@ -118,7 +118,7 @@ fn check_idle_turns(level: &Level) -> Result<(), Flaw> {
     Ok(())
 }
 
-fn play_solution(level: &Rc<Level>) -> Result<Game, Flaw> {
+fn play_solution(level: &Rc<Level>) -> Result<Game, TaskError> {
     let line = level.lines.solution_line.0;
     let mut game = Game::new(Rc::clone(level));
     for &next in &level.lines.solution {
@@ -128,7 +128,7 @@ fn play_solution(level: &Rc<Level>) -> Result<Game, Flaw> {
         if let Err(bad) = game.play(next) {
             let expected = format!("move {} of the solution to be offered", bad.number);
             let found = format!("\"{next}\"; the offered moves are: {}", Move::list(&bad.offered));
-            return Err(Flaw::new(line, expected, found));
+            return Err(TaskError::new(line, expected, found));
         }
     }
     if game.is_won() {
@@ -136,17 +136,17 @@ fn play_solution(level: &Rc<Level>) -> Result<Game, Flaw> {
     }
 
     let attempt = &game.attempt;
-    let obstacle = match attempt.aims_held.iter().position(|has_held| !has_held) {
-        Some(position) => format!("\"{}\" never holds", attempt.goal.conditions[position].aim),
+    let obstacle = match attempt.conditions_held.iter().position(|has_held| !has_held) {
+        Some(position) => format!("\"{}\" never holds", attempt.goal.lines[position].condition),
         None => "its conditions never hold together".into(),
     };
     let found = format!(
         "that {obstacle}; follow the moves with raft-lab puzzle, or write a later end for longer turns"
     );
-    Err(Flaw::new(line, "a solution that reaches the goal", found))
+    Err(TaskError::new(line, "a solution that reaches the goal", found))
 }
 
-fn check_rule_matters(level: &Rc<Level>) -> Result<(), Flaw> {
+fn check_rule_matters(level: &Rc<Level>) -> Result<(), TaskError> {
     let mut correct = Game::with_all_rules(Rc::clone(level));
     correct.replay(&level.lines.solution);
     if !correct.is_won() {
@@ -157,19 +157,19 @@ fn check_rule_matters(level: &Rc<Level>) -> Result<(), Flaw> {
         "that the solution also wins with all rules; ask for something that {} prevents",
         level.rule.id()
     );
-    Err(Flaw::new(
-        level.scenario.teaching.goals[0].conditions[0].line.0,
+    Err(TaskError::new(
+        level.scenario.teaching.goals[0].lines[0].line.0,
         "a goal that needs the disabled rule",
         found,
     ))
 }
 
-fn shorter_solution(level: &Level, moves: &[Move]) -> Flaw {
+fn shorter_solution(level: &Level, moves: &[Move]) -> TaskError {
     let found = format!(
         "a shorter one: {}; make that the solution, or offer fewer moves",
         Move::list(moves)
     );
-    Flaw::new(level.lines.solution_line.0, "the shortest solution", found)
+    TaskError::new(level.lines.solution_line.0, "the shortest solution", found)
 }
 
 /// Tries every sequence of so many further moves, depth first.

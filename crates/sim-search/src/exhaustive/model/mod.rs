@@ -9,9 +9,9 @@ pub(crate) mod replica;
 pub(crate) mod store;
 pub(crate) mod tables;
 
+use crate::exhaustive::bound_schedule::repeats_timeouts;
 use crate::exhaustive::bounds::{Bound, Bounds};
 use crate::exhaustive::goal::Goal;
-use crate::exhaustive::ladder::repeats_timeouts;
 use crate::exhaustive::model::replica::Event;
 use crate::exhaustive::model::tables::{
     MonitorChange, Outcome, Properties, ServerInfo, Tables, bit,
@@ -27,7 +27,7 @@ use sim::Property;
 pub struct State {
     pub(crate) head: Head,
     /// The events that are left; terms are not counted here.
-    pub(crate) left: Bounds,
+    pub(crate) remaining: Bounds,
     /// The messages in flight, ascending.
     pub(crate) messages: Vec<u32>,
 }
@@ -82,7 +82,7 @@ impl Model {
             reductions.orders && !matches!(goal, Goal::Election(_)) && start.down.is_empty();
 
         let mut tables = Tables::new(start.settings, start.clocks.clone(), reductions.forgets);
-        let mut first = State { left: bounds, ..State::default() };
+        let mut first = State { remaining: bounds, ..State::default() };
         for (number, replica) in first.head.servers.iter_mut().zip(&start.replicas) {
             *number = tables.add_replica(replica.clone());
         }
@@ -143,7 +143,7 @@ impl Model {
 
             let event = Event::Receive(copies[0]);
             steps.push(Step { server, event, duplicates: false });
-            if state.left[Bound::Duplicates] > 0 {
+            if state.remaining[Bound::Duplicates] > 0 {
                 steps.push(Step { server, event, duplicates: true });
             }
         }
@@ -159,11 +159,11 @@ impl Model {
     #[inline]
     fn add_local_steps(&self, state: &State, server: usize, steps: &mut Vec<Step>) {
         let info = self.info(&state.head, server);
-        let commands_sent = self.bounds[Bound::Commands] - state.left[Bound::Commands];
+        let commands_sent = self.bounds[Bound::Commands] - state.remaining[Bound::Commands];
 
         // A server in a term before the current phase uses up none of the bounded events.
         let is_dormant = info.term.0 < u64::from(state.head.phase);
-        let allows = |bound| state.left[bound] > 0 && !is_dormant;
+        let allows = |bound| state.remaining[bound] > 0 && !is_dormant;
 
         let events = [
             (info.has_election_timer, Event::ElectionTimeout),
@@ -212,7 +212,7 @@ impl Model {
 
         let mut head = new.head;
         head.servers = self.symmetry_keys(&head);
-        Some((head, new.left))
+        Some((head, new.remaining))
     }
 
     /// The servers' symmetry keys, ascending.
@@ -246,7 +246,7 @@ impl Model {
         }
 
         new.head = old.head;
-        new.left = self.events_left_after(old.left, step, &before, &after)?;
+        new.remaining = self.events_left_after(old.remaining, step, &before, &after)?;
         new.messages.clone_from(&old.messages);
         if let Event::Receive(message) = step.event
             && !step.duplicates

@@ -88,7 +88,11 @@ impl Layout {
     }
 
     /// Writes a state, and returns the length of its key.
-    fn encode(&self, State { head, left, messages }: &State, bytes: &mut Vec<u8>) -> usize {
+    fn encode(
+        &self,
+        State { head, remaining: left, messages }: &State,
+        bytes: &mut Vec<u8>,
+    ) -> usize {
         bytes.clear();
         for server in &head.servers[..self.servers] {
             write(bytes, *server);
@@ -137,7 +141,7 @@ impl Layout {
     fn includes(&self, mut bytes: &[u8], state: &State) -> bool {
         for bound in &self.counted {
             let stored_left = read(&mut bytes);
-            if stored_left < u32::from(state.left[*bound]) {
+            if stored_left < u32::from(state.remaining[*bound]) {
                 return false;
             }
         }
@@ -170,9 +174,9 @@ impl Layout {
 impl Store {
     /// A store with its first state, at position 0.
     pub(crate) fn new(first: &State, servers: usize, covers: bool) -> Self {
-        let is_counted = |bound: &Bound| *bound != Bound::Terms && first.left[*bound] > 0;
+        let is_counted = |bound: &Bound| *bound != Bound::Terms && first.remaining[*bound] > 0;
         let counted = Bound::ALL.into_iter().filter(is_counted).collect();
-        let layout = Layout { servers, covers, first: first.left, counted };
+        let layout = Layout { servers, covers, first: first.remaining, counted };
         let mut store = Self {
             layout,
             bytes: Vec::new(),
@@ -214,7 +218,11 @@ impl Store {
     }
 
     /// Reads the state at a position, and returns the position of the next.
-    pub(crate) fn read(&self, at: usize, State { head, left, messages }: &mut State) -> usize {
+    pub(crate) fn read(
+        &self,
+        at: usize,
+        State { head, remaining: left, messages }: &mut State,
+    ) -> usize {
         let bytes = &mut &self.bytes[at + self.layout.header()..];
         head.servers[..self.layout.servers].fill_with(|| read(bytes));
         head.monitor = read(bytes);

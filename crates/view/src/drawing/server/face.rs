@@ -86,7 +86,7 @@ impl ServerLayout<'_> {
     /// The term, unless an imported log does not state it.
     fn term(&self, baseline: f64) -> Option<Shape> {
         let server = self.server;
-        if self.panel.gaps.term.contains(server.id) {
+        if self.panel.unknown_values.term.contains(server.id) {
             return None;
         }
 

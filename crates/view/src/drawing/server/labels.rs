@@ -207,7 +207,7 @@ impl ServerLayout<'_> {
     pub(super) fn description(&self) -> String {
         let Self { server, panel, language, .. } = *self;
         let mut words = vec![server.id.to_string(), self.state_name().to_owned()];
-        if !panel.gaps.term.contains(server.id) {
+        if !panel.unknown_values.term.contains(server.id) {
             words.push(text!(language, "term", term = server.term.0));
         }
         words.extend(panel.names.full(server.id).map(str::to_owned));

@@ -119,7 +119,7 @@ impl Store {
         if self.selected.message().is_some() {
             self.selected.clear();
         }
-        let notice = self.play.head_for(time, record);
+        let notice = self.play.start_seek_within(time, record);
         self.notices.remark(notice);
         self.play.show_note_at(time);
     }

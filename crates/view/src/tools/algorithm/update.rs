@@ -74,12 +74,12 @@ impl Store {
                 return;
             }
         } else {
-            self.play.arrive_at(record.time, record.number - 1);
+            self.play.seek_within(record.time, record.number - 1);
             if self.act_all(self.switching(rule)) {
                 return self.go(Destination::Next);
             }
         }
-        self.play.arrive_at(time, last);
+        self.play.seek_within(time, last);
     }
 
     /// The action that disables a rule now, or enables it again.

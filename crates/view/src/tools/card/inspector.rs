@@ -7,7 +7,7 @@ use crate::state::store::Store;
 use crate::text::fields::message_field_list;
 use log_reader::Field;
 use playback::messages::{is_named_by_number, with_and};
-use playback::{Observed, OpenLog, Seen, ServerState};
+use playback::{ObservedCluster, ObservedServer, OpenLog, ServerState};
 use raft::{Index, NodeId, Role, Term};
 use scenario::{Language, text};
 use sim::{InFlight, RoleKind, Server, Site};
@@ -41,10 +41,10 @@ pub struct PeerView {
 }
 
 impl Inspector {
-    pub(super) fn of(store: &Store, shown: &Observed<'_>) -> Option<Self> {
+    pub(super) fn of(store: &Store, shown: &ObservedCluster<'_>) -> Option<Self> {
         let Some(world) = shown.world else {
-            let seen = shown.servers.iter().find(|it| Some(it.id) == store.selected.server())?;
-            return Some(of_log(store.play.log()?, seen, store.language));
+            let server = shown.servers.iter().find(|it| Some(it.id) == store.selected.server())?;
+            return Some(of_log(store.play.log()?, server, store.language));
         };
         match store.selected.what? {
             Selection::Link(one, other) => Some(link(store, one, other)),
@@ -59,32 +59,32 @@ impl Inspector {
 }
 
 /// A server, as far as a log tells of it.
-fn of_log(log: &OpenLog, seen: &Seen, language: Language) -> Inspector {
-    let state = log.trace.state(seen.id, log.record).map(|it| it.state.role);
-    let is_unknown = seen.role == RoleKind::Down && state != Some(RoleKind::Down);
+fn of_log(log: &OpenLog, server: &ObservedServer, language: Language) -> Inspector {
+    let state = log.trace.state(server.id, log.record).map(|it| it.state.role);
+    let is_unknown = server.role == RoleKind::Down && state != Some(RoleKind::Down);
     let stated = |field, value: String| {
-        if log.trace.is_stated(seen.id, field, log.record) { value } else { NONE.to_owned() }
+        if log.trace.is_stated(server.id, field, log.record) { value } else { NONE.to_owned() }
     };
     let mut fields = vec![
-        ("currentTerm", stated(Field::Term, seen.term.to_string())),
-        ("commitIndex", stated(Field::Commit, seen.commit.to_string())),
-        ("votedFor", stated(Field::Vote, list(seen.voted_for))),
-        ("lastApplied", stated(Field::Applied, seen.applied.to_string())),
-        ("lastLogIndex", stated(Field::Log, seen.last.to_string())),
+        ("currentTerm", stated(Field::Term, server.term.to_string())),
+        ("commitIndex", stated(Field::Commit, server.commit.to_string())),
+        ("votedFor", stated(Field::Vote, list(server.voted_for))),
+        ("lastApplied", stated(Field::Applied, server.applied.to_string())),
+        ("lastLogIndex", stated(Field::Log, server.last.to_string())),
     ];
-    if let Some(moment) = log.trace.state(seen.id, log.record) {
+    if let Some(moment) = log.trace.state(server.id, log.record) {
         fields.push((text!(language, "log-last-line"), (moment.line + 1).to_string()));
     }
     let mut names = log.trace.servers().iter().filter(|(id, name)| !is_named_by_number(*id, name));
-    if let Some((_, name)) = names.find(|(id, _)| *id == seen.id) {
+    if let Some((_, name)) = names.find(|(id, _)| *id == server.id) {
         fields.push((text!(language, "log-name"), name.clone()));
     }
     Inspector {
-        title: seen.id.to_string(),
-        server: Some(seen.id),
-        term: seen.term,
+        title: server.id.to_string(),
+        server: Some(server.id),
+        term: server.term,
         state: language
-            .part("standing", if is_unknown { "unknown" } else { seen.role.id() }, 0)
+            .part("standing", if is_unknown { "unknown" } else { server.role.id() }, 0)
             .to_owned(),
         fields,
         peers: Vec::new(),

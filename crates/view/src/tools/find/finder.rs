@@ -1,10 +1,10 @@
 //! The search of the page: the work of one thread, and the messages between it and the page.
 
 use raft::{Rule, RuleSet};
-use scenario::{Claim, Expect, Scenario, SourceLine};
+use scenario::{Claim, Expectation, Scenario, SourceLine};
 use serde::{Deserialize, Serialize};
 use sim::{Property, Settings, Timeline};
-use sim_search::{Failure, Found, Reached, Search, Wanted};
+use sim_search::{Counterexample, Failure, RuleCoverage, Search, SearchSpec};
 pub use sim_search::{Fault, FaultMix, Frequency};
 
 /// The choices for a search.
@@ -37,7 +37,7 @@ pub struct Task {
 
 /// The progress of one thread since its last message.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct News {
+pub struct WorkerProgress {
     /// The number of the search.
     pub search: u32,
     /// The number of clusters played since then.
@@ -55,7 +55,7 @@ pub struct Finder {
     number: u32,
     search: Search,
     worlds: u64,
-    reached: Reached,
+    reached: RuleCoverage,
 }
 
 impl Finder {
@@ -75,21 +75,21 @@ impl Finder {
             let share = Frequency::ALL.get(usize::from(*place));
             mix.with(fault, share.copied().unwrap_or_default())
         });
-        let wanted = Wanted { settings, property, varies_settings: true, mix };
+        let spec = SearchSpec { settings, property, varies_settings: true, mix };
         let seed = u64::from(task.seed);
         let search = match &task.begin {
             Some(text) => {
                 let Scenario { script, end, .. } = scenario::parse(text).ok()?;
-                Search::after(wanted, script, end, seed)?
+                Search::after(spec, script, end, seed)?
             }
-            None => Search::new(wanted, seed),
+            None => Search::new(spec, seed),
         };
         let reached = search.reached();
         Some(Self { number: task.search, search, worlds: 0, reached })
     }
 
     /// Searches on, until the next message.
-    pub fn advance(&mut self) -> News {
+    pub fn advance(&mut self) -> WorkerProgress {
         let progress = self.search.advance(Self::SLICE);
         let worlds = progress.worlds - core::mem::replace(&mut self.worlds, progress.worlds);
         let shortest = if progress.is_shorter { self.search.shortest() } else { None };
@@ -98,7 +98,7 @@ impl Finder {
         let is_new = |rule: &&Rule| self.reached.has(**rule) && !before.has(**rule);
         let rules = Rule::ALL.iter().filter(is_new).map(|rule| rule.id().to_owned()).collect();
         let worlds = u32::try_from(worlds).unwrap_or(u32::MAX);
-        News { search: self.number, worlds, rules, found }
+        WorkerProgress { search: self.number, worlds, rules, found }
     }
 }
 
@@ -115,11 +115,11 @@ fn rules(ids: &[String]) -> RuleSet {
 
 /// The found run as a scenario that expects its violation, if it has one.
 #[must_use]
-pub fn as_scenario(found: &Found) -> Scenario {
+pub fn as_scenario(found: &Counterexample) -> Scenario {
     let mut scenario = Scenario { script: found.script.clone(), ..Scenario::default() };
     if let Failure::Violation(violation) = found.failure {
         let claim = Claim::Violates(found.at, violation.property);
-        scenario.expects.push(Expect { line: SourceLine(0), claim });
+        scenario.expectations.push(Expectation { line: SourceLine(0), claim });
     }
     scenario.end = scenario.last_named().max(found.at);
     scenario

@@ -48,7 +48,7 @@ pub fn with_notes(mut scenario: Scenario, language: Language) -> Scenario {
 
 /// The property that a found run breaks, and when; none if its servers never agree.
 pub(crate) fn violation(found: &Scenario) -> Option<(Time, Property)> {
-    found.expects.iter().find_map(|expect| match expect.claim {
+    found.expectations.iter().find_map(|expect| match expect.claim {
         Claim::Violates(at, property) => Some((at, property)),
         Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) | Claim::Always(_) => None,
     })

@@ -36,7 +36,9 @@ impl Handler for Find {
             FindMsg::Start(rule) => update::find_without(store, rule),
             FindMsg::SetOptions(options) => update::set_find_options(store, options),
             FindMsg::Stop => update::stop_random_search(store),
-            FindMsg::Progress(news, ms) => update::receive_random_progress(store, &news, ms),
+            FindMsg::Progress(progress, ms) => {
+                update::receive_random_progress(store, &progress, ms)
+            }
             FindMsg::OpenFound => update::open_found(store),
             FindMsg::CopyLink => {
                 Some(Effect::Copy(format!("{}#{}", store.address, update::link_to_found(store))))

@@ -1,6 +1,6 @@
 //! A search for a run that breaks, as the page shows it.
 
-use crate::tools::find::finder::{News, SearchOptions, Task};
+use crate::tools::find::finder::{SearchOptions, Task, WorkerProgress};
 use raft::{Rule, RuleSet};
 use scenario::Scenario;
 use sim_search::{Fault, Frequency};
@@ -66,11 +66,11 @@ impl RandomSearch {
     }
 
     /// Takes over the news of a thread, and keeps the shortest run.
-    pub(crate) fn update(&mut self, news: &News, ms: f64) {
+    pub(crate) fn update(&mut self, progress: &WorkerProgress, ms: f64) {
         self.ms = ms;
-        self.worlds += u64::from(news.worlds);
-        self.rules.extend(news.rules.iter().filter_map(|id| Rule::from_id(id)));
-        let found = news.found.as_ref().and_then(|text| scenario::parse(text).ok());
+        self.worlds += u64::from(progress.worlds);
+        self.rules.extend(progress.rules.iter().filter_map(|id| Rule::from_id(id)));
+        let found = progress.found.as_ref().and_then(|text| scenario::parse(text).ok());
         let Some(found) = found else { return };
         let length = |it: &Scenario| sim_search::run_length(&it.script, it.end);
         if self.shortest.as_ref().is_none_or(|last| length(&found) < length(last)) {
@@ -90,7 +90,7 @@ pub enum FindMsg {
     /// Stop the search.
     Stop,
     /// A thread of the search reports, so many milliseconds after the start.
-    Progress(News, f64),
+    Progress(WorkerProgress, f64),
     /// Open the found run.
     OpenFound,
     /// Copies the link to the found run.

@@ -3,7 +3,7 @@
 use crate::state::choice::Tool;
 use crate::state::effect::Effect;
 use crate::state::store::Store;
-use crate::tools::find::finder::{News, SearchOptions, text_so_far};
+use crate::tools::find::finder::{SearchOptions, WorkerProgress, text_so_far};
 use crate::tools::find::found::{violation, with_notes};
 use crate::tools::find::state::RandomSearch;
 use playback::{Lesson, Opening};
@@ -53,7 +53,7 @@ pub(super) fn link_to_found(store: &Store) -> String {
     let mut timeline = Timeline::new(found.script.clone());
     timeline.seek(found.notes.get(note).map_or(found.end, |note| note.moment.at));
     let link = ShareLink::to(found.script.clone(), timeline.world());
-    let lesson = Lesson::of(found, note).map(|lesson| lesson.reading());
+    let lesson = Lesson::of(found, note).map(|lesson| lesson.position());
     // Notes can be too much for a link.
     let encoded = scenario::link::encode(&ShareLink { lesson, ..link.clone() });
     encoded.or_else(|_| scenario::link::encode(&link)).unwrap_or_default()
@@ -76,10 +76,14 @@ pub(super) fn stop_random_search(store: &mut Store) -> Option<Effect> {
 }
 
 /// Receives a thread's progress, so many milliseconds after the start.
-pub(super) fn receive_random_progress(store: &mut Store, news: &News, ms: f64) -> Option<Effect> {
-    let is_its = |search: &&mut RandomSearch| search.is_running && search.number == news.search;
+pub(super) fn receive_random_progress(
+    store: &mut Store,
+    progress: &WorkerProgress,
+    ms: f64,
+) -> Option<Effect> {
+    let is_its = |search: &&mut RandomSearch| search.is_running && search.number == progress.search;
     let search = store.find.search.as_mut().filter(is_its)?;
-    search.update(news, ms);
+    search.update(progress, ms);
     if ms < RandomSearch::MAX_DURATION_MS { None } else { stop_random_search(store) }
 }
 

@@ -1,14 +1,14 @@
 //! Log files that the browser has read.
 
 use log_reader::{DateOrder, SkippedFile, Unit};
-use playback::{Chunk, Reading};
+use playback::{Chunk, LogStream};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ImportState {
     /// True if the log is followed while it grows; none if its files cannot be read again.
     pub(crate) follows: Option<bool>,
     /// The parser of a log that is followed.
-    pub(crate) reading: Option<Box<Reading>>,
+    pub(crate) reading: Option<Box<LogStream>>,
 }
 
 /// The result of reading log files, each time with the files that were skipped.

@@ -6,12 +6,12 @@ use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::tools::import::state::Load;
 use log_reader::{DateOrder, Limit, Options, SkippedFile, Unit};
-use playback::{Chunk, OpenLog, Position, Reading};
+use playback::{Chunk, LogStream, OpenLog, Position};
 use sim::{Duration, Time};
 
 /// Shows a log in the place of the run, which comes back when the log is closed.
 pub(super) fn open_file(store: &mut Store, name: String, bytes: Vec<u8>) {
-    load(store, Load::Open(vec![Chunk::whole(name, bytes)], Vec::new(), None));
+    load(store, Load::Open(vec![Chunk::complete(name, bytes)], Vec::new(), None));
 }
 
 pub(super) fn load(store: &mut Store, load: Load) {
@@ -33,7 +33,7 @@ fn open_log(
     skipped: &[SkippedFile],
     follows: Option<bool>,
 ) -> Result<(), Limit> {
-    let log = Reading::new(chunks, skipped, Options::default()).open()?;
+    let log = LogStream::new(chunks, skipped, Options::default()).open()?;
     store.import.follows = follows;
     store.import.reading = None;
     store.notices.dismiss();
@@ -61,7 +61,7 @@ fn append_log(store: &mut Store, chunks: Vec<Chunk>, skipped: &[SkippedFile]) ->
             }
             reading
         }
-        none => none.insert(Box::new(Reading::new(chunks, skipped, log.options()))),
+        none => none.insert(Box::new(LogStream::new(chunks, skipped, log.options()))),
     };
     let grown = reading.open()?;
     store.play.change_log(|_| position.restore(grown));
@@ -97,7 +97,7 @@ pub(super) fn choose_date_order(store: &mut Store, order: DateOrder) {
 
 /// Reads the same text with the typed patterns.
 pub(super) fn read_again(store: &mut Store) {
-    change_log(store, OpenLog::read_again);
+    change_log(store, OpenLog::reparse);
     if let Some((reading, log)) = store.import.reading.as_mut().zip(store.play.log()) {
         reading.resume(&log.trace, log.options());
     }
@@ -200,8 +200,8 @@ mod tests {
         let one = [line("a", 1, 1), line("b", 1, 1)].concat();
         let other = [line("a", 2, 1), line("b", 2, 2)].concat();
         let files = vec![
-            Chunk::whole("s1.log".to_owned(), one.into()),
-            Chunk::whole("s2.log".to_owned(), other.into()),
+            Chunk::complete("s1.log".to_owned(), one.into()),
+            Chunk::complete("s2.log".to_owned(), other.into()),
         ];
         store.dispatch(Msg::Import(ImportMsg::Load(Load::Open(files, Vec::new(), None))));
         let view = ImportView::of(&store);
@@ -264,11 +264,14 @@ mod tests {
             let page = crate::page::Page::of(&mut store, false);
             let leader = &page.run.cluster.servers[0];
             assert_eq!(leader.role != sim::RoleKind::Leader, is_lost);
-            assert_eq!(page.run.cluster.gaps.role.contains(leader.id), is_lost);
+            assert_eq!(page.run.cluster.unknown_values.role.contains(leader.id), is_lost);
             assert_eq!(page.chrome.header.raft.contains("no leader"), is_lost);
             assert_eq!(page.run.timeline.bands[0].pieces[0].to < page.run.timeline.end, is_lost);
             assert_eq!(
-                (page.run.cluster.gaps.commit.len(), page.run.cluster.gaps.term.len()),
+                (
+                    page.run.cluster.unknown_values.commit.len(),
+                    page.run.cluster.unknown_values.term.len()
+                ),
                 (2, 0)
             );
             store.dispatch(Msg::SeekRecord(2));

@@ -2,7 +2,7 @@
 
 use crate::state::embed::Embed;
 use crate::state::store::{Store, Toolbox};
-use scenario::{CHECKED_MOVES, Failure, Language, Proof, Solutions, text};
+use scenario::{CHECKED_MOVES, Failure, Language, Solutions, SolvedLevel, text};
 
 /// The result of a task's check.
 #[derive(Clone, Debug)]
@@ -21,9 +21,9 @@ impl TaskPreview {
     pub fn of(text: &str, language: Language) -> Option<Self> {
         let scenario = scenario::parse(text).ok().filter(|it| it.program.is_empty())?;
         let remarks = if scenario.is_puzzle() {
-            Proof::of(&scenario, CHECKED_MOVES).iter().map(Proof::remark).collect()
+            SolvedLevel::of(&scenario, CHECKED_MOVES).iter().map(SolvedLevel::summary).collect()
         } else {
-            Solutions::of(&scenario)?.remarks()
+            Solutions::of(&scenario)?.summary()
         };
         let failures = scenario::check(&scenario);
 

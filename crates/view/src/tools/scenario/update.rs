@@ -223,14 +223,14 @@ fn warnings(store: &Store, text: &str, verdicts: &[Verdict]) -> Vec<(u32, String
     let mut warnings = all_warnings(text, language);
 
     // A task fails at its own lines too, and at no particular time.
-    if scenario.is_operated() || scenario.is_puzzle() {
+    if scenario.is_interactive() || scenario.is_puzzle() {
         for failure in scenario::check(&scenario) {
             warnings.push((failure.line, scenario::Failure { line: 0, ..failure }.to_string()));
         }
         return warnings;
     }
 
-    for (expect, verdict) in scenario.expects.iter().zip(verdicts) {
+    for (expect, verdict) in scenario.expectations.iter().zip(verdicts) {
         if let Some(found) = &verdict.found {
             let text = text!(language, "verdict-fails", at = verdict.at, found = found);
             warnings.push((expect.line.0, text));

@@ -200,7 +200,7 @@ pub(super) fn start_run(store: &mut Store) {
 /// Opens this run shortly before something is done in it.
 pub(super) fn show_run(store: &mut Store, text: Option<&str>) {
     let Some(scenario) = text.and_then(scenario::corpus::parse) else { return };
-    let breaks = scenario.expects.iter().find_map(|expect| match expect.claim {
+    let breaks = scenario.expectations.iter().find_map(|expect| match expect.claim {
         Claim::Violates(at, _) => Some(at.since(BEFORE_VIOLATION)),
         Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) | Claim::Always(_) => None,
     });
@@ -208,7 +208,7 @@ pub(super) fn show_run(store: &mut Store, text: Option<&str>) {
     let begin = breaks.into_iter().chain(actions).min().unwrap_or_default();
     let rules = core::mem::take(&mut store.settings.rules);
     store.open_run(Opening::scenario(scenario));
-    store.play.leap_to(Time::ZERO + begin);
+    store.play.seek_at_once(Time::ZERO + begin);
     // The explanation of the broken property stands in the place of the drawer.
     store.settings.rules = rules;
     store.drawer.tool = None;

@@ -46,7 +46,7 @@ impl AnimationOptions {
         let animation = Self::before(play.now());
         let lesson = if play.is_at_note() { play.lesson() } else { None };
         let begin = lesson.and_then(|lesson| {
-            let noted = lesson.scenario.notes.get(lesson.place.checked_sub(1)?)?.moment.at;
+            let noted = lesson.scenario.notes.get(lesson.note_index.checked_sub(1)?)?.moment.at;
             let mut actions = lesson.scenario.script.actions.iter().map(|timed| timed.at);
             Some(actions.find(|at| (noted..=play.now()).contains(at)).unwrap_or(noted))
         });

@@ -13,7 +13,7 @@ use crate::state::store::Store;
 use playback::Health;
 use playback::messages::{Narrator, StoryStep};
 use scenario::typography::reading_length;
-use scenario::{Marked, StageDetail};
+use scenario::{Highlight, StageDetail};
 use sim::Time;
 
 /// The time for a look at the picture of a step, and for each letter of its text, in milliseconds.
@@ -66,7 +66,7 @@ impl Store {
     /// Passes a message to the open walkthrough.
     pub(super) fn control_walkthrough(&mut self, msg: Msg) -> Option<Effect> {
         let inner = self.walkthrough.as_mut()?;
-        let step = inner.play.lesson()?.place;
+        let step = inner.play.lesson()?.note_index;
         let pace = inner.story.pace.as_mut()?;
 
         match msg {
@@ -85,7 +85,7 @@ impl Store {
             }
         }
         inner.stop_at_end();
-        if inner.play.lesson()?.place == step { None } else { Some(Effect::Follow) }
+        if inner.play.lesson()?.note_index == step { None } else { Some(Effect::Follow) }
     }
 
     /// A copy of the run at the moment at which its story ends. Share tells it up to the moment that it shares.
@@ -95,7 +95,7 @@ impl Store {
 
         let mut play = self.play.clone();
         play.end_comparison();
-        play.arrive_at(time, record);
+        play.seek_within(time, record);
 
         let tools = self.toolbox.for_another_run();
         let mut copy = Self::playing(play, String::new(), self.language, self.theme, tools);
@@ -129,7 +129,7 @@ impl Store {
         }
 
         let (Some(pace), Some(lesson)) = (&mut self.story.pace, self.play.lesson()) else { return };
-        let text = lesson.scenario.notes[lesson.place].text.read(self.language);
+        let text = lesson.scenario.notes[lesson.note_index].text.read(self.language);
         pace.read_ms += ms;
         if pace.is_automatic && pace.read_ms >= LOOK_MS + LETTER_MS * reading_length(text) as f64 {
             pace.read_ms = 0.0;
@@ -161,27 +161,27 @@ impl Store {
             && self.play.now() >= pace.end.time
         {
             pace.is_automatic = false;
-            self.play.arrive_at(pace.end.time, pace.end.record);
+            self.play.seek_within(pace.end.time, pace.end.record);
         }
     }
 }
 
 /// The steps as notes. Each has `mark` lines, so that the stage guesses nothing from its words.
-fn notes(steps: &[StoryStep]) -> Vec<(Time, &str, Vec<Marked>)> {
+fn notes(steps: &[StoryStep]) -> Vec<(Time, &str, Vec<Highlight>)> {
     let mut notes = Vec::new();
     for StoryStep { time, text, focus } in steps {
-        let mut marks: Vec<Marked> =
-            focus.cells.iter().map(|(id, index)| Marked::Entry(*id, *index)).collect();
+        let mut marks: Vec<Highlight> =
+            focus.cells.iter().map(|(id, index)| Highlight::Entry(*id, *index)).collect();
         if marks.is_empty() {
-            marks.push(Marked::Nothing);
+            marks.push(Highlight::Nothing);
         }
         if !focus.deleted.is_empty() {
-            marks.push(Marked::Indexes);
+            marks.push(Highlight::Indexes);
         }
         if !focus.requests.is_empty() || focus.has_unsent_request {
-            marks.push(Marked::Client);
+            marks.push(Highlight::Client);
         }
-        marks.extend([StageDetail::Store, StageDetail::Reply].map(Marked::Hide));
+        marks.extend([StageDetail::Store, StageDetail::Reply].map(Highlight::Hide));
         notes.push((*time, text.as_str(), marks));
     }
     notes

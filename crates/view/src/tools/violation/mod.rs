@@ -108,7 +108,7 @@ fn replay_moment(store: &mut Store) {
     let disabled = store.timeline().branch().script().disabled_rules(None);
     let correction = if is_edited { Correction::Edits } else { Correction::Rules(disabled) };
     let mut play = store.play.corrected(correction);
-    play.leap_to(store.play.now());
+    play.seek_at_once(store.play.now());
     store.replace(play);
     store.window_shows_now();
 }

@@ -54,11 +54,17 @@ fn where_a_property_breaks_play_stops_and_the_page_tells_how_it_came_about() {
     // The ring marks only the selected step, and Logs the conflicting entries.
     let of = |number: u8| {
         let is_it = |it: &&view::panel::ServerView| it.id == server(number);
-        page.run.cluster.servers.iter().find(is_it).and_then(|it| it.concern).is_some()
+        page.run.cluster.servers.iter().find(is_it).and_then(|it| it.violation_mark).is_some()
     };
     assert_eq!((of(1), of(2), of(3)), (false, false, true));
-    let concerns: Vec<Option<usize>> =
-        page.run.logs.table.rows.iter().map(|row| row.concern.map(|(_, it)| it.number)).collect();
+    let concerns: Vec<Option<usize>> = page
+        .run
+        .logs
+        .table
+        .rows
+        .iter()
+        .map(|row| row.violation_mark.map(|(_, it)| it.number))
+        .collect();
     assert_eq!(concerns, [Some(6), None, Some(told.steps.len())]);
 }
 

@@ -110,7 +110,7 @@ impl Answers {
                 matches!(fate, Fate::Lost(_)),
             ));
         } else if !question.knows_votes() {
-            answers.unsupported = question.doubt().map(|it| table::unsupported(it, language));
+            answers.unsupported = question.unsupported().map(|it| table::unsupported(it, language));
         }
         if question.knows_votes() {
             let has_run =

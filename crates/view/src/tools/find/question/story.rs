@@ -2,7 +2,7 @@
 
 use playback::messages::table::narrated;
 use raft::{Fired, NodeId, Rule};
-use scenario::{Circumstances, Claim, Expect, Language, Scenario, SourceLine, decision_in};
+use scenario::{Claim, Departures, Expectation, Language, Scenario, SourceLine, decision_in};
 use sim::{Action, Record, Run, Script, Time, Timeline, Violation, WorldInput};
 
 /// A run that continues a moment.
@@ -18,7 +18,7 @@ pub(crate) struct Story {
     /// The first violation in the new steps.
     pub(crate) violation: Option<(Time, Violation)>,
     /// The things outside Raft before the new steps. A search adds none.
-    pub(crate) circumstances: Circumstances,
+    pub(crate) circumstances: Departures,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -89,7 +89,7 @@ impl Story {
         }
         let steps =
             script.actions.iter().skip(known).filter(|it| it.action.switches_manual().is_none());
-        let circumstances = Circumstances::of(timeline.world(), u64::MAX);
+        let circumstances = Departures::of(timeline.world(), u64::MAX);
         Self { steps: steps.count(), script, begins, end, turns, violation, circumstances }
     }
 
@@ -105,11 +105,11 @@ impl Story {
         let notes: Vec<_> = self.turns.iter().map(|(at, it)| (*at, it.text(language))).collect();
         let mut scenario =
             narrated(self.script.clone(), (self.begins, &notes, self.end), texts, language);
-        let expect = |(at, it): (Time, Violation)| Expect {
+        let expect = |(at, it): (Time, Violation)| Expectation {
             line: SourceLine(0),
             claim: Claim::Violates(at, it.property),
         };
-        scenario.expects.extend(self.violation.map(expect));
+        scenario.expectations.extend(self.violation.map(expect));
         scenario.end = scenario.default_end();
         scenario
     }

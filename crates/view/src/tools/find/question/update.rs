@@ -67,7 +67,11 @@ fn start_search(store: &mut Store, goal: Goal) {
     let earlier = all.iter().position(|it| it.goal == goal).map(|place| all.remove(place).report);
     let is_continued = earlier.as_ref().is_some_and(|it| !matches!(it.answer, Answer::Found(_)));
     let earlier = if is_continued { earlier.unwrap_or_default() } else { Default::default() };
-    all.push(Search { goal, report: Report { states: 0, halt: None, ..earlier }, is_continued });
+    all.push(Search {
+        goal,
+        report: Report { states: 0, stop_reason: None, ..earlier },
+        is_continued,
+    });
     store.searches.count += 1;
     store.searches.running = Some(store.searches.count);
 }

@@ -5,14 +5,14 @@ use raft::{Index, LogPosition, NodeId, Term};
 use scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use sim::{Script, Time, Timeline};
-use sim_search::{Answer, Bounds, Combined, Goal, Halt, Report};
+use sim_search::{Answer, Bounds, Combined, Goal, Report, StopReason};
 
 /// The counts of [`Bounds`].
 type Counts = [u8; 7];
 
 /// The memory limit. A phone allows a tab little more.
 const MAX_BYTES: usize = 256 << 20;
-const HALTS: [Halt; 3] = [Halt::Complete, Halt::Memory, Halt::Replay];
+const HALTS: [StopReason; 3] = [StopReason::Complete, StopReason::Memory, StopReason::Replay];
 
 /// The task of the thread.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -112,7 +112,7 @@ impl SearchProgress {
             Answer::NoneWithin(bounds, states) => (None, Some((bounds.0, *states as u32))),
             Answer::NotFinished => (None, None),
         };
-        let halt = HALTS.iter().position(|it| Some(*it) == report.halt).map(|it| it as u8);
+        let halt = HALTS.iter().position(|it| Some(*it) == report.stop_reason).map(|it| it as u8);
         let current = (report.bounds.0, report.states as u32);
         let depth = report.depth.map(|it| it as u32);
         Self {
@@ -138,7 +138,7 @@ impl SearchProgress {
         report.is_random = self.is_random;
         report.finished = bounds(&self.finished);
         report.random_runs = self.random_runs.into();
-        report.halt = self.halt.and_then(|it| HALTS.get(usize::from(it)).copied());
+        report.stop_reason = self.halt.and_then(|it| HALTS.get(usize::from(it)).copied());
         if let Some((bounds, states)) = self.last {
             report.answer = Answer::NoneWithin(Bounds(bounds), states as usize);
         }
@@ -146,7 +146,7 @@ impl SearchProgress {
             Some(Ok(scenario)) => {
                 report.answer = Answer::Found(found(scenario.script, scenario.end))
             }
-            Some(Err(_)) => report.halt = Some(Halt::Replay),
+            Some(Err(_)) => report.stop_reason = Some(StopReason::Replay),
             None => {}
         }
     }

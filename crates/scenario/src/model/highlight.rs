@@ -12,7 +12,7 @@ use raft::{Index, NodeId, NodeSet};
 
 /// Something that the stage points at, in the place of what the note's first sentence names.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Marked {
+pub enum Highlight {
     /// One entry of one server: `S1 4`.
     Entry(NodeId, Index),
     /// Every entry that puts this value under this key: `x = 9`.
@@ -80,7 +80,7 @@ impl StageDetail {
     }
 }
 
-impl Marked {
+impl Highlight {
     /// Reads one item of the line.
     pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Self, ParseError> {
         if let Some(put) = put(words) {
@@ -122,7 +122,7 @@ impl Marked {
 }
 
 /// Reads `x = 9`, with or without its spaces, if that comes next.
-fn put(words: &mut Words<'_>) -> Option<Marked> {
+fn put(words: &mut Words<'_>) -> Option<Highlight> {
     let mut ahead = words.clone();
     let mut text = String::from(ahead.item()?.text);
     if !text.contains('=') {
@@ -131,10 +131,10 @@ fn put(words: &mut Words<'_>) -> Option<Marked> {
     let (key, value) = text.split_once('=').filter(|(key, _)| !key.is_empty())?;
     let value = if value.is_empty() { ahead.item()?.text } else { value };
     *words = ahead;
-    Some(Marked::Put(key.into(), value.into()))
+    Some(Highlight::Put(key.into(), value.into()))
 }
 
-impl fmt::Display for Marked {
+impl fmt::Display for Highlight {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Entry(id, index) => write!(f, "{id} {}", index.0),

@@ -20,14 +20,14 @@ pub struct Chunk {
 impl Chunk {
     /// A complete file.
     #[must_use]
-    pub const fn whole(path: String, bytes: Vec<u8>) -> Self {
+    pub const fn complete(path: String, bytes: Vec<u8>) -> Self {
         Self { path, bytes, is_restart: false, is_last: true }
     }
 }
 
 /// A log whose files are read chunk by chunk.
 #[derive(Clone, Debug)]
-pub struct Reading {
+pub struct LogStream {
     name: String,
     log: Log,
     /// The state of each file, by its position in the first call; none if it is skipped.
@@ -47,7 +47,7 @@ struct Tail {
 /// The longest line that is waited for. What follows is read as another line.
 const MAX_WAITING: usize = 16 << 20;
 
-impl Reading {
+impl LogStream {
     /// Reads the first chunk of each file. `skipped` are the files that the caller has left out.
     #[must_use]
     pub fn new(mut chunks: Vec<Chunk>, skipped: &[SkippedFile], options: Options) -> Self {
@@ -201,7 +201,7 @@ mod tests {
         };
         for bytes in [text.as_bytes().to_vec(), wide(u16::to_le_bytes), wide(u16::to_be_bytes)] {
             for size in [1, 3, 40, 1_000] {
-                let mut reading = Reading::new(vec![Chunk::default()], &[], Options::default());
+                let mut reading = LogStream::new(vec![Chunk::default()], &[], Options::default());
                 for bytes in bytes.chunks(size) {
                     reading.push(0, Chunk { bytes: bytes.to_vec(), ..Chunk::default() });
                 }

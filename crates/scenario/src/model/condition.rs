@@ -17,7 +17,7 @@ use sim::{FOLLOWER, LEADER, Property};
 
 /// A fact that a reader must bring about.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Aim {
+pub enum Condition {
     /// `2 servers down`: at least so many.
     Down(u32),
     /// `x = 2 committed`.
@@ -34,7 +34,7 @@ pub enum Aim {
 }
 
 /// Reads the rest of a `when` line.
-pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Aim, ParseError> {
+pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Condition, ParseError> {
     let Some(first) = words.peek() else {
         return Err(words.error(None, phrase!("wants-aim")));
     };
@@ -42,22 +42,22 @@ pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Aim, Pars
         words.next();
         words.choice(&[("servers", ()), ("server", ())], None)?;
         words.choice(&[("down", ())], None)?;
-        return Ok(Aim::Down(count));
+        return Ok(Condition::Down(count));
     }
 
     if let Some(property) = property(words)? {
         words.choice(&[("broken", ())], None)?;
-        return Ok(Aim::Violated(property));
+        return Ok(Condition::Violated(property));
     }
     if let Some((key, value)) = committed(words)? {
-        return Ok(Aim::Committed { key, value });
+        return Ok(Condition::Committed { key, value });
     }
 
     match expect::fact(words, servers) {
         Err(error) if value::server(first.text).is_none() => {
             Err(error.with_expected(phrase!("wants-aim")))
         }
-        fact => fact.map(Aim::Fact),
+        fact => fact.map(Condition::Fact),
     }
 }
 
@@ -75,7 +75,7 @@ fn property(words: &mut Words<'_>) -> Result<Option<Property>, ParseError> {
     }
 }
 
-impl Aim {
+impl Condition {
     /// The fact as a phrase of this language.
     #[must_use]
     pub fn text(&self, language: Language) -> String {
@@ -111,7 +111,7 @@ fn fact_text(fact: &Fact, language: Language) -> String {
         Fact::Has { server, key, value } => {
             text!(language, "aim-has", server = name(server), key = key, value = value)
         }
-        Fact::HasNo { server, key } => {
+        Fact::LacksKey { server, key } => {
             text!(language, "aim-has-no", server = name(server), key = key)
         }
         Fact::Commit { server, index } => {
@@ -138,7 +138,7 @@ pub fn server_name(server: NodeId, language: Language) -> String {
 }
 
 /// The text after `when`.
-impl fmt::Display for Aim {
+impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Down(1) => f.write_str("1 server down"),

@@ -8,14 +8,14 @@ use std::borrow::Cow;
 
 impl Playback {
     /// The branch that the user made.
-    pub(crate) fn own_branch(&self) -> BranchId {
+    pub(crate) fn user_branch(&self) -> BranchId {
         let pair = self.pair.as_ref().and_then(|pair| pair.branches(&self.timeline));
         pair.map_or(self.timeline.current(), |[own, _]| own)
     }
 
     /// The branch that the user made, and its world.
-    pub(crate) fn own_run(&self) -> (&Branch, &World) {
-        let compared = self.timeline.compared().filter(|(id, _)| *id == self.own_branch());
+    pub(crate) fn user_run(&self) -> (&Branch, &World) {
+        let compared = self.timeline.compared().filter(|(id, _)| *id == self.user_branch());
         let own =
             compared.and_then(|(id, world)| Some((self.timeline.branches().get(id.0)?, world)));
         own.unwrap_or((self.timeline.branch(), self.timeline.world()))
@@ -23,17 +23,17 @@ impl Playback {
 
     /// The lesson as links and texts hold it.
     pub(crate) fn shared_lesson(&self) -> Option<Cow<'_, Lesson>> {
-        self.on_own_branch(self.compared_lesson()?)
+        self.on_user_branch(self.compared_lesson()?)
     }
 
     /// A lesson with only the notes about the user's branch. A built-in one stays whole, because its name brings its
     /// own run along.
-    pub(crate) fn on_own_branch<'a>(&self, lesson: Cow<'a, Lesson>) -> Option<Cow<'a, Lesson>> {
+    pub(crate) fn on_user_branch<'a>(&self, lesson: Cow<'a, Lesson>) -> Option<Cow<'a, Lesson>> {
         if lesson.name.is_some() || !self.lesson_is_left() || self.lesson.is_none() {
             return Some(lesson);
         }
-        let home = self.timeline.branches().get(self.home.0)?;
-        lesson.about(home.script(), self.own_run().0.script()).map(Cow::Owned)
+        let home = self.timeline.branches().get(self.lesson_branch.0)?;
+        lesson.about(home.script(), self.user_run().0.script()).map(Cow::Owned)
     }
 
     /// The open lesson. With a second run beside it that it did not begin with, it is a scenario of the reader's

@@ -57,10 +57,10 @@ impl Requirement {
 }
 
 /// Bounds in the order in which they are raised, each by one.
-type Rungs = &'static [Bound];
+type BoundSteps = &'static [Bound];
 
 /// The rules whose absence the model can show, with the rungs that lead there from a new cluster.
-const RULES: [(&str, Rungs, Option<Requirement>); 17] = [
+const RULES: [(&str, BoundSteps, Option<Requirement>); 17] = [
     ("one-vote-per-term", &[], None),
     ("wins-election", &[], None),
     ("grants-vote", &[Commands, Terms], None),
@@ -81,7 +81,8 @@ const RULES: [(&str, Rungs, Option<Requirement>); 17] = [
 ];
 
 /// The rungs after the first term, if all rules are on.
-const DEFAULT_STEPS: Rungs = &[Crashes, Terms, Commands, Terms, Heartbeats, Duplicates, Stalls];
+const DEFAULT_STEPS: BoundSteps =
+    &[Crashes, Terms, Commands, Terms, Heartbeats, Duplicates, Stalls];
 
 /// The faults that are each tried alone, the cheapest first.
 const FAULTS: [Bound; 5] = [Crashes, Commands, Heartbeats, Duplicates, Stalls];
@@ -100,14 +101,14 @@ fn growing(first: Bounds, settings: &Settings) -> impl Iterator<Item = Bounds> {
 
 /// The bounds that a search has tried.
 #[derive(Clone, Debug)]
-pub(super) struct Ladder {
+pub(super) struct BoundSchedule {
     /// The bounds that were abandoned in this round.
     abandoned: Vec<Bounds>,
     /// The number of states above which a search abandons its bounds in this round.
     pub(super) max_states: usize,
 }
 
-impl Ladder {
+impl BoundSchedule {
     pub(super) const fn new() -> Self {
         Self { abandoned: Vec::new(), max_states: FIRST_MAX_STATES }
     }
@@ -126,7 +127,7 @@ impl Ladder {
             .filter(|bounds| self.may_fit(*bounds));
 
         // A short counterexample is found early even within bounds that are too large to finish.
-        let rung_count: usize = disabled(settings).map(|rungs| rungs.len()).sum();
+        let rung_count: usize = disabled(settings).map(|steps| steps.len()).sum();
         let for_disabled_rules = growing(smallest, settings)
             .skip(1)
             .take(rung_count)
@@ -153,9 +154,9 @@ impl Ladder {
 }
 
 /// The rungs of each rule that is off.
-fn disabled(settings: &Settings) -> impl Iterator<Item = Rungs> {
+fn disabled(settings: &Settings) -> impl Iterator<Item = BoundSteps> {
     let is_off = |id: &str| settings.raft.off.iter().any(|rule| rule.id() == id);
-    RULES.iter().filter(move |(id, ..)| is_off(id)).map(|(_, rungs, _)| *rungs)
+    RULES.iter().filter(move |(id, ..)| is_off(id)).map(|(_, steps, _)| *steps)
 }
 
 /// True if the model has the events that this rule decides.
@@ -189,9 +190,9 @@ fn raised(bounds: Bounds, settings: &Settings) -> Bounds {
 
 /// The next rung for a disabled rule, or else the next usual one. After all of them, the lowest bound is next.
 fn bound_to_raise(bounds: Bounds, settings: &Settings) -> Bound {
-    for rungs in disabled(settings).chain([DEFAULT_STEPS]) {
+    for steps in disabled(settings).chain([DEFAULT_STEPS]) {
         let mut needed = Bounds::default().with(Terms, 1);
-        for &bound in rungs {
+        for &bound in steps {
             needed[bound] += 1;
             if bounds[bound] < needed[bound] {
                 return bound;

@@ -9,9 +9,9 @@ use sim::{History, Property, RoleKind, Server, Time, Violation, World};
 
 /// A cluster at a moment.
 #[derive(Clone, Debug)]
-pub struct Observed<'a> {
+pub struct ObservedCluster<'a> {
     /// The servers, ascending.
-    pub servers: Vec<Seen>,
+    pub servers: Vec<ObservedServer>,
     /// The number of votes for a majority, and the number of voters. In joint consensus, these are
     /// the fewest votes that make both majorities, and the voters of either configuration.
     pub majority: (usize, usize),
@@ -30,7 +30,7 @@ pub struct Observed<'a> {
 
 /// A server, as far as every kind of run knows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Seen {
+pub struct ObservedServer {
     /// The server.
     pub id: NodeId,
     /// The role, or that it is down.
@@ -49,7 +49,7 @@ pub struct Seen {
     pub last: Index,
 }
 
-impl Observed<'_> {
+impl ObservedCluster<'_> {
     /// The first time that a property broke: the record, and how.
     #[must_use]
     pub fn first_violation(&self, property: Property) -> Option<(u64, &Violation)> {
@@ -68,19 +68,19 @@ impl Observed<'_> {
 impl Playback {
     /// The cluster at this moment.
     #[must_use]
-    pub fn shown(&self) -> Observed<'_> {
+    pub fn observed(&self) -> ObservedCluster<'_> {
         match &self.log {
             Some(log) => of_log(log),
             None => self.of_run(),
         }
     }
 
-    fn of_run(&self) -> Observed<'_> {
+    fn of_run(&self) -> ObservedCluster<'_> {
         let world = self.timeline.world();
         let configuration = world.configuration().0;
         let voters = configuration.voters.union(configuration.outgoing);
-        Observed {
-            servers: world.servers().iter().map(seen).collect(),
+        ObservedCluster {
+            servers: world.servers().iter().map(observed_server).collect(),
             majority: (votes_needed(&configuration, NodeSet::EMPTY), voters.len()),
             history: self.timeline.branch().history(),
             record: self.timeline.record(),
@@ -92,9 +92,9 @@ impl Playback {
     }
 }
 
-fn seen(server: &Server) -> Seen {
+fn observed_server(server: &Server) -> ObservedServer {
     let node = server.node();
-    Seen {
+    ObservedServer {
         id: node.id(),
         role: if server.is_stopped() { RoleKind::Down } else { server.role() },
         term: node.current_term(),
@@ -110,10 +110,10 @@ fn seen(server: &Server) -> Seen {
     }
 }
 
-/// The servers of an imported log whose values no line states at this moment. [`Seen`] has defaults for them, and
+/// The servers of an imported log whose values no line states at this moment. [`ObservedServer`] has defaults for them, and
 /// `Down` for an unknown role.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Gaps {
+pub struct UnknownValues {
     /// The servers without a role.
     pub role: NodeSet,
     /// The servers without a term.
@@ -124,7 +124,7 @@ pub struct Gaps {
     pub applied: NodeSet,
 }
 
-impl Gaps {
+impl UnknownValues {
     /// The gaps at the moment that is shown. A simulated run has none.
     #[must_use]
     pub fn of(play: &Playback) -> Self {
@@ -150,7 +150,7 @@ fn is_unknown(log: &OpenLog, id: NodeId) -> bool {
     is_gone || !fields.into_iter().any(|it| trace.is_stated(id, it, log.record))
 }
 
-fn of_log(log: &OpenLog) -> Observed<'_> {
+fn of_log(log: &OpenLog) -> ObservedCluster<'_> {
     let servers = log.trace.servers();
     let moments: Vec<&StateAt> =
         servers.iter().filter_map(|(id, _)| log.trace.state(*id, log.record)).collect();
@@ -158,9 +158,9 @@ fn of_log(log: &OpenLog) -> Observed<'_> {
         let votes = moments.iter().filter(|it| it.state.vote == Some(id) && it.state.term == term);
         votes.map(|moment| moment.server).collect()
     };
-    let seen = |&&StateAt { server: id, state, .. }: &&StateAt| {
+    let server = |&&StateAt { server: id, state, .. }: &&StateAt| {
         let asks = matches!(state.role, RoleKind::Candidate | RoleKind::PreCandidate);
-        Seen {
+        ObservedServer {
             id,
             role: if is_unknown(log, id) { RoleKind::Down } else { state.role },
             term: state.term,
@@ -171,8 +171,8 @@ fn of_log(log: &OpenLog) -> Observed<'_> {
             last: state.last,
         }
     };
-    Observed {
-        servers: moments.iter().map(seen).collect(),
+    ObservedCluster {
+        servers: moments.iter().map(server).collect(),
         majority: (Count::majority(servers.len(), Group::Servers).have, servers.len()),
         history: log.trace.history(),
         record: log.record,
