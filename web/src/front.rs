@@ -1,14 +1,14 @@
 //! The first screen: a [`View`] drawn with Yew, and the messages that go back.
 
 use crate::preferences::{colours, languages};
-use crate::scene::{AGAIN, PAUSE, PLAY, glyph, scene};
+use crate::scene::{PAUSE, PLAY, RESTART, glyph, scene};
 use crate::shell::Shell;
 use crate::{ports, site};
 use scenario::typography::{needs_space, period};
 use scenario::{key, text};
 use std::cell::RefCell;
-use view::stage::{Press, unbroken};
-use view::start::{Door, Msg, Start, View};
+use view::stage::{StageClick, unbroken};
+use view::start::{Msg, QuestionButton, Start, View};
 use view::{Section, shapes};
 use web_sys::Element;
 use yew::prelude::*;
@@ -40,7 +40,7 @@ pub(crate) enum FrontMsg {
 
 thread_local! {
     /// The screen as it was left for the lab.
-    static KEPT: RefCell<Option<Start>> = const { RefCell::new(None) };
+    static SAVED: RefCell<Option<Start>> = const { RefCell::new(None) };
 }
 
 /// The first screen.
@@ -48,7 +48,7 @@ pub(crate) struct Front {
     start: Start,
     shell: Shell,
     /// True if the focus goes to the one button once that is drawn.
-    hands_over: bool,
+    moves_focus: bool,
     /// True if the run of an earlier visit can be continued.
     has_last_run: bool,
 }
@@ -67,9 +67,9 @@ impl Component for Front {
         };
         let language = crate::downloads::language();
         let theme = ports::theme();
-        let kept = KEPT.take().map(|mut start| {
-            start.update(Msg::Speak(language));
-            start.update(Msg::Paint(theme));
+        let kept = SAVED.take().map(|mut start| {
+            start.update(Msg::SetLanguage(language));
+            start.update(Msg::SetTheme(theme));
             start
         });
         let mut shell = Shell::new(ctx.link().callback(FrontMsg::Frame), on_key.into());
@@ -77,15 +77,15 @@ impl Component for Front {
             let mut start = Start::new(language, theme);
             if ports::prefers_reduced_motion() {
                 start.update(Msg::Pause);
-            } else if let Some((ms, now)) = ports::painted() {
+            } else if let Some((ms, now)) = ports::first_paint_time() {
                 start.update(Msg::Tick(ms));
-                shell.go_on(now);
+                shell.reset_clock(now);
             }
             start
         });
         start.open_address(&ports::address().1);
         ports::apply_preferences(language, theme);
-        Self { start, shell, hands_over: false, has_last_run: ports::has_last_run() }
+        Self { start, shell, moves_focus: false, has_last_run: ports::has_last_run() }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: FrontMsg) -> bool {
@@ -112,7 +112,7 @@ impl Component for Front {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        if core::mem::take(&mut self.hands_over)
+        if core::mem::take(&mut self.moves_focus)
             && let Some(button) = ports::find(".front-act")
         {
             ports::focus(&button);
@@ -121,7 +121,7 @@ impl Component for Front {
     }
 
     fn destroy(&mut self, _: &Context<Self>) {
-        KEPT.replace(Some(self.start.clone()));
+        SAVED.replace(Some(self.start.clone()));
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -129,7 +129,7 @@ impl Component for Front {
         let link = ctx.link();
         let language = view.language;
         let send = |msg: Msg| link.callback(move |_: MouseEvent| FrontMsg::Input(msg));
-        let [before, after] = &view.head;
+        let [before, after] = &view.headline;
         let [happened, matters] = &view.sentence.each_ref().map(|it| unbroken(it, view.language));
         let pause =
             language.text(if view.is_paused { key!("scene.play") } else { key!("scene.pause") });
@@ -173,7 +173,7 @@ impl Component for Front {
                                 if needs_space(happened, matters) { { " " } }
                                 { matters }
                             </p>
-                            if view.doors.iter().any(|door| door.is_open) {
+                            if view.questions.iter().any(|door| door.is_open) {
                                 <button
                                     class="plain leave"
                                     aria-label={text!(language, "scene.leave")}
@@ -201,8 +201,8 @@ impl Component for Front {
                                 { course.clone() }
                             </a>
                             if view.is_touched {
-                                <button class="plain" onclick={send(Msg::Again)}>
-                                    { glyph(AGAIN) }
+                                <button class="plain" onclick={send(Msg::Restart)}>
+                                    { glyph(RESTART) }
                                     { text!(language, "scene.again") }
                                 </button>
                             }
@@ -211,7 +211,7 @@ impl Component for Front {
                     <nav class="doors">
                         <h2>{ text!(language, "scene.ask") }</h2>
                         <ol>
-                            { for view.doors.iter().enumerate().map(|(number, door)| question(number, door, &send)) }
+                            { for view.questions.iter().enumerate().map(|(number, door)| question(number, door, &send)) }
                         </ol>
                         <a class="front-course" href={course_address(language)} data-page={Section::Learn.page()}>
                             <span><b>{ course }</b><i>{ lessons }</i></span>
@@ -229,31 +229,31 @@ impl Component for Front {
 
 impl Front {
     fn handle(&mut self, msg: Msg) {
-        self.hands_over |=
-            matches!(msg, Msg::Door(_) | Msg::Act) && ports::focus_is_within(":focus-visible");
-        if matches!(msg, Msg::Door(_)) {
+        self.moves_focus |= matches!(msg, Msg::OpenQuestion(_) | Msg::Act)
+            && ports::focus_is_within(":focus-visible");
+        if matches!(msg, Msg::OpenQuestion(_)) {
             // On a phone the questions stand below the picture.
             ports::window().scroll_to_with_x_and_y(0.0, 0.0);
         }
-        let before = self.start.wears();
+        let before = self.start.preferences();
         let address = self.start.address();
         self.start.update(msg);
         if address != self.start.address() {
             ports::go_to(&self.start.address());
         }
-        let (language, theme) = self.start.wears();
+        let (language, theme) = self.start.preferences();
         if before != (language, theme) {
-            ports::remember(language, theme);
+            ports::save_preferences(language, theme);
             ports::apply_preferences(language, theme);
         }
     }
 }
 
-const fn pressed(press: Press) -> FrontMsg {
-    FrontMsg::Input(match press {
-        Press::Button | Press::Answer(_) => Msg::Act,
-        Press::Server(id) => Msg::Server(id),
-        Press::Between(columns) => Msg::Between(columns),
+const fn pressed(click: StageClick) -> FrontMsg {
+    FrontMsg::Input(match click {
+        StageClick::Button | StageClick::Answer(_) => Msg::Act,
+        StageClick::Server(id) => Msg::Server(id),
+        StageClick::Between(columns) => Msg::Between(columns),
     })
 }
 
@@ -271,24 +271,30 @@ fn key(event: &KeyboardEvent) -> Option<Msg> {
     }
 }
 
-fn question(number: usize, door: &Door, send: &impl Fn(Msg) -> Callback<MouseEvent>) -> Html {
-    let does = door.answer.as_ref().map_or(&door.does, |(answer, ..)| answer);
-    let item_class =
-        classes!(door.is_open.then_some("is-open"), door.answer.as_ref().map(|_| "is-done"));
+fn question(
+    number: usize,
+    question: &QuestionButton,
+    send: &impl Fn(Msg) -> Callback<MouseEvent>,
+) -> Html {
+    let does = question.answer.as_ref().map_or(&question.action_label, |(answer, ..)| answer);
+    let item_class = classes!(
+        question.is_open.then_some("is-open"),
+        question.answer.as_ref().map(|_| "is-done")
+    );
     html! {
         <li key={number.to_string()} class={item_class}>
             <button
                 class="door"
-                aria-current={door.is_open.then_some("true")}
-                onclick={send(Msg::Door(number))}
+                aria-current={question.is_open.then_some("true")}
+                onclick={send(Msg::OpenQuestion(number))}
             >
                 { sign(number) }
                 <span>
-                    <b>{ &door.question }</b>
-                    <i>if door.answer.is_some() { <em>{ "✓ " }</em> }{ does }</i>
+                    <b>{ &question.question }</b>
+                    <i>if question.answer.is_some() { <em>{ "✓ " }</em> }{ does }</i>
                 </span>
             </button>
-            if let Some((_, address, lesson)) = &door.answer {
+            if let Some((_, address, lesson)) = &question.answer {
                 <a href={address.clone()}>{ lesson }</a>
             }
         </li>
@@ -354,8 +360,8 @@ fn course_address(language: scenario::Language) -> String {
 
 fn top_bar(view: &View, has_last_run: bool, link: &html::Scope<Front>) -> Html {
     let language = view.language;
-    let on_language = link.callback(|it| FrontMsg::Input(Msg::Speak(it)));
-    let on_theme = link.callback(|it| FrontMsg::Input(Msg::Paint(it)));
+    let on_language = link.callback(|it| FrontMsg::Input(Msg::SetLanguage(it)));
+    let on_theme = link.callback(|it| FrontMsg::Input(Msg::SetTheme(it)));
     let preferences = html! {
         <>
             { languages(language, text!(language, "scene.language"), &on_language) }

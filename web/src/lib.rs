@@ -12,7 +12,6 @@
 mod dispatch;
 mod downloads;
 mod exercises;
-mod flight;
 mod front;
 mod page;
 mod panel;
@@ -28,6 +27,7 @@ mod site;
 mod split;
 mod task;
 mod tools;
+mod transition;
 mod whole_player;
 mod workers;
 

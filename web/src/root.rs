@@ -6,7 +6,7 @@ use crate::ports::Listener;
 use crate::screen::{DroppedFile, Entry, OpenScreen, Screen};
 use crate::split::split;
 use crate::{
-    downloads, exercises, flight, front, page, ports, puzzle, shell, task, tools, whole_player,
+    downloads, exercises, front, page, ports, puzzle, shell, task, tools, transition, whole_player,
     workers,
 };
 use gloo_timers::callback::Timeout;
@@ -236,7 +236,7 @@ impl Root {
             let root = Rc::clone(&root);
             let open = move || {
                 if root.lab.get().is_some() {
-                    flight::take_off();
+                    transition::begin();
                 }
                 root.follow_address();
             };

@@ -11,8 +11,8 @@ use view::geometry::Round;
 use view::shapes::{CROWN, shape_id};
 use view::stage::measures::{CROWN_TRANSFORM, TERM_BASELINE, name_baseline, vote_box_left};
 use view::stage::{
-    Actor, Arrow, EntryMark, EntryView, Flight, FlightMark, Kind, Lane, LinkLine, Members, Place,
-    Press, Ring, Scene, ServerMark, Stage, StageMark, marks,
+    Arrow, ButtonKind, ButtonPosition, EntryMark, EntryView, Flight, FlightMark, Lane, LinkLine,
+    Members, RingKind, Scene, ServerMark, Stage, StageClick, StageMark, StageServer, marks,
 };
 use yew::prelude::*;
 
@@ -34,7 +34,7 @@ struct Layers {
 }
 
 /// The picture with its one button.
-pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
+pub(crate) fn scene(view: &Scene, notify: &Callback<StageClick>) -> Html {
     let stage = &view.stage;
     let mut all = Layers::default();
     let mut is_crowned = false;
@@ -44,16 +44,17 @@ pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
         match mark {
             StageMark::Lane(it, texts) => all.lanes.push(lane(view, it, texts)),
             StageMark::Light(leader, borders) => all.lights.push(light(stage, leader, borders)),
-            StageMark::Arrow(arrow, text, is_lit) => {
+            StageMark::Arrow(arrow, text, is_highlighted) => {
                 let class = match arrow {
                     Arrow::Wins => "front-edge wins",
                     Arrow::Campaigns => "front-edge stands",
                     Arrow::StepsDown => "front-edge falls",
                 };
-                is_crowned |= is_lit && arrow == Arrow::Wins;
-                has_fallen |= is_lit && arrow == Arrow::StepsDown && stage.leader().is_some();
+                is_crowned |= is_highlighted && arrow == Arrow::Wins;
+                has_fallen |=
+                    is_highlighted && arrow == Arrow::StepsDown && stage.leader().is_some();
                 all.arrows.push(html! {
-                    <span class={classes!(class, is_lit.then_some("is-lit"))}>{ text }</span>
+                    <span class={classes!(class, is_highlighted.then_some("is-lit"))}>{ text }</span>
                 });
             }
             StageMark::Flight(it, details) => {
@@ -66,9 +67,9 @@ pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
                 .cuts
                 .push(html! { <span class={classes!("front-border", "is-planned", at(cut))} /> }),
             StageMark::Indexes(rows) => all.indexes = indexes(&rows, notify),
-            StageMark::Server(actor, parts) => {
-                notes.push(note_classes(stage.column_of(actor.id), &parts));
-                all.servers.push(column(view, actor, parts, notify));
+            StageMark::Server(server, parts) => {
+                notes.push(note_classes(stage.column_of(server.id), &parts));
+                all.servers.push(column(view, server, parts, notify));
             }
             StageMark::LeaderPlaceholder(text, is_hint) => {
                 all.leader_placeholder = leader_placeholder(view, text, is_hint)
@@ -84,14 +85,14 @@ pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
             }
         }
     }
-    let size = format!("of-{} rows-{}", stage.plan.columns, stage.plan.rows);
+    let size = format!("of-{} rows-{}", stage.size.columns, stage.size.rows);
     let scene_class = classes!(
         "scene",
         size,
         notes,
         stage.first.map(|_| "has-indexes"),
         view.has_wide_entries().then_some("has-wide-entries"),
-        stage.plan.has_joint.then_some("has-joint"),
+        stage.size.has_joint.then_some("has-joint"),
         view.clusters.as_ref().map(|_| "has-clusters"),
         view.hides_candidate_lane.then_some("has-two-lanes"),
         (!view.commit_indexes.is_empty()).then_some("has-legend"),
@@ -143,13 +144,13 @@ fn lane(view: &Scene, lane: Option<Lane>, [name, does]: [String; 2]) -> Html {
 }
 
 /// The indexes beside the logs. As answers they are for pointers: the same buttons stand in the text.
-fn indexes(rows: &[(Index, Option<usize>)], notify: &Callback<Press>) -> Html {
+fn indexes(rows: &[(Index, Option<usize>)], notify: &Callback<StageClick>) -> Html {
     let row = |&(index, answer): &(Index, Option<usize>)| match answer {
         Some(place) => {
             html! {
                 <li
                     class="is-asked"
-                    onclick={notify.reform(move |_: MouseEvent| Press::Answer(place))}
+                    onclick={notify.reform(move |_: MouseEvent| StageClick::Answer(place))}
                 >
                     { index.0.to_string() }
                 </li>
@@ -195,9 +196,9 @@ fn link(link: &LinkLine) -> Html {
 }
 
 /// The light of a leader on the lanes, which ends where the network is cut.
-fn light(stage: &Stage, leader: &Actor, [left, right]: [f32; 2]) -> Html {
+fn light(stage: &Stage, leader: &StageServer, [left, right]: [f32; 2]) -> Html {
     let place = stage.column_of(leader.id);
-    let columns = stage.plan.columns;
+    let columns = stage.size.columns;
     let x = Stage::column(place, columns);
     let id = format!("light-{place}");
     html! {
@@ -225,7 +226,7 @@ fn light(stage: &Stage, leader: &Actor, [left, right]: [f32; 2]) -> Html {
 /// The words in the Leader lane: that nobody leads, or that a server is to be clicked.
 fn leader_placeholder(view: &Scene, text: &str, is_hint: bool) -> Html {
     let side = match view.stage.leader() {
-        Some(leader) if 2 * view.stage.column_of(leader.id) < view.stage.plan.columns => {
+        Some(leader) if 2 * view.stage.column_of(leader.id) < view.stage.size.columns => {
             Some("at-right")
         }
         Some(_) => Some("is-asked"),
@@ -246,11 +247,11 @@ fn leader_placeholder(view: &Scene, text: &str, is_hint: bool) -> Html {
 /// A server, and its log below.
 fn column(
     view: &Scene,
-    actor: &Actor,
+    server: &StageServer,
     parts: Vec<ServerMark<'_>>,
-    notify: &Callback<Press>,
+    notify: &Callback<StageClick>,
 ) -> Html {
-    let id = actor.id;
+    let id = server.id;
     let [mut face, mut labels, mut rows]: [Vec<Html>; 3] = Default::default();
     let mut role = "";
     let mut ring = None;
@@ -278,7 +279,7 @@ fn column(
                 <path class="front-crown" transform={CROWN_TRANSFORM} d={CROWN} />
             }),
             ServerMark::Name => {
-                let y = name_baseline(actor.lane);
+                let y = name_baseline(server.lane);
                 face.push(html! { <text class="name" {y}>{ id.to_string() }</text> });
             }
             ServerMark::Term(term) => face.push(html! {
@@ -291,9 +292,9 @@ fn column(
             ServerMark::Votes(votes, boxes) => face.push(html! {
                 <g class="front-votes">{ for (0..boxes).map(|it| vote(it, boxes, it < votes)) }</g>
             }),
-            ServerMark::Ring(Ring::Asked) => ring = Some("has-ring"),
-            ServerMark::Ring(Ring::Right) => ring = Some("has-ring is-right"),
-            ServerMark::Ring(Ring::Wrong) => ring = Some("has-ring is-wrong"),
+            ServerMark::Ring(RingKind::Clickable) => ring = Some("has-ring"),
+            ServerMark::Ring(RingKind::Right) => ring = Some("has-ring is-right"),
+            ServerMark::Ring(RingKind::Wrong) => ring = Some("has-ring is-wrong"),
             ServerMark::Note(note) => labels.push(html! {
                 <span class="front-note">{ note.to_owned() }</span>
             }),
@@ -305,21 +306,21 @@ fn column(
             }
         }
     }
-    let press = notify.reform(move |_: MouseEvent| Press::Server(id));
+    let press = notify.reform(move |_: MouseEvent| StageClick::Server(id));
     let column_class = classes!(
         "front-column",
         at(view.stage.column_of(id)),
         role,
         has_left.then_some("has-left")
     );
-    let server_class = classes!("front-server", term_class(actor.term), ring);
+    let server_class = classes!("front-server", term_class(server.term), ring);
     html! {
         <div class={column_class} key={id.to_string()}>
             <span class="front-rail" />
             <button
                 class={server_class}
-                aria-label={view.describe(actor)}
-                aria-disabled={(!view.takes_press(actor)).then_some("true")}
+                aria-label={view.describe(server)}
+                aria-disabled={(!view.is_clickable(server)).then_some("true")}
                 onclick={press}
             >
                 <svg viewBox="-50 -50 100 100" aria-hidden="true">{ for face }</svg>
@@ -463,8 +464,8 @@ fn flight(number: usize, flight: &Flight, details: &[FlightMark<'_>]) -> Html {
 }
 
 /// The place between two servers, where the network can be cut.
-fn between(view: &Scene, place: usize, notify: &Callback<Press>) -> Html {
-    let press = notify.reform(move |_: MouseEvent| Press::Between(place));
+fn between(view: &Scene, place: usize, notify: &Callback<StageClick>) -> Html {
+    let press = notify.reform(move |_: MouseEvent| StageClick::Between(place));
     let label = view.language.text(if view.stage.cuts.is_empty() {
         key!("scene.cut-here")
     } else {
@@ -482,15 +483,15 @@ fn between(view: &Scene, place: usize, notify: &Callback<Press>) -> Html {
 }
 
 /// The one button. It stays where it is while there is nothing to do, so that the focus does, too.
-fn act(view: &Scene, notify: &Callback<Press>) -> Html {
-    let press = notify.reform(|_: MouseEvent| Press::Button);
+fn act(view: &Scene, notify: &Callback<StageClick>) -> Html {
+    let press = notify.reform(|_: MouseEvent| StageClick::Button);
     let (look, place, text) = match &view.button {
         None => ("is-away", "at-throne".to_owned(), String::new()),
         Some(button) => {
             let look = match button.kind {
-                Kind::Fault => "is-breaking",
-                Kind::Repair => "is-mending",
-                Kind::Quiet => "is-quiet",
+                ButtonKind::Fault => "is-breaking",
+                ButtonKind::Repair => "is-mending",
+                ButtonKind::Quiet => "is-quiet",
             };
             (look, place(&view.stage, button.place), button.text.clone())
         }
@@ -516,18 +517,19 @@ fn act(view: &Scene, notify: &Callback<Press>) -> Html {
 }
 
 /// The classes of the button's place. Beside a server it is on the side that has more room.
-fn place(stage: &Stage, place: Place) -> String {
+fn place(stage: &Stage, place: ButtonPosition) -> String {
     match place {
-        Place::Throne => "at-throne".to_owned(),
-        Place::Cut(columns) => {
-            let is_near =
-                |it: &Actor| [columns, columns.saturating_sub(1)].contains(&stage.column_of(it.id));
+        ButtonPosition::LeaderSlot => "at-throne".to_owned(),
+        ButtonPosition::Cut(columns) => {
+            let is_near = |it: &StageServer| {
+                [columns, columns.saturating_sub(1)].contains(&stage.column_of(it.id))
+            };
             let has_room = stage.leader().is_some() && !stage.leaders().any(is_near);
             at(columns) + if has_room { " on-cut has-room" } else { " on-cut" }
         }
-        Place::Beside(id) => {
+        ButtonPosition::Beside(id) => {
             let column = stage.column_of(id);
-            at(column) + if 2 * column < stage.plan.columns { "" } else { " is-left" }
+            at(column) + if 2 * column < stage.size.columns { "" } else { " is-left" }
         }
     }
 }
@@ -535,7 +537,7 @@ fn place(stage: &Stage, place: Place) -> String {
 /// The signs of the small buttons below the stage.
 pub(crate) const PAUSE: &str = "M4 2v8M8 2v8";
 pub(crate) const PLAY: &str = "M3 2v8l7-4Z";
-pub(crate) const AGAIN: &str = "M2.500 4A4 4 0 1 1 2.100 7M2 1.500v3h3";
+pub(crate) const RESTART: &str = "M2.500 4A4 4 0 1 1 2.100 7M2 1.500v3h3";
 
 /// One of those signs.
 pub(crate) fn glyph(path: &'static str) -> Html {

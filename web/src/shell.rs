@@ -72,7 +72,7 @@ impl Shell {
     }
 
     /// Sets the time at which the run was last moved.
-    pub(crate) const fn go_on(&mut self, then: f64) {
+    pub(crate) const fn reset_clock(&mut self, then: f64) {
         self.last = Some(then);
     }
 

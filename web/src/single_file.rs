@@ -66,7 +66,8 @@ async fn compose(run: &str, home: &str) -> Result<String, JsValue> {
 }
 
 async fn fetch(file: &str) -> Result<Response, JsValue> {
-    let response = JsFuture::from(ports::window().fetch_with_str(&ports::beside(file))).await?;
+    let response =
+        JsFuture::from(ports::window().fetch_with_str(&ports::sibling_url(file))).await?;
     let response: Response = response.dyn_into()?;
     if response.ok() { Ok(response) } else { Err(response.into()) }
 }

@@ -127,8 +127,8 @@ pub struct UnknownValues {
 impl UnknownValues {
     /// The gaps at the moment that is shown. A simulated run has none.
     #[must_use]
-    pub fn of(play: &Playback) -> Self {
-        let Some(log) = &play.log else { return Self::default() };
+    pub fn of(playback: &Playback) -> Self {
+        let Some(log) = &playback.log else { return Self::default() };
         let ids = || log.trace.servers().iter().map(|(id, _)| *id);
         let without =
             |field| ids().filter(|id| !log.trace.is_stated(*id, field, log.record)).collect();

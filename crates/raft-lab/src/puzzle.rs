@@ -9,7 +9,7 @@ use scenario::{Game, Language, Level, Move, text};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::ExitCode;
-use view::puzzle::{Address, LEVELS, Rescue, history, violation};
+use view::puzzle::{Address, DecisiveStep, LEVELS, history, violation};
 
 pub(crate) fn puzzle(args: &Puzzle) -> Result<ExitCode> {
     let language = args.language.value;
@@ -58,12 +58,12 @@ fn open(argument: &str, language: Language) -> Result<(Level, String)> {
 }
 
 fn as_json(game: &Game) -> Value {
-    let saved_by = Rescue::of(game).map(|rescue| {
+    let saved_by = DecisiveStep::of(game).map(|step| {
         json!({
-            "move": rescue.move_number,
-            "record": rescue.record.number,
-            "server": rescue.listing.server.to_string(),
-            "line": rescue.line.to_string(),
+            "move": step.move_number,
+            "record": step.record.number,
+            "server": step.listing.server.to_string(),
+            "line": step.line.to_string(),
         })
     });
 
@@ -116,7 +116,7 @@ fn result_rows(game: &Game, language: Language) -> Vec<[String; 2]> {
     if let Some(sentence) = violation(game, language) {
         rows.push(row("violated", sentence));
     }
-    if let Some(Rescue { line, listing, record, .. }) = Rescue::of(game) {
+    if let Some(DecisiveStep { line, listing, record, .. }) = DecisiveStep::of(game) {
         rows.push(row(
             "saved by",
             format!("{line} on {}, at {} on correct Raft", listing.server, record.time),

@@ -3,10 +3,10 @@
 use crate::error::Error;
 use crate::options::{MOVING, Options, embed_line, escape, percent_encode};
 use crate::task::with_task;
-use render_picture::{Passage, Responsive, responsive, responsive_puzzle};
+use render_picture::{AnimationRange, FigureOptions, responsive, responsive_puzzle};
 use scenario::{Severity, graded_warnings};
 use view::choice::Theme;
-use view::embed::Embed;
+use view::embed::EmbedOptions;
 use view::msg::Msg;
 use view::panel::Chrome;
 use view::puzzle::{Address, Session};
@@ -182,11 +182,12 @@ impl Figure {
     fn draw_puzzle(
         &self,
         session: &Session,
-        embed: &Embed,
+        embed: &EmbedOptions,
         href: Option<&str>,
     ) -> Result<String, String> {
         let height = self.options.height()?;
-        let options = Responsive { stage: None, theme: embed.theme, href, height, animation: None };
+        let options =
+            FigureOptions { stage: None, theme: embed.theme, href, height, animation: None };
         Ok(responsive_puzzle(session, options))
     }
 
@@ -195,13 +196,13 @@ impl Figure {
         &self,
         run: &str,
         store: &Store,
-        embed: &Embed,
+        embed: &EmbedOptions,
         href: Option<&str>,
     ) -> Result<String, String> {
         let is_moving = self.options.get(MOVING).is_some();
         let animation = if is_moving { Some(passage(run, store, embed)?) } else { None };
-        let options = Responsive {
-            stage: store.stage_plan(),
+        let options = FigureOptions {
+            stage: store.stage_size(),
             theme: embed.theme,
             href,
             height: self.options.height()?,
@@ -298,7 +299,7 @@ fn puzzle(run: &str, language: Language) -> Result<Option<Session>, String> {
 }
 
 /// The state with which the player starts, paused.
-fn open(run: &str, embed: &Embed, language: Language) -> Result<Store, String> {
+fn open(run: &str, embed: &EmbedOptions, language: Language) -> Result<Store, String> {
     let puzzle = Address::parse(run).map(|address| address.text(language)).transpose()?;
     let run = puzzle.as_deref().unwrap_or(run);
 
@@ -318,7 +319,11 @@ fn open(run: &str, embed: &Embed, language: Language) -> Result<Store, String> {
 }
 
 /// The run of a moving picture, and its part from the embed's start to its end.
-fn passage(run: &str, store: &Store, embed: &Embed) -> Result<(Store, Passage), String> {
+fn passage(
+    run: &str,
+    store: &Store,
+    embed: &EmbedOptions,
+) -> Result<(Store, AnimationRange), String> {
     if store.algorithm_word().is_some() {
         return Err(format!(
             "{MOVING}: expected why in an animation, found algorithm; remove one of them"
@@ -334,5 +339,5 @@ fn passage(run: &str, store: &Store, embed: &Embed) -> Result<(Store, Passage), 
     let store = render_picture::open(run, Some(from), store.language())?;
     let slowdown =
         if embed.has_fixed_speed() { embed.slowdown() } else { store.default_slowdown(from) };
-    Ok((store, Passage { from, until, slowdown }))
+    Ok((store, AnimationRange { from, until, slowdown }))
 }

@@ -1,9 +1,9 @@
 //! The options of a figure: the attributes of its element, and `moving`.
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use view::embed::Embed;
+use view::embed::EmbedOptions;
 
-/// The attributes that the element handles itself. The player handles those of [`Embed`].
+/// The attributes that the element handles itself. The player handles those of [`EmbedOptions`].
 const ELEMENT: [&str; 4] = ["src", "height", "title", "load"];
 /// The option that animates the picture.
 pub(crate) const MOVING: &str = "moving";
@@ -15,7 +15,7 @@ pub(crate) struct Options(pub(crate) Vec<(String, String)>);
 
 fn names() -> impl Iterator<Item = &'static str> {
     let (first, last) = ELEMENT.split_at(3);
-    first.iter().chain(&Embed::OPTIONS).chain(last).chain(&[MOVING]).copied()
+    first.iter().chain(&EmbedOptions::OPTIONS).chain(last).chain(&[MOVING]).copied()
 }
 
 /// The options in a line `# embed: …`.
@@ -77,13 +77,13 @@ impl Options {
     }
 
     /// The options of the player, or the first invalid value.
-    pub(crate) fn embed(&self) -> Result<Embed, String> {
+    pub(crate) fn embed(&self) -> Result<EmbedOptions, String> {
         if let Some(found) = self.get("load").filter(|it| !LOAD_VALUES.contains(it)) {
             return Err(format!("load=\"{found}\": expected {}", LOAD_VALUES.join(", ")));
         }
         let pair = |(name, value): &(String, String)| format!("&{name}={}", percent_encode(value));
         let query: String = self.0.iter().map(pair).collect();
-        let (embed, errors) = Embed::of(&format!("embed{query}")).unwrap_or_default();
+        let (embed, errors) = EmbedOptions::of(&format!("embed{query}")).unwrap_or_default();
         errors.first().map_or(Ok(embed), |error| Err(error.to_string()))
     }
 }

@@ -2,8 +2,8 @@
 
 use crate::FONTS;
 use crate::palette::{Palette, dark_rules};
-use crate::pen::Pen;
 use crate::stage::draw_bare;
+use crate::svg_writer::SvgWriter;
 use view::choice::Theme;
 use view::geometry::Round;
 use view::stage::Scene;
@@ -27,11 +27,11 @@ impl BareStage {
     #[must_use]
     pub fn new(scene: &Scene, width: f64) -> Self {
         let palette = Palette::of(Theme::Light);
-        let mut pen = Pen::new(palette, scene.language);
-        pen.down(PADDING);
-        draw_bare(&mut pen, scene, width);
-        let height = (pen.height() + PADDING).ceil();
-        Self { drawing: pen.into_text(), width, height }
+        let mut svg = SvgWriter::new(palette, scene.language);
+        svg.down(PADDING);
+        draw_bare(&mut svg, scene, width);
+        let height = (svg.height() + PADDING).ceil();
+        Self { drawing: svg.into_text(), width, height }
     }
 
     /// The `svg` element, with these additional attributes.

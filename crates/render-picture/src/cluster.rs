@@ -1,8 +1,8 @@
 //! The ring of servers, its links, and the messages in flight.
 
 use crate::palette::Palette;
-use crate::pen::Pen;
 use crate::shape::svg;
+use crate::svg_writer::SvgWriter;
 use sim::MessageKind;
 use view::RunView;
 use view::drawing::{Colour, Mark, MessageDrawing, RingDrawing, Shape, icons};
@@ -16,32 +16,32 @@ pub(crate) const FLIGHTS: &str = "flights";
 /// The part of an animation with the election timeouts.
 pub(crate) const TIMERS: &str = "timers";
 
-pub(crate) fn draw(pen: &mut Pen, run: &RunView, motion: &Motion, width: f64) {
-    draw_within(pen, run, motion, Size { width, height: HEIGHT });
+pub(crate) fn draw(svg: &mut SvgWriter, run: &RunView, motion: &Motion, width: f64) {
+    draw_within(svg, run, motion, Size { width, height: HEIGHT });
 }
 
 /// Draws the ring at this size.
-pub(crate) fn draw_within(pen: &mut Pen, run: &RunView, motion: &Motion, size: Size) {
+pub(crate) fn draw_within(svg: &mut SvgWriter, run: &RunView, motion: &Motion, size: Size) {
     let ring = run.cluster.ring(size);
     let RingDrawing { network, servers } =
         RingDrawing::of(&run.cluster, &ring, &motion.timers, run.language);
 
-    pen.part("cluster");
-    pen.open_panel("cluster", 0.0, size);
-    pen.part("links");
-    pen.shape(&network);
+    svg.part("cluster");
+    svg.open_panel("cluster", 0.0, size);
+    svg.part("links");
+    svg.shape(&network);
     for server in servers {
-        pen.part(server.id.to_string());
-        pen.shape(&server.shape.at(server.place));
+        svg.part(server.id.to_string());
+        svg.shape(&server.shape.at(server.place));
     }
 
-    pen.part(TIMERS);
-    pen.part(FLIGHTS);
+    svg.part(TIMERS);
+    svg.part(FLIGHTS);
     for drawing in motion.messages.iter().filter_map(|it| MessageDrawing::of(it, &ring)) {
-        pen.shape(&message(drawing));
+        svg.shape(&message(drawing));
     }
-    pen.part("cluster ends");
-    pen.close_panel(size.height);
+    svg.part("cluster ends");
+    svg.close_panel(size.height);
 }
 
 /// The places of the servers.

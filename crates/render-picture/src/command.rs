@@ -1,6 +1,6 @@
 //! The command that draws a moment of a run, or writes a span of it.
 
-use crate::{Passage, Picture, mermaid, palette};
+use crate::{AnimationRange, Picture, mermaid, palette};
 use clap::{CommandFactory, FromArgMatches, Parser};
 use output_files::{File, Replaces};
 use scenario::{OpenError, OpenedRun, Run};
@@ -12,7 +12,7 @@ use std::process::ExitCode;
 use view::choice::{Panel, Theme};
 use view::embed::rate;
 use view::msg::Msg;
-use view::stage::Plan;
+use view::stage::StageSize;
 use view::store::Store;
 use view::tools::{ALGORITHM, AlgorithmMsg, Purpose};
 use view::words::Language;
@@ -212,7 +212,7 @@ fn render(args: &Arguments) -> Result<Vec<u8>, String> {
         return Ok(store.trace().into_bytes());
     }
     if args.from.is_some() || args.to.is_some() {
-        return moving(args, to, &picture, &store);
+        return draw_animation(args, to, &picture, &store);
     }
 
     let store = with_algorithm(args, store)?;
@@ -221,11 +221,11 @@ fn render(args: &Arguments) -> Result<Vec<u8>, String> {
     }
     let mut svg = picture.draw_on(&store, stage(args, &store)).map_err(|why| why.to_string())?;
     if picture.theme == Theme::System {
-        svg = palette::following_reader(&svg);
+        svg = palette::adaptive_style(&svg);
     }
     match scale_of(args) {
         None => Ok(svg.into_bytes()),
-        Some(scale) => drawn(&svg, scale),
+        Some(scale) => draw(&svg, scale),
     }
 }
 
@@ -235,7 +235,7 @@ fn with_algorithm(args: &Arguments, mut store: Store) -> Result<Store, String> {
         let purpose =
             if args.at.is_some() { Purpose::OpenFromStart } else { Purpose::OpenAnywhere };
         store.dispatch(Msg::Algorithm(AlgorithmMsg::Find(line.clone(), purpose)));
-        return crate::settle(store).map_err(|why| format!("--line: {why}"));
+        return crate::finish_seek(store).map_err(|why| format!("--line: {why}"));
     }
 
     if args.panels.contains(&Panel::Algorithm) && store.algorithm_word().is_none() {
@@ -246,7 +246,7 @@ fn with_algorithm(args: &Arguments, mut store: Store) -> Result<Store, String> {
 
 /// The span as a picture that plays: from the beginning, and to where the run stands, if nothing
 /// else is said.
-fn moving(
+fn draw_animation(
     args: &Arguments,
     to: Option<Time>,
     picture: &Picture,
@@ -264,7 +264,7 @@ fn moving(
         return Err(format!("--to: expected a moment after {from}, found {until}"));
     }
     let slowdown = args.speed.unwrap_or_else(|| store.default_slowdown(from));
-    let passage = Passage { from, until, slowdown };
+    let passage = AnimationRange { from, until, slowdown };
     picture
         .play_on(store, passage, stage(args, store))
         .map(String::into_bytes)
@@ -272,7 +272,7 @@ fn moving(
 }
 
 #[cfg(feature = "png")]
-fn drawn(svg: &str, scale: f32) -> Result<Vec<u8>, String> {
+fn draw(svg: &str, scale: f32) -> Result<Vec<u8>, String> {
     crate::png(svg, scale)
 }
 
@@ -322,8 +322,8 @@ fn panels(value: &str) -> Result<Panels, String> {
 }
 
 /// The plan of the stage, if that is asked for and can show the run.
-fn stage(args: &Arguments, store: &Store) -> Option<Plan> {
-    if args.panels.contains(&Panel::Stage) { Plan::of(&store.scenario()) } else { None }
+fn stage(args: &Arguments, store: &Store) -> Option<StageSize> {
+    if args.panels.contains(&Panel::Stage) { StageSize::of(&store.scenario()) } else { None }
 }
 
 fn theme(value: &str) -> Result<Theme, String> {

@@ -4,7 +4,7 @@ use crate::cluster;
 use crate::palette::Palette;
 use crate::parts::{Pace, Shown};
 use crate::shape::svg;
-use crate::stage::Look;
+use crate::stage::MessageStyle;
 use raft::{NodeId, Timer};
 use sim::{Duration, Fate, MessageId, MessageKind, RoleKind, Server, Time, World};
 use view::drawing::{CROSSED_FROM, icons};
@@ -35,7 +35,7 @@ struct Track<T> {
 struct Flight {
     id: MessageId,
     kind: MessageKind,
-    look: Look,
+    style: MessageStyle,
     from: Point,
     to: Point,
     sent_at: Time,
@@ -103,7 +103,7 @@ impl Flights {
         &mut self,
         world: &World,
         ring: &dyn Fn(NodeId) -> Option<TimerRing>,
-        staged: &[(MessageId, Look)],
+        staged: &[(MessageId, MessageStyle)],
         now: Time,
     ) {
         let mut flights = Vec::new();
@@ -111,9 +111,9 @@ impl Flights {
             let (Some(from), Some(to)) = (ring(flight.id.from), ring(flight.id.to)) else {
                 continue;
             };
-            let look = match staged.iter().find(|(id, _)| *id == flight.id) {
-                Some((_, look)) => look.clone(),
-                None => Look {
+            let style = match staged.iter().find(|(id, _)| *id == flight.id) {
+                Some((_, style)) => style.clone(),
+                None => MessageStyle {
                     colour: self.palette.term(flight.message.term).line,
                     is_lost: flight.fate == Fate::LostHalfway,
                     label: String::new(),
@@ -123,7 +123,7 @@ impl Flights {
             flights.push(Flight {
                 id: flight.id,
                 kind: MessageKind::from(&flight.message.body),
-                look,
+                style,
                 from: from.centre,
                 to: to.centre,
                 sent_at: flight.sent_at,
@@ -231,7 +231,7 @@ impl Sprite<'_> {
         let has_ended = !last.is_present && last.end <= next.begin;
         has_ended
             && last.item.kind == next.item.kind
-            && last.item.look == next.item.look
+            && last.item.style == next.item.style
             && last.item.from == next.item.from
             && last.item.to == next.item.to
     }
@@ -256,7 +256,7 @@ impl Sprite<'_> {
             // A lost message is crossed out for the last part of its path.
             let length = item.arrives_at.since(item.sent_at).0 as f64 * f64::from(CROSSED_FROM);
             let lost = (item.sent_at + Duration(length as u64)).max(*begin);
-            if item.look.is_lost && lost < *end {
+            if item.style.is_lost && lost < *end {
                 crossed.push((lost, Some(*end)));
             }
         }
@@ -269,7 +269,7 @@ impl Sprite<'_> {
             shown_during(&svg(&icons::lost(), palette), &crossed, pace)
         };
 
-        let Look { colour, label, path: way, .. } = &item.look;
+        let MessageStyle { colour, label, path: way, .. } = &item.style;
         let line = if way.is_empty() { String::new() } else { shown_during(way, &shown, pace) };
         format!(
             "{line}<g color=\"{colour}\" visibility=\"hidden\"><g transform=\"scale({})\">{}{cross}</g>{label}{}<animateMotion path=\"{}\" keyPoints=\"{key_points};{rest}\" keyTimes=\"{key_times};1\" calcMode=\"linear\" {}/></g>",

@@ -13,6 +13,7 @@
     reason = "places in a picture are floats; nothing of a run depends on them"
 )]
 
+mod animation;
 mod bare;
 mod cluster;
 #[cfg(feature = "command")]
@@ -20,10 +21,8 @@ mod command;
 mod flights;
 mod logs;
 mod mermaid;
-mod moving;
 mod palette;
 mod parts;
-mod pen;
 mod pins;
 mod plot;
 #[cfg(feature = "png")]
@@ -33,15 +32,16 @@ mod responsive;
 mod roles;
 mod shape;
 mod stage;
+mod svg_writer;
 mod timeline;
 
+pub use animation::{AnimationError, AnimationRange};
 pub use bare::{BareStage, adaptive_colours, message_symbol};
 #[cfg(feature = "command")]
 pub use command::Moment;
 #[cfg(feature = "command")]
 pub use command::command;
 pub use mermaid::{MermaidError, mermaid};
-pub use moving::{NoMotion, Passage};
 pub use palette::Palette;
 pub use plot::{bare_plot, plot_description, plot_file};
 #[cfg(feature = "png")]
@@ -49,19 +49,19 @@ pub(crate) use png::png;
 #[cfg(feature = "png")]
 pub use png::{Fonts, png_with_fonts};
 pub use puzzle::responsive_puzzle;
-pub use responsive::{FIGURE_CLASS, Responsive, responsive};
+pub use responsive::{FIGURE_CLASS, FigureOptions, responsive};
 
-use pen::Pen;
-use stage::Staged;
+use stage::StageAt;
 use std::fmt;
 use std::rc::Rc;
+use svg_writer::SvgWriter;
 use view::RunView;
 use view::choice::{Panel, Tab, Theme};
 use view::drawing::{Font, ListingDrawing, ScreenSpeed, Shape};
 use view::geometry::{Point, Round, text_width};
 use view::msg::Msg;
 use view::panel::{Chrome, Header, Headline, Motion, Table, Why};
-use view::stage::Plan;
+use view::stage::StageSize;
 use view::stage::measures::figure;
 use view::store::Store;
 use view::tools::{AlgorithmView, StoryView};
@@ -85,9 +85,9 @@ pub struct Picture {
 
 /// A panel that no picture has: it is there to be used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct NoPicture(pub Panel);
+pub struct UnsupportedPanel(pub Panel);
 
-impl fmt::Display for NoPicture {
+impl fmt::Display for UnsupportedPanel {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(
             f,
@@ -97,7 +97,7 @@ impl fmt::Display for NoPicture {
     }
 }
 
-impl std::error::Error for NoPicture {}
+impl std::error::Error for UnsupportedPanel {}
 
 impl Default for Picture {
     fn default() -> Self {
@@ -119,7 +119,7 @@ impl Picture {
     ///
     /// # Errors
     /// The first that cannot.
-    pub(crate) fn check(&self) -> Result<(), NoPicture> {
+    pub(crate) fn check(&self) -> Result<(), UnsupportedPanel> {
         let is_drawn = |panel: &Panel| {
             matches!(
                 panel.place(),
@@ -127,7 +127,7 @@ impl Picture {
             )
         };
         match self.panels.iter().find(|panel| !is_drawn(panel)) {
-            Some(panel) => Err(NoPicture(*panel)),
+            Some(panel) => Err(UnsupportedPanel(*panel)),
             None => Ok(()),
         }
     }
@@ -141,7 +141,7 @@ impl Picture {
     ///
     /// # Errors
     /// A panel that no picture has.
-    pub fn draw(&self, store: &Store) -> Result<String, NoPicture> {
+    pub fn draw(&self, store: &Store) -> Result<String, UnsupportedPanel> {
         self.draw_on(store, None)
     }
 
@@ -149,16 +149,26 @@ impl Picture {
     ///
     /// # Errors
     /// A panel that no picture has.
-    pub fn draw_on(&self, store: &Store, stage: Option<Plan>) -> Result<String, NoPicture> {
+    pub fn draw_on(
+        &self,
+        store: &Store,
+        stage: Option<StageSize>,
+    ) -> Result<String, UnsupportedPanel> {
         self.check()?;
-        let (pen, header, run) = self.body(store, stage);
-        let size = (self.width.clamp(Self::NARROWEST, Self::WIDEST), pen.height() + 10.0);
-        let texts = (&*Motion::of(store).clock, &*in_words(store, &run));
-        Ok(whole(&header, Pen::new(pen.palette(), run.language), texts, &pen.into_text(), size))
+        let (svg, header, run) = self.body(store, stage);
+        let size = (self.width.clamp(Self::NARROWEST, Self::WIDEST), svg.height() + 10.0);
+        let texts = (&*Motion::of(store).clock, &*description(store, &run));
+        Ok(document(
+            &header,
+            SvgWriter::new(svg.palette(), run.language),
+            texts,
+            &svg.into_text(),
+            size,
+        ))
     }
 
     /// The panels and the pins, below the space for the title, with the header and the run that they show.
-    fn body(&self, store: &Store, stage: Option<Plan>) -> (Pen, Rc<Header>, RunView) {
+    fn body(&self, store: &Store, stage: Option<StageSize>) -> (SvgWriter, Rc<Header>, RunView) {
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
         let mut store = store.for_picture();
         // A new store explains a violation only after a message. This is also the first that the page sends.
@@ -183,18 +193,18 @@ impl Picture {
         }
 
         let header = Chrome::of(&store).header;
-        let scene = stage.map(|plan| Staged::of(&store, plan));
-        let pen = self.panels(&header, &run, &Motion::of(&store), scene.as_ref());
-        (pen, header, run)
+        let scene = stage.map(|plan| StageAt::of(&store, plan));
+        let svg = self.panels(&header, &run, &Motion::of(&store), scene.as_ref());
+        (svg, header, run)
     }
 
     /// The panels at the store's moment, with the columns of this table.
     fn run_view(&self, store: &Store, table: &Table, speed: ScreenSpeed) -> RunView {
         let has_why = self.has_why();
         let algorithm = if has_why { AlgorithmView::of_picture(store) } else { None };
-        let pointed = algorithm.as_ref().map(|view| view.pointed.clone()).unwrap_or_default();
+        let highlight = algorithm.as_ref().map(|view| view.highlight.clone()).unwrap_or_default();
 
-        let mut run = RunView::with_table(store, table.filled(store), speed, pointed);
+        let mut run = RunView::with_table(store, table.filled(store), speed, highlight);
         run.why.algorithm = algorithm.map(Rc::new);
         run
     }
@@ -205,52 +215,52 @@ impl Picture {
         header: &Header,
         run: &RunView,
         motion: &Motion,
-        stage: Option<&Staged>,
-    ) -> Pen {
+        stage: Option<&StageAt>,
+    ) -> SvgWriter {
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
         let mut pinned = run.pinned.as_deref().cloned().unwrap_or_default();
-        let mut pen = Pen::new(Palette::of(self.theme), run.language);
+        let mut svg = SvgWriter::new(Palette::of(self.theme), run.language);
 
-        pen.down(Self::TITLE);
+        svg.down(Self::TITLE);
         if let Some(staged) = stage {
-            stage::draw(&mut pen, staged, width);
+            stage::draw(&mut svg, staged, width);
         }
         for panel in &self.panels {
             match panel {
                 Panel::Cluster | Panel::Stage if stage.is_some() => {}
-                Panel::Cluster | Panel::Stage => cluster::draw(&mut pen, run, motion, width),
+                Panel::Cluster | Panel::Stage => cluster::draw(&mut svg, run, motion, width),
                 Panel::Tab(Tab::Logs) => {
                     // The table shows the pinned variables for which it has columns.
                     let count = run.logs.table.pinned_count().min(pinned.variables.len());
                     let variables: Vec<_> = pinned.variables.drain(..count).collect();
-                    logs::draw(&mut pen, &run.logs_drawing(&variables), width);
+                    logs::draw(&mut svg, &run.logs_drawing(&variables), width);
                 }
-                Panel::Tab(Tab::Roles) => roles::draw(&mut pen, run, width),
-                Panel::Timeline => timeline::draw(&mut pen, run, motion.now, width),
+                Panel::Tab(Tab::Roles) => roles::draw(&mut svg, run, width),
+                Panel::Timeline => timeline::draw(&mut svg, run, motion.now, width),
                 Panel::Tab(_) | Panel::Algorithm | Panel::Tool(_) => match &run.why.algorithm {
-                    Some(view) => listings(&mut pen, view, width),
-                    None => why(&mut pen, run, width),
+                    Some(view) => listings(&mut svg, view, width),
+                    None => write_caption(&mut svg, run, width),
                 },
             }
         }
 
         if !pinned.pins.is_empty() {
-            pins::draw(&mut pen, &pinned, width);
+            pins::draw(&mut svg, &pinned, width);
         }
 
         // A narrow heading shortens this list, and would lose the name of a disabled rule.
         let raft = &header.raft;
         if !header.is_standard && text_width(raft, 12.0) > width - responsive::FOOTER_RESERVE {
-            pen.add_footnote(raft);
+            svg.add_footnote(raft);
         }
 
-        let footnotes = pen.take_footnotes();
+        let footnotes = svg.take_footnotes();
         if !footnotes.is_empty() {
-            pen.part("footnotes");
-            pen.down(6.0);
-            logs::small_print(&mut pen, &footnotes, width - 2.0 * Self::MARGIN);
+            svg.part("footnotes");
+            svg.down(6.0);
+            logs::small_print(&mut svg, &footnotes, width - 2.0 * Self::MARGIN);
         }
-        pen
+        svg
     }
 }
 
@@ -287,17 +297,17 @@ fn full_caption(store: &Store) -> Option<String> {
     }
 
     let mut sentences = StoryView::earlier_losses(store, STORY_ROWS);
-    sentences.extend([caption, Headline::of(store).other]);
+    sentences.extend([caption, Headline::of(store).detail]);
     Some(scenario::typography::join(sentences))
 }
 
 /// Draws the title, and the kind of Raft with the time. If they do not fit on one line, each gets its own.
-fn heading(sheet: &mut Pen, header: &Header, (title, when): (&str, &str), width: f64) {
+fn heading(sheet: &mut SvgWriter, header: &Header, (title, when): (&str, &str), width: f64) {
     let palette = sheet.palette();
     let room = width - 2.0 * Picture::MARGIN;
     let time = format!(" · {when}");
-    let raft =
-        pen::shortened(&header.raft, room - text_width(&time, 12.0), Font::new(12.0)) + &time;
+    let raft = svg_writer::shortened(&header.raft, room - text_width(&time, 12.0), Font::new(12.0))
+        + &time;
     // The title is bold, and so wider than its size.
     let fits = text_width(title, 15.0) + text_width(&raft, 12.0) < room;
     let (upper, lower) = if fits { (25, 25) } else { (18, 32) };
@@ -310,9 +320,9 @@ fn heading(sheet: &mut Pen, header: &Header, (title, when): (&str, &str), width:
 }
 
 /// Writes the drawing on an empty sheet, with its title, its time and its description.
-fn whole(
+fn document(
     header: &Header,
-    mut sheet: Pen,
+    mut sheet: SvgWriter,
     (when, description): (&str, &str),
     drawing: &str,
     (width, height): (f64, f64),
@@ -345,7 +355,7 @@ fn whole(
 }
 
 /// The description for readers who do not see the picture.
-fn in_words(store: &Store, run: &RunView) -> String {
+fn description(store: &Store, run: &RunView) -> String {
     let language = run.language;
     let servers = run.cluster.servers.iter().map(|server| {
         let role = run.cluster.state_name(server, language);
@@ -363,49 +373,49 @@ fn in_words(store: &Store, run: &RunView) -> String {
 }
 
 /// Writes the caption or the last event, in as many lines as it needs.
-fn why(pen: &mut Pen, run: &RunView, width: f64) {
+fn write_caption(svg: &mut SvgWriter, run: &RunView, width: f64) {
     let Some(why) = run.why.records.first() else { return };
-    paragraph(pen, &why.headline, pen.palette().term(why.term).line, width);
+    paragraph(svg, &why.headline, svg.palette().term(why.term).line, width);
 }
 
 /// Draws the handlers of an event, below its sentence and above those of other rules.
-fn listings(pen: &mut Pen, view: &AlgorithmView, width: f64) {
-    let bar = pen.palette().accent;
+fn listings(svg: &mut SvgWriter, view: &AlgorithmView, width: f64) {
+    let bar = svg.palette().accent;
     if !view.headline.is_empty() {
-        paragraph(pen, &view.headline, bar, width);
+        paragraph(svg, &view.headline, bar, width);
     }
 
     for listing in &view.listings {
         let drawing = ListingDrawing::of(listing, width - 2.0 * Picture::MARGIN);
-        pen.shape(&Shape::group(drawing.shapes).at(Point::new(Picture::MARGIN, pen.height())));
-        pen.down(drawing.height + 8.0);
+        svg.shape(&Shape::group(drawing.shapes).at(Point::new(Picture::MARGIN, svg.height())));
+        svg.down(drawing.height + 8.0);
     }
 
     for note in &view.notes {
-        paragraph(pen, &note.text, bar, width);
+        paragraph(svg, &note.text, bar, width);
     }
 }
 
 /// Writes a text beside a bar of this colour.
-fn paragraph(pen: &mut Pen, text: &str, bar: &str, width: f64) {
-    let palette = pen.palette();
-    let lines = pen::lines(text, width - 2.0 * Picture::MARGIN - 12.0, 13.0);
+fn paragraph(svg: &mut SvgWriter, text: &str, bar: &str, width: f64) {
+    let palette = svg.palette();
+    let lines = svg_writer::lines(text, width - 2.0 * Picture::MARGIN - 12.0, 13.0);
     let high = 18.0 * lines.len() as f64;
-    let top = pen.height() + 4.0;
-    pen.raw(&format!(
+    let top = svg.height() + 4.0;
+    svg.raw(&format!(
         "<path d=\"M15.500 {}V{}\" stroke=\"{bar}\" stroke-width=\"3\"/>",
         top.px(),
         (top + high).px()
     ));
     for (place, line) in lines.iter().enumerate() {
         let y = (top + 13.5 + 18.0 * place as f64).px();
-        pen.element(
+        svg.element(
             "text",
             &format!("x=\"26\" y=\"{y}\" font-size=\"13\" fill=\"{}\"", palette.ink),
             line,
         );
     }
-    pen.down(high + 10.0);
+    svg.down(high + 10.0);
 }
 
 /// Opens a run as [`scenario::open`] reads it, standing at its moment, or at `at` if that is given.
@@ -430,15 +440,16 @@ pub(crate) fn show(
     at: Option<sim::Time>,
     language: Language,
 ) -> Result<Store, String> {
-    let mut store = Store::showing("https://playground.invalid/", opened, language, Theme::Light);
+    let mut store =
+        Store::from_opened("https://playground.invalid/", opened, language, Theme::Light);
     if let Some(at) = at {
         store.dispatch(Msg::Seek(at));
     }
-    settle(store)
+    finish_seek(store)
 }
 
 /// Lets a store reach its moment, and pauses it there. The error is the notice that the page would show.
-fn settle(mut store: Store) -> Result<Store, String> {
+fn finish_seek(mut store: Store) -> Result<Store, String> {
     // Distant moments are reached piece by piece.
     while store.is_seeking() {
         store.dispatch(Msg::Tick(0.0));

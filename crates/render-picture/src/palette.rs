@@ -132,7 +132,7 @@ const FOLLOWS: &str = "is-auto";
 
 /// A light picture with a style that makes it dark where the reader prefers that: each colour becomes
 /// the dark one of the same meaning.
-pub(crate) fn following_reader(picture: &str) -> String {
+pub(crate) fn adaptive_style(picture: &str) -> String {
     let rules = dark_rules(picture, FOLLOWS, |_, dark| dark.to_owned());
     let style = format!("<style>@media screen and (prefers-color-scheme:dark){{{rules}}}</style>");
     picture.replacen(LIGHT.name, FOLLOWS, 1).replacen("</desc>", &format!("</desc>{style}"), 1)

@@ -82,7 +82,7 @@ impl fmt::Display for Place {
 #[derive(Debug)]
 struct Part {
     name: String,
-    looks: Vec<(Time, String)>,
+    states: Vec<(Time, String)>,
 }
 
 /// The parts of a drawing over time.
@@ -103,26 +103,26 @@ impl Parts {
             let place = known.unwrap_or_else(|| {
                 // A part that was not there before has looked like nothing.
                 let looks = if is_first { Vec::new() } else { vec![(Time(0), String::new())] };
-                self.parts.insert(next, Part { name, looks });
+                self.parts.insert(next, Part { name, states: looks });
                 next
             });
-            self.parts[place].look(at, look);
+            self.parts[place].set_state(at, look);
             next = place + 1;
         }
         for part in self.parts.iter_mut().filter(|part| !names.contains(&part.name)) {
-            part.look(at, String::new());
+            part.set_state(at, String::new());
         }
     }
 
     /// The drawing. Each of `replaced` is the name of a part, and the markup that stands in its place.
-    pub(crate) fn develop(&self, pace: Pace, replaced: &[(&str, &str)]) -> String {
+    pub(crate) fn into_svg(&self, pace: Pace, replaced: &[(&str, &str)]) -> String {
         let mut drawing = String::new();
         for part in &self.parts {
             if let Some((_, markup)) = replaced.iter().find(|(name, _)| part.name == *name) {
                 drawing.push_str(markup);
                 continue;
             }
-            match &part.looks[..] {
+            match &part.states[..] {
                 [(_, look)] => drawing.push_str(look),
                 looks => drawing.push_str(&changing(looks, pace)),
             }
@@ -132,13 +132,13 @@ impl Parts {
 }
 
 impl Part {
-    fn look(&mut self, at: Time, look: String) {
+    fn set_state(&mut self, at: Time, look: String) {
         // Of several looks at the same moment the last one counts.
-        if self.looks.last().is_some_and(|(begin, _)| *begin == at) {
-            self.looks.pop();
+        if self.states.last().is_some_and(|(begin, _)| *begin == at) {
+            self.states.pop();
         }
-        if self.looks.last().is_none_or(|(_, last)| *last != look) {
-            self.looks.push((at, look));
+        if self.states.last().is_none_or(|(_, last)| *last != look) {
+            self.states.push((at, look));
         }
     }
 }
@@ -175,7 +175,7 @@ mod tests {
             parts.add(Time::ms(ms), drawing(look));
         }
         let pace = Pace::new(Time(0), Time::ms(3_000), 1.0);
-        let text = parts.develop(pace, &[]);
+        let text = parts.into_svg(pace, &[]);
         assert_eq!((text.matches("<x/>").count(), text.matches("<b/>").count()), (1, 1), "{text}");
         assert!(text.contains("values=\"visible;hidden;visible\" keyTimes=\"0;.2;.4\""), "{text}");
         assert!(text.contains("values=\"hidden;visible;hidden\" keyTimes=\"0;.2;.4\""), "{text}");

@@ -1,7 +1,7 @@
 //! The plot of a study, with its key.
 
 use crate::palette::Palette;
-use crate::pen::{Pen, escaped, lines};
+use crate::svg_writer::{SvgWriter, escaped, lines};
 use crate::{FONTS, Picture};
 use scenario::typography::{colon, comma, join};
 use view::choice::Theme;
@@ -18,8 +18,8 @@ const FONT: Font = Font::new(12.0).anchored(Anchor::Start);
 #[must_use]
 pub fn plot_file(report: &Report, theme: Theme, language: Language) -> String {
     let palette = Palette::of(theme);
-    let mut sheet = Sheet { pen: Pen::new(palette, language), width: WIDTH };
-    sheet.pen.down(8.0);
+    let mut sheet = PlotWriter { svg: SvgWriter::new(palette, language), width: WIDTH };
+    sheet.svg.down(8.0);
     sheet.paragraph(&report.answer, Font { size: 14.0, ..FONT.bold() }, Colour::Ink);
     sheet.paragraph(&report.counts, FONT, Colour::Ink);
     for violation in &report.violations {
@@ -32,7 +32,7 @@ pub fn plot_file(report: &Report, theme: Theme, language: Language) -> String {
     }
     sheet.paragraph(&report.footer, FONT, Colour::Muted);
 
-    let height = (sheet.pen.height() + 10.0).px();
+    let height = (sheet.svg.height() + 10.0).px();
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {height}\" width=\"{WIDTH}\" \
          height=\"{height}\" role=\"img\" lang=\"{}\" font-family=\"{FONTS}\"><title>{}</title><desc>{}</desc>\
@@ -41,17 +41,17 @@ pub fn plot_file(report: &Report, theme: Theme, language: Language) -> String {
         escaped(&report.answer),
         escaped(&plot_description(report, language)),
         palette.panel,
-        sheet.pen.into_text(),
+        sheet.svg.into_text(),
     )
 }
 
 /// A light `svg` element with only the plot and its key, for a page that has its own text.
 #[must_use]
 pub fn bare_plot(report: &Report, width: f64, attributes: &str, language: Language) -> String {
-    let mut sheet = Sheet { pen: Pen::new(Palette::of(Theme::Light), language), width };
+    let mut sheet = PlotWriter { svg: SvgWriter::new(Palette::of(Theme::Light), language), width };
     sheet.plot(report);
-    let view = format!("viewBox=\"0 0 {} {}\"", width.px(), sheet.pen.height().px());
-    format!("<svg {attributes} {view} font-family=\"{FONTS}\">{}</svg>", sheet.pen.into_text())
+    let view = format!("viewBox=\"0 0 {} {}\"", width.px(), sheet.svg.height().px());
+    format!("<svg {attributes} {view} font-family=\"{FONTS}\">{}</svg>", sheet.svg.into_text())
 }
 
 /// The plot in words.
@@ -72,27 +72,27 @@ fn key_lines(report: &Report, language: Language) -> Vec<String> {
     texts
 }
 
-struct Sheet {
-    pen: Pen,
+struct PlotWriter {
+    svg: SvgWriter,
     width: f64,
 }
 
-impl Sheet {
+impl PlotWriter {
     fn plot(&mut self, report: &Report) {
-        self.pen.down(6.0);
+        self.svg.down(6.0);
         self.paragraph(report.plot.title, FONT, Colour::Muted);
 
         let size = Size { width: self.width - 2.0 * Picture::MARGIN, height: PLOT_HEIGHT };
-        self.pen.open_panel("plot", Picture::MARGIN, size);
-        self.pen.shape(&PlotDrawing::new(&report.plot, size).shape());
-        self.pen.close_panel(size.height + 4.0);
+        self.svg.open_panel("plot", Picture::MARGIN, size);
+        self.svg.shape(&PlotDrawing::new(&report.plot, size).shape());
+        self.svg.close_panel(size.height + 4.0);
 
-        for (curve, text) in key_lines(report, self.pen.language()).iter().enumerate() {
-            let start = Point::new(Picture::MARGIN, self.pen.height() + 12.0);
-            self.pen.shape(&PlotDrawing::swatch(curve).at(start));
+        for (curve, text) in key_lines(report, self.svg.language()).iter().enumerate() {
+            let start = Point::new(Picture::MARGIN, self.svg.height() + 12.0);
+            self.svg.shape(&PlotDrawing::swatch(curve).at(start));
             self.indented(PlotDrawing::SWATCH_WIDTH + 8.0, text, FONT, Colour::Ink);
         }
-        self.pen.down(6.0);
+        self.svg.down(6.0);
     }
 
     fn paragraph(&mut self, text: &str, font: Font, colour: Colour) {
@@ -103,10 +103,10 @@ impl Sheet {
         // Bold text is as wide as regular text of the next size.
         let size = if font.is_bold { font.size + 1.0 } else { font.size };
         for line in lines(text, self.width - 2.0 * Picture::MARGIN - indent, size) {
-            self.pen.down(size + 4.0);
-            let at = Point::new(Picture::MARGIN + indent, self.pen.height());
-            self.pen.shape(&Shape::text(line, at, font, colour));
+            self.svg.down(size + 4.0);
+            let at = Point::new(Picture::MARGIN + indent, self.svg.height());
+            self.svg.shape(&Shape::text(line, at, font, colour));
         }
-        self.pen.down(4.0);
+        self.svg.down(4.0);
     }
 }

@@ -1,16 +1,16 @@
 //! The picture of an embedded puzzle: its goal, its board and its moves, as high as its player.
 
 use crate::palette::Palette;
-use crate::pen::{Pen, lines};
-use crate::responsive::{FOOTER, Layout, NARROW, Responsive, WIDE, centred, framed};
-use crate::{Picture, cluster, in_words, logs};
+use crate::responsive::{FOOTER, FigureOptions, Layout, NARROW, WIDE, centred, framed};
+use crate::svg_writer::{SvgWriter, lines};
+use crate::{Picture, cluster, description, logs};
 use view::RunView;
 use view::drawing::{Font, ScreenSpeed};
 use view::geometry::{Point, Rect, Round, Size};
 use view::panel::{Motion, Table};
 use view::puzzle::{FigureLayout, MoveButton, PuzzleView, Session};
 use view::store::Store;
-use view::tools::Pointed;
+use view::tools::Highlight;
 
 const MARGIN: f64 = Picture::MARGIN;
 const MOVE_ROW: f64 = FigureLayout::MOVE_ROW as f64;
@@ -27,13 +27,13 @@ const RING_SHARE: f64 = 7.0 / 15.0;
 
 /// Draws the position at which a puzzle opens.
 #[must_use]
-pub fn responsive_puzzle(session: &Session, options: Responsive) -> String {
+pub fn responsive_puzzle(session: &Session, options: FigureOptions) -> String {
     let store = session.store();
     let view = PuzzleView::of(session);
     let palette = Palette::of(options.theme);
 
     let layouts = [WIDE, NARROW].map(|width| layout(store, &view, palette, width));
-    let description = format!("{} {}", view.heading, in_words(store, &view.run));
+    let description = format!("{} {}", view.heading, description(store, &view.run));
     framed(store, &description, layouts, options)
 }
 
@@ -42,57 +42,57 @@ fn layout(store: &Store, view: &PuzzleView, palette: Palette, width: f64) -> Lay
     let measures = FigureLayout::of(view, is_narrow);
     let ring_height = f64::from(measures.ring_height);
     let moves_height = f64::from(measures.moves_height);
-    let mut pen = Pen::new(palette, view.run.language);
-    draw_texts(&mut pen, view, width);
+    let mut svg = SvgWriter::new(palette, view.run.language);
+    draw_texts(&mut svg, view, width);
 
     // The logs are drawn first, because the ring gets the height that is left. Long texts make the picture
     // taller than its player.
     let table = Table::of_picture(store, width - 2.0 * MARGIN);
     let run =
-        RunView::with_table(store, table.filled(store), ScreenSpeed::Paused, Pointed::default());
+        RunView::with_table(store, table.filled(store), ScreenSpeed::Paused, Highlight::default());
     let pinned = run.pinned.as_ref().map_or(&[][..], |pinned| &pinned.variables);
-    let mut log_pen = Pen::new(palette, run.language);
+    let mut log_pen = SvgWriter::new(palette, run.language);
     logs::draw(&mut log_pen, &run.logs_drawing(pinned), width);
     let logs_height = log_pen.height();
-    let room = f64::from(measures.height) - pen.height() - logs_height - FOOTER;
+    let room = f64::from(measures.height) - svg.height() - logs_height - FOOTER;
 
     let ring = if is_narrow {
         Size { width, height: ring_height.max(room - moves_height) }
     } else {
         Size { width: width * RING_SHARE, height: ring_height.max(room).max(moves_height) }
     };
-    let ring_top = pen.height();
-    cluster::draw_within(&mut pen, &run, &Motion::of(store), ring);
-    pen.raw(&format!(
+    let ring_top = svg.height();
+    cluster::draw_within(&mut svg, &run, &Motion::of(store), ring);
+    svg.raw(&format!(
         "<g transform=\"translate(0 {})\">{}</g>",
-        pen.height().px(),
+        svg.height().px(),
         log_pen.into_text()
     ));
-    pen.down(logs_height);
+    svg.down(logs_height);
 
     if is_narrow {
-        let corner = Point::new(MARGIN, pen.height());
-        draw_moves(&mut pen, view, corner, width - MARGIN);
-        pen.down(moves_height);
+        let corner = Point::new(MARGIN, svg.height());
+        draw_moves(&mut svg, view, corner, width - MARGIN);
+        svg.down(moves_height);
     } else {
         let corner =
             Point::new(ring.width, ring_top + (ring.height - moves_height - BELOW_MOVES).max(0.0));
-        draw_moves(&mut pen, view, corner, width - MARGIN);
+        draw_moves(&mut svg, view, corner, width - MARGIN);
     }
 
-    let place = format!("x=\"{}\" y=\"{}\"", (width - MARGIN).px(), (pen.height() + 28.0).px());
-    pen.element(
+    let place = format!("x=\"{}\" y=\"{}\"", (width - MARGIN).px(), (svg.height() + 28.0).px());
+    svg.element(
         "text",
         &format!("{place} text-anchor=\"end\" fill=\"{}\"", palette.muted),
         &view.score,
     );
-    let height = (pen.height() + FOOTER).round();
-    centred(pen, width, height)
+    let height = (svg.height() + FOOTER).round();
+    centred(svg, width, height)
 }
 
 /// Writes the title, the goal and the missing rule.
-fn draw_texts(pen: &mut Pen, view: &PuzzleView, width: f64) {
-    let palette = pen.palette();
+fn draw_texts(svg: &mut SvgWriter, view: &PuzzleView, width: f64) {
+    let palette = svg.palette();
     let without_rule = view.without_rule.as_deref().unwrap_or_default();
     let texts = [
         (view.chrome.header.title.as_str(), 13.0, 400, palette.muted),
@@ -100,50 +100,50 @@ fn draw_texts(pen: &mut Pen, view: &PuzzleView, width: f64) {
         (without_rule, 13.0, 400, palette.ink),
     ];
 
-    pen.down(8.0);
+    svg.down(8.0);
     for (text, size, weight, colour) in texts {
         // Bold letters are wider.
         let measured_size = if weight > 400 { size * 1.08 } else { size };
         for line in lines(text, width - 2.0 * MARGIN, measured_size) {
-            let y = (pen.height() + size).px();
+            let y = (svg.height() + size).px();
             let look = format!("font-size=\"{size}\" font-weight=\"{weight}\" fill=\"{colour}\"");
-            pen.element("text", &format!("x=\"{MARGIN}\" y=\"{y}\" {look}"), &line);
-            pen.down(size * 1.25);
+            svg.element("text", &format!("x=\"{MARGIN}\" y=\"{y}\" {look}"), &line);
+            svg.down(size * 1.25);
         }
-        pen.down(GAP);
+        svg.down(GAP);
     }
 }
 
 /// Draws each server's moves and then the level's own, from this corner to this right edge.
-fn draw_moves(pen: &mut Pen, view: &PuzzleView, corner: Point, right: f64) {
+fn draw_moves(svg: &mut SvgWriter, view: &PuzzleView, corner: Point, right: f64) {
     let x = corner.x + NAME_WIDTH;
     let mut row = Rect { x, y: corner.y, width: right - x, height: MOVE_ROW - GAP };
 
     for (server, moves) in &view.servers {
         let place = format!("x=\"{}\" y=\"{}\"", corner.x.px(), (row.y + 21.0).px());
-        let look = format!("font-size=\"14\" font-weight=\"700\" fill=\"{}\"", pen.palette().ink);
-        pen.element("text", &format!("{place} {look}"), &server.to_string());
+        let look = format!("font-size=\"14\" font-weight=\"700\" fill=\"{}\"", svg.palette().ink);
+        svg.element("text", &format!("{place} {look}"), &server.to_string());
         for buttons in moves.chunks(FigureLayout::MOVES_PER_ROW) {
-            draw_row(pen, buttons, row);
+            draw_row(svg, buttons, row);
             row.y += MOVE_ROW;
         }
     }
 
     for buttons in view.buttons.chunks(FigureLayout::BUTTONS_PER_ROW) {
-        draw_row(pen, buttons, row);
+        draw_row(svg, buttons, row);
         row.y += MOVE_ROW;
     }
 }
 
 /// Draws buttons that share a row. They are grey, because they work only once the player has loaded.
-fn draw_row(pen: &mut Pen, buttons: &[MoveButton], row: Rect) {
-    let palette = pen.palette();
+fn draw_row(svg: &mut SvgWriter, buttons: &[MoveButton], row: Rect) {
+    let palette = svg.palette();
     let step = (row.width + GAP) / buttons.len() as f64;
     let width = step - GAP;
 
     for (position, button) in buttons.iter().enumerate() {
         let x = row.x + step * position as f64;
-        pen.raw(&format!(
+        svg.raw(&format!(
             "<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"6\" fill=\"none\" stroke=\"{}\"/>",
             x.px(),
             row.y.px(),
@@ -153,12 +153,12 @@ fn draw_row(pen: &mut Pen, buttons: &[MoveButton], row: Rect) {
         ));
 
         let middle = Point::new(x + width / 2.0, row.y + row.height / 2.0);
-        draw_label(pen, &button.label, middle, width - GAP);
+        draw_label(svg, &button.label, middle, width - GAP);
     }
 }
 
 /// Writes a label around this point, in one line or in two.
-fn draw_label(pen: &mut Pen, label: &str, middle: Point, width: f64) {
+fn draw_label(svg: &mut SvgWriter, label: &str, middle: Point, width: f64) {
     let font = Font::new(12.0);
     let mut parts = vec![label.to_owned()];
     if font.width(label) > width {
@@ -173,8 +173,8 @@ fn draw_label(pen: &mut Pen, label: &str, middle: Point, width: f64) {
     let mut baseline = middle.y + 4.0 - LABEL_LINE * (parts.len() - 1) as f64 / 2.0;
     for part in parts {
         let place = format!("x=\"{}\" y=\"{}\"", middle.x.px(), baseline.px());
-        let look = format!("{place} text-anchor=\"middle\" fill=\"{}\"", pen.palette().muted);
-        pen.text_within(&look, &part, width, font);
+        let look = format!("{place} text-anchor=\"middle\" fill=\"{}\"", svg.palette().muted);
+        svg.text_within(&look, &part, width, font);
         baseline += LABEL_LINE;
     }
 }

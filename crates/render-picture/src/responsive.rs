@@ -3,21 +3,21 @@
 //! It has a wide and a narrow layout, of which a container query shows one. Its height is fixed, so that the player can
 //! take its place without moving the page. Where a policy forbids its style, it stays wide and light.
 
+use crate::animation::{AnimationError, AnimationRange, STILL};
 use crate::bare::adaptive_colours;
-use crate::moving::{NoMotion, Passage, STILL};
 use crate::palette::Palette;
-use crate::pen::{Pen, escaped, lines};
-use crate::{FONTS, Picture, in_words, paragraph};
+use crate::svg_writer::{SvgWriter, escaped, lines};
+use crate::{FONTS, Picture, description, paragraph};
 use std::rc::Rc;
 use view::RunView;
 use view::choice::{Panel, Tab, Theme};
 use view::drawing::{Font, ScreenSpeed};
 use view::geometry::Round;
 use view::panel::{Chrome, Header, LessonPanel, Motion, Table};
-use view::stage::Plan;
+use view::stage::StageSize;
 use view::stage::measures::figure;
 use view::store::Store;
-use view::tools::Pointed;
+use view::tools::Highlight;
 
 /// The class of the picture.
 pub const FIGURE_CLASS: &str = "raft-figure";
@@ -55,9 +55,9 @@ pub(crate) fn drawable(panels: &[Panel], has_stage: bool) -> Vec<Panel> {
 
 /// The options of a figure's picture.
 #[derive(Clone, Copy, Debug)]
-pub struct Responsive<'a> {
+pub struct FigureOptions<'a> {
     /// The stage, if it replaces the cluster.
-    pub stage: Option<Plan>,
+    pub stage: Option<StageSize>,
     /// The colours; `System` follows the page.
     pub theme: Theme,
     /// The URL to which the picture links.
@@ -65,21 +65,21 @@ pub struct Responsive<'a> {
     /// A fixed height, at which the screen cuts the drawing off like the player.
     pub height: Option<u32>,
     /// The run outside an embed, and the part of it that the picture plays.
-    pub animation: Option<(&'a Store, Passage)>,
+    pub animation: Option<(&'a Store, AnimationRange)>,
 }
 
 /// Draws the moment that an embedded store shows.
 ///
 /// # Errors
 /// The reason why the animation cannot be drawn.
-pub fn responsive(store: &Store, options: Responsive) -> Result<String, NoMotion> {
+pub fn responsive(store: &Store, options: FigureOptions) -> Result<String, AnimationError> {
     let chrome = Chrome::of(store);
     let table = Table::of_picture(store, WIDE);
-    let run = RunView::with_table(store, table, ScreenSpeed::Paused, Pointed::default());
+    let run = RunView::with_table(store, table, ScreenSpeed::Paused, Highlight::default());
 
     let wide = layout(store, &chrome, options, WIDE)?;
     let narrow = layout(store, &chrome, options, NARROW)?;
-    Ok(framed(store, &in_words(store, &run), [wide, narrow], options))
+    Ok(framed(store, &description(store, &run), [wide, narrow], options))
 }
 
 /// The SVG around a wide and a narrow layout, with the styles that choose between them.
@@ -87,9 +87,9 @@ pub(crate) fn framed(
     store: &Store,
     description: &str,
     layouts: [Layout; 2],
-    options: Responsive,
+    options: FigureOptions,
 ) -> String {
-    let Responsive { theme, href, height, animation, .. } = options;
+    let FigureOptions { theme, href, height, animation, .. } = options;
     let [wide, narrow] = layouts;
     let chrome = Chrome::of(store);
     let palette = Palette::of(theme);
@@ -184,8 +184,13 @@ struct Body {
     header: Rc<Header>,
 }
 
-fn body(store: &Store, chrome: &Chrome, options: Responsive, width: f64) -> Result<Body, NoMotion> {
-    let Responsive { stage, theme, animation, .. } = options;
+fn body(
+    store: &Store,
+    chrome: &Chrome,
+    options: FigureOptions,
+    width: f64,
+) -> Result<Body, AnimationError> {
+    let FigureOptions { stage, theme, animation, .. } = options;
     let panels = chrome.embed.as_ref().map_or(&[][..], |it| &it.panels);
     let picture = Picture { panels: drawable(panels, stage.is_some()), theme, width };
     if let Some((run, passage)) = animation {
@@ -199,22 +204,22 @@ fn body(store: &Store, chrome: &Chrome, options: Responsive, width: f64) -> Resu
         });
     }
 
-    let (mut pen, header, run) = picture.body(store, stage);
-    let palette = pen.palette();
+    let (mut svg, header, run) = picture.body(store, stage);
+    let palette = svg.palette();
     if let Some(violation) = &run.why.violation {
         let text = format!("✗ {}: {}", violation.title, violation.text);
-        paragraph(&mut pen, &text, palette.danger, width);
+        paragraph(&mut svg, &text, palette.danger, width);
     }
     let has_note = panels.contains(&Panel::Tab(Tab::Lesson));
     if has_note
         && let Some(lesson) = LessonPanel::of(store)
         && !lesson.note.is_empty()
     {
-        paragraph(&mut pen, &lesson.note, palette.accent, width);
+        paragraph(&mut svg, &lesson.note, palette.accent, width);
     }
 
     let when = Motion::of(store).clock;
-    Ok(Body { height: pen.height(), drawing: pen.into_text(), when, header })
+    Ok(Body { height: svg.height(), drawing: svg.into_text(), when, header })
 }
 
 /// The picture for one width.
@@ -229,24 +234,24 @@ pub(crate) struct Layout {
 fn layout(
     store: &Store,
     chrome: &Chrome,
-    options: Responsive,
+    options: FigureOptions,
     width: f64,
-) -> Result<Layout, NoMotion> {
+) -> Result<Layout, AnimationError> {
     let body = body(store, chrome, options, width)?;
     let palette = Palette::of(options.theme);
     let has_stage = options.stage.is_some();
-    let mut pen = Pen::new(palette, chrome.language);
+    let mut svg = SvgWriter::new(palette, chrome.language);
     if store.attempt().is_some() {
         let spare = if has_stage { TASK_MARGIN } else { FOOTER };
-        return Ok(task_layout(pen, &body, width, spare));
+        return Ok(task_layout(svg, &body, width, spare));
     }
 
     let title = lines(title(chrome), width - 2.0 * Picture::MARGIN, 15.0);
     for line in &title {
-        let y = (pen.height() + 25.0).px();
+        let y = (svg.height() + 25.0).px();
         let look = format!("font-size=\"14\" font-weight=\"700\" fill=\"{}\"", palette.ink);
-        pen.element("text", &format!("x=\"14\" y=\"{y}\" {look}"), line);
-        pen.down(TITLE_LINE);
+        svg.element("text", &format!("x=\"14\" y=\"{y}\" {look}"), line);
+        svg.down(TITLE_LINE);
     }
 
     let mut spare = spare_height(store, chrome, has_stage, width == NARROW);
@@ -254,7 +259,7 @@ fn layout(
         // An animation already has room for its longest caption.
         spare -= CAPTION_LINE;
     }
-    let mut top = pen.height() - TITLE_LINE;
+    let mut top = svg.height() - TITLE_LINE;
     let height = (top + body.height + spare + FOOTER).ceil();
 
     // The Play button and the time stand where the player will have its controls.
@@ -266,9 +271,9 @@ fn layout(
         top += if width == NARROW { NARROW_CONTROLS } else { WIDE_CONTROLS };
     }
 
-    pen.raw(&format!("<g transform=\"translate(0 {})\">{}</g>", top.px(), body.drawing));
-    draw_settings_and_time(&mut pen, &body, row_top, width);
-    Ok(Layout { button_top, ..centred(pen, width, height) })
+    svg.raw(&format!("<g transform=\"translate(0 {})\">{}</g>", top.px(), body.drawing));
+    draw_settings_and_time(&mut svg, &body, row_top, width);
+    Ok(Layout { button_top, ..centred(svg, width, height) })
 }
 
 /// True if the player has its controls above the first panel, whose height changes with each event.
@@ -277,17 +282,17 @@ fn has_controls_first(chrome: &Chrome) -> bool {
     embed.has_controls && embed.panels.first() == Some(&Panel::Tab(Tab::Why))
 }
 
-fn draw_settings_and_time(pen: &mut Pen, body: &Body, row_top: f64, width: f64) {
+fn draw_settings_and_time(svg: &mut SvgWriter, body: &Body, row_top: f64, width: f64) {
     let settings = match &lines(&body.header.raft, width - FOOTER_RESERVE, 12.0)[..] {
         [first, _, ..] => format!("{first} …"),
         _ => body.header.raft.clone(),
     };
 
-    let palette = pen.palette();
+    let palette = svg.palette();
     let fill = if body.header.is_standard { palette.muted } else { palette.warning };
     let x = (width - Picture::MARGIN).px();
     let y = (row_top + 28.0).px();
-    pen.element(
+    svg.element(
         "text",
         &format!("x=\"{x}\" y=\"{y}\" text-anchor=\"end\" fill=\"{fill}\""),
         &format!("{settings} · {}", body.when),
@@ -295,22 +300,22 @@ fn draw_settings_and_time(pen: &mut Pen, body: &Body, row_top: f64, width: f64) 
 }
 
 /// The layout above the buttons of a task. It has neither title nor time, only a warning about modified Raft.
-fn task_layout(mut pen: Pen, body: &Body, width: f64, spare: f64) -> Layout {
+fn task_layout(mut svg: SvgWriter, body: &Body, width: f64, spare: f64) -> Layout {
     let top = TASK_MARGIN - Picture::TITLE;
-    pen.raw(&format!("<g transform=\"translate(0 {})\">{}</g>", top.px(), body.drawing));
+    svg.raw(&format!("<g transform=\"translate(0 {})\">{}</g>", top.px(), body.drawing));
 
     if !body.header.is_standard {
         let right = (width - Picture::MARGIN).px();
         let look = format!(
             "x=\"{right}\" y=\"16\" text-anchor=\"end\" fill=\"{}\"",
-            pen.palette().warning
+            svg.palette().warning
         );
-        pen.text_within(&look, &body.header.raft, width - 2.0 * Picture::MARGIN, Font::new(12.0));
+        svg.text_within(&look, &body.header.raft, width - 2.0 * Picture::MARGIN, Font::new(12.0));
     }
-    centred(pen, width, (top + body.height + spare).ceil())
+    centred(svg, width, (top + body.height + spare).ceil())
 }
 
-pub(crate) fn centred(pen: Pen, width: f64, height: f64) -> Layout {
+pub(crate) fn centred(pen: SvgWriter, width: f64, height: f64) -> Layout {
     let view = format!(
         "viewBox=\"0 0 {width} {height}\" height=\"{height}\" preserveAspectRatio=\"xMidYMin\""
     );

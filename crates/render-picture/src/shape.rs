@@ -1,13 +1,13 @@
 //! Translates the shapes of a panel to SVG. `web/src/panel/shape.rs` does the same for the page.
 
 use crate::palette::Palette;
-use crate::pen::{Pen, escaped};
+use crate::svg_writer::{SvgWriter, escaped};
 use view::drawing::{Colour, Form, Shape};
 use view::geometry::{Point, Round, Size, translate};
 
 pub(crate) const CODE_FONTS: &str = "ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace";
 
-impl Pen {
+impl SvgWriter {
     /// Draws a shape.
     pub(crate) fn shape(&mut self, shape: &Shape) {
         self.raw(&svg(shape, self.palette()));

@@ -1,7 +1,7 @@
 //! The space-time diagram: a band for each server, a line for each message.
 
 use crate::Picture;
-use crate::pen::Pen;
+use crate::svg_writer::SvgWriter;
 use sim::Time;
 use view::RunView;
 use view::drawing::TimelineDrawing;
@@ -12,7 +12,7 @@ const BAND: f64 = 14.0;
 /// The height that a few bands share, so that the messages between them can be told apart.
 const MIN_HEIGHT: f64 = 70.0;
 
-pub(crate) fn draw(pen: &mut Pen, run: &RunView, now: Time, width: f64) {
+pub(crate) fn draw(svg: &mut SvgWriter, run: &RunView, now: Time, width: f64) {
     let timeline = &run.timeline;
     let bands = timeline.bands.len() + timeline.compared.as_ref().map_or(0, |run| run.bands.len());
     let size = Size {
@@ -27,10 +27,10 @@ pub(crate) fn draw(pen: &mut Pen, run: &RunView, now: Time, width: f64) {
     shapes.extend(console.into_iter().map(|(_, dot)| dot));
     shapes.push(steps);
 
-    pen.down(4.0);
-    pen.open_panel("timeline", Picture::MARGIN, size);
+    svg.down(4.0);
+    svg.open_panel("timeline", Picture::MARGIN, size);
     for shape in &shapes {
-        pen.shape(shape);
+        svg.shape(shape);
     }
-    pen.close_panel(size.height + 4.0);
+    svg.close_panel(size.height + 4.0);
 }

@@ -5,7 +5,7 @@ use crate::state::{Effect, ExerciseState, Phase};
 use sim_js::normalized;
 use sim_js::tokens::tokens;
 
-/// The cell position in `Msg::Type` that stands for the whole file.
+/// The cell position in `Msg::TypeRequest` that stands for the whole file.
 pub const WHOLE_FILE: usize = usize::MAX;
 /// The number of bytes from which one deletion or paste counts as replacing the code.
 const LARGE_EDIT: usize = 200;

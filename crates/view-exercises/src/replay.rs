@@ -45,9 +45,9 @@ impl Replay {
         let server = UserServer::load(code).ok()?;
 
         let (stop_time, stop_record) = stop;
-        let play = Playback::new(with_server(&run.script, server));
+        let playback = Playback::new(with_server(&run.script, server));
         let mut replay = Self {
-            play,
+            play: playback,
             code: code.to_owned(),
             end: run.end,
             server: Some(server),

@@ -13,7 +13,7 @@ use crate::trial::{printed, proven_lines};
 use scenario::link::LinkError;
 use scenario::{OpenError, OpenedRun, Run, link};
 use sim::Time;
-use view::stage::Plan;
+use view::stage::StageSize;
 
 /// The part of a found run that plays before its failure.
 const BEFORE_FAILURE: Time = Time::ms(150);
@@ -95,7 +95,7 @@ impl ExerciseState {
 
         let end = Time::ms(u64::from(lesson_fields.note)).max(link.moment.time);
         let is_for_lab =
-            !shown.is_empty() || usize::from(link.script.settings.servers) > Plan::MAX_COLUMNS;
+            !shown.is_empty() || usize::from(link.script.settings.servers) > StageSize::MAX_COLUMNS;
         let work = if is_for_lab { Work::PlayAll } else { Work::Play };
         self.start(Phase::Running, [work(printed(link.script.clone(), end))], out);
         self.link = Some((link, is_for_lab));

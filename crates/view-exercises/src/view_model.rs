@@ -11,8 +11,8 @@ use crate::texts::row;
 use raft::{NodeId, Term};
 use scenario::{Language, Line, key, text};
 use sim::{MessageId, MessageKind};
-use view::panel::Moving;
-use view::stage::{Flight, Kind, Plan, Ring, Scene};
+use view::panel::MovingMessage;
+use view::stage::{ButtonKind, Flight, RingKind, Scene, StageSize};
 use view::words::parts;
 
 /// An exercise at one moment.
@@ -147,18 +147,18 @@ fn add_stage_button(
     buttons: &mut Vec<(String, Msg)>,
 ) -> Option<Msg> {
     if state.phase == Phase::Editing {
-        scene.offer(text!(scene.language, "exercise.run").to_owned(), Kind::Repair);
+        scene.offer(text!(scene.language, "exercise.run").to_owned(), ButtonKind::Repair);
         return Some(Msg::Run);
     }
 
     // The label has no room beside a leader in a middle column.
     let column = scene.stage.leader()?.place();
-    if column != 0 && column != scene.stage.plan.columns - 1 {
+    if column != 0 && column != scene.stage.size.columns - 1 {
         return None;
     }
 
     let (label, msg) = buttons.pop_if(|(_, msg)| *msg == Msg::Search)?;
-    scene.offer(label, Kind::Fault);
+    scene.offer(label, ButtonKind::Fault);
     Some(msg)
 }
 
@@ -170,7 +170,8 @@ fn scene(state: &ExerciseState, language: Language) -> Option<Scene> {
         matches!(&state.phase, Phase::Showing(report) if !report.lengths.is_empty());
     let has_indexes = !is_first_exercise || is_shrunk_run;
     let rows = if has_indexes { 4 } else { 3 };
-    let mut scene = Scene::of(&replay.play, Plan { has_indexes, rows, ..Plan::small(0) }, language);
+    let mut scene =
+        Scene::of(&replay.play, StageSize { has_indexes, rows, ..StageSize::small(0) }, language);
 
     if replay.is_at_stop()
         && let Some(report) = state.report()
@@ -190,7 +191,7 @@ fn mark_blamed_server(scene: &mut Scene, blame: &Blame) {
     let mut servers = scene.stage.servers.iter_mut();
     let Some(server) = servers.find(|server| server.id.number() == blame.server) else { return };
 
-    server.ring = Some(Ring::Wrong);
+    server.ring = Some(RingKind::Wrong);
     if blame.key == "forgot" {
         server.notes = vec![text!(scene.language, "exercise.crashed-between").to_owned()];
     }
@@ -204,7 +205,7 @@ fn vote_reply(position: usize, report: &Report, scene: &Scene) -> Option<Flight>
 
     // Granted votes are staggered along their paths, so that their labels do not overlap.
     let progress = if is_granted { 0.45 + 0.2 * position as f32 } else { 0.7 };
-    let moving = Moving { id, kind, term: Term(term), progress, will_be_lost: false };
+    let moving = MovingMessage { id, kind, term: Term(term), progress, will_be_lost: false };
     let flight = scene.stage.flight(&moving)?;
 
     let is_wrong = report.outcome != Outcome::Passed && position + 1 == report.answers.len();

@@ -3,7 +3,7 @@
 
 use scenario::Language;
 use std::collections::BTreeSet;
-use view::choice::{MenuOf, Theme};
+use view::choice::{MenuTarget, Theme};
 
 use view::store::Store;
 use view_exercises::{
@@ -102,10 +102,10 @@ impl Page {
             .requests
             .drain(..)
             .find_map(|it| if let Effect::OpenLab(run) = it { Some(run) } else { None });
-        let (play, foreign) = *lab.unwrap();
+        let (playback, foreign) = *lab.unwrap();
         Store::showing_user_code(
             "https://a.example/",
-            play,
+            playback,
             foreign,
             Language::ENGLISH,
             Theme::Light,
@@ -258,7 +258,7 @@ fn the_lab_shows_the_same_run_links_to_it_and_offers_no_action_that_the_code_lac
     // The quote marks a sentence that is shown: the page also holds the language with all its texts.
     assert!(!format!("{:?}", view::Page::of_one_run(&lab)).contains("\"Nothing changed"));
     assert_eq!(lab.scenario().program, EXERCISES[1].template);
-    lab.dispatch(view::msg::Msg::Menu(MenuOf::Server(raft::NodeId::new(1).unwrap())));
+    lab.dispatch(view::msg::Msg::OpenMenu(MenuTarget::Server(raft::NodeId::new(1).unwrap())));
     let menu = format!("{:?}", view::Page::of_one_run(&lab).run.card.menu);
     assert!(
         menu.contains("Crash") && !menu.contains("Remove") && !menu.contains("Compact"),

@@ -19,7 +19,7 @@ const ROUNDS: usize = 200;
 /// A run of so many records, with a crash or a restart and a request now and then.
 fn played(records: u64) -> Store {
     let mut store = Store::open("https://example.org/", "", Language::ENGLISH, Theme::System);
-    store.dispatch(Msg::Speed(40));
+    store.dispatch(Msg::SetSpeed(40));
 
     // Each action encodes all earlier ones for the link, so a longer run gets longer pauses, not more actions.
     let ticks_per_step = 8 * records.div_ceil(30_000);
@@ -36,8 +36,8 @@ fn played(records: u64) -> Store {
             0 => ServerAction::Crash(server).into(),
             _ => ServerAction::Restart(server).into(),
         }));
-        store.dispatch(Msg::Type(format!("put x {step}")));
-        store.dispatch(Msg::Send);
+        store.dispatch(Msg::TypeRequest(format!("put x {step}")));
+        store.dispatch(Msg::SendRequest);
         step += 1;
     }
     store
@@ -81,16 +81,16 @@ fn main() {
     );
     for records in [1_000, 30_000, 1_000_000] {
         let mut store = played(records);
-        store.dispatch(Msg::Speed(20));
+        store.dispatch(Msg::SetSpeed(20));
         let playing = median(&mut store, |_| Msg::Tick(16.0));
         assert!(store.is_moving(), "the run plays on from its end");
 
         store.dispatch(Msg::Seek(Time::ms(500)));
-        let rewound = median(&mut store, |_| Msg::Dismiss);
+        let rewound = median(&mut store, |_| Msg::DismissNotice);
         let pans = median(&mut store, |round| Msg::Pan(0.1 * turn(round)));
         let zooms = median(&mut store, |round| Msg::Zoom(1.5_f64.powf(turn(round))));
         store.dispatch(Msg::Fit);
-        let whole = median(&mut store, |_| Msg::Dismiss);
+        let whole = median(&mut store, |_| Msg::DismissNotice);
         let (listing, slowest) = algorithm(&mut store);
         println!(
             "{records:>9} {playing:>9.0} {rewound:>9.0} {pans:>9.0} {zooms:>9.0} {whole:>9.0} {listing:>9.0} {slowest:>9.0}"

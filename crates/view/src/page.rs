@@ -80,13 +80,13 @@ impl Page {
         let is_embedded = chrome.embed.is_some();
 
         // The sentence could answer an open question.
-        let is_asking = lesson.is_some() && store.play.open_question().is_some();
-        let has_headline = store.play.log().is_none() && (!is_asking || is_embedded);
+        let is_asking = lesson.is_some() && store.playback.open_question().is_some();
+        let has_headline = store.playback.log().is_none() && (!is_asking || is_embedded);
         let headline = if has_headline { Some(Rc::new(Headline::of(store))) } else { None };
         let run = RunView::of_page(store, &mut tools, headline.as_deref());
 
         let mut pending = None;
-        if store.play.is_manual() {
+        if store.playback.is_manual() {
             let has_preview = run.why.algorithm.as_ref().is_some_and(|it| it.is_preview);
             pending = Some(Rc::new(Pending::of(store, has_preview)));
         }

@@ -58,10 +58,10 @@ pub fn page(page: &str, contents: &[(String, String)], run: &str, home: &str) ->
         page = page.replace(&format!("\"{file}\""), &format!("\"{address}\""));
     }
     if !home.is_empty() {
-        page = with(page, ELSEWHERE, &format!("{home}#{run}"));
+        page = with_attribute(page, ELSEWHERE, &format!("{home}#{run}"));
     }
     // A page that is saved again may have a log, which is no part of this run.
-    let page = with_log(with(with(page, RUN, run), HOME, home), "", "");
+    let page = with_log(with_attribute(with_attribute(page, RUN, run), HOME, home), "", "");
     if page.contains(WAITS) || !page.contains(ELSEWHERE) {
         page
     } else {
@@ -79,7 +79,7 @@ pub fn with_licenses(page: &str, texts: &str) -> String {
 /// The same with the log of another cluster, which it shows at once.
 #[must_use]
 pub fn with_log(page: String, name: &str, log: &str) -> String {
-    with(with(page, LOG_NAME, name), LOG, log)
+    with_attribute(with_attribute(page, LOG_NAME, name), LOG, log)
 }
 
 /// The file holds everything, so nothing is loaded ahead.
@@ -105,7 +105,7 @@ fn value(page: &str, attribute: &str) -> String {
 }
 
 /// The page with this value in an attribute that it has.
-fn with(page: String, attribute: &str, value: &str) -> String {
+fn with_attribute(page: String, attribute: &str, value: &str) -> String {
     let Some((before, after)) = page.split_once(attribute) else { return page };
     let after = after.split_once('"').map_or(after, |(_, after)| after);
     let value = value.replace('&', "&amp;").replace('"', "&quot;").replace('\r', "&#13;");

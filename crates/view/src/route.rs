@@ -1,7 +1,7 @@
 //! The screen that an address asks for.
 
 use crate::site::PUZZLES;
-use crate::state::embed::Embed;
+use crate::state::embed::EmbedOptions;
 use crate::{start, state::user_code};
 use scenario::{is_task, open_built_in, puzzle_in};
 
@@ -36,7 +36,7 @@ pub struct Location<'a> {
 impl Location<'_> {
     /// True if the page is no part of another.
     fn is_alone(self) -> bool {
-        !self.is_framed && Embed::of(self.query).is_none()
+        !self.is_framed && EmbedOptions::of(self.query).is_none()
     }
 }
 

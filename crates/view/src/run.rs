@@ -14,7 +14,7 @@ use crate::panel::timeline::TimelinePanel;
 use crate::panel::why::WhyPanel;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
-use crate::tools::algorithm::view::Pointed;
+use crate::tools::algorithm::view::Highlight;
 use crate::tools::views::{Viewers, Views};
 use scenario::Language;
 use std::rc::Rc;
@@ -52,7 +52,7 @@ pub struct RunView {
 struct Placement<'a> {
     table: Table,
     lanes: LanesDrawing,
-    pointed: Pointed,
+    highlight: Highlight,
     controls: LogControls,
     headline: Option<&'a Headline>,
     /// True in the lab, and false in an embed, a puzzle or a picture.
@@ -61,11 +61,11 @@ struct Placement<'a> {
 
 impl Placement<'_> {
     /// A run that is only looked at.
-    fn new(table: Table, lanes: LanesDrawing, pointed: Pointed) -> Self {
+    fn new(table: Table, lanes: LanesDrawing, highlight: Highlight) -> Self {
         Self {
             table,
             lanes,
-            pointed,
+            highlight,
             controls: LogControls::default(),
             headline: None,
             is_in_lab: false,
@@ -78,10 +78,14 @@ impl RunView {
     pub(crate) fn of_page(store: &Store, tools: &mut Views, headline: Option<&Headline>) -> Self {
         let table = Table::of(store);
         let lanes = tools.lanes(store, &table);
-        let pointed = tools.algorithm.as_ref().map(|it| it.pointed.clone()).unwrap_or_default();
+        let highlight = tools.algorithm.as_ref().map(|it| it.highlight.clone()).unwrap_or_default();
         let controls = LogControls::of(store);
         let is_in_lab = store.embedded.is_none();
-        Self::new(store, tools, Placement { table, lanes, pointed, controls, headline, is_in_lab })
+        Self::new(
+            store,
+            tools,
+            Placement { table, lanes, highlight, controls, headline, is_in_lab },
+        )
     }
 
     /// The second run of a comparison.
@@ -91,29 +95,34 @@ impl RunView {
         let mut tools = viewers.views(store);
         let table = Table::of(store);
         let lanes = tools.lanes(store, &table);
-        Self::new(store, &mut tools, Placement::new(table, lanes, Pointed::default()))
+        Self::new(store, &mut tools, Placement::new(table, lanes, Highlight::default()))
     }
 
     /// The run without any tool, for a puzzle or a picture.
     #[must_use]
-    pub fn with_table(store: &Store, table: Table, speed: ScreenSpeed, pointed: Pointed) -> Self {
+    pub fn with_table(
+        store: &Store,
+        table: Table,
+        speed: ScreenSpeed,
+        highlight: Highlight,
+    ) -> Self {
         let lanes = LanesDrawing::of(store, &table, speed);
-        Self::new(store, &mut Views::default(), Placement::new(table, lanes, pointed))
+        Self::new(store, &mut Views::default(), Placement::new(table, lanes, highlight))
     }
 
     fn new(store: &Store, tools: &mut Views, placement: Placement<'_>) -> Self {
-        let Placement { table, lanes, pointed, controls, headline, is_in_lab } = placement;
-        let shown = store.play.observed();
+        let Placement { table, lanes, highlight, controls, headline, is_in_lab } = placement;
+        let shown = store.playback.observed();
         let why = WhyPanel::of(store, tools);
         let timeline = TimelinePanel::of(store, &shown, is_in_lab);
 
         Self {
             language: store.language,
             is_log: shown.world.is_none(),
-            pair: Names::of(&store.play, store.language).map(Rc::new),
+            pair: Names::of(&store.playback, store.language).map(Rc::new),
             cluster: Rc::new(ClusterPanel::of(store, &shown)),
-            roles: Rc::new(RolesPanel::of(store, &shown, pointed.arrow)),
-            logs: Rc::new(LogsPanel::of(store, &shown, table, pointed.cells, controls)),
+            roles: Rc::new(RolesPanel::of(store, &shown, highlight.arrow)),
+            logs: Rc::new(LogsPanel::of(store, &shown, table, highlight.cells, controls)),
             lanes: Rc::new(lanes),
             pinned: Pinned::of(store).map(Rc::new),
             timeline: Rc::new(timeline),

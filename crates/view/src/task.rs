@@ -7,10 +7,10 @@ use crate::panel::table::Table;
 use crate::run::RunView;
 use crate::stage::Scene;
 use crate::stage::narration::captioned;
-use crate::state::embed::Embed;
+use crate::state::embed::EmbedOptions;
 use crate::state::msg::Msg;
 use crate::state::store::{Store, Toolbox};
-use crate::tools::algorithm::view::Pointed;
+use crate::tools::algorithm::view::Highlight;
 use scenario::{Language, ViewOption};
 
 /// A task that plays in a store of its own, so that no other run can change.
@@ -23,7 +23,7 @@ impl TaskPlayer {
     /// Opens a scenario's text or a fragment.
     #[must_use]
     pub fn open(run: &str, language: Language) -> Self {
-        let options = (Embed::default(), Vec::new());
+        let options = (EmbedOptions::default(), Vec::new());
         Self { store: Store::embedded_with("", run, options, language, Toolbox::default()) }
     }
 
@@ -63,14 +63,14 @@ impl TaskPlayer {
     /// The picture and its caption; none if the stage has no room for the cluster.
     #[must_use]
     pub fn stage(&self) -> Option<(Scene, String)> {
-        Some(captioned(&self.store, self.store.staging.plan?))
+        Some(captioned(&self.store, self.store.stage.size?))
     }
 
     /// The panels, for a cluster that is too large for the stage.
     #[must_use]
     pub fn run(&self) -> RunView {
         let table = Table::of(&self.store);
-        RunView::with_table(&self.store, table, ScreenSpeed::Paused, Pointed::default())
+        RunView::with_table(&self.store, table, ScreenSpeed::Paused, Highlight::default())
     }
 
     /// The fragment that opens the run in the lab, after the clicks so far.

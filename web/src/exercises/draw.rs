@@ -5,7 +5,7 @@ use crate::ports;
 use crate::scene::scene;
 use scenario::text;
 use scenario::typography::needs_space;
-use view::stage::Press;
+use view::stage::StageClick;
 use view::words::Language;
 use view_exercises::{Choice, Dots, Evidence, Exercise, ExerciseState, Msg, ViewModel};
 use web_sys::HtmlInputElement;
@@ -45,8 +45,10 @@ pub(super) fn exercise(
     let [head, happened, matters] = &sheet.sentence;
     let action = sheet.button.clone();
     let console = view_exercises::console(state);
-    let press = notify
-        .filter_reform(move |press| if press == Press::Button { action.clone() } else { None });
+    let click =
+        notify.filter_reform(
+            move |click| if click == StageClick::Button { action.clone() } else { None },
+        );
     let button = |(place, (text, msg)): (usize, &(String, Msg))| {
         let look = if place == 0 && *msg != Msg::Stop { "primary" } else { "plain" };
         let class = classes!(look, (*msg == Msg::Search).then_some("is-breaking"));
@@ -68,7 +70,7 @@ pub(super) fn exercise(
                     <p class="own-notice" role="alert">{ &sheet.notice }</p>
                 }
                 if let Some(view) = &sheet.scene {
-                    { scene(view, &Callback::from(move |it| { press.emit(it); })) }
+                    { scene(view, &Callback::from(move |it| { click.emit(it); })) }
                 }
                 if let Some(all) = sheet.dots { { dots(all, language, notify) } }
             </div>

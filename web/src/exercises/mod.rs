@@ -30,15 +30,16 @@ pub(crate) fn open(element: &Element, replace: Callback<OpenScreen>) -> Box<dyn 
 }
 
 /// The state in which the lab shows a run of the user's code.
-fn store_for_lab(play: Playback, code: UserCode) -> Box<Store> {
+fn store_for_lab(playback: Playback, code: UserCode) -> Box<Store> {
     let (_, fragment) = ports::address();
     let address = ports::share_address();
     let kept = ports::saved_visit().filter(|visit| visit.fragment == fragment);
-    let play = kept.and_then(|visit| play.with_branches_of(&visit)).unwrap_or(play);
+    let playback = kept.and_then(|visit| playback.with_branches_of(&visit)).unwrap_or(playback);
     let language = downloads::language();
     let theme = ports::theme();
-    let store = Store::user_code_with(&address, (play, code), language, theme, Toolbox::default());
-    let mut store = Box::new(store.with_learned(ports::learned()));
+    let store =
+        Store::user_code_with(&address, (playback, code), language, theme, Toolbox::default());
+    let mut store = Box::new(store.with_course_progress(ports::course_progress()));
     // Back returns to the code, unless the address has asked for the lab itself.
     let words: Vec<String> =
         scenario::unescaped(&fragment).split(';').skip(1).map(str::to_owned).collect();

@@ -128,7 +128,7 @@ impl Component for ExerciseScreen {
             ExerciseMsg::Preferences(language, theme) => {
                 self.language = language;
                 self.theme = theme;
-                ports::remember(language, theme);
+                ports::save_preferences(language, theme);
                 ports::apply_preferences(language, theme);
             }
             ExerciseMsg::Copied => {

@@ -33,12 +33,12 @@ fn key(exercise: &Exercise, part: &str) -> String {
 }
 
 pub(super) fn load(exercise: &Exercise) -> SavedExercise {
-    SavedExercise { code: ports::recall(&key(exercise, "code")), is_done: is_done(exercise) }
+    SavedExercise { code: ports::load(&key(exercise, "code")), is_done: is_done(exercise) }
 }
 
 /// True if a search once found nothing in this exercise.
 pub(super) fn is_done(exercise: &Exercise) -> bool {
-    ports::recall(&key(exercise, "done")).is_some()
+    ports::load(&key(exercise, "done")).is_some()
 }
 
 /// The stored values as this tab last read or wrote them. Any other value comes from another tab.
@@ -50,7 +50,7 @@ pub(super) struct Stored {
 
 impl Stored {
     fn read(exercise: &Exercise) -> Self {
-        let [code, earlier] = ["code", "earlier"].map(|part| ports::recall(&key(exercise, part)));
+        let [code, earlier] = ["code", "earlier"].map(|part| ports::load(&key(exercise, part)));
         Self { code, earlier }
     }
 

@@ -60,7 +60,7 @@ impl App {
         let playground = &ctx.props().playground;
         if core::mem::take(&mut self.deferred.reveals_row) {
             ports::reveal_open_row(playground);
-            ports::reveal_lit_line(playground);
+            ports::reveal_highlighted_line(playground);
         }
         if !self.store.is_moving() {
             ports::reveal_selected_message(playground);
@@ -114,7 +114,7 @@ impl App {
     pub(super) fn save_work(&mut self, is_undo: bool) {
         self.stored.save_run(&self.store, is_undo);
         if !ports::is_saved(ports::Work::Lessons) {
-            self.stored.save_learned(&mut self.store);
+            self.stored.save_course_progress(&mut self.store);
         }
         if let Some(msg) = self.stored.unsaved_change() {
             self.dispatch.emit(msg);

@@ -9,7 +9,7 @@ use crate::{ports, site};
 use scenario::text;
 use std::rc::Rc;
 use view::Section;
-use view::choice::{Opening, Tab, Theme, Tool};
+use view::choice::{DialogKind, Tab, Theme, Tool};
 use view::keys::ZOOM;
 use view::msg::Msg;
 use view::panel::{BranchView, Dialog, Header};
@@ -56,7 +56,7 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
     }
     let oncancel = dispatch.reform(|event: Event| {
         event.prevent_default();
-        Msg::Close
+        Msg::CloseDialog
     });
     let onclick = {
         let element = element.clone();
@@ -64,7 +64,7 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
         move |event: MouseEvent| {
             // The backdrop is the element itself; all that is inside covers it.
             if event.target_dyn_into() == element.cast::<web_sys::Element>() {
-                dispatch.emit(Msg::Close);
+                dispatch.emit(Msg::CloseDialog);
             }
         }
     };
@@ -89,7 +89,7 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
                     <header>
                         <h2 key={heading(open, language)}>{ heading(open, language) }</h2>
                         if matches!(open, Dialog::Share(_)) { { site::manual_link("playground.html#share-a-run", language) } }
-                        { sign_button("plain icon", text!(language, "close"), "×", Msg::Close, dispatch) }
+                        { sign_button("plain icon", text!(language, "close"), "×", Msg::CloseDialog, dispatch) }
                     </header>
                     { inside(open, props, language) }
                 </div>
@@ -133,11 +133,11 @@ fn menu(props: &Props) -> Html {
     let item = |label: &'static str, lang: Option<&'static str>, msg: Msg| {
         let dispatch = dispatch.clone();
         let onclick = move |_: MouseEvent| {
-            dispatch.emit(Msg::Close);
+            dispatch.emit(Msg::CloseDialog);
             dispatch.emit(msg.clone());
             // Manual mode needs its list of pending messages.
             if matches!(msg, Msg::Act(_)) {
-                dispatch.emit(Msg::Show(Tab::Why));
+                dispatch.emit(Msg::ShowPanel(Tab::Why));
             }
         };
         html! { <li><button class="choice" {lang} {onclick}>{ label }</button></li> }
@@ -161,7 +161,7 @@ fn menu(props: &Props) -> Html {
     let tool_items =
         tools.iter().map(|it| item(language.part("panel", it.id(), 0), None, Msg::OpenTool(*it)));
     let language_items =
-        others.map(|other| item(other.name(), Some(other.code()), Msg::Speak(*other)));
+        others.map(|other| item(other.name(), Some(other.code()), Msg::SetLanguage(*other)));
     html! {
         <>
             <ul class="choices is-row">
@@ -179,11 +179,11 @@ fn menu(props: &Props) -> Html {
                 { item(text!(language, "fresh"), None, Msg::Restart(ports::short_seed())) }
                 { item(text!(language, "log-open"), None, Msg::OpenTool(Tool::Log)) }
                 if !is_log {
-                    { item(text!(language, "branches"), None, Msg::Open(Opening::Branches)) }
+                    { item(text!(language, "branches"), None, Msg::OpenDialog(DialogKind::Branches)) }
                 }
                 { item(text!(language, "zoom-in"), None, Msg::Zoom(1.0 / ZOOM)) }
-                { item(text!(language, "colours"), None, Msg::Paint(ports::other_theme(theme))) }
-                { item(text!(language, "help-title"), None, Msg::Open(Opening::Help)) }
+                { item(text!(language, "colours"), None, Msg::SetTheme(ports::other_theme(theme))) }
+                { item(text!(language, "help-title"), None, Msg::OpenDialog(DialogKind::Help)) }
                 <li>
                     <a class="choice" href="#start">{ text!(language, "new-here") }</a>
                 </li>
@@ -235,7 +235,7 @@ fn help(keys: &[(&'static str, String)]) -> Html {
 fn rename(branch: &BranchView, language: Language, dispatch: &Dispatch) -> Html {
     let id = branch.id;
     let onchange = dispatch.reform(move |event: Event| {
-        Msg::Rename(id, event.target_unchecked_into::<HtmlInputElement>().value())
+        Msg::RenameBranch(id, event.target_unchecked_into::<HtmlInputElement>().value())
     });
     html! {
         <div key={id.0} class="share">
@@ -268,7 +268,7 @@ fn branches(branches: &[BranchView], language: Language, dispatch: &Dispatch) ->
                 <button
                     class="choice"
                     aria-current={branch.is_current.then_some("true")}
-                    onclick={on_click(dispatch, Msg::Branch(id))}
+                    onclick={on_click(dispatch, Msg::SwitchBranch(id))}
                 >
                     { &branch.label }
                     if branch.is_current {

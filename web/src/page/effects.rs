@@ -5,7 +5,7 @@ use super::events::AppMsg;
 use crate::panel::{MENU, client, drawer, lesson};
 use crate::ports;
 use gloo_timers::callback::Timeout;
-use view::choice::Place;
+use view::choice::FocusTarget;
 use view::msg::Msg;
 use view::stage::Screen;
 use view::{Effect, HistoryStep, Visit};
@@ -24,10 +24,10 @@ impl App {
         }
         match effect {
             // Options of the page around this one are no choice of the reader's.
-            Effect::Remember(..) if self.page.chrome.embed.is_some() => {}
-            Effect::Remember(language, theme) => ports::remember(language, theme),
-            Effect::Keep(_) if self.is_embedded => {}
-            Effect::Keep(_) => self.stored.save_learned(&mut self.store),
+            Effect::SavePreferences(..) if self.page.chrome.embed.is_some() => {}
+            Effect::SavePreferences(language, theme) => ports::save_preferences(language, theme),
+            Effect::SaveProgress(_) if self.is_embedded => {}
+            Effect::SaveProgress(_) => self.stored.save_course_progress(&mut self.store),
             // The tools have performed these.
             Effect::Find(_)
             | Effect::Search(_)
@@ -47,7 +47,7 @@ impl App {
                     }
                 }
             }
-            Effect::Follow => self.schedule_address_update(ctx, FOLLOW_MS),
+            Effect::UpdateAddress => self.schedule_address_update(ctx, FOLLOW_MS),
             Effect::Copy(text) => {
                 let link = ctx.link().clone();
                 let copied = text.clone();
@@ -56,8 +56,8 @@ impl App {
                 ports::copy(&text, || {}, refused);
             }
             Effect::Focus(place) => self.focus(ctx, name_of(place).to_owned(), FOCUS_TRIES),
-            Effect::Screen(screen) => {
-                self.watch = None;
+            Effect::AdaptToScreen(screen) => {
+                self.pane_observer = None;
                 ports::fill_screen(screen == Screen::Present);
                 ports::save_last_screen(screen == Screen::Lab);
             }
@@ -96,12 +96,12 @@ impl App {
     }
 }
 
-const fn name_of(place: Place) -> &'static str {
+const fn name_of(place: FocusTarget) -> &'static str {
     match place {
-        Place::Console => client::INPUT,
-        Place::Menu => MENU,
-        Place::Lesson => lesson::NOTE,
-        Place::Drawer => drawer::HEADING,
-        Place::Tool(tool) => drawer::button_of(tool),
+        FocusTarget::Console => client::INPUT,
+        FocusTarget::Menu => MENU,
+        FocusTarget::Lesson => lesson::NOTE,
+        FocusTarget::Drawer => drawer::HEADING,
+        FocusTarget::Tool(tool) => drawer::button_of(tool),
     }
 }

@@ -171,7 +171,7 @@ impl App {
                 if let Some(row) = &narration.scene.clients {
                     { clients(row, &narration.scene) }
                 }
-                { scene(&narration.scene, &self.dispatch.reform(Msg::Press)) }
+                { scene(&narration.scene, &self.dispatch.reform(Msg::ClickStage)) }
                 { faults(&narration.scene.footnotes()) }
             </div>
         }

@@ -3,7 +3,7 @@
 use super::host::FromHost;
 use super::opening;
 use super::panes::Pane;
-use crate::panel::word;
+use crate::panel::glossary;
 use crate::ports::{self, Listener};
 use crate::screen::DroppedFile;
 use crate::tools::Factory;
@@ -58,20 +58,20 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<K
     let pressed = by_pointer.clone();
     let words = sender.clone();
     let on_click = move |event: Event| {
-        if let Some(word) = word::pressed(&event) {
-            words.emit(AppMsg::Store(Msg::Explain(word)));
+        if let Some(word) = glossary::clicked_term(&event) {
+            words.emit(AppMsg::Store(Msg::ExplainTerm(word)));
         }
         ports::close_dropdown(event.target().and_then(|it| it.dyn_into().ok()).as_ref());
         let is_pointers = event.dyn_ref::<MouseEvent>().is_some_and(|event| 0 < event.detail());
         pressed.set(is_pointers);
         if is_pointers {
-            ports::release_focus(ports::Choosing::Goes);
+            ports::release_focus(ports::SelectState::Open);
         }
     };
     let typed = by_pointer.clone();
     let on_change = move |_: Event| {
         if by_pointer.get() {
-            ports::release_focus(ports::Choosing::Ended);
+            ports::release_focus(ports::SelectState::Chosen);
         }
     };
     let keys = sender.clone();
@@ -80,7 +80,7 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<K
         if event.key() == "Escape" && ports::close_dropdown(None) {
             return;
         }
-        if is_ours(&event) {
+        if is_page_key(&event) {
             keys.emit(AppMsg::Key(event));
         } else if let Some(msg) = shortcut(&event) {
             event.prevent_default();
@@ -107,8 +107,8 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<K
         let (_, fragment) = ports::address();
         let msg = match opening::visit_at(&fragment) {
             Some(visit) if opening::is_recent_run(&fragment) => Msg::Reload(Box::new(visit)),
-            Some(visit) => Msg::Return(Box::new(visit)),
-            None => Msg::Fragment(opening::run_at(&fragment).to_owned()),
+            Some(visit) => Msg::Navigate(Box::new(visit)),
+            None => Msg::OpenFragment(opening::run_at(&fragment).to_owned()),
         };
         popped.emit(AppMsg::Store(msg));
     };
@@ -116,7 +116,7 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<K
     let resized = sender.clone();
     let on_screen = move |_: Event| {
         if !ports::is_full_screen() && ports::find(".is-presented").is_some() {
-            resized.emit(AppMsg::Store(Msg::Screen(Screen::Stage)));
+            resized.emit(AppMsg::Store(Msg::SetScreen(Screen::Stage)));
         }
     };
     let window = ports::window();
@@ -167,7 +167,7 @@ fn clipboard_text(event: &Event) -> Option<String> {
 }
 
 /// True if this key belongs to the page, not to the browser, a button or a text field.
-fn is_ours(event: &KeyboardEvent) -> bool {
+fn is_page_key(event: &KeyboardEvent) -> bool {
     if event.ctrl_key() || event.alt_key() || event.meta_key() {
         return false;
     }

@@ -12,7 +12,7 @@ use crate::{ports, site};
 use scenario::text;
 use std::rc::Rc;
 use view::Section;
-use view::choice::{Opening, Theme, Tool};
+use view::choice::{DialogKind, Theme, Tool};
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
@@ -111,7 +111,7 @@ impl Drawing for Header {
                     class="share-run"
                     disabled={*is_log}
                     title={is_log.then_some(text!(language, "log-no-link"))}
-                    onclick={send(Msg::Open(Opening::Share))}
+                    onclick={send(Msg::OpenDialog(DialogKind::Share))}
                 >
                     { text!(language, "share") }
                 </button>
@@ -120,7 +120,7 @@ impl Drawing for Header {
                     class="plain icon more"
                     aria-label={text!(language, "menu")}
                     title={text!(language, "menu")}
-                    onclick={send(Msg::Open(Opening::Menu))}
+                    onclick={send(Msg::OpenDialog(DialogKind::Menu))}
                 >
                     <svg viewBox="0 0 16 14" aria-hidden="true">
                         <path class="open" d="M0 1.5h16M0 7h16M0 12.5h16" />
@@ -186,8 +186,8 @@ fn items(badge: &str) -> impl Iterator<Item = Html> {
 pub(super) fn preferences(language: Language, theme: Theme, dispatch: &Dispatch) -> Html {
     html! {
         <>
-            { languages(language, text!(language, "language"), &dispatch.reform(Msg::Speak)) }
-            { colours(theme, text!(language, "colours"), &dispatch.reform(Msg::Paint)) }
+            { languages(language, text!(language, "language"), &dispatch.reform(Msg::SetLanguage)) }
+            { colours(theme, text!(language, "colours"), &dispatch.reform(Msg::SetTheme)) }
         </>
     }
 }

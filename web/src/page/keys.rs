@@ -17,7 +17,7 @@ impl App {
         };
         // Escape also leaves the client's field, so that the page's keys work again.
         if key == "Escape" && ports::focus_is_within(".client") {
-            ports::release_focus(ports::Choosing::Left);
+            ports::release_focus(ports::SelectState::Blurred);
         }
         let keystroke = Keystroke {
             key: &key,

@@ -31,7 +31,7 @@ impl App {
         // A phone's headline has room for only one button, which is the repair.
         let is_watch_below_headline = self.page.chrome.offers_walkthrough
             && self.page.headline.is_some()
-            && ports::has_room();
+            && ports::is_wider_than_phone();
         let undo = Undo::of(chrome);
         let header = Header {
             header: Rc::clone(&chrome.header),
@@ -121,7 +121,7 @@ impl App {
             page.drawer.is_some().then_some("has-drawer"),
             has_wide_drawer.then_some("is-wide"),
             tabs::class(chrome.tab),
-            (run.card.is_looking || run.card.menu.is_some()).then_some("has-sheet"),
+            (run.card.replaces_panel || run.card.menu.is_some()).then_some("has-sheet"),
             run.card.has_cluster_menu().then_some("has-cluster-menu"),
             (servers > 5).then_some("has-long-table"),
             (servers > 9).then_some("has-many-servers"),

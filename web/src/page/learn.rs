@@ -3,7 +3,7 @@
 use crate::dispatch::Dispatch;
 use crate::{ports, site};
 use view::Section;
-use view::choice::Opening;
+use view::choice::DialogKind;
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
@@ -14,7 +14,7 @@ pub(super) fn learn_link(class: &'static str, language: Language, dispatch: &Dis
     let onclick = move |event: MouseEvent| {
         if ports::reachable_course(language).is_none() {
             event.prevent_default();
-            dispatch.emit(Msg::Open(Opening::Lessons));
+            dispatch.emit(Msg::OpenDialog(DialogKind::Lessons));
         }
     };
 

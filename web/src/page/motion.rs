@@ -14,7 +14,7 @@ use view::words::Language;
 use web_sys::Element;
 
 /// Positions the moving parts through their DOM handles.
-pub(crate) struct Mover {
+pub(crate) struct Animator {
     playground: Element,
     handles: Handles,
     messages: SortedMap<MessageId, Drawn>,
@@ -33,7 +33,7 @@ pub(crate) struct Scene<'a> {
     pub(crate) language: Language,
 }
 
-impl Mover {
+impl Animator {
     /// The moving parts of this playground.
     pub(crate) fn new(playground: Element) -> Self {
         let handles = Handles::new(playground.clone());

@@ -21,7 +21,7 @@ pub(crate) fn notice(
             if let Some(notice) = notice {
                 <div class={notice_class}>
                     <p key={notice.text.clone()}>{ &notice.text }</p>
-                    { sign_button("plain icon", text!(language, "dismiss"), "×", Msg::Dismiss, dispatch) }
+                    { sign_button("plain icon", text!(language, "dismiss"), "×", Msg::DismissNotice, dispatch) }
                 </div>
             }
         </div>

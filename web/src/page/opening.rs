@@ -2,7 +2,7 @@
 
 use crate::{downloads, ports, shell, single_file};
 use scenario::Run;
-use view::embed::Embed;
+use view::embed::EmbedOptions;
 use view::msg::Msg;
 use view::store::Store;
 use view::tools::ImportMsg;
@@ -77,7 +77,7 @@ pub(super) fn store(is_embedded: bool) -> Store {
     let (_, fragment) = ports::address();
     let address = ports::share_address();
     let is_lesson = fragment.starts_with("lesson/");
-    let embed = Embed::of(&ports::query());
+    let embed = EmbedOptions::of(&ports::query());
 
     // A visit says all that its link does, so the run is played only once.
     let saved_visit = if is_embedded { None } else { visit_at(&fragment) };
@@ -88,12 +88,12 @@ pub(super) fn store(is_embedded: bool) -> Store {
     let mut store = match embed {
         Some(embed) => Store::embedded_with(&address, fragment, embed, language, tools),
         None => Store::open_with(&address, fragment.as_bytes(), language, ports::theme(), tools)
-            .with_learned(ports::learned()),
+            .with_course_progress(ports::course_progress()),
     };
 
     let language = downloads::usable(store.language());
     if language != store.language() {
-        store.dispatch(Msg::Speak(language));
+        store.dispatch(Msg::SetLanguage(language));
     }
     if let Some(visit) = saved_visit {
         store.dispatch(Msg::Reload(Box::new(visit)));
@@ -107,7 +107,7 @@ pub(super) fn store(is_embedded: bool) -> Store {
     }
 
     if store.is_moving() && ports::prefers_reduced_motion() {
-        store.hold_still();
+        store.pause_for_reduced_motion();
     }
     store
 }

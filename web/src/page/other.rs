@@ -1,7 +1,7 @@
 //! The run beside the shown one, on a screen that has room for both.
 
 use super::app::App;
-use super::motion::{Mover, Scene};
+use super::motion::{Animator, Scene};
 use crate::ports;
 use view::geometry::{Lanes, Scale};
 use view::panel::Motion;
@@ -27,16 +27,16 @@ impl App {
     }
 
     /// Finds the elements of the other run after they were drawn.
-    pub(super) fn attach_compared_mover(&mut self, playground: &Element) {
+    pub(super) fn attach_compared_animator(&mut self, playground: &Element) {
         let place = self.page.compared.as_ref().and_then(|_| ports::element(playground, OTHER));
-        self.compared_mover =
-            place.map(|place| self.compared_mover.take().unwrap_or_else(|| Mover::new(place)));
-        self.compared_mover.iter_mut().for_each(Mover::redrawn);
+        self.compared_animator = place
+            .map(|place| self.compared_animator.take().unwrap_or_else(|| Animator::new(place)));
+        self.compared_animator.iter_mut().for_each(Animator::redrawn);
     }
 
     /// Moves what moves in the other run.
     pub(super) fn animate_compared_run(&mut self) {
-        let (Some(second), Some(other)) = (&mut self.compared_mover, &self.page.compared) else {
+        let (Some(second), Some(other)) = (&mut self.compared_animator, &self.page.compared) else {
             return;
         };
         let Some(motion) = self.store.with_other_run(Motion::of) else { return };

@@ -40,7 +40,7 @@ impl App {
     pub(super) fn cluster(&self, run: &RunView) -> Html {
         // A narrow window has Write beside the faults, and not above the logs.
         let next_write =
-            if ports::has_room() { None } else { run.logs.controls.next_write.clone() };
+            if ports::is_wider_than_phone() { None } else { run.logs.controls.next_write.clone() };
         let cluster = Cluster {
             panel: Rc::clone(&run.cluster),
             pair: run.pair.clone(),
@@ -63,7 +63,7 @@ impl App {
         let run = &self.page.run;
         let roles = Roles {
             panel: Rc::clone(&run.roles),
-            room: self.sizes.roles,
+            size: self.sizes.roles,
             language: run.language,
             dispatch: self.dispatch.clone(),
         };
@@ -81,7 +81,7 @@ impl App {
             } else {
                 None
             },
-            has_write: ports::has_room(),
+            has_write: ports::is_wider_than_phone(),
             is_log: run.is_log,
             language: run.language,
             back_to_code: self.back_to_code.clone(),
@@ -119,7 +119,7 @@ impl App {
         let is_alone = page.compared.is_none() && page.chrome.embed.is_none();
         let fact = match &page.headline {
             Some(headline) if is_alone && (page.lesson.is_none() || headline.has_forecast()) => {
-                headline.other.clone()
+                headline.detail.clone()
             }
             Some(_) | None => String::new(),
         };

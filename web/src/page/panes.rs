@@ -38,7 +38,7 @@ pub(crate) struct Sizes {
 }
 
 /// Watches the panels, and stops when it is dropped.
-pub(crate) struct Watch {
+pub(crate) struct PaneObserver {
     elements: Vec<Element>,
     _observer: ports::SizeObserver,
 }
@@ -98,7 +98,7 @@ impl Sizes {
     }
 }
 
-impl Watch {
+impl PaneObserver {
     /// Calls `measured` now and whenever a panel changes its size.
     pub(crate) fn new(playground: &Element, measured: impl Fn(Pane, Size) + 'static) -> Self {
         let elements: Vec<Element> = Pane::ALL

@@ -96,6 +96,6 @@ fn toggle(position: usize, run: &RecentRun, mut deleted: Deleted) -> Deleted {
         );
     }
 
-    ports::keep_recent_runs(runs);
+    ports::save_recent_runs(runs);
     deleted
 }

@@ -5,16 +5,16 @@ use super::header::preferences;
 use super::notice::notice;
 use super::stage_parts::{clients, faults, runs, violation, with_servers};
 use crate::panel::button::{button, on_click};
-use crate::panel::lesson::{NOTE, exercise_link, onward, steps};
+use crate::panel::glossary::{DefinitionKeys, definition, with_glossary};
+use crate::panel::lesson::{NOTE, exercise_link, next_link, steps};
 use crate::panel::pins::pinned;
 use crate::panel::question::{conditions, verdict};
-use crate::panel::word::{Reach, definition, with_glossary};
-use crate::scene::{AGAIN, glyph, scene};
+use crate::scene::{RESTART, glyph, scene};
 use crate::site;
 use scenario::typography::colon;
 use scenario::{GlossaryTerm, text};
 use view::Section;
-use view::choice::Opening;
+use view::choice::DialogKind;
 use view::msg::Msg;
 use view::panel::{AnswerView, LessonPanel, QuestionView};
 use view::sources::further_reading;
@@ -31,7 +31,7 @@ impl App {
         let dispatch = &self.dispatch;
         let edit_logs = Msg::EditTable(Edit::OpenInitial);
         let presents = self.page.chrome.screen == Screen::Present;
-        let go = |screen| on_click(&self.dispatch, Msg::Screen(screen));
+        let go = |screen| on_click(&self.dispatch, Msg::SetScreen(screen));
         let lines = if presents { None } else { stage.note_lines };
         let title = self.article_title().unwrap_or(&lesson.title);
         let page_class = classes!(
@@ -48,7 +48,7 @@ impl App {
                     <div class="front-play">
                         if let Some(tabs) = &narration.scene.runs { { runs(tabs, language, dispatch) } }
                         if let Some(row) = &narration.scene.clients { { clients(row, &narration.scene) } }
-                        { scene(&narration.scene, &dispatch.reform(Msg::Press)) }
+                        { scene(&narration.scene, &dispatch.reform(Msg::ClickStage)) }
                         { faults(&narration.scene.footnotes()) }
                         { self.below(stage, lesson) }
                     </div>
@@ -72,7 +72,7 @@ impl App {
                         if !narration.status.is_empty() {
                             <p class="telling-status">{ &narration.status }</p>
                         }
-                        if lesson.is_last && panel.asks_figure_8 {
+                        if lesson.is_last && panel.offers_figure_8 {
                             { crate::panel::lesson::figure_8(language, dispatch) }
                         }
                         if lesson.is_last && panel.offers_log_editor && !presents && stage.walkthrough.is_none() {
@@ -86,7 +86,7 @@ impl App {
                             class="telling-turn"
                         >
                             <button
-                                disabled={lesson.place <= 1 && !lesson.is_left}
+                                disabled={lesson.place <= 1 && !lesson.has_diverged}
                                 onclick={on_click(dispatch, Msg::PreviousNote)}
                             >
                                 { text!(language, "back") }
@@ -98,7 +98,7 @@ impl App {
                             if lesson.is_last && stage.walkthrough.is_some() {
                                 { button("primary", text!(language, "watch-done"), Msg::CloseLesson, dispatch) }
                             } else {
-                                { onward(lesson, language, dispatch) }
+                                { next_link(lesson, language, dispatch) }
                             }
                             if presents {
                                 <button
@@ -127,11 +127,11 @@ impl App {
                     { button("lab", text!(language, "close"), Msg::CloseLesson, dispatch) }
                 } else {
                     if crate::ports::reachable_course(language).is_none() {
-                        { button("plain", text!(language, "stage-lessons"), Msg::Open(Opening::Lessons), dispatch) }
+                        { button("plain", text!(language, "stage-lessons"), Msg::OpenDialog(DialogKind::Lessons), dispatch) }
                     }
-                    { button("plain is-wide", text!(language, "stage-present"), Msg::Screen(Screen::Present), dispatch) }
-                    { button("plain is-wide", text!(language, "share"), Msg::Open(Opening::Share), dispatch) }
-                    { button("lab", text!(language, "stage-open-lab"), Msg::Screen(Screen::Lab), dispatch) }
+                    { button("plain is-wide", text!(language, "stage-present"), Msg::SetScreen(Screen::Present), dispatch) }
+                    { button("plain is-wide", text!(language, "share"), Msg::OpenDialog(DialogKind::Share), dispatch) }
+                    { button("lab", text!(language, "stage-open-lab"), Msg::SetScreen(Screen::Lab), dispatch) }
                 }
             </header>
         }
@@ -178,8 +178,8 @@ impl App {
                 if lesson.goal.is_some() {
                     { button("plain", text!(language, "start-again"), Msg::StartAgain, dispatch) }
                 } else if lesson.place > 1 && stage.walkthrough.is_none() {
-                    <button class="plain" onclick={on_click(&self.dispatch, Msg::Replay)}>
-                        { glyph(AGAIN) }
+                    <button class="plain" onclick={on_click(&self.dispatch, Msg::ReplayStep)}>
+                        { glyph(RESTART) }
                         { text!(language, "stage-replay") }
                     </button>
                 }
@@ -203,7 +203,7 @@ impl App {
         let setup = is_asking.then_some("is-setup");
         let tabindex = is_asking.then_some("0");
         // While a step plays, the text is about an earlier picture.
-        let described = if lesson.is_passing { None } else { Some(&narration.scene) };
+        let described = if lesson.is_advancing { None } else { Some(&narration.scene) };
         let told = |text: &str, words: &[GlossaryTerm]| {
             let between = |plain: &str| with_servers(plain, described);
             with_glossary(&unbroken(text, language), words, language, &between)
@@ -212,7 +212,7 @@ impl App {
             html! {
                 if let Some(asked) = narration.word {
                     <p key={asked.id()} class={classes!("telling-word", setup)}>
-                        { definition(asked, &format!("× {}", asked.forms(language).next().unwrap_or_default()), Reach::Tab, language) }
+                        { definition(asked, &format!("× {}", asked.forms(language).next().unwrap_or_default()), DefinitionKeys::Tab, language) }
                         { colon(language) }
                         { asked.definition(language) }
                     </p>
@@ -227,7 +227,7 @@ impl App {
                 }
             }
         };
-        let text_class = classes!("telling-text", lesson.is_passing.then_some("is-passing"));
+        let text_class = classes!("telling-text", lesson.is_advancing.then_some("is-passing"));
         html! {
             <div
                 data-name={NOTE}
@@ -265,7 +265,7 @@ impl App {
                 if let (Some(label), None) = (stage.narration.scene.replay, stage.walkthrough) {
                     <p>{ button("small", label, Msg::Violation(ViolationMsg::Replay), &self.dispatch) }</p>
                 }
-                if lesson.is_left {
+                if lesson.has_diverged {
                     <p class="telling-above">{ text!(language, "lesson-left") }</p>
                 }
                 if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) {

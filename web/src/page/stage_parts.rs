@@ -65,7 +65,7 @@ pub(crate) fn clients(clients: &Clients, scene: &Scene) -> Html {
             </li>
         }
     };
-    let class = format!("client-row of-{}", scene.stage.plan.columns);
+    let class = format!("client-row of-{}", scene.stage.size.columns);
     html! {
         <div {class}>
             <p><b>{ name }</b><i>{ caption }</i></p>
@@ -97,11 +97,11 @@ pub(super) fn with_servers(text: &str, scene: Option<&Scene>) -> Html {
     let mut from = 0;
     for (place, id) in server_names(text) {
         let mut class = classes!("server-name");
-        if let Some(actor) = scene.and_then(|it| it.stage.servers.iter().find(|it| it.id == id)) {
-            match actor.lane {
-                Lane::Leader => class.push([term_class(actor.term), "leads"].join(" ")),
-                Lane::Candidate => class.push([term_class(actor.term), "campaigns"].join(" ")),
-                Lane::Follower => class.push(term_class(actor.term)),
+        if let Some(server) = scene.and_then(|it| it.stage.servers.iter().find(|it| it.id == id)) {
+            match server.lane {
+                Lane::Leader => class.push([term_class(server.term), "leads"].join(" ")),
+                Lane::Candidate => class.push([term_class(server.term), "campaigns"].join(" ")),
+                Lane::Follower => class.push(term_class(server.term)),
                 Lane::Down => class.push("has-crashed"),
             }
         }

@@ -2,7 +2,7 @@
 
 use crate::ports::{self, Work};
 use view::RunKeeper;
-use view::learned::Learned;
+use view::course_progress::CourseProgress;
 use view::msg::Msg;
 use view::store::Store;
 
@@ -13,7 +13,7 @@ pub(super) struct Stored {
     pub(super) offers_last_run: bool,
     keeper: RunKeeper,
     /// The progress and the lessons as this tab has read them last.
-    learned: Learned,
+    course_progress: CourseProgress,
     /// The number of unsaved runs and lessons that the store knows of.
     reported_unsaved: usize,
 }
@@ -21,7 +21,7 @@ pub(super) struct Stored {
 impl Stored {
     /// Loads the reader's progress, and saves the run that has just been opened if it holds the user's work.
     pub(super) fn load_and_save_run(store: &Store) -> Self {
-        let mut stored = Self { learned: ports::learned(), ..Self::default() };
+        let mut stored = Self { course_progress: ports::course_progress(), ..Self::default() };
         stored.save_run(store, false);
         stored
     }
@@ -37,7 +37,7 @@ impl Stored {
 
         // An earlier failure is retried, because the user may have made room.
         if is_changed || !ports::is_saved(Work::Runs) {
-            ports::keep_recent_runs(runs);
+            ports::save_recent_runs(runs);
         }
     }
 
@@ -54,12 +54,12 @@ impl Stored {
     }
 
     /// Merges the progress and the lessons of this tab with those that are stored now.
-    pub(super) fn save_learned(&mut self, store: &mut Store) {
-        let merged = store.merge_learned(&self.learned, &ports::learned());
-        ports::save_learned(merged);
+    pub(super) fn save_course_progress(&mut self, store: &mut Store) {
+        let merged = store.merge_course_progress(&self.course_progress, &ports::course_progress());
+        ports::save_course_progress(merged);
 
         // A change that could not be stored is then still this tab's own.
-        self.learned = ports::learned();
-        ports::set_saved(Work::Lessons, self.learned.has_same_lessons(merged));
+        self.course_progress = ports::course_progress();
+        ports::set_saved(Work::Lessons, self.course_progress.has_same_lessons(merged));
     }
 }

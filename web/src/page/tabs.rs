@@ -26,7 +26,7 @@ pub(crate) fn tabs(page: &Page, why: Option<&'static str>, dispatch: &Dispatch) 
                 key={name}
                 {class}
                 aria-current={(tab == shown).then_some("true")}
-                onclick={on_click(dispatch, Msg::Show(tab))}
+                onclick={on_click(dispatch, Msg::ShowPanel(tab))}
             >
                 { name }
             </button>

@@ -41,13 +41,13 @@ impl Texts {
 #[allow(clippy::wildcard_enum_match_arm, reason = "only these open a run")]
 fn opens_lesson(msg: &AppMsg) -> bool {
     match msg {
-        AppMsg::Store(Msg::Fragment(run))
+        AppMsg::Store(Msg::OpenFragment(run))
         | AppMsg::Host(FromHost::Query(HostRequest {
             command: HostCommand::Open,
             argument: run,
             ..
         })) => names_lesson(run),
-        AppMsg::Store(Msg::Return(visit) | Msg::Reload(visit)) => visit.names_lesson(),
+        AppMsg::Store(Msg::Navigate(visit) | Msg::Reload(visit)) => visit.names_lesson(),
         _ => false,
     }
 }
@@ -55,7 +55,7 @@ fn opens_lesson(msg: &AppMsg) -> bool {
 #[allow(clippy::wildcard_enum_match_arm, reason = "only these choose a language")]
 fn chosen_language(msg: &AppMsg) -> Option<Language> {
     match msg {
-        AppMsg::Store(Msg::Speak(language)) => Some(*language),
+        AppMsg::Store(Msg::SetLanguage(language)) => Some(*language),
         AppMsg::Host(FromHost::Query(HostRequest {
             command: HostCommand::Set,
             argument: option,

@@ -61,7 +61,7 @@ pub(crate) fn choice(
 pub(crate) fn on_key_press(dispatch: &Dispatch, msg: Msg) -> Callback<KeyboardEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
-        if super::presses(&event) {
+        if super::is_activation_key(&event) {
             event.prevent_default();
             dispatch.emit(msg.clone());
         }

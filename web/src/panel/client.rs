@@ -41,14 +41,14 @@ impl Drawing for Client {
 
         let onsubmit = dispatch.reform(|event: SubmitEvent| {
             event.prevent_default();
-            Msg::Send
+            Msg::SendRequest
         });
         let oninput = dispatch.reform(|event: InputEvent| {
-            Msg::Type(event.target_unchecked_into::<HtmlInputElement>().value())
+            Msg::TypeRequest(event.target_unchecked_into::<HtmlInputElement>().value())
         });
         let onchange = dispatch.reform(|event: Event| {
             let value = event.target_unchecked_into::<HtmlSelectElement>().value();
-            Msg::Target(value.parse().ok().and_then(NodeId::new))
+            Msg::SetTarget(value.parse().ok().and_then(NodeId::new))
         });
 
         let has_notes = client.reads.is_some() || client.error.is_some();

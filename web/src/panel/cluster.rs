@@ -23,7 +23,7 @@ use server::Server;
 use sim::{LinkAction, RoleKind, ServerAction};
 use std::rc::Rc;
 use view::NextWrite;
-use view::choice::{Composed, MenuOf};
+use view::choice::{ComposeKind, MenuTarget};
 use view::drawing::RingDrawing;
 use view::geometry::{Rect, Ring, Round, SiteBox, Size, path};
 use view::msg::Msg;
@@ -163,7 +163,7 @@ fn head(
     if let Some(composer) = &cluster.composing {
         return compose(composer, language, dispatch);
     }
-    if cluster.asks {
+    if cluster.awaits_answer {
         return html! { <p key="asks" class="asks">{ text!(language, "press-server") }</p> };
     }
 
@@ -196,7 +196,7 @@ fn head(
                     { language.part("act", "heal", 0) }
                 </button>
             } else if cluster.servers.len() > 1 {
-                { button("partition", language.part("act", "partition", 0), Msg::Compose(Composed::Partition), dispatch) }
+                { button("partition", language.part("act", "partition", 0), Msg::Compose(ComposeKind::Partition), dispatch) }
             }
             <button
                 data-name={MENU_BUTTON}
@@ -213,23 +213,23 @@ fn head(
 
 /// The selection that is being composed, and the possible actions. Impossible ones give their reason.
 fn compose(composer: &view::panel::Composer, language: Language, dispatch: &Dispatch) -> Html {
-    let name = match composer.of {
-        Composed::Partition => language.part("act", "partition", 0),
-        Composed::Members => language.part("act", "members", 0),
-        Composed::Servers => text!(language, "several"),
+    let name = match composer.kind {
+        ComposeKind::Partition => language.part("act", "partition", 0),
+        ComposeKind::Members => language.part("act", "members", 0),
+        ComposeKind::Servers => text!(language, "several"),
     };
 
     html! {
         <div key="composing" data-name={COMPOSER} class="composer" tabindex="-1" role="group" aria-label={name}>
             <span role="status">{ composer.hint }</span>
-            { for composer.makes.iter().map(|item| composed_action(item, dispatch)) }
-            { button("small", text!(language, "cancel"), Msg::GiveUpComposed, dispatch) }
+            { for composer.actions.iter().map(|item| composed_action(item, dispatch)) }
+            { button("small", text!(language, "cancel"), Msg::CancelComposing, dispatch) }
         </div>
     }
 }
 
 fn composed_action(item: &view::panel::Item, dispatch: &Dispatch) -> Html {
-    let class = classes!("small", item.is_harm.then_some("danger"));
+    let class = classes!("small", item.is_harmful.then_some("danger"));
     html! {
         <button
             key={item.label.clone()}
@@ -279,7 +279,7 @@ impl Drawing for LinkTargets {
             <g
                 class="ways"
                 onclick={on_link(dispatch, Msg::ClickLink)}
-                oncontextmenu={on_link(dispatch, |one, other| Msg::Menu(MenuOf::Link(one, other)))}
+                oncontextmenu={on_link(dispatch, |one, other| Msg::OpenMenu(MenuTarget::Link(one, other)))}
                 {onpointermove}
                 onpointerout={dispatch.reform(|_| Msg::HoverMessage(false))}
             >
@@ -295,7 +295,7 @@ impl LinkTargets {
         let position = site.position();
         let dispatch = self.dispatch.clone();
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            if super::presses(&event) {
+            if super::is_activation_key(&event) {
                 event.prevent_default();
                 dispatch.emit(Msg::SelectSite(position));
             }
@@ -349,7 +349,7 @@ fn select_by_key(dispatch: &Dispatch) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         let message = event.target_dyn_into::<Element>().as_ref().and_then(message_of);
         if let Some(id) = message
-            && super::presses(&event)
+            && super::is_activation_key(&event)
         {
             event.prevent_default();
             dispatch.emit(Msg::SelectMessage(id));

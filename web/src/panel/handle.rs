@@ -32,7 +32,7 @@ impl Handle {
         if self.has_changed(name, &value) {
             // Every name that the page sets is one that the browser accepts.
             drop(self.element.set_attribute(name, &value));
-            self.remember(name, value);
+            self.save_preferences(name, value);
         }
     }
 
@@ -44,7 +44,7 @@ impl Handle {
                 Some(node) => node.set_node_value(Some(text)),
                 None => self.element.set_text_content(Some(text)),
             }
-            self.remember(TEXT, text.to_owned());
+            self.save_preferences(TEXT, text.to_owned());
         }
     }
 
@@ -67,7 +67,7 @@ impl Handle {
         !self.values.iter().any(|(known, last)| *known == name && last == value)
     }
 
-    fn remember(&mut self, name: &'static str, value: String) {
+    fn save_preferences(&mut self, name: &'static str, value: String) {
         match self.values.iter_mut().find(|(known, _)| *known == name) {
             Some((_, last)) => *last = value,
             None => self.values.push((name, value)),

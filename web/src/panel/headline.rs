@@ -73,7 +73,7 @@ fn Contents(props: &Props) -> Html {
     let Props { headline, watch, dispatch } = props;
 
     // A screen reader hears only the final words.
-    let words = join([&headline.sentence, &headline.other]);
+    let words = join([&headline.sentence, &headline.detail]);
     let announced = use_mut_ref(|| (headline.kind, words.clone()));
     if !headline.is_interim && announced.borrow().0 != headline.kind {
         *announced.borrow_mut() = (headline.kind, words);
@@ -133,8 +133,8 @@ fn Contents(props: &Props) -> Html {
                 } else {
                     <p key={headline.sentence.clone()} class="health-main">{ &headline.sentence }</p>
                 }
-                <p key={format!("other {}", headline.other)} class="health-other">
-                    { &headline.other }
+                <p key={format!("other {}", headline.detail)} class="health-other">
+                    { &headline.detail }
                 </p>
             </div>
             <div

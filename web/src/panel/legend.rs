@@ -1,7 +1,7 @@
 //! The meaning of the shapes in the ring and of the entries in the logs.
 
+use super::glossary::{DefinitionKeys, named};
 use super::shape;
-use super::word::{Reach, named};
 use scenario::text;
 use sim::MessageKind;
 use view::drawing::icons;
@@ -33,7 +33,7 @@ fn entries(language: Language, is_log: bool) -> Html {
         <>
             <span>
                 { swatch("is-committed") }
-                { named("committed", text!(language, "legend-solid"), Reach::Tab, language) }
+                { named("committed", text!(language, "legend-solid"), DefinitionKeys::Tab, language) }
             </span>
             <span>{ swatch("is-dashed") }{ text!(language, "legend-dashed") }</span>
             if !is_log {

@@ -1,9 +1,9 @@
 //! The open lesson, at the reader's pace.
 
 use super::drawing::Drawing;
+use super::glossary::glossary_text;
 use super::pins;
 use super::question::{goal, question};
-use super::word::glossary_text;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
 use scenario::text;
@@ -35,7 +35,7 @@ impl Drawing for Lesson {
         let Some(panel) = panel else { return Html::default() };
         let lesson = &panel;
 
-        let note_class = classes!("note", lesson.is_passing.then_some("is-passing"));
+        let note_class = classes!("note", lesson.is_advancing.then_some("is-passing"));
         let (screen, screen_label) = if panel.fits_stage {
             (Screen::Stage, text!(language, "stage-return"))
         } else if panel.is_presented {
@@ -58,14 +58,14 @@ impl Drawing for Lesson {
                     </span>
                     <span class="turn">
                         <button
-                            disabled={lesson.place <= 1 && !lesson.is_left}
+                            disabled={lesson.place <= 1 && !lesson.has_diverged}
                             onclick={on_click(dispatch, Msg::PreviousNote)}
                         >
                             { text!(language, "back") }
                         </button>
-                        { onward(lesson, *language, dispatch) }
+                        { next_link(lesson, *language, dispatch) }
                     </span>
-                    { sign_button(screen_class, screen_label, sign, Msg::Screen(screen), dispatch) }
+                    { sign_button(screen_class, screen_label, sign, Msg::SetScreen(screen), dispatch) }
                     { sign_button("plain icon small", text!(language, "leave-lesson"), "×", Msg::CloseLesson, dispatch) }
                 </div>
                 { steps(lesson) }
@@ -95,9 +95,9 @@ impl Drawing for Lesson {
                             { button("small", text!(language, "table-edit-these"), edit_logs, dispatch) }
                         </p>
                     }
-                    if lesson.is_last && panel.asks_figure_8 { { figure_8(*language, dispatch) } }
+                    if lesson.is_last && panel.offers_figure_8 { { figure_8(*language, dispatch) } }
                     { exercise_link(lesson, panel.exercise.as_ref(), *language) }
-                    if lesson.is_left { <p class="left">{ text!(language, "lesson-left") }</p> }
+                    if lesson.has_diverged { <p class="left">{ text!(language, "lesson-left") }</p> }
                 </div>
             </section>
         }
@@ -134,9 +134,11 @@ pub(crate) fn steps(lesson: &LessonPanel) -> Html {
 }
 
 /// The button that leads to the next note. At the last one, it opens the next article or lesson, or lets the run play on.
-pub(crate) fn onward(lesson: &LessonPanel, language: Language, dispatch: &Dispatch) -> Html {
+pub(crate) fn next_link(lesson: &LessonPanel, language: Language, dispatch: &Dispatch) -> Html {
     let (key, text, msg) = match lesson.next_lesson {
-        _ if !lesson.is_last || lesson.is_left => ("next", text!(language, "next"), Msg::NextNote),
+        _ if !lesson.is_last || lesson.has_diverged => {
+            ("next", text!(language, "next"), Msg::NextNote)
+        }
         Some(name) => ("next-lesson", text!(language, "next-lesson"), Msg::OpenLesson(name)),
         None => ("play-on", text!(language, "play-on"), Msg::CloseLesson),
     };

@@ -12,7 +12,7 @@ pub(crate) fn line_class(line: &ListingLine, ends_path: bool) -> Classes {
     classes!(
         format!("is-{}", line.state.id()),
         line.line.is_replacement.then_some("is-replacement"),
-        line.is_lit.then_some("is-lit"),
+        line.is_highlighted.then_some("is-lit"),
         line.can_fold.then_some("can-fold"),
         ends_path.then_some("ends-path"),
     )

@@ -63,7 +63,7 @@ impl Drawing for Logs {
             }
             None => drawing.natural_size(),
         };
-        let selection = Selection { server: panel.selected, entry: controls.asked };
+        let selection = Selection { server: panel.selected, entry: controls.selected_entry };
 
         html! {
             <section
@@ -94,7 +94,7 @@ impl Drawing for Logs {
                     role="group"
                     aria-label={text!(language, "panel.logs")}
                 >
-                    { table::draw(&drawing, size, selection, on_table_click(table, controls.can_ask, dispatch), dispatch) }
+                    { table::draw(&drawing, size, selection, on_table_click(table, controls.can_select, dispatch), dispatch) }
                     { for pinned.as_ref().map(|it| pins::cards(it, *language, Some(dispatch))) }
                 </div>
                 if let Some(text) = exception {
@@ -116,7 +116,7 @@ impl Logs {
         let Self { panel, pinned, language, dispatch, .. } = self;
         let items = html! {
             <>
-                if panel.controls.can_ask {
+                if panel.controls.can_select {
                     { command(text!(language, "table-edit"), Msg::EditTable(Edit::Open), dispatch) }
                 }
                 { pins::choices(pinned.as_ref().map_or(&[], |it| &it.pins), *language, dispatch) }

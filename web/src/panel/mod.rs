@@ -2,6 +2,7 @@
 //!
 //! Invariant: a panel knows neither another one nor the page around it.
 
+pub(crate) mod arrow_keys;
 mod badges;
 pub(crate) mod button;
 pub(crate) mod client;
@@ -9,6 +10,7 @@ pub(crate) mod cluster;
 pub(crate) mod drawer;
 pub(crate) mod drawing;
 pub(crate) mod entries;
+pub(crate) mod glossary;
 pub(crate) mod handle;
 pub(crate) mod headline;
 mod legend;
@@ -29,9 +31,7 @@ pub(crate) mod shape;
 pub(crate) mod symbols;
 pub(crate) mod timeline;
 pub(crate) mod undo;
-pub(crate) mod walk;
 pub(crate) mod why;
-pub(crate) mod word;
 
 use raft::Term;
 use sim::RoleKind;
@@ -62,7 +62,7 @@ pub(crate) const fn term_class(term: Term) -> &'static str {
 }
 
 /// True if this key presses the focused element, as it would press a button.
-pub(crate) fn presses(event: &KeyboardEvent) -> bool {
+pub(crate) fn is_activation_key(event: &KeyboardEvent) -> bool {
     matches!(event.key().as_str(), "Enter" | " ") && !event.repeat()
 }
 

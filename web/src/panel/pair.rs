@@ -27,8 +27,8 @@ fn run_button(names: &Names, side: usize, dispatch: &Dispatch) -> Html {
             key={name.clone()}
             class={classes!("small", is_on.then_some("is-on"))}
             aria-pressed={is_on.to_string()}
-            aria-label={names.whole(side)}
-            title={names.whole(side)}
+            aria-label={names.full(side)}
+            title={names.full(side)}
             onclick={turn}
         >
             { name }

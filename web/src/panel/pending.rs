@@ -26,7 +26,7 @@ pub(crate) fn mode(is_manual: bool, language: Language, dispatch: &Dispatch) -> 
             Some(action) if selects_manual != is_manual => {
                 choice("", label, false, Msg::Act(action), dispatch)
             }
-            Some(_) | None => choice("", label, true, Msg::Dismiss, dispatch),
+            Some(_) | None => choice("", label, true, Msg::DismissNotice, dispatch),
         });
 
     html! {

@@ -1,10 +1,10 @@
 //! The role diagram (Figure 4), live.
 
+use super::arrow_keys::move_focus;
 use super::button::{on_click, on_key_press};
 use super::drawing::Drawing;
+use super::glossary::{DefinitionKeys, named};
 use super::shape;
-use super::walk::walk;
-use super::word::{Reach, named};
 use crate::dispatch::Dispatch;
 use scenario::text;
 use std::rc::Rc;
@@ -23,14 +23,14 @@ pub(crate) const DIAGRAM: &str = "roles";
 pub(crate) struct Roles {
     pub(crate) panel: Rc<RolesPanel>,
     /// The size of the area.
-    pub(crate) room: Size,
+    pub(crate) size: Size,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
 }
 
 impl Drawing for Roles {
     fn draw(&self) -> Html {
-        let Self { panel, room, language, dispatch } = self;
+        let Self { panel, size: room, language, dispatch } = self;
         let RolesDrawing { view_box, arrows, boxes, latest } =
             RolesDrawing::of(panel, *room, *language);
         let majority = &panel.majority;
@@ -40,14 +40,14 @@ impl Drawing for Roles {
                     <h2>{ text!(language, "panel.roles") }</h2>
                     if !majority.is_empty() {
                         <span key={majority.clone()} class="majority">
-                            { named("majority", majority, Reach::Arrows, *language) }
+                            { named("majority", majority, DefinitionKeys::Arrows, *language) }
                         </span>
                     }
                 </div>
                 <div data-name={DIAGRAM} class="diagram" translate="no">
                     <svg
                         viewBox={view_box}
-                        onkeydown={walk}
+                        onkeydown={move_focus}
                         role="group"
                         aria-label={text!(language, "panel.roles")}
                     >

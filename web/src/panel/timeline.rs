@@ -24,7 +24,7 @@ use overview::Overview;
 use scenario::text;
 use sim::Time;
 use transport::{jumps, transport};
-use view::choice::Opening;
+use view::choice::DialogKind;
 use view::geometry::{Round, Size};
 use view::keys::ZOOM;
 use view::msg::Msg;
@@ -73,7 +73,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     let panel_class = classes!(
         "panel",
         "timeline",
-        timeline.is_stretched.then_some("is-stretched"),
+        timeline.is_expanded.then_some("is-stretched"),
         timeline.compared.as_ref().map(|_| "has-pair")
     );
     let steps = if *is_embedded { None } else { pending.as_deref() };
@@ -81,7 +81,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     html! {
         <section class={panel_class} aria-label={text!(language, "panel.timeline")}>
             <h2 class="unseen">{ text!(language, "panel.timeline") }</h2>
-            { handle(timeline.is_stretched, text!(language, "whole-timeline"), dispatch) }
+            { handle(timeline.is_expanded, text!(language, "whole-timeline"), dispatch) }
             <div class="deck">
                 { transport(panel, steps, *language, dispatch) }
                 if !*is_embedded { { run_controls(props) } }
@@ -127,7 +127,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
 
 /// The second row of the deck: the mode, Undo, and the button that opens the whole timeline.
 fn run_controls(Props { panel, is_log, undo, pending, language, dispatch, .. }: &Props) -> Html {
-    let is_stretched = panel.is_stretched;
+    let is_stretched = panel.is_expanded;
     let label = match panel.branches.len() {
         0 => text!(language, "whole-timeline").to_owned(),
         1 => text!(language, "branches-one").to_owned(),
@@ -136,7 +136,7 @@ fn run_controls(Props { panel, is_log, undo, pending, language, dispatch, .. }: 
     let items = html! {
         <>
             { command(text!(language, "note-add"), Msg::BeginNote, dispatch) }
-            { command(text!(language, "branches"), Msg::Open(Opening::Branches), dispatch) }
+            { command(text!(language, "branches"), Msg::OpenDialog(DialogKind::Branches), dispatch) }
         </>
     };
 
@@ -148,7 +148,7 @@ fn run_controls(Props { panel, is_log, undo, pending, language, dispatch, .. }: 
                 class="branches"
                 title={text!(language, "whole-timeline")}
                 aria-expanded={is_stretched.to_string()}
-                onclick={on_click(dispatch, Msg::Stretch(!is_stretched))}
+                onclick={on_click(dispatch, Msg::ExpandTimeline(!is_stretched))}
             >
                 <span key={label.clone()}>{ label }</span>
             </button>
@@ -173,9 +173,9 @@ fn run_name(names: &Names, side: usize, dispatch: &Dispatch) -> Html {
     let turn = if is_on { None } else { Some(on_click(dispatch, Msg::SwapPair)) };
     html! {
         <button
-            key={names.whole(side)}
+            key={names.full(side)}
             {class}
-            title={names.whole(side)}
+            title={names.full(side)}
             aria-pressed={is_on.to_string()}
             onclick={turn}
         >
@@ -188,12 +188,12 @@ fn run_name(names: &Names, side: usize, dispatch: &Dispatch) -> Html {
 
 /// The handle with which a phone shows the whole timeline: by a click, or by a drag upward.
 fn handle(is_stretched: bool, label: &'static str, dispatch: &Dispatch) -> Html {
-    let onclick = on_click(dispatch, Msg::Stretch(!is_stretched));
+    let onclick = on_click(dispatch, Msg::ExpandTimeline(!is_stretched));
     let dispatch = dispatch.clone();
     let onpointermove = Callback::from(move |event: PointerEvent| {
         let distance = event.movement_y();
         if event.buttons() == 1 && distance.abs() > MIN_DRAG_PX {
-            dispatch.emit(Msg::Stretch(distance < 0));
+            dispatch.emit(Msg::ExpandTimeline(distance < 0));
         }
     });
 

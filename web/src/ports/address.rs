@@ -58,12 +58,12 @@ pub(crate) fn has_history_state() -> bool {
 /// Puts `visit` into this entry of the browser's history. True if it was kept: a sandboxed frame
 /// forbids it, and a browser that was asked too often ignores it without an error.
 pub(crate) fn replace_visit(visit: &Visit) -> bool {
-    keep_visit(visit, History::replace_state_with_url)
+    save_visit(visit, History::replace_state_with_url)
 }
 
 /// Adds an entry with `visit` to the browser's history. True if it was kept; see [`replace_visit`].
 pub(crate) fn push_visit(visit: &Visit) -> bool {
-    keep_visit(visit, History::push_state_with_url)
+    save_visit(visit, History::push_state_with_url)
 }
 
 /// Goes to the previous entry of the browser's history.
@@ -81,7 +81,7 @@ pub(crate) fn replace_fragment(fragment: &str) {
 /// A method of the history that writes an entry.
 type WriteEntry = fn(&History, &JsValue, &str, Option<&str>) -> Result<(), JsValue>;
 
-fn keep_visit(visit: &Visit, write: WriteEntry) -> bool {
+fn save_visit(visit: &Visit, write: WriteEntry) -> bool {
     let Ok(history) = window().history() else { return false };
     let Ok(state) = serde_wasm_bindgen::to_value(visit) else { return false };
 
@@ -108,7 +108,7 @@ pub(crate) fn go_to(fragment: &str) {
 }
 
 /// The address of a file beside the page's.
-pub(crate) fn beside(file: &str) -> String {
+pub(crate) fn sibling_url(file: &str) -> String {
     let base = document().base_uri().ok().flatten().unwrap_or_default();
     Url::new_with_base(file, &base).map_or_else(|_| file.to_owned(), |url| url.href())
 }
@@ -116,7 +116,7 @@ pub(crate) fn beside(file: &str) -> String {
 /// The address of the program's script, which the loader has as well.
 pub(crate) fn program() -> String {
     let script = find("script[data-js]");
-    beside(&script.and_then(|it| it.get_attribute("data-js")).unwrap_or_default())
+    sibling_url(&script.and_then(|it| it.get_attribute("data-js")).unwrap_or_default())
 }
 
 /// The folder with the course's static pages in this language, relative to the page; none in a build without them.

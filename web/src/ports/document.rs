@@ -54,7 +54,7 @@ pub(crate) fn new_definitions() -> Option<web_sys::Element> {
 }
 
 /// The milliseconds for which the first paint has moved, if it has, and the time now.
-pub(crate) fn painted() -> Option<(f64, f64)> {
+pub(crate) fn first_paint_time() -> Option<(f64, f64)> {
     let since = document().document_element()?.get_attribute("data-since")?;
     let since = view::decimal(&since, 0)? as f64;
     let now = window().performance()?.now();
@@ -118,7 +118,7 @@ pub(crate) fn processors() -> u32 {
 }
 
 /// True if the window is wider than a phone's.
-pub(crate) fn has_room() -> bool {
+pub(crate) fn is_wider_than_phone() -> bool {
     !media_matches(PHONE)
 }
 
@@ -128,7 +128,7 @@ pub(crate) fn prefers_reduced_motion() -> bool {
 }
 
 /// True if two clusters have room beside each other.
-pub(crate) fn has_room_for_two() -> bool {
+pub(crate) fn fits_two_clusters() -> bool {
     media_matches(WIDE) && !media_matches(LOW)
 }
 

@@ -67,13 +67,13 @@ impl KeyboardFocus {
 
 /// The possible state of a select element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Choosing {
+pub(crate) enum SelectState {
     /// Yes: without the focus it would close.
-    Goes,
+    Open,
     /// Something was chosen.
-    Ended,
+    Chosen,
     /// The user left it.
-    Left,
+    Blurred,
 }
 
 /// Removes the lines of Why that have no room from the order of focus. They are in a hidden column
@@ -100,7 +100,7 @@ pub(crate) fn reveal_open_row(playground: &Element) {
 }
 
 /// Scrolls the algorithm to its chosen or deciding line.
-pub(crate) fn reveal_lit_line(playground: &Element) {
+pub(crate) fn reveal_highlighted_line(playground: &Element) {
     reveal(playground, ".why .algorithm", ".is-lit");
 }
 
@@ -140,11 +140,11 @@ pub(crate) fn close_dropdown(target: Option<&Element>) -> bool {
 }
 
 /// Removes the focus from a clicked control, unless text is typed there or a dialog holds it.
-pub(crate) fn release_focus(choosing: Choosing) {
+pub(crate) fn release_focus(choosing: SelectState) {
     let keeps = match choosing {
-        Choosing::Goes => "input:not([type=range]), textarea, .scenario-field, dialog, select",
-        Choosing::Ended => "input:not([type=range]), textarea, .scenario-field, dialog",
-        Choosing::Left => "dialog",
+        SelectState::Open => "input:not([type=range]), textarea, .scenario-field, dialog, select",
+        SelectState::Chosen => "input:not([type=range]), textarea, .scenario-field, dialog",
+        SelectState::Blurred => "dialog",
     };
 
     // A long command stays unfolded while it has the focus.

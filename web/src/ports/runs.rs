@@ -1,6 +1,6 @@
 //! The saved runs in the browser's storage.
 
-use super::storage::{keep_json, recall, recall_json, storage};
+use super::storage::{load, load_json, save_json, storage};
 use super::unsaved::{Work, set_saved};
 use std::cell::RefCell;
 use view::RecentRun;
@@ -20,8 +20,8 @@ thread_local! {
 
 /// True if a run is stored. The first screen has no code to read it.
 pub(crate) fn has_last_run() -> bool {
-    recall(RECENT_RUNS).is_some_and(|list| list.starts_with("[{"))
-        || recall_json(LAST_RUN).is_some_and(|value| value.is_object())
+    load(RECENT_RUNS).is_some_and(|list| list.starts_with("[{"))
+        || load_json(LAST_RUN).is_some_and(|value| value.is_object())
 }
 
 /// The runs that the user has changed in any tab, the latest first. Those that this tab could not store are included.
@@ -38,7 +38,7 @@ pub(crate) fn unsaved_runs() -> Vec<u64> {
 }
 
 /// Keeps the runs for the next visit. In a full storage, the runs that consist of clicks make room.
-pub(crate) fn keep_recent_runs(mut runs: Vec<RecentRun>) {
+pub(crate) fn save_recent_runs(mut runs: Vec<RecentRun>) {
     let mut is_saved = write(&runs);
     if !is_saved {
         let mut fewer = runs.clone();
@@ -62,13 +62,11 @@ pub(crate) fn keep_recent_runs(mut runs: Vec<RecentRun>) {
 
 fn stored_runs() -> Vec<RecentRun> {
     let mut runs: Vec<RecentRun> = Vec::new();
-    if let Some(list) = recall_json(RECENT_RUNS).and_then(|it| it.dyn_into::<js_sys::Array>().ok())
-    {
+    if let Some(list) = load_json(RECENT_RUNS).and_then(|it| it.dyn_into::<js_sys::Array>().ok()) {
         runs.extend(list.iter().filter_map(|run| serde_wasm_bindgen::from_value(run).ok()));
     }
 
-    if let Some(visit) =
-        recall_json(LAST_RUN).and_then(|it| serde_wasm_bindgen::from_value(it).ok())
+    if let Some(visit) = load_json(LAST_RUN).and_then(|it| serde_wasm_bindgen::from_value(it).ok())
     {
         let id = runs.iter().map(|run| run.id + 1).max().unwrap_or_default();
         runs.insert(0, RecentRun { id, changed_at: 0, visit });
@@ -79,7 +77,7 @@ fn stored_runs() -> Vec<RecentRun> {
 /// Replaces the stored runs. True if that worked.
 fn write(runs: &[RecentRun]) -> bool {
     let is_written =
-        serde_wasm_bindgen::to_value(runs).is_ok_and(|value| keep_json(RECENT_RUNS, &value));
+        serde_wasm_bindgen::to_value(runs).is_ok_and(|value| save_json(RECENT_RUNS, &value));
     if is_written && let Some(storage) = storage() {
         drop(storage.remove_item(LAST_RUN));
     }

@@ -5,7 +5,7 @@
 use super::address::is_embedded;
 use super::document::{document, media_matches, window};
 use view::choice::Theme;
-use view::learned::Learned;
+use view::course_progress::CourseProgress;
 use view::panel::Chrome;
 use view::words::{self, Language};
 use wasm_bindgen::JsValue;
@@ -13,22 +13,22 @@ use web_sys::Storage;
 
 const LANGUAGE: &str = "raft-playground.language";
 const THEME: &str = "raft-playground.theme";
-const LEARNED: &str = "raft-playground.lessons";
+const COURSE_PROGRESS: &str = "raft-playground.lessons";
 /// The screen that was left last, which the page asks for before it draws anything.
-const PLACE: &str = "raft-playground.place";
+const LAST_SCREEN: &str = "raft-playground.place";
 
 /// The language chosen at the last visit, or the browser's first one, which an embed always takes.
 pub(crate) fn language() -> Language {
     let preferred: Vec<String> =
         window().navigator().languages().iter().filter_map(|code| code.as_string()).collect();
-    let remembered = if is_embedded() { None } else { recall(LANGUAGE) };
+    let remembered = if is_embedded() { None } else { load(LANGUAGE) };
     let codes = remembered.iter().chain(&preferred).map(String::as_str);
     words::of_codes(codes).unwrap_or_default()
 }
 
 /// The colour theme chosen at the last visit, or the system's.
 pub(crate) fn theme() -> Theme {
-    match recall(THEME).as_deref() {
+    match load(THEME).as_deref() {
         Some("light") => Theme::Light,
         Some("dark") => Theme::Dark,
         Some(_) | None => Theme::System,
@@ -36,7 +36,7 @@ pub(crate) fn theme() -> Theme {
 }
 
 /// Keeps whichever of the two the reader has just changed. The document must not have it yet.
-pub(crate) fn remember(language: Language, theme: Theme) {
+pub(crate) fn save_preferences(language: Language, theme: Theme) {
     let (Some(storage), Some(root)) = (storage(), document().document_element()) else { return };
     for (key, attribute, value) in
         [(LANGUAGE, "lang", language.code()), (THEME, "data-theme", theme_name(theme))]
@@ -53,30 +53,30 @@ pub(crate) fn save_last_screen(is_lab: bool) {
     if !is_embedded()
         && let Some(storage) = storage()
     {
-        drop(storage.set_item(PLACE, if is_lab { "lab" } else { "" }));
+        drop(storage.set_item(LAST_SCREEN, if is_lab { "lab" } else { "" }));
     }
 }
 
 /// The progress in the course and the reader's own lessons.
-pub(crate) fn learned() -> Learned {
-    recall_json(LEARNED)
+pub(crate) fn course_progress() -> CourseProgress {
+    load_json(COURSE_PROGRESS)
         .and_then(|kept| serde_wasm_bindgen::from_value(kept).ok())
         .unwrap_or_default()
 }
 
 /// Keeps both for the next visit.
-pub(crate) fn save_learned(learned: &Learned) {
-    if let Ok(value) = serde_wasm_bindgen::to_value(learned) {
-        keep_json(LEARNED, &value);
+pub(crate) fn save_course_progress(progress: &CourseProgress) {
+    if let Ok(value) = serde_wasm_bindgen::to_value(progress) {
+        save_json(COURSE_PROGRESS, &value);
     }
 }
 
-pub(super) fn recall_json(key: &str) -> Option<JsValue> {
-    js_sys::JSON::parse(&recall(key)?).ok()
+pub(super) fn load_json(key: &str) -> Option<JsValue> {
+    js_sys::JSON::parse(&load(key)?).ok()
 }
 
 /// Stores a value. True if that worked; a full storage keeps the previous one.
-pub(super) fn keep_json(key: &str, value: &JsValue) -> bool {
+pub(super) fn save_json(key: &str, value: &JsValue) -> bool {
     let (Some(storage), Ok(text)) = (storage(), js_sys::JSON::stringify(value)) else {
         return false;
     };
@@ -136,6 +136,6 @@ pub(crate) fn storage() -> Option<Storage> {
 }
 
 /// The value that the storage has under this key.
-pub(crate) fn recall(key: &str) -> Option<String> {
+pub(crate) fn load(key: &str) -> Option<String> {
     storage()?.get_item(key).ok().flatten()
 }

@@ -14,7 +14,7 @@ pub(super) fn resume(mut address: Address) -> Address {
         address.level = unsolved.unwrap_or(&LEVELS[0]).name.to_owned();
     }
     if address.moves.is_empty() && !ports::is_embedded() {
-        address.moves = ports::recall(&[MOVES, &address.level].concat()).unwrap_or_default();
+        address.moves = ports::load(&[MOVES, &address.level].concat()).unwrap_or_default();
     }
     address
 }
@@ -32,5 +32,5 @@ pub(super) fn save(session: &Session) {
 }
 
 pub(super) fn is_solved(level: &str) -> bool {
-    ports::recall(&[SOLVED, level].concat()).is_some()
+    ports::load(&[SOLVED, level].concat()).is_some()
 }

@@ -5,8 +5,8 @@ use super::progress;
 use super::side::{HEADING, Side, levels};
 use crate::dispatch::Dispatch;
 use crate::page::host::{FromHost, Host};
-use crate::page::motion::Mover;
-use crate::page::panes::{Pane, Sizes, Watch};
+use crate::page::motion::Animator;
+use crate::page::panes::{Pane, PaneObserver, Sizes};
 use crate::panel::scrubber::EMBED;
 use crate::ports::Listener;
 use crate::preferences::{colours, languages};
@@ -14,7 +14,7 @@ use crate::shell::Shell;
 use crate::{downloads, ports, site};
 use scenario::text;
 use view::choice::Theme;
-use view::embed::Embed;
+use view::embed::EmbedOptions;
 use view::geometry::Size;
 use view::panel::Motion;
 use view::puzzle::{Address, FigureLayout, LEVELS, Phase, PuzzleMsg, PuzzleView, Session};
@@ -61,8 +61,8 @@ pub(crate) struct Puzzle {
     /// The height of the level in a wide and in a narrow embed; none without a level.
     figure_heights: Option<[u32; 2]>,
     sizes: Sizes,
-    watch: Option<Watch>,
-    mover: Mover,
+    pane_observer: Option<PaneObserver>,
+    animator: Animator,
     shell: Shell,
     _storage: Listener,
 }
@@ -73,7 +73,7 @@ impl Component for Puzzle {
 
     fn create(ctx: &Context<Self>) -> Self {
         let link = ctx.link();
-        let embed = Embed::of(&ports::query()).map(|(embed, _)| embed);
+        let embed = EmbedOptions::of(&ports::query()).map(|(embed, _)| embed);
         let language = embed
             .as_ref()
             .and_then(|it| it.language)
@@ -94,8 +94,8 @@ impl Component for Puzzle {
             drawn_phase: None,
             host: embed.map(|_| Host::new(link.callback(Msg::Host))),
             sizes: Sizes::default(),
-            watch: None,
-            mover: Mover::new(ctx.props().playground.clone()),
+            pane_observer: None,
+            animator: Animator::new(ctx.props().playground.clone()),
             shell: Shell::new(link.callback(Msg::Frame), link.batch_callback(shortcut)),
             _storage: Listener::new(ports::window().into(), "storage", move |event| {
                 on_storage.emit(event)
@@ -130,17 +130,17 @@ impl Component for Puzzle {
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
         let playground = &ctx.props().playground;
-        if self.watch.as_ref().is_none_or(|watch| !watch.is_current()) {
+        if self.pane_observer.as_ref().is_none_or(|watch| !watch.is_current()) {
             let link = ctx.link().clone();
-            self.watch = Some(Watch::new(playground, move |pane, size| {
+            self.pane_observer = Some(PaneObserver::new(playground, move |pane, size| {
                 link.send_message(Msg::Measured(pane, size))
             }));
         }
         let Ok((session, view)) = &self.open else { return };
         let store = session.store();
 
-        self.mover.redrawn();
-        self.mover.place_messages(
+        self.animator.redrawn();
+        self.animator.place_messages(
             &Motion::of(store),
             &view.run.cluster.ring(self.sizes.stage),
             None,
@@ -221,7 +221,7 @@ impl Puzzle {
 
     fn set_preferences(&mut self, language: Language, theme: Theme) {
         if self.host.is_none() {
-            ports::remember(language, theme);
+            ports::save_preferences(language, theme);
         }
         ports::apply_preferences(language, theme);
         self.language = language;
@@ -284,7 +284,7 @@ impl Puzzle {
 
     /// Follows the host's `theme=…` or `lang=…`. The other options do not apply to a puzzle.
     fn set_option(&self, ctx: &Context<Self>, option: &str) {
-        let Some((embed, _)) = Embed::of(&format!("?embed&{option}")) else { return };
+        let Some((embed, _)) = EmbedOptions::of(&format!("?embed&{option}")) else { return };
         let language = embed.language.unwrap_or(self.language);
         let theme = if option.starts_with("theme=") { embed.theme } else { self.theme };
 

@@ -147,7 +147,7 @@ impl Side<'_> {
                 <a href={lab} {target}>{ text!(language, "puzzle-lab") }</a>
                 if let (Some(position), false) = (view.position, is_embedded) {
                     <a href={article(LEVELS[position].lesson, language)}>{ text!(language, "puzzle-article") }</a>
-                    if view.phase == Phase::Replay { { onward(position, language) } }
+                    if view.phase == Phase::Replay { { next_link(position, language) } }
                 }
                 if view.phase == Phase::Won {
                     <button class="primary puzzle-onward" onclick={self.on_click(PuzzleMsg::ShowCorrect)}>
@@ -168,7 +168,7 @@ impl Side<'_> {
 }
 
 /// The link to the next level, and from the last one to the exercises.
-fn onward(position: usize, language: Language) -> Html {
+fn next_link(position: usize, language: Language) -> Html {
     let (href, label) = match LEVELS.get(position + 1) {
         Some(next) => {
             (format!("#{}", Address::new(next.name, &[])), text!(language, "puzzle-next"))

@@ -30,7 +30,7 @@ pub(super) fn TaskScreen() -> Html {
     });
 
     let choose = Callback::from(move |(language, theme)| {
-        ports::remember(language, theme);
+        ports::save_preferences(language, theme);
         preferences.set((language, theme));
     });
     let picture = stage(&player).unwrap_or_else(|| ring(&player.run(), RING));

@@ -561,7 +561,7 @@ fn run_has_the_sentence_and_the_remedies_of_the_page() {
 
         let summary = lab(&["run", "-"], &text).1;
         assert!(
-            summary.contains(format!("{} {}", page.sentence, page.other).trim()),
+            summary.contains(format!("{} {}", page.sentence, page.detail).trim()),
             "{page:?} {summary}"
         );
         for (line, (label, _)) in

@@ -6,7 +6,7 @@ use view::Page;
 use view::choice::{Theme, Tool};
 use view::msg::Msg;
 use view::panel::{Content, Headline};
-use view::stage::{Plan, captioned};
+use view::stage::{StageSize, captioned};
 use view::store::Store;
 use view::words::Language;
 
@@ -73,14 +73,14 @@ pub(crate) fn rows(lines: &str, name: &str) -> Vec<String> {
 fn server_views(actions: &str) -> [(&'static str, String); 5] {
     let store = at_end(&lines(actions));
     let frame = Page::of_one_run(&store);
-    let (scene, _) = captioned(&store, Plan::small(5));
+    let (scene, _) = captioned(&store, StageSize::small(5));
     let server = &frame.run.cluster.servers[1];
     let ring = format!("{} {}", server.role_name(Language::ENGLISH), server.faults.join(", "));
     [
         ("ring", ring.to_lowercase()),
         ("stage", scene.describe(&scene.stage.servers[1])),
         ("status", status(&frame, "health")),
-        ("sentence", Headline::of(&store).other),
+        ("sentence", Headline::of(&store).detail),
         ("run", rows(&lines(actions), "S2").concat()),
     ]
 }
@@ -96,7 +96,7 @@ fn network_views(actions: &str) -> [(&'static str, String); 4] {
         ring.push(if link.cut == (false, false) { link.label.clone() } else { "cut".to_owned() });
     }
 
-    let (scene, _) = captioned(&store, Plan::small(5));
+    let (scene, _) = captioned(&store, StageSize::small(5));
     let links = scene.links.clone();
     let mut stage: Vec<String> = links.lines.into_iter().filter_map(|line| line.fault).collect();
     stage.extend(links.legend.into_iter().flatten());
@@ -130,7 +130,7 @@ fn every_view_names_the_fault_that_the_network_has_and_no_other() {
                 assert_eq!(text.contains(word), word == expected, "{actions}, {view}: {text}");
             }
         }
-        let sentence = Headline::of(&at_end(&lines(actions))).other;
+        let sentence = Headline::of(&at_end(&lines(actions))).detail;
         assert!(sentence.contains(phrase), "{actions}: {sentence}");
     }
 }

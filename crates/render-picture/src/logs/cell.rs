@@ -64,7 +64,7 @@ pub(super) fn draw(cell: &CellDrawing, rect: Rect, is_pale: bool) -> Shape {
             CellMark::Compared => {
                 shapes.push(inset(rect, 0.4).stroke(Colour::Ink, 2.0).marked(Mark::Compared))
             }
-            CellMark::Pointed => shapes.push(inset(rect, 0.0).stroke(Colour::Accent, 3.0)),
+            CellMark::Highlight => shapes.push(inset(rect, 0.0).stroke(Colour::Accent, 3.0)),
             CellMark::Rejected => {
                 shapes.push(inset(rect, 0.4).stroke(Colour::Danger, 2.0).marked(Mark::Rejected))
             }

@@ -3,7 +3,7 @@
 mod cell;
 
 use crate::Picture;
-use crate::pen::{Pen, lines, shortened};
+use crate::svg_writer::{SvgWriter, lines, shortened};
 use sim::RoleKind;
 use view::drawing::{
     COMMAND_PADDING, CellMark, Colour, Font, GAP, LANE_HEIGHT, LaneDrawing, LogsDrawing, Mark,
@@ -16,7 +16,7 @@ const HEAD: f64 = 24.0;
 const SMALL: Font = Font::SMALL.code();
 const LARGE: Font = Font::TEXT.code();
 
-pub(crate) fn draw(pen: &mut Pen, drawing: &LogsDrawing, width: f64) {
+pub(crate) fn draw(svg: &mut SvgWriter, drawing: &LogsDrawing, width: f64) {
     let table = &drawing.panel.table;
     let rows = drawing.rows();
     let width = width - 2.0 * Picture::MARGIN;
@@ -30,72 +30,72 @@ pub(crate) fn draw(pen: &mut Pen, drawing: &LogsDrawing, width: f64) {
     let side_edges = &edges[table.widths.slots..];
 
     // An animation needs the same opening tag throughout, so it has no height: servers can join.
-    pen.part("logs");
-    pen.open_panel("logs", Picture::MARGIN, Size { width, height: 0.0 });
-    pen.part("headings");
+    svg.part("logs");
+    svg.open_panel("logs", Picture::MARGIN, Size { width, height: 0.0 });
+    svg.part("headings");
     for (column, indexes) in table.columns.iter().enumerate() {
         let at = Point::new(f64::midpoint(edges[column], edges[column + 1] - GAP), 15.0);
-        pen.shape(&Shape::text(drawing.index_heading(*indexes), at, SMALL, Colour::Muted));
+        svg.shape(&Shape::text(drawing.index_heading(*indexes), at, SMALL, Colour::Muted));
     }
     for (&(column, _), &edges) in table.widths.side.iter().zip(side_edges.array_windows()) {
-        pen.shape(&side_text(drawing.heading(column), column, edges, 15.0, SMALL, Colour::Muted));
+        svg.shape(&side_text(drawing.heading(column), column, edges, 15.0, SMALL, Colour::Muted));
     }
 
-    let has_own_lanes = drawing.natural_size().has_own_lanes();
+    let has_own_lanes = drawing.natural_size().has_lane_per_row();
     let row_height = CELL_HEIGHT + GAP + if has_own_lanes { LANE_HEIGHT } else { 0.0 };
     for (position, row) in rows.iter().enumerate() {
         let RowDrawing { id, role, sign, cells, values } = row;
         let y = HEAD + row_height * position as f64;
-        pen.part(format!("log of {id}"));
-        pen.shape(&sign.clone().at(Point::new(8.0, y + 13.0)));
+        svg.part(format!("log of {id}"));
+        svg.shape(&sign.clone().at(Point::new(8.0, y + 13.0)));
         let font = LARGE.bold().anchored(Anchor::Start);
-        pen.shape(&Shape::text(id.to_string(), Point::new(19.0, y + 17.0), font, Colour::Ink));
+        svg.shape(&Shape::text(id.to_string(), Point::new(19.0, y + 17.0), font, Colour::Ink));
 
         for cell in cells {
             let x = edges[cell.columns.start];
             let rect = Rect { x, y, width: edges[cell.columns.end] - x - GAP, height: CELL_HEIGHT };
-            pen.part(format!("{id} at {}", cell.columns.start));
-            pen.shape(&cell::draw(cell, rect, *role == RoleKind::Down));
+            svg.part(format!("{id} at {}", cell.columns.start));
+            svg.shape(&cell::draw(cell, rect, *role == RoleKind::Down));
         }
 
-        pen.part(format!("values of {id}"));
+        svg.part(format!("values of {id}"));
         for (value, &edges) in values.iter().zip(side_edges.array_windows()) {
             let shape = side_value(value, edges, y + 17.0);
             if !shape.title.is_empty() {
-                pen.add_footnote(&shape.title);
+                svg.add_footnote(&shape.title);
             }
-            pen.shape(&shape);
+            svg.shape(&shape);
         }
 
         if has_own_lanes && let Some(lane) = drawing.lanes.lane(*id) {
-            pen.part(format!("lane of {id}"));
-            pen.shape(&lane_shape(lane).at(Point::new(table.widths.name, y + CELL_HEIGHT)));
+            svg.part(format!("lane of {id}"));
+            svg.shape(&lane_shape(lane).at(Point::new(table.widths.name, y + CELL_HEIGHT)));
         }
     }
 
     let mut height = HEAD + row_height * rows.len() as f64;
     if !has_own_lanes {
-        draw_shared_lane(pen, drawing, height);
+        draw_shared_lane(svg, drawing, height);
         height += LANE_HEIGHT;
     }
-    pen.part("logs end");
-    pen.close_panel(height + 6.0);
+    svg.part("logs end");
+    svg.close_panel(height + 6.0);
 
-    pen.part("commands");
-    small_print(pen, &full_commands(drawing, &rows), width);
+    svg.part("commands");
+    small_print(svg, &full_commands(drawing, &rows), width);
 }
 
-fn draw_shared_lane(pen: &mut Pen, drawing: &LogsDrawing, y: f64) {
+fn draw_shared_lane(svg: &mut SvgWriter, drawing: &LogsDrawing, y: f64) {
     let Some(lane) = drawing.lanes.shared.and_then(|id| drawing.lanes.lane(id)) else { return };
     let font = SMALL.anchored(Anchor::Start);
-    pen.part("shared lane");
-    pen.shape(&Shape::text(
+    svg.part("shared lane");
+    svg.shape(&Shape::text(
         lane.server.to_string(),
         Point::new(19.0, y + 11.0),
         font,
         Colour::Muted,
     ));
-    pen.shape(&lane_shape(lane).at(Point::new(drawing.panel.table.widths.name, y)));
+    svg.shape(&lane_shape(lane).at(Point::new(drawing.panel.table.widths.name, y)));
 }
 
 fn lane_shape(lane: &LaneDrawing) -> Shape {
@@ -104,12 +104,12 @@ fn lane_shape(lane: &LaneDrawing) -> Shape {
 }
 
 /// Writes short notes as one paragraph of this width.
-pub(crate) fn small_print(pen: &mut Pen, notes: &[String], width: f64) {
+pub(crate) fn small_print(svg: &mut SvgWriter, notes: &[String], width: f64) {
     let font = Font::SMALL.anchored(Anchor::Start);
     for line in lines(&notes.join(" · "), width, font.size) {
-        let at = Point::new(Picture::MARGIN, pen.height() + 7.0);
-        pen.shape(&Shape::text(line, at, font, Colour::Muted));
-        pen.down(14.0);
+        let at = Point::new(Picture::MARGIN, svg.height() + 7.0);
+        svg.shape(&Shape::text(line, at, font, Colour::Muted));
+        svg.down(14.0);
     }
 }
 

@@ -1,7 +1,7 @@
 //! The texts on the stage.
 
-use crate::pen::Pen;
 use crate::shape::CODE_FONTS;
+use crate::svg_writer::SvgWriter;
 use view::drawing::Font;
 use view::geometry::{Anchor, Point, Round, text_width};
 
@@ -70,9 +70,9 @@ impl Label {
     }
 
     /// Writes a text whose middle is at the height of this point.
-    pub(super) fn write(self, pen: &mut Pen, at: Point, text: &str) {
+    pub(super) fn write(self, svg: &mut SvgWriter, at: Point, text: &str) {
         if !text.is_empty() {
-            pen.element("text", &self.attributes(at), text);
+            svg.element("text", &self.attributes(at), text);
         }
     }
 
@@ -103,10 +103,10 @@ impl Label {
     }
 
     /// Writes a text within this width: smaller if that is enough, otherwise with an ellipsis.
-    pub(super) fn write_within(self, pen: &mut Pen, at: Point, text: &str, width: f64) {
+    pub(super) fn write_within(self, svg: &mut SvgWriter, at: Point, text: &str, width: f64) {
         let fitting = self.size * width / self.width(text).max(1.0);
         let size = fitting.clamp(SMALLEST.min(self.size), self.size);
         let font = Font { is_code: self.is_code, ..Font::new(size) };
-        pen.text_within(&Self { size, ..self }.attributes(at), text, width, font);
+        svg.text_within(&Self { size, ..self }.attributes(at), text, width, font);
     }
 }

@@ -3,69 +3,69 @@
 mod clients;
 mod label;
 mod lanes;
+mod layout;
 mod log;
 mod network;
-mod room;
 mod server;
 
-pub(crate) use network::Look;
-pub(crate) use room::Room;
+pub(crate) use layout::StageLayout;
+pub(crate) use network::MessageStyle;
 pub(crate) use server::TIMER_RADIUS;
 
 use crate::Picture;
 use crate::cluster::{FLIGHTS, TIMERS};
-use crate::pen::{Pen, lines};
+use crate::svg_writer::{SvgWriter, lines};
 use label::{Label, SMALLEST};
-use room::{MARGIN, em};
+use layout::{MARGIN, em};
 use view::geometry::Point;
-use view::stage::{Plan, Scene, StageMark, captioned, marks, measures};
+use view::stage::{Scene, StageMark, StageSize, captioned, marks, measures};
 use view::store::Store;
 
 /// The stage at one moment, with its sentence.
 #[derive(Clone, Debug)]
-pub(crate) struct Staged {
+pub(crate) struct StageAt {
     pub(crate) scene: Scene,
     pub(crate) sentence: String,
     /// True if a task stands below the picture. That is bold, so the sentence is not.
     pub(crate) has_task: bool,
 }
 
-impl Staged {
-    pub(crate) fn of(store: &Store, plan: Plan) -> Self {
+impl StageAt {
+    pub(crate) fn of(store: &Store, plan: StageSize) -> Self {
         let (scene, sentence) = captioned(store, plan);
         Self { scene, sentence, has_task: store.attempt().is_some() }
     }
 
     /// The places in a picture of this width, below its title and its sentence.
-    pub(crate) fn room(&self, width: f64) -> Room {
-        let caption = em(room::layout(&self.scene, width).caption_height());
-        Room::new(&self.scene, width, Picture::TITLE + caption)
+    pub(crate) fn layout(&self, width: f64) -> StageLayout {
+        let caption = em(layout::layout(&self.scene, width).caption_height());
+        StageLayout::new(&self.scene, width, Picture::TITLE + caption)
     }
 }
 
 /// Draws the sentence and the stage, right below the title.
-pub(crate) fn draw(pen: &mut Pen, staged: &Staged, width: f64) {
-    let room = staged.room(width);
-    pen.part("sentence");
-    caption(pen, staged, room);
-    draw_in(pen, &staged.scene, room);
+pub(crate) fn draw(svg: &mut SvgWriter, staged: &StageAt, width: f64) {
+    let layout = staged.layout(width);
+    svg.part("sentence");
+    caption(svg, staged, layout);
+    draw_in(svg, &staged.scene, layout);
 }
 
 /// Draws the stage alone.
-pub(crate) fn draw_bare(pen: &mut Pen, scene: &Scene, width: f64) {
-    let room = Room::new(scene, width, pen.height());
-    draw_in(pen, scene, room);
+pub(crate) fn draw_bare(svg: &mut SvgWriter, scene: &Scene, width: f64) {
+    let layout = StageLayout::new(scene, width, svg.height());
+    draw_in(svg, scene, layout);
 }
 
 /// Writes the sentence, as large as its room allows.
-fn caption(pen: &mut Pen, staged: &Staged, room: Room) {
+fn caption(svg: &mut SvgWriter, staged: &StageAt, layout: StageLayout) {
     const LINE: f64 = 1.2;
     /// The factor by which a bold sentence, with its narrow spaces, is wider than the estimate.
     const BOLD_SENTENCE: f64 = 1.07;
     let sentence = &staged.sentence;
-    let height = em(room.layout.caption_height());
-    let wrapped = |size: f64| lines(sentence, room.lane_width(), size * BOLD_SENTENCE);
-    let mut size = em(room.layout.caption_size(measures::is_long(sentence)));
+    let height = em(layout.measures.caption_height());
+    let wrapped = |size: f64| lines(sentence, layout.lane_width(), size * BOLD_SENTENCE);
+    let mut size = em(layout.measures.caption_size(measures::is_long(sentence)));
     while SMALLEST < size && height < wrapped(size).len() as f64 * LINE * size {
         size = SMALLEST.max(size - 1.0);
     }
@@ -78,34 +78,34 @@ fn caption(pen: &mut Pen, staged: &Staged, room: Room) {
         }
     }
 
-    let label = Label::new(pen.palette().ink, size);
+    let label = Label::new(svg.palette().ink, size);
     let label = if staged.has_task { label } else { label.bold() };
     let top = Picture::TITLE + (height - rows.len() as f64 * LINE * size) / 2.0;
     for (place, row) in rows.iter().enumerate() {
-        label.write(pen, Point::new(MARGIN, top + LINE * size * (place as f64 + 0.5)), row);
+        label.write(svg, Point::new(MARGIN, top + LINE * size * (place as f64 + 0.5)), row);
     }
 }
 
-fn draw_in(pen: &mut Pen, scene: &Scene, room: Room) {
+fn draw_in(svg: &mut SvgWriter, scene: &Scene, layout: StageLayout) {
     let all = marks(scene);
     // An animation stacks its parts in the order in which they first appear, so empty layers count too.
     for name in LAYERS {
-        pen.part(name);
+        svg.part(name);
         for it in all.iter().filter(|it| layer(it) == name) {
-            mark(pen, scene, it, room);
+            mark(svg, scene, it, layout);
         }
     }
-    pen.part("clients");
+    svg.part("clients");
     if let Some(row) = &scene.clients {
-        clients::draw(pen, row, room);
+        clients::draw(svg, row, layout);
     }
-    pen.down(room.bottom() - pen.height());
+    svg.down(layout.bottom() - svg.height());
 
     let texts = scene.footnotes();
     if !texts.is_empty() {
-        pen.part("faults");
-        pen.down(6.0);
-        crate::logs::small_print(pen, &texts, room.lane_width());
+        svg.part("faults");
+        svg.down(6.0);
+        crate::logs::small_print(svg, &texts, layout.lane_width());
     }
 }
 
@@ -130,28 +130,32 @@ const fn layer(mark: &StageMark<'_>) -> &'static str {
     }
 }
 
-fn mark(pen: &mut Pen, scene: &Scene, mark: &StageMark<'_>, room: Room) {
+fn mark(svg: &mut SvgWriter, scene: &Scene, mark: &StageMark<'_>, layout: StageLayout) {
     match mark {
-        StageMark::Lane(Some(lane), [name, _]) => lanes::lane(pen, &scene.stage, *lane, name, room),
-        StageMark::Lane(None, heading) => log::legend(pen, heading, room),
-        StageMark::Light(leader, borders) => lanes::light(pen, leader, *borders, room),
+        StageMark::Lane(Some(lane), [name, _]) => {
+            lanes::lane(svg, &scene.stage, *lane, name, layout)
+        }
+        StageMark::Lane(None, heading) => log::legend(svg, heading, layout),
+        StageMark::Light(leader, borders) => lanes::light(svg, leader, *borders, layout),
         // A figure has no room for the conditions at a legible size. The embed hides them too.
         StageMark::Arrow(..) => {}
-        StageMark::Flight(it, details) => network::message(pen, it, details, room),
-        StageMark::Cut(cut) => network::border(pen, *cut, room, "1"),
-        StageMark::PlannedCut(cut) => network::border(pen, *cut, room, ".35"),
-        StageMark::Indexes(rows) => log::indexes(pen, rows, room),
-        StageMark::Server(actor, parts) => server::column(pen, scene, actor, parts, room),
+        StageMark::Flight(it, details) => network::message(svg, it, details, layout),
+        StageMark::Cut(cut) => network::border(svg, *cut, layout, "1"),
+        StageMark::PlannedCut(cut) => network::border(svg, *cut, layout, ".35"),
+        StageMark::Indexes(rows) => log::indexes(svg, rows, layout),
+        StageMark::Server(server, parts) => server::column(svg, scene, server, parts, layout),
         StageMark::LeaderPlaceholder(text, is_hint) => {
-            lanes::leader_placeholder(pen, &scene.stage, text, *is_hint, room)
+            lanes::leader_placeholder(svg, &scene.stage, text, *is_hint, layout)
         }
         StageMark::Members(list) => {
             let row = scene.members.iter().position(|it| it == *list).unwrap_or_default();
-            lanes::members(pen, list, row, room);
+            lanes::members(svg, list, row, layout);
         }
-        StageMark::Link(it) => network::link(pen, it, room),
-        StageMark::LinkLegend(texts, is_right) => network::link_legend(pen, texts, *is_right, room),
-        StageMark::Cluster(it) => log::cluster(pen, it, room),
+        StageMark::Link(it) => network::link(svg, it, layout),
+        StageMark::LinkLegend(texts, is_right) => {
+            network::link_legend(svg, texts, *is_right, layout)
+        }
+        StageMark::Cluster(it) => log::cluster(svg, it, layout),
     }
 }
 

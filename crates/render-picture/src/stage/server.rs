@@ -1,53 +1,53 @@
 //! One column of the stage as SVG: a server, and its log below.
 
 use super::label::Label;
+use super::layout::{StageLayout, em};
 use super::log::Log;
-use super::room::{Room, em};
-use crate::pen::{Pen, lines};
+use crate::svg_writer::{SvgWriter, lines};
 use sim::RoleKind;
 use view::geometry::{Point, Round, path, translate};
 use view::shapes::CROWN;
 use view::stage::measures::{
     CROWN_TRANSFORM, SMALL_STAGE_TERM_SIZE, TERM_BASELINE, name_baseline, vote_box_left,
 };
-use view::stage::{Actor, Lane, Ring, Scene, ServerMark, measures};
+use view::stage::{Lane, RingKind, Scene, ServerMark, StageServer, measures};
 
 /// The radius of a server's timer, in the square of 100 in which the server is drawn.
 pub(crate) const TIMER_RADIUS: f64 = 47.0;
 
 /// Draws a server and its log.
 pub(super) fn column(
-    pen: &mut Pen,
+    svg: &mut SvgWriter,
     scene: &Scene,
-    actor: &Actor,
+    server: &StageServer,
     parts: &[ServerMark<'_>],
-    room: Room,
+    layout: StageLayout,
 ) {
-    let palette = pen.palette();
-    let colours = palette.term(actor.term);
-    let ink = if actor.lane == Lane::Leader { palette.on_solid } else { palette.ink };
-    let centre = room.place(actor);
-    let half = 50.0 * room.unit(actor.lane);
-    let small = em(if room.layout.is_narrow { 0.7 } else { 0.8 });
-    let mut face = Pen::new(palette, scene.language);
-    let mut labels = Pen::new(palette, scene.language);
-    let mut log = Log::new(Pen::new(palette, scene.language), actor, room);
+    let palette = svg.palette();
+    let colours = palette.term(server.term);
+    let ink = if server.lane == Lane::Leader { palette.on_solid } else { palette.ink };
+    let centre = layout.place(server);
+    let half = 50.0 * layout.unit(server.lane);
+    let small = em(if layout.measures.is_narrow { 0.7 } else { 0.8 });
+    let mut face = SvgWriter::new(palette, scene.language);
+    let mut labels = SvgWriter::new(palette, scene.language);
+    let mut log = Log::new(SvgWriter::new(palette, scene.language), server, layout);
     let mut timer = String::new();
-    pen.part(format!("server {}", actor.id));
-    rail(pen, actor, room);
+    svg.part(format!("server {}", server.id));
+    rail(svg, server, layout);
 
     for part in parts {
         match part {
-            ServerMark::FormerPlace => former_place(pen, centre.x, room),
+            ServerMark::FormerPlace => former_place(svg, centre.x, layout),
             ServerMark::Timer(share) => timer = arc(*share, colours.line),
-            ServerMark::Body(role) => body(&mut face, actor, *role),
+            ServerMark::Body(role) => body(&mut face, server, *role),
             ServerMark::Crown => face.raw(&format!(
                 "<path d=\"{CROWN}\" fill=\"{ink}\" transform=\"{CROWN_TRANSFORM}\"/>"
             )),
             ServerMark::Name => {
-                let y = name_baseline(actor.lane);
+                let y = name_baseline(server.lane);
                 let look = format!("y=\"{y}\" fill=\"{ink}\" font-size=\"30\" font-weight=\"700\"");
-                face.element("text", &look, &actor.id.to_string());
+                face.element("text", &look, &server.id.to_string());
             }
             ServerMark::Term(term) => {
                 let look = format!(
@@ -67,7 +67,8 @@ pub(super) fn column(
             ServerMark::Ring(it) => ring(&mut face, *it),
             ServerMark::Note(note) => {
                 let label = Label::new(palette.muted, small).bold().centred();
-                for (row, line) in lines(note, 0.85 * room.column_width(), small).iter().enumerate()
+                for (row, line) in
+                    lines(note, 0.85 * layout.column_width(), small).iter().enumerate()
                 {
                     let y = centre.y + half + small * (row as f64 + 0.9);
                     label.write(&mut labels, Point::new(centre.x, y), line);
@@ -79,32 +80,32 @@ pub(super) fn column(
         }
     }
 
-    pen.raw(&format!(
+    svg.raw(&format!(
         "<g transform=\"{} scale({})\" text-anchor=\"middle\">{}{timer}</g>{}",
         translate(centre),
-        room.unit(actor.lane).fine(),
+        layout.unit(server.lane).fine(),
         face.into_text(),
         labels.into_text()
     ));
-    pen.part(format!("log {}", actor.id));
-    log.finish(pen);
+    svg.part(format!("log {}", server.id));
+    log.finish(svg);
 }
 
 /// Draws the dotted line from a server to its log.
-fn rail(pen: &mut Pen, actor: &Actor, room: Room) {
-    let from = room.place(actor);
-    let line = path(&[from, Point::new(from.x, room.y(measures::LOGS))]);
-    pen.raw(&format!(
+fn rail(svg: &mut SvgWriter, server: &StageServer, layout: StageLayout) {
+    let from = layout.place(server);
+    let line = path(&[from, Point::new(from.x, layout.y(measures::LOGS))]);
+    svg.raw(&format!(
         "<path d=\"{line}\" stroke=\"{}\" stroke-dasharray=\"1 2\"/>",
-        pen.palette().strong
+        svg.palette().strong
     ));
 }
 
-fn former_place(pen: &mut Pen, x: f64, room: Room) {
-    let palette = pen.palette();
+fn former_place(svg: &mut SvgWriter, x: f64, layout: StageLayout) {
+    let palette = svg.palette();
     let [x, y, radius] =
-        [x, room.y(room.layout.middle(Lane::Leader)), room.radius()].map(Round::px);
-    pen.raw(&format!(
+        [x, layout.y(layout.measures.middle(Lane::Leader)), layout.radius()].map(Round::px);
+    svg.raw(&format!(
         "<circle cx=\"{x}\" cy=\"{y}\" r=\"{radius}\" fill=\"{}\" stroke=\"{}\" stroke-dasharray=\"1 2\"/>",
         palette.panel, palette.muted
     ));
@@ -119,9 +120,9 @@ fn arc(share: f32, colour: &str) -> String {
     )
 }
 
-fn body(pen: &mut Pen, actor: &Actor, role: RoleKind) {
-    let palette = pen.palette();
-    let colours = palette.term(actor.term);
+fn body(svg: &mut SvgWriter, server: &StageServer, role: RoleKind) {
+    let palette = svg.palette();
+    let colours = palette.term(server.term);
     let track = match role {
         RoleKind::Leader => Some((colours.line, "2.5")),
         RoleKind::Candidate | RoleKind::PreCandidate | RoleKind::Follower => {
@@ -130,7 +131,7 @@ fn body(pen: &mut Pen, actor: &Actor, role: RoleKind) {
         RoleKind::Learner | RoleKind::Down => None,
     };
     if let Some((colour, width)) = track {
-        pen.raw(&format!(
+        svg.raw(&format!(
             "<circle r=\"47\" fill=\"{}\" stroke=\"{colour}\" stroke-width=\"{width}\"/>",
             palette.panel
         ));
@@ -157,29 +158,29 @@ fn body(pen: &mut Pen, actor: &Actor, role: RoleKind) {
     } else {
         "circle r=\"42\""
     };
-    pen.raw(&format!("<{shape} fill=\"{fill}\" stroke=\"{line}\"{stroke}/>"));
+    svg.raw(&format!("<{shape} fill=\"{fill}\" stroke=\"{line}\"{stroke}/>"));
 }
 
-fn vote_boxes(pen: &mut Pen, votes: usize, boxes: usize, colour: &str) {
+fn vote_boxes(svg: &mut SvgWriter, votes: usize, boxes: usize, colour: &str) {
     for place in 0..boxes {
         let x = vote_box_left(place, boxes);
         let fill = if place < votes { colour } else { "none" };
-        pen.raw(&format!(
+        svg.raw(&format!(
             "<rect x=\"{x}\" y=\"15\" width=\"9\" height=\"9\" rx=\"2\" fill=\"{fill}\" \
              stroke=\"{colour}\" stroke-width=\"1.8\"/>"
         ));
     }
 }
 
-fn ring(pen: &mut Pen, ring: Ring) {
+fn ring(svg: &mut SvgWriter, ring: RingKind) {
     let colour = match ring {
-        Ring::Asked => pen.palette().accent,
-        Ring::Right => pen.palette().ok,
-        Ring::Wrong => pen.palette().danger,
+        RingKind::Clickable => svg.palette().accent,
+        RingKind::Right => svg.palette().ok,
+        RingKind::Wrong => svg.palette().danger,
     };
     let look = format!("fill=\"none\" stroke=\"{colour}\" stroke-width=\"5\"");
-    pen.raw(&format!("<circle r=\"58\" {look}/>"));
-    if ring == Ring::Right {
-        pen.raw(&format!("<path d=\"m48-58 8 8 14-18\" {look}/>"));
+    svg.raw(&format!("<circle r=\"58\" {look}/>"));
+    if ring == RingKind::Right {
+        svg.raw(&format!("<path d=\"m48-58 8 8 14-18\" {look}/>"));
     }
 }

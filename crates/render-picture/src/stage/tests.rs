@@ -4,27 +4,29 @@ use raft::{Index, NodeId, Term};
 use scenario::Language;
 use sim::{MessageId, MessageKind, RoleKind};
 use view::choice::Theme;
-use view::panel::{Moving, RequestState};
+use view::panel::{MovingMessage, RequestState};
 use view::stage::{
-    Button, ClientCard, Clients, Cluster, EntryView, Kind, Lane, LinkLine, Members, Place, Ring,
+    Button, ButtonKind, ButtonPosition, ClientCard, Clients, Cluster, EntryView, Lane, LinkLine,
+    Members, RingKind,
 };
 
 /// A leader, a candidate and a follower with one entry each, and one message.
 fn scene() -> Scene {
     let store = Store::open("", "servers=3", Language::ENGLISH, Theme::Light);
-    let mut scene = Scene::of(store.playback(), Plan::small(3), Language::ENGLISH);
+    let mut scene = Scene::of(store.playback(), StageSize::small(3), Language::ENGLISH);
     let roles = [
         (RoleKind::Leader, Lane::Leader),
         (RoleKind::Candidate, Lane::Candidate),
         (RoleKind::Follower, Lane::Follower),
     ];
-    for (actor, role) in scene.stage.servers.iter_mut().zip(roles) {
-        (actor.role, actor.lane) = role;
-        actor.log = vec![EntryView { text: "x = 1".into(), is_safe: true, ..EntryView::default() }];
+    for (server, role) in scene.stage.servers.iter_mut().zip(roles) {
+        (server.role, server.lane) = role;
+        server.log =
+            vec![EntryView { text: "x = 1".into(), is_safe: true, ..EntryView::default() }];
     }
     let [from, to] = [1, 3].map(|number| NodeId::new(number).expect("a server"));
     let id = MessageId { from, to, number: 0 };
-    let moving = Moving {
+    let moving = MovingMessage {
         id,
         kind: MessageKind::Entries,
         term: Term(1),
@@ -46,8 +48,8 @@ const CHANGES: &[Change] = &[
     ("planned cut", |it| {
         it.button = Some(Button {
             text: String::new(),
-            kind: Kind::Fault,
-            place: Place::Cut(1),
+            kind: ButtonKind::Fault,
+            place: ButtonPosition::Cut(1),
             address: None,
         })
     }),
@@ -61,16 +63,16 @@ const CHANGES: &[Change] = &[
     ("pre-candidate", |it| it.stage.servers[1].role = RoleKind::PreCandidate),
     ("down", |it| it.stage.servers[2].lane = Lane::Down),
     ("votes", |it| it.stage.servers[1].votes = 1),
-    ("asked", |it| it.stage.servers[2].ring = Some(Ring::Asked)),
-    ("right", |it| it.stage.servers[2].ring = Some(Ring::Right)),
-    ("mistaken", |it| it.stage.servers[2].ring = Some(Ring::Wrong)),
+    ("asked", |it| it.stage.servers[2].ring = Some(RingKind::Clickable)),
+    ("right", |it| it.stage.servers[2].ring = Some(RingKind::Right)),
+    ("mistaken", |it| it.stage.servers[2].ring = Some(RingKind::Wrong)),
     ("note", |it| it.stage.servers[2].notes = vec!["cut off".into()]),
     ("nextIndex", |it| it.stage.servers[2].next_row = Some(1)),
     ("only a term", |it| it.stage.servers[2].log[0].text.clear()),
     ("uncommitted", |it| it.stage.servers[2].log[0].is_safe = false),
     ("unsynced", |it| it.stage.servers[2].log[0].is_writing = true),
     ("conflicting", |it| it.stage.servers[2].log[0].conflicts = true),
-    ("highlighted", |it| it.stage.servers[2].log[0].is_lit = true),
+    ("highlighted", |it| it.stage.servers[2].log[0].is_highlighted = true),
 ];
 
 type DetailChange = (&'static str, fn(&mut Scene));
@@ -108,7 +110,7 @@ const DETAIL_CHANGES: &[DetailChange] = &[
 
 #[test]
 fn each_mark_changes_the_picture() {
-    let plain = Staged { scene: scene(), sentence: String::new(), has_task: false };
+    let plain = StageAt { scene: scene(), sentence: String::new(), has_task: false };
     let mut all = Vec::new();
     for (name, change) in CHANGES {
         let mut staged = plain.clone();
@@ -123,7 +125,7 @@ fn each_mark_changes_the_picture() {
 
     let mut seen: Vec<(&str, String)> = Vec::new();
     for (name, staged) in all {
-        let mut pen = Pen::new(Palette::of(Theme::Light), Language::ENGLISH);
+        let mut pen = SvgWriter::new(Palette::of(Theme::Light), Language::ENGLISH);
         draw(&mut pen, &staged, 620.0);
         let svg = pen.into_text();
         let same = seen.iter().find(|(_, other)| *other == svg).map(|(other, _)| other);
@@ -137,7 +139,7 @@ fn a_narrow_picture_names_the_followers_below_a_note_too() {
     let mut scene = scene();
     scene.stage.servers[0].notes = vec!["applied: x=1".to_owned()];
     scene.hides_candidate_lane = true;
-    let mut pen = Pen::new(Palette::of(Theme::Light), Language::ENGLISH);
-    draw_bare(&mut pen, &scene, 340.0);
-    assert!(pen.into_text().contains(">Follower<"));
+    let mut svg = SvgWriter::new(Palette::of(Theme::Light), Language::ENGLISH);
+    draw_bare(&mut svg, &scene, 340.0);
+    assert!(svg.into_text().contains(">Follower<"));
 }

@@ -1,6 +1,6 @@
 //! The contents of pictures, and their limits.
 
-use render_picture::{NoPicture, Picture, open};
+use render_picture::{Picture, UnsupportedPanel, open};
 use sim::Time;
 use view::Page;
 use view::choice::{Panel, Tab, Theme, Tool};
@@ -123,7 +123,7 @@ fn a_panel_that_no_picture_has_is_refused_by_name() {
     let store = open("", None, Language::ENGLISH).unwrap();
     let picture = Picture { panels: vec![Panel::Tool(Tool::Rules)], ..Picture::default() };
     let why = picture.draw(&store).unwrap_err();
-    assert_eq!(why, NoPicture(Panel::Tool(Tool::Rules)));
+    assert_eq!(why, UnsupportedPanel(Panel::Tool(Tool::Rules)));
     assert_eq!(
         why.to_string(),
         "a picture supports cluster, logs, roles, timeline and why, but not rules"
@@ -225,7 +225,7 @@ fn a_picture_has_the_story_and_the_forecast_of_its_player() {
     let unstable = "raft-scenario 1\nheartbeat 400ms";
     let store = open(unstable, Some(Time::ms(2_000)), Language::ENGLISH).unwrap();
     let stage = Picture { panels: vec![Panel::Cluster], ..picture };
-    let svg = stage.draw_on(&store, Some(view::stage::Plan::small(5))).unwrap();
+    let svg = stage.draw_on(&store, Some(view::stage::StageSize::small(5))).unwrap();
     assert!(svg.contains("Unstable: leaders"));
 }
 
@@ -235,10 +235,13 @@ fn every_kind_of_picture_describes_the_state_and_not_the_last_record() {
         "raft-scenario 1\nservers 3\nat 0us timeout S1\nat 300ms crash S2\nat 300ms crash S3\n";
     let store = open(run, Some(Time::ms(400)), Language::ENGLISH).unwrap();
     let state = view::panel::Headline::of(&store).sentence;
-    let passage =
-        render_picture::Passage { from: Time::ms(400), until: Time::ms(450), slowdown: 10.0 };
+    let passage = render_picture::AnimationRange {
+        from: Time::ms(400),
+        until: Time::ms(450),
+        slowdown: 10.0,
+    };
     let picture = Picture { panels: vec![Panel::Cluster], ..Picture::default() };
-    let options = render_picture::Responsive {
+    let options = render_picture::FigureOptions {
         stage: None,
         theme: Theme::Light,
         href: None,

@@ -287,7 +287,7 @@ mod tests {
         let options =
             ["start", "end", "speed"].map(|name| attribute(name).map(|it| format!("&{name}={it}")));
         let query: String = options.into_iter().flatten().collect();
-        let embed = view::embed::Embed::of(&format!("embed{query}")).unwrap();
+        let embed = view::embed::EmbedOptions::of(&format!("embed{query}")).unwrap();
         let mut store =
             view::store::Store::embedded("", attribute("src").unwrap(), embed, Language::ENGLISH);
         crate::lesson::finish_seek(&mut store);

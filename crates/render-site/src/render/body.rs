@@ -168,7 +168,7 @@ fn ending(lesson: &Lesson, context: Context<'_>) -> Markup {
         section.try {
             div { h2 { (texts.get("try")) } p { (texts.get("try-how")) } }
             a.button href=(context.playground(&lab)) { (texts.get("open-lab")) }
-            a.button.play href=(context.playground(&lesson.address)) { (text!(language, "stage-present")) }
+            a.button.playback href=(context.playground(&lesson.address)) { (text!(language, "stage-present")) }
             @if let Some(exercise) = exercise {
                 a.button href={ (context.home) (exercise) } { (text!(language, "own-write")) }
             }

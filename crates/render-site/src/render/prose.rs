@@ -29,8 +29,8 @@ pub(super) fn with_servers(text: &str, scene: Option<&Scene>) -> Markup {
     let mut parts = Vec::new();
     let mut from = 0;
     for (place, id) in server_names(&text) {
-        let actor = scene.stage.servers.iter().find(|it| it.id == id);
-        let class = match actor.map(|it| (it.lane, term_class(it.term))) {
+        let server = scene.stage.servers.iter().find(|it| it.id == id);
+        let class = match server.map(|it| (it.lane, term_class(it.term))) {
             Some((Lane::Leader, term)) => format!("server leads {term}"),
             Some((Lane::Candidate, term)) => format!("server dashed {term}"),
             Some((Lane::Follower, term)) => format!("server {term}"),

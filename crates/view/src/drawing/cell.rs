@@ -44,7 +44,7 @@ pub enum CellMark {
     /// A red frame: the server has refused because of this index.
     Rejected,
     /// A thick frame: a line of the algorithm reads or writes this index.
-    Pointed,
+    Highlight,
     /// The command. A renderer shortens it with `Font::shortened_command` if it does not fit.
     Command(String),
     /// The term above the cell's text, as in Figure 6 of the paper.

@@ -8,7 +8,7 @@ use crate::geometry::curve::heading;
 use crate::geometry::{Anchor, LINE, Point, Ring, Round, path};
 use crate::panel::cluster::ClusterPanel;
 use crate::panel::{LinkView, Mark as Fault};
-use crate::state::choice::Composed;
+use crate::state::choice::ComposeKind;
 use raft::{NodeId, NodeSet};
 
 /// The most servers whose ordinary links are drawn. Those of more would hide the faulty ones.
@@ -18,7 +18,7 @@ const MAX_WITH_ALL_LINKS: usize = 9;
 pub(super) fn links(panel: &ClusterPanel, ring: &Ring) -> Vec<Shape> {
     let cluster = &panel;
     let planned = match &cluster.composing {
-        Some(composer) if composer.of == Composed::Partition => composer.parts.as_slice(),
+        Some(composer) if composer.kind == ComposeKind::Partition => composer.parts.as_slice(),
         Some(_) | None => &[],
     };
     let has_all_links = ring.places().len() <= MAX_WITH_ALL_LINKS && ring.boxes().is_empty();

@@ -138,7 +138,7 @@ impl ListingDrawing {
             Shape::rect(Rect { x: 0.0, y: top, width: self.width, height: self.height - top }, 0.0);
         if line.state == State::Disabled || line.line.is_replacement {
             self.shapes.insert(first_shape, area.fill(Colour::DangerTint));
-        } else if line.is_lit {
+        } else if line.is_highlighted {
             self.shapes.insert(first_shape, area.fill(Colour::Accent).opacity(0.1));
         }
     }

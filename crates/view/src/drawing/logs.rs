@@ -154,8 +154,8 @@ impl LogsDrawing<'_> {
                 if violation_mark.number == 0 { CellMark::Acting } else { CellMark::Involved };
             self.add_mark(&mut cells, index, mark);
         }
-        for cell in cells.iter_mut().filter(|cell| self.is_pointed(row.id, cell)) {
-            cell.marks.push(CellMark::Pointed);
+        for cell in cells.iter_mut().filter(|cell| self.is_highlighted(row.id, cell)) {
+            cell.marks.push(CellMark::Highlight);
         }
 
         join_empty_cells(&mut cells);
@@ -164,10 +164,10 @@ impl LogsDrawing<'_> {
     }
 
     /// True if a line of the algorithm is about one of the indexes of a cell.
-    fn is_pointed(&self, server: NodeId, cell: &CellDrawing) -> bool {
+    fn is_highlighted(&self, server: NodeId, cell: &CellDrawing) -> bool {
         let first = self.panel.table.columns[cell.columns.start].first;
         let last = self.panel.table.columns[cell.columns.end - 1].last;
-        let mut ranges = self.panel.pointed_cells.iter();
+        let mut ranges = self.panel.highlighted_cells.iter();
         ranges.any(|(id, range)| *id == server && range.start().0 <= last && range.end().0 >= first)
     }
 

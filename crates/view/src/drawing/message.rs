@@ -3,7 +3,7 @@
 use super::icons::message_rotation;
 use super::shape::Transform;
 use crate::geometry::{Ring, along};
-use crate::panel::Moving;
+use crate::panel::MovingMessage;
 use raft::Term;
 use sim::MessageKind;
 
@@ -28,7 +28,7 @@ pub struct MessageDrawing {
 impl MessageDrawing {
     /// Places a message; none if its sender or its receiver is not on the ring.
     #[must_use]
-    pub fn of(message: &Moving, ring: &Ring) -> Option<Self> {
+    pub fn of(message: &MovingMessage, ring: &Ring) -> Option<Self> {
         let from = ring.place(message.id.from)?;
         let to = ring.place(message.id.to)?;
         let spot = along(from, to, ring.radius, f64::from(message.progress));

@@ -8,7 +8,7 @@ use super::shape::Shape;
 use super::sites::sites;
 use crate::geometry::{Border, Ring, path};
 use crate::panel::cluster::ClusterPanel;
-use crate::state::choice::Composed;
+use crate::state::choice::ComposeKind;
 use raft::{NodeId, NodeSet};
 use scenario::Language;
 
@@ -57,7 +57,7 @@ impl RingDrawing {
             }
         }
         if let Some(composer) = &cluster.composing
-            && composer.of == Composed::Partition
+            && composer.kind == ComposeKind::Partition
             && composer.parts.len() > 1
         {
             lettered = &composer.parts;
@@ -66,7 +66,7 @@ impl RingDrawing {
         let servers = cluster.servers.iter().map(|server| {
             let composed = cluster.composing.as_ref().map(|composer| {
                 let before = composer.parts.iter().take_while(|part| !part.contains(server.id));
-                (composer.of, before.count())
+                (composer.kind, before.count())
             });
             let group = lettered.iter().position(|group| group.contains(server.id));
             let timer = timers.iter().find(|(id, _)| *id == server.id).map_or(0.0, |it| it.1);

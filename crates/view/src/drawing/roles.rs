@@ -91,13 +91,14 @@ fn arrow(
     let place = layout.arrow(pair);
     let mut taken = panel.transitions.clone();
     taken.retain(|kind| RolePair::of(&kind.latest) == pair);
-    let lit = latest(&panel.transitions).filter(|transition| RolePair::of(transition) == pair);
+    let highlighted =
+        latest(&panel.transitions).filter(|transition| RolePair::of(transition) == pair);
 
-    let colour = Colour::Term(lit.map(|transition| transition.term).unwrap_or_default());
+    let colour = Colour::Term(highlighted.map(|transition| transition.term).unwrap_or_default());
     let mut line = Shape::path(&place.curve.data).stroke(colour, 1.2);
     let mut font = Font::SMALL.anchored(place.label.anchor);
     let mut ink = Colour::Muted;
-    if let Some(transition) = lit {
+    if let Some(transition) = highlighted {
         line = line.stroke(colour, 2.2).marked(Mark::LastTransition);
         font = font.bold();
         ink = Colour::Solid(transition.term);
@@ -108,7 +109,7 @@ fn arrow(
 
     let lines = Label::new(pair, &taken, !layout.is_narrow, language).lines(place.label, font);
     let mut shapes = vec![line];
-    if panel.pointed_arrow == Some(pair) {
+    if panel.highlighted_arrow == Some(pair) {
         shapes.insert(0, Shape::path(&place.curve.data).stroke(Colour::Accent, 9.0).opacity(0.3));
     }
     shapes.extend(label(lines, place.label, font, ink));
@@ -153,7 +154,7 @@ fn description(
 ) -> String {
     let [from, to] = [pair.from, Some(pair.to)]
         .map(|role| role.map_or("", |role| language.part("standing", role.id(), 0)));
-    let causes = Label::new(pair, taken, true, language).whole();
+    let causes = Label::new(pair, taken, true, language).full();
     let last_use = match latest(taken) {
         Some(last) => join([&sentence(last, panel, language), text!(language, "edge-hint")]),
         None => text!(language, "edge-never").to_owned(),

@@ -10,14 +10,14 @@ use super::shape::{Form, Shape};
 use crate::geometry::{Point, Rect, Ring};
 use crate::panel::cluster::ClusterPanel;
 use crate::panel::{Mark as Fault, ServerView};
-use crate::state::choice::Composed;
+use crate::state::choice::ComposeKind;
 use playback::ServerState;
 use raft::{NodeId, NodeSet};
 use scenario::Language;
 use sim::RoleKind;
 
 /// The radius for which a server's signs and badges are drawn; they are scaled from it. Text is never scaled.
-const DRAWN_FOR: f64 = 31.0;
+const BASE_RADIUS: f64 = 31.0;
 /// The distance of a badge from the centre, along either axis, as a share of the radius.
 const DIAGONAL: f64 = 0.71;
 
@@ -31,7 +31,7 @@ pub struct ServerDrawing {
     /// Its role, term and faults, for screen readers.
     pub description: String,
     /// The purpose of the selection that is being composed, and this server's part of it.
-    pub composed: Option<(Composed, usize)>,
+    pub composed: Option<(ComposeKind, usize)>,
     /// The drawing, around the origin.
     pub shape: Shape,
 }
@@ -41,7 +41,7 @@ pub(super) struct ServerLayout<'a> {
     pub(super) server: &'a ServerView,
     pub(super) panel: &'a ClusterPanel,
     pub(super) ring: &'a Ring,
-    pub(super) composed: Option<(Composed, usize)>,
+    pub(super) composed: Option<(ComposeKind, usize)>,
     /// The number of its group, if only a letter can show it.
     pub(super) group: Option<usize>,
     /// The servers that it still reaches, if it is cut off and no border shows that.
@@ -144,7 +144,7 @@ impl ServerLayout<'_> {
             shapes.push(icons::step(radius + 4.0));
         }
 
-        let scale = (radius / DRAWN_FOR).clamp(0.5, 1.0);
+        let scale = (radius / BASE_RADIUS).clamp(0.5, 1.0);
         if let Some((is_old, is_new)) = server.in_joint {
             let halves =
                 Shape::group(vec![membership("o", is_old, -7.0), membership("n", is_new, 7.0)]);

@@ -22,7 +22,7 @@ pub use diagram::ExtraRoles;
 pub(crate) use diagram::{LINE, RoleArea};
 pub use lanes::Lanes;
 pub(crate) use ring::Border;
-pub use ring::{Ring, Spot, along};
+pub use ring::{PathPoint, Ring, along};
 pub use rounded::{Round, Rounded};
 
 use std::fmt::Write as _;

@@ -24,7 +24,7 @@ pub struct Ring {
 
 /// A point on the way of a message, with its direction.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Spot {
+pub struct PathPoint {
     /// The position.
     pub point: Point,
     /// In degrees, clockwise from the right.
@@ -267,7 +267,7 @@ const ICON: f64 = 12.0;
 /// server's circle to the edge of the other's. Messages keep to the right, so that two that meet
 /// pass each other.
 #[must_use]
-pub fn along(from: Point, to: Point, radius: f64, progress: f64) -> Spot {
+pub fn along(from: Point, to: Point, radius: f64, progress: f64) -> PathPoint {
     let distance = from.distance(to).max(0.001);
     let (x, y) = ((to.x - from.x) / distance, (to.y - from.y) / distance);
     let lane = LANE.min(radius / 2.0);
@@ -277,7 +277,7 @@ pub fn along(from: Point, to: Point, radius: f64, progress: f64) -> Spot {
     let edge = (outside * outside - lane * lane).sqrt().min(distance / 2.0);
     let made = edge + (distance - 2.0 * edge).max(0.0) * progress.clamp(0.0, 1.0);
     let point = Point::new(from.x + x * made - y * lane, from.y + y * made + x * lane);
-    Spot { point, heading: y.atan2(x).to_degrees(), size }
+    PathPoint { point, heading: y.atan2(x).to_degrees(), size }
 }
 
 /// The angle of a place, clockwise from the right; the first two share the top.

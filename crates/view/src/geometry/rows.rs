@@ -37,7 +37,7 @@ impl RowSize {
 
     /// True if each row has a lane below it.
     #[must_use]
-    pub const fn has_own_lanes(self) -> bool {
+    pub const fn has_lane_per_row(self) -> bool {
         matches!(self, Self::Roomy | Self::Large | Self::Medium | Self::Small)
     }
 
@@ -50,7 +50,7 @@ impl RowSize {
             Self::SharedLane => 27.0,
             Self::OneLine => 18.0,
         };
-        let foot = if self.has_own_lanes() { 0.0 } else { SHARED_LANE };
+        let foot = if self.has_lane_per_row() { 0.0 } else { SHARED_LANE };
         HEAD + row * servers as f64 + foot
     }
 }

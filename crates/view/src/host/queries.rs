@@ -3,7 +3,7 @@
 //! Invariant: what cannot be done is an answer that says why, and changes nothing.
 
 use super::task;
-use crate::state::embed::Embed;
+use crate::state::embed::EmbedOptions;
 use crate::state::figure::FigureMsg;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
@@ -136,18 +136,18 @@ impl HostRequest {
     /// The message that opens a run. An invalid one changes nothing.
     fn open(&self, store: &Store) -> Result<Msg, String> {
         match scenario::open_built_in(self.argument.as_bytes()) {
-            Ok(_) => Ok(Msg::Fragment(self.argument.clone())),
+            Ok(_) => Ok(Msg::OpenFragment(self.argument.clone())),
             Err(error) => Err(error.text(store.language)),
         }
     }
 
     fn option(&self, store: &Store) -> Result<Msg, String> {
         let (name, value) = self.argument.split_once('=').unwrap_or((&self.argument, ""));
-        let tried = Embed::default().set(name, value);
+        let tried = EmbedOptions::default().set(name, value);
         let wrong = |expected: String| {
             text!(store.language, "bad-option", name = name, expected = expected, found = value)
         };
-        tried.map_err(wrong).map(|()| Msg::Option(name.to_owned(), value.to_owned()))
+        tried.map_err(wrong).map(|()| Msg::SetEmbedOption(name.to_owned(), value.to_owned()))
     }
 }
 
@@ -157,13 +157,14 @@ impl State {
     pub fn of(store: &Store) -> Self {
         let world = store.timeline().world();
         let servers = world.servers().iter().map(described::summary);
-        let title = store.play.lesson().map(|lesson| lesson.scenario.title.read(store.language));
+        let title =
+            store.playback.lesson().map(|lesson| lesson.scenario.title.read(store.language));
         Self {
             time: ms(world.now()),
             record: world.record().number,
             playing: store.is_moving(),
             digest: world.digest().to_string(),
-            link: store.play.fragment(),
+            link: store.playback.fragment(),
             title: title.unwrap_or_default().to_owned(),
             servers: servers.collect(),
         }
@@ -179,7 +180,7 @@ impl Store {
         let Some(embedded) = &mut self.embedded else { return };
         let had_algorithm = embedded.embed.has_algorithm();
         drop(embedded.embed.set(name, value));
-        drop(embedded.written.set(name, value));
+        drop(embedded.author_options.set(name, value));
         embedded.follow_task();
         embedded.fitted = None;
         let embed = embedded.embed.clone();

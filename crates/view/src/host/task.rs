@@ -75,7 +75,7 @@ impl TaskView {
         let conclusion = attempt.goal.reason.read(language);
 
         let clicks = attempt.clicks.len();
-        let playing = clicks > 0 && store.play.now() < attempt.world().now();
+        let playing = clicks > 0 && store.playback.now() < attempt.world().now();
         let won = !playing && attempt.won_after.is_some();
         let stuck = !playing && store.embedded.as_ref().is_some_and(|it| it.is_stuck);
         let wrong_choice = if playing { None } else { attempt.wrong_choice() };

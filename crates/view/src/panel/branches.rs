@@ -31,7 +31,7 @@ impl BranchView {
         let view = |(place, branch): (usize, &Branch)| Self {
             id: BranchId(place),
             label: match (
-                store.play.name_of(BranchId(place)),
+                store.playback.name_of(BranchId(place)),
                 branch.parent(),
                 branch.first_action(),
             ) {
@@ -47,7 +47,7 @@ impl BranchView {
                 }
                 (None, None, _) => text!(language, "main-branch").to_owned(),
             },
-            name: store.play.name_of(BranchId(place)).cloned().unwrap_or_default(),
+            name: store.playback.name_of(BranchId(place)).cloned().unwrap_or_default(),
             depth: depth(branch),
             is_current: store.timeline().current() == BranchId(place),
         };

@@ -15,7 +15,7 @@ pub struct CardPanel {
     /// The fields of the selected server, message, link or site.
     pub inspector: Option<Inspector>,
     /// True if a window with room for one panel shows the selection there.
-    pub is_looking: bool,
+    pub replaces_panel: bool,
     /// The open menu.
     pub menu: Option<MenuView>,
     /// True if that menu lists the forced recoveries.
@@ -25,7 +25,7 @@ pub struct CardPanel {
 impl CardPanel {
     pub(crate) fn of(store: &Store, tools: &mut Views) -> Self {
         Self {
-            is_looking: store.selected.is_looking && tools.inspector.is_some(),
+            replaces_panel: store.selected.replaces_panel && tools.inspector.is_some(),
             lists_recoveries: store.selected.is_recovery_open && tools.menu.is_some(),
             view: tools.card.take(),
             inspector: tools.inspector.take(),

@@ -44,15 +44,15 @@ impl Chrome {
     #[must_use]
     pub fn of(store: &Store) -> Self {
         let tab = match store.tab() {
-            Tab::Client | Tab::Lesson if store.play.log().is_some() => Tab::Why,
+            Tab::Client | Tab::Lesson if store.playback.log().is_some() => Tab::Why,
             tab @ (Tab::Why | Tab::Logs | Tab::Roles | Tab::Client | Tab::Lesson) => tab,
         };
         let notice = match &store.notices.shown {
             Some(notice) => Some(NoticeView::of(notice, store)),
-            None if store.past.unsaved > store.past.dismissed_unsaved => {
+            None if store.undo_history.unsaved > store.undo_history.dismissed_unsaved => {
                 Some(NoticeView::of_unsaved(store))
             }
-            None if store.play.pair().is_some() => NoticeView::of_comparison(store),
+            None if store.playback.pair().is_some() => NoticeView::of_comparison(store),
             None => None,
         };
 

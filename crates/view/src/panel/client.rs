@@ -33,7 +33,7 @@ pub struct ClientPanel {
 
 impl ClientPanel {
     pub(crate) fn of(store: &Store, headline: Option<&Headline>) -> Self {
-        if store.play.log().is_some() {
+        if store.playback.log().is_some() {
             return Self::default();
         }
 

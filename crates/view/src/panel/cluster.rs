@@ -22,7 +22,7 @@ pub struct ClusterPanel {
     /// The servers, ascending.
     pub servers: Vec<ServerView>,
     /// True if pressing a server answers a question.
-    pub asks: bool,
+    pub awaits_answer: bool,
     /// The links that are not as most are.
     pub links: Vec<LinkView>,
     /// True if there are snapshots, or will be.
@@ -63,7 +63,7 @@ impl ClusterPanel {
         let seen = shown.servers.iter().map(|server| servers::seen(store, server, votes_needed));
         let mut panel = Self {
             names: ServerNames::of(store),
-            unknown_values: UnknownValues::of(&store.play),
+            unknown_values: UnknownValues::of(&store.playback),
             ..Self::default()
         };
 
@@ -75,19 +75,21 @@ impl ClusterPanel {
         let question = QuestionView::current(store);
         for (server, seen) in world.servers().iter().zip(seen) {
             let answers = question.as_ref().and_then(|question| question.of_server(seen.id));
-            panel.servers.push(ServerView { answers, ..servers::view(store, server, seen) });
+            panel
+                .servers
+                .push(ServerView { answer_index: answers, ..servers::view(store, server, seen) });
             panel.states.push((server.node().id(), ServerState::of(world, server)));
         }
-        panel.asks = panel.servers.iter().any(|server| server.answers.is_some());
+        panel.awaits_answer = panel.servers.iter().any(|server| server.answer_index.is_some());
         panel.has_snapshots = world.settings().raft.snapshot_every > 0
             || world.servers().iter().any(|server| server.node().snapshot().is_some());
         panel.next = world.next_server();
         panel.joint = servers::joint(world);
 
-        if let Some(Selection::Link(one, other)) = store.selected.what {
+        if let Some(Selection::Link(one, other)) = store.selected.selection {
             panel.selected = Some((one, other));
         }
-        panel.composing = store.composing.as_ref().and_then(|_| Composer::of(store));
+        panel.composing = store.composing.as_ref().and_then(|_| Composer::kind(store));
 
         panel.links = marks::links(store);
         panel.can_heal = world.allows(&LinkAction::Heal().into()).is_ok();

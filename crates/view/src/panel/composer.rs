@@ -1,7 +1,7 @@
 //! The selection of several servers, and the actions that are possible with it.
 
 use super::menu_items::Item;
-use crate::state::choice::Composed;
+use crate::state::choice::ComposeKind;
 use crate::state::groups::Composing;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
@@ -13,13 +13,13 @@ use sim::{Action, LinkAction, MemberAction, ServerAction};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Composer {
     /// The purpose of the selection.
-    pub of: Composed,
+    pub kind: ComposeKind,
     /// The parts, of which a server is in one.
     pub parts: Vec<NodeSet>,
     /// The instruction for the reader.
     pub hint: &'static str,
     /// The possible actions.
-    pub makes: Vec<Item>,
+    pub actions: Vec<Item>,
 }
 
 type OfServer = fn(NodeId) -> ServerAction;
@@ -34,31 +34,31 @@ const GROUP_ACTIONS: [(&str, &str, OfServer, bool); 5] = [
 ];
 
 impl Composer {
-    pub(crate) fn of(store: &Store) -> Option<Self> {
+    pub(crate) fn kind(store: &Store) -> Option<Self> {
         let composing = store.composing.as_ref()?;
         let language = store.language;
         let (hint, makes) = match composing {
             Composing::Partition(groups) => {
                 let action = LinkAction::Partition(groups.groups().to_vec()).into();
                 let cut = item(store, text!(language, "cut"), "Enter", vec![action]);
-                (text!(language, "partition-hint"), vec![Item { is_harm: true, ..cut }])
+                (text!(language, "partition-hint"), vec![Item { is_harmful: true, ..cut }])
             }
-            Composing::Members(seats) => {
-                let action = MemberAction::SetMembers(seats.members()).into();
+            Composing::Members(groups) => {
+                let action = MemberAction::SetMembers(groups.members()).into();
                 let change = item(store, text!(language, "change"), "Enter", vec![action]);
                 (text!(language, "members-hint"), vec![change])
             }
-            Composing::Servers(seats) => {
-                (text!(language, "several-hint"), group_actions(store, seats.chosen()))
+            Composing::Servers(groups) => {
+                (text!(language, "several-hint"), group_actions(store, groups.selected()))
             }
         };
-        Some(Self { of: composing.of(), parts: composing.parts(), hint, makes })
+        Some(Self { kind: composing.of(), parts: composing.parts(), hint, actions: makes })
     }
 
     /// The message for this key.
     #[must_use]
-    pub(crate) fn pressed(&self, key: &str) -> Option<Msg> {
-        let item = self.makes.iter().find(|item| item.key == key)?;
+    pub(crate) fn key_msg(&self, key: &str) -> Option<Msg> {
+        let item = self.actions.iter().find(|item| item.key == key)?;
         item.refusal.is_none().then(|| item.message.clone())
     }
 }
@@ -71,7 +71,7 @@ fn group_actions(store: &Store, chosen: NodeSet) -> Vec<Item> {
         let actions = chosen.iter().map(|id| action(id).into());
         let can: Vec<Action> = actions.filter(|one| world.allows(one).is_ok()).collect();
         let label = store.language.part("act", id, 0);
-        (!can.is_empty()).then(|| Item { is_harm, ..item(store, label, key, can) })
+        (!can.is_empty()).then(|| Item { is_harmful: is_harm, ..item(store, label, key, can) })
     };
     GROUP_ACTIONS.iter().filter_map(offer).collect()
 }
@@ -82,5 +82,5 @@ fn item(store: &Store, label: &str, key: &'static str, actions: Vec<Action>) -> 
     let refused = actions.iter().find_map(|action| world.allows(action).err());
     let refusal = refused.map(|why| scenario::why_not(&why, language));
     let message = Msg::ActAll(actions);
-    Item { label: label.to_owned(), key, message, refusal, is_harm: false, is_on: false }
+    Item { label: label.to_owned(), key, message, refusal, is_harmful: false, is_on: false }
 }

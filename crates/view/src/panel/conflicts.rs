@@ -56,7 +56,7 @@ pub(super) fn first_conflict(
 
 /// The term of a server's entry, if it has the entry and an imported log states it.
 pub(super) fn term_at(store: &Store, server: NodeId, index: u64) -> Option<Term> {
-    let Some(log) = store.play.log() else {
+    let Some(log) = store.playback.log() else {
         return store.timeline().world().server(server)?.node().log().term_at(Index(index));
     };
     let state = log.trace.state(server, log.record)?.state;

@@ -1,7 +1,7 @@
 //! Dialogs in front of the page.
 
 use super::keys;
-use crate::state::choice::Opening;
+use crate::state::choice::DialogKind;
 use crate::state::store::Store;
 use crate::tools::course::view::Course;
 use crate::tools::share::view::ShareView;
@@ -28,11 +28,11 @@ impl Dialog {
     /// The open dialog, unless it belongs to a tool.
     pub(crate) fn of(store: &Store) -> Option<Self> {
         Some(match store.dialogs.open? {
-            Opening::Lessons | Opening::Share => return None,
-            Opening::Text => Self::Text(store.dialogs.refused.clone()),
-            Opening::Help => Self::Help(keys::help(store.language)),
-            Opening::Branches => Self::Branches,
-            Opening::Menu => Self::Menu,
+            DialogKind::Lessons | DialogKind::Share => return None,
+            DialogKind::Text => Self::Text(store.dialogs.refused.clone()),
+            DialogKind::Help => Self::Help(keys::help(store.language)),
+            DialogKind::Branches => Self::Branches,
+            DialogKind::Menu => Self::Menu,
         })
     }
 }

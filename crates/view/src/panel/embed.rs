@@ -35,10 +35,10 @@ pub struct EmbedView {
 impl EmbedView {
     pub(crate) fn of(store: &Store) -> Option<Self> {
         let embedded = store.embedded.as_ref()?;
-        let mut reach = store.reach()?;
+        let mut reach = store.embed_window()?;
         if let (Some(start), Some(end)) = (embedded.embed.start(), embedded.embed.end)
             && start < end
-            && start <= store.play.now()
+            && start <= store.playback.now()
         {
             reach.from = start;
             reach.length = end.since(start);

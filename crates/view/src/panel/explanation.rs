@@ -64,10 +64,10 @@ impl Why {
     }
 
     fn recent(store: &Store, count: usize) -> Vec<Self> {
-        if let Some(log) = store.play.log() {
+        if let Some(log) = store.playback.log() {
             return of_log(log, store.language);
         }
-        if store.play.is_manual() {
+        if store.playback.is_manual() {
             return of_steps(store);
         }
         let current = store.timeline().world().record();

@@ -1,7 +1,7 @@
 //! The bar on top.
 
-use crate::state::past::Label;
 use crate::state::store::Store;
+use crate::state::undo_history::ChangeLabel;
 use playback::OpenLog;
 use playback::messages::{profile_name, summary};
 use scenario::typography::{colon, comma};
@@ -31,13 +31,13 @@ pub struct Header {
 
 impl Header {
     pub(crate) fn of(store: &Store) -> Self {
-        if let Some(log) = store.play.log() {
+        if let Some(log) = store.playback.log() {
             return of_log(log, store.language);
         }
         let world = store.timeline().world();
         // With the rules put back, a run is not what its title says.
-        let is_other = store.play.pair().is_some_and(|pair| pair.is_changed);
-        let title = match store.play.lesson().filter(|it| it.name.is_some() || !is_other) {
+        let is_other = store.playback.pair().is_some_and(|pair| pair.is_changed);
+        let title = match store.playback.lesson().filter(|it| it.name.is_some() || !is_other) {
             Some(lesson) => lesson.scenario.title.read(store.language).to_owned(),
             None => String::new(),
         };
@@ -116,12 +116,12 @@ fn undo(store: &Store) -> Option<String> {
     if store.editor.as_ref().is_some_and(|it| !it.undo.is_empty()) {
         return Some(text!(language, "undo-change").to_owned());
     }
-    let kept = || store.play.last_actions().map(Label::Actions);
-    Some(match store.past.changes.last().map(|it| it.label.clone()).or_else(kept)? {
-        Label::Actions(actions) => text!(language, "undo-act", act = marks(store, &actions)),
-        Label::Answer => text!(language, "undo-answer").to_owned(),
-        Label::Run => text!(language, "undo-hint").to_owned(),
-        Label::Other => text!(language, "undo-change").to_owned(),
+    let kept = || store.playback.last_actions().map(ChangeLabel::Actions);
+    Some(match store.undo_history.changes.last().map(|it| it.label.clone()).or_else(kept)? {
+        ChangeLabel::Actions(actions) => text!(language, "undo-act", act = marks(store, &actions)),
+        ChangeLabel::Answer => text!(language, "undo-answer").to_owned(),
+        ChangeLabel::Run => text!(language, "undo-hint").to_owned(),
+        ChangeLabel::Other => text!(language, "undo-change").to_owned(),
     })
 }
 

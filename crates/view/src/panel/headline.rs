@@ -17,7 +17,7 @@ pub struct Headline {
     /// The main sentence.
     pub sentence: String,
     /// The second fact, and then the forecast. May be empty.
-    pub other: String,
+    pub detail: String,
     /// The label and the message of each action that could help.
     pub repairs: Vec<(String, Msg)>,
     /// The reason and the fate of pending requests.
@@ -40,8 +40,8 @@ impl Headline {
     #[must_use]
     pub fn of_embed(store: &Store) -> Option<Self> {
         if store.embedded.as_ref()?.embed.has_why()
-            || store.play.is_manual()
-            || store.play.log().is_some()
+            || store.playback.is_manual()
+            || store.playback.log().is_some()
         {
             return None;
         }
@@ -51,7 +51,7 @@ impl Headline {
     /// The sentence about the shown moment of a simulated run.
     #[must_use]
     pub fn of(store: &Store) -> Self {
-        if let Some(held) = &store.held_health {
+        if let Some(held) = &store.displayed_health {
             return Self {
                 is_outdated: held.is_outdated,
                 is_interim: held.is_interim,
@@ -69,7 +69,8 @@ impl Headline {
     /// Replaces the words by those of the violation that is explained. They stay while its rows are visited.
     fn name_violation(&mut self, store: &Store) {
         let language = store.language;
-        let explained = store.play.causal_chain().zip(ViolationSummary::of(&store.play, language));
+        let explained =
+            store.playback.causal_chain().zip(ViolationSummary::of(&store.playback, language));
         let Some((chain, violation)) = explained else { return };
 
         let property = language.part("property", chain.violation.property.id(), 0);
@@ -80,7 +81,7 @@ impl Headline {
             .into_iter()
             .collect();
         self.definition = Some([violation.sentence, violation.section].join(" "));
-        self.other = violation.text;
+        self.detail = violation.text;
         self.is_violation = true;
         self.is_interim = false;
     }
@@ -127,7 +128,7 @@ impl Headline {
         }
         Self {
             sentence,
-            other,
+            detail: other,
             repairs,
             fates: fates.collect(),
             kind: (report.outcome, condition),
@@ -153,7 +154,7 @@ impl Headline {
 
 /// True if a paused cluster in the lab has no working leader, and will elect one without help.
 fn only_needs_time(store: &Store, report: &StateReport) -> bool {
-    let is_paused = !store.is_moving() && !store.play.is_manual() && store.embedded.is_none();
+    let is_paused = !store.is_moving() && !store.playback.is_manual() && store.embedded.is_none();
     is_paused
         && report.outcome == Some(Outcome::Works)
         && WorkingLeader::new(store.timeline().world()).current().is_none()

@@ -5,7 +5,7 @@
 use super::lesson::LessonPanel;
 use super::menu_items::MenuView;
 use super::pending::{Pending, filtered, oldest_first};
-use crate::state::choice::{MenuOf, Opening};
+use crate::state::choice::{DialogKind, MenuTarget};
 use crate::state::msg::Msg;
 use crate::state::selection::Selection;
 use crate::state::staging::Screen;
@@ -32,7 +32,7 @@ fn perform(action: impl Into<Action>) -> Msg {
 }
 
 pub(super) fn toggle_manual_mode(Keystroke { store, .. }: Keystroke<'_>) -> Option<Msg> {
-    Action::set_manual(!store.play.is_manual()).map(perform)
+    Action::set_manual(!store.playback.is_manual()).map(perform)
 }
 
 /// Selects the next message in flight, and after the last one the first.
@@ -49,7 +49,7 @@ pub(super) fn next_message(Keystroke { store, .. }: Keystroke<'_>) -> Option<Msg
 
 /// Selects the next link, or the first one of the selected server.
 pub(super) fn next_link(Keystroke { store, .. }: Keystroke<'_>) -> Option<Msg> {
-    if store.screen() != Screen::Lab || store.play.log().is_some() {
+    if store.screen() != Screen::Lab || store.playback.log().is_some() {
         return None;
     }
 
@@ -59,13 +59,13 @@ pub(super) fn next_link(Keystroke { store, .. }: Keystroke<'_>) -> Option<Msg> {
         links.extend(servers.iter().filter(|other| *other > one).map(|other| (one, other)));
     }
 
-    let next = match store.selected.what {
+    let next = match store.selected.selection {
         Some(Selection::Link(one, other)) => links.iter().find(|link| **link > (one, other)),
         Some(Selection::Server(id)) => links.iter().find(|(one, other)| *one == id || *other == id),
         Some(Selection::Message(_) | Selection::Site(_)) | None => None,
     };
     let &(one, other) = next.or(links.first())?;
-    Some(Msg::Menu(MenuOf::Link(one, other)))
+    Some(Msg::OpenMenu(MenuTarget::Link(one, other)))
 }
 
 /// Selects, delivers or duplicates a pending message.
@@ -74,7 +74,7 @@ pub(super) fn pending_messages(Keystroke { key, store, .. }: Keystroke<'_>) -> O
     if key == "D" {
         return Some(perform(MessageAction::Duplicate(selected?)));
     }
-    if !store.play.is_manual() || store.screen() != Screen::Lab {
+    if !store.playback.is_manual() || store.screen() != Screen::Lab {
         return None;
     }
     if key == "Enter" {
@@ -122,21 +122,21 @@ pub(super) fn present(Keystroke { key, store, is_embedded, .. }: Keystroke<'_>) 
     let is_on_stage = store.screen() != Screen::Lab;
     // A goal is reached by playing on, so there Space keeps its usual meaning.
     let has_open_goal = lesson.goal.is_some_and(|goal| goal.reached.is_none());
-    let screen = if store.staging.presents_lab { Screen::Present } else { store.screen() };
+    let screen = if store.stage.presents_lab { Screen::Present } else { store.screen() };
     let has_notice = store.notices.shown.is_some();
     let is_walkthrough = store.story.pace.is_some();
     match (key, screen) {
         ("Escape", _) if is_walkthrough => Some(Msg::CloseLesson),
         (" ", _) if is_walkthrough => None,
-        ("w" | "Escape", Screen::Present) => Some(Msg::Screen(Screen::Stage)),
-        ("w", _) => Some(Msg::Screen(Screen::Present)),
+        ("w" | "Escape", Screen::Present) => Some(Msg::SetScreen(Screen::Stage)),
+        ("w", _) => Some(Msg::SetScreen(Screen::Present)),
         (_, Screen::Lab) => None,
         ("PageDown", _) => Some(Msg::Advance),
         ("PageUp", _) => Some(Msg::PreviousNote),
         ("ArrowRight", _) if is_on_stage => Some(Msg::Advance),
         (" ", _) if is_on_stage && !has_open_goal => Some(Msg::Advance),
         ("ArrowLeft", _) if is_on_stage => Some(Msg::PreviousNote),
-        ("Escape", _) if !has_notice => Some(Msg::Open(Opening::Lessons)),
+        ("Escape", _) if !has_notice => Some(Msg::OpenDialog(DialogKind::Lessons)),
         _ => None,
     }
 }

@@ -4,7 +4,7 @@ use self::Meaning::{InLab, InMode};
 use super::composer::Composer;
 use super::key_modes::{self, Keystroke};
 use super::question::QuestionView;
-use crate::state::choice::{Composed, Jump, MenuOf, Opening, Tool};
+use crate::state::choice::{ComposeKind, DialogKind, JumpTarget, MenuTarget, Tool};
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::text::words::Language;
@@ -61,7 +61,7 @@ pub const TABLE: &[Row] = &[
         description: line("key-leap"),
         keys: &["PageUp", "PageDown"],
         meaning: InLab(|Keystroke { key, .. }| {
-            Some(Msg::Leap(if key == "PageUp" { -LEAP } else { LEAP }))
+            Some(Msg::SeekBy(if key == "PageUp" { -SEEK_FRACTION } else { SEEK_FRACTION }))
         }),
     },
     Row {
@@ -69,7 +69,7 @@ pub const TABLE: &[Row] = &[
         description: line("key-pan"),
         keys: &["Shift+ArrowLeft", "Shift+ArrowRight"],
         meaning: InLab(|Keystroke { key, .. }| {
-            Some(Msg::Pan(if key.ends_with("Left") { -LEAP } else { LEAP }))
+            Some(Msg::Pan(if key.ends_with("Left") { -SEEK_FRACTION } else { SEEK_FRACTION }))
         }),
     },
     Row {
@@ -146,13 +146,13 @@ pub const TABLE: &[Row] = &[
         shown: "p",
         description: line("key-partition"),
         keys: &["p"],
-        meaning: InLab(|now| Some(composed(now.store, Composed::Partition))),
+        meaning: InLab(|now| Some(composed(now.store, ComposeKind::Partition))),
     },
     Row {
         shown: "a",
         description: line("key-members"),
         keys: &["a"],
-        meaning: InLab(|now| Some(composed(now.store, Composed::Members))),
+        meaning: InLab(|now| Some(composed(now.store, ComposeKind::Members))),
     },
     Row {
         shown: "p, 1 … 25", description: line("key-sides"), keys: &[], meaning: InLab(|_| None)
@@ -162,7 +162,7 @@ pub const TABLE: &[Row] = &[
         shown: "g",
         description: line("key-several"),
         keys: &["g"],
-        meaning: InLab(|now| Some(composed(now.store, Composed::Servers))),
+        meaning: InLab(|now| Some(composed(now.store, ComposeKind::Servers))),
     },
     Row {
         shown: "h",
@@ -174,19 +174,19 @@ pub const TABLE: &[Row] = &[
         shown: "e E",
         description: line("key-election"),
         keys: &["e", "E"],
-        meaning: InLab(|Keystroke { key, .. }| Some(Msg::Jump(Jump::Election, key == "e"))),
+        meaning: InLab(|Keystroke { key, .. }| Some(Msg::Jump(JumpTarget::Election, key == "e"))),
     },
     Row {
         shown: "m M",
         description: line("key-commit"),
         keys: &["m", "M"],
-        meaning: InLab(|Keystroke { key, .. }| Some(Msg::Jump(Jump::Commit, key == "m"))),
+        meaning: InLab(|Keystroke { key, .. }| Some(Msg::Jump(JumpTarget::Commit, key == "m"))),
     },
     Row {
         shown: "f F",
         description: line("key-fault"),
         keys: &["f", "F"],
-        meaning: InLab(|Keystroke { key, .. }| Some(Msg::Jump(Jump::Fault, key == "f"))),
+        meaning: InLab(|Keystroke { key, .. }| Some(Msg::Jump(JumpTarget::Fault, key == "f"))),
     },
     Row {
         shown: ", .",
@@ -197,7 +197,7 @@ pub const TABLE: &[Row] = &[
                 "." | ">" => store.player.speed().saturating_add(1).min(FASTEST),
                 _ => store.player.speed().saturating_sub(1),
             };
-            Some(Msg::Speed(place))
+            Some(Msg::SetSpeed(place))
         }),
     },
     Row {
@@ -222,13 +222,13 @@ pub const TABLE: &[Row] = &[
         shown: "s",
         description: line("key-share"),
         keys: &["s"],
-        meaning: InLab(|_| Some(Msg::Open(Opening::Share))),
+        meaning: InLab(|_| Some(Msg::OpenDialog(DialogKind::Share))),
     },
     Row {
         shown: "l",
         description: line("key-lessons"),
         keys: &["l"],
-        meaning: InLab(|_| Some(Msg::Open(Opening::Lessons))),
+        meaning: InLab(|_| Some(Msg::OpenDialog(DialogKind::Lessons))),
     },
     Row {
         shown: "n N",
@@ -242,7 +242,7 @@ pub const TABLE: &[Row] = &[
         shown: "b",
         description: line("key-branches"),
         keys: &["b"],
-        meaning: InLab(|_| Some(Msg::Open(Opening::Branches))),
+        meaning: InLab(|_| Some(Msg::OpenDialog(DialogKind::Branches))),
     },
     Row {
         shown: "v",
@@ -302,7 +302,7 @@ pub const TABLE: &[Row] = &[
         shown: "?",
         description: line("key-help"),
         keys: &["?"],
-        meaning: InLab(|_| Some(Msg::Open(Opening::Help))),
+        meaning: InLab(|_| Some(Msg::OpenDialog(DialogKind::Help))),
     },
     Row {
         shown: "o",
@@ -317,7 +317,7 @@ pub const TABLE: &[Row] = &[
 pub const ZOOM: f64 = 1.5;
 
 /// A leap is this share of the window.
-const LEAP: f64 = 0.2;
+const SEEK_FRACTION: f64 = 0.2;
 
 /// The position of the highest speed.
 pub const FASTEST: u8 = 40;
@@ -346,8 +346,8 @@ impl Keystroke<'_> {
         if let Some(editor) = &store.editor {
             return key_modes::in_log_editor(key, editor);
         }
-        if key == "Escape" && store.layout.is_stretched {
-            return Some(Msg::Stretch(false));
+        if key == "Escape" && store.layout.is_expanded {
+            return Some(Msg::ExpandTimeline(false));
         }
         rows(key).find_map(|row| match row.meaning {
             InMode(meaning) => meaning(self),
@@ -362,8 +362,8 @@ impl Keystroke<'_> {
             return None;
         }
 
-        let of_menu = menu.and_then(|menu| menu.pressed(key));
-        let of_composer = Composer::of(store).and_then(|composer| composer.pressed(key));
+        let of_menu = menu.and_then(|menu| menu.key_msg(key));
+        let of_composer = Composer::kind(store).and_then(|composer| composer.key_msg(key));
         if let Some(msg) = of_menu.or(of_composer) {
             return Some(msg);
         }
@@ -385,42 +385,42 @@ fn selected_server(store: &Store) -> Option<&Server> {
 fn number(Keystroke { key, store, .. }: Keystroke<'_>) -> Option<Msg> {
     let number = key.parse().ok()?;
     if let Some(question) = QuestionView::current(store).filter(|question| question.is_open) {
-        return question.pressed(number).map(Msg::Answer);
+        return question.key_msg(number).map(Msg::Answer);
     }
 
     let id = NodeId::new(number)?;
     let is_selected = selected_server(store).is_some_and(|server| server.node().id() == id);
     Some(match (store.composing.is_some(), key.as_bytes()) {
-        (false, _) if is_selected => Msg::Menu(MenuOf::Server(id)),
+        (false, _) if is_selected => Msg::OpenMenu(MenuTarget::Server(id)),
         (false, _) => Msg::Select(id),
         // The first digit has switched a server of its own.
-        (true, [_, _]) => Msg::SwitchInstead(id),
-        (true, _) => Msg::SwitchSide(id),
+        (true, [_, _]) => Msg::ReplaceLastMove(id),
+        (true, _) => Msg::MoveToNextGroup(id),
     })
 }
 
 /// The meaning of Escape, which closes whatever was opened last.
 fn escape(Keystroke { store, menu, .. }: Keystroke<'_>) -> Option<Msg> {
     if store.dialogs.open.is_some() {
-        Some(Msg::Close)
+        Some(Msg::CloseDialog)
     } else if store.composing.is_some() {
-        Some(Msg::GiveUpComposed)
+        Some(Msg::CancelComposing)
     } else if menu.is_some() {
-        Some(Msg::Menu(MenuOf::Nothing))
+        Some(Msg::OpenMenu(MenuTarget::Nothing))
     } else if store.drawer.tool.is_some() {
         Some(Msg::CloseDrawer)
     } else if selected_server(store).is_some() || store.selected.message().is_some() {
         Some(Msg::Deselect)
     } else if store.notices.shown.is_some() {
-        Some(Msg::Dismiss)
+        Some(Msg::DismissNotice)
     } else {
         None
     }
 }
 
 /// Starts a selection of several servers, or cancels the current one.
-fn composed(store: &Store, composed: Composed) -> Msg {
-    if store.composing.is_some() { Msg::GiveUpComposed } else { Msg::Compose(composed) }
+fn composed(store: &Store, composed: ComposeKind) -> Msg {
+    if store.composing.is_some() { Msg::CancelComposing } else { Msg::Compose(composed) }
 }
 
 /// The name of a key in the table: the typed letter, or else the one printed there on a Latin

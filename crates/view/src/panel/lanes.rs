@@ -39,7 +39,7 @@ impl ScreenSpeed {
     pub fn at_rate(store: &Store, rate: f64) -> Self {
         let round_trip = store.timeline().world().settings().longest_round_trip();
         let on_screen_ms = round_trip.0 as f64 / 1_000.0 / rate;
-        if on_screen_ms < MIN_ROUND_TRIP_MS && !store.play.is_manual() {
+        if on_screen_ms < MIN_ROUND_TRIP_MS && !store.playback.is_manual() {
             Self::Fast
         } else {
             Self::Slow
@@ -80,7 +80,9 @@ impl LogLane {
         }
 
         let mut committed = None;
-        if table.leader == Some(row.id) && !UnknownValues::of(&store.play).commit.contains(row.id) {
+        if table.leader == Some(row.id)
+            && !UnknownValues::of(&store.playback).commit.contains(row.id)
+        {
             committed = row.volatile.as_ref().map(|state| state.commit);
         }
 
@@ -103,13 +105,13 @@ impl LogLane {
 
 /// The marks that the run's data bears out. An imported log has no contents of messages.
 fn marks(store: &Store, leader: Option<NodeId>, speed: ScreenSpeed) -> Vec<(NodeId, LaneMark)> {
-    if speed == ScreenSpeed::Fast || store.play.log().is_some() {
+    if speed == ScreenSpeed::Fast || store.playback.log().is_some() {
         return Vec::new();
     }
 
     let lanes = Lanes {
         world: store.timeline().world(),
-        history: store.play.history(),
+        history: store.playback.history(),
         leader,
         selected: store.selected.message(),
         is_paused: speed == ScreenSpeed::Paused,
@@ -125,7 +127,7 @@ fn marks(store: &Store, leader: Option<NodeId>, speed: ScreenSpeed) -> Vec<(Node
 
 /// The newest leader's record of a follower, if this variable is pinned. The pin's column has the same leader.
 fn pinned_progress(store: &Store, variable: Variable, follower: NodeId) -> Option<&Progress> {
-    if store.play.log().is_some() || !store.play.pins().contains(&Pin::Variable(variable)) {
+    if store.playback.log().is_some() || !store.playback.pins().contains(&Pin::Variable(variable)) {
         return None;
     }
     let world = store.timeline().world();

@@ -25,14 +25,14 @@ pub struct LessonPanel {
     /// The section to read next, at the last note; may be empty.
     pub section: String,
     /// True if the run is playing to the next note, so that this one is out of date.
-    pub is_passing: bool,
+    pub is_advancing: bool,
     /// The lesson after this one, at the last note.
     pub next_lesson: Option<&'static str>,
     /// True if this is the last note.
     pub is_last: bool,
     /// True if the reader acted, and so left the lesson's run. They can return to it. During a task
     /// the reader is meant to act.
-    pub is_left: bool,
+    pub has_diverged: bool,
     /// The words of Raft that the lesson uses here for the first time.
     pub words: Vec<GlossaryTerm>,
     /// The address of the exercise that comes after it.
@@ -44,14 +44,14 @@ pub struct LessonPanel {
     /// True if its last note offers to edit the logs from which it starts.
     pub offers_log_editor: bool,
     /// True if its last note offers the questions about Figure 8.
-    pub asks_figure_8: bool,
+    pub offers_figure_8: bool,
 }
 
 impl LessonPanel {
     /// The open lesson, if there is one.
     #[must_use]
     pub fn of(store: &Store) -> Option<Self> {
-        let lesson = store.play.lesson().filter(|lesson| !lesson.is_closed)?;
+        let lesson = store.playback.lesson().filter(|lesson| !lesson.is_closed)?;
         let notes = &lesson.scenario.notes;
         let note = notes.get(lesson.note_index)?;
         let is_last = lesson.note_index + 1 == notes.len();
@@ -71,18 +71,18 @@ impl LessonPanel {
             title: title.to_owned(),
             note: note.text.read(store.language).to_owned(),
             question: QuestionView::of(store, lesson),
-            is_left: goal.is_none() && store.play.lesson_is_left(),
+            has_diverged: goal.is_none() && store.playback.lesson_is_left(),
             goal,
             section,
-            is_passing: lesson.passage.is_some(),
+            is_advancing: lesson.passage.is_some(),
             is_last,
             next_lesson: lesson.next_name(),
             words: new_words(lesson, store.language),
             exercise: lesson.name.and_then(exercise_after),
             fits_stage: store.fits_stage(),
-            is_presented: store.staging.presents_lab,
+            is_presented: store.stage.presents_lab,
             offers_log_editor: has_initial_logs && !is_embedded,
-            asks_figure_8: lesson.name == Some(FIGURE_8) && !is_embedded,
+            offers_figure_8: lesson.name == Some(FIGURE_8) && !is_embedded,
         })
     }
 }

@@ -55,7 +55,7 @@ pub struct ListingLine {
     /// The values; may be empty.
     pub values: String,
     /// True for the chosen line, or else for the one that decided.
-    pub is_lit: bool,
+    pub is_highlighted: bool,
     /// True within a skipped block, which a small screen leaves out.
     pub can_fold: bool,
     /// The sentence of its rule, while it is chosen.

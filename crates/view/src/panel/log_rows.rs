@@ -80,7 +80,7 @@ pub(super) fn sample(store: &Store, shown: &ObservedCluster<'_>) -> Vec<LogRow> 
 
     // The entry that a violation is about is in sight.
     let centred =
-        messages::index(&store.play).map(|index| index.0.saturating_sub(count as u64 / 2));
+        messages::index(&store.playback).map(|index| index.0.saturating_sub(count as u64 / 2));
     let wanted = store.layout.opened_stack.map(|stack| stack.first).or(centred);
     let first = wanted.map_or(newest, |first| first.clamp(1, newest));
 
@@ -94,8 +94,8 @@ pub(super) fn in_columns(
     shown: &ObservedCluster<'_>,
     columns: &[LogColumn],
 ) -> Vec<LogRow> {
-    let about = messages::index(&store.play);
-    let mut rows: Vec<LogRow> = match (shown.world, store.play.log()) {
+    let about = messages::index(&store.playback);
+    let mut rows: Vec<LogRow> = match (shown.world, store.playback.log()) {
         (Some(world), _) => {
             let leader = world.leader().and_then(|id| world.server(id)).map(Server::node);
             let servers = world.servers().iter();
@@ -105,9 +105,9 @@ pub(super) fn in_columns(
         (None, None) => Vec::new(),
     };
     for row in &mut rows {
-        let selected = || playback::messages::selected_step(&store.play, row.id);
+        let selected = || playback::messages::selected_step(&store.playback, row.id);
         row.violation_mark =
-            about.zip(messages::violation_mark(&store.play, row.id).or_else(selected));
+            about.zip(messages::violation_mark(&store.playback, row.id).or_else(selected));
     }
     name_configurations(&mut rows);
     rows

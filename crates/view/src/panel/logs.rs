@@ -27,7 +27,7 @@ pub struct LogsPanel {
     /// The selected server.
     pub selected: Option<NodeId>,
     /// The entries that a line of the algorithm reads or writes.
-    pub pointed_cells: Vec<(NodeId, RangeInclusive<Index>)>,
+    pub highlighted_cells: Vec<(NodeId, RangeInclusive<Index>)>,
     /// True if the run starts from given logs.
     pub has_initial_logs: bool,
     /// The controls. The second run of a comparison, a puzzle and a picture have none.
@@ -38,19 +38,19 @@ pub struct LogsPanel {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LogControls {
     /// True if entries can be selected, and the logs edited.
-    pub can_ask: bool,
+    pub can_select: bool,
     /// The entry that was asked about.
-    pub asked: Option<(NodeId, usize)>,
+    pub selected_entry: Option<(NodeId, usize)>,
     /// The offer of Write; none in an embed and for an imported log.
     pub next_write: Option<NextWrite>,
 }
 
 impl LogControls {
     pub(crate) fn of(store: &Store) -> Self {
-        let is_built_in = store.play.log().is_none() && store.code().is_none();
+        let is_built_in = store.playback.log().is_none() && store.code().is_none();
         Self {
-            can_ask: is_built_in && store.embedded.is_none(),
-            asked: store.entry,
+            can_select: is_built_in && store.embedded.is_none(),
+            selected_entry: store.entry,
             next_write: store.next_write(),
         }
     }
@@ -70,15 +70,15 @@ impl LogsPanel {
             text!(language, "own-stopped", server = fault.server, handler = fault.value.handler)
         });
 
-        let narrator = Narrator::of(&store.play, language);
+        let narrator = Narrator::of(&store.playback, language);
         Self {
             table,
             names: ServerNames::of(store),
-            unknown_values: UnknownValues::of(&store.play),
+            unknown_values: UnknownValues::of(&store.playback),
             badges: PropertyBadges::of(shown, store.open_trace(), &narrator),
             exception,
             selected: store.selected.server(),
-            pointed_cells,
+            highlighted_cells: pointed_cells,
             has_initial_logs: !world.settings().start.is_empty(),
             controls,
         }

@@ -51,7 +51,7 @@ pub struct Item {
     /// The reason why it is not possible, if so.
     pub refusal: Option<String>,
     /// True if it does harm.
-    pub is_harm: bool,
+    pub is_harmful: bool,
     /// True if this choice is the current one.
     pub is_on: bool,
 }
@@ -59,7 +59,7 @@ pub struct Item {
 impl MenuView {
     /// The message for this key.
     #[must_use]
-    pub(crate) fn pressed(&self, key: &str) -> Option<Msg> {
+    pub(crate) fn key_msg(&self, key: &str) -> Option<Msg> {
         let rows = self.sections.iter().flat_map(|section| &section.rows);
         let mut items = rows.flat_map(|row| &row.items);
         items.find(|item| !key.is_empty() && item.key == key).map(|item| item.message.clone())

@@ -69,7 +69,7 @@ pub use log_rows::{Cell, LogRow, Volatile};
 pub use logs::{LogControls, LogsPanel};
 pub use marks::{LinkView, Mark};
 pub use menu_items::{Item, MenuView, Row as MenuRow, Section as MenuSection};
-pub use motion::{Motion, Moving};
+pub use motion::{Motion, MovingMessage};
 pub use names::ServerNames;
 pub use notice::NoticeView;
 pub use overview::{Lane, Overview};

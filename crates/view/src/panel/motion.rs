@@ -12,7 +12,7 @@ use sim::{Duration, Fate, InFlight, MessageId, MessageKind, Time, World};
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Motion {
     /// The messages in flight.
-    pub messages: Vec<Moving>,
+    pub messages: Vec<MovingMessage>,
     /// Each running timer: its server, and the share of its time that has passed.
     pub timers: Vec<(NodeId, f32)>,
     /// The current time.
@@ -23,7 +23,7 @@ pub struct Motion {
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Moving {
+pub struct MovingMessage {
     /// The message.
     pub id: MessageId,
     /// The kind.
@@ -40,11 +40,11 @@ impl Motion {
     /// The current positions.
     #[must_use]
     pub fn of(store: &Store) -> Self {
-        if let Some(log) = store.play.log() {
+        if let Some(log) = store.playback.log() {
             return of_log(log);
         }
         let mut motion = Self::of_run(store.timeline().world());
-        if let Some(number) = store.play.step_number() {
+        if let Some(number) = store.playback.step_number() {
             motion.clock = text!(store.language, "step-number", number = number);
         }
         motion
@@ -59,7 +59,7 @@ impl Motion {
         }
         // Messages that wait for a frozen server move no more; the server says how many they are.
         let on_their_way = world.messages().filter(|flight| flight.fate != Fate::Held);
-        let messages = on_their_way.map(|flight| Moving {
+        let messages = on_their_way.map(|flight| MovingMessage {
             id: flight.id,
             kind: MessageKind::from(&flight.message.body),
             term: flight.message.term,
@@ -85,7 +85,7 @@ fn of_manual(world: &World, since: Time) -> Motion {
         let is_on_link = |it: &&&InFlight| (it.id.from, it.id.to) == (flight.id.from, flight.id.to);
         let ahead = all[..place].iter().filter(is_on_link).count();
         let count = all.iter().filter(is_on_link).count();
-        Moving {
+        MovingMessage {
             id: flight.id,
             kind: MessageKind::from(&flight.message.body),
             term: flight.message.term,
@@ -113,7 +113,7 @@ fn of_log(log: &OpenLog) -> Motion {
     let now = log.now;
     let begins = Time(now.since(Time::ZERO + history.longest_flight()).0);
     let flights = history.sent(history.sent_before(begins)..sent);
-    let messages = flights.filter(|flight| now < flight.ended_at).map(|flight| Moving {
+    let messages = flights.filter(|flight| now < flight.ended_at).map(|flight| MovingMessage {
         id: flight.id,
         kind: flight.kind,
         term: flight.term,

@@ -28,8 +28,8 @@ impl NoticeView {
     /// The warning about an unfair comparison, unless it was dismissed or the Compare tool shows it.
     pub(crate) fn of_comparison(store: &Store) -> Option<Self> {
         let is_known = |text: &String| store.notices.dismissed_warning.as_ref() == Some(text);
-        let text =
-            crate::panel::pair::warning(&store.play, store.language).filter(|it| !is_known(it))?;
+        let text = crate::panel::pair::warning(&store.playback, store.language)
+            .filter(|it| !is_known(it))?;
         (store.drawer.tool != Some(Tool::Compare)).then_some(Self { is_error: false, text })
     }
 

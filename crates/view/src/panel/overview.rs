@@ -21,7 +21,7 @@ pub struct Overview {
     /// The notes of the lesson: when, and whether they were read.
     pub notes: Vec<(Time, bool)>,
     /// The time of the question that waits for an answer.
-    pub asks: Option<Time>,
+    pub question_time: Option<Time>,
     /// Ticks of its axis: place and label.
     pub ticks: Vec<(Time, String)>,
 }
@@ -48,14 +48,14 @@ const MAX_PIECES: usize = 240;
 
 impl Overview {
     pub(super) fn of(store: &Store) -> Self {
-        if let Some(log) = store.play.log() {
+        if let Some(log) = store.playback.log() {
             return of_log(store, log);
         }
         let all = store.timeline().branches();
         let end = all.iter().map(Branch::end).max().unwrap_or_default();
-        let to = edge(end.max(store.play.known_end()).max(store.window.to()));
+        let to = edge(end.max(store.playback.known_end()).max(store.window.to()));
         let names = BranchView::all(store);
-        let until = store.seen_until();
+        let until = store.visible_until();
         let lane = |(place, branch): (usize, &Branch)| Lane {
             id: BranchId(place),
             name: names.get(place).map(|view| view.label.clone()).unwrap_or_default(),
@@ -67,7 +67,7 @@ impl Overview {
             },
             is_current: store.timeline().current() == BranchId(place),
         };
-        let notes = store.play.lesson().map_or(Vec::new(), |lesson| {
+        let notes = store.playback.lesson().map_or(Vec::new(), |lesson| {
             let notes = lesson.scenario.notes.iter().enumerate();
             notes.map(|(place, note)| (note.moment.at, place <= lesson.note_index)).collect()
         });
@@ -76,7 +76,7 @@ impl Overview {
             window: (store.window.from, store.window.to()),
             lanes: all.iter().enumerate().map(lane).collect(),
             notes,
-            asks: store.play.open_question().map(|_| until),
+            question_time: store.playback.open_question().map(|_| until),
             ticks: ticks(Time::ZERO, to, 9),
         }
     }
@@ -99,7 +99,7 @@ fn of_log(store: &Store, log: &OpenLog) -> Overview {
         window: (store.window.from, store.window.to()),
         lanes: vec![lane],
         notes: Vec::new(),
-        asks: None,
+        question_time: None,
         ticks: ticks(Time::ZERO, to, 9),
     }
 }

@@ -34,7 +34,7 @@ pub(crate) struct DeletedEntry {
 impl Deletion {
     /// A server's latest deletion, until it receives an entry that was written after it.
     pub(super) fn of(store: &Store, server: &ObservedServer) -> Option<Self> {
-        let story = Narrator::of(&store.play, store.language).story;
+        let story = Narrator::of(&store.playback, store.language).story;
         let (first_event, first, last) = story.last_deletion(server.id)?;
         let record = story.event(first_event)?.record;
 
@@ -53,7 +53,7 @@ impl Deletion {
 
     /// The first deleted entry of each column, and the first beyond the table.
     pub(super) fn entries(self, store: &Store, columns: &[LogColumn]) -> Vec<DeletedEntry> {
-        let story = Narrator::of(&store.play, store.language).story;
+        let story = Narrator::of(&store.playback, store.language).story;
         let end = columns.last().map_or(0, |column| column.last);
         let beyond = LogColumn { first: end.saturating_add(1), last: u64::MAX };
 
@@ -86,7 +86,7 @@ pub(crate) fn overwritten_requests(
     store: &Store,
     requests: &[RequestView],
 ) -> Vec<(RequestId, usize)> {
-    let story = Narrator::of(&store.play, store.language).story;
+    let story = Narrator::of(&store.playback, store.language).story;
     let ended = requests.iter().filter(|request| request.state != RequestState::Pending);
     ended
         .filter_map(|request| Some((request.id, story.write_of(request.id)?.overwritten?)))

@@ -21,28 +21,28 @@ pub struct Names {
 impl Names {
     /// `Pre-vote off`.
     #[must_use]
-    pub fn whole(&self, side: usize) -> String {
+    pub fn full(&self, side: usize) -> String {
         format!("{} {}", self.subject, self.sides[side]).trim().to_owned()
     }
 
     /// The name of the run that is shown.
     #[must_use]
     pub fn shown(&self) -> String {
-        self.whole(usize::from(self.is_changed))
+        self.full(usize::from(self.is_changed))
     }
 
-    pub(crate) fn of(play: &Playback, language: Language) -> Option<Self> {
-        let pair = play.pair()?;
-        let scripts = runs(play)?.map(|(branch, _)| branch.script());
+    pub(crate) fn of(playback: &Playback, language: Language) -> Option<Self> {
+        let pair = playback.pair()?;
+        let scripts = runs(playback)?.map(|(branch, _)| branch.script());
         let (subject, sides) = run_names(&pair.comparison, scripts, language);
         Some(Self { subject, sides, is_changed: pair.is_changed })
     }
 }
 
 /// The runs without and with the difference.
-pub(crate) fn runs(play: &Playback) -> Option<[(&Branch, &World); 2]> {
-    let pair = play.pair()?;
-    let timeline = play.timeline();
+pub(crate) fn runs(playback: &Playback) -> Option<[(&Branch, &World); 2]> {
+    let pair = playback.pair()?;
+    let timeline = playback.timeline();
     let (_, compared) = timeline.compared()?;
     let worlds = match pair.is_changed {
         true => [compared, timeline.world()],
@@ -62,8 +62,8 @@ pub(crate) fn skipped<'a>(
     })
 }
 
-pub(crate) fn renumbered(play: &Playback, language: Language) -> impl Iterator<Item = String> {
-    play.timeline().renumbered().map(move |timed| {
+pub(crate) fn renumbered(playback: &Playback, language: Language) -> impl Iterator<Item = String> {
+    playback.timeline().renumbered().map(move |timed| {
         let action = action_text(&timed.action);
         let clock = clock::clock(timed.at);
         text!(language, "compare-renumbered", act = action, clock = clock)
@@ -71,9 +71,9 @@ pub(crate) fn renumbered(play: &Playback, language: Language) -> impl Iterator<I
 }
 
 /// The warning that the two runs have had different actions, so that their difference has more than one cause.
-pub(crate) fn warning(play: &Playback, language: Language) -> Option<String> {
-    let names = Names::of(play, language)?;
-    let runs = runs(play)?;
+pub(crate) fn warning(playback: &Playback, language: Language) -> Option<String> {
+    let names = Names::of(playback, language)?;
+    let runs = runs(playback)?;
     // A setting that one run has already, and an action that neither can take, leave the comparison fair.
     let is_unfair = |(side, it): &(usize, &SkippedAction)| {
         let is_same = |(of, other): (usize, &SkippedAction)| {
@@ -82,8 +82,9 @@ pub(crate) fn warning(play: &Playback, language: Language) -> Option<String> {
         !matches!(it.refusal, Refusal::SameSetting(_)) && !skipped(runs).any(is_same)
     };
     let first = skipped(runs).find(is_unfair);
-    let first = first.map(|(side, it)| skipped_action(&names.whole(side), it, language) + ".");
-    let parts: Vec<String> = first.into_iter().chain(renumbered(play, language).take(1)).collect();
+    let first = first.map(|(side, it)| skipped_action(&names.full(side), it, language) + ".");
+    let parts: Vec<String> =
+        first.into_iter().chain(renumbered(playback, language).take(1)).collect();
     (!parts.is_empty()).then(|| parts.join(" "))
 }
 pub(crate) fn skipped_action(name: &str, left_out: &SkippedAction, language: Language) -> String {

@@ -86,7 +86,7 @@ pub(super) fn fields(message: &raft::Message) -> String {
 /// The world after the selected message is delivered, with the records of that step. A user server cannot be
 /// copied, so it has no preview.
 pub(super) fn previewed(store: &Store) -> Option<(World, Vec<Record>)> {
-    if !store.play.is_manual() || store.code().is_some() {
+    if !store.playback.is_manual() || store.code().is_some() {
         return None;
     }
     let id = store.selected.message()?;
@@ -136,7 +136,7 @@ impl Pending {
             };
             Some((store.selected.message()?, why.headline + &reason))
         });
-        let is_at_end = store.play.last_moment() <= world.now();
+        let is_at_end = store.playback.last_moment() <= world.now();
         let choices = store.selected.message().into_iter().chain(all.iter().map(|it| it.id));
 
         let for_all = |one: fn(MessageId) -> MessageAction,

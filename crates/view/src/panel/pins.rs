@@ -57,9 +57,9 @@ impl Pinned {
             Some((lesson, note)) => {
                 lesson.scenario.teaching.pins_at(note.moment).unwrap_or_default().1
             }
-            None => store.play.pins(),
+            None => store.playback.pins(),
         };
-        (!pins.is_empty() && store.play.log().is_none()).then(|| Self::with(store, pins))
+        (!pins.is_empty() && store.playback.log().is_none()).then(|| Self::with(store, pins))
     }
 
     fn with(store: &Store, pins: Vec<Pin>) -> Self {

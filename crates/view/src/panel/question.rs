@@ -57,7 +57,7 @@ pub struct ConditionView {
 impl QuestionView {
     /// The question of the open lesson's current note, or the one that the note answers.
     pub(crate) fn current(store: &Store) -> Option<Self> {
-        let lesson = store.play.lesson().filter(|lesson| !lesson.is_closed)?;
+        let lesson = store.playback.lesson().filter(|lesson| !lesson.is_closed)?;
         Self::of(store, lesson)
     }
 
@@ -78,7 +78,7 @@ impl QuestionView {
         let language = store.language;
         let choices = match answered {
             Some(answered) => answered.choices.clone(),
-            None => store.play.answers_now(question),
+            None => store.playback.answers_now(question),
         };
         let answer = |(at, choice): (usize, &Choice)| AnswerView {
             label: label(choice, language),
@@ -89,13 +89,13 @@ impl QuestionView {
         Some(Self {
             text: if is_here { question.text.read(language).to_owned() } else { String::new() },
             answers: choices.iter().enumerate().map(answer).collect(),
-            is_open: is_here && store.play.open_question().is_some(),
+            is_open: is_here && store.playback.open_question().is_some(),
         })
     }
 
     /// The answer that a key with this number gives: the server, or the place in the list.
     #[must_use]
-    pub(crate) fn pressed(&self, number: u8) -> Option<usize> {
+    pub(crate) fn key_msg(&self, number: u8) -> Option<usize> {
         if !self.is_open {
             return None;
         }
@@ -137,7 +137,7 @@ impl GoalView {
         Some(Self {
             text: goal.text.read(language).to_owned(),
             conditions: goal.conditions().map(condition).collect(),
-            faults: lesson.goal_faults.unwrap_or_else(|| store.play.faults_since(goal)),
+            faults: lesson.goal_faults.unwrap_or_else(|| store.playback.faults_since(goal)),
             reached: lesson.goal_faults.map(|_| goal.reason.read(language).to_owned()),
         })
     }

@@ -77,7 +77,7 @@ pub(super) fn latest(store: &Store) -> Vec<RequestView> {
 pub(crate) fn view(store: &Store, request: &ClientRequest) -> RequestView {
     let language = store.language;
     let world = store.timeline().world();
-    let narrator = Narrator::of(&store.play, language);
+    let narrator = Narrator::of(&store.playback, language);
     let write = narrator.story.write_of(request.id);
     let attempts = narrator.story.attempts(request.id);
 

@@ -27,7 +27,7 @@ pub struct RolesPanel {
     /// `majority: 3 of 5`; empty for an imported log, which may lack some of its cluster's servers.
     pub majority: String,
     /// The arrow that the server of the algorithm's line takes.
-    pub(crate) pointed_arrow: Option<RolePair>,
+    pub(crate) highlighted_arrow: Option<RolePair>,
 }
 
 impl RolesPanel {
@@ -36,16 +36,16 @@ impl RolesPanel {
         shown: &ObservedCluster<'_>,
         pointed_arrow: Option<RolePair>,
     ) -> Self {
-        let unknown = UnknownValues::of(&store.play).role;
+        let unknown = UnknownValues::of(&store.playback).role;
         let known = shown.servers.iter().filter(|server| !unknown.contains(server.id));
         Self {
             servers: known.map(|server| (server.id, server.role, server.term)).collect(),
             names: ServerNames::of(store),
             selected: store.selected.server(),
             extra_roles: occurring_roles(shown),
-            transitions: store.play.history().transitions().counts(store.play.record()),
+            transitions: store.playback.history().transitions().counts(store.playback.record()),
             majority: shown.world.map_or(String::new(), |world| majorities(world, store.language)),
-            pointed_arrow,
+            highlighted_arrow: pointed_arrow,
         }
     }
 }

@@ -60,7 +60,7 @@ pub struct ServerView {
     /// True if it is shown in the inspector.
     pub is_selected: bool,
     /// The place of this server among the answers of the open question.
-    pub answers: Option<usize>,
+    pub answer_index: Option<usize>,
 }
 
 impl ServerView {
@@ -148,9 +148,9 @@ pub(super) fn seen(store: &Store, server: &ObservedServer, votes_needed: u32) ->
         refuses_to_start: false,
         transfer_target: None,
         receiving: None,
-        violation_mark: playback::messages::selected_step(&store.play, server.id),
-        is_selected: store.selected.what == Some(Selection::Server(server.id)),
-        answers: None,
+        violation_mark: playback::messages::selected_step(&store.playback, server.id),
+        is_selected: store.selected.selection == Some(Selection::Server(server.id)),
+        answer_index: None,
     }
 }
 

@@ -49,7 +49,7 @@ impl SiteDetails {
             failed: failed_sites(world),
             separated,
             majority,
-            selected: if let Some(Selection::Site(position)) = store.selected.what {
+            selected: if let Some(Selection::Site(position)) = store.selected.selection {
                 Some(position)
             } else {
                 None

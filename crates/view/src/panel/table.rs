@@ -109,13 +109,13 @@ pub(crate) struct Stack {
 impl Table {
     /// The table on the page. Its columns stay in place while the run plays or steps.
     pub(crate) fn of(store: &Store) -> Self {
-        let shown = store.play.observed();
+        let shown = store.playback.observed();
         Self::new(store, &shown, TableWidths::on_page(store, &shown), kept_columns(store))
     }
 
     /// The columns of the table on the page, with their branch; none while the user has opened a stack.
     pub(crate) fn columns_to_keep(store: &Store) -> Option<(BranchId, Vec<LogColumn>)> {
-        let shown = store.play.observed();
+        let shown = store.playback.observed();
         let slots = TableWidths::on_page(store, &shown).slots;
         let Survey { landmarks, .. } = Survey::of(store, &shown);
         if opened_stack(store, &landmarks, slots).is_some() {
@@ -127,7 +127,7 @@ impl Table {
     /// The table in a picture of this width.
     #[must_use]
     pub fn of_picture(store: &Store, width: f64) -> Self {
-        let shown = store.play.observed();
+        let shown = store.playback.observed();
         let widths = TableWidths::new(store, &shown, width);
         Self::new(store, &shown, widths, &[])
     }
@@ -135,7 +135,7 @@ impl Table {
     /// The table at another moment of an animation, with the same widths.
     #[must_use]
     pub fn filled(&self, store: &Store) -> Self {
-        Self::new(store, &store.play.observed(), self.widths.clone(), &[])
+        Self::new(store, &store.playback.observed(), self.widths.clone(), &[])
     }
 
     fn new(
@@ -243,7 +243,7 @@ fn landmarks(store: &Store, shown: &ObservedCluster<'_>) -> (Landmarks, Vec<(Nod
     let Some(reference) = reference(store, shown) else { return (landmarks, diverged) };
 
     let selected = store.entry.map(|(_, index)| index as u64);
-    let notable = checked_index(store, shown).or(messages::index(&store.play));
+    let notable = checked_index(store, shown).or(messages::index(&store.playback));
     landmarks.focus = selected.or(notable.map(|index| index.0));
 
     // Paxos replaces single entries, and an imported log may be one of Paxos.
@@ -360,7 +360,7 @@ impl TableWidths {
 
 fn pinned_columns(store: &Store) -> Vec<(SideColumn, f64)> {
     let mut columns = Vec::new();
-    for pin in store.play.pins() {
+    for pin in store.playback.pins() {
         let Pin::Variable(variable) = pin else { continue };
         let name = variable_name(store.timeline().world(), variable, store.language);
         let min = if variable == Variable::Store { PINNED_STORE } else { MIN_PINNED };

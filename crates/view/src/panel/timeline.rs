@@ -6,7 +6,7 @@ use super::leadership::Leadership;
 use super::names::ServerNames;
 use super::overview::Overview;
 use super::tracks::{
-    Band, ComparedView, FlightView, MarkerKind, MarkerView, Past, band, flights, markers,
+    Band, ComparedView, FlightView, HistoryAt, MarkerKind, MarkerView, band, flights, markers,
     step_ticks,
 };
 use crate::state::player::Player;
@@ -31,7 +31,7 @@ pub struct TimelinePanel {
     /// The record that was reached.
     pub record: u64,
     /// True if the whole timeline is open over the panels.
-    pub is_stretched: bool,
+    pub is_expanded: bool,
     /// True if the run is playing.
     pub is_playing: bool,
     /// The position on the scale of speeds, from 0 (1/1000) to 40 (10×): ten steps a decade.
@@ -83,14 +83,14 @@ impl TimelinePanel {
     pub(crate) fn of(store: &Store, shown: &ObservedCluster<'_>, is_in_lab: bool) -> Self {
         let window = store.window;
         let history = shown.history;
-        let until = store.seen_until();
-        let end = match store.play.log() {
+        let until = store.visible_until();
+        let end = match store.playback.log() {
             Some(log) => log.trace.end(),
             None => store.timeline().branch().end().min(until),
         };
         let seen = end.min(window.to());
-        let past = Past { history, record: shown.record, language: store.language };
-        let servers = match store.play.log() {
+        let past = HistoryAt { history, record: shown.record, language: store.language };
+        let servers = match store.playback.log() {
             Some(log) => log.trace.servers().iter().map(|(id, _)| *id).collect(),
             None => store.timeline().world().all_servers(),
         };
@@ -106,7 +106,7 @@ impl TimelinePanel {
             to: window.to(),
             end,
             record: shown.record,
-            is_stretched: store.layout.is_stretched,
+            is_expanded: store.layout.is_expanded,
             is_playing: store.is_moving(),
             speed: store.player.speed(),
             speed_label: store.player.speed_label(),
@@ -122,7 +122,7 @@ impl TimelinePanel {
             },
             branches: if is_run { BranchView::all(store) } else { Vec::new() },
             overview: Overview::of(store),
-            compared: store.play.pair().and_then(|_| ComparedView::of(store)),
+            compared: store.playback.pair().and_then(|_| ComparedView::of(store)),
             names: ServerNames::of(store),
             selected_step: selected_step(store, shown),
             console: Vec::new(),
@@ -162,7 +162,7 @@ impl LeaderBand {
             compared: other
                 .map(|it| Leadership::all(it.history(), store.window, end))
                 .unwrap_or_default(),
-            has_lengths: !store.play.is_manual(),
+            has_lengths: !store.playback.is_manual(),
         }
     }
 }
@@ -196,6 +196,6 @@ fn console(store: &Store) -> Vec<Stamped<Annotation>> {
 fn selected_step(store: &Store, shown: &ObservedCluster<'_>) -> Option<(raft::NodeId, sim::Time)> {
     let mut servers = shown.servers.iter().map(|server| server.id);
     let server =
-        servers.find(|id| playback::messages::selected_step(&store.play, *id).is_some())?;
-    Some((server, store.play.now()))
+        servers.find(|id| playback::messages::selected_step(&store.playback, *id).is_some())?;
+    Some((server, store.playback.now()))
 }

@@ -2,7 +2,7 @@
 
 use super::motion::share;
 use super::pair::Names;
-use crate::state::choice::Jump;
+use crate::state::choice::JumpTarget;
 use crate::state::store::Store;
 use crate::state::window::Window;
 use crate::text::words::Language;
@@ -77,7 +77,7 @@ pub struct MarkerView {
     /// Clicking goes there; an action that is still to come has none.
     pub record: Option<u64>,
     /// True if it lies after the current moment.
-    pub is_to_come: bool,
+    pub is_future: bool,
     /// The number of marks that it stands for.
     pub count: usize,
     /// `put x=1`, `partition`, `S3 leads term 2`.
@@ -112,10 +112,10 @@ impl ComparedView {
         let seen = branch.end().min(window.to());
         let servers = world.all_servers();
         Some(Self {
-            names: Names::of(&store.play, store.language)?,
+            names: Names::of(&store.playback, store.language)?,
             bands: servers.iter().map(|id| band(id, branch.history(), window, seen)).collect(),
             flights: flights(branch.history(), window, seen),
-            first: store.play.pair()?.divergence.found().map(|found| found.at),
+            first: store.playback.pair()?.divergence.found().map(|found| found.at),
         })
     }
 }
@@ -221,16 +221,16 @@ const MAX_MARKS: usize = 40;
 
 /// A history at one of its records.
 #[derive(Clone, Copy)]
-pub(super) struct Past<'a> {
+pub(super) struct HistoryAt<'a> {
     pub(super) history: &'a History,
     pub(super) record: u64,
     pub(super) language: Language,
 }
 
-impl Past<'_> {
+impl HistoryAt<'_> {
     /// Elections, commits and faults: how many up to here, and how many are known.
     pub(super) fn jumps(self) -> [(usize, usize); 3] {
-        [Jump::Election, Jump::Commit, Jump::Fault]
+        [JumpTarget::Election, JumpTarget::Commit, JumpTarget::Fault]
             .map(|jump| self.history.marks_of(jump.kind(), self.record))
     }
 
@@ -272,7 +272,7 @@ impl Past<'_> {
         }
         let record = Some(marker.record);
         let is_to_come = self.record < marker.record;
-        Some(MarkerView { time: marker.time, record, is_to_come, count: 1, label, kind })
+        Some(MarkerView { time: marker.time, record, is_future: is_to_come, count: 1, label, kind })
     }
 
     /// One mark for all between two moments; it looks as the weightiest of the first few.
@@ -303,29 +303,29 @@ pub(super) fn markers(store: &Store, window: Window) -> Vec<MarkerView> {
     let branch = store.timeline().branch();
     let history = branch.history();
     let record = store.timeline().record();
-    let past = Past { history, record, language: store.language };
+    let past = HistoryAt { history, record, language: store.language };
     let mut markers = past.markers(window);
     // Actions of the script are decided, though the run has not come so far.
     let coming = branch.script().actions.iter();
     let coming = coming.filter(|it| branch.end() < it.at && it.at <= window.to());
-    let coming = coming.filter(|it| !store.play.is_manual() || !is_routine(&it.action));
-    markers.extend(coming.map(|it| to_come(store, it)));
+    let coming = coming.filter(|it| !store.playback.is_manual() || !is_routine(&it.action));
+    markers.extend(coming.map(|it| future_marker(store, it)));
     fold_sites(&mut markers, store, window);
-    markers.extend(store.play.pair().and_then(|_| first_difference(store, window)));
-    let until = store.seen_until();
+    markers.extend(store.playback.pair().and_then(|_| first_difference(store, window)));
+    let until = store.visible_until();
     markers.retain(|marker| marker.time <= until);
     markers
 }
 
 fn first_difference(store: &Store, window: Window) -> Option<MarkerView> {
-    let time = store.play.pair()?.divergence.found()?.at;
+    let time = store.playback.pair()?.divergence.found()?.at;
     let is_to_come = store.timeline().now() < time;
     let label = text!(store.language, "compare-first").to_owned();
     let kind = MarkerKind::Difference;
     (window.from <= time && time <= window.to()).then_some(MarkerView {
         time,
         record: None,
-        is_to_come,
+        is_future: is_to_come,
         count: 1,
         label,
         kind,
@@ -355,10 +355,10 @@ fn fold_sites(markers: &mut Vec<MarkerView>, store: &Store, window: Window) {
     }
 }
 
-fn to_come(store: &Store, it: &TimedAction) -> MarkerView {
+fn future_marker(store: &Store, it: &TimedAction) -> MarkerView {
     let kind = kind(&it.action);
     let label = scenario::mark(&it.action, store.language);
-    MarkerView { time: it.at, record: None, is_to_come: true, count: 1, label, kind }
+    MarkerView { time: it.at, record: None, is_future: true, count: 1, label, kind }
 }
 
 fn kind(action: &Action) -> MarkerKind {

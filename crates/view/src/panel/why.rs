@@ -37,11 +37,11 @@ pub struct WhyPanel {
 
 impl WhyPanel {
     pub(crate) fn of(store: &Store, tools: &mut Views) -> Self {
-        let is_log = store.play.log().is_some();
+        let is_log = store.playback.log().is_some();
         let has_losses = !is_log && store.timeline().recent().any(sim::Record::is_loss);
         let mut violation = None;
-        if is_log || store.play.causal_chain().is_some() {
-            violation = ViolationSummary::of(&store.play, store.language).map(Rc::new);
+        if is_log || store.playback.causal_chain().is_some() {
+            violation = ViolationSummary::of(&store.playback, store.language).map(Rc::new);
         }
 
         let has_listing = tools.algorithm.as_ref().is_some_and(|it| !it.listings.is_empty());
@@ -63,9 +63,9 @@ impl WhyPanel {
 
 fn hint(store: &Store) -> &'static str {
     let language = store.language;
-    if store.play.is_manual() {
+    if store.playback.is_manual() {
         text!(language, "why-empty-manual")
-    } else if store.play.log().is_none() && store.play.record() > 0 {
+    } else if store.playback.log().is_none() && store.playback.record() > 0 {
         text!(language, "why-uneventful")
     } else {
         text!(language, "why-empty")

@@ -6,19 +6,19 @@
 mod address;
 mod advice;
 mod buttons;
+mod decisive_step;
 mod figure;
 mod hidden;
 mod history;
-mod rescue;
 mod session;
 mod view;
 
 pub use address::Address;
 pub use advice::Advice;
 pub use buttons::MoveButton;
+pub use decisive_step::DecisiveStep;
 pub use figure::FigureLayout;
 pub use history::{MoveRow, history, violation};
-pub use rescue::Rescue;
 pub(crate) use scenario::BuiltIn;
 pub use scenario::LEVELS;
 pub use session::{PuzzleMsg, Session};

@@ -2,10 +2,10 @@
 
 use super::address::Address;
 use super::advice::{Advice, Adviser};
+use super::decisive_step::DecisiveStep;
 use super::history::{MoveRow, history};
-use super::rescue::Rescue;
 use crate::state::choice::Theme;
-use crate::state::embed::{Embed, Embedded};
+use crate::state::embed::{EmbedOptions, EmbedState};
 use crate::state::msg::Msg;
 use crate::state::player::Speed;
 use crate::state::store::{Store, Toolbox};
@@ -67,7 +67,7 @@ pub struct Session {
 #[derive(Debug)]
 pub(super) struct Replay {
     pub(super) game: Game,
-    pub(super) rescue: Option<Rescue>,
+    pub(super) decisive_step: Option<DecisiveStep>,
 }
 
 impl Session {
@@ -141,7 +141,7 @@ impl Session {
             }
             PuzzleMsg::ShowCorrect => self.replay_on_correct_raft(),
             PuzzleMsg::Tick(ms) => self.tick(ms),
-            PuzzleMsg::Skip => self.rest(),
+            PuzzleMsg::Skip => self.pause(),
             PuzzleMsg::Preferences(language, theme) => {
                 self.store.language = language;
                 self.store.theme = theme;
@@ -161,8 +161,8 @@ impl Session {
         self.replay.as_ref().map_or(&self.game, |replay| &replay.game)
     }
 
-    pub(super) fn rescue(&self) -> Option<&Rescue> {
-        self.replay.as_ref()?.rescue.as_ref()
+    pub(super) fn decisive_step(&self) -> Option<&DecisiveStep> {
+        self.replay.as_ref()?.decisive_step.as_ref()
     }
 
     fn play(&mut self, next: Move) {
@@ -228,7 +228,7 @@ impl Session {
         let start = game.world().now();
         game.replay(&self.game.moves());
 
-        self.replay = Some(Replay { game, rescue: Rescue::of(&self.game) });
+        self.replay = Some(Replay { game, decisive_step: DecisiveStep::of(&self.game) });
         self.show();
         self.play_from(start);
     }
@@ -237,19 +237,20 @@ impl Session {
     fn show(&mut self) {
         let game = self.shown_game();
         let last = (game.world().now(), game.world().record().number);
-        let saved_at = self.rescue().map(|rescue| (rescue.record.time, rescue.record.number));
+        let saved_at = self.decisive_step().map(|step| (step.record.time, step.record.number));
         let (time, record) = saved_at.or(game.attempt.won_at).unwrap_or(last);
 
         let mut store = store_of(game, self.store.language, self.store.theme);
         store.layout.log_width = self.store.layout.log_width;
-        let options = Embed { end: Some(time), speed: Some(Speed::Fit), ..Embed::default() };
-        store.embedded = Some(Embedded::new(options, ""));
+        let options =
+            EmbedOptions { end: Some(time), speed: Some(Speed::Fit), ..EmbedOptions::default() };
+        store.embedded = Some(EmbedState::new(options, ""));
 
         self.history = history(game, record, store.language);
         self.store = store;
         self.end = (time, record);
-        self.rest();
-        self.lab_link = self.store.play.fragment();
+        self.pause();
+        self.lab_link = self.store.playback.fragment();
     }
 
     fn play_from(&mut self, start: Time) {
@@ -258,8 +259,8 @@ impl Session {
             return;
         }
 
-        self.store.play.seek_at_once(start);
-        self.store.play.forget_explanation();
+        self.store.playback.seek_at_once(start);
+        self.store.playback.forget_explanation();
         if let Some(embedded) = &mut self.store.embedded {
             embedded.acted_at = Some(start);
         }
@@ -274,16 +275,16 @@ impl Session {
 
         self.store.tick(ms * SPEED_FACTOR);
         if !self.store.is_moving() {
-            self.rest();
+            self.pause();
         }
     }
 
-    fn rest(&mut self) {
+    fn pause(&mut self) {
         let (time, record) = self.end;
         self.store.player.pause();
-        self.store.play.seek_within(time, record);
+        self.store.playback.seek_within(time, record);
         if self.shown_game().is_won() {
-            self.store.play.explain();
+            self.store.playback.explain();
         }
 
         // An embed that is moved within its page opens this link again.
@@ -295,9 +296,9 @@ impl Session {
 }
 
 fn store_of(game: &Game, language: Language, theme: Theme) -> Box<Store> {
-    let mut play = Playback::open(Opening::scenario(game.scenario())).playback;
+    let mut playback = Playback::open(Opening::scenario(game.scenario())).playback;
     if let Some((_, pins)) = game.level.scenario.teaching.pins_at(game.attempt.goal.moment) {
-        play.set_pins(pins);
+        playback.set_pins(pins);
     }
-    Box::new(Store::playing(play, String::new(), language, theme, Toolbox::default()))
+    Box::new(Store::with_playback(playback, String::new(), language, theme, Toolbox::default()))
 }

@@ -2,9 +2,9 @@
 
 use super::advice::Advice;
 use super::buttons::MoveButton;
+use super::decisive_step::DecisiveStep;
 use super::hidden::hidden_state;
 use super::history::violation;
-use super::rescue::Rescue;
 use super::session::Session;
 use super::{LEVELS, buttons};
 use crate::drawing::ScreenSpeed;
@@ -12,7 +12,7 @@ use crate::panel::chrome::Chrome;
 use crate::panel::listing::ListingView;
 use crate::panel::table::Table;
 use crate::run::RunView;
-use crate::tools::algorithm::view::{Pointed, with_values, without_values};
+use crate::tools::algorithm::view::{Highlight, with_values, without_values};
 use raft::NodeId;
 use scenario::typography::join;
 use scenario::{Game, Language, MAX_MOVES, Obstacle, Text, text};
@@ -110,7 +110,7 @@ impl PuzzleView {
             buttons: buttons::of_level(game, &offered, language),
             moves: session.moves_so_far(),
             hints: session.hints(),
-            has_next_hint: !game.is_won() && session.hints_shown <= session.own_hints().len(),
+            has_next_hint: !game.is_won() && session.hints_shown <= session.level_hints().len(),
             can_undo: !game.turns.is_empty() || !session.abandoned.is_empty(),
             lab_link: session.lab_link.clone(),
             chrome: Chrome::of(store),
@@ -138,8 +138,8 @@ impl Session {
     }
 
     /// The saving step, once the replay has reached it.
-    fn reached_rescue(&self) -> Option<&Rescue> {
-        if self.store.is_moving() { None } else { self.rescue() }
+    fn reached_decisive_step(&self) -> Option<&DecisiveStep> {
+        if self.store.is_moving() { None } else { self.decisive_step() }
     }
 
     /// The heading, and the text below it.
@@ -166,10 +166,10 @@ impl Session {
             rule = language.part("keeps", self.game.level.rule.id(), 0)
         );
 
-        let heading = if let Some(rescue) = self.reached_rescue() {
+        let heading = if let Some(step) = self.reached_decisive_step() {
             // The step can lie before the turn in which its effect shows, and even in the set-up.
             let turns = self.shown_game().turns.iter();
-            match turns.filter(|turn| turn.start.1 < rescue.record.number).count() {
+            match turns.filter(|turn| turn.start.1 < step.record.number).count() {
                 0 => text!(language, "puzzle-saved-early").to_owned(),
                 number => text!(language, "puzzle-saved", number = number),
             }
@@ -208,12 +208,8 @@ impl Session {
 
     fn listing(&self) -> Option<ListingView> {
         let language = self.store.language;
-        if let Some(rescue) = self.reached_rescue() {
-            return Some(with_values(
-                (&rescue.record, &rescue.listing),
-                Some(rescue.line),
-                language,
-            ));
+        if let Some(step) = self.reached_decisive_step() {
+            return Some(with_values((&step.record, &step.listing), Some(step.line), language));
         }
 
         let settings = self.game.world().settings();
@@ -225,19 +221,19 @@ impl Session {
     }
 
     /// The cells that the saving line reads.
-    fn pointed(&self) -> Pointed {
-        let mut pointed = Pointed::default();
-        if let Some(rescue) = self.reached_rescue()
-            && let Some(row) = rescue.listing.rows.iter().find(|row| row.line.id == rescue.line.id)
+    fn pointed(&self) -> Highlight {
+        let mut highlight = Highlight::default();
+        if let Some(step) = self.reached_decisive_step()
+            && let Some(row) = step.listing.rows.iter().find(|row| row.line.id == step.line.id)
         {
-            pointed.cells.clone_from(&row.cells);
+            highlight.cells.clone_from(&row.cells);
         }
-        pointed
+        highlight
     }
 
     fn moves_so_far(&self) -> Vec<(String, String)> {
-        let now = self.store.play.now();
-        let current = self.store.play.record();
+        let now = self.store.playback.now();
+        let current = self.store.playback.record();
 
         let mut moves = Vec::new();
         for (turn, row) in self.shown_game().turns.iter().zip(&self.history) {
@@ -250,13 +246,13 @@ impl Session {
     }
 
     /// The level's own hints, which are about its start.
-    fn own_hints(&self) -> &[Text] {
+    fn level_hints(&self) -> &[Text] {
         if self.game.turns.is_empty() { &self.game.level.lines.hints } else { &[] }
     }
 
     fn hints(&self) -> Vec<String> {
         let language = self.store.language;
-        let own = self.own_hints().iter().take(self.hints_shown);
+        let own = self.level_hints().iter().take(self.hints_shown);
         let mut hints: Vec<String> = own.map(|hint| hint.read(language).to_owned()).collect();
 
         let is_asked = self.hints_shown > hints.len();

@@ -125,10 +125,10 @@ fn focused_cards(store: &Store, stage: &Stage, step: Step, own: &[RequestId]) ->
     }
 
     let mut cards = Vec::new();
-    for actor in &stage.servers {
+    for server in &stage.servers {
         let mut shown = requests.clone();
-        shown.retain(|request| request.server == actor.id);
-        cards.extend(card(store, actor.id, &shown));
+        shown.retain(|request| request.server == server.id);
+        cards.extend(card(store, server.id, &shown));
     }
     cards
 }

@@ -4,8 +4,8 @@ use super::columns::Order;
 use super::flights::Flight;
 use super::lane::{Lane, column};
 use super::logs::{self, EntryView};
-use crate::panel::{Motion, Moving};
-use crate::state::plan::Plan;
+use crate::panel::{Motion, MovingMessage};
+use crate::state::stage_size::StageSize;
 use playback::Playback;
 use raft::{Index, NodeId, Term};
 use sim::quorum::votes_needed;
@@ -15,9 +15,9 @@ use sim::{Duration, Edge, MessageKind, RoleKind, Time, World};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stage {
     /// The size.
-    pub plan: Plan,
+    pub size: StageSize,
     /// The servers, each in a column.
-    pub servers: Vec<Actor>,
+    pub servers: Vec<StageServer>,
     /// The messages on their way.
     pub flights: Vec<Flight>,
     /// The borders of a cut network, each by the number of columns left of it.
@@ -34,7 +34,7 @@ pub struct Stage {
 
 /// A server.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Actor {
+pub struct StageServer {
     /// The server.
     pub id: NodeId,
     /// The role.
@@ -52,16 +52,16 @@ pub struct Actor {
     /// The row of its log from which the leader sends, if the text speaks of that.
     pub next_row: Option<usize>,
     /// The ring around it.
-    pub ring: Option<Ring>,
+    pub ring: Option<RingKind>,
     /// The phrases below it.
     pub notes: Vec<String>,
 }
 
 /// The meaning of a ring around a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ring {
+pub enum RingKind {
     /// A click on it answers the question.
-    Asked,
+    Clickable,
     /// The server is a right answer.
     Right,
     /// The server made the mistake.
@@ -71,26 +71,26 @@ pub enum Ring {
 impl Stage {
     /// The cluster of a run at its moment, on the smallest stage.
     #[must_use]
-    pub fn of(play: &Playback) -> Self {
-        Self::planned(play, Plan::small(0))
+    pub fn of(playback: &Playback) -> Self {
+        Self::planned(playback, StageSize::small(0))
     }
 
     /// The same on a stage of at least this size.
     #[must_use]
-    pub(crate) fn planned(play: &Playback, plan: Plan) -> Self {
-        Self::ordered(play, plan, Order::ByNumber)
+    pub(crate) fn planned(playback: &Playback, plan: StageSize) -> Self {
+        Self::ordered(playback, plan, Order::ByNumber)
     }
 
-    pub(super) fn ordered(play: &Playback, plan: Plan, order: Order) -> Self {
-        let world = play.timeline().world();
-        let plan = Plan { columns: plan.columns.max(world.servers().len()), ..plan };
-        let shown = play.observed();
+    pub(super) fn ordered(playback: &Playback, plan: StageSize, order: Order) -> Self {
+        let world = playback.timeline().world();
+        let plan = StageSize { columns: plan.columns.max(world.servers().len()), ..plan };
+        let shown = playback.observed();
         let motion = Motion::of_run(world);
         let first = if plan.has_indexes { Some(logs::first_index(world, plan)) } else { None };
-        let actor = |seen: &playback::ObservedServer| {
+        let server = |seen: &playback::ObservedServer| {
             let node = world.server(seen.id).map(sim::Server::node);
             let timer = motion.timers.iter().find(|(id, _)| *id == seen.id);
-            Actor {
+            StageServer {
                 id: seen.id,
                 role: seen.role,
                 lane: Lane::of(seen.role),
@@ -112,19 +112,20 @@ impl Stage {
         let (ids, cuts) = order.arrange(world);
         let servers = ids.iter().filter_map(|id| shown.servers.iter().find(|seen| seen.id == *id));
         let mut stage = Self {
-            plan,
-            servers: servers.map(actor).collect(),
+            size: plan,
+            servers: servers.map(server).collect(),
             flights: Vec::new(),
             cuts,
-            taken: taken(play),
+            taken: taken(playback),
             needed,
             voters,
             first,
         };
         // A border with only crashed servers on one side divides nobody.
-        let is_up = |it: &Actor| it.lane != Lane::Down;
-        let divides =
-            |(left, right): (&[Actor], &[Actor])| left.iter().any(is_up) && right.iter().any(is_up);
+        let is_up = |it: &StageServer| it.lane != Lane::Down;
+        let divides = |(left, right): (&[StageServer], &[StageServer])| {
+            left.iter().any(is_up) && right.iter().any(is_up)
+        };
         if world.groups().is_empty() {
             stage.cuts.retain(|cut| stage.servers.split_at_checked(*cut).is_some_and(divides));
         }
@@ -143,17 +144,17 @@ impl Stage {
 
     /// A message on this stage; none if its sender or its receiver is not there.
     #[must_use]
-    pub fn flight(&self, moving: &Moving) -> Option<Flight> {
+    pub fn flight(&self, moving: &MovingMessage) -> Option<Flight> {
         let lane = |id: NodeId| self.servers.iter().find(|it| it.id == id).map(|it| it.lane);
         let lanes = [lane(moving.id.from)?, lane(moving.id.to)?];
         let ends = [moving.id.from, moving.id.to].map(|id| self.column_of(id));
-        Some(Flight::of(moving, ends, lanes, self.plan.columns, &self.cuts))
+        Some(Flight::of(moving, ends, lanes, self.size.columns, &self.cuts))
     }
 
     /// The column of a server, from 0. One that has not joined yet has that of its number.
     #[must_use]
     pub fn column_of(&self, id: NodeId) -> usize {
-        let position = self.servers.iter().position(|actor| actor.id == id);
+        let position = self.servers.iter().position(|server| server.id == id);
         position.unwrap_or(usize::from(id.number()) - 1)
     }
 
@@ -163,13 +164,13 @@ impl Stage {
     }
 
     /// The servers that believe that they lead.
-    pub fn leaders(&self) -> impl Iterator<Item = &Actor> {
+    pub fn leaders(&self) -> impl Iterator<Item = &StageServer> {
         self.servers.iter().filter(|it| it.lane == Lane::Leader)
     }
 
     /// The leader, or of two the newer one.
     #[must_use]
-    pub fn leader(&self) -> Option<&Actor> {
+    pub fn leader(&self) -> Option<&StageServer> {
         self.leaders().max_by_key(|it| it.term)
     }
 
@@ -180,7 +181,7 @@ impl Stage {
     }
 }
 
-impl Actor {
+impl StageServer {
     /// The phrases below it, as one line; may be empty.
     #[must_use]
     pub fn note(&self) -> String {
@@ -212,11 +213,11 @@ pub(crate) fn votes(server: &playback::ObservedServer) -> usize {
 }
 
 /// The change of a role within the last moment.
-fn taken(play: &Playback) -> Option<Edge> {
+fn taken(playback: &Playback) -> Option<Edge> {
     const JUST_NOW: Duration = Duration::ms(60);
-    let record = play.record();
-    let now = play.now();
-    let changes = play.history().changes();
+    let record = playback.record();
+    let now = playback.now();
+    let changes = playback.history().changes();
     let past = changes.iter().rev().skip_while(|it| record < it.record);
     let recent = past.take_while(|it| now.since(it.time) <= JUST_NOW && Time::ZERO < it.time);
     let mut edges = recent.filter_map(|it| it.edge);

@@ -1,13 +1,13 @@
 //! The order of the servers from left to right, and the borders between them.
 
-use crate::state::plan::{Plan, cuts};
+use crate::state::stage_size::{StageSize, cuts};
 use raft::{NodeId, NodeSet};
 use sim::World;
 
 /// The order of the columns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Order {
-    /// By the servers' numbers, as `Actor::place` promises. Only a partition of neighbours has borders.
+    /// By the servers' numbers, as `StageServer::place` promises. Only a partition of neighbours has borders.
     ByNumber,
     /// The groups of a partition side by side.
     ByGroup,
@@ -19,7 +19,7 @@ impl Order {
         let groups = groups(world);
         if self == Self::ByNumber
             || groups.len() < 2
-            || world.all_servers().len() > Plan::MAX_COLUMNS
+            || world.all_servers().len() > StageSize::MAX_COLUMNS
         {
             return (world.all_servers().iter().collect(), cuts(world).unwrap_or_default());
         }

@@ -16,14 +16,14 @@ impl Scene {
     pub(super) fn add_figure_details(&mut self, store: &Store) {
         self.add_run_details(store);
         self.hides_candidate_lane =
-            store.figure_note().is_some() && !store.staging.has_candidate_lane;
+            store.figure_note().is_some() && !store.stage.has_candidate_lane;
 
-        if let Some(lesson) = store.play.lesson()
+        if let Some(lesson) = store.playback.lesson()
             && lesson.scenario.teaching.has_mark(&Highlight::Client)
         {
             let step = match store.attempt() {
                 Some(attempt) => Step::since(attempt.goal.moment.at),
-                None => Step::at(lesson, store.play.now()),
+                None => Step::at(lesson, store.playback.now()),
             };
             self.clients = Some(Clients::of(store, &self.stage, step, None));
         }
@@ -33,7 +33,7 @@ impl Scene {
         let timeline = store.timeline();
         let world = timeline.world();
         self.commit_indexes = world.servers().iter().map(sim::Server::last_commit_index).collect();
-        self.is_shortened = logs::is_shortened(world, self.stage.plan, self.stage.first);
+        self.is_shortened = logs::is_shortened(world, self.stage.size, self.stage.first);
         self.links = Links::of(world, &self.stage, self.language);
         self.faults = faults::listed(world, &self.stage, self.language);
         self.removed = removed_servers(world);
@@ -42,28 +42,28 @@ impl Scene {
 
     /// Adds the details of the page's scene, which in the lesson view follow its steps.
     pub(super) fn add_details(&mut self, store: &Store) {
-        let play = &store.play;
+        let playback = &store.playback;
         let language = store.language;
-        let (Some(lesson), None) = (play.lesson(), &store.embedded) else {
+        let (Some(lesson), None) = (playback.lesson(), &store.embedded) else {
             return self.add_figure_details(store);
         };
 
         self.add_run_details(store);
-        let step = Step::of(play, lesson);
+        let step = Step::of(playback, lesson);
         // The text of a walkthrough has the violation already.
-        let violation = if store.story.pace.is_some() { None } else { step.violation(play) };
-        self.hides_candidate_lane = !store.staging.has_candidate_lane;
+        let violation = if store.story.pace.is_some() { None } else { step.violation(playback) };
+        self.hides_candidate_lane = !store.stage.has_candidate_lane;
         self.involved = focus::current(store).map(|focus| focus.servers).unwrap_or_default();
-        self.runs = runs::tabs(play, lesson, step, language);
+        self.runs = runs::tabs(playback, lesson, step, language);
         if lesson.scenario.teaching.has_mark(&Highlight::Client) {
             self.clients = Some(Clients::of(store, &self.stage, step, violation));
         }
         if let Some(violation) = violation {
             let property = language.part("property", violation.property.id(), 0);
-            let world = play.timeline().world();
+            let world = playback.timeline().world();
             let found = world.violations().iter().rfind(|(_, it)| *it == violation);
             let record = found.map_or(0, |(record, _)| *record);
-            let write = Narrator::of(play, language).violated_writes(record, &violation);
+            let write = Narrator::of(playback, language).violated_writes(record, &violation);
             let sentence = explain_violation(&violation, language);
 
             // A lesson's notes explain its forced recoveries, but an edit is easy to miss.

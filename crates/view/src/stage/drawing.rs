@@ -3,7 +3,7 @@
 //! The page and the SVG export match these enums in full, so a new mark does not compile until both draw it.
 //! Controls, such as the button, are not marks: only the page has them.
 
-use super::cluster::{Actor, Ring};
+use super::cluster::{RingKind, StageServer};
 use super::clusters::Cluster;
 use super::flights::Flight;
 use super::lane::Lane;
@@ -11,7 +11,7 @@ use super::links::{LinkLine, legend_side};
 use super::logs::EntryView;
 use super::measures::LONG_COMMAND;
 use super::members::Members;
-use super::scene::{Place, Scene};
+use super::scene::{ButtonPosition, Scene};
 use crate::geometry::code_width;
 use crate::text::words::parts;
 use raft::Index;
@@ -24,7 +24,7 @@ pub enum StageMark<'a> {
     /// A lane with its name and its description; none for the logs.
     Lane(Option<Lane>, [String; 2]),
     /// The light around a leader, between two borders in percent from the left.
-    Light(&'a Actor, [f32; 2]),
+    Light(&'a StageServer, [f32; 2]),
     /// A role transition with its condition, and true if a server has just taken it.
     Arrow(Arrow, String, bool),
     /// A message.
@@ -36,7 +36,7 @@ pub enum StageMark<'a> {
     /// The indexes beside the logs, each with its position among the answers if it is one.
     Indexes(Vec<(Index, Option<usize>)>),
     /// A server and its log.
-    Server(&'a Actor, Vec<ServerMark<'a>>),
+    Server(&'a StageServer, Vec<ServerMark<'a>>),
     /// The text in the Leader lane, and true if it asks the reader to choose a server.
     LeaderPlaceholder(&'a str, bool),
     /// One configuration during joint consensus.
@@ -91,7 +91,7 @@ pub enum ServerMark<'a> {
     /// The votes that a candidate has, and the number of boxes for them.
     Votes(usize, usize),
     /// A ring around the server.
-    Ring(Ring),
+    Ring(RingKind),
     /// A few words below the server.
     Note(String),
     /// An entry or a snapshot.
@@ -140,7 +140,7 @@ pub fn marks(scene: &Scene) -> Vec<StageMark<'_>> {
     }
     all.push(StageMark::Lane(None, log_heading(scene)));
     for leader in stage.leaders() {
-        let border = |cut: usize| cut as f32 * 100.0 / stage.plan.columns as f32;
+        let border = |cut: usize| cut as f32 * 100.0 / stage.size.columns as f32;
         let column = stage.column_of(leader.id);
         let starts = clusters.iter().skip(1).filter(|it| !it.is_site).map(|it| it.columns.start);
         let borders = stage.cuts.iter().copied().chain(starts);
@@ -170,7 +170,8 @@ pub fn marks(scene: &Scene) -> Vec<StageMark<'_>> {
     for cut in &stage.cuts {
         all.push(StageMark::Cut(*cut));
     }
-    if let (Some(Place::Cut(cut)), []) = (scene.button.as_ref().map(|it| it.place), &stage.cuts[..])
+    if let (Some(ButtonPosition::Cut(cut)), []) =
+        (scene.button.as_ref().map(|it| it.place), &stage.cuts[..])
     {
         all.push(StageMark::PlannedCut(cut));
     }
@@ -203,11 +204,11 @@ pub fn marks(scene: &Scene) -> Vec<StageMark<'_>> {
 fn log_heading(scene: &Scene) -> [String; 2] {
     let [mut name, mut caption] = parts(text!(scene.language, "scene.logs"));
     if scene.is_shortened {
-        name = text!(scene.language, "scene.logs-last", count = scene.stage.plan.rows);
+        name = text!(scene.language, "scene.logs-last", count = scene.stage.size.rows);
     } else if scene.stage.first.is_some() {
         text!(scene.language, "scene.logs-terms").clone_into(&mut name);
     }
-    let mut entries = scene.stage.servers.iter().flat_map(|actor| &actor.log);
+    let mut entries = scene.stage.servers.iter().flat_map(|server| &server.log);
     if !scene.involved.is_empty() && entries.any(|entry| entry.is_writing) {
         text!(scene.language, "scene.logs-hatched").clone_into(&mut caption);
     } else if !scene.commit_indexes.is_empty() {
@@ -238,7 +239,7 @@ const fn wins(scene: &Scene) -> Line {
 #[inline(never)]
 fn indexes(scene: &Scene, first: Index) -> StageMark<'_> {
     let answer = |index| scene.answers.iter().find(|(it, _)| *it == index).map(|(_, place)| *place);
-    let rows = (first.0..).take(scene.stage.plan.rows).map(Index);
+    let rows = (first.0..).take(scene.stage.size.rows).map(Index);
     StageMark::Indexes(rows.map(|index| (index, answer(index))).collect())
 }
 
@@ -256,26 +257,26 @@ fn flight(flight: &Flight) -> Vec<FlightMark<'_>> {
     all
 }
 
-fn server<'a>(scene: &'a Scene, actor: &'a Actor) -> Vec<ServerMark<'a>> {
+fn server<'a>(scene: &'a Scene, server: &'a StageServer) -> Vec<ServerMark<'a>> {
     let stage = &scene.stage;
     let language = scene.language;
     let mut all = Vec::new();
     let is_from_leader =
-        |it: &Flight| it.id.from == actor.id && it.ends[0].1 <= Lane::Leader.height();
-    if actor.lane != Lane::Leader && stage.flights.iter().any(is_from_leader) {
+        |it: &Flight| it.id.from == server.id && it.ends[0].1 <= Lane::Leader.height();
+    if server.lane != Lane::Leader && stage.flights.iter().any(is_from_leader) {
         all.push(ServerMark::FormerPlace);
     }
-    if let Some(share) = actor.waited {
+    if let Some(share) = server.waited {
         all.push(ServerMark::Timer(share));
     }
-    all.push(ServerMark::Body(actor.role));
-    match actor.lane {
+    all.push(ServerMark::Body(server.role));
+    match server.lane {
         Lane::Leader => {
             all.push(ServerMark::Crown);
             all.push(ServerMark::Name);
 
             // The word and three digits are wider than the server.
-            let term = actor.term;
+            let term = server.term;
             all.push(ServerMark::Term(if term.0 < 100 {
                 scene.term(term)
             } else {
@@ -283,47 +284,47 @@ fn server<'a>(scene: &'a Scene, actor: &'a Actor) -> Vec<ServerMark<'a>> {
             }));
         }
         Lane::Candidate => {
-            let boxes = if scene.hides_majority { actor.votes } else { stage.needed };
+            let boxes = if scene.hides_majority { server.votes } else { stage.needed };
             all.push(ServerMark::Name);
-            all.push(ServerMark::Votes(actor.votes, boxes));
+            all.push(ServerMark::Votes(server.votes, boxes));
         }
         Lane::Follower => all.push(ServerMark::Name),
         Lane::Down => {
-            let is_removed = scene.removed.contains(actor.id);
+            let is_removed = scene.removed.contains(server.id);
             let state = if is_removed {
                 text!(language, "stage-removed")
             } else {
                 text!(language, "scene.down")
             };
-            all.push(ServerMark::Down(format!("{} {state}", actor.id)));
+            all.push(ServerMark::Down(format!("{} {state}", server.id)));
         }
     }
-    if let Some(ring) = actor.ring {
+    if let Some(ring) = server.ring {
         all.push(ServerMark::Ring(ring));
-    } else if scene.involved.contains(actor.id) && actor.lane != Lane::Down {
+    } else if scene.involved.contains(server.id) && server.lane != Lane::Down {
         // This ring says neither right nor wrong. Around a crashed server, it would take the place of its name.
-        all.push(ServerMark::Ring(Ring::Asked));
+        all.push(ServerMark::Ring(RingKind::Clickable));
     }
 
-    let listed = scene.faults.iter().find(|it| it.server == actor.id);
-    let note = listed.map_or_else(|| actor.note(), |it| it.label.clone());
+    let listed = scene.faults.iter().find(|it| it.server == server.id);
+    let note = listed.map_or_else(|| server.note(), |it| it.label.clone());
     if !note.is_empty() {
         all.push(ServerMark::Note(note));
     }
 
-    let commit_index = scene.commit_indexes.get(actor.place());
-    for it in &actor.log {
+    let commit_index = scene.commit_indexes.get(server.place());
+    for it in &server.log {
         // A deleted entry stands in the row of its successor, which may be committed.
-        let is_deleted = it.conflicts && scene.involved.contains(actor.id);
+        let is_deleted = it.conflicts && scene.involved.contains(server.id);
         let is_committed =
             !is_deleted && commit_index.map_or(it.is_safe, |known| it.index <= *known);
         all.push(ServerMark::Entry(it, entry(scene, it, is_committed)));
     }
-    let filled: usize = actor.log.iter().map(|it| it.covers.max(1)).sum();
-    for _ in filled..stage.plan.rows {
+    let filled: usize = server.log.iter().map(|it| it.covers.max(1)).sum();
+    for _ in filled..stage.size.rows {
         all.push(ServerMark::EmptyRow);
     }
-    if let Some(row) = actor.next_row.filter(|row| *row < stage.plan.rows) {
+    if let Some(row) = server.next_row.filter(|row| *row < stage.size.rows) {
         all.push(ServerMark::NextIndex(row, text!(language, "stage-next"), row < filled));
     }
     all
@@ -337,7 +338,7 @@ fn entry(scene: &Scene, entry: &EntryView, is_committed: bool) -> Vec<EntryMark>
         (is_only_term, EntryMark::OnlyTerm),
         (entry.is_writing, EntryMark::Unsynced),
         (entry.conflicts, EntryMark::Conflicting),
-        (entry.is_lit, EntryMark::Highlighted),
+        (entry.is_highlighted, EntryMark::Highlighted),
     ] {
         if is_there {
             all.push(mark);

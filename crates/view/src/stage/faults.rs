@@ -21,21 +21,21 @@ pub struct ListedFaults {
 
 pub(super) fn listed(world: &World, stage: &Stage, language: Language) -> Vec<ListedFaults> {
     let mut all = Vec::new();
-    for actor in &stage.servers {
-        let faults = world.server(actor.id).map(ServerFault::of).unwrap_or_default();
+    for server in &stage.servers {
+        let faults = world.server(server.id).map(ServerFault::of).unwrap_or_default();
         let count = faults.iter().filter(|fault| **fault != ServerFault::Down).count();
 
         // A crashed server stands right above its log.
-        let is_above_entries = actor.lane == Lane::Down && !actor.log.is_empty();
+        let is_above_entries = server.lane == Lane::Down && !server.log.is_empty();
         let label = match count {
             1.. if is_above_entries => String::new(),
             2.. => text!(language, "fault-count", count = count),
             _ => continue,
         };
 
-        let words = actor.notes.join(comma(language));
-        let text = format!("{}{}{words}", actor.id, colon(language));
-        all.push(ListedFaults { server: actor.id, label, text });
+        let words = server.notes.join(comma(language));
+        let text = format!("{}{}{words}", server.id, colon(language));
+        all.push(ListedFaults { server: server.id, label, text });
     }
     all
 }

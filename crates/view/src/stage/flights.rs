@@ -1,7 +1,7 @@
 //! The messages on the stage.
 
 use super::lane::{Lane, column};
-use crate::panel::Moving;
+use crate::panel::MovingMessage;
 use raft::Term;
 use sim::{MessageId, MessageKind};
 
@@ -29,13 +29,13 @@ pub struct Flight {
 impl Flight {
     /// A message between servers that stand in these columns and lanes, on a stage with so many columns and these cuts.
     pub(super) fn of(
-        moving: &Moving,
+        moving: &MovingMessage,
         [from, to]: [usize; 2],
         lanes: [Lane; 2],
         columns: usize,
         cuts: &[usize],
     ) -> Self {
-        let Moving { id, kind, term, progress, will_be_lost } = *moving;
+        let MovingMessage { id, kind, term, progress, will_be_lost } = *moving;
         // A message keeps the way on which it was sent, also when its sender falls.
         let of_leader = [MessageKind::Heartbeat, MessageKind::Entries, MessageKind::Snapshot];
         let begins = if of_leader.contains(&kind) {

@@ -1,9 +1,9 @@
 //! The picture of one step of a walkthrough: its own messages, votes and entries.
 
-use super::cluster::{Actor, Stage};
+use super::cluster::{Stage, StageServer};
 use super::lane::Lane;
 use super::logs::{self, EntryView};
-use crate::state::plan::Plan;
+use crate::state::stage_size::StageSize;
 use crate::state::store::Store;
 use playback::messages::{Narrator, StepFocus};
 use raft::Index;
@@ -13,8 +13,8 @@ use sim::story::Entry;
 
 /// The focus of the step at which a walkthrough stands.
 pub(super) fn current(store: &Store) -> Option<&StepFocus> {
-    let focus = store.step_focuses.get(store.play.lesson()?.note_index)?;
-    if store.play.is_at_note() { Some(focus) } else { None }
+    let focus = store.step_focuses.get(store.playback.lesson()?.note_index)?;
+    if store.playback.is_at_note() { Some(focus) } else { None }
 }
 
 /// Shows a step's event, and hides the messages that it has not caused.
@@ -37,7 +37,7 @@ pub(super) fn apply(focus: &StepFocus, stage: &mut Stage, world: &World, languag
         let id = actor.id;
         if let Some(first) = stage.first {
             for (_, entry) in focus.deleted.iter().filter(|(server, _)| *server == id) {
-                show_deleted(actor, entry, first, stage.plan);
+                show_deleted(actor, entry, first, stage.size);
             }
         }
 
@@ -63,18 +63,18 @@ fn scroll_to(focus: &StepFocus, stage: &mut Stage, world: &World) {
     else {
         return;
     };
-    let for_highest = Index(highest.next().0.saturating_sub(stage.plan.rows as u64));
+    let for_highest = Index(highest.next().0.saturating_sub(stage.size.rows as u64));
     stage.first = Some(usual.max(for_highest).min(lowest));
 
     for actor in &mut stage.servers {
         if let Some(server) = world.server(actor.id) {
-            actor.log = logs::shown(world, server.node(), stage.plan, stage.first);
+            actor.log = logs::shown(world, server.node(), stage.size, stage.first);
         }
     }
 }
 
 /// Puts a deleted entry back into its row, struck through, if that row is shown.
-fn show_deleted(actor: &mut Actor, entry: &Entry, first: Index, plan: Plan) {
+fn show_deleted(server: &mut StageServer, entry: &Entry, first: Index, plan: StageSize) {
     let text = match entry.content.command() {
         Some(command) => logs::command_style(plan)(&command),
         None => Narrator::label(entry),
@@ -88,10 +88,10 @@ fn show_deleted(actor: &mut Actor, entry: &Entry, first: Index, plan: Plan) {
         ..EntryView::default()
     };
 
-    let filled: usize = actor.log.iter().map(|it| it.covers.max(1)).sum();
-    if let Some(successor) = actor.log.iter_mut().find(|it| it.index == entry.index) {
+    let filled: usize = server.log.iter().map(|it| it.covers.max(1)).sum();
+    if let Some(successor) = server.log.iter_mut().find(|it| it.index == entry.index) {
         *successor = struck;
     } else if filled < plan.rows && entry.index.0 == first.0 + filled as u64 {
-        actor.log.push(struck);
+        server.log.push(struck);
     }
 }

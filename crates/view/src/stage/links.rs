@@ -1,6 +1,6 @@
 //! The faults of the network that a partition line cannot show.
 
-use super::cluster::{Actor, Stage};
+use super::cluster::{Stage, StageServer};
 use super::lane::{Lane, column};
 use crate::geometry::text_width;
 use crate::panel::marks::{Direction, network_faults};
@@ -47,7 +47,7 @@ const SERVER_RADIUS: f32 = 8.0;
 
 impl Links {
     pub(super) fn of(world: &World, stage: &Stage, language: Language) -> Self {
-        let running: Vec<&Actor> =
+        let running: Vec<&StageServer> =
             stage.servers.iter().filter(|it| it.lane != Lane::Down).collect();
         let mut faulty = Vec::new();
         let mut working = Vec::new();
@@ -104,15 +104,20 @@ fn have_room(lines: &[LinkLine]) -> bool {
 
 /// The side of the Leader lane that has room for the legend: true for the right. None if both have a leader.
 pub(super) fn legend_side(stage: &Stage) -> Option<bool> {
-    let has_left = stage.leaders().any(|it| 2 * stage.column_of(it.id) + 1 < stage.plan.columns);
-    let has_right = stage.leaders().any(|it| 2 * stage.column_of(it.id) + 1 > stage.plan.columns);
+    let has_left = stage.leaders().any(|it| 2 * stage.column_of(it.id) + 1 < stage.size.columns);
+    let has_right = stage.leaders().any(|it| 2 * stage.column_of(it.id) + 1 > stage.size.columns);
     if has_left && has_right { None } else { Some(!has_right) }
 }
 
 impl LinkLine {
-    fn between(left: &Actor, right: &Actor, stage: &Stage, fault: Option<String>) -> Self {
-        let centre = |actor: &Actor| {
-            (column(stage.column_of(actor.id), stage.plan.columns), actor.lane.height())
+    fn between(
+        left: &StageServer,
+        right: &StageServer,
+        stage: &Stage,
+        fault: Option<String>,
+    ) -> Self {
+        let centre = |server: &StageServer| {
+            (column(stage.column_of(server.id), stage.size.columns), server.lane.height())
         };
         let (x1, y1) = centre(left);
         let (x2, y2) = centre(right);

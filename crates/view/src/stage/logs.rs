@@ -1,7 +1,7 @@
 //! The logs below the servers.
 
 use crate::geometry::code_width;
-use crate::state::plan::Plan;
+use crate::state::stage_size::StageSize;
 use playback::messages::entry::{UNKNOWN, label, short};
 use playback::{Playback, founder};
 use raft::{Entry, Index, LogPosition, Node, Payload, Term};
@@ -27,7 +27,7 @@ pub struct EntryView {
     /// True if the server's leader has another entry in its place.
     pub conflicts: bool,
     /// True if the text speaks of it.
-    pub is_lit: bool,
+    pub is_highlighted: bool,
 }
 
 impl EntryView {
@@ -38,13 +38,13 @@ impl EntryView {
 }
 
 /// The index in the first row.
-pub(super) fn first_index(world: &World, plan: Plan) -> Index {
+pub(super) fn first_index(world: &World, plan: StageSize) -> Index {
     let longest = world.servers().iter().map(|it| it.node().log().last_index().0).max();
     Index(longest.unwrap_or_default().saturating_sub(plan.rows as u64) + 1)
 }
 
 /// True if the rows are the last ones of a longer log.
-pub(super) fn is_shortened(world: &World, plan: Plan, first: Option<Index>) -> bool {
+pub(super) fn is_shortened(world: &World, plan: StageSize, first: Option<Index>) -> bool {
     if let Some(first) = first {
         return first > Index(1) && first >= first_index(world, plan);
     }
@@ -64,7 +64,7 @@ fn newest_commands(node: &Node) -> impl Iterator<Item = (Index, &Entry)> {
 pub(super) fn shown(
     world: &World,
     node: &Node,
-    plan: Plan,
+    plan: StageSize,
     first: Option<Index>,
 ) -> Vec<EntryView> {
     let cluster_of = |id| world.server(id).map(|server| founder(world, server));
@@ -142,7 +142,7 @@ fn text(
 }
 
 /// The function that writes a command. Narrow columns have no room for spaces.
-pub(super) fn command_style(plan: Plan) -> fn(&Command) -> String {
+pub(super) fn command_style(plan: StageSize) -> fn(&Command) -> String {
     if plan.columns < 7 { spaced } else { short }
 }
 
@@ -158,8 +158,8 @@ fn spaced(command: &Command) -> String {
 
 /// The last value that was saved under a key.
 #[must_use]
-pub fn saved(play: &Playback, key: &str) -> Option<String> {
-    let world = play.timeline().world();
+pub fn saved(playback: &Playback, key: &str) -> Option<String> {
+    let world = playback.timeline().world();
     let last = |server: &sim::Server| {
         let entries = server.node().log().iter_from(Index(1));
         let mut found = None;

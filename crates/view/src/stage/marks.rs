@@ -18,8 +18,8 @@ pub(super) fn light(stage: &mut Stage, sentence: &str, language: Language) {
             !sentence[..at].ends_with(is_part) && !sentence[at + text.len()..].starts_with(is_part)
         })
     };
-    for entry in stage.servers.iter_mut().flat_map(|actor| &mut actor.log) {
-        entry.is_lit = match &entry.command {
+    for entry in stage.servers.iter_mut().flat_map(|server| &mut server.log) {
+        entry.is_highlighted = match &entry.command {
             Some(Command::Put { key, value }) => {
                 names(&entry.text) || names(&format!("put {key} {value}"))
             }
@@ -71,20 +71,21 @@ pub(super) fn mark(stage: &mut Stage, lesson: &Lesson, note: &Note, world: &Worl
     if marks.is_empty() {
         return;
     }
-    for actor in &mut stage.servers {
-        for entry in &mut actor.log {
-            entry.is_lit = marks.contains(&&Highlight::Entry(actor.id, entry.index));
+    for server in &mut stage.servers {
+        for entry in &mut server.log {
+            entry.is_highlighted = marks.contains(&&Highlight::Entry(server.id, entry.index));
             if let Some(Command::Put { key, value }) = &entry.command {
-                entry.is_lit |= marks.contains(&&Highlight::Put(key.clone(), value.clone()));
+                entry.is_highlighted |=
+                    marks.contains(&&Highlight::Put(key.clone(), value.clone()));
             }
         }
-        let next = if marks.contains(&&Highlight::Next(actor.id)) {
-            next_index(world, actor.id)
+        let next = if marks.contains(&&Highlight::Next(server.id)) {
+            next_index(world, server.id)
         } else {
             None
         };
         let row = next.zip(stage.first).and_then(|(next, first)| next.0.checked_sub(first.0));
-        actor.next_row = row.map(|row| row as usize);
+        server.next_row = row.map(|row| row as usize);
     }
 }
 
@@ -95,13 +96,13 @@ fn next_index(world: &World, id: NodeId) -> Option<Index> {
 }
 
 /// Writes each server's first values below it.
-pub(super) fn show_stores(stage: &mut Stage, play: &Playback, language: Language) {
-    for actor in &mut stage.servers {
-        let running = play.timeline().world().server(actor.id).and_then(sim::Server::running);
+pub(super) fn show_stores(stage: &mut Stage, playback: &Playback, language: Language) {
+    for server in &mut stage.servers {
+        let running = playback.timeline().world().server(server.id).and_then(sim::Server::running);
         let values = running.iter().flat_map(|it| it.store().iter()).take(2);
         let values: Vec<String> = values.map(|(key, value)| format!("{key}={value}")).collect();
-        if !values.is_empty() && actor.notes.is_empty() {
-            actor.notes = vec![text!(language, "stage-applied", values = values.join(" "))];
+        if !values.is_empty() && server.notes.is_empty() {
+            server.notes = vec![text!(language, "stage-applied", values = values.join(" "))];
         }
     }
 }

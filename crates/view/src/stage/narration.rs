@@ -1,18 +1,18 @@
 //! A lesson or an embedded run as the stage tells it: one large sentence, and the rest below.
 
-use super::cluster::{Ring, Stage};
+use super::cluster::{RingKind, Stage};
 use super::columns::Order;
 use super::focus;
 use super::lane::Lane;
 use super::logs::has;
 use super::marks::{light, mark, show_stores};
-use super::scene::{Kind, Scene};
+use super::scene::{ButtonKind, Scene};
 use crate::panel::client::ClientPanel;
 use crate::panel::headline::Headline;
 use crate::panel::lesson::LessonPanel;
 use crate::panel::{GoalView, QuestionView, requests};
 use crate::state::details::NoteDetails;
-use crate::state::plan::Plan;
+use crate::state::stage_size::StageSize;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::text::words::Language;
@@ -55,21 +55,21 @@ pub(crate) struct Sources<'a> {
 impl Narration {
     /// The stage of this store; none while the lab's panels are shown.
     pub(crate) fn of(store: &Store, sources: Sources<'_>) -> Option<Self> {
-        let is_shown = store.embedded.is_some() || store.staging.screen != Screen::Lab;
-        let has_room = store.timeline().world().servers().len() <= Plan::MAX_COLUMNS;
+        let is_shown = store.embedded.is_some() || store.stage.screen != Screen::Lab;
+        let has_room = store.timeline().world().servers().len() <= StageSize::MAX_COLUMNS;
         if !is_shown || !has_room {
             return None;
         }
 
-        let plan = store.staging.plan?;
-        let play = &store.play;
+        let plan = store.stage.size?;
+        let playback = &store.playback;
         let language = store.language;
         let (scene, large) = if sources.is_embedded {
-            lit_by_caption(store, plan)
+            highlighted_by_caption(store, plan)
         } else {
-            (Scene::ordered(play, plan, Order::ByGroup, language), String::new())
+            (Scene::ordered(playback, plan, Order::ByGroup, language), String::new())
         };
-        let scene = Scene { is_free: store.takes_faults(), ..scene };
+        let scene = Scene { is_free: store.click_injects_fault(), ..scene };
         let [above, rest, status] = Default::default();
         let mut narration = Self { scene, number: None, above, large, rest, word: None, status };
         if sources.is_embedded {
@@ -77,20 +77,20 @@ impl Narration {
             return Some(narration);
         }
 
-        let lesson = play.lesson()?;
+        let lesson = playback.lesson()?;
         let view = sources.lesson?;
         let place = scenario::lessons::ALL.iter().position(|it| Some(it.name) == lesson.name);
         narration.number = place.map(|place| place + 1);
         narration.word =
-            store.staging.word.filter(|(_, at)| *at == lesson.note_index).map(|(word, _)| word);
+            store.stage.word.filter(|(_, at)| *at == lesson.note_index).map(|(word, _)| word);
 
         let is_asking = view.question.as_ref().is_some_and(|it| !it.text.is_empty());
         let details = NoteDetails::of(lesson, lesson.note_index, is_asking, language);
         narration.narrate(lesson, view, details, store);
         if let Some(note) = lesson.scenario.notes.get(lesson.note_index)
-            && play.is_at_note()
+            && playback.is_at_note()
         {
-            mark(&mut narration.scene.stage, lesson, note, play.timeline().world());
+            mark(&mut narration.scene.stage, lesson, note, playback.timeline().world());
         }
 
         // While a step plays, the last note no longer describes the picture. A walkthrough tells the past,
@@ -101,13 +101,13 @@ impl Narration {
         }
 
         if lesson.passage.is_some() {
-            narration.status = last_action(lesson, play, language).unwrap_or_default();
-        } else if !play.is_at_note() && view.goal.is_none() && !is_asking {
+            narration.status = last_action(lesson, playback, language).unwrap_or_default();
+        } else if !playback.is_at_note() && view.goal.is_none() && !is_asking {
             // The note is about an earlier moment.
             narration.status = Headline::of(store).sentence;
         } else if details.has_reply
             && !is_asking
-            && let Some(reply) = last_reply(lesson, play, sources.client, language)
+            && let Some(reply) = last_reply(lesson, playback, sources.client, language)
         {
             narration.status = reply;
         }
@@ -122,7 +122,7 @@ impl Narration {
 
     /// Gives the player of a step's picture the details of that picture.
     fn add_details_of_figure(&mut self, store: &Store) {
-        let Some(((lesson, note), place)) = store.figure_note().zip(store.staging.figure) else {
+        let Some(((lesson, note), place)) = store.figure_note().zip(store.stage.figure) else {
             return;
         };
         let language = store.language;
@@ -134,9 +134,9 @@ impl Narration {
             self.hide_conflicts();
         }
         if details.has_store {
-            show_stores(&mut self.scene.stage, &store.play, language);
+            show_stores(&mut self.scene.stage, &store.playback, language);
         }
-        if store.play.now() == note.moment.at {
+        if store.playback.now() == note.moment.at {
             mark(&mut self.scene.stage, lesson, note, store.timeline().world());
         }
     }
@@ -148,7 +148,7 @@ impl Narration {
         details: NoteDetails,
         store: &Store,
     ) {
-        let play = &store.play;
+        let playback = &store.playback;
         let language = self.scene.language;
         let asked = lesson.note_index.checked_sub(1).and_then(|place| lesson.question_at(place));
         let asked = asked.map_or("", |it| it.text.read(language));
@@ -167,32 +167,32 @@ impl Narration {
             self.rest = view.note.clone();
         } else if let Some(goal) = &view.goal {
             // The note may begin with the answer to the last question.
-            self.set_goal(goal, &join([asked, &view.note]), play);
+            self.set_goal(goal, &join([asked, &view.note]), playback);
         } else {
             self.above = asked.to_owned();
             let (large, rest) = first_sentence(&view.note);
             self.large = large.to_owned();
             self.rest = rest.to_owned();
             if let Some(focus) = focus::current(store) {
-                focus::apply(focus, &mut self.scene.stage, play.timeline().world(), language);
-            } else if play.is_at_note() {
+                focus::apply(focus, &mut self.scene.stage, playback.timeline().world(), language);
+            } else if playback.is_at_note() {
                 light(&mut self.scene.stage, large, language);
             }
         }
 
-        if details.has_store && play.is_at_note() {
-            show_stores(&mut self.scene.stage, play, language);
+        if details.has_store && playback.is_at_note() {
+            show_stores(&mut self.scene.stage, playback, language);
         }
     }
 
     /// Restores the crossed-out entries, which could answer the question of this note or the next.
     fn hide_conflicts(&mut self) {
-        for entry in self.scene.stage.servers.iter_mut().flat_map(|actor| &mut actor.log) {
+        for entry in self.scene.stage.servers.iter_mut().flat_map(|server| &mut server.log) {
             entry.conflicts = false;
         }
     }
 
-    fn set_goal(&mut self, goal: &GoalView, note: &str, play: &Playback) {
+    fn set_goal(&mut self, goal: &GoalView, note: &str, playback: &Playback) {
         let language = self.scene.language;
         if let Some(reason) = &goal.reached {
             self.above = goal.text.clone();
@@ -203,9 +203,10 @@ impl Narration {
         self.above = text!(language, "stage-your-turn").to_owned();
         self.large = goal.text.clone();
         self.rest = note.to_owned();
-        if let Some((key, value)) = wanted_write(play) {
-            self.scene.offer(text!(language, "stage-send", key = key, value = value), Kind::Repair);
-        } else if play.timeline().world().leader().is_none() {
+        if let Some((key, value)) = wanted_write(playback) {
+            self.scene
+                .offer(text!(language, "stage-send", key = key, value = value), ButtonKind::Repair);
+        } else if playback.timeline().world().leader().is_none() {
             self.status = text!(language, "stage-no-leader").to_owned();
         }
     }
@@ -220,31 +221,31 @@ impl Narration {
             );
         }
         let is_decided = question.answers.iter().any(|it| it.is_right);
-        for actor in &mut stage.servers {
-            let Some(answer) = question.answers.iter().find(|it| it.server == Some(actor.id))
+        for server in &mut stage.servers {
+            let Some(answer) = question.answers.iter().find(|it| it.server == Some(server.id))
             else {
                 continue;
             };
             if question.is_open {
-                actor.ring = Some(Ring::Asked);
+                server.ring = Some(RingKind::Clickable);
                 *hint = text!(language, "stage-press").to_owned();
             } else if answer.is_right {
-                actor.ring = Some(Ring::Right);
+                server.ring = Some(RingKind::Right);
             } else if answer.is_yours && is_decided {
-                actor.ring = Some(Ring::Wrong);
+                server.ring = Some(RingKind::Wrong);
             }
             if answer.is_yours {
-                actor.notes = vec![text!(language, "stage-yours").to_owned()];
+                server.notes = vec![text!(language, "stage-yours").to_owned()];
             }
         }
     }
 }
 
 /// The key and the value that the open goal wants committed, if there is a leader that lacks them.
-pub(crate) fn wanted_write(play: &Playback) -> Option<(String, String)> {
-    let world = play.timeline().world();
+pub(crate) fn wanted_write(playback: &Playback) -> Option<(String, String)> {
+    let world = playback.timeline().world();
     let leader = world.server(world.leader()?)?.node();
-    play.lesson()?.goal()?.conditions().find_map(|condition| {
+    playback.lesson()?.goal()?.conditions().find_map(|condition| {
         let Condition::Committed { key, value } = condition else { return None };
         (!has(leader, key, value)).then(|| (key.clone(), value.clone()))
     })
@@ -253,10 +254,10 @@ pub(crate) fn wanted_write(play: &Playback) -> Option<(String, String)> {
 /// One sentence about this moment: that of the last note while nothing has changed since, or else the
 /// health of the cluster. The note after a question begins with its answer, which says nothing by itself.
 #[must_use]
-pub(crate) fn caption(play: &Playback, language: Language) -> String {
-    let noted = current_note(play).map(|(_, note)| whole_sentence(note.text.read(language)));
+pub(crate) fn caption(playback: &Playback, language: Language) -> String {
+    let noted = current_note(playback).map(|(_, note)| whole_sentence(note.text.read(language)));
     noted.filter(|it| !it.is_empty()).map(str::to_owned).unwrap_or_else(|| {
-        StateReport::of_facts(&Health::of(play.timeline().world()), language).sentence
+        StateReport::of_facts(&Health::of(playback.timeline().world()), language).sentence
     })
 }
 
@@ -274,17 +275,17 @@ fn leadership(stage: &Stage, language: Language) -> String {
 
 /// The stage of an embed or a picture, and its caption. The entries that the caption names are highlighted.
 #[must_use]
-pub fn captioned(store: &Store, plan: Plan) -> (Scene, String) {
-    let (mut scene, caption) = lit_by_caption(store, plan);
+pub fn captioned(store: &Store, plan: StageSize) -> (Scene, String) {
+    let (mut scene, caption) = highlighted_by_caption(store, plan);
     scene.add_figure_details(store);
     (scene, caption)
 }
 
-fn lit_by_caption(store: &Store, plan: Plan) -> (Scene, String) {
-    let play = &store.play;
+fn highlighted_by_caption(store: &Store, plan: StageSize) -> (Scene, String) {
+    let playback = &store.playback;
     let language = store.language;
-    let mut scene = Scene::ordered(play, plan, Order::ByGroup, language);
-    let Some((lesson, note)) = current_note(play) else {
+    let mut scene = Scene::ordered(playback, plan, Order::ByGroup, language);
+    let Some((lesson, note)) = current_note(playback) else {
         let sentence = match store.attempt() {
             Some(_) => turn_caption(store, &scene.stage),
             None => Headline::of(store).sentence,
@@ -292,9 +293,9 @@ fn lit_by_caption(store: &Store, plan: Plan) -> (Scene, String) {
         return (scene, sentence);
     };
 
-    let caption = caption(play, language);
+    let caption = caption(playback, language);
     light(&mut scene.stage, &caption, language);
-    mark(&mut scene.stage, lesson, note, play.timeline().world());
+    mark(&mut scene.stage, lesson, note, playback.timeline().world());
     (scene, caption)
 }
 
@@ -368,22 +369,27 @@ fn rejection(store: &Store) -> Option<String> {
 }
 
 /// The last note, if it is about the shown run, nothing has changed since, and it is not the answer to a question.
-fn current_note(play: &Playback) -> Option<(&Lesson, &Note)> {
-    if play.lesson_is_left() {
+fn current_note(playback: &Playback) -> Option<(&Lesson, &Note)> {
+    if playback.lesson_is_left() {
         return None;
     }
-    let lesson = play.lesson()?;
-    let now = play.now();
+    let lesson = playback.lesson()?;
+    let now = playback.now();
     let notes = &lesson.scenario.notes;
     let place = notes.iter().rposition(|note| note.moment.at <= now)?;
     let is_since = |at| notes[place].moment.at < at && at <= now;
-    let mut added =
-        play.timeline().branch().script().actions.iter().skip(lesson.scenario.script.actions.len());
+    let mut added = playback
+        .timeline()
+        .branch()
+        .script()
+        .actions
+        .iter()
+        .skip(lesson.scenario.script.actions.len());
     let is_old = added.any(|timed| (notes[place].moment.at..=now).contains(&timed.at))
         || lesson.scenario.script.actions.iter().any(|timed| is_since(timed.at))
-        || play.history().changes().iter().any(|change| is_since(change.time));
+        || playback.history().changes().iter().any(|change| is_since(change.time));
     let is_answer = place.checked_sub(1).is_some_and(|it| lesson.question_at(it).is_some());
-    let is_second_run = play.pair().is_some_and(|pair| pair.is_changed);
+    let is_second_run = playback.pair().is_some_and(|pair| pair.is_changed);
     let is_of_other_run = lesson.is_second_run_at(place) == Some(!is_second_run);
     if is_old || is_answer || is_of_other_run { None } else { Some((lesson, &notes[place])) }
 }
@@ -417,9 +423,9 @@ fn has_request(lesson: &Lesson) -> bool {
 }
 
 /// The last action of the step that is playing.
-fn last_action(lesson: &Lesson, play: &Playback, language: Language) -> Option<String> {
+fn last_action(lesson: &Lesson, playback: &Playback, language: Language) -> Option<String> {
     let passage = lesson.passage?;
-    let last = lesson.scenario.script.actions.iter().rfind(|timed| timed.at <= play.now())?;
+    let last = lesson.scenario.script.actions.iter().rfind(|timed| timed.at <= playback.now())?;
     let is_in_step = last.at + passage.length > passage.until;
     if is_in_step { Some(scenario::mark(&last.action, language)) } else { None }
 }
@@ -427,11 +433,11 @@ fn last_action(lesson: &Lesson, play: &Playback, language: Language) -> Option<S
 /// The last request with its outcome, unless a card shows it.
 fn last_reply(
     lesson: &Lesson,
-    play: &Playback,
+    playback: &Playback,
     client: &ClientPanel,
     language: Language,
 ) -> Option<String> {
-    let has_card = play.pins().iter().any(|pin| matches!(pin, Pin::Reply(_)))
+    let has_card = playback.pins().iter().any(|pin| matches!(pin, Pin::Reply(_)))
         || lesson.scenario.teaching.has_mark(&Highlight::Client);
     if has_card || !has_request(lesson) {
         return None;

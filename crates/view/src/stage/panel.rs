@@ -49,7 +49,7 @@ fn note_lines(store: &Store) -> Option<usize> {
     /// The picture of a walkthrough or a whole lesson gives way to its few long steps instead.
     const DEFAULT_LINES: usize = 6;
 
-    let lesson = store.play.lesson()?;
+    let lesson = store.playback.lesson()?;
     let scenario = &lesson.scenario;
     let is_walkthrough = store.story.pace.is_some();
     if store.screen() == Screen::Lab && !is_walkthrough {

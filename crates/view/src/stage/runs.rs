@@ -28,13 +28,13 @@ pub struct RunTab {
 
 /// The first and the second run, if there are two.
 pub(super) fn tabs(
-    play: &Playback,
+    playback: &Playback,
     lesson: &Lesson,
     step: Step,
     language: Language,
 ) -> Option<[RunTab; 2]> {
-    let names = Names::of(play, language)?;
-    let runs = pair::runs(play)?;
+    let names = Names::of(playback, language)?;
+    let runs = pair::runs(playback)?;
     let first_shown_at = lesson.first_note_of_second_run().unwrap_or(0);
 
     let tab = |side: usize| {
@@ -42,7 +42,7 @@ pub(super) fn tabs(
         let is_second = side == 1;
         let is_shown = is_second == names.is_changed;
         let is_later = is_second && !is_shown && lesson.note_index < first_shown_at;
-        let mut leaders = leaders(branch.history().working_leader_changes(), play.now());
+        let mut leaders = leaders(branch.history().working_leader_changes(), playback.now());
         let violation = step.first_violation(branch, world);
         let summary = if is_later {
             leaders.clear();
@@ -53,11 +53,11 @@ pub(super) fn tabs(
             text!(
                 language,
                 "stage-leaderless",
-                time = duration_text(leaderless(branch, Time::ZERO, play.now()))
+                time = duration_text(leaderless(branch, Time::ZERO, playback.now()))
             )
         };
         let is_violated = violation.is_some() && !is_later;
-        RunTab { name: names.whole(side), summary, is_violated, is_shown, is_later, leaders }
+        RunTab { name: names.full(side), summary, is_violated, is_shown, is_later, leaders }
     };
     Some([tab(0), tab(1)])
 }

@@ -1,7 +1,7 @@
 //! The stage with its words, and with what can be clicked on it.
 
 use super::clients::Clients;
-use super::cluster::{Actor, Ring, Stage};
+use super::cluster::{RingKind, Stage, StageServer};
 use super::clusters::Cluster;
 use super::columns::Order;
 use super::faults::ListedFaults;
@@ -11,7 +11,7 @@ use super::measures::{LONG_COMMAND, WIDE_COMMAND};
 use super::members::Members;
 use super::runs::RunTab;
 use crate::geometry::shapes::TERM_COLOURS;
-use crate::state::plan::{Plan, cuts};
+use crate::state::stage_size::{StageSize, cuts};
 use crate::text::words::Language;
 use core::fmt::Display;
 use playback::messages::entry::short;
@@ -76,16 +76,16 @@ pub struct Button {
     /// The text.
     pub text: String,
     /// The look.
-    pub kind: Kind,
+    pub kind: ButtonKind,
     /// The place.
-    pub place: Place,
+    pub place: ButtonPosition,
     /// The address to which it leads, if that is in the lab.
     pub address: Option<String>,
 }
 
 /// The look of the button.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum ButtonKind {
     /// Something breaks.
     Fault,
     /// Something is mended, or goes on.
@@ -96,11 +96,11 @@ pub enum Kind {
 
 /// The place of the button: at what it changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum ButtonPosition {
     /// Beside this server.
     Beside(NodeId),
     /// The empty place of a leader.
-    Throne,
+    LeaderSlot,
     /// On the cut, right of so many columns.
     Cut(usize),
 }
@@ -136,41 +136,46 @@ impl Scene {
 
     /// The same for any run, with words for what has no place of its own.
     #[must_use]
-    pub fn of(play: &Playback, plan: Plan, language: Language) -> Self {
-        Self::ordered(play, plan, Order::ByNumber, language)
+    pub fn of(playback: &Playback, plan: StageSize, language: Language) -> Self {
+        Self::ordered(playback, plan, Order::ByNumber, language)
     }
 
-    pub(super) fn ordered(play: &Playback, plan: Plan, order: Order, language: Language) -> Self {
-        let mut stage = Stage::ordered(play, plan, order);
-        let world = play.timeline().world();
+    pub(super) fn ordered(
+        playback: &Playback,
+        plan: StageSize,
+        order: Order,
+        language: Language,
+    ) -> Self {
+        let mut stage = Stage::ordered(playback, plan, order);
+        let world = playback.timeline().world();
         let has_borders = !stage.cuts.is_empty() || cuts(world).is_some();
         let led = stage.leader().map(|leader| leader.term);
         let initial_rows = world.settings().start.rows(world.settings().servers);
         let terms: Vec<u64> = stage.servers.iter().map(|it| it.term.0).collect();
 
-        for actor in &mut stage.servers {
-            let faults = world.server(actor.id).map(ServerFault::of).unwrap_or_default();
+        for server in &mut stage.servers {
+            let faults = world.server(server.id).map(ServerFault::of).unwrap_or_default();
             let mut notes: Vec<String> =
                 faults.into_iter().filter_map(|fault| fault_label(fault, language)).collect();
-            notes.extend(remark(world, actor, has_borders, language).map(str::to_owned));
-            notes.extend(lease(world, actor, language));
+            notes.extend(server_note(world, server, has_borders, language).map(str::to_owned));
+            notes.extend(lease(world, server, language));
             notes.extend(
                 initial_rows
-                    .get(actor.place())
+                    .get(server.place())
                     .map(|row| row.label.clone())
                     .filter(|label| !label.is_empty()),
             );
 
-            let is_ahead = led.is_some_and(|led| actor.term > led);
+            let is_ahead = led.is_some_and(|led| server.term > led);
             let has_ambiguous_colour = terms.iter().any(|term| {
-                *term != actor.term.0 && *term % TERM_COLOURS == actor.term.0 % TERM_COLOURS
+                *term != server.term.0 && *term % TERM_COLOURS == server.term.0 % TERM_COLOURS
             });
-            if actor.lane == Lane::Candidate
-                || actor.lane == Lane::Follower && (is_ahead || has_ambiguous_colour)
+            if server.lane == Lane::Candidate
+                || server.lane == Lane::Follower && (is_ahead || has_ambiguous_colour)
             {
-                notes.push(text!(language, "scene.term", term = actor.term.0));
+                notes.push(text!(language, "scene.term", term = server.term.0));
             }
-            actor.notes = notes;
+            server.notes = notes;
         }
 
         for flight in &mut stage.flights {
@@ -182,10 +187,13 @@ impl Scene {
     }
 
     /// Adds the one button, beside the leader or in its empty place.
-    pub fn offer(&mut self, text: String, kind: Kind) {
-        let place = self.stage.leader().map_or(Place::Throne, |leader| Place::Beside(leader.id));
+    pub fn offer(&mut self, text: String, kind: ButtonKind) {
+        let place = self
+            .stage
+            .leader()
+            .map_or(ButtonPosition::LeaderSlot, |leader| ButtonPosition::Beside(leader.id));
         let cut = if 1 < self.stage.leaders().count() { self.stage.cuts.first() } else { None };
-        let place = cut.map_or(place, |cut| Place::Cut(*cut));
+        let place = cut.map_or(place, |cut| ButtonPosition::Cut(*cut));
         self.button = Some(Button { text, kind, place, address: None });
     }
 
@@ -204,8 +212,8 @@ impl Scene {
 
     /// True if a click on this server does something.
     #[must_use]
-    pub fn takes_press(&self, actor: &Actor) -> bool {
-        self.is_free || actor.ring == Some(Ring::Asked)
+    pub fn is_clickable(&self, server: &StageServer) -> bool {
+        self.is_free || server.ring == Some(RingKind::Clickable)
     }
 
     /// `term 2`.
@@ -228,34 +236,34 @@ impl Scene {
 
     /// A server in words, for a screen reader.
     #[must_use]
-    pub fn describe(&self, actor: &Actor) -> String {
-        let log: Vec<String> = actor.log.iter().map(|it| self.describe_entry(it)).collect();
+    pub fn describe(&self, server: &StageServer) -> String {
+        let log: Vec<String> = server.log.iter().map(|it| self.describe_entry(it)).collect();
         let log = if log.is_empty() {
             text!(self.language, "scene.no-entry").to_owned()
         } else {
             log.join(", ")
         };
-        let key = match actor.lane {
+        let key = match server.lane {
             Lane::Leader => key!("scene.server-leader"),
             Lane::Candidate => key!("scene.server-candidate"),
             Lane::Follower => key!("scene.server-follower"),
             Lane::Down => key!("scene.server-down"),
         };
         let values: [(&str, &dyn Display); 5] = [
-            ("server", &actor.id),
-            ("term", &actor.term.0),
-            ("votes", &actor.votes),
+            ("server", &server.id),
+            ("term", &server.term.0),
+            ("votes", &server.votes),
             ("needed", if self.hides_majority { &"?" } else { &self.stage.needed }),
             ("log", &log),
         ];
         let mut text = self.language.format(key, &values);
-        if !actor.notes.is_empty() {
-            text = format!("{text}, {}", actor.note());
+        if !server.notes.is_empty() {
+            text = format!("{text}, {}", server.note());
         }
         if !self.is_free {
             return text;
         }
-        let does = if actor.lane == Lane::Down {
+        let does = if server.lane == Lane::Down {
             key!("scene.restart-it")
         } else {
             key!("scene.crash-it")
@@ -266,7 +274,7 @@ impl Scene {
     /// An entry in words, with its term if the picture shows it.
     fn describe_entry(&self, entry: &super::logs::EntryView) -> String {
         let text = self.entry(entry);
-        if self.stage.plan.has_indexes && !entry.text.is_empty() {
+        if self.stage.size.has_indexes && !entry.text.is_empty() {
             format!("{text} ({})", self.term(entry.term))
         } else {
             text
@@ -292,13 +300,13 @@ impl Scene {
     /// True if a command is so long that the entries take their whole columns.
     #[must_use]
     pub fn has_wide_entries(&self) -> bool {
-        let mut entries = self.stage.servers.iter().flat_map(|actor| &actor.log);
+        let mut entries = self.stage.servers.iter().flat_map(|server| &server.log);
         entries.any(|entry| entry.text_width() > WIDE_COMMAND)
     }
 }
 
 /// The rest of a leader's lease, by its own clock.
-fn lease(world: &World, actor: &Actor, language: Language) -> Option<String> {
+fn lease(world: &World, actor: &StageServer, language: Language) -> Option<String> {
     let server = world.server(actor.id)?;
     server.running()?;
     let left = raft::simulation::lease_left(server.node(), server.clock().read(world.now()))?;
@@ -306,23 +314,23 @@ fn lease(world: &World, actor: &Actor, language: Language) -> Option<String> {
 }
 
 /// The most important fact about a running server that is no fault of its own, and that its lane omits.
-fn remark(
+fn server_note(
     world: &World,
-    actor: &Actor,
+    server: &StageServer,
     has_borders: bool,
     language: Language,
 ) -> Option<&'static str> {
-    let id = actor.id;
+    let id = server.id;
     let state = ServerState::of(world, world.server(id)?);
     let is_alone = !world.all_servers().iter().any(|to| to != id && passes(world, id, to));
 
-    if actor.lane == Lane::Down {
+    if server.lane == Lane::Down {
         None
     } else if removed_servers(world).contains(id) {
         Some(ServerState::Removed.name(language))
     } else if !world.members().contains(id) && world.recoveries().is_empty() {
         Some(ServerState::NotMember.name(language))
-    } else if matches!(actor.role, RoleKind::Learner | RoleKind::PreCandidate) {
+    } else if matches!(server.role, RoleKind::Learner | RoleKind::PreCandidate) {
         Some(state.name(language))
     } else if !has_borders && is_alone {
         Some(text!(language, "stage-cut-off"))

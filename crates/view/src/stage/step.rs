@@ -17,7 +17,7 @@ pub(super) struct Step {
 }
 
 impl Step {
-    pub(super) fn of(play: &Playback, lesson: &Lesson) -> Self {
+    pub(super) fn of(playback: &Playback, lesson: &Lesson) -> Self {
         let is_past_note = lesson.passage.is_some();
         let earlier_notes = lesson.note_index + usize::from(is_past_note);
         let time_of = |place: usize| lesson.scenario.notes.get(place).map(|note| note.moment.at);
@@ -25,7 +25,7 @@ impl Step {
         Self {
             after: earlier_notes.checked_sub(1).and_then(time_of),
             violations_after: last_statement.and_then(time_of),
-            is_asking: play.open_question().is_some(),
+            is_asking: playback.open_question().is_some(),
             reveals_second_run: !is_past_note
                 && lesson.first_note_of_second_run() == Some(lesson.note_index),
         }
@@ -55,8 +55,8 @@ impl Step {
     }
 
     /// The latest violation of this step.
-    pub(super) fn violation(self, play: &Playback) -> Option<Violation> {
-        let timeline = play.timeline();
+    pub(super) fn violation(self, playback: &Playback) -> Option<Violation> {
+        let timeline = playback.timeline();
         let &(record, violation) = timeline.world().violations().last()?;
         let is_new = self.is_new(timeline.branch(), record);
         if is_new && !self.is_asking { Some(violation) } else { None }

@@ -20,19 +20,19 @@ use sim::{
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Caption {
     /// A leader leads all.
-    Calm,
+    Healthy,
     /// The same, after something broke.
-    Whole,
+    Recovered,
     /// The leader crashed, and nobody has noticed.
     Silence(NodeId),
     /// Nobody leads, and enough servers are up.
     Waits,
     /// A candidate asks for votes.
-    Asks(NodeId),
+    Campaigning(NodeId),
     /// Two candidates took each other's votes.
     Split(NodeId, NodeId),
     /// A new leader, with one server down.
-    Crowned(NodeId),
+    Elected(NodeId),
     /// The same with as many down as may be.
     Third(NodeId),
     /// Too few are up.
@@ -59,35 +59,35 @@ pub(super) enum Suggestion {
     /// Crash the leader: the first one, one more of two, or the last that may.
     Crash(NodeId, usize),
     /// Bring one server back, or all.
-    Return(bool),
+    Restart(bool),
 }
 
 /// A cluster with its story.
 #[derive(Clone, Debug)]
-pub(super) struct Live {
-    pub(super) play: Playback,
+pub(super) struct LiveCluster {
+    pub(super) playback: Playback,
     pub(super) caption: Caption,
     /// The sentence that the cluster alone gives, without a client's value.
     base: Caption,
     /// The crashed servers, the first one first.
-    gone: Vec<NodeId>,
-    returned: Option<NodeId>,
+    crashed: Vec<NodeId>,
+    restarted: Option<NodeId>,
     was_stuck: bool,
     /// The leader when a server crashed last.
-    led: Option<NodeId>,
+    last_leader: Option<NodeId>,
     pub(super) value: u8,
     /// The term of the leader that was asked for the value.
-    asked: Option<Term>,
+    asked_term: Option<Term>,
     /// The entries that leaders have appended for the value. Values repeat, so only these identify the request.
     entries: Vec<LogPosition>,
     is_saved: bool,
     pub(super) faults: u32,
     /// Microseconds of the run for each millisecond.
     pace: f64,
-    owed: f64,
+    remainder: f64,
 }
 
-impl Live {
+impl LiveCluster {
     /// A twentieth of real time.
     const DEFAULT_RATE: f64 = 50.0;
     /// The time for which the future is looked at.
@@ -95,23 +95,23 @@ impl Live {
 
     /// A run at a time, in which x = 1 is saved.
     pub(super) fn new(script: Script, at: Time) -> Self {
-        let mut play = Playback::new(script);
-        play.seek_at_once(at);
+        let mut playback = Playback::new(script);
+        playback.seek_at_once(at);
         Self {
-            play,
-            caption: Caption::Calm,
-            base: Caption::Calm,
-            gone: Vec::new(),
-            returned: None,
+            playback,
+            caption: Caption::Healthy,
+            base: Caption::Healthy,
+            crashed: Vec::new(),
+            restarted: None,
             was_stuck: false,
-            led: None,
+            last_leader: None,
             value: 1,
-            asked: None,
+            asked_term: None,
             entries: Vec::new(),
             is_saved: true,
             faults: 0,
             pace: Self::DEFAULT_RATE,
-            owed: 0.0,
+            remainder: 0.0,
         }
     }
 
@@ -127,22 +127,22 @@ impl Live {
 
     /// Lets so many milliseconds of real time pass.
     pub(super) fn tick(&mut self, ms: f64, language: Language) {
-        self.owed += ms * self.pace;
-        let whole = self.owed.max(0.0) as u64;
-        self.owed -= whole as f64;
-        let until = self.play.now() + Duration(whole);
-        while self.play.now() < until {
-            let record = self.play.record();
-            if !step(&mut self.play, until) {
+        self.remainder += ms * self.pace;
+        let whole = self.remainder.max(0.0) as u64;
+        self.remainder -= whole as f64;
+        let until = self.playback.now() + Duration(whole);
+        while self.playback.now() < until {
+            let record = self.playback.record();
+            if !step(&mut self.playback, until) {
                 return;
             }
-            if self.play.record() != record {
+            if self.playback.record() != record {
                 let said = self.caption;
                 self.follow();
                 if said != self.caption {
                     // The next event waits until this was read.
-                    self.plan(language);
-                    self.owed = 0.0;
+                    self.adjust_pace(language);
+                    self.remainder = 0.0;
                     return;
                 }
             }
@@ -150,8 +150,8 @@ impl Live {
     }
 
     /// Crashes a server, or brings it back.
-    pub(super) fn press(&mut self, id: NodeId, language: Language) {
-        let is_down = self.gone.contains(&id);
+    pub(super) fn toggle_server(&mut self, id: NodeId, language: Language) {
+        let is_down = self.crashed.contains(&id);
         let action = if is_down { ServerAction::Restart(id) } else { ServerAction::Crash(id) };
         self.do_all([(action, id)], language);
     }
@@ -160,15 +160,15 @@ impl Live {
     pub(super) fn act(&mut self, language: Language) {
         match self.offer() {
             None => {}
-            Some(Suggestion::Crash(id, _)) => self.press(id, language),
-            Some(Suggestion::Return(all)) => {
-                let back = self.gone.iter().take(if all { usize::MAX } else { 1 });
+            Some(Suggestion::Crash(id, _)) => self.toggle_server(id, language),
+            Some(Suggestion::Restart(all)) => {
+                let back = self.crashed.iter().take(if all { usize::MAX } else { 1 });
                 let actions: Vec<_> = back.map(|id| (ServerAction::Restart(*id), *id)).collect();
                 self.was_stuck &= !all;
                 self.do_all(actions, language);
                 if all {
-                    self.returned = None;
-                    self.retell(language);
+                    self.restarted = None;
+                    self.update_caption(language);
                 }
             }
         }
@@ -176,23 +176,23 @@ impl Live {
 
     /// Cuts the network right of this many columns, or heals it.
     pub(super) fn cut(&mut self, columns: usize, language: Language) {
-        let all = self.play.timeline().world().servers().len() as u8;
-        let is_cut = !self.play.timeline().world().groups().is_empty();
+        let all = self.playback.timeline().world().servers().len() as u8;
+        let is_cut = !self.playback.timeline().world().groups().is_empty();
         let left = NodeSet::first(columns as u8);
         let groups = vec![left, NodeSet::first(all).without(left)];
         let action = if is_cut { LinkAction::Heal() } else { LinkAction::Partition(groups) };
-        self.faults += u32::from(0 < self.play.act([Action::from(action)]).count && !is_cut);
-        self.retell(language);
+        self.faults += u32::from(0 < self.playback.act([Action::from(action)]).count && !is_cut);
+        self.update_caption(language);
     }
 
     /// Asks for the next value.
     pub(super) fn write(&mut self, language: Language) {
         self.value = self.value % 9 + 1;
-        self.asked = None;
+        self.asked_term = None;
         self.entries = Vec::new();
         self.is_saved = false;
-        self.caption = if self.ask() { Caption::Writing } else { Caption::Waiting };
-        self.plan(language);
+        self.caption = if self.send_value() { Caption::Writing } else { Caption::Waiting };
+        self.adjust_pace(language);
     }
 
     fn do_all(
@@ -200,76 +200,77 @@ impl Live {
         actions: impl IntoIterator<Item = (ServerAction, NodeId)>,
         language: Language,
     ) {
-        let led = self.play.timeline().world().leader();
+        let led = self.playback.timeline().world().leader();
         for (action, id) in actions {
             let crashes = matches!(action, ServerAction::Crash(_));
-            if self.play.act([Action::from(action)]).count == 0 {
+            if self.playback.act([Action::from(action)]).count == 0 {
                 continue;
             }
-            self.gone.retain(|other| *other != id);
-            self.returned = (!crashes).then_some(id);
+            self.crashed.retain(|other| *other != id);
+            self.restarted = (!crashes).then_some(id);
             if crashes {
-                self.gone.push(id);
-                self.led = led;
+                self.crashed.push(id);
+                self.last_leader = led;
                 self.faults += 1;
             }
         }
-        self.retell(language);
+        self.update_caption(language);
     }
 
-    fn retell(&mut self, language: Language) {
-        self.base = self.situation(&self.play);
+    fn update_caption(&mut self, language: Language) {
+        self.base = self.situation(&self.playback);
         self.caption = self.base;
         self.was_stuck |= self.caption == Caption::Stuck;
-        self.plan(language);
+        self.adjust_pace(language);
     }
 
     /// Follows what the last record changed.
     fn follow(&mut self) {
-        let now = self.situation(&self.play);
+        let now = self.situation(&self.playback);
         if now != self.base {
             self.base = now;
             self.caption = now;
             self.was_stuck |= now == Caption::Stuck;
         }
         if !self.is_saved {
-            if self.has_saved(&self.play) {
+            if self.has_saved(&self.playback) {
                 self.is_saved = true;
                 self.caption = Caption::Written;
-            } else if self.ask() {
+            } else if self.send_value() {
                 self.caption = Caption::Writing;
             }
         }
     }
 
-    fn has_saved(&self, play: &Playback) -> bool {
-        self.entries.iter().any(|it| play.timeline().world().is_committed(*it))
+    fn has_saved(&self, playback: &Playback) -> bool {
+        self.entries.iter().any(|it| playback.timeline().world().is_committed(*it))
     }
 
     /// Asks the leader for the value, unless that one has it. True if there is a leader.
-    fn ask(&mut self) -> bool {
-        let world = self.play.timeline().world();
+    fn send_value(&mut self) -> bool {
+        let world = self.playback.timeline().world();
         let Some(leader) = world.leader().and_then(|id| world.server(id)) else {
             return false;
         };
         let term = leader.node().current_term();
         let value = self.value.to_string();
         let log = leader.node().log();
-        if self.asked != Some(term)
+        if self.asked_term != Some(term)
             && !self.entries.iter().any(|it| log.contains(it.index, it.term))
         {
             self.entries.push(LogPosition { term, index: log.last_index().next() });
             let command = Command::Put { key: "x".into(), value };
-            self.play.act([Action::from(ClientAction::from_operation(Target::Leader, command))]);
+            self.playback
+                .act([Action::from(ClientAction::from_operation(Target::Leader, command))]);
         }
-        let is_new = self.asked.replace(term) != Some(term);
+        let is_new = self.asked_term.replace(term) != Some(term);
         is_new || self.caption == Caption::Writing
     }
 
     /// The sentence that the state of a run gives.
-    fn situation(&self, play: &Playback) -> Caption {
-        let shown = play.observed();
-        let world = play.timeline().world();
+    fn situation(&self, playback: &Playback) -> Caption {
+        let shown = playback.observed();
+        let world = playback.timeline().world();
         let running = running_voters(world);
         if !world.groups().is_empty() {
             return Caption::Cut;
@@ -281,15 +282,15 @@ impl Live {
                 Caption::Stuck
             };
         };
-        match (self.gone.as_slice(), self.returned) {
+        match (self.crashed.as_slice(), self.restarted) {
             ([], Some(id)) if !is_up_to_date(&shown, id, leader) => Caption::Returned(id),
-            ([], _) if self.faults == 0 => Caption::Calm,
-            ([], _) => Caption::Whole,
+            ([], _) if self.faults == 0 => Caption::Healthy,
+            ([], _) => Caption::Recovered,
             _ if !running.is_majority() => Caption::Stuck,
             _ if self.was_stuck => Caption::Back,
             (_, Some(id)) => Caption::Returned(id),
-            ([gone], None) if self.led == Some(leader) => Caption::Fewer(*gone),
-            ([_], None) => Caption::Crowned(leader),
+            ([gone], None) if self.last_leader == Some(leader) => Caption::Fewer(*gone),
+            ([_], None) => Caption::Elected(leader),
             _ => Caption::Third(leader),
         }
     }
@@ -299,8 +300,8 @@ impl Live {
         let mut asking: Vec<&ObservedServer> = shown.servers.iter().filter(asks).collect();
         sim::sort_by_key(&mut asking, |it| core::cmp::Reverse((it.term, it.votes.len())));
         match asking[..] {
-            [] => match self.gone.last() {
-                Some(gone) if self.returned.is_none() && self.led == Some(*gone) => {
+            [] => match self.crashed.last() {
+                Some(gone) if self.restarted.is_none() && self.last_leader == Some(*gone) => {
                     Caption::Silence(*gone)
                 }
                 _ => Caption::Waits,
@@ -308,46 +309,48 @@ impl Live {
             [one, other, ..] if one.term == other.term && is_split(shown, one.term, needed) => {
                 Caption::Split(one.id.min(other.id), one.id.max(other.id))
             }
-            [one, ..] => Caption::Asks(one.id),
+            [one, ..] => Caption::Campaigning(one.id),
         }
     }
 
     /// Slows the run down, so that the sentence has been read when the next thing happens.
-    fn plan(&mut self, language: Language) {
+    fn adjust_pace(&mut self, language: Language) {
         let mut ahead = self.clone();
-        let begin = self.play.now();
+        let begin = self.playback.now();
         let end = begin + Self::AHEAD;
-        while ahead.play.now() < end && ahead.caption == self.caption && step(&mut ahead.play, end)
+        while ahead.playback.now() < end
+            && ahead.caption == self.caption
+            && step(&mut ahead.playback, end)
         {
             ahead.follow();
         }
-        let until = ahead.play.now().since(begin).0 as f64;
+        let until = ahead.playback.now().since(begin).0 as f64;
         self.pace = (until / reading_time(&self.sentence(language))).min(Self::DEFAULT_RATE);
     }
 
     /// The thing to do now; none while an election runs.
     pub(super) fn offer(&self) -> Option<Suggestion> {
-        let world = self.play.timeline().world();
+        let world = self.playback.timeline().world();
         if !running_voters(world).is_majority() {
-            return Some(Suggestion::Return(false));
+            return Some(Suggestion::Restart(false));
         }
         let leader = world.leader()?;
-        if self.was_stuck && !self.gone.is_empty() {
-            return Some(Suggestion::Return(true));
+        if self.was_stuck && !self.crashed.is_empty() {
+            return Some(Suggestion::Restart(true));
         }
-        Some(Suggestion::Crash(leader, self.gone.len()))
+        Some(Suggestion::Crash(leader, self.crashed.len()))
     }
 
     /// The sentence: what happened, and behind ` | ` why it matters.
     pub(super) fn sentence(&self, language: Language) -> String {
-        let shown = self.play.observed();
-        let world = self.play.timeline().world();
+        let shown = self.playback.observed();
+        let world = self.playback.timeline().world();
         let running = running_voters(world);
         let Count { have: up, of: all, .. } = running;
         let needed = running.needed();
-        let down = self.gone.len();
+        let down = self.crashed.len();
         let value = self.value;
-        let kept = saved(&self.play, "x").unwrap_or_default();
+        let kept = saved(&self.playback, "x").unwrap_or_default();
         let text = |key: Line, values: &[(&str, &dyn core::fmt::Display)]| {
             let known: [(&str, &dyn core::fmt::Display); 6] = [
                 ("kept", &kept),
@@ -360,11 +363,11 @@ impl Live {
             language.format(key, &[&known, values].concat())
         };
         match self.caption {
-            Caption::Calm => text(key!("scene.calm"), &[]),
-            Caption::Whole => text(key!("scene.whole"), &[]),
+            Caption::Healthy => text(key!("scene.calm"), &[]),
+            Caption::Recovered => text(key!("scene.whole"), &[]),
             Caption::Silence(gone) => text(key!("scene.silence"), &[("gone", &gone)]),
             Caption::Waits => text(key!("scene.waits"), &[]),
-            Caption::Asks(server) => {
+            Caption::Campaigning(server) => {
                 let votes = shown.servers.iter().find(|it| it.id == server);
                 let votes = votes.map_or(0, crate::stage::votes);
                 let asks = text(key!("scene.asks"), &[("server", &server), ("votes", &votes)]);
@@ -379,8 +382,8 @@ impl Live {
             Caption::Split(server, other) => {
                 text(key!("scene.split"), &[("server", &server), ("other", &other)])
             }
-            Caption::Crowned(server) => {
-                let mut servers = self.play.timeline().world().servers().iter();
+            Caption::Elected(server) => {
+                let mut servers = self.playback.timeline().world().servers().iter();
                 let is_everywhere = servers.all(|it| has(it.node(), "x", &kept));
                 let keys = [key!("scene.crowned-most"), key!("scene.crowned")];
                 text(keys[usize::from(is_everywhere)], &[("server", &server)])
@@ -403,7 +406,7 @@ impl Live {
             Caption::Back => text(key!("scene.back"), &[]),
             Caption::Fewer(gone) => text(key!("scene.fewer"), &[("gone", &gone)]),
             Caption::Returned(server) => {
-                let node = self.play.timeline().world().server(server).map(sim::Server::node);
+                let node = self.playback.timeline().world().server(server).map(sim::Server::node);
                 let is_whole = node.is_some_and(|node| has(node, "x", &value.to_string()));
                 let key =
                     if is_whole { key!("scene.returned-whole") } else { key!("scene.returned") };
@@ -418,10 +421,10 @@ impl Live {
 }
 
 /// Plays the next record, or up to this time. False if the run goes no further.
-fn step(play: &mut Playback, until: Time) -> bool {
-    let before = (play.now(), play.record());
-    play.play_to(until, 1);
-    before != (play.now(), play.record())
+fn step(playback: &mut Playback, until: Time) -> bool {
+    let before = (playback.now(), playback.record());
+    playback.play_to(until, 1);
+    before != (playback.now(), playback.record())
 }
 
 fn running_voters(world: &World) -> Count {

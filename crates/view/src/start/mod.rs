@@ -6,14 +6,14 @@ mod live;
 mod questions;
 mod view;
 
-pub use crate::stage::{Button, Kind, Place};
-pub use view::{Door, View};
+pub use crate::stage::{Button, ButtonKind, ButtonPosition};
+pub use view::{QuestionButton, View};
 
 use crate::state::choice::Theme;
 use crate::text::words::Language;
-use live::Live;
+use live::LiveCluster;
 use playback::{Playback, Visit};
-use questions::{Played, QUESTIONS};
+use questions::{GuidedRun, QUESTIONS};
 use raft::NodeId;
 use sim::{Action, ClientAction, Command, Script, Target, Time, TimedAction};
 
@@ -38,22 +38,22 @@ pub enum Msg {
     /// Pause or Play.
     Pause,
     /// From the beginning.
-    Again,
+    Restart,
     /// Open a question, by its number from 0.
-    Door(usize),
+    OpenQuestion(usize),
     /// Leave the question.
     Leave,
     /// Another language.
-    Speak(Language),
+    SetLanguage(Language),
     /// Other colours.
-    Paint(Theme),
+    SetTheme(Theme),
 }
 
 /// The first screen.
 #[derive(Clone, Debug)]
 pub struct Start {
-    live: Live,
-    door: Option<Open>,
+    live: LiveCluster,
+    question: Option<OpenQuestion>,
     answered: [bool; 4],
     is_paused: bool,
     language: Language,
@@ -62,25 +62,25 @@ pub struct Start {
 
 /// An open question.
 #[derive(Clone, Debug)]
-struct Open {
+struct OpenQuestion {
     number: usize,
     is_over: bool,
-    room: Room,
+    run: QuestionRun,
 }
 
 #[derive(Clone, Debug)]
-enum Room {
-    Played(Box<Played>),
-    Free(Box<Live>),
+enum QuestionRun {
+    Guided(Box<GuidedRun>),
+    Free(Box<LiveCluster>),
 }
 
 /// Five servers that remember x = 1.
-fn greeting(seed: u64) -> Live {
+fn greeting(seed: u64) -> LiveCluster {
     let command = Command::Put { key: "x".into(), value: "1".into() };
     let action = Action::from(ClientAction::from_operation(Target::Leader, command));
     let actions = vec![TimedAction { at: Time::ms(400), after: 0, action }];
     // With this seed a click within the first 600 ms of the run elects a leader at the first try.
-    Live::new(Script { seed, actions, ..Script::default() }, Time::ms(500))
+    LiveCluster::new(Script { seed, actions, ..Script::default() }, Time::ms(500))
 }
 
 /// The number of the question that a fragment names, from 0.
@@ -101,7 +101,7 @@ impl Start {
     #[must_use]
     pub fn new(language: Language, theme: Theme) -> Self {
         let live = greeting(SEED);
-        Self { live, door: None, answered: [false; 4], is_paused: false, language, theme }
+        Self { live, question: None, answered: [false; 4], is_paused: false, language, theme }
     }
 
     /// Handles a message.
@@ -112,11 +112,13 @@ impl Start {
             Msg::Act => self.act(),
             Msg::Server(id) => {
                 if let Some(live) = self.cluster() {
-                    live.press(id, language);
+                    live.toggle_server(id, language);
                 }
             }
             Msg::Between(columns) => {
-                if let Some(Open { room: Room::Free(live), is_over: false, .. }) = &mut self.door {
+                if let Some(OpenQuestion { run: QuestionRun::Free(live), is_over: false, .. }) =
+                    &mut self.question
+                {
                     live.cut(columns, language);
                 }
             }
@@ -126,25 +128,25 @@ impl Start {
                 }
             }
             Msg::Pause => self.is_paused = !self.is_paused,
-            Msg::Again => match self.door.as_ref().map(|question| question.number) {
+            Msg::Restart => match self.question.as_ref().map(|question| question.number) {
                 Some(number) => self.open(number),
                 None => self.live = greeting(SEED),
             },
-            Msg::Door(number) => self.open(number),
-            Msg::Leave => self.door = None,
-            Msg::Speak(language) => self.language = language,
-            Msg::Paint(theme) => self.theme = theme,
+            Msg::OpenQuestion(number) => self.open(number),
+            Msg::Leave => self.question = None,
+            Msg::SetLanguage(language) => self.language = language,
+            Msg::SetTheme(theme) => self.theme = theme,
         }
-        if !matches!(msg, Msg::Tick(_) | Msg::Pause | Msg::Speak(_) | Msg::Paint(_)) {
+        if !matches!(msg, Msg::Tick(_) | Msg::Pause | Msg::SetLanguage(_) | Msg::SetTheme(_)) {
             self.is_paused = false;
         }
     }
 
     /// The cluster that anybody may break now.
-    fn cluster(&mut self) -> Option<&mut Live> {
-        match &mut self.door {
+    fn cluster(&mut self) -> Option<&mut LiveCluster> {
+        match &mut self.question {
             None => Some(&mut self.live),
-            Some(Open { room: Room::Free(live), is_over: false, .. }) => Some(live),
+            Some(OpenQuestion { run: QuestionRun::Free(live), is_over: false, .. }) => Some(live),
             Some(_) => None,
         }
     }
@@ -153,10 +155,10 @@ impl Start {
         if self.is_paused {
             return;
         }
-        match &mut self.door {
+        match &mut self.question {
             None => self.live.tick(ms, self.language),
-            Some(Open { room: Room::Free(live), .. }) => live.tick(ms, self.language),
-            Some(Open { room: Room::Played(played), number, is_over }) => {
+            Some(OpenQuestion { run: QuestionRun::Free(live), .. }) => live.tick(ms, self.language),
+            Some(OpenQuestion { run: QuestionRun::Guided(played), number, is_over }) => {
                 let Some((passages, _)) = QUESTIONS.get(*number) else { return };
                 let was_playing = played.is_playing;
                 played.tick(ms, passages);
@@ -171,25 +173,25 @@ impl Start {
     }
 
     fn act(&mut self) {
-        let Some(question) = &mut self.door else { return self.live.act(self.language) };
+        let Some(question) = &mut self.question else { return self.live.act(self.language) };
         if question.is_over {
             let next = (1..4).map(|step| (question.number + step) % 4);
             let next = next.into_iter().find(|it| !self.answered.get(*it).is_some_and(|it| *it));
             return match next {
                 Some(next) => self.open(next),
-                None => self.door = None,
+                None => self.question = None,
             };
         }
-        match &mut question.room {
-            Room::Free(_) => {
+        match &mut question.run {
+            QuestionRun::Free(_) => {
                 question.is_over = true;
                 if let Some(answered) = self.answered.get_mut(question.number) {
                     *answered = true;
                 }
             }
-            Room::Played(played) => {
+            QuestionRun::Guided(played) => {
                 if let Some((passages, _)) = QUESTIONS.get(question.number) {
-                    played.press(passages);
+                    played.play_next(passages);
                 }
             }
         }
@@ -197,17 +199,17 @@ impl Start {
 
     fn open(&mut self, number: usize) {
         let Some((passages, _)) = QUESTIONS.get(number) else { return };
-        let room = match Played::open(passages) {
-            Some(played) => Room::Played(Box::new(played)),
-            None => Room::Free(Box::new(greeting(FREE_SEED))),
+        let room = match GuidedRun::open(passages) {
+            Some(played) => QuestionRun::Guided(Box::new(played)),
+            None => QuestionRun::Free(Box::new(greeting(FREE_SEED))),
         };
-        self.door = Some(Open { number, is_over: false, room });
+        self.question = Some(OpenQuestion { number, is_over: false, run: room });
     }
 
     /// The address of the screen: `start`, or `start/2` for the second question.
     #[must_use]
     pub fn address(&self) -> String {
-        self.door
+        self.question
             .as_ref()
             .map_or(ADDRESS.to_owned(), |question| format!("{ADDRESS}/{}", question.number + 1))
     }
@@ -215,19 +217,20 @@ impl Start {
     /// Opens the question that an address names, or leaves the open one. The open one is not restarted.
     pub fn open_address(&mut self, fragment: &str) {
         match question(fragment) {
-            Some(number) if self.door.as_ref().is_some_and(|door| door.number == number) => {}
-            Some(number) => self.update(Msg::Door(number)),
-            None => self.door = None,
+            Some(number)
+                if self.question.as_ref().is_some_and(|question| question.number == number) => {}
+            Some(number) => self.update(Msg::OpenQuestion(number)),
+            None => self.question = None,
         }
     }
 
     /// The run that is shown.
     #[must_use]
     pub fn playback(&self) -> &Playback {
-        match &self.door {
-            None => &self.live.play,
-            Some(Open { room: Room::Played(played), .. }) => &played.play,
-            Some(Open { room: Room::Free(live), .. }) => &live.play,
+        match &self.question {
+            None => &self.live.playback,
+            Some(OpenQuestion { run: QuestionRun::Guided(played), .. }) => &played.playback,
+            Some(OpenQuestion { run: QuestionRun::Free(live), .. }) => &live.playback,
         }
     }
 
@@ -239,7 +242,7 @@ impl Start {
 
     /// The language and the colours.
     #[must_use]
-    pub const fn wears(&self) -> (Language, Theme) {
+    pub const fn preferences(&self) -> (Language, Theme) {
         (self.language, self.theme)
     }
 
@@ -247,10 +250,10 @@ impl Start {
     #[must_use]
     pub fn is_moving(&self) -> bool {
         !self.is_paused
-            && match &self.door {
+            && match &self.question {
                 None => true,
-                Some(Open { room: Room::Played(played), .. }) => played.is_playing,
-                Some(Open { is_over, .. }) => !is_over,
+                Some(OpenQuestion { run: QuestionRun::Guided(played), .. }) => played.is_playing,
+                Some(OpenQuestion { is_over, .. }) => !is_over,
             }
     }
 }

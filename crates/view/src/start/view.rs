@@ -1,9 +1,9 @@
 //! The contents of the first screen, as plain values.
 
-use super::live::{Live, Suggestion};
+use super::live::{LiveCluster, Suggestion};
 use super::questions::{CUT, LESSONS, Passage, QUESTIONS};
-use super::{Open, Room, Start};
-use crate::stage::{Button, Kind, Place, Scene, Stage};
+use super::{OpenQuestion, QuestionRun, Start};
+use crate::stage::{Button, ButtonKind, ButtonPosition, Scene, Stage};
 use crate::state::choice::Theme;
 use crate::text::words::{Language, parts};
 use scenario::{key, text};
@@ -16,7 +16,7 @@ pub struct View {
     /// The colours.
     pub theme: Theme,
     /// The headline; with a value in it, its two parts.
-    pub head: [String; 2],
+    pub headline: [String; 2],
     /// The value in the headline, and whether it is saved.
     pub value: Option<(u8, bool)>,
     /// The sentence: what happened, and why it matters.
@@ -36,16 +36,16 @@ pub struct View {
     /// True if there is something to begin anew.
     pub is_touched: bool,
     /// The questions.
-    pub doors: Vec<Door>,
+    pub questions: Vec<QuestionButton>,
 }
 
 /// A question.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Door {
+pub struct QuestionButton {
     /// The question.
     pub question: String,
     /// The action that answers it.
-    pub does: String,
+    pub action_label: String,
     /// The answer, and the lesson that shows why: its address and a text.
     pub answer: Option<(String, String, String)>,
     /// True if it is open.
@@ -62,10 +62,10 @@ impl View {
         for it in stage.servers.iter_mut().flat_map(|it| &mut it.log) {
             it.is_writing = false;
         }
-        let door = start.door.as_ref();
+        let door = start.question.as_ref();
         let live = match door {
             None => Some(&start.live),
-            Some(Open { room: Room::Free(live), .. }) => Some(&**live),
+            Some(OpenQuestion { run: QuestionRun::Free(live), .. }) => Some(&**live),
             Some(_) => None,
         };
         let (head, value) = match door {
@@ -96,22 +96,27 @@ impl View {
             Some(open) if open.is_over => {
                 let label =
                     if label.is_empty() { text!(language, "scene.next").to_owned() } else { label };
-                Some((label, Kind::Repair))
+                Some((label, ButtonKind::Repair))
             }
-            Some(Open { room: Room::Free(_), .. }) => Some((label, Kind::Quiet)),
-            Some(open) => Some((label, if heals(open) { Kind::Repair } else { Kind::Fault })),
+            Some(OpenQuestion { run: QuestionRun::Free(_), .. }) => {
+                Some((label, ButtonKind::Quiet))
+            }
+            Some(open) => {
+                Some((label, if heals(open) { ButtonKind::Repair } else { ButtonKind::Fault }))
+            }
         };
         let leader = stage.leader().map(|it| it.id);
-        let place = leader.map_or(Place::Throne, Place::Beside);
+        let place = leader.map_or(ButtonPosition::LeaderSlot, ButtonPosition::Beside);
         let is_of_cut = door.is_some_and(|open| open.number == 1 && !open.is_over);
-        let place = if is_of_cut { Place::Cut(CUT) } else { place };
-        let is_broken = door.is_some_and(|open| open.is_over && matches!(open.room, Room::Free(_)));
+        let place = if is_of_cut { ButtonPosition::Cut(CUT) } else { place };
+        let is_broken =
+            door.is_some_and(|open| open.is_over && matches!(open.run, QuestionRun::Free(_)));
         let address = is_broken.then(|| format!("#{}", crate::site::PUZZLES));
         let is_free = live.is_some() && !door.is_some_and(|open| open.is_over);
         Self {
             language,
             theme: start.theme,
-            head,
+            headline: head,
             value,
             sentence: [happened, matters],
             button: button.map(|(text, kind)| Button { text, kind, place, address }),
@@ -120,7 +125,7 @@ impl View {
             is_paused: start.is_paused,
             can_pause: start.is_paused || start.is_moving(),
             is_touched: door.is_some() || start.live.is_touched(),
-            doors: doors(start),
+            questions: questions(start),
             stage,
         }
     }
@@ -158,30 +163,30 @@ fn question_text(number: usize, language: Language) -> &'static str {
     all.get(number).map_or("", |line| language.text(*line))
 }
 
-const fn is_playing(open: &Open) -> bool {
-    match &open.room {
-        Room::Played(played) => played.is_playing,
-        Room::Free(_) => false,
+const fn is_playing(open: &OpenQuestion) -> bool {
+    match &open.run {
+        QuestionRun::Guided(played) => played.is_playing,
+        QuestionRun::Free(_) => false,
     }
 }
 
 /// True if the click heals the network.
-const fn heals(open: &Open) -> bool {
-    match &open.room {
-        Room::Played(played) => open.number == 1 && played.done == 1,
-        Room::Free(_) => false,
+const fn heals(open: &OpenQuestion) -> bool {
+    match &open.run {
+        QuestionRun::Guided(played) => open.number == 1 && played.done == 1,
+        QuestionRun::Free(_) => false,
     }
 }
 
 /// The sentence of an open question in its parts, the last one for the button.
-fn sentence_parts(open: &Open, language: Language) -> [String; 3] {
+fn sentence_parts(open: &OpenQuestion, language: Language) -> [String; 3] {
     let Some((passages, end)) = QUESTIONS.get(open.number) else { return Default::default() };
-    match &open.room {
-        Room::Free(live) if open.is_over => {
+    match &open.run {
+        QuestionRun::Free(live) if open.is_over => {
             let key = if live.faults == 0 { key!("scene.break-none") } else { *end };
             parts(&language.format(key, &[("n", &live.faults)]))
         }
-        Room::Free(live) => {
+        QuestionRun::Free(live) => {
             let [happened, matters, label] = parts(text!(language, "scene.break-a"));
             if !live.is_touched() {
                 return [happened, matters, label];
@@ -189,8 +194,8 @@ fn sentence_parts(open: &Open, language: Language) -> [String; 3] {
             let [happened, matters] = parts(&live.sentence(language));
             [happened, matters, label]
         }
-        Room::Played(_) if open.is_over => parts(language.text(*end)),
-        Room::Played(played) => {
+        QuestionRun::Guided(_) if open.is_over => parts(language.text(*end)),
+        QuestionRun::Guided(played) => {
             let place = if played.is_playing { played.done - 1 } else { played.done };
             let line = |it: &Passage| if played.is_playing { it.during } else { it.before };
             parts(language.text(passages.get(place).map_or(*end, line)))
@@ -198,20 +203,20 @@ fn sentence_parts(open: &Open, language: Language) -> [String; 3] {
     }
 }
 
-fn offer_button(live: &Live, language: Language) -> Option<(String, Kind)> {
+fn offer_button(live: &LiveCluster, language: Language) -> Option<(String, ButtonKind)> {
     let (key, kind, server) = match live.offer()? {
-        Suggestion::Crash(id, 0) => (key!("scene.do-crash"), Kind::Fault, Some(id)),
-        Suggestion::Crash(id, 1) => (key!("scene.do-crash-too"), Kind::Fault, Some(id)),
-        Suggestion::Crash(id, _) => (key!("scene.do-crash-more"), Kind::Fault, Some(id)),
-        Suggestion::Return(false) => (key!("scene.do-return"), Kind::Repair, None),
-        Suggestion::Return(true) => (key!("scene.do-return-all"), Kind::Repair, None),
+        Suggestion::Crash(id, 0) => (key!("scene.do-crash"), ButtonKind::Fault, Some(id)),
+        Suggestion::Crash(id, 1) => (key!("scene.do-crash-too"), ButtonKind::Fault, Some(id)),
+        Suggestion::Crash(id, _) => (key!("scene.do-crash-more"), ButtonKind::Fault, Some(id)),
+        Suggestion::Restart(false) => (key!("scene.do-return"), ButtonKind::Repair, None),
+        Suggestion::Restart(true) => (key!("scene.do-return-all"), ButtonKind::Repair, None),
     };
     let server = server.map(|id| id.to_string()).unwrap_or_default();
     Some((language.format(key, &[("server", &server)]), kind))
 }
 
-fn doors(start: &Start) -> Vec<Door> {
-    let open = start.door.as_ref().map(|open| open.number);
+fn questions(start: &Start) -> Vec<QuestionButton> {
+    let open = start.question.as_ref().map(|open| open.number);
     let door = |number: usize| {
         let [question, does, answer] = parts(question_text(number, start.language));
         let is_answered = start.answered.get(number).is_some_and(|it| *it);
@@ -220,7 +225,7 @@ fn doors(start: &Start) -> Vec<Door> {
         let place = place.map_or(1, |place| place + 1);
         let text = text!(start.language, "scene.lesson", n = place);
         let answer = is_answered.then(|| (answer, format!("#lesson/{lesson}"), text));
-        Door { question, does, answer, is_open: open == Some(number) }
+        QuestionButton { question, action_label: does, answer, is_open: open == Some(number) }
     };
     (0..QUESTIONS.len()).map(door).collect()
 }

@@ -109,7 +109,7 @@ impl Tab {
 
 /// An event to jump to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Jump {
+pub enum JumpTarget {
     /// An election won.
     Election,
     /// A commit.
@@ -118,7 +118,7 @@ pub enum Jump {
     Fault,
 }
 
-impl Jump {
+impl JumpTarget {
     /// The name in the language files.
     #[must_use]
     pub(crate) const fn id(self) -> &'static str {
@@ -140,7 +140,7 @@ impl Jump {
 
 /// The purpose of a selection of several servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Composed {
+pub enum ComposeKind {
     /// The groups into which the network falls apart.
     Partition,
     /// The voters, the learners and the other servers.
@@ -151,7 +151,7 @@ pub enum Composed {
 
 /// The subject of the menu to open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MenuOf {
+pub enum MenuTarget {
     /// Nothing.
     Nothing,
     /// The current selection.
@@ -164,7 +164,7 @@ pub enum MenuOf {
 
 /// The dialog to open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Opening {
+pub enum DialogKind {
     /// The controls that have no room in a phone's bar.
     Menu,
     /// The lessons.
@@ -181,7 +181,7 @@ pub enum Opening {
 
 /// A place that can receive the focus.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum FocusTarget {
     /// The client's console.
     Console,
     /// The menu of the selection.
@@ -245,7 +245,7 @@ impl Tool {
 
 /// The filter of the rules' list.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Listed {
+pub enum RuleFilter {
     /// All.
     #[default]
     All,
@@ -255,7 +255,7 @@ pub enum Listed {
     Fired,
 }
 
-impl Listed {
+impl RuleFilter {
     /// All of them, and their names among the sentences.
     pub const ALL: [(Self, &'static str); 3] =
         [(Self::All, "all"), (Self::CanBeOff, "can-be-off"), (Self::Fired, "fired")];

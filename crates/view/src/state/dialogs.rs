@@ -1,10 +1,10 @@
 //! The open dialog.
 
-use crate::state::choice::Opening;
+use crate::state::choice::DialogKind;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Dialogs {
-    pub(crate) open: Option<Opening>,
+    pub(crate) open: Option<DialogKind>,
     /// The text that the browser refused to copy.
     pub(crate) refused: String,
     /// The user's lesson that was removed last, and its position, until a dialog opens again.
@@ -12,7 +12,7 @@ pub(crate) struct Dialogs {
 }
 
 impl Dialogs {
-    pub(crate) fn open(&mut self, opening: Opening) {
+    pub(crate) fn open(&mut self, opening: DialogKind) {
         self.open = Some(opening);
         self.dropped = None;
     }
@@ -23,6 +23,6 @@ impl Dialogs {
 
     pub(crate) fn show_refused(&mut self, text: String) {
         self.refused = text;
-        self.open = Some(Opening::Text);
+        self.open = Some(DialogKind::Text);
     }
 }

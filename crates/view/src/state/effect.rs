@@ -1,9 +1,9 @@
 //! The output of [`Store::dispatch`](crate::store::Store::dispatch): the work that only a browser can do.
 
-use crate::state::choice::{Place, Theme};
-use crate::state::learned::Learned;
-use crate::state::past::HistoryStep;
+use crate::state::choice::{FocusTarget, Theme};
+use crate::state::course_progress::CourseProgress;
 use crate::state::staging::Screen;
+use crate::state::undo_history::HistoryStep;
 use crate::text::words::Language;
 use crate::tools::compare::trials::worker::TrialTask;
 use crate::tools::find::finder::Task;
@@ -13,9 +13,9 @@ use crate::tools::find::question::worker::SearchTask;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
     /// Saves these preferences for the next visit.
-    Remember(Language, Theme),
+    SavePreferences(Language, Theme),
     /// Saves the user's progress in the course.
-    Keep(Learned),
+    SaveProgress(CourseProgress),
     /// Saves a text as a file of this name.
     Save(String, String),
     /// Saves the page with the shown log as one file.
@@ -25,11 +25,11 @@ pub enum Effect {
     /// Takes a step in the browser's history.
     History(HistoryStep),
     /// Updates the address to the current moment.
-    Follow,
+    UpdateAddress,
     /// Moves the focus there.
-    Focus(Place),
+    Focus(FocusTarget),
     /// Adapts the window to this screen, to which the lesson has moved.
-    Screen(Screen),
+    AdaptToScreen(Screen),
     /// Starts or stops reading the log's files as they grow.
     FollowLog(bool),
     /// Runs this search for a counterexample in the place of an earlier one, or none.

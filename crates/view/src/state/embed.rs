@@ -13,7 +13,7 @@ use std::fmt;
 
 /// The options of an embedded playground.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Embed {
+pub struct EmbedOptions {
     /// The panels, in this order.
     pub(crate) panels: Vec<Panel>,
     /// True if an option has chosen the panels.
@@ -80,11 +80,11 @@ impl fmt::Display for Start {
 
 /// The state of an embedded playground.
 #[derive(Clone, Debug)]
-pub(crate) struct Embedded {
+pub(crate) struct EmbedState {
     /// The options in force. A task or a reader's action overrides some of those written.
-    pub(crate) embed: Embed,
+    pub(crate) embed: EmbedOptions,
     /// The options as the author wrote them.
-    pub(crate) written: Embed,
+    pub(crate) author_options: EmbedOptions,
     /// The run that Start again opens.
     pub(crate) fragment: String,
     /// The task at the end of the current turn, if the run has buttons.
@@ -111,11 +111,11 @@ pub(crate) struct Embedded {
     pub(crate) outcome: Option<(Time, usize)>,
 }
 
-impl Embedded {
-    pub(crate) fn new(written: Embed, fragment: &str) -> Self {
+impl EmbedState {
+    pub(crate) fn new(written: EmbedOptions, fragment: &str) -> Self {
         Self {
             embed: written.clone(),
-            written,
+            author_options: written,
             fragment: fragment.to_owned(),
             attempt: None,
             is_stuck: false,
@@ -139,12 +139,12 @@ impl Embedded {
     /// Overrides the options that a task decides, if there is one.
     pub(crate) fn follow_task(&mut self) {
         let Some(attempt) = &self.attempt else { return };
-        let panels = if self.written.names_panels {
-            self.written.panels.clone()
+        let panels = if self.author_options.names_panels {
+            self.author_options.panels.clone()
         } else {
             vec![Panel::Stage]
         };
-        self.embed = Embed {
+        self.embed = EmbedOptions {
             panels,
             names_panels: true,
             has_controls: false,
@@ -156,8 +156,8 @@ impl Embedded {
             line: String::new(),
             at: None,
             end: Some(attempt.world().now()),
-            speed: self.written.speed.or(Some(Speed::Fit)),
-            ..self.written.clone()
+            speed: self.author_options.speed.or(Some(Speed::Fit)),
+            ..self.author_options.clone()
         };
     }
 }
@@ -182,7 +182,7 @@ impl fmt::Display for OptionError {
 
 impl std::error::Error for OptionError {}
 
-impl Default for Embed {
+impl Default for EmbedOptions {
     fn default() -> Self {
         Self {
             panels: vec![Panel::Cluster],
@@ -204,7 +204,7 @@ impl Default for Embed {
     }
 }
 
-impl Embed {
+impl EmbedOptions {
     /// The names of its options.
     pub const OPTIONS: [&'static str; 11] = [
         "panels", "controls", "readonly", "autoplay", "loop", "start", "end", "speed", "theme",
@@ -401,18 +401,18 @@ mod tests {
 
     #[test]
     fn a_query_that_does_not_ask_for_it_is_the_page() {
-        assert_eq!(Embed::of(""), None);
-        assert_eq!(Embed::of("?utm_source=embedded&panels=logs"), None);
+        assert_eq!(EmbedOptions::of(""), None);
+        assert_eq!(EmbedOptions::of("?utm_source=embedded&panels=logs"), None);
     }
 
     #[test]
     fn every_option_is_read() {
         let all = "?embed&panels=cluster%2Clogs,settings&controls=no&theme=dark&lang=ko-KR&autoplay\
             &start=400ms&at=1s&end=2s&speed=1%2F20&loop&line=read.confirm&readonly=true&utm_source=x";
-        let (embed, errors) = Embed::of(all).unwrap();
+        let (embed, errors) = EmbedOptions::of(all).unwrap();
         assert_eq!(errors, []);
         let panels = vec![Panel::Cluster, Panel::Tab(Tab::Logs), Panel::Tool(Tool::Settings)];
-        let expected = Embed {
+        let expected = EmbedOptions {
             shows_outcome: false,
             line: "read.confirm".into(),
             panels,
@@ -460,10 +460,11 @@ mod tests {
             ("lang", "tlh", &languages),
         ];
         for (name, found, expected) in wrong {
-            let (embed, errors) = Embed::of(&format!("?embed&{name}={found}&readonly")).unwrap();
+            let (embed, errors) =
+                EmbedOptions::of(&format!("?embed&{name}={found}&readonly")).unwrap();
             let (name, found, expected) = (name.into(), found.into(), expected.into());
             assert_eq!(errors, [OptionError { name, expected, found }]);
-            assert_eq!(embed, Embed { is_readonly: true, ..Embed::default() });
+            assert_eq!(embed, EmbedOptions { is_readonly: true, ..EmbedOptions::default() });
         }
     }
 

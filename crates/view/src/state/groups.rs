@@ -1,6 +1,6 @@
 //! Parts of the cluster while they are composed.
 
-use crate::state::choice::Composed;
+use crate::state::choice::ComposeKind;
 use raft::{Configuration, NodeId, NodeSet};
 
 /// The selection that is being composed.
@@ -9,17 +9,17 @@ pub(crate) enum Composing {
     /// The groups of a partition.
     Partition(Groups),
     /// New members: voters, learners, and other servers.
-    Members(Seats<3>),
+    Members(FixedGroups<3>),
     /// Several servers: those not selected, and those selected.
-    Servers(Seats<2>),
+    Servers(FixedGroups<2>),
 }
 
 impl Composing {
-    pub(crate) const fn of(&self) -> Composed {
+    pub(crate) const fn of(&self) -> ComposeKind {
         match self {
-            Self::Partition(_) => Composed::Partition,
-            Self::Members(_) => Composed::Members,
-            Self::Servers(_) => Composed::Servers,
+            Self::Partition(_) => ComposeKind::Partition,
+            Self::Members(_) => ComposeKind::Members,
+            Self::Servers(_) => ComposeKind::Servers,
         }
     }
 
@@ -27,57 +27,57 @@ impl Composing {
     pub(crate) fn parts(&self) -> Vec<NodeSet> {
         match self {
             Self::Partition(groups) => groups.groups().to_vec(),
-            Self::Members(seats) => seats.parts.to_vec(),
-            Self::Servers(seats) => seats.parts.to_vec(),
+            Self::Members(groups) => groups.parts.to_vec(),
+            Self::Servers(groups) => groups.parts.to_vec(),
         }
     }
 
     /// On to the next part.
-    pub(crate) fn go_on(&mut self, id: NodeId) {
+    pub(crate) fn move_to_next_group(&mut self, id: NodeId) {
         match self {
-            Self::Partition(groups) => groups.go_on(id),
-            Self::Members(seats) => seats.go_on(id),
-            Self::Servers(seats) => seats.go_on(id),
+            Self::Partition(groups) => groups.move_to_next_group(id),
+            Self::Members(groups) => groups.move_to_next_group(id),
+            Self::Servers(groups) => groups.move_to_next_group(id),
         }
     }
 
     /// Moves a server to the next part, instead of the last change.
-    pub(crate) fn go_on_instead(&mut self, id: NodeId) {
+    pub(crate) fn replace_last_move(&mut self, id: NodeId) {
         match self {
-            Self::Partition(groups) => groups.go_on_instead(id),
-            Self::Members(seats) => seats.go_on_instead(id),
-            Self::Servers(seats) => seats.go_on_instead(id),
+            Self::Partition(groups) => groups.replace_last_move(id),
+            Self::Members(groups) => groups.replace_last_move(id),
+            Self::Servers(groups) => groups.replace_last_move(id),
         }
     }
 }
 
 /// A fixed number of parts; each server is in one of them.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Seats<const PARTS: usize> {
+pub(crate) struct FixedGroups<const PARTS: usize> {
     parts: [NodeSet; PARTS],
     /// The same before the last press, which a second digit takes back.
     before: [NodeSet; PARTS],
 }
 
-impl<const PARTS: usize> Seats<PARTS> {
+impl<const PARTS: usize> FixedGroups<PARTS> {
     const fn of(parts: [NodeSet; PARTS]) -> Self {
         Self { parts, before: parts }
     }
 
-    fn go_on(&mut self, id: NodeId) {
+    fn move_to_next_group(&mut self, id: NodeId) {
         self.before = self.parts;
         let place = self.parts.iter().position(|part| part.contains(id)).unwrap_or(PARTS - 1);
         self.parts[place].remove(id);
         self.parts[(place + 1) % PARTS].insert(id);
     }
 
-    fn go_on_instead(&mut self, id: NodeId) {
+    fn replace_last_move(&mut self, id: NodeId) {
         self.parts = self.before;
-        self.go_on(id);
+        self.move_to_next_group(id);
     }
 }
 
-impl Seats<3> {
+impl FixedGroups<3> {
     /// As these servers are members now.
     pub(crate) fn of_members(all: NodeSet, configuration: &Configuration) -> Self {
         let voters = configuration.voters;
@@ -92,14 +92,14 @@ impl Seats<3> {
     }
 }
 
-impl Seats<2> {
+impl FixedGroups<2> {
     /// Of all these, those are chosen already.
     pub(crate) const fn of_chosen(all: NodeSet, chosen: NodeSet) -> Self {
         Self::of([all.without(chosen), chosen])
     }
 
     /// The selected servers.
-    pub(crate) const fn chosen(&self) -> NodeSet {
+    pub(crate) const fn selected(&self) -> NodeSet {
         self.parts[1]
     }
 }
@@ -143,7 +143,7 @@ impl Groups {
     }
 
     /// On to the next group: after the last one to a new one, unless it is alone there; then back.
-    pub(crate) fn go_on(&mut self, id: NodeId) {
+    pub(crate) fn move_to_next_group(&mut self, id: NodeId) {
         let place = self.place(id);
         let is_alone = self.groups.get(place).is_some_and(|group| group.len() == 1);
         let is_last = place + 1 == self.groups.len();
@@ -151,8 +151,8 @@ impl Groups {
     }
 
     /// Moves a server to the next group, instead of the last change.
-    pub(crate) fn go_on_instead(&mut self, id: NodeId) {
+    pub(crate) fn replace_last_move(&mut self, id: NodeId) {
         self.groups.clone_from(&self.before);
-        self.go_on(id);
+        self.move_to_next_group(id);
     }
 }

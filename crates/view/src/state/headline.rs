@@ -12,7 +12,7 @@ const URGENT_REVIEW_MS: f64 = 200.0;
 
 /// The state that is shown while the run plays.
 #[derive(Clone, Debug)]
-pub(crate) struct HeldHealth {
+pub(crate) struct DisplayedHealth {
     pub(crate) health: Health,
     pub(crate) report: StateReport,
     /// True if the cluster has changed since.
@@ -25,7 +25,7 @@ pub(crate) struct HeldHealth {
     unreviewed: f64,
 }
 
-impl HeldHealth {
+impl DisplayedHealth {
     pub(crate) const fn new(health: Health, report: StateReport, is_interim: bool) -> Self {
         Self { health, report, is_outdated: false, is_interim, age: 0.0, unreviewed: 0.0 }
     }

@@ -22,7 +22,7 @@ pub(crate) struct Layout {
     /// True if a phone's card shows a server's values, which cover part of Logs.
     pub(crate) shows_values: bool,
     /// True if the whole timeline is open over the panels.
-    pub(crate) is_stretched: bool,
+    pub(crate) is_expanded: bool,
 }
 
 impl Layout {

@@ -4,7 +4,7 @@ use super::figure::FigureMsg;
 use super::selection::{CardEdit, CardSection};
 use crate::geometry::diagram::RolePair;
 use crate::geometry::folds::LogColumn;
-use crate::state::choice::{Composed, Jump, MenuOf, Opening, Tab, Theme, Tool};
+use crate::state::choice::{ComposeKind, DialogKind, JumpTarget, MenuTarget, Tab, Theme, Tool};
 use crate::state::staging::Screen;
 use crate::text::words::Language;
 use crate::tools::algorithm::state::AlgorithmMsg;
@@ -42,17 +42,17 @@ pub enum Msg {
     /// To the farthest moment that is known.
     ToEnd,
     /// By this share of the window, back or forward.
-    Leap(f64),
+    SeekBy(f64),
     /// To this moment.
     Seek(Time),
     /// To this record.
     SeekRecord(u64),
     /// To the next (or, with false, previous) election won, commit, or fault.
-    Jump(Jump, bool),
+    Jump(JumpTarget, bool),
     /// Goes to the last time that a server took this arrow of the role diagram.
     SeekArrow(RolePair),
     /// The position on the scale of speeds, from 0 to 40.
-    Speed(u8),
+    SetSpeed(u8),
     /// Zoom the timeline: a factor above or below 1 on the window's length.
     Zoom(f64),
     /// The same about this moment, which stays where it is.
@@ -64,9 +64,9 @@ pub enum Msg {
     /// Show all of the run that is known.
     Fit,
     /// Go to this branch.
-    Branch(BranchId),
+    SwitchBranch(BranchId),
     /// Give this branch a name; an empty one takes it away.
-    Rename(BranchId, String),
+    RenameBranch(BranchId, String),
 
     // Actions.
     /// Do this to the cluster, now.
@@ -76,15 +76,15 @@ pub enum Msg {
     /// Sends a fresh value to this server, or else to the newest leader.
     Write(Option<NodeId>),
     /// Begin to compose this.
-    Compose(Composed),
+    Compose(ComposeKind),
     /// Put this server into the next part of it.
-    SwitchSide(NodeId),
+    MoveToNextGroup(NodeId),
     /// Not the one that was switched last, but this one.
-    SwitchInstead(NodeId),
+    ReplaceLastMove(NodeId),
     /// A server was dragged onto another one, or away from all.
     Drag(NodeId, Option<NodeId>),
     /// Give it up.
-    GiveUpComposed,
+    CancelComposing,
     /// Starts a fresh cluster with this seed.
     Restart(u64),
     /// Back to the run that a new cluster, a lesson or a link took the place of.
@@ -102,7 +102,7 @@ pub enum Msg {
     /// Show neither.
     Deselect,
     /// Open this menu, or none.
-    Menu(MenuOf),
+    OpenMenu(MenuTarget),
     /// Opens or closes the menu of the whole cluster.
     ToggleClusterMenu,
     /// Opens or closes a group of actions in the card. Without a selection, that is the leader's.
@@ -128,13 +128,13 @@ pub enum Msg {
 
     // The Client, Logs and Why panels.
     /// The console's text changed.
-    Type(String),
+    TypeRequest(String),
     /// Ask this server, or the leader.
-    Target(Option<NodeId>),
+    SetTarget(Option<NodeId>),
     /// A value that is asked for is answered so; with nothing through the log.
     SetReadMethod(Option<ReadMethod>),
     /// Sends the typed request.
-    Send,
+    SendRequest,
     /// Type into the console.
     FocusConsole,
     /// Look at this request, or no more.
@@ -150,7 +150,7 @@ pub enum Msg {
     /// Returns from the explanation of a broken property to the last events.
     CloseViolation,
     /// Explain this word.
-    Explain(GlossaryTerm),
+    ExplainTerm(GlossaryTerm),
 
     // Lessons and notes.
     /// Open this lesson.
@@ -168,11 +168,11 @@ pub enum Msg {
     /// Begins the task again.
     StartAgain,
     /// Show the lesson there, at the same step and the same moment.
-    Screen(Screen),
+    SetScreen(Screen),
     /// Something on the stage was clicked.
-    Press(Press),
+    ClickStage(StageClick),
     /// Play the step that led to this note once more.
-    Replay,
+    ReplayStep,
     /// Go on, as a presenter's remote asks: past an open question only at the second time.
     Advance,
     /// Open the field for a note at this moment, with the note that is there.
@@ -196,9 +196,9 @@ pub enum Msg {
 
     // The layout, the drawer and the dialogs.
     /// Show this panel, where there is room for one.
-    Show(Tab),
+    ShowPanel(Tab),
     /// On a phone: shows the whole timeline, or a strip of it.
-    Stretch(bool),
+    ExpandTimeline(bool),
     /// Open this tool in the drawer, or close it.
     OpenTool(Tool),
     /// Close the drawer.
@@ -206,15 +206,15 @@ pub enum Msg {
     /// Make the drawer wide, or as it was.
     WidenDrawer(bool),
     /// Open a dialog.
-    Open(Opening),
+    OpenDialog(DialogKind),
     /// Close it.
-    Close,
+    CloseDialog,
     /// Dismiss the notice.
-    Dismiss,
+    DismissNotice,
     /// Speak this language.
-    Speak(Language),
+    SetLanguage(Language),
     /// Use these colours.
-    Paint(Theme),
+    SetTheme(Theme),
     /// Copies the link to this moment.
     CopyLink,
     /// Copies the status of the servers.
@@ -222,11 +222,11 @@ pub enum Msg {
 
     // The browser.
     /// The fragment of the address changed: a link was opened.
-    Fragment(String),
+    OpenFragment(String),
     /// The page around this one changes an option of its frame.
-    Option(String, String),
+    SetEmbedOption(String, String),
     /// Back or forward in the browser's history.
-    Return(Box<Visit>),
+    Navigate(Box<Visit>),
     /// The page was reloaded at this visit.
     Reload(Box<Visit>),
     /// The browser refused to copy this.
@@ -273,7 +273,7 @@ pub enum Msg {
 
 /// A thing on the stage that can be clicked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Press {
+pub enum StageClick {
     /// The one button.
     Button,
     /// A server.

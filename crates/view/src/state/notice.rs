@@ -1,6 +1,6 @@
 //! Notices.
 
-use crate::state::choice::Jump;
+use crate::state::choice::JumpTarget;
 use crate::state::embed::OptionError;
 use playback::RunNotice;
 use scenario::link::LinkError;
@@ -32,7 +32,7 @@ pub(crate) enum Notice {
     /// The log exceeds a limit.
     LogRefused(log_reader::Limit),
     /// Nothing of the kind happens soon.
-    NothingFound(Jump, bool),
+    NothingFound(JumpTarget, bool),
     /// The explanation of an overwrite, where the story is out of sight.
     Overwrite(String),
     /// The sentence about a line at which a run cannot be opened.
@@ -67,7 +67,7 @@ impl Notices {
     }
 
     /// Shows what there is to say about the run, if anything.
-    pub(crate) fn remark(&mut self, notice: Option<RunNotice>) {
+    pub(crate) fn show_notice(&mut self, notice: Option<RunNotice>) {
         if let Some(notice) = notice.filter(|notice| *notice != RunNotice::Nowhere) {
             self.show(Notice::Run(notice));
         }

@@ -29,11 +29,11 @@ pub(crate) struct Player {
     /// True if quiet stretches pass faster.
     is_auto: bool,
     /// The remainder below a microsecond.
-    owed: f64,
+    remainder: f64,
     /// True if it was playing before an interruption, and continues after it.
     is_interrupted: bool,
     /// True while the pointer is on a message, so that no time passes.
-    pub(crate) is_held: bool,
+    pub(crate) is_hovered: bool,
 }
 
 impl Default for Player {
@@ -43,9 +43,9 @@ impl Default for Player {
             speed: Self::DEFAULT,
             default_speed: Self::DEFAULT,
             is_auto: false,
-            owed: 0.0,
+            remainder: 0.0,
             is_interrupted: false,
-            is_held: false,
+            is_hovered: false,
         }
     }
 }
@@ -200,9 +200,9 @@ impl Player {
         if let Some(passage) = passage {
             micros = micros.max(ms / Self::PASSAGE_MS * passage.length.0 as f64);
         }
-        self.owed += micros;
-        let whole = self.owed as u64;
-        self.owed -= whole as f64;
+        self.remainder += micros;
+        let whole = self.remainder as u64;
+        self.remainder -= whole as f64;
         let time = Time(now.0.saturating_add(whole));
         Some(passage.map_or(time, |passage| time.min(passage.until.max(now))))
     }

@@ -30,8 +30,8 @@ pub enum CardSection {
 
 /// The selection, and its place on the page.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Selected {
-    pub(crate) what: Option<Selection>,
+pub(crate) struct SelectionState {
+    pub(crate) selection: Option<Selection>,
     /// True if the menu of the selection is open; without a selection, that of the cluster.
     pub(crate) is_menu_open: bool,
     /// The part of that menu which the card shows.
@@ -41,7 +41,7 @@ pub(crate) struct Selected {
     /// The field whose new value is being written in the card.
     pub(crate) editing: Option<Field>,
     /// True if the selection is shown in place of a panel, where there is room for one.
-    pub(crate) is_looking: bool,
+    pub(crate) replaces_panel: bool,
 }
 
 /// A step of an edit in the card.
@@ -57,14 +57,14 @@ pub enum CardEdit {
     Cancel,
 }
 
-impl Selected {
+impl SelectionState {
     pub(crate) fn select(&mut self, selection: Selection) {
-        *self = Self { what: Some(selection), is_looking: true, ..Self::default() };
+        *self = Self { selection: Some(selection), replaces_panel: true, ..Self::default() };
     }
 
     /// Selects this. A second click opens its menu.
     pub(crate) fn select_or_open_menu(&mut self, selection: Selection) {
-        let again = self.what == Some(selection);
+        let again = self.selection == Some(selection);
         self.select(selection);
         self.is_menu_open = again;
     }
@@ -74,14 +74,14 @@ impl Selected {
     }
 
     pub(crate) const fn server(&self) -> Option<NodeId> {
-        match self.what {
+        match self.selection {
             Some(Selection::Server(id)) => Some(id),
             Some(Selection::Message(_) | Selection::Link(..) | Selection::Site(_)) | None => None,
         }
     }
 
     pub(crate) const fn message(&self) -> Option<MessageId> {
-        match self.what {
+        match self.selection {
             Some(Selection::Message(id)) => Some(id),
             Some(Selection::Server(_) | Selection::Link(..) | Selection::Site(_)) | None => None,
         }

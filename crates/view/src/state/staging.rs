@@ -1,6 +1,6 @@
 //! The choice between the stage and the lab.
 
-use crate::state::plan::Plan;
+use crate::state::stage_size::StageSize;
 use scenario::GlossaryTerm;
 
 /// The place in which a lesson is shown.
@@ -17,14 +17,14 @@ pub enum Screen {
 
 /// The state of the stage.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Staging {
+pub(crate) struct StageState {
     pub(crate) screen: Screen,
     /// True if a lesson that needs the lab is presented there, with large text.
     pub(crate) presents_lab: bool,
     /// True if the presentation began in the scenario editor, to which its end returns.
     pub(crate) presents_draft: bool,
     /// The size for the run; none if the stage cannot show it.
-    pub(crate) plan: Option<Plan>,
+    pub(crate) size: Option<StageSize>,
     /// True if the lesson needs a lane for candidates.
     pub(crate) has_candidate_lane: bool,
     /// The position of the note whose picture an article's player sets in motion.

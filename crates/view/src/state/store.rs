@@ -5,22 +5,22 @@
 use crate::geometry::folds::LogColumn;
 use crate::state::choice::{Tab, Theme};
 use crate::state::console::Console;
+use crate::state::course_progress::CourseProgress;
 use crate::state::dialogs::Dialogs;
 use crate::state::drawer::Drawer;
 use crate::state::effect::Effect;
-use crate::state::embed::Embedded;
+use crate::state::embed::EmbedState;
 use crate::state::groups::Composing;
-use crate::state::headline::HeldHealth;
+use crate::state::headline::DisplayedHealth;
 use crate::state::layout::Layout;
-use crate::state::learned::Learned;
 use crate::state::msg::Msg;
 use crate::state::notice::{Notice, Notices};
-use crate::state::past::{Label, Past};
 use crate::state::player::Player;
 use crate::state::request::OpenRequest;
-use crate::state::selection::Selected;
-use crate::state::staging::{Screen, Staging};
+use crate::state::selection::SelectionState;
+use crate::state::staging::{Screen, StageState};
 use crate::state::tool_id::ToolId;
+use crate::state::undo_history::{ChangeLabel, UndoHistory};
 use crate::state::user_code::UserCode;
 use crate::state::window::Window;
 use crate::state::writes::Writes;
@@ -50,14 +50,14 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub struct Store {
     /// The run or the log that is shown, at its moment.
-    pub(crate) play: Playback,
+    pub(crate) playback: Playback,
     pub(crate) player: Player,
     /// The things that each step marks, in the store of a walkthrough.
     pub(crate) step_focuses: Vec<StepFocus>,
     /// The long election timeout to which the speed and the window are adapted.
     long_timeout: Option<Duration>,
     /// The health that is shown while the run plays; none while it shows the current one.
-    pub(crate) held_health: Option<HeldHealth>,
+    pub(crate) displayed_health: Option<DisplayedHealth>,
     /// The number of times that actions were added to this run.
     pub(crate) action_count: usize,
     pub(crate) writes: Writes,
@@ -69,7 +69,7 @@ pub struct Store {
     /// The answers of the log editor that were computed last.
     pub(crate) table_answers: Option<Rc<Analysis>>,
     pub(crate) window: Window,
-    pub(crate) selected: Selected,
+    pub(crate) selected: SelectionState,
     /// The new value of the field that the card edits.
     pub(crate) edited_value: String,
     /// The selection of servers that is being composed.
@@ -106,13 +106,13 @@ pub struct Store {
     pub(crate) notices: Notices,
     pub(crate) language: Language,
     pub(crate) theme: Theme,
-    pub(crate) past: Past,
-    pub(crate) learned: Learned,
+    pub(crate) undo_history: UndoHistory,
+    pub(crate) course_progress: CourseProgress,
     /// The page's address without a fragment.
     pub(crate) address: String,
     /// The state of an embedded playground, if this is one.
-    pub(crate) embedded: Option<Embedded>,
-    pub(crate) staging: Staging,
+    pub(crate) embedded: Option<EmbedState>,
+    pub(crate) stage: StageState,
     /// The user code with which the lab was opened.
     pub(crate) user_code: Option<UserCode>,
 }
@@ -171,11 +171,11 @@ impl Toolbox {
 }
 
 /// The longest election timeout, if even the shortest is a second or more, as in real systems.
-fn long_timeout(play: &Playback) -> Option<Duration> {
+fn long_timeout(playback: &Playback) -> Option<Duration> {
     /// A timeout of more heartbeats only keeps elections from starting by themselves, as in a puzzle.
     const MAX_HEARTBEATS: u64 = 500;
 
-    let settings = play.timeline().world().settings();
+    let settings = playback.timeline().world().settings();
     let timeout = settings.election_timeout;
     let sets_pace = timeout.min.0 <= MAX_HEARTBEATS * settings.heartbeat.0;
     if timeout.min >= Duration::ms(1_000) && sets_pace { Some(timeout.max) } else { None }
@@ -183,31 +183,31 @@ fn long_timeout(play: &Playback) -> Option<Duration> {
 
 impl Store {
     /// A page with this run and nothing else open.
-    pub(crate) fn playing(
-        play: Playback,
+    pub(crate) fn with_playback(
+        playback: Playback,
         address: String,
         language: Language,
         theme: Theme,
         toolbox: Toolbox,
     ) -> Self {
-        let long_timeout = long_timeout(&play);
+        let long_timeout = long_timeout(&playback);
         let mut player = Player::default();
         player.follow_timeout(long_timeout);
-        let writes = Writes::of(play.timeline().branch().script());
+        let writes = Writes::of(playback.timeline().branch().script());
         Self {
-            is_start_impossible: is_start_impossible(&play),
+            is_start_impossible: is_start_impossible(&playback),
             editor: None,
             entry: None,
             searches: Searches::default(),
-            play,
+            playback,
             player,
             long_timeout,
-            held_health: None,
+            displayed_health: None,
             action_count: 0,
             forecasts: Forecasts::default(),
             table_answers: None,
             window: Window { from: Time::ZERO, length: Window::default_length(long_timeout) },
-            selected: Selected::default(),
+            selected: SelectionState::default(),
             edited_value: String::new(),
             composing: None,
             console: Console { input: writes.suggestion(), ..Console::default() },
@@ -227,8 +227,8 @@ impl Store {
             notices: Notices::default(),
             language,
             theme,
-            past: Past::default(),
-            learned: Learned::default(),
+            undo_history: UndoHistory::default(),
+            course_progress: CourseProgress::default(),
             address,
             embedded: None,
             toolbox,
@@ -239,26 +239,30 @@ impl Store {
             share: ShareState::default(),
             import: ImportState::default(),
             user_code: None,
-            staging: Staging::default(),
+            stage: StageState::default(),
         }
     }
 
     /// The same page for a reader who has learned this much before.
     #[must_use]
-    pub fn with_learned(self, learned: Learned) -> Self {
-        Self { learned, ..self }
+    pub fn with_course_progress(self, progress: CourseProgress) -> Self {
+        Self { course_progress: progress, ..self }
     }
 
     /// Takes over what other tabs have stored since `base` was read, and returns the result.
-    pub fn merge_learned(&mut self, base: &Learned, stored: &Learned) -> &Learned {
-        self.learned.merge(base, stored);
-        &self.learned
+    pub fn merge_course_progress(
+        &mut self,
+        base: &CourseProgress,
+        stored: &CourseProgress,
+    ) -> &CourseProgress {
+        self.course_progress.merge(base, stored);
+        &self.course_progress
     }
 
     /// True if the run is playing or seeking.
     #[must_use]
     pub const fn is_moving(&self) -> bool {
-        self.player.is_playing() || self.play.is_seeking()
+        self.player.is_playing() || self.playback.is_seeking()
     }
 
     /// True if it changes with time: the run moves, the one beside it catches up, or a walkthrough plays.
@@ -266,7 +270,7 @@ impl Store {
     pub fn needs_time(&self) -> bool {
         self.is_moving()
             || self.is_seeking()
-            || self.play.pair().is_some_and(|pair| pair.is_behind)
+            || self.playback.pair().is_some_and(|pair| pair.is_behind)
             || self.story.pace.is_some_and(|pace| pace.is_automatic)
             || self.walkthrough.as_ref().is_some_and(|it| it.needs_time())
     }
@@ -274,25 +278,25 @@ impl Store {
     /// True if the run is seeking a distant moment, or searching for one.
     #[must_use]
     pub const fn is_seeking(&self) -> bool {
-        self.play.is_seeking() || self.algorithm.search.is_some()
+        self.playback.is_seeking() || self.algorithm.search.is_some()
     }
 
     /// The run or the log that is shown.
     #[must_use]
     pub const fn playback(&self) -> &Playback {
-        &self.play
+        &self.playback
     }
 
     /// The run, with all its branches.
     #[must_use]
     pub const fn timeline(&self) -> &Timeline {
-        self.play.timeline()
+        self.playback.timeline()
     }
 
     /// The log of another cluster, if one is shown.
     #[must_use]
     pub(crate) fn open_trace(&self) -> Option<&log_reader::Trace> {
-        self.play.log().map(|log| &*log.trace)
+        self.playback.log().map(|log| &*log.trace)
     }
 
     /// True if its files are to be read again whenever they grow.
@@ -324,7 +328,7 @@ impl Store {
         let timeline = self.timeline();
         match self.code() {
             Some(code) => code.link(timeline.branch().script(), Some(timeline.world())),
-            None => self.play.link(),
+            None => self.playback.link(),
         }
     }
 
@@ -333,7 +337,7 @@ impl Store {
     pub fn scenario(&self) -> Scenario {
         match self.edited_run() {
             Some(run) => run.scenario(),
-            None => self.with_code(self.play.scenario()),
+            None => self.with_code(self.playback.scenario()),
         }
     }
 
@@ -374,7 +378,7 @@ impl Store {
 
     /// Adapts the speed and the window to a change of the election timeout, unless the user has chosen others.
     pub(crate) fn follow_timeout(&mut self) {
-        let timeout = long_timeout(&self.play);
+        let timeout = long_timeout(&self.playback);
         if self.window.length == Window::default_length(self.long_timeout) {
             self.window.length = Window::default_length(timeout);
         }
@@ -387,8 +391,8 @@ impl Store {
         let since = self.timeline().world().manual_since().unwrap_or_default();
         // A run that has just become manual keeps showing its past, until there is a step to show.
         let awaits_first_step =
-            Time::ZERO < since && since == self.play.now() && !self.layout.shows_steps;
-        let shows_steps = self.play.is_manual() && !awaits_first_step;
+            Time::ZERO < since && since == self.playback.now() && !self.layout.shows_steps;
+        let shows_steps = self.playback.is_manual() && !awaits_first_step;
         if core::mem::replace(&mut self.layout.shows_steps, shows_steps) != shows_steps {
             self.window = if shows_steps {
                 Window { from: since, length: Window::STEPS }
@@ -396,9 +400,9 @@ impl Store {
                 Window { from: Time::ZERO, length: Window::default_length(self.long_timeout) }
             };
         }
-        match self.reach() {
+        match self.embed_window() {
             Some(reach) => self.window = reach,
-            None => self.window.show(self.play.now()),
+            None => self.window.show(self.playback.now()),
         }
     }
 
@@ -414,13 +418,14 @@ impl Store {
             self.notices.show(Notice::Refused(why));
             return false;
         }
-        let ActionResult { count, refused } = self.play.act(actions);
+        let ActionResult { count, refused } = self.playback.act(actions);
         self.name_pair();
         if 0 < count {
             self.action_count += 1;
             self.story.received = None;
-            self.past.revision += 1;
-            self.past.label = self.play.last_actions().map_or(Label::Other, Label::Actions);
+            self.undo_history.revision += 1;
+            self.undo_history.label =
+                self.playback.last_actions().map_or(ChangeLabel::Other, ChangeLabel::Actions);
         }
         // The last refusal is out of date.
         self.notices.dismiss();
@@ -433,7 +438,7 @@ impl Store {
     /// Shows this panel in the place of the selection.
     pub(crate) fn show_panel(&mut self, tab: Tab) {
         self.layout.tab = Some(tab);
-        self.selected.is_looking = false;
+        self.selected.replaces_panel = false;
     }
 
     /// The panel that is shown where there is room for one.
@@ -466,7 +471,7 @@ impl Store {
     pub(crate) fn has_why(&self) -> bool {
         match &self.embedded {
             Some(embedded) => embedded.embed.has_why(),
-            None => self.staging.screen == Screen::Lab,
+            None => self.stage.screen == Screen::Lab,
         }
     }
 
@@ -474,14 +479,15 @@ impl Store {
     /// have console output.
     pub(crate) fn shows_records(&self) -> bool {
         let has_console = !self.timeline().world().console().is_empty();
-        let by_default = self.play.log().is_none() && (self.play.is_manual() || has_console);
+        let by_default =
+            self.playback.log().is_none() && (self.playback.is_manual() || has_console);
         self.story.is_stepping || self.story.wants_records.unwrap_or(by_default)
     }
 
     /// The shown panel until the user chooses one. The pending messages of manual mode have Why's tab.
     pub(crate) fn first_tab(&self) -> Tab {
-        let shows_violation = self.play.causal_chain().is_some();
-        if shows_violation || self.play.is_manual() || self.play.log().is_some() {
+        let shows_violation = self.playback.causal_chain().is_some();
+        if shows_violation || self.playback.is_manual() || self.playback.log().is_some() {
             Tab::Why
         } else {
             Tab::Logs
@@ -490,7 +496,7 @@ impl Store {
 }
 
 /// True if the state in which the run starts, with unknown logs as empty ones, cannot occur.
-pub(crate) fn is_start_impossible(play: &Playback) -> bool {
-    let settings = play.timeline().world().settings();
+pub(crate) fn is_start_impossible(playback: &Playback) -> bool {
+    let settings = playback.timeline().world().settings();
     impossible_start(settings).is_some() || needs_unknown_logs(settings)
 }

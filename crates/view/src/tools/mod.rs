@@ -37,7 +37,7 @@ pub(crate) mod violation;
 
 pub use algorithm::names::parse_line;
 pub use algorithm::state::{ALGORITHM, AlgorithmMsg, Purpose};
-pub use algorithm::view::{AlgorithmView, Pointed};
+pub use algorithm::view::{AlgorithmView, Highlight};
 pub use card::edit::{Editable, Editing};
 pub use card::groups::CardRow;
 pub use card::inspector::{Inspector, PeerView};
@@ -70,7 +70,7 @@ pub use settings::sites::{LAYOUTS, SiteInput, SitesView};
 pub use settings::state::{SettingsMsg, SiteField, SitesMsg};
 pub use settings::view::{GroupView, RowView, SettingsView};
 pub use share::state::ShareMsg;
-pub use share::view::{Exports, FilmView, PageFile, ShareView, is_local};
+pub use share::view::{AnimationView, Exports, PageFile, ShareView, is_local};
 pub use status::metrics::{Layer, MetricsView, Plot, Series};
 pub use status::view::StatusView;
 pub use story::state::StoryMsg;

@@ -1,7 +1,7 @@
 //! The additions to a shared link: the selection and the open panels. `LINK;S2;roles;rules` shows
 //! S2's fields, the role diagram, and the rules in the drawer.
 
-use crate::state::choice::{Opening, Tab, Tool};
+use crate::state::choice::{DialogKind, Tab, Tool};
 use crate::state::msg::Msg;
 use crate::state::notice::Notice;
 use crate::state::selection::Selection;
@@ -45,8 +45,8 @@ impl Store {
 
     /// `lesson/NAME;step.3`, if the lesson view shows a later step of a built-in lesson as it was written.
     pub(super) fn step_address(&self) -> Option<String> {
-        let lesson = self.play.lesson()?;
-        let is_as_written = self.play.is_at_note() && self.play.is_as_written();
+        let lesson = self.playback.lesson()?;
+        let is_as_written = self.playback.is_at_note() && self.playback.is_as_written();
         if !is_as_written || lesson.note_index == 0 || self.screen() == Screen::Lab {
             return None;
         }
@@ -61,30 +61,34 @@ impl Store {
         }
         // Any option would open the lab in the place of the task.
         if self.is_task() {
-            return self.play.first_fragment();
+            return self.playback.first_fragment();
         }
 
         let mut words = self.pin_words();
         if self.fits_stage() && self.shares_lab() {
             words.insert(0, ViewOption::Lab.name().to_owned());
         }
-        Some(with_words(self.play.first_fragment()?, &words))
+        Some(with_words(self.playback.first_fragment()?, &words))
     }
 
     /// True if a shared link leads to the beginning of the open lesson. Unless the user has chosen, it does only if
     /// that is on screen, or is a task that nobody has tried.
     pub(crate) fn shares_beginning(&self) -> bool {
-        let is_second_run = self.play.pair().is_some_and(|pair| pair.is_changed);
-        let is_untried_task = self.is_task() && self.play.is_as_written();
-        let has_attempt = !self.play.is_as_written()
-            && self.play.lesson().is_some_and(|lesson| !lesson.scenario.teaching.goals.is_empty());
-        let is_shown = self.play.is_at_first_note() && !is_second_run && !has_attempt;
+        let is_second_run = self.playback.pair().is_some_and(|pair| pair.is_changed);
+        let is_untried_task = self.is_task() && self.playback.is_as_written();
+        let has_attempt = !self.playback.is_as_written()
+            && self
+                .playback
+                .lesson()
+                .is_some_and(|lesson| !lesson.scenario.teaching.goals.is_empty());
+        let is_shown = self.playback.is_at_first_note() && !is_second_run && !has_attempt;
         self.share.is_from_start.unwrap_or(is_untried_task || is_shown)
     }
 
     /// True if the open scenario is a task with buttons, so that the link to its beginning opens the task's screen.
     pub(crate) fn is_task(&self) -> bool {
-        self.code().is_none() && self.play.lesson().is_some_and(|it| it.scenario.is_interactive())
+        self.code().is_none()
+            && self.playback.lesson().is_some_and(|it| it.scenario.is_interactive())
     }
 
     /// True if a shared link opens in the lab.
@@ -100,7 +104,7 @@ impl Store {
     }
 
     fn pin_words(&self) -> Vec<String> {
-        match self.play.chosen_pins() {
+        match self.playback.chosen_pins() {
             Some([]) => vec![with_value(ViewOption::Pin, NO_PINS)],
             pins => {
                 let pins = pins.unwrap_or_default().iter();
@@ -118,28 +122,29 @@ impl Store {
                 with_value(ViewOption::Edit, format!("{id}.{index}"))
             }];
         }
-        let is_second_run = self.play.pair().is_some_and(|pair| pair.is_changed);
+        let is_second_run = self.playback.pair().is_some_and(|pair| pair.is_changed);
         let run_word =
             if is_second_run { Some(ViewOption::SecondRun.name().to_owned()) } else { None };
         if !self.shares_lab() {
             return self.pin_words().into_iter().chain(run_word).collect();
         }
-        let selected = match self.selected.what {
+        let selected = match self.selected.selection {
             Some(Selection::Server(id)) => Some(id.to_string()),
             Some(Selection::Link(one, other)) => Some(format!("{one}-{other}")),
             Some(Selection::Site(position)) => {
                 Some(with_value(ViewOption::Selection, position + 1))
             }
             Some(Selection::Message(id)) => {
-                self.play.is_manual().then(|| Pin::Message(id).option())
+                self.playback.is_manual().then(|| Pin::Message(id).option())
             }
             None => None,
         };
-        let first = if self.play.lesson().is_some() { Tab::Lesson } else { self.first_tab() };
-        let tab = (self.tab() != first && !(self.play.is_manual() && self.play.is_at_note()))
-            .then(|| self.tab().id().to_owned());
+        let first = if self.playback.lesson().is_some() { Tab::Lesson } else { self.first_tab() };
+        let tab = (self.tab() != first
+            && !(self.playback.is_manual() && self.playback.is_at_note()))
+        .then(|| self.tab().id().to_owned());
         // The text of a lesson has its answers.
-        let shows_lesson = |tool: &Tool| *tool == Tool::Text && self.play.lesson().is_some();
+        let shows_lesson = |tool: &Tool| *tool == Tool::Text && self.playback.lesson().is_some();
         // The words of a question open its tool.
         let tool = self
             .drawer
@@ -178,7 +183,7 @@ impl Store {
             self.enter(Screen::Stage);
         }
         self.show_trial_words(words);
-        self.staging.figure = None;
+        self.stage.figure = None;
 
         // A step brings its own pins, so those of the address are set last.
         let mut pins = None;
@@ -188,7 +193,7 @@ impl Store {
             }
         }
         if let Some(pins) = pins {
-            self.play.set_pins(pins);
+            self.playback.set_pins(pins);
         }
     }
 
@@ -238,17 +243,17 @@ impl Store {
             ViewOption::Step => self.show_step(self.note_named(value)?),
             ViewOption::Figure => {
                 let place = self.note_named(value)?;
-                self.staging.figure.get_or_insert(place);
+                self.stage.figure.get_or_insert(place);
             }
             ViewOption::SecondRun => {
-                if self.play.pair()?.is_changed {
+                if self.playback.pair()?.is_changed {
                     return None;
                 }
-                self.play.finish_seek();
-                self.play.sync_pair();
+                self.playback.finish_seek();
+                self.playback.sync_pair();
                 self.swap_pair();
             }
-            ViewOption::Lessons => self.dialogs.open(Opening::Lessons),
+            ViewOption::Lessons => self.dialogs.open(DialogKind::Lessons),
         }
         Some(())
     }
@@ -256,14 +261,14 @@ impl Store {
     /// The position of the open lesson's note with this number, counted from 1.
     fn note_named(&self, number: &str) -> Option<usize> {
         let place = number.parse::<usize>().ok()?.checked_sub(1)?;
-        if place < self.play.lesson()?.scenario.notes.len() { Some(place) } else { None }
+        if place < self.playback.lesson()?.scenario.notes.len() { Some(place) } else { None }
     }
 
     fn show_step(&mut self, place: usize) {
-        self.play.finish_seek();
-        let notice = self.play.go_to_note(place);
-        self.notices.remark(notice);
-        self.play.sync_pair();
+        self.playback.finish_seek();
+        let notice = self.playback.go_to_note(place);
+        self.notices.show_notice(notice);
+        self.playback.sync_pair();
     }
 
     /// The selection of the cell that `S2.9` names.
@@ -303,7 +308,7 @@ impl Store {
 mod tests {
     use super::*;
     use crate::page::Page;
-    use crate::state::choice::{MenuOf, Theme};
+    use crate::state::choice::{MenuTarget, Theme};
     use crate::state::msg::Msg;
     use crate::text::words::Language;
 
@@ -317,7 +322,7 @@ mod tests {
         store.dispatch(Msg::Seek(sim::Time::ms(1_100)));
         assert_eq!(store.shared_link(), store.link());
         store.dispatch(Msg::Select(NodeId::new(2).unwrap()));
-        store.dispatch(Msg::Show(Tab::Roles));
+        store.dispatch(Msg::ShowPanel(Tab::Roles));
         store.dispatch(Msg::OpenTool(Tool::Rules));
         let link = store.shared_link().unwrap();
         assert!(link.ends_with(";S2;roles;rules"), "{link}");
@@ -367,7 +372,7 @@ mod tests {
     fn a_lesson_opens_at_a_step_with_the_run_of_that_step() {
         let store = open("lesson/lossy-link;step.6");
         assert_eq!((store.screen(), store.timeline().now()), (Screen::Stage, sim::Time::ms(5_200)));
-        assert!(store.play.is_at_note() && store.play.pair().unwrap().is_changed);
+        assert!(store.playback.is_at_note() && store.playback.pair().unwrap().is_changed);
         assert_eq!(open("lesson/lossy-link;step.2;lab").screen(), Screen::Lab);
         for run in ["lesson/lossy-link;step.7", "lesson/lossy-link;step.0", "servers=3;step.1"] {
             assert!(
@@ -404,7 +409,7 @@ mod tests {
         store.dispatch(Msg::PlayOrPause);
         let id = store.timeline().world().messages().next().unwrap().id;
         store.dispatch(Msg::SelectMessage(id));
-        store.dispatch(Msg::Menu(MenuOf::Nothing));
+        store.dispatch(Msg::OpenMenu(MenuTarget::Nothing));
         assert_eq!(store.shared_link(), store.link());
     }
 }

@@ -11,7 +11,7 @@ impl Store {
     /// True if this run's servers follow the pseudocode.
     pub(crate) fn has_handlers(&self) -> bool {
         let settings = self.timeline().world().settings();
-        self.play.log().is_none() && settings.user_servers.is_none() && !settings.raft.paxos
+        self.playback.log().is_none() && settings.user_servers.is_none() && !settings.raft.paxos
     }
 
     pub(crate) fn shows_algorithm(&self) -> bool {
@@ -42,7 +42,7 @@ impl Store {
     /// `algorithm` or `algorithm.HANDLER.LINE`, unless a link opens with the same view anyway.
     #[must_use]
     pub fn algorithm_word(&self) -> Option<String> {
-        let has_stepped = self.story.is_stepping && !self.play.is_manual() && self.has_why();
+        let has_stepped = self.story.is_stepping && !self.playback.is_manual() && self.has_why();
         if !self.has_handlers() || !(has_stepped || self.story.wants_records == Some(true)) {
             return None;
         }

@@ -1,7 +1,7 @@
 //! The selection of several servers, while it is being composed.
 
-use crate::state::choice::{Composed, MenuOf};
-use crate::state::groups::{Composing, Groups, Seats};
+use crate::state::choice::{ComposeKind, MenuTarget};
+use crate::state::groups::{Composing, FixedGroups, Groups};
 use crate::state::store::Store;
 use raft::NodeId;
 use sim::Action;
@@ -9,16 +9,17 @@ use sim::Action;
 impl Store {
     /// Starts a selection of several servers. The run pauses, and nothing else can be done
     /// meanwhile.
-    pub(crate) fn compose(&mut self, composed: Composed) {
+    pub(crate) fn compose(&mut self, composed: ComposeKind) {
         let world = self.timeline().world();
         self.composing = Some(match composed {
-            Composed::Partition => Composing::Partition(Groups::of(world.all_servers())),
-            Composed::Members => {
-                Composing::Members(Seats::of_members(world.all_servers(), &world.configuration().0))
-            }
-            Composed::Servers => {
+            ComposeKind::Partition => Composing::Partition(Groups::of(world.all_servers())),
+            ComposeKind::Members => Composing::Members(FixedGroups::of_members(
+                world.all_servers(),
+                &world.configuration().0,
+            )),
+            ComposeKind::Servers => {
                 let chosen = self.selected.server().into_iter().collect();
-                Composing::Servers(Seats::of_chosen(world.all_servers(), chosen))
+                Composing::Servers(FixedGroups::of_chosen(world.all_servers(), chosen))
             }
         });
         self.player.interrupt();
@@ -30,23 +31,23 @@ impl Store {
         self.player.resume();
     }
 
-    pub(crate) fn switch_side(&mut self, id: NodeId) {
+    pub(crate) fn move_to_next_group(&mut self, id: NodeId) {
         if let Some(composing) = &mut self.composing {
-            composing.go_on(id);
+            composing.move_to_next_group(id);
         }
     }
 
     /// The first digit of two has switched a server of its own.
-    pub(crate) fn switch_instead(&mut self, id: NodeId) {
+    pub(crate) fn replace_last_move(&mut self, id: NodeId) {
         if let Some(composing) = &mut self.composing {
-            composing.go_on_instead(id);
+            composing.replace_last_move(id);
         }
     }
 
     /// Handles a dragged server: it joins another one's group, or leaves all.
     pub(crate) fn drag(&mut self, id: NodeId, to: Option<NodeId>) {
         if self.composing.is_none() {
-            self.compose(Composed::Partition);
+            self.compose(ComposeKind::Partition);
         }
         let Some(Composing::Partition(groups)) = &mut self.composing else { return };
         let joined = to.map(|to| groups.place(to));
@@ -70,7 +71,7 @@ impl Store {
         if self.act_all(actions) {
             self.end_composing();
             if self.selected.is_recovery_open {
-                self.open_menu(MenuOf::Nothing);
+                self.open_menu(MenuTarget::Nothing);
             }
         }
     }

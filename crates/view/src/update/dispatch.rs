@@ -1,9 +1,9 @@
 //! The one path by which the page's state changes: guard, handler, follow-up.
 
-use crate::state::choice::{MenuOf, Opening, Place, Tab, Tool};
+use crate::state::choice::{DialogKind, FocusTarget, MenuTarget, Tab, Tool};
 use crate::state::effect::Effect;
-use crate::state::kind::{Class, Kind};
 use crate::state::msg::Msg;
+use crate::state::msg_class::{MsgClass, MsgKind};
 use crate::state::notice::Notice;
 use crate::state::request::OpenRequest;
 use crate::state::selection::Selection;
@@ -32,18 +32,22 @@ impl Position {
 }
 
 /// The element that gets the focus after a message.
-const fn focus_after(msg: &Msg) -> Option<Place> {
+const fn focus_after(msg: &Msg) -> Option<FocusTarget> {
     #[allow(clippy::wildcard_enum_match_arm, reason = "most messages leave the focus alone")]
     match msg {
-        Msg::FocusConsole => Some(Place::Console),
-        Msg::Menu(MenuOf::Nothing) => None,
-        Msg::Menu(_) | Msg::ToggleClusterMenu | Msg::OpenRecoveries(_) => Some(Place::Menu),
+        Msg::FocusConsole => Some(FocusTarget::Console),
+        Msg::OpenMenu(MenuTarget::Nothing) => None,
+        Msg::OpenMenu(_) | Msg::ToggleClusterMenu | Msg::OpenRecoveries(_) => {
+            Some(FocusTarget::Menu)
+        }
         // The button of an answer goes, or is disabled.
         Msg::Answer(_)
         | Msg::OpenLesson(_)
         | Msg::ReopenLesson
-        | Msg::Course(CourseMsg::GoOnWith(_) | CourseMsg::OpenOwn(_)) => Some(Place::Lesson),
-        Msg::OpenTool(_) | Msg::Settings(SettingsMsg::ShowRule(_)) => Some(Place::Drawer),
+        | Msg::Course(CourseMsg::Resume(_) | CourseMsg::OpenUserLesson(_)) => {
+            Some(FocusTarget::Lesson)
+        }
+        Msg::OpenTool(_) | Msg::Settings(SettingsMsg::ShowRule(_)) => Some(FocusTarget::Drawer),
         _ => None,
     }
 }
@@ -56,14 +60,14 @@ const fn is_step(msg: &Msg) -> bool {
 /// True if the message plays or steps, during which the log table keeps its columns.
 const fn is_continuous(msg: &Msg) -> bool {
     matches!(msg, Msg::Tick(_) | Msg::StepForward | Msg::StepBack)
-        || matches!(msg.class().kind, Kind::Changes)
+        || matches!(msg.class().kind, MsgKind::Changes)
 }
 
 /// True if the algorithm's chosen line stays, even if this message shows another event.
 fn keeps_line(msg: &Msg) -> bool {
     let class = msg.class();
     class.is_background
-        || class.kind == Kind::Address
+        || class.kind == MsgKind::Address
         || matches!(msg, Msg::Algorithm(_) | Msg::Undo | Msg::Redo)
 }
 
@@ -78,7 +82,7 @@ impl Store {
         };
 
         if self.screen() != screen {
-            effects.push(Effect::Screen(self.screen()));
+            effects.push(Effect::AdaptToScreen(self.screen()));
         }
         if self.follows_log() != followed_log {
             effects.push(Effect::FollowLog(self.follows_log()));
@@ -90,9 +94,9 @@ impl Store {
     /// Turns a click on the stage or a link into its message, and drops what the embed or the log does not allow. A message
     /// that opens another run closes the imported log first.
     fn admit(&mut self, mut msg: Msg) -> Option<Msg> {
-        if self.play.log().is_none() {
-            if let Msg::Press(press) = msg {
-                msg = self.press(press)?;
+        if self.playback.log().is_none() {
+            if let Msg::ClickStage(click) = msg {
+                msg = self.stage_click_msg(click)?;
             } else if msg == Msg::Advance {
                 msg = self.advance()?;
             }
@@ -103,18 +107,18 @@ impl Store {
 
         let is_refused =
             self.embedded.as_ref().is_some_and(|embedded| !embedded.embed.accepts(&msg));
-        let needs_run = !matches!(msg, Msg::Fragment(_) | Msg::Option(..));
+        let needs_run = !matches!(msg, Msg::OpenFragment(_) | Msg::SetEmbedOption(..));
         let has_no_run = self.embed_error().is_some();
         if is_refused || (needs_run && has_no_run) {
             return None;
         }
 
-        if self.play.log().is_some() {
+        if self.playback.log().is_some() {
             match msg.class().kind {
-                Kind::View => {}
+                MsgKind::View => {}
                 // A log has no engine.
-                Kind::Run | Kind::Changes => return None,
-                Kind::Opens | Kind::Address => self.close_log(),
+                MsgKind::Run | MsgKind::Changes => return None,
+                MsgKind::Opens | MsgKind::Address => self.close_log(),
             }
         }
         Some(msg)
@@ -122,13 +126,13 @@ impl Store {
 
     /// Runs the handler, and updates everything that depends on its result.
     fn handle_and_follow_up(&mut self, msg: Msg) -> Vec<Effect> {
-        let Class { kind, edits_draft, is_background, .. } = msg.class();
+        let MsgClass { kind, edits_draft, is_background, .. } = msg.class();
         let undo_checkpoint = self.checkpoint(&msg);
-        let old_revision = self.past.revision;
+        let old_revision = self.undo_history.revision;
         let old_position = self.paused_position();
         let old_moment = self.shown_moment();
         let old_entry = self.entry;
-        let old_selection = self.selected.what;
+        let old_selection = self.selected.selection;
         let keeps_line = keeps_line(&msg);
         let old_preferences = (self.language, self.theme);
         let focus = focus_after(&msg);
@@ -142,7 +146,7 @@ impl Store {
 
         let mut effects = Vec::new();
         // Any message from the user ends a hold, and cancels a long seek.
-        self.player.is_held &= is_background;
+        self.player.is_hovered &= is_background;
         let cancelled_seek = if is_background { false } else { self.cancel_seek() };
         if cancelled_seek && msg == Msg::PlayOrPause {
             // Play/Pause during a long seek only cancels the seek.
@@ -155,11 +159,11 @@ impl Store {
         }
 
         let has_moved =
-            self.is_moving() || self.shown_moment() != old_moment || kind == Kind::Changes;
+            self.is_moving() || self.shown_moment() != old_moment || kind == MsgKind::Changes;
         if is_step || has_moved {
             self.story.is_stepping = is_step;
         }
-        if !keeps_line && (is_step || has_moved || self.selected.what != old_selection) {
+        if !keeps_line && (is_step || has_moved || self.selected.selection != old_selection) {
             self.algorithm.chosen.clear();
         }
 
@@ -170,9 +174,11 @@ impl Store {
             self.log_columns.clear();
         }
 
-        let is_navigation = kind == Kind::Address;
-        if self.play.log().is_none() {
-            self.update_run_dependents(self.past.revision == old_revision && !is_navigation);
+        let is_navigation = kind == MsgKind::Address;
+        if self.playback.log().is_none() {
+            self.update_run_dependents(
+                self.undo_history.revision == old_revision && !is_navigation,
+            );
         }
         self.leave_stage_if_needed();
         self.update_health(elapsed, is_background);
@@ -190,7 +196,7 @@ impl Store {
             self.entry = None;
         }
         let has_paused_elsewhere = position.is_some() && position != old_position;
-        if self.past.revision != old_revision || has_paused_elsewhere {
+        if self.undo_history.revision != old_revision || has_paused_elsewhere {
             self.update_embed_link();
         }
 
@@ -198,16 +204,16 @@ impl Store {
             effects.push(step);
         } else if has_paused_elsewhere || edits_draft {
             // The address is updated, without a new step in the history.
-            effects.push(Effect::Follow);
+            effects.push(Effect::UpdateAddress);
         }
         if (self.language, self.theme) != old_preferences {
-            effects.push(Effect::Remember(self.language, self.theme));
+            effects.push(Effect::SavePreferences(self.language, self.theme));
         }
-        if let Some(lesson) = self.play.lesson() {
-            self.learned.follow(lesson);
+        if let Some(lesson) = self.playback.lesson() {
+            self.course_progress.follow(lesson);
         }
-        if core::mem::take(&mut self.learned.is_new) {
-            effects.push(Effect::Keep(self.learned.clone()));
+        if core::mem::take(&mut self.course_progress.is_new) {
+            effects.push(Effect::SaveProgress(self.course_progress.clone()));
         }
         if let Some(place) = focus {
             effects.push(Effect::Focus(place));
@@ -218,28 +224,28 @@ impl Store {
     /// Cancels a long seek, or the search for a line. True if one was in progress.
     fn cancel_seek(&mut self) -> bool {
         let was_searching = self.algorithm.search.take().is_some();
-        self.play.stop() || was_searching
+        self.playback.stop() || was_searching
     }
 
     /// Updates what depends on the run: the run beside it, expectations, goals and explanations.
     fn update_run_dependents(&mut self, is_same_run: bool) {
-        if self.play.restore_notes() {
+        if self.playback.restore_notes() {
             self.layout.tab = None;
             self.show_notes();
         }
-        if self.play.pair().is_some() {
-            self.play.sync_pair();
+        if self.playback.pair().is_some() {
+            self.playback.sync_pair();
         }
 
         self.follow_timeout();
-        self.selected.deselect_missing_message(self.play.timeline().world());
-        if self.attempt().is_none() && self.play.reaches_goal() {
+        self.selected.deselect_missing_message(self.playback.timeline().world());
+        if self.attempt().is_none() && self.playback.reaches_goal() {
             self.player.pause();
         }
 
         self.update_explanation(is_same_run);
         if let Some(opened) = &mut self.open_request {
-            opened.update_cost(self.play.timeline());
+            opened.update_cost(self.playback.timeline());
         }
     }
 
@@ -249,31 +255,31 @@ impl Store {
         match msg {
             Msg::Tick(ms) => self.tick(ms),
             Msg::PlayOrPause => self.play_or_pause(),
-            Msg::StepForward => self.go(Destination::Next),
-            Msg::StepBack => self.go(Destination::Previous),
+            Msg::StepForward => self.seek_to(Destination::Next),
+            Msg::StepBack => self.seek_to(Destination::Previous),
             Msg::ToStart => self.seek(self.start()),
-            Msg::ToEnd => self.seek(self.play.last_moment()),
-            Msg::Leap(share) => self.leap(share),
+            Msg::ToEnd => self.seek(self.playback.last_moment()),
+            Msg::SeekBy(share) => self.seek_by(share),
             Msg::Seek(time) => self.seek(time),
-            Msg::SeekRecord(record) => self.go(Destination::Record(record)),
+            Msg::SeekRecord(record) => self.seek_to(Destination::Record(record)),
             Msg::Jump(jump, forward) => self.jump(jump, forward),
             Msg::SeekArrow(pair) => self.seek_arrow(pair),
-            Msg::Speed(place) => self.player.set_speed(place),
+            Msg::SetSpeed(place) => self.player.set_speed(place),
             Msg::Zoom(factor) => self.zoom(factor),
             Msg::ZoomAt(factor, at) => self.window.zoom(factor, at),
-            Msg::Pan(share) => self.window.pan(share, self.play.known_end()),
+            Msg::Pan(share) => self.window.pan(share, self.playback.known_end()),
             Msg::Center(at) => self.window.centre_on(at),
             Msg::Fit => self.fit(),
-            Msg::Branch(id) => self.switch_branch(id),
-            Msg::Rename(id, name) => self.rename(id, name.trim()),
+            Msg::SwitchBranch(id) => self.switch_branch(id),
+            Msg::RenameBranch(id, name) => self.rename(id, name.trim()),
             Msg::Act(action) => self.choose_action(action),
             Msg::ActAll(actions) => self.perform_composed(actions),
             Msg::Write(server) => self.write(server),
             Msg::Compose(composed) => self.compose(composed),
-            Msg::SwitchSide(id) => self.switch_side(id),
-            Msg::SwitchInstead(id) => self.switch_instead(id),
+            Msg::MoveToNextGroup(id) => self.move_to_next_group(id),
+            Msg::ReplaceLastMove(id) => self.replace_last_move(id),
             Msg::Drag(id, to) => self.drag(id, to),
-            Msg::GiveUpComposed => self.end_composing(),
+            Msg::CancelComposing => self.end_composing(),
             Msg::Restart(seed) => self.open_run(playback::Opening::greeting(seed)),
             Msg::Undo => self.undo(),
             Msg::Redo => self.redo(),
@@ -281,16 +287,16 @@ impl Store {
             Msg::SelectMessage(id) => self.select_message(id),
             Msg::SelectSite(position) => self.selected.select(Selection::Site(position)),
             Msg::Deselect => self.selected.clear(),
-            Msg::Menu(of) => self.open_menu(of),
+            Msg::OpenMenu(of) => self.open_menu(of),
             Msg::ToggleClusterMenu => self.open_cluster_menu(),
             Msg::ToggleCardSection(section) => self.toggle_card_section(section),
             Msg::ToggleCardValues => self.toggle_card_values(),
             Msg::OpenRecoveries(id) => self.open_recoveries(id),
             Msg::PreviewMessage(id) => self.preview(id),
             Msg::FilterPending(server) => self.layout.pending_filter = server,
-            Msg::HoverMessage(is_held) => self.player.is_held = is_held,
+            Msg::HoverMessage(is_held) => self.player.is_hovered = is_held,
             Msg::HoverLink(one, other) => {
-                self.player.is_held = self.message_between(one, other).is_some()
+                self.player.is_hovered = self.message_between(one, other).is_some()
             }
             Msg::TogglePin(pin) => self.toggle_pin(pin),
             Msg::TogglePinOfSelected => {
@@ -298,10 +304,10 @@ impl Store {
                     self.toggle_pin(Pin::Message(id));
                 }
             }
-            Msg::Type(text) => self.console.type_in(text),
-            Msg::Target(target) => self.console.target = target,
+            Msg::TypeRequest(text) => self.console.type_in(text),
+            Msg::SetTarget(target) => self.console.target = target,
             Msg::SetReadMethod(by) => self.console.reads = by,
-            Msg::Send => self.send_console_command(),
+            Msg::SendRequest => self.send_console_command(),
             Msg::FocusConsole => self.show_console(),
             Msg::OpenRequest(id) => OpenRequest::toggle(&mut self.open_request, id),
             Msg::SetLogWidth(width) => self.layout.log_width = Some(width),
@@ -311,8 +317,8 @@ impl Store {
             }
             Msg::CloseStack => self.layout.opened_stack = None,
             Msg::ShowLosses(is_on) => self.layout.shows_losses = is_on,
-            Msg::CloseViolation => self.play.close_explanation(),
-            Msg::Explain(word) => self.explain(word),
+            Msg::CloseViolation => self.playback.close_explanation(),
+            Msg::ExplainTerm(word) => self.explain(word),
             Msg::OpenLesson(name) => self.open_lesson(name),
             Msg::CloseLesson => self.close_lesson(),
             Msg::ReopenLesson => self.reopen_lesson(),
@@ -320,39 +326,40 @@ impl Store {
             Msg::PreviousNote => self.previous_note(),
             Msg::Answer(place) => self.answer(place),
             Msg::StartAgain => self.start_again(),
-            Msg::Screen(screen) => effects.extend(self.show_screen(screen)),
-            Msg::Replay => self.replay(),
+            Msg::SetScreen(screen) => effects.extend(self.show_screen(screen)),
+            Msg::ReplayStep => self.replay(),
             Msg::BeginNote => self.begin_note(),
             Msg::TypeNote(text) => self.note = text,
             Msg::SaveNote => self.save_note(),
             Msg::SwapPair => self.swap_pair(),
             Msg::ToDifference => self.seek_difference(),
-            Msg::EndComparison => self.play.end_comparison(),
+            Msg::EndComparison => self.playback.end_comparison(),
             Msg::ShowViolation(place) => self.show_violation(place),
             Msg::CloseLog => self.close_log(),
-            Msg::Show(tab) => self.show_panel(tab),
-            Msg::Stretch(whole) => self.layout.is_stretched = whole,
+            Msg::ShowPanel(tab) => self.show_panel(tab),
+            Msg::ExpandTimeline(whole) => self.layout.is_expanded = whole,
             Msg::OpenTool(tool) => self.toggle_tool(tool),
             Msg::CloseDrawer => effects.extend(self.close_drawer()),
             Msg::WidenDrawer(is_wide) => self.drawer.is_wide = is_wide,
-            Msg::Open(opening) => self.open_dialog(opening),
-            Msg::Close => self.dialogs.close(),
-            Msg::Dismiss => self.dismiss_notice(),
-            Msg::Speak(language) => self.language = language,
-            Msg::Paint(theme) => self.theme = theme,
+            Msg::OpenDialog(opening) => self.open_dialog(opening),
+            Msg::CloseDialog => self.dialogs.close(),
+            Msg::DismissNotice => self.dismiss_notice(),
+            Msg::SetLanguage(language) => self.language = language,
+            Msg::SetTheme(theme) => self.theme = theme,
             Msg::CopyLink => effects.extend(self.copy_link()),
-            Msg::Fragment(fragment) => self.open_here(&fragment),
-            Msg::Option(name, value) => self.set_option(&name, &value),
-            Msg::Return(visit) => self.navigate(&visit),
+            Msg::OpenFragment(fragment) => self.open_here(&fragment),
+            Msg::SetEmbedOption(name, value) => self.set_option(&name, &value),
+            Msg::Navigate(visit) => self.navigate(&visit),
             Msg::Reload(visit) => self.reload(&visit),
             Msg::CopyRefused(text) => self.dialogs.show_refused(text),
             Msg::NotSaved => self.notices.show(Notice::NotSaved),
             Msg::Unsaved(count) => {
-                self.past.unsaved = count;
-                self.past.dismissed_unsaved = self.past.dismissed_unsaved.min(count);
+                self.undo_history.unsaved = count;
+                self.undo_history.dismissed_unsaved =
+                    self.undo_history.dismissed_unsaved.min(count);
             }
             Msg::Algorithm(msg) => self.send_to_algorithm(msg),
-            Msg::Figure(msg) => self.operate(msg),
+            Msg::Figure(msg) => self.handle_figure_msg(msg),
             Msg::CardEdit(_) => effects.extend(self.delegate(ToolId::Card, msg)),
             Msg::Compare(_) | Msg::Trials(_) => effects.extend(self.delegate(ToolId::Compare, msg)),
             Msg::Course(_) => effects.extend(self.delegate(ToolId::Course, msg)),
@@ -368,13 +375,13 @@ impl Store {
             Msg::EditTable(_) => effects.extend(self.delegate(ToolId::Table, msg)),
             Msg::Violation(_) => effects.extend(self.delegate(ToolId::Violation, msg)),
             // `admit` has replaced these, unless an imported log is open, for which they mean nothing.
-            Msg::Press(_) | Msg::ClickLink(..) | Msg::Advance => {}
+            Msg::ClickStage(_) | Msg::ClickLink(..) | Msg::Advance => {}
         }
     }
 
     /// The position of the run, unless it is playing. An imported log has none, because it has no address.
     fn paused_position(&self) -> Option<Position> {
-        if self.is_moving() || self.play.log().is_some() {
+        if self.is_moving() || self.playback.log().is_some() {
             return None;
         }
         let timeline = self.timeline();
@@ -382,7 +389,7 @@ impl Store {
             branch: timeline.current(),
             time: timeline.now(),
             record: timeline.record(),
-            note: self.play.lesson().map(|lesson| lesson.note_index),
+            note: self.playback.lesson().map(|lesson| lesson.note_index),
         })
     }
 
@@ -393,31 +400,31 @@ impl Store {
 
     /// The values that the timeline's window follows: the branch, the time, and true in manual mode.
     fn shown_moment(&self) -> (BranchId, Time, bool) {
-        (self.timeline().current(), self.play.now(), self.play.is_manual())
+        (self.timeline().current(), self.playback.now(), self.playback.is_manual())
     }
 
     /// Updates the explanation of a broken property. It is shown where the property broke, until
     /// the run moves on.
     fn update_explanation(&mut self, is_same_run: bool) {
         if self.is_moving() || !is_same_run {
-            self.play.forget_explanation();
+            self.playback.forget_explanation();
         }
-        let is_new = !self.is_moving() && self.play.explain();
-        if is_new && self.play.lesson().is_none() {
+        let is_new = !self.is_moving() && self.playback.explain();
+        if is_new && self.playback.lesson().is_none() {
             self.show_panel(Tab::Why);
         }
     }
 
     fn switch_branch(&mut self, id: BranchId) {
         if id != self.timeline().current() {
-            self.past.revision += 1;
+            self.undo_history.revision += 1;
         }
         self.dialogs.open = None;
         self.player.pause();
         if self.timeline().compared().is_some_and(|(compared, _)| compared == id) {
             self.selected.clear();
         }
-        self.play.switch(id);
+        self.playback.switch(id);
     }
 
     fn select_message(&mut self, id: MessageId) {
@@ -438,16 +445,16 @@ impl Store {
         self.show_panel(Tab::Client);
     }
 
-    fn open_dialog(&mut self, opening: Opening) {
+    fn open_dialog(&mut self, opening: DialogKind) {
         self.player.pause();
-        if opening == Opening::Share && !self.save_typed_note() {
+        if opening == DialogKind::Share && !self.save_typed_note() {
             return;
         }
 
         self.dialogs.open(opening);
         self.share.reset();
 
-        if opening == Opening::Share
+        if opening == DialogKind::Share
             && let Err(error) = self.link()
         {
             self.dialogs.close();

@@ -1,7 +1,7 @@
 //! The texts that the user has typed: that of the run, and the drafts that something else has replaced in the editor.
 
-use crate::state::kind::Kind;
 use crate::state::msg::Msg;
+use crate::state::msg_class::MsgKind;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::tools::compare::trials::state::TrialsMsg;
@@ -13,7 +13,7 @@ impl Store {
     /// The text of a scenario of this run: as the user wrote it if it is still the same, or else with their comments.
     pub(crate) fn text_of(&self, scenario: &Scenario) -> String {
         let printed = scenario::print(scenario);
-        let Some(written) = &self.scenario.written else { return printed };
+        let Some(written) = &self.scenario.user_text else { return printed };
 
         let is_same = |text: &str| {
             scenario::parse(text)
@@ -45,12 +45,12 @@ impl Store {
             Msg::Scenario(ScenarioMsg::RestoreDraft)
                 | Msg::Scenario(ScenarioMsg::SeekToLine(_))
                 | Msg::Scenario(ScenarioMsg::Present)
-                | Msg::Scenario(ScenarioMsg::Write(..))
+                | Msg::Scenario(ScenarioMsg::Edit(..))
                 | Msg::Scenario(ScenarioMsg::Correct(_))
                 | Msg::Scenario(ScenarioMsg::Run)
         );
         let is_corrected = draft.is_applied && *msg == Msg::Trials(TrialsMsg::UseRealProfile);
-        if continues || is_corrected || msg.class().kind == Kind::View {
+        if continues || is_corrected || msg.class().kind == MsgKind::View {
             return None;
         }
         Some(draft.text.clone())
@@ -60,13 +60,13 @@ impl Store {
     pub(crate) fn keep_draft(&mut self, text: String) {
         let current = self.scenario.draft.as_ref().map(|it| &it.text);
         if current == Some(&text)
-            || self.scenario.written.as_ref() == Some(&text)
+            || self.scenario.user_text.as_ref() == Some(&text)
             || text.trim().is_empty()
             || text == scenario::template(self.language)
         {
             return;
         }
-        let drafts = &mut self.past.drafts;
+        let drafts = &mut self.undo_history.drafts;
         drafts.retain(|it| *it != text && Some(it) != current);
         drafts.push(text);
         if self.notices.shown.is_none() && current.is_none() {

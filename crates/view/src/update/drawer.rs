@@ -1,6 +1,6 @@
 //! Opening and closing the drawer, and the texts that it copies.
 
-use crate::state::choice::{Place, Tool};
+use crate::state::choice::{FocusTarget, Tool};
 use crate::state::effect::Effect;
 use crate::state::store::Store;
 use scenario::Scenario;
@@ -9,7 +9,7 @@ impl Store {
     /// Closes the drawer, and returns the focus to the button that opened it.
     pub(super) fn close_drawer(&mut self) -> Option<Effect> {
         let tool = self.drawer.tool.take()?;
-        Some(Effect::Focus(Place::Tool(tool)))
+        Some(Effect::Focus(FocusTarget::Tool(tool)))
     }
 
     /// Copies the link to this moment, with the note that is being typed.
@@ -42,7 +42,7 @@ impl Store {
     pub fn trace(&self) -> String {
         scenario::trace(&Scenario {
             end: self.timeline().now(),
-            ..self.with_code(self.play.judged_scenario())
+            ..self.with_code(self.playback.judged_scenario())
         })
     }
 }

@@ -1,7 +1,7 @@
 //! An embedded playground: the start and the end of its run, and the link to the full playground.
 
 use crate::state::choice::{Panel, Tab};
-use crate::state::embed::{Embed, Embedded, OptionError, Start};
+use crate::state::embed::{EmbedOptions, EmbedState, OptionError, Start};
 use crate::state::msg::Msg;
 use crate::state::notice::Notice;
 use crate::state::store::{Store, Toolbox};
@@ -16,7 +16,7 @@ impl Store {
     pub fn embedded(
         address: &str,
         fragment: &str,
-        (embed, errors): (Embed, Vec<OptionError>),
+        (embed, errors): (EmbedOptions, Vec<OptionError>),
         preferred: Language,
     ) -> Self {
         Self::embedded_with(address, fragment, (embed, errors), preferred, ToolSet::all().toolbox)
@@ -27,7 +27,7 @@ impl Store {
     pub fn embedded_with(
         address: &str,
         fragment: &str,
-        (mut embed, errors): (Embed, Vec<OptionError>),
+        (mut embed, errors): (EmbedOptions, Vec<OptionError>),
         preferred: Language,
         tools: Toolbox,
     ) -> Self {
@@ -38,9 +38,9 @@ impl Store {
         let mut replaced_start = None;
         if store.hides_writes_at_start(&embed, fragment) {
             embed.shows_outcome = true;
-            replaced_start = Some(store.play.destination().0);
+            replaced_start = Some(store.playback.destination().0);
         }
-        store.embedded = Some(Embedded { replaced_start, ..Embedded::new(embed, fragment) });
+        store.embedded = Some(EmbedState { replaced_start, ..EmbedState::new(embed, fragment) });
         store.begin();
         if !errors.is_empty() && store.embed_error().is_none() {
             store.notices.show(Notice::BadOptions(errors));
@@ -49,7 +49,7 @@ impl Store {
     }
 
     /// True if a default figure of a scenario would open before the scenario's first write.
-    fn hides_writes_at_start(&self, embed: &Embed, fragment: &str) -> bool {
+    fn hides_writes_at_start(&self, embed: &EmbedOptions, fragment: &str) -> bool {
         let has_moment = embed.start.is_some()
             || embed.shows_outcome
             || embed.autoplay
@@ -61,7 +61,7 @@ impl Store {
     /// True if the script has requests, and the run has opened before all of them. A task waits for its reader instead.
     #[must_use]
     pub fn awaits_requests(&self) -> bool {
-        let (opening, _) = self.play.destination();
+        let (opening, _) = self.playback.destination();
         !self.scenario().is_interactive()
             && self.first_request().is_some_and(|time| time >= opening)
     }
@@ -70,7 +70,7 @@ impl Store {
     pub fn leave_default_outcome(&mut self) {
         let Some(embedded) = &mut self.embedded else { return };
         let is_at_outcome =
-            embedded.outcome.is_some_and(|(time, _)| time == self.play.destination().0);
+            embedded.outcome.is_some_and(|(time, _)| time == self.playback.destination().0);
         if let Some(start) = embedded.replaced_start.take()
             && is_at_outcome
         {
@@ -100,14 +100,14 @@ impl Store {
     pub(crate) fn open_here(&mut self, fragment: &str) {
         self.open_fragment(fragment);
         if let Some(embedded) = &mut self.embedded {
-            let mut embed = embedded.written.clone();
+            let mut embed = embedded.author_options.clone();
             embed.start = None;
             embed.shows_outcome = false;
             embed.at = None;
             embed.line.clear();
             embed.end = None;
             embed.autoplay = false;
-            *embedded = Embedded::new(embed, fragment);
+            *embedded = EmbedState::new(embed, fragment);
         }
         self.begin();
     }
@@ -134,11 +134,11 @@ impl Store {
             embed.at.map(Start::at).or(embed.start).or(outcome.map(Start::at))
         {
             let notice = match record {
-                Some(record) => self.play.start_seek_within(time, record),
-                None => self.play.seek(playback::Destination::Time(time)),
+                Some(record) => self.playback.start_seek_within(time, record),
+                None => self.playback.seek(playback::Destination::Time(time)),
             };
-            self.notices.remark(notice);
-            self.play.show_note_at(time);
+            self.notices.show_notice(notice);
+            self.playback.show_note_at(time);
         }
         if let Some(speed) = embed.speed {
             self.player.choose_speed(speed);
@@ -160,25 +160,25 @@ impl Store {
 
     /// Lets the note of an embed follow its time, unless the reader has a question or a goal before them.
     pub(crate) fn update_embed_note(&mut self) {
-        let has_goal = self.play.lesson().is_some_and(|lesson| lesson.goal().is_some());
-        let is_asked = has_goal || self.play.open_question().is_some();
-        if self.embedded.is_some() && !is_asked && !self.play.is_seeking() {
-            self.play.show_note_at(self.play.now());
+        let has_goal = self.playback.lesson().is_some_and(|lesson| lesson.goal().is_some());
+        let is_asked = has_goal || self.playback.open_question().is_some();
+        if self.embedded.is_some() && !is_asked && !self.playback.is_seeking() {
+            self.playback.show_note_at(self.playback.now());
         }
     }
 
     /// Pauses for a reader who prefers reduced motion. An embed that would show an empty cluster, or that
     /// has no controls to go on with, shows its outcome instead; Play then starts it again.
-    pub fn hold_still(&mut self) {
+    pub fn pause_for_reduced_motion(&mut self) {
         if self.is_moving() {
             self.dispatch(Msg::PlayOrPause);
         }
         let end = self.outcome_time();
-        let is_empty = self.play.now() == Time::ZERO;
-        let Some(Embedded { embed, .. }) = &mut self.embedded else { return };
+        let is_empty = self.playback.now() == Time::ZERO;
+        let Some(EmbedState { embed, .. }) = &mut self.embedded else { return };
         if embed.line.is_empty() && (is_empty || !embed.has_controls) {
             let end = *embed.end.get_or_insert(end);
-            self.seek(end.max(self.play.now()));
+            self.seek(end.max(self.playback.now()));
             self.update_embed_note();
             self.window_shows_now();
             self.update_embed_link();
@@ -188,7 +188,7 @@ impl Store {
     /// Applies the consequences of changed options: the end of a loop, and the open tool.
     pub(crate) fn follow_embed(&mut self) {
         let end = self.outcome_time();
-        let Some(Embedded { embed, .. }) = &mut self.embedded else { return };
+        let Some(EmbedState { embed, .. }) = &mut self.embedded else { return };
         if embed.loops {
             embed.end.get_or_insert(end);
         }
@@ -219,26 +219,26 @@ impl Store {
 
     /// The end of a scenario, or its last step if nothing can happen after that.
     fn end_of(&self, end: Time) -> Time {
-        if self.play.is_manual_at(end) { self.play.last_moment() } else { end }
+        if self.playback.is_manual_at(end) { self.playback.last_moment() } else { end }
     }
 
-    fn embed(&self) -> Option<&Embed> {
+    fn embed(&self) -> Option<&EmbedOptions> {
         self.embedded.as_ref().map(|embedded| &embedded.embed)
     }
 
     /// The time after which the timeline shows nothing. An embed without the lesson asks no question.
-    pub(crate) fn seen_until(&self) -> Time {
+    pub(crate) fn visible_until(&self) -> Time {
         let asks = self.embed().is_none_or(|embed| embed.panels.contains(&Panel::Tab(Tab::Lesson)));
-        if asks { self.play.seen_until() } else { Time::NEVER }
+        if asks { self.playback.seen_until() } else { Time::NEVER }
     }
 
     /// The start of the run for readers of this page.
     pub(crate) fn start(&self) -> Time {
-        self.embed().and_then(Embed::start).unwrap_or(Time::ZERO)
+        self.embed().and_then(EmbedOptions::start).unwrap_or(Time::ZERO)
     }
 
     /// The period that an embedded playground shows: up to its end, or as far as the run is known.
-    pub(crate) fn reach(&self) -> Option<Window> {
+    pub(crate) fn embed_window(&self) -> Option<Window> {
         let embed = self.embed()?;
         let known = self.known_or_written_end().max(self.timeline().now());
         // A handle at the very edge of a line that goes on would be cut.
@@ -249,8 +249,8 @@ impl Store {
 
     /// The last moment that has been played, or that the scenario describes.
     pub(crate) fn known_or_written_end(&self) -> Time {
-        let written = self.play.lesson().map_or(Time::ZERO, |it| self.end_of(it.scenario.end));
-        self.play.known_end().max(written)
+        let written = self.playback.lesson().map_or(Time::ZERO, |it| self.end_of(it.scenario.end));
+        self.playback.known_end().max(written)
     }
 
     /// The divisor for the space after the known part.
@@ -267,7 +267,7 @@ impl Store {
         let outcome = self.embedded.as_mut().and_then(|it| it.outcome.take());
         let actions = self.timeline().branch().script().actions.len();
         let is_at_outcome = outcome.is_some_and(|(time, written)| {
-            written == actions && (time == self.play.now() || self.play.is_seeking())
+            written == actions && (time == self.playback.now() || self.playback.is_seeking())
         });
         if !self.player.is_playing() && (is_at_outcome || self.is_at_end()) {
             self.seek(self.start());
@@ -282,8 +282,8 @@ impl Store {
 
     fn is_at_end(&self) -> bool {
         let end = self.embed().and_then(|embed| embed.end);
-        let end = end.or_else(|| self.play.log().map(|log| log.trace.end()));
-        end.is_some_and(|end| end <= self.play.now())
+        let end = end.or_else(|| self.playback.log().map(|log| log.trace.end()));
+        end.is_some_and(|end| end <= self.playback.now())
     }
 
     /// Repeats or stops at the end.
@@ -304,7 +304,7 @@ impl Store {
         if self.embedded.is_none() {
             return;
         }
-        let mut link = self.play.fragment();
+        let mut link = self.playback.fragment();
         if let Some(word) = self.algorithm_word() {
             link = format!("{link};{word}");
         }
@@ -324,7 +324,7 @@ mod tests {
     use sim::ServerAction;
 
     fn embedded(query: &str, fragment: &str) -> Store {
-        let embed = Embed::of(query).unwrap();
+        let embed = EmbedOptions::of(query).unwrap();
         Store::embedded("https://a.example/raft/?embed", fragment, embed, Language::ENGLISH)
     }
 
@@ -413,7 +413,7 @@ mod tests {
     fn a_loop_without_an_end_ends_with_its_scenario() {
         let mut store = embedded("?embed&autoplay&loop&speed=10", "lesson/clean-election");
         let end = store.scenario().end;
-        assert_eq!(store.reach().map(Window::to), Some(end));
+        assert_eq!(store.embed_window().map(Window::to), Some(end));
         play(&mut store, 2_000);
         assert!(store.timeline().now() <= end);
     }
@@ -425,7 +425,7 @@ mod tests {
         let id = store.timeline().world().servers()[0].node().id();
         store.dispatch(Msg::Act(ServerAction::Crash(id).into()));
         store.dispatch(Msg::Drag(id, None));
-        store.dispatch(Msg::Send);
+        store.dispatch(Msg::SendRequest);
         store.dispatch(Msg::Restart(9));
         assert_eq!(store.timeline().world().digest(), digest);
         assert!(store.timeline().branch().script().actions.is_empty());
@@ -467,7 +467,11 @@ mod tests {
             "?embed&autoplay&start=1s&speed=0",
             "scenario/raft-scenario%201%0Aservers%20x",
         );
-        for msg in [Msg::Dismiss, Msg::PlayOrPause, Msg::Option("theme".into(), "dark".into())] {
+        for msg in [
+            Msg::DismissNotice,
+            Msg::PlayOrPause,
+            Msg::SetEmbedOption("theme".into(), "dark".into()),
+        ] {
             store.dispatch(msg);
         }
         let page = crate::page::Page::of(&mut store, false);
@@ -485,7 +489,7 @@ mod tests {
                 Err(text.clone())
             );
         }
-        store.dispatch(Msg::Fragment("lesson/cut-off-leader".to_owned()));
+        store.dispatch(Msg::OpenFragment("lesson/cut-off-leader".to_owned()));
         assert!(
             !crate::page::Page::of(&mut store, false).chrome.embed.as_ref().unwrap().has_no_run
         );
@@ -494,7 +498,7 @@ mod tests {
     #[test]
     fn another_run_can_be_shown_in_the_same_frame() {
         let mut store = embedded("?embed&start=1s&end=2s&autoplay", "");
-        store.dispatch(Msg::Fragment("lesson/cut-off-leader".to_owned()));
+        store.dispatch(Msg::OpenFragment("lesson/cut-off-leader".to_owned()));
         assert!(!store.is_moving());
         assert_eq!(Page::of_one_run(&store).chrome.header.title, "A cut-off leader");
         assert!(store.embedded.is_some());
@@ -522,16 +526,17 @@ mod tests {
 
     #[test]
     fn options_that_change_later_are_followed_and_undo_nothing_of_the_readers() {
-        let option = |name: &str, value: &str| Msg::Option(name.to_owned(), value.to_owned());
+        let option =
+            |name: &str, value: &str| Msg::SetEmbedOption(name.to_owned(), value.to_owned());
         let mut store = embedded("?embed&speed=1", "lesson/clean-election");
-        store.dispatch(Msg::Speed(5));
+        store.dispatch(Msg::SetSpeed(5));
         store.dispatch(option("theme", "dark"));
         assert_eq!(store.player.speed(), 5);
         store.dispatch(option("speed", "2"));
         assert_eq!(store.player.speed(), 33);
         store.dispatch(option("loop", ""));
         let end = store.scenario().end;
-        assert_eq!(store.reach().map(Window::to), Some(end));
+        assert_eq!(store.embed_window().map(Window::to), Some(end));
         store.dispatch(option("panels", "cluster,rules"));
         assert!(Page::of_one_run(&store).drawer.is_some());
         store.dispatch(option("panels", "cluster"));
@@ -555,7 +560,7 @@ mod tests {
             command: HostCommand::Open,
             argument: "lesson/stale-read;S9".to_owned(),
         };
-        assert!(matches!(content.msg(&store), Ok(Some(Msg::Fragment(_)))));
+        assert!(matches!(content.msg(&store), Ok(Some(Msg::OpenFragment(_)))));
     }
 
     #[test]
@@ -563,7 +568,7 @@ mod tests {
         const BUSY: &str =
             "servers=25&seed=7&election.timeout=1ms..2ms&heartbeat=200us&network.latency=1ms..9ms";
         let mut store = embedded("?embed&autoplay&start=3s", BUSY);
-        store.dispatch(Msg::Option("theme".to_owned(), "dark".to_owned()));
+        store.dispatch(Msg::SetEmbedOption("theme".to_owned(), "dark".to_owned()));
         assert!(store.is_seeking());
         store.dispatch(Msg::PlayOrPause);
         assert!(!store.is_moving());

@@ -1,6 +1,6 @@
 //! A figure that its reader operates: the turns of a task, and a fault in a recording.
 
-use crate::state::embed::{Embed, Embedded};
+use crate::state::embed::{EmbedOptions, EmbedState};
 use crate::state::figure::FigureMsg;
 use crate::state::lost_write::LostWrite;
 use crate::state::msg::Msg;
@@ -25,7 +25,7 @@ impl Store {
         if attempt.won_after.is_none() {
             return Some(attempt);
         }
-        if self.play.now() < attempt.world().now() {
+        if self.playback.now() < attempt.world().now() {
             return None;
         }
         self.embedded.as_ref()?.first_attempt.as_deref()
@@ -39,7 +39,7 @@ impl Store {
 
     /// The message that follows a reader's input, given the [`Store::action_count`] before it. A host's input has none.
     #[must_use]
-    pub fn sequel(&self, earlier_actions: usize) -> Option<Msg> {
+    pub fn follow_up(&self, earlier_actions: usize) -> Option<Msg> {
         let has_end = self.embedded.as_ref()?.embed.end.is_some();
         if has_end && self.action_count > earlier_actions {
             Some(Msg::Figure(FigureMsg::PlayOn))
@@ -48,7 +48,7 @@ impl Store {
         }
     }
 
-    pub(super) fn operate(&mut self, msg: FigureMsg) {
+    pub(super) fn handle_figure_msg(&mut self, msg: FigureMsg) {
         match msg {
             FigureMsg::Click(position) => self.click(position),
             FigureMsg::PlayOn => self.play_on(),
@@ -59,7 +59,7 @@ impl Store {
 
     /// Sets up the task, if the embedded run has buttons.
     pub(super) fn begin_task(&mut self) {
-        if let Some((embedded, lesson)) = self.embedded.as_mut().zip(self.play.lesson()) {
+        if let Some((embedded, lesson)) = self.embedded.as_mut().zip(self.playback.lesson()) {
             embedded.attempt = Attempt::start(&lesson.scenario).map(Box::new);
             embedded.first_attempt = embedded.attempt.clone();
             embedded.follow_task();
@@ -77,14 +77,14 @@ impl Store {
 
         self.skip_to_end();
         let lost_write = LostWrite::between(self.timeline().world(), attempt.world());
-        self.play.act(actions);
+        self.playback.act(actions);
 
         if let Some(embedded) = &mut self.embedded {
             embedded.is_stuck = attempt.is_dead_end();
             embedded.has_restarted = follows_win;
             embedded.lost_write = lost_write;
             embedded.attempt = Some(Box::new(attempt));
-            embedded.acted_at = Some(self.play.now());
+            embedded.acted_at = Some(self.playback.now());
             embedded.follow_task();
         }
         self.player.play();
@@ -92,14 +92,14 @@ impl Store {
 
     /// Moves the end past the consequence of the reader's action, and plays there.
     fn play_on(&mut self) {
-        let now = self.play.now();
+        let now = self.playback.now();
         let timeout = self.timeline().world().settings().longest_timeout();
-        let Some(Embedded { embed, acted_at, fitted, .. }) = &mut self.embedded else { return };
+        let Some(EmbedState { embed, acted_at, fitted, .. }) = &mut self.embedded else { return };
         *acted_at = Some(now);
         embed.loops = false;
 
         // In manual mode, nothing follows by itself.
-        if self.play.is_manual() {
+        if self.playback.is_manual() {
             embed.end = embed.end.max(Some(now));
             return;
         }
@@ -114,15 +114,15 @@ impl Store {
     fn skip_to_end(&mut self) {
         if let Some(end) = self.embedded.as_ref().and_then(|it| it.embed.end) {
             self.seek(end);
-            self.play.finish_seek();
+            self.playback.finish_seek();
         }
     }
 
     fn reopen_figure(&mut self) {
         let Some(embedded) = &mut self.embedded else { return };
         let fragment = embedded.fragment.clone();
-        let written = Embed { at: None, autoplay: false, ..embedded.written.clone() };
-        *embedded = Embedded::new(written, &fragment);
+        let written = EmbedOptions { at: None, autoplay: false, ..embedded.author_options.clone() };
+        *embedded = EmbedState::new(written, &fragment);
 
         self.player = Default::default();
         self.open_fragment(&fragment);

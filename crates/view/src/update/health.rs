@@ -1,6 +1,6 @@
 //! The pace of the sentence about the cluster.
 
-use crate::state::headline::HeldHealth;
+use crate::state::headline::DisplayedHealth;
 use crate::state::store::Store;
 use playback::Health;
 use playback::messages::StateReport;
@@ -8,13 +8,13 @@ use playback::messages::StateReport;
 impl Store {
     /// Updates the sentence. It lags only while the run plays and the user does nothing.
     pub(super) fn update_health(&mut self, elapsed_ms: f64, is_background: bool) {
-        let held = self.held_health.take();
-        if !self.is_moving() || self.play.log().is_some() {
+        let held = self.displayed_health.take();
+        if !self.is_moving() || self.playback.log().is_some() {
             return;
         }
 
         let health = Health::of(self.timeline().world());
-        self.held_health = Some(match held {
+        self.displayed_health = Some(match held {
             Some(mut held) if is_background => {
                 held.pass(&health, elapsed_ms);
                 if held.needs_review(&health) {
@@ -22,14 +22,14 @@ impl Store {
                     if !is_interim {
                         held.review(health, report);
                     } else if held.cannot_wait(&health) {
-                        held = HeldHealth::new(health, report, true);
+                        held = DisplayedHealth::new(health, report, true);
                     }
                 }
                 held
             }
             Some(_) | None => {
                 let (report, is_interim) = self.review_report(&health);
-                HeldHealth::new(health, report, is_interim)
+                DisplayedHealth::new(health, report, is_interim)
             }
         });
     }

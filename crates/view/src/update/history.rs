@@ -3,14 +3,14 @@
 //! Invariants (`tests/suite/history.rs`): Undo reverses exactly the last change, and Redo repeats it. Back closes
 //! the view that was opened last, and a reload changes nothing.
 
-use crate::state::choice::{Opening, Tab, Tool};
+use crate::state::choice::{DialogKind, Tab, Tool};
 use crate::state::effect::Effect;
-use crate::state::kind::Kind;
 use crate::state::msg::Msg;
-use crate::state::past::{Change, HistoryStep, Label, View};
+use crate::state::msg_class::MsgKind;
 use crate::state::selection::Selection;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
+use crate::state::undo_history::{Change, ChangeLabel, HistoryStep, OpenView};
 use crate::state::window::Window;
 use crate::tools::scenario::state::{Draft, ScenarioMsg};
 use crate::tools::story::state::Moment;
@@ -26,19 +26,19 @@ use sim::{BranchId, Duration, Settings, Time};
 const MAX_SAVED_BYTES: usize = 50_000;
 
 /// The dialogs that a visit keeps, by name.
-const DIALOGS: [(Opening, &str); 5] = [
-    (Opening::Lessons, "lessons"),
-    (Opening::Share, "share"),
-    (Opening::Help, "help"),
-    (Opening::Branches, "branches"),
-    (Opening::Menu, "menu"),
+const DIALOGS: [(DialogKind, &str); 5] = [
+    (DialogKind::Lessons, "lessons"),
+    (DialogKind::Share, "share"),
+    (DialogKind::Help, "help"),
+    (DialogKind::Branches, "branches"),
+    (DialogKind::Menu, "menu"),
 ];
 
 /// The state before a message that may change the run or open a view.
-pub(crate) struct Before {
+pub(crate) struct Checkpoint {
     change: Change,
     revision: u64,
-    views: Vec<View>,
+    views: Vec<OpenView>,
     tool: Option<Tool>,
     has_edited_table: bool,
     cause: Cause,
@@ -58,7 +58,7 @@ enum Cause {
 
 impl Store {
     /// The state before this message; none if it only moves in time or looks.
-    pub(crate) fn checkpoint(&self, msg: &Msg) -> Option<Before> {
+    pub(crate) fn checkpoint(&self, msg: &Msg) -> Option<Checkpoint> {
         #[allow(clippy::wildcard_enum_match_arm, reason = "`Msg::class` has the exhaustive match")]
         let cause = match msg {
             _ if !msg.may_add_step() => return None,
@@ -66,15 +66,20 @@ impl Store {
             Msg::Redo => Cause::Redo,
             Msg::Reload(_) => Cause::Reload,
             Msg::Scenario(ScenarioMsg::SeekToLine(_)) => Cause::Typing,
-            _ if msg.class().kind == Kind::Address => Cause::Navigation,
+            _ if msg.class().kind == MsgKind::Address => Cause::Navigation,
             _ => Cause::User,
         };
         let visit = self.snapshot();
-        let needs_run = !visit.is_complete() && msg.class().kind != Kind::View;
-        let run = needs_run.then(|| Box::new(self.play.clone()));
-        Some(Before {
-            change: Change { label: Label::Other, visit, has_work: self.past.has_work, run },
-            revision: self.past.revision,
+        let needs_run = !visit.is_complete() && msg.class().kind != MsgKind::View;
+        let run = needs_run.then(|| Box::new(self.playback.clone()));
+        Some(Checkpoint {
+            change: Change {
+                label: ChangeLabel::Other,
+                visit,
+                has_work: self.undo_history.has_work,
+                run,
+            },
+            revision: self.undo_history.revision,
             views: self.open_views(),
             tool: self.drawer.tool,
             has_edited_table: self.editor.as_ref().is_some_and(|editor| editor.is_edited()),
@@ -83,43 +88,44 @@ impl Store {
     }
 
     /// Records what a message has done: a change for Undo, and a step for the browser's history.
-    pub(crate) fn record_change(&mut self, before: Before) -> Option<Effect> {
-        let Before { mut change, revision, views, tool, has_edited_table, cause } = before;
-        let now = self.play.visit();
+    pub(crate) fn record_change(&mut self, before: Checkpoint) -> Option<Effect> {
+        let Checkpoint { mut change, revision, views, tool, has_edited_table, cause } = before;
+        let now = self.playback.visit();
         let has_left_table = has_edited_table && self.editor.is_none();
-        let is_changed =
-            self.past.revision != revision || !change.visit.has_same_run(&now) || has_left_table;
+        let is_changed = self.undo_history.revision != revision
+            || !change.visit.has_same_run(&now)
+            || has_left_table;
         // All typing between two other changes is one step.
-        let continues_typing = cause == Cause::Typing && self.past.is_typing;
-        change.label = core::mem::take(&mut self.past.label);
-        if matches!(change.label, Label::Run | Label::Answer) {
-            self.past.run_number += 1;
+        let continues_typing = cause == Cause::Typing && self.undo_history.is_typing;
+        change.label = core::mem::take(&mut self.undo_history.label);
+        if matches!(change.label, ChangeLabel::Run | ChangeLabel::Answer) {
+            self.undo_history.run_number += 1;
         }
         if is_changed && !matches!(cause, Cause::Undo | Cause::Redo) {
-            self.past.has_work = self.is_work(cause, &change.label);
+            self.undo_history.has_work = self.is_work(cause, &change.label);
         }
-        if cause == Cause::Undo && self.past.has_work {
+        if cause == Cause::Undo && self.undo_history.has_work {
             // A reload forgets that the run was work. An action or a note on top of work is work too.
-            change.has_work |=
-                matches!(change.label, Label::Actions(_)) || change.visit.has_same_actions(&now);
+            change.has_work |= matches!(change.label, ChangeLabel::Actions(_))
+                || change.visit.has_same_actions(&now);
         }
         if is_changed || change.visit.has_other_pins(&now) {
-            self.past.is_typing = cause == Cause::Typing;
+            self.undo_history.is_typing = cause == Cause::Typing;
             match cause {
                 Cause::Reload => {}
                 Cause::Typing if continues_typing => {}
-                Cause::Undo => self.past.undone.push(change),
-                Cause::Redo => self.past.push(change),
+                Cause::Undo => self.undo_history.undone.push(change),
+                Cause::Redo => self.undo_history.push(change),
                 Cause::User | Cause::Typing | Cause::Navigation => {
-                    self.past.undone.clear();
-                    self.past.push(change);
+                    self.undo_history.undone.clear();
+                    self.undo_history.push(change);
                 }
             }
         }
         let outdates_draft = is_changed && !matches!(cause, Cause::Typing | Cause::Reload);
         if outdates_draft {
             // A draft that the run has followed lives on as the run's text, which gets the change too.
-            let written = self.scenario.written.as_ref();
+            let written = self.scenario.user_text.as_ref();
             self.scenario.draft.take_if(|draft| draft.is_applied && written == Some(&draft.text));
             if let Some(draft) = &mut self.scenario.draft {
                 draft.is_applied = false;
@@ -129,14 +135,15 @@ impl Store {
 
         // The browser's current entry may have been added only to open a view. That is forgotten once another view
         // has opened or closed beside it.
-        let entry_view = self.past.entry_view;
+        let entry_view = self.undo_history.entry_view;
         let other_views = views.iter().filter(|view| Some(**view) != entry_view);
-        if !other_views.eq(&self.past.earlier_views) {
-            self.past.entry_view = None;
+        if !other_views.eq(&self.undo_history.earlier_views) {
+            self.undo_history.entry_view = None;
         }
         if matches!(cause, Cause::Navigation | Cause::Reload) {
             // An entry whose view was closed equals the one before it, so Back goes one further.
-            let was_closed = self.past.entry_view.take().is_some_and(|view| !views.contains(&view));
+            let was_closed =
+                self.undo_history.entry_view.take().is_some_and(|view| !views.contains(&view));
             if was_closed && !is_changed {
                 return Some(Effect::History(HistoryStep::Back));
             }
@@ -147,37 +154,37 @@ impl Store {
 
     /// True if a change leaves a run of the user's own. A link, a lesson, a trial and a new cluster can be opened
     /// again, so they are not among the recent runs.
-    fn is_work(&self, cause: Cause, label: &Label) -> bool {
+    fn is_work(&self, cause: Cause, label: &ChangeLabel) -> bool {
         let script = self.timeline().branch().script();
         let is_empty = script.actions.is_empty()
             && script.settings == Settings::default()
             && self.timeline().branches().len() == 1
-            && self.play.lesson().is_none()
-            && self.scenario.written.is_none();
-        let is_course = self.play.lesson().is_some_and(|lesson| lesson.name.is_some())
+            && self.playback.lesson().is_none()
+            && self.scenario.user_text.is_none();
+        let is_course = self.playback.lesson().is_some_and(|lesson| lesson.name.is_some())
             && (self.screen() != Screen::Lab
-                || !matches!(label, Label::Actions(_)) && !self.play.lesson_is_left());
-        let is_trial = self.compare.trials.origin.is_some() && matches!(label, Label::Run);
+                || !matches!(label, ChangeLabel::Actions(_)) && !self.playback.lesson_is_left());
+        let is_trial = self.compare.trials.origin.is_some() && matches!(label, ChangeLabel::Run);
         !matches!(cause, Cause::Navigation | Cause::Reload) && !is_empty && !is_course && !is_trial
     }
 
     /// True if a later visit should offer to continue this run. The exercises keep user code themselves.
     #[must_use]
     pub fn has_work(&self) -> bool {
-        self.past.has_work && self.embedded.is_none() && self.code().is_none()
+        self.undo_history.has_work && self.embedded.is_none() && self.code().is_none()
     }
 
     /// The step in the browser's history after a user's message. `old_views` and `old_tool` were open before it.
     fn history_step(
         &mut self,
-        old_views: Vec<View>,
+        old_views: Vec<OpenView>,
         old_tool: Option<Tool>,
         is_changed: bool,
         continues_typing: bool,
     ) -> Option<Effect> {
         let views = self.open_views();
         // An imported log has no address, so its views add no entry.
-        let opened = match self.play.log() {
+        let opened = match self.playback.log() {
             Some(_) => None,
             None => views.iter().copied().find(|view| !old_views.contains(view)),
         };
@@ -189,14 +196,14 @@ impl Store {
         }
         // Once its view is closed, an entry equals the one before it, and can be reused. If a tool or the log editor
         // closes by changing the run, its entry is worth a return.
-        let reuses_entry = self.past.entry_view.is_some_and(|view| {
+        let reuses_entry = self.undo_history.entry_view.is_some_and(|view| {
             let was_closed = !old_views.contains(&view);
             let closes_now = !views.contains(&view);
-            was_closed || closes_now && (view == View::Dialog || !is_changed)
+            was_closed || closes_now && (view == OpenView::Dialog || !is_changed)
         });
-        self.past.entry_view = if is_changed { None } else { opened };
+        self.undo_history.entry_view = if is_changed { None } else { opened };
         if !reuses_entry {
-            self.past.earlier_views = old_views;
+            self.undo_history.earlier_views = old_views;
         }
         if reuses_entry || continues_typing {
             Some(Effect::History(HistoryStep::Replace(is_changed)))
@@ -205,22 +212,22 @@ impl Store {
         }
     }
 
-    fn open_views(&self) -> Vec<View> {
+    fn open_views(&self) -> Vec<OpenView> {
         let mut views = Vec::new();
         if self.dialogs.open.is_some() {
-            views.push(View::Dialog);
+            views.push(OpenView::Dialog);
         }
         if self.drawer.tool.is_some() {
-            views.push(View::Drawer);
+            views.push(OpenView::Drawer);
         }
         if self.editor.is_some() {
-            views.push(View::LogEditor);
+            views.push(OpenView::LogEditor);
         }
         if self.walkthrough.is_some() {
-            views.push(View::Walkthrough);
+            views.push(OpenView::Walkthrough);
         }
         if self.screen() == Screen::Lab && self.fits_stage() {
-            views.push(View::Lab);
+            views.push(OpenView::Lab);
         }
         views
     }
@@ -232,15 +239,16 @@ impl Store {
         visit.draft = self.scenario.draft.as_ref().map(|it| it.text.clone());
         // A longer text is no scenario but a file that was opened by mistake, and would fill the storage.
         visit.old_drafts =
-            self.past.drafts.iter().filter(|it| it.len() <= MAX_BYTES).cloned().collect();
+            self.undo_history.drafts.iter().filter(|it| it.len() <= MAX_BYTES).cloned().collect();
         visit.note.clone_from(&self.note);
         let mut bytes = 0;
-        let fitting = self.past.changes.iter().rev().take_while(|it| {
+        let fitting = self.undo_history.changes.iter().rev().take_while(|it| {
             bytes += it.visit.bytes();
             it.run.is_none() && bytes <= MAX_SAVED_BYTES
         });
         let saved = |it: &Change| {
-            let actions = if let Label::Actions(actions) = &it.label { &actions[..] } else { &[] };
+            let actions =
+                if let ChangeLabel::Actions(actions) = &it.label { &actions[..] } else { &[] };
             (actions.iter().map(scenario::action_text).collect(), it.visit.clone())
         };
         visit.undo = fitting.map(saved).collect();
@@ -250,8 +258,8 @@ impl Store {
 
     /// The run and the panels, without unsaved texts.
     fn snapshot(&self) -> Visit {
-        let mut visit = self.play.visit();
-        visit.text.clone_from(&self.scenario.written);
+        let mut visit = self.playback.visit();
+        visit.text.clone_from(&self.scenario.user_text);
         visit.selected = self.selected.server().map(NodeId::number);
         if self.code().is_some() {
             visit.fragment = self.shared_link().unwrap_or_default();
@@ -267,7 +275,7 @@ impl Store {
     }
 
     pub(super) fn saved_view(&self) -> SavedView {
-        let selection = match self.selected.what {
+        let selection = match self.selected.selection {
             Some(Selection::Link(one, other)) => Some(format!("{one}-{other}")),
             Some(Selection::Site(position)) => Some(format!("site.{}", position + 1)),
             Some(Selection::Message(id)) => Some(Pin::Message(id).option()),
@@ -301,15 +309,15 @@ impl Store {
 
     /// Restores a visit. False, without a change, if that is not possible. True if it is shown.
     pub fn return_to(&mut self, visit: &Visit) -> bool {
-        Playback::from_visit(visit).map(|play| self.restore(visit, play)).is_some()
+        Playback::from_visit(visit).map(|playback| self.restore(visit, playback)).is_some()
     }
 
     /// Handles Back and Forward. An entry of the same run only opens and closes views; the moment stays.
     pub(crate) fn navigate(&mut self, visit: &Visit) {
-        if self.play.log().is_none()
+        if self.playback.log().is_none()
             && visit.view.is_some()
             && visit.is_complete()
-            && visit.has_same_run(&self.play.visit())
+            && visit.has_same_run(&self.playback.visit())
         {
             self.restore_views(visit);
             if visit.is_on_stage != (self.screen() != Screen::Lab) {
@@ -322,10 +330,10 @@ impl Store {
 
     /// Restores a visit with the changes that it can undo, or opens its address if that is not possible.
     pub(crate) fn reload(&mut self, visit: &Visit) {
-        let Some(play) = Playback::reloaded(visit) else {
+        let Some(playback) = Playback::reloaded(visit) else {
             return self.open_fragment(&visit.fragment);
         };
-        self.restore(visit, play);
+        self.restore(visit, playback);
         if visit.is_playing {
             self.player.play();
         }
@@ -334,27 +342,31 @@ impl Store {
             let actions: Vec<_> =
                 actions.iter().filter_map(|it| scenario::parse_action(it, servers).ok()).collect();
             Change {
-                label: if actions.is_empty() { Label::Other } else { Label::Actions(actions) },
+                label: if actions.is_empty() {
+                    ChangeLabel::Other
+                } else {
+                    ChangeLabel::Actions(actions)
+                },
                 visit: visit.clone(),
                 has_work: true,
                 run: None,
             }
         };
-        self.past.changes = visit.undo.iter().map(change).collect();
+        self.undo_history.changes = visit.undo.iter().map(change).collect();
     }
 
-    pub(super) fn restore(&mut self, visit: &Visit, play: Playback) {
-        self.replace(play);
+    pub(super) fn restore(&mut self, visit: &Visit, playback: Playback) {
+        self.replace(playback);
         self.show_notes();
         self.note.clone_from(&visit.note);
-        self.scenario.written.clone_from(&visit.text);
+        self.scenario.user_text.clone_from(&visit.text);
         for text in visit.old_drafts.iter().rev() {
-            if !self.past.drafts.contains(text) {
-                self.past.drafts.insert(0, text.clone());
+            if !self.undo_history.drafts.contains(text) {
+                self.undo_history.drafts.insert(0, text.clone());
             }
         }
         if let Some(text) = &visit.draft {
-            self.past.drafts.retain(|it| it != text);
+            self.undo_history.drafts.retain(|it| it != text);
             let parsed = scenario::parse(text);
             let script = self.timeline().branch().script();
             let is_applied =
@@ -365,7 +377,7 @@ impl Store {
                 Some(Draft { is_applied, is_outdated, ..Draft::new(text.clone()) });
             self.drawer.tool = Some(Tool::Text);
         }
-        self.selected.what = visit.selected.and_then(NodeId::new).map(Selection::Server);
+        self.selected.selection = visit.selected.and_then(NodeId::new).map(Selection::Server);
         self.restore_views(visit);
         if visit.is_on_stage && self.drawer.tool.is_none() {
             self.enter(Screen::Stage);
@@ -390,10 +402,11 @@ impl Store {
         self.compare.trials.origin.clone_from(&view.trial_origin);
         self.compare.trials.bracket = view.bracket.as_deref().and_then(Bracket::from_word);
         if let Some(word) = &view.selection {
-            self.selected.what = match Pin::of_option(word, self.timeline().world().all_servers()) {
-                Some(Pin::Message(id)) => Some(Selection::Message(id)),
-                Some(_) | None => self.named(word),
-            };
+            self.selected.selection =
+                match Pin::of_option(word, self.timeline().world().all_servers()) {
+                    Some(Pin::Message(id)) => Some(Selection::Message(id)),
+                    Some(_) | None => self.named(word),
+                };
         }
     }
 

@@ -13,42 +13,42 @@ impl Store {
 
     /// Shows the panel of the reader's own scenario again, at the note where it was closed.
     pub(crate) fn reopen_lesson(&mut self) {
-        if self.play.lesson().is_none() {
+        if self.playback.lesson().is_none() {
             return;
         }
         self.dialogs.open = None;
         self.layout.tab = Some(Tab::Lesson);
         self.player.pause();
-        let notice = self.play.reopen_lesson();
-        self.notices.remark(notice);
+        let notice = self.playback.reopen_lesson();
+        self.notices.show_notice(notice);
     }
 
     /// Plays to the next note; asked while playing there, jumps to it.
     pub(crate) fn next_note(&mut self) {
-        match self.play.next_note() {
+        match self.playback.next_note() {
             Some(Next::Playing) => self.player.play(),
             Some(Next::AtNote(notice)) => {
                 self.player.pause();
-                self.notices.remark(notice);
+                self.notices.show_notice(notice);
             }
             None => {}
         }
     }
 
     pub(crate) fn previous_note(&mut self) {
-        if self.play.lesson().is_some() {
+        if self.playback.lesson().is_some() {
             self.player.pause();
-            let notice = self.play.previous_note();
-            self.notices.remark(notice);
+            let notice = self.playback.previous_note();
+            self.notices.show_notice(notice);
         }
     }
 
     /// From its last note the run plays on.
     pub(crate) fn close_lesson(&mut self) {
-        if self.play.lesson().is_none() {
+        if self.playback.lesson().is_none() {
             return;
         }
-        if self.play.close_lesson() {
+        if self.playback.close_lesson() {
             self.player.play();
         }
         if self.layout.tab == Some(Tab::Lesson) {
@@ -58,14 +58,14 @@ impl Store {
 
     /// Notes the reader's answer. The run goes on to the next note, which explains it.
     pub(crate) fn answer(&mut self, chosen: usize) {
-        if self.play.answer(chosen) {
+        if self.playback.answer(chosen) {
             self.next_note();
         }
     }
 
     /// Returns to the moment of the goal, without the actions that came after it.
     pub(crate) fn start_again(&mut self) {
-        if let Some(before) = self.play.before_goal() {
+        if let Some(before) = self.playback.before_goal() {
             self.open_chosen(before);
         }
     }

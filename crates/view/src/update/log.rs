@@ -8,9 +8,9 @@ impl Store {
     /// Explains the broken property at this place of the list.
     pub(crate) fn show_violation(&mut self, place: usize) {
         let broken =
-            self.play.log().and_then(|log| log.trace.violations().get(place)).map(record_of);
+            self.playback.log().and_then(|log| log.trace.violations().get(place)).map(record_of);
         if let Some(record) = broken {
-            self.go(Destination::Record(record));
+            self.seek_to(Destination::Record(record));
             self.drawer.tool = None;
             self.show_panel(Tab::Why);
         }
@@ -18,10 +18,10 @@ impl Store {
 
     /// Back to the run.
     pub(crate) fn close_log(&mut self) {
-        if self.play.log().is_some() {
+        if self.playback.log().is_some() {
             self.import.follows = None;
             self.import.reading = None;
-            self.play.close_log();
+            self.playback.close_log();
             self.leave_run();
             self.drawer.tool = self.drawer.tool.filter(|tool| *tool != Tool::Log);
             self.window_shows_now();

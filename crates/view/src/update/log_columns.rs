@@ -7,7 +7,7 @@ impl Store {
     /// Remembers the columns that are shown now, before a change. The next table starts from them.
     pub(crate) fn keep_log_columns(&mut self, is_tick: bool) {
         // Most frames have no event, and so the same columns.
-        let record = if is_tick { Some(self.play.record()) } else { None };
+        let record = if is_tick { Some(self.playback.record()) } else { None };
         if is_tick && self.log_columns_record == record {
             return;
         }

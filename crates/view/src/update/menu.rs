@@ -1,6 +1,6 @@
 //! The menu of the selection.
 
-use crate::state::choice::MenuOf;
+use crate::state::choice::MenuTarget;
 use crate::state::selection::{CardSection, Selection};
 use crate::state::store::Store;
 use raft::NodeId;
@@ -9,32 +9,32 @@ use sim::Action;
 impl Store {
     /// Opens the menu without a selection, or closes it.
     pub(crate) fn open_cluster_menu(&mut self) {
-        let was_open = self.selected.is_menu_open && self.selected.what.is_none();
+        let was_open = self.selected.is_menu_open && self.selected.selection.is_none();
         self.selected.clear();
         self.selected.is_recovery_open = false;
-        self.selected.is_menu_open = !was_open && self.play.log().is_none();
+        self.selected.is_menu_open = !was_open && self.playback.log().is_none();
     }
 
-    pub(crate) fn open_menu(&mut self, of: MenuOf) {
+    pub(crate) fn open_menu(&mut self, of: MenuTarget) {
         match of {
-            MenuOf::Nothing | MenuOf::Shown => {}
-            MenuOf::Server(id) => self.selected.select(Selection::Server(id)),
-            MenuOf::Link(one, other) => {
+            MenuTarget::Nothing | MenuTarget::Shown => {}
+            MenuTarget::Server(id) => self.selected.select(Selection::Server(id)),
+            MenuTarget::Link(one, other) => {
                 self.selected.select(Selection::Link(one.min(other), one.max(other)));
             }
         }
         // A log offers no actions.
-        let has_menu = self.play.log().is_none() && self.selected.what.is_some();
-        self.selected.is_menu_open = of != MenuOf::Nothing && has_menu;
+        let has_menu = self.playback.log().is_none() && self.selected.selection.is_some();
+        self.selected.is_menu_open = of != MenuTarget::Nothing && has_menu;
         self.selected.is_recovery_open = false;
     }
 
     pub(crate) fn toggle_card_section(&mut self, section: CardSection) {
         let was_open = self.selected.is_menu_open && self.selected.section == section;
-        let menu = match (self.selected.what, self.timeline().world().leader()) {
-            _ if was_open => MenuOf::Nothing,
-            (None, Some(leader)) => MenuOf::Server(leader),
-            (Some(_), _) | (None, None) => MenuOf::Shown,
+        let menu = match (self.selected.selection, self.timeline().world().leader()) {
+            _ if was_open => MenuTarget::Nothing,
+            (None, Some(leader)) => MenuTarget::Server(leader),
+            (Some(_), _) | (None, None) => MenuTarget::Shown,
         };
         self.open_menu(menu);
         self.selected.section = section;
@@ -43,13 +43,13 @@ impl Store {
     /// Shows or hides the values. They take the place of an open section.
     pub(crate) fn toggle_card_values(&mut self) {
         self.layout.shows_values = self.selected.is_menu_open || !self.layout.shows_values;
-        self.open_menu(MenuOf::Nothing);
+        self.open_menu(MenuTarget::Nothing);
     }
 
     /// Lists the forced recoveries. Their costs hold for one moment, so the run pauses.
     pub(crate) fn open_recoveries(&mut self, first: NodeId) {
         if self.timeline().world().server(first).is_some() {
-            self.open_menu(MenuOf::Server(first));
+            self.open_menu(MenuTarget::Server(first));
             self.selected.is_recovery_open = true;
             self.player.pause();
         }

@@ -2,7 +2,7 @@
 
 mod address;
 mod algorithm;
-mod catch;
+mod click_link;
 mod compose;
 mod dispatch;
 mod drafts;

@@ -9,12 +9,12 @@ use sim::MessageId;
 
 impl Store {
     pub(crate) fn toggle_pin(&mut self, pin: Pin) {
-        let mut pins = self.play.pins();
+        let mut pins = self.playback.pins();
         match pins.iter().position(|it| *it == pin) {
             Some(place) => drop(pins.remove(place)),
             None => pins.push(pin),
         }
-        self.play.set_pins(pins);
+        self.playback.set_pins(pins);
     }
 
     /// Selects a message, or deselects it.
@@ -22,13 +22,13 @@ impl Store {
         let was_selected = self.selected.message() == Some(id);
         self.player.pause();
         self.selected.clear();
-        self.selected.what = (!was_selected).then_some(Selection::Message(id));
+        self.selected.selection = (!was_selected).then_some(Selection::Message(id));
     }
 
     pub(crate) fn begin_note(&mut self) {
         self.player.pause();
         self.dialogs.close();
-        let written = self.play.note_here();
+        let written = self.playback.note_here();
         let written = written.as_ref().and_then(|it| it.text.get(self.language));
         self.note.get_or_insert_with(|| written.unwrap_or_default().to_owned());
     }
@@ -44,16 +44,16 @@ impl Store {
 
     pub(crate) fn save_note(&mut self) {
         let Some(text) = &self.note else { return };
-        if !self.play.write_note(self.language, text) {
+        if !self.playback.write_note(self.language, text) {
             return self.notices.show(Notice::NoteTooLong);
         }
         self.note = None;
-        self.past.revision += 1;
+        self.undo_history.revision += 1;
         // The scenario's text has changed, although its actions have not.
-        self.scenario.judged = None;
+        self.scenario.verdicts = None;
         self.plan_stage();
-        let has_notes = self.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
-        if !has_notes || !self.play.is_manual() {
+        let has_notes = self.playback.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
+        if !has_notes || !self.playback.is_manual() {
             self.show_panel(if has_notes { Tab::Lesson } else { Tab::Why });
         }
     }

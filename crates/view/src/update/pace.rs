@@ -19,13 +19,14 @@ impl Store {
     pub(super) fn is_quiet(&self) -> bool {
         let fitted = self.embedded.as_ref().and_then(|embedded| embedded.fitted);
         let end = fitted.map_or(self.known_or_written_end(), |(_, end)| end);
-        has_paused(self.timeline()) && !self.play.is_manual() && self.play.now() < end
+        has_paused(self.timeline()) && !self.playback.is_manual() && self.playback.now() < end
     }
 
     /// True if a violation does not stop playback: a turn and a fitted span have their subject at their end.
     pub(super) fn plays_whole_span(&self) -> bool {
         let Some(embedded) = &self.embedded else { return false };
-        let is_fitted = embedded.written.speed == Some(Speed::Fit) && embedded.embed.end.is_some();
+        let is_fitted =
+            embedded.author_options.speed == Some(Speed::Fit) && embedded.embed.end.is_some();
         let is_at_violation = !self.timeline().world().record().consequences.violations.is_empty();
         is_at_violation && (is_fitted || embedded.attempt.is_some())
     }

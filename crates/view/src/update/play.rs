@@ -2,7 +2,7 @@
 
 use super::pace::{MANUAL_SLOWER, QUIET_FASTER};
 use crate::geometry::diagram::RolePair;
-use crate::state::choice::Jump;
+use crate::state::choice::JumpTarget;
 use crate::state::notice::Notice;
 use crate::state::player::Player;
 use crate::state::store::Store;
@@ -15,7 +15,7 @@ impl Store {
     /// The factor by which a picture of this span plays slower than usual: a second per step in manual mode.
     #[must_use]
     pub fn slowdown_between(&self, from: Time, until: Time) -> f64 {
-        if self.play.is_manual_at(from) && self.play.is_manual_at(until) {
+        if self.playback.is_manual_at(from) && self.playback.is_manual_at(until) {
             2.0 * MANUAL_SLOWER
         } else {
             1.0
@@ -25,7 +25,7 @@ impl Store {
     /// The factor by which an animation from this time plays slower than the run, unless its author chooses one.
     #[must_use]
     pub fn default_slowdown(&self, from: Time) -> f64 {
-        if self.play.is_manual_at(from) {
+        if self.playback.is_manual_at(from) {
             Player::default().default_slowdown()
         } else {
             self.player.default_slowdown()
@@ -33,9 +33,9 @@ impl Store {
     }
 
     pub(crate) fn tick(&mut self, ms: f64) {
-        if self.play.is_seeking() {
-            let notice = self.play.continue_seek();
-            return self.notices.remark(notice);
+        if self.playback.is_seeking() {
+            let notice = self.playback.continue_seek();
+            return self.notices.show_notice(notice);
         }
         if self.is_searching_line() {
             return self.send_to_algorithm(AlgorithmMsg::Continue);
@@ -44,7 +44,7 @@ impl Store {
 
         // An action that was impossible before may be possible by now.
         self.notices.tick(ms);
-        if self.player.is_held {
+        if self.player.is_hovered {
             return;
         }
 
@@ -61,19 +61,19 @@ impl Store {
 
     /// Plays for this many milliseconds of real time.
     fn play_for(&mut self, ms: f64) {
-        let passage = self.play.passage().map(|passage| self.paced(passage));
+        let passage = self.playback.passage().map(|passage| self.paced(passage));
         // A step of manual mode is short, and would pass too quickly to be seen.
-        let ms = if self.play.is_manual() { ms / MANUAL_SLOWER } else { ms };
+        let ms = if self.playback.is_manual() { ms / MANUAL_SLOWER } else { ms };
         let passage = passage.map(|it| {
-            if self.play.is_manual() {
+            if self.playback.is_manual() {
                 Passage { length: Duration(it.length.0 * MANUAL_SLOWER as u64), ..it }
             } else {
                 it
             }
         });
-        let Some(time) = self.player.tick(ms, self.play.now(), passage) else { return };
+        let Some(time) = self.player.tick(ms, self.playback.now(), passage) else { return };
         let time = self.not_beyond_end(time);
-        let stops = self.play.play_to(time, Player::MAX_PER_TICK);
+        let stops = self.playback.play_to(time, Player::MAX_PER_TICK);
         if stops && !self.plays_whole_span() {
             self.player.pause();
         }
@@ -95,49 +95,50 @@ impl Store {
     }
 
     /// Pauses, and goes to a moment.
-    pub(crate) fn go(&mut self, to: Destination) {
+    pub(crate) fn seek_to(&mut self, to: Destination) {
         self.player.pause();
-        let notice = self.play.seek(to);
-        self.notices.remark(notice);
+        let notice = self.playback.seek(to);
+        self.notices.show_notice(notice);
     }
 
     /// Goes to a time. That leaves the explanation of a violation, unlike a step or a click on one of its rows.
     pub(crate) fn seek(&mut self, time: Time) {
-        self.play.forget_explanation();
-        self.go(Destination::Time(time));
+        self.playback.forget_explanation();
+        self.seek_to(Destination::Time(time));
     }
 
-    pub(crate) fn jump(&mut self, jump: Jump, forward: bool) {
+    pub(crate) fn jump(&mut self, jump: JumpTarget, forward: bool) {
         self.player.pause();
-        if self.play.seek(Destination::Event(jump.kind(), forward)) == Some(RunNotice::Nowhere) {
+        if self.playback.seek(Destination::Event(jump.kind(), forward)) == Some(RunNotice::Nowhere)
+        {
             self.notices.show(Notice::NothingFound(jump, forward));
         }
     }
 
     /// Goes to the last time that a server took this arrow of the role diagram, or else to the first.
     pub(crate) fn seek_arrow(&mut self, pair: RolePair) {
-        let all = self.play.history().transitions().up_to(u64::MAX);
+        let all = self.playback.history().transitions().up_to(u64::MAX);
         let mut taken = all.iter().filter(|transition| RolePair::of(transition) == pair);
-        let earlier = taken.clone().rfind(|transition| transition.record < self.play.record());
+        let earlier = taken.clone().rfind(|transition| transition.record < self.playback.record());
         if let Some(transition) = earlier.or_else(|| taken.next()) {
-            self.go(Destination::Record(transition.record));
+            self.seek_to(Destination::Record(transition.record));
         }
     }
 
     /// Fits the whole run into the timeline; in manual mode, its steps.
     pub(crate) fn fit(&mut self) {
-        self.window.fit(self.play.known_end());
+        self.window.fit(self.playback.known_end());
         if let Some(from) = self.timeline().world().manual_since()
             && self.layout.shows_steps
         {
-            let steps = self.play.known_end().since(from).0;
+            let steps = self.playback.known_end().since(from).0;
             self.window = Window { from, length: Duration(steps + steps / 8).max(Window::STEPS) };
         }
     }
 
     /// Zooms around the current moment, or around the middle if that is not visible.
     pub(crate) fn zoom(&mut self, factor: f64) {
-        let now = self.play.now();
+        let now = self.playback.now();
         let window = self.window;
         let is_in_sight = window.from <= now && now <= window.to();
         let middle = window.from + Duration(window.length.0 / 2);
@@ -145,8 +146,8 @@ impl Store {
     }
 
     /// Moves by a share of the window, within the known part.
-    pub(crate) fn leap(&mut self, share: f64) {
-        let now = self.play.now();
+    pub(crate) fn seek_by(&mut self, share: f64) {
+        let now = self.playback.now();
         let end = self.played_end();
         let far = (self.window.length.0 as f64 * share.abs()) as u64;
         let to = if share < 0.0 { now.0.saturating_sub(far) } else { now.0 + far };
@@ -155,7 +156,7 @@ impl Store {
 
     /// The farthest moment that was played, or the end of the log.
     fn played_end(&self) -> Time {
-        match self.play.log() {
+        match self.playback.log() {
             Some(log) => log.trace.end(),
             None => self.timeline().branch().end(),
         }

@@ -113,23 +113,23 @@ impl RunKeeper {
         self.is_too_long = false;
         let visit = store.visit();
         let has_work = store.has_work();
-        let is_opened = self.version.is_none() || self.run_number != store.past.run_number;
+        let is_opened = self.version.is_none() || self.run_number != store.undo_history.run_number;
         let is_all_undone = is_undo && self.had_work && !has_work;
 
         let had_text = self.version.as_ref().is_some_and(|version| version.text.is_some());
         let is_removed = is_all_undone && !self.is_continued && !had_text;
         if is_removed {
-            runs.retain(|run| !self.is_ours(&run.visit));
+            runs.retain(|run| !self.is_current_run(&run.visit));
         }
 
         let is_typed = store.scenario.draft.as_ref().is_some_and(|draft| draft.is_applied)
-            && store.past.is_typing;
+            && store.undo_history.is_typing;
         let is_successor =
             is_opened && (has_work || is_typed) && self.is_succeeded_by(store, &visit, is_undo);
         if is_removed || is_opened && !is_successor {
             if has_work {
                 self.hand_over_draft(
-                    visit.draft.as_ref().or(store.scenario.written.as_ref()),
+                    visit.draft.as_ref().or(store.scenario.user_text.as_ref()),
                     runs,
                 );
             }
@@ -137,16 +137,17 @@ impl RunKeeper {
             self.was_listed = self.is_continued;
             self.version = Some(visit.clone());
         }
-        self.run_number = store.past.run_number;
+        self.run_number = store.undo_history.run_number;
         self.had_work = has_work;
 
-        let is_changed = !self.is_ours(&visit);
+        let is_changed = !self.is_current_run(&visit);
         let has_table = store.editor.as_ref().is_some_and(|editor| editor.is_edited());
         let has_note = visit.note.as_ref().is_some_and(|note| !note.is_empty());
         let has_text = visit.draft.is_some() || has_note || has_table;
         let is_due = has_work || is_changed && (is_all_undone || has_text);
-        let is_deleted =
-            self.was_listed && !is_changed && !runs.iter().any(|run| self.is_ours(&run.visit));
+        let is_deleted = self.was_listed
+            && !is_changed
+            && !runs.iter().any(|run| self.is_current_run(&run.visit));
         // The exercises keep user code themselves.
         if !is_due || is_deleted || store.code().is_some() {
             return is_removed;
@@ -181,7 +182,7 @@ impl RunKeeper {
             return false;
         }
         let (Some(old), Some(new)) = (version.scenario(), visit.scenario()) else { return false };
-        let is_edited = store.drawer.tool == Some(Tool::Text) || store.scenario.written.is_some();
+        let is_edited = store.drawer.tool == Some(Tool::Text) || store.scenario.user_text.is_some();
         let has_same_title = !old.title.is_empty() && old.title == new.title;
         let [old_text, new_text] =
             [version, visit].map(|visit| visit.text.as_deref().unwrap_or_default());
@@ -193,13 +194,13 @@ impl RunKeeper {
     /// Removes a text from the run beside which it was written, because it has become a run of its own.
     fn hand_over_draft(&self, text: Option<&String>, runs: &mut [RecentRun]) {
         for run in runs {
-            if run.visit.draft.as_ref() == text && self.is_ours(&run.visit) {
+            if run.visit.draft.as_ref() == text && self.is_current_run(&run.visit) {
                 run.visit.draft = None;
             }
         }
     }
 
-    fn is_ours(&self, visit: &Visit) -> bool {
+    fn is_current_run(&self, visit: &Visit) -> bool {
         self.version.as_ref().is_some_and(|version| is_same_work(version, visit))
     }
 
@@ -207,7 +208,7 @@ impl RunKeeper {
     fn store(&mut self, visit: Visit, is_changed: bool, runs: &mut Vec<RecentRun>, now: u64) {
         let mut run = RecentRun { id: now, changed_at: now, visit };
         let mut place = runs.len().min(1);
-        if let Some(old) = runs.iter().position(|it| self.is_ours(&it.visit)) {
+        if let Some(old) = runs.iter().position(|it| self.is_current_run(&it.visit)) {
             run = RecentRun { visit: run.visit, ..runs.remove(old) };
             place = old;
         }

@@ -2,9 +2,9 @@
 
 use crate::state::choice::{Tab, Theme, Tool};
 use crate::state::notice::Notice;
-use crate::state::past::{Label, Past};
 use crate::state::staging::Screen;
 use crate::state::store::{Store, Toolbox};
+use crate::state::undo_history::{ChangeLabel, UndoHistory};
 use crate::text::words::Language;
 use crate::tools::list::ToolSet;
 use playback::{GREETING_SEED, Opened, Opening, Playback};
@@ -29,11 +29,11 @@ impl Store {
         tools: Toolbox,
     ) -> Self {
         match scenario::open_built_in(run) {
-            Ok(opened) => Self::showing_with(address, opened, language, theme, tools),
+            Ok(opened) => Self::from_opened_with(address, opened, language, theme, tools),
             Err(error) => {
                 let greeting =
                     OpenedRun { run: Run::Default, view_options: Vec::new(), text: None };
-                let mut store = Self::showing_with(address, greeting, language, theme, tools);
+                let mut store = Self::from_opened_with(address, greeting, language, theme, tools);
                 store.notices.show(Notice::NotOpened(error));
                 store
             }
@@ -42,11 +42,11 @@ impl Store {
 
     /// Shows a run that was opened.
     #[must_use]
-    pub fn showing(address: &str, opened: OpenedRun, language: Language, theme: Theme) -> Self {
-        Self::showing_with(address, opened, language, theme, ToolSet::all().toolbox)
+    pub fn from_opened(address: &str, opened: OpenedRun, language: Language, theme: Theme) -> Self {
+        Self::from_opened_with(address, opened, language, theme, ToolSet::all().toolbox)
     }
 
-    fn showing_with(
+    fn from_opened_with(
         address: &str,
         opened: OpenedRun,
         language: Language,
@@ -54,10 +54,10 @@ impl Store {
         tools: Toolbox,
     ) -> Self {
         let playback::Opened { playback, should_play: plays, notice } = Playback::open(opened.run);
-        let mut store = Self::playing(playback, address.to_owned(), language, theme, tools);
+        let mut store = Self::with_playback(playback, address.to_owned(), language, theme, tools);
         store.player.pause();
         store.begin_run(plays);
-        store.notices.remark(notice);
+        store.notices.show_notice(notice);
         store.receive();
         store.keep_unreal_profile(opened.text);
         store.show_words(&opened.view_options);
@@ -67,7 +67,7 @@ impl Store {
 
     /// Keeps an opened text that names a scaled or superseded profile. Compare refuses it, and corrects that line.
     fn keep_unreal_profile(&mut self, text: Option<String>) {
-        self.scenario.written = text.filter(|text| UnrealProfile::in_text(text).is_some());
+        self.scenario.user_text = text.filter(|text| UnrealProfile::in_text(text).is_some());
     }
 
     /// Shows another run in the place of this one.
@@ -75,16 +75,16 @@ impl Store {
         let Opened { playback, should_play: plays, notice } = Playback::open(opening);
         self.replace(playback);
         self.begin_run(plays);
-        self.notices.remark(notice);
+        self.notices.show_notice(notice);
     }
 
     /// Shows a scenario that continues this moment on a new branch; as a new run if no branch can be added.
     pub(crate) fn open_branch(&mut self, scenario: Scenario) {
-        if !self.play.branch_to(&scenario) {
+        if !self.playback.branch_to(&scenario) {
             return self.open_run(Opening::scenario(scenario));
         }
         self.drawer.tool.take_if(|it| *it == Tool::Find);
-        self.past.label = Label::Answer;
+        self.undo_history.label = ChangeLabel::Answer;
         self.rename(self.timeline().current(), scenario.title.read(self.language));
         self.player.pause();
         self.show_notes();
@@ -92,7 +92,7 @@ impl Store {
 
     /// Plays the first step of an answer's run that was just opened, on the stage if it fits.
     pub(crate) fn play_answer(&mut self) {
-        self.play.finish_seek();
+        self.playback.finish_seek();
         self.enter(Screen::Stage);
         self.next_note();
     }
@@ -115,7 +115,7 @@ impl Store {
 
     pub(crate) fn show_notes(&mut self) {
         self.plan_stage();
-        if self.play.lesson().is_some_and(|lesson| !lesson.scenario.notes.is_empty()) {
+        if self.playback.lesson().is_some_and(|lesson| !lesson.scenario.notes.is_empty()) {
             self.layout.tab = Some(Tab::Lesson);
         }
     }
@@ -151,18 +151,27 @@ impl Store {
     }
 
     /// Replaces the run by one that is paused.
-    pub(crate) fn replace(&mut self, play: Playback) {
+    pub(crate) fn replace(&mut self, playback: Playback) {
         let address = core::mem::take(&mut self.address);
-        let fresh =
-            Self::playing(play, address, self.language, self.theme, self.toolbox.for_another_run());
+        let fresh = Self::with_playback(
+            playback,
+            address,
+            self.language,
+            self.theme,
+            self.toolbox.for_another_run(),
+        );
         let old = core::mem::replace(self, fresh);
-        self.past = Past { revision: old.past.revision + 1, label: Label::Run, ..old.past };
+        self.undo_history = UndoHistory {
+            revision: old.undo_history.revision + 1,
+            label: ChangeLabel::Run,
+            ..old.undo_history
+        };
         self.player.pause();
         self.player.take_speed_of(&old.player);
         self.layout = old.layout.for_another_run();
         self.story.wants_records = old.story.wants_records;
         self.embedded = old.embedded;
-        self.learned = old.learned;
+        self.course_progress = old.course_progress;
         self.user_code = old.user_code;
         self.drawer = old.drawer;
         self.find = old.find;
@@ -173,8 +182,8 @@ impl Store {
     }
 
     pub(crate) fn rename(&mut self, id: BranchId, name: &str) {
-        self.play.rename(id, name.chars().take(Self::MAX_NAME).collect());
-        self.past.revision += 1;
+        self.playback.rename(id, name.chars().take(Self::MAX_NAME).collect());
+        self.undo_history.revision += 1;
     }
 
     /// The most letters that the name of a branch has.

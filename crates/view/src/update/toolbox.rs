@@ -1,6 +1,6 @@
 //! The player's side of the interface to the tools, which the page installs one download at a time.
 
-use crate::state::choice::{Opening, Tool};
+use crate::state::choice::{DialogKind, Tool};
 use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::store::{Store, Toolbox};
@@ -28,7 +28,7 @@ impl Store {
             if self.toolbox.get(tool.id()).is_none() {
                 self.toolbox.installed.push(tool);
                 if tool.id() == ToolId::Forecast {
-                    self.held_health = None;
+                    self.displayed_health = None;
                 }
                 // A tool that has only now arrived has nothing to ask of the browser.
                 tool.after_message(self);
@@ -44,7 +44,7 @@ impl Store {
     /// paints the rest, and then calls [`Self::resume_work`].
     pub fn defer_work(&mut self, is_on: bool) {
         self.toolbox.defers_work = is_on;
-        self.held_health.take_if(|held| held.is_interim);
+        self.displayed_health.take_if(|held| held.is_interim);
         if let Some(forecaster) = self.toolbox.get(ToolId::Forecast) {
             forecaster.after_message(self);
         }
@@ -93,9 +93,10 @@ impl Store {
         let open = [
             self.shown_tool().map(owner),
             (self.editor.is_some() && !self.toolbox.is_cancelled).then_some(ToolId::Table),
-            (self.dialogs.open == Some(Opening::Share)).then_some(ToolId::Share),
-            (self.dialogs.open == Some(Opening::Lessons)).then_some(ToolId::Course),
-            (self.selected.what.is_some() || self.selected.is_menu_open).then_some(ToolId::Card),
+            (self.dialogs.open == Some(DialogKind::Share)).then_some(ToolId::Share),
+            (self.dialogs.open == Some(DialogKind::Lessons)).then_some(ToolId::Course),
+            (self.selected.selection.is_some() || self.selected.is_menu_open)
+                .then_some(ToolId::Card),
             needs_story.then_some(ToolId::Story),
             needs_violation.then_some(ToolId::Violation),
             needs_algorithm.then_some(ToolId::Algorithm),
@@ -121,7 +122,7 @@ impl Store {
 
     /// The tool in the drawer. Beside an imported log, only the import has a meaning.
     pub(crate) fn shown_tool(&self) -> Option<Tool> {
-        self.drawer.tool.filter(|tool| self.play.log().is_none() || *tool == Tool::Log)
+        self.drawer.tool.filter(|tool| self.playback.log().is_none() || *tool == Tool::Log)
     }
 
     pub(crate) fn notify_tools(&mut self) -> Vec<Effect> {

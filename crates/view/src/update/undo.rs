@@ -1,8 +1,8 @@
 //! Undo and Redo. `history.rs` records the changes that they restore.
 
 use crate::state::notice::Notice;
-use crate::state::past::Change;
 use crate::state::store::Store;
+use crate::state::undo_history::Change;
 use playback::{Playback, RunNotice, SavedView};
 
 impl Store {
@@ -13,7 +13,7 @@ impl Store {
         {
             return editor.undo();
         }
-        match self.past.changes.pop() {
+        match self.undo_history.changes.pop() {
             Some(change) => self.restore_change(change),
             None => self.undo_actions(),
         }
@@ -26,7 +26,7 @@ impl Store {
         {
             return editor.redo();
         }
-        if let Some(change) = self.past.undone.pop() {
+        if let Some(change) = self.undo_history.undone.pop() {
             self.restore_change(change);
         }
     }
@@ -34,12 +34,14 @@ impl Store {
     /// True if Redo would change something.
     pub(crate) fn can_redo(&self) -> bool {
         let has_edit = self.editor.as_ref().is_some_and(|editor| !editor.redo.is_empty());
-        self.play.log().is_none() && (has_edit || !self.past.undone.is_empty())
+        self.playback.log().is_none() && (has_edit || !self.undo_history.undone.is_empty())
     }
 
     /// The open tool and unsaved texts stay.
     fn restore_change(&mut self, Change { label, mut visit, has_work, run }: Change) {
-        let Some(play) = run.map(|it| *it).or_else(|| Playback::reloaded(&visit)) else { return };
+        let Some(playback) = run.map(|it| *it).or_else(|| Playback::reloaded(&visit)) else {
+            return;
+        };
 
         let draft = self.scenario.draft.clone().filter(|it| !it.is_applied);
         let current = self.saved_view();
@@ -58,9 +60,9 @@ impl Store {
             ..current
         });
 
-        self.restore(&visit, play);
-        self.past.label = label;
-        self.past.has_work = has_work;
+        self.restore(&visit, playback);
+        self.undo_history.label = label;
+        self.undo_history.has_work = has_work;
         self.scenario.draft = draft;
         if is_suggested {
             self.console.input = self.writes.suggestion();
@@ -69,11 +71,11 @@ impl Store {
 
     /// Undoes an action that a visit has kept without the state before it.
     fn undo_actions(&mut self) {
-        match self.play.undo_actions() {
+        match self.playback.undo_actions() {
             Ok(false) => {}
             Ok(true) => {
                 self.player.pause();
-                self.past.revision += 1;
+                self.undo_history.revision += 1;
             }
             Err(error) => self.notices.show(Notice::Run(RunNotice::ActionFailed(error))),
         }

@@ -15,29 +15,35 @@ impl Store {
     #[must_use]
     pub fn showing_user_code(
         address: &str,
-        play: Playback,
+        playback: Playback,
         user_code: UserCode,
         language: Language,
         theme: Theme,
     ) -> Self {
-        Self::user_code_with(address, (play, user_code), language, theme, ToolSet::all().toolbox)
+        Self::user_code_with(
+            address,
+            (playback, user_code),
+            language,
+            theme,
+            ToolSet::all().toolbox,
+        )
     }
 
     /// The same with only these tools.
     #[must_use]
     pub fn user_code_with(
         address: &str,
-        (play, user_code): (Playback, UserCode),
+        (playback, user_code): (Playback, UserCode),
         language: Language,
         theme: Theme,
         tools: Toolbox,
     ) -> Self {
-        let mut store = Self::playing(play, address.to_owned(), language, theme, tools);
+        let mut store = Self::with_playback(playback, address.to_owned(), language, theme, tools);
         store.user_code = Some(user_code);
         store.player.pause();
         store.dispatch(Msg::Fit);
         // Most failures come within the first election, which the usual window would squeeze.
-        let twice = Duration(2 * store.play.now().0).max(Duration::ms(300));
+        let twice = Duration(2 * store.playback.now().0).max(Duration::ms(300));
         store.window.length = store.window.length.min(twice);
         store
     }

@@ -7,22 +7,23 @@ use scenario::text;
 impl Store {
     /// True while a violation is explained, in a run or in an imported log.
     pub(crate) fn explains_violation(&self) -> bool {
-        let play = &self.play;
-        play.causal_chain().is_some() || play.log().is_some_and(|log| log.causal_chain().is_some())
+        let playback = &self.playback;
+        playback.causal_chain().is_some()
+            || playback.log().is_some_and(|log| log.causal_chain().is_some())
     }
 
     /// True if the lab's headline names that violation. Beside a note or a second run it has no room for that.
     pub(crate) fn has_violation_in_headline(&self) -> bool {
-        let play = &self.play;
-        play.causal_chain().is_some()
+        let playback = &self.playback;
+        playback.causal_chain().is_some()
             && self.embedded.is_none()
-            && play.pair().is_none()
+            && playback.pair().is_none()
             && !self.shows_note()
     }
 
     /// True if the lesson's panel is open.
     pub(crate) fn shows_note(&self) -> bool {
-        self.play.lesson().is_some_and(|it| !it.is_closed && !it.scenario.notes.is_empty())
+        self.playback.lesson().is_some_and(|it| !it.is_closed && !it.scenario.notes.is_empty())
     }
 
     /// The label of the button that replays the run on correct Raft; none if it ran on that.
@@ -30,7 +31,7 @@ impl Store {
         if !violation.can_replay {
             return None;
         }
-        Some(match self.play.edit_count() {
+        Some(match self.playback.edit_count() {
             0 => text!(self.language, "broke-again"),
             1 => text!(self.language, "broke-without-edit"),
             _ => text!(self.language, "broke-without-edits"),

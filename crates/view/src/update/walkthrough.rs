@@ -1,8 +1,8 @@
 //! The player's side of Watch what happened: when it is offered, and which messages it takes.
 
 use crate::state::effect::Effect;
-use crate::state::kind::Kind;
 use crate::state::msg::Msg;
+use crate::state::msg_class::MsgKind;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use crate::tools::story::state::{Moment, StoryMsg};
@@ -17,10 +17,10 @@ impl Store {
 
     /// True if the run has actions or random faults to tell, and no notes that tell them.
     pub(crate) fn has_walkthrough(&self) -> bool {
-        let has_notes = self.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
+        let has_notes = self.playback.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
         let has_actions = !self.timeline().branch().script().actions.is_empty()
-            || self.play.history().mark_of(MarkKind::Fault, 0).is_some();
-        let is_simulated = self.play.log().is_none() && self.editor.is_none();
+            || self.playback.history().mark_of(MarkKind::Fault, 0).is_some();
+        let is_simulated = self.playback.log().is_none() && self.editor.is_none();
         has_actions
             && !has_notes
             && is_simulated
@@ -32,13 +32,13 @@ impl Store {
     pub(crate) fn offers_walkthrough(&self) -> bool {
         self.story.received.is_some()
             && self.timeline().current() == BranchId::default()
-            && !self.play.is_seeking()
+            && !self.playback.is_seeking()
             && self.has_walkthrough()
     }
 
     /// The moment up to which the story is told: this one, or the run's end if the story is still to come.
     pub(crate) fn story_end(&self) -> Moment {
-        let (time, record) = self.play.destination();
+        let (time, record) = self.playback.destination();
         // Actions at the very start only set the run up.
         let first = self
             .timeline()
@@ -48,7 +48,7 @@ impl Store {
             .iter()
             .find(|action| action.at > sim::Time::ZERO);
         if record == 0 || first.is_some_and(|action| time < action.at) {
-            Moment { time: self.play.last_moment(), record: u64::MAX }
+            Moment { time: self.playback.last_moment(), record: u64::MAX }
         } else {
             Moment { time, record }
         }
@@ -58,9 +58,9 @@ impl Store {
     pub(super) fn receive(&mut self) {
         self.story.received = Some(self.story_end());
 
-        let (now, _) = self.play.destination();
-        let actions = &self.play.timeline().branch().script().actions;
-        let is_course = self.play.lesson().is_some_and(|lesson| lesson.name.is_some());
+        let (now, _) = self.playback.destination();
+        let actions = &self.playback.timeline().branch().script().actions;
+        let is_course = self.playback.lesson().is_some_and(|lesson| lesson.name.is_some());
         let Some((first, last)) = actions.first().zip(actions.last()) else { return };
         if is_course || self.player.is_playing() {
             return;
@@ -85,24 +85,24 @@ impl Store {
         let own = match msg {
             Msg::StepForward => Msg::NextNote,
             Msg::StepBack => Msg::PreviousNote,
-            Msg::Explain(_)
-            | Msg::Replay
+            Msg::ExplainTerm(_)
+            | Msg::ReplayStep
             | Msg::Tick(_)
             | Msg::PlayOrPause
             | Msg::NextNote
             | Msg::PreviousNote
-            | Msg::Dismiss
-            | Msg::Speak(_) => msg,
-            Msg::SetLogWidth(_) | Msg::Paint(_) => {
+            | Msg::DismissNotice
+            | Msg::SetLanguage(_) => msg,
+            Msg::SetLogWidth(_) | Msg::SetTheme(_) => {
                 inner.dispatch(msg.clone());
                 return Some(msg);
             }
-            Msg::Screen(_) => return None,
+            Msg::SetScreen(_) => return None,
             _ if class.is_background => return Some(msg),
             _ => {
                 // An action was meant for the moment on the screen, which is not that of the run.
                 self.walkthrough = None;
-                let is_dropped = class.kind == Kind::Changes || msg == Msg::CloseLesson;
+                let is_dropped = class.kind == MsgKind::Changes || msg == Msg::CloseLesson;
                 return if is_dropped { None } else { Some(msg) };
             }
         };
@@ -112,7 +112,7 @@ impl Store {
 
     /// The step of the open walkthrough, for a visit.
     pub(super) fn walkthrough_step(&self) -> Option<usize> {
-        Some(self.walkthrough.as_ref()?.play.lesson()?.note_index)
+        Some(self.walkthrough.as_ref()?.playback.lesson()?.note_index)
     }
 
     pub(super) fn resume_walkthrough(&mut self, step: Option<usize>) {

@@ -8,7 +8,7 @@ use sim::{ClientAction, Target};
 impl Store {
     /// The command that Write sends, if the page offers it.
     pub(crate) fn next_write(&self) -> Option<NextWrite> {
-        if self.embedded.is_some() || self.play.log().is_some() {
+        if self.embedded.is_some() || self.playback.log().is_some() {
             return None;
         }
         let command = format!("{}={}", Writes::KEY, self.writes.next_value);
@@ -21,7 +21,7 @@ impl Store {
         let value = self.writes.next_value.to_string();
         self.act(ClientAction::Put(Writes::KEY.into(), value, target));
         self.layout.opened_stack = None;
-        if !self.play.is_manual() {
+        if !self.playback.is_manual() {
             self.player.play();
         }
     }

@@ -4,7 +4,7 @@ use crate::support::{act, at_end, open, seek, server, sharing};
 use raft::{Index, Rule};
 use sim::{RoleKind, ServerAction, Time};
 use std::rc::Rc;
-use view::embed::Embed;
+use view::embed::EmbedOptions;
 use view::msg::Msg;
 use view::panel::ListingLine;
 use view::store::Store;
@@ -65,11 +65,14 @@ fn run_to_a_line_shows_its_values_and_marks_its_cells() {
     assert_eq!(shown(store).listings[0].title, "S1 receives AppendEntries from S2");
     assert_eq!(line(store, "limit").values, "min(5, 4) = 4");
     assert_eq!((line(store, "newer").state, &*line(store, "newer").values), (State::No, "2 = 2"));
-    assert_eq!(Page::of(store, false).run.logs.pointed_cells, [(server(1), Index(3)..=Index(4))]);
+    assert_eq!(
+        Page::of(store, false).run.logs.highlighted_cells,
+        [(server(1), Index(3)..=Index(4))]
+    );
 
     let check = line(store, "check").id;
     send(store, AlgorithmMsg::Point(Some((0, check))));
-    assert_eq!(shown(store).pointed.cells, [(server(1), Index(2)..=Index(2))]);
+    assert_eq!(shown(store).highlight.cells, [(server(1), Index(2)..=Index(2))]);
 }
 
 #[test]
@@ -83,10 +86,10 @@ fn a_story_row_leads_to_its_handler_whose_line_marks_its_arrow() {
     store.dispatch(Msg::Story(StoryMsg::Open(Some(row.position))));
     let record = won(store).handler.unwrap();
     store.dispatch(Msg::Story(StoryMsg::ShowHandler(record)));
-    assert!(line(store, "won").is_lit);
+    assert!(line(store, "won").is_highlighted);
 
     send(store, AlgorithmMsg::Choose("vote-reply.lead".into()));
-    let arrow = shown(store).pointed.arrow.unwrap();
+    let arrow = shown(store).highlight.arrow.unwrap();
     assert_eq!((arrow.from, arrow.to), (Some(RoleKind::Candidate), RoleKind::Leader));
 }
 
@@ -145,7 +148,7 @@ fn a_link_and_a_reload_keep_the_chosen_line() {
     reloaded.dispatch(Msg::Reload(store.visit().into()));
     assert_eq!(shown(reloaded), shown(store));
 
-    store.dispatch(Msg::Open(view::choice::Opening::Share));
+    store.dispatch(Msg::OpenDialog(view::choice::DialogKind::Share));
     store.dispatch(Msg::Share(ShareMsg::FromStart(false)));
     let sharing = format!("{:?}", sharing(store));
     assert!(sharing.contains("line=append-entries.truncate"), "{sharing}");
@@ -156,7 +159,7 @@ fn an_embed_opens_at_its_line_or_names_the_nearest() {
     let expected = at_truncation().timeline().record();
     let at_end = at_end(REPAIR).link().unwrap();
     let embed = |options: &str| {
-        let embed = Embed::of(&format!("embed&panels=algorithm&{options}")).unwrap();
+        let embed = EmbedOptions::of(&format!("embed&panels=algorithm&{options}")).unwrap();
         let mut store = Store::embedded("", &at_end, embed, Language::ENGLISH);
         arrive(&mut store);
         store

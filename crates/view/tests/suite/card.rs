@@ -5,7 +5,7 @@
 use crate::support::seek;
 use raft::NodeId;
 use scenario::Language;
-use view::choice::{MenuOf, Theme};
+use view::choice::{MenuTarget, Theme};
 
 use view::Page;
 use view::msg::Msg;
@@ -54,7 +54,10 @@ fn each_action_of_a_menu_is_in_the_card() {
         let world = store.timeline().world();
         let mut selections: Vec<Msg> = world.all_servers().iter().map(Msg::Select).collect();
         selections.push(Msg::SelectMessage(world.messages().next().unwrap().id));
-        selections.push(Msg::Menu(MenuOf::Link(NodeId::new(1).unwrap(), NodeId::new(5).unwrap())));
+        selections.push(Msg::OpenMenu(MenuTarget::Link(
+            NodeId::new(1).unwrap(),
+            NodeId::new(5).unwrap(),
+        )));
         assert_eq!(selections.len(), 8);
 
         for selection in selections {

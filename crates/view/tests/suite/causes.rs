@@ -63,7 +63,7 @@ fn writes_commit_once_the_named_faults_alone_are_repaired() {
             continue;
         }
         let shown = headline(&mut at_end(&lines));
-        for cause in sufficient_repairs(&shown.other) {
+        for cause in sufficient_repairs(&shown.detail) {
             let Some(actions) = undo(cause, &lines) else { continue };
             let (run, end) = lines.rsplit_once("end ").expect("an end");
             let actions = actions.join(&format!("; at {end} "));
@@ -101,7 +101,7 @@ fn a_harmless_network_fault_is_neither_blamed_nor_repaired() {
     ] {
         let mut store = at_end(&format!("{FIVE}; at 300ms {harmless}; at 300ms {harmful}; end 2s"));
         let mut shown = headline(&mut store);
-        assert!(shown.other.contains(&format!("Cause: {cause}.")), "{shown:?}");
+        assert!(shown.detail.contains(&format!("Cause: {cause}.")), "{shown:?}");
         assert_eq!(shown.repairs[0].0, label);
 
         store.dispatch(shown.repairs.remove(0).1);
@@ -120,7 +120,7 @@ fn a_remedy_restarts_the_recovered_cluster_and_not_the_abandoned_one() {
         at 1900ms add S5; at 2500ms crash S3; at 2500ms crash S4; at 2500ms crash S5; end 3s";
     let shown = headline(&mut at_end(lines));
     assert!(
-        shown.other.contains("causes: S3 is down, S4 is down, S5 is down. It takes 2"),
+        shown.detail.contains("causes: S3 is down, S4 is down, S5 is down. It takes 2"),
         "{shown:?}"
     );
 }
@@ -131,8 +131,8 @@ fn a_violation_comes_first_and_is_not_blamed_on_a_crash() {
         at 500ms heal; at 500ms timeout S3; at 526ms edit S4->S3 voteGranted true; end 560ms";
     let shown = headline(&mut at_end(lines));
     assert_eq!(shown.sentence, "A property is violated: Leader Completeness.");
-    assert!(shown.other.contains("voteGranted") && !shown.other.contains("Cause"), "{shown:?}");
-    assert!(shown.other.ends_with("Current faults: S1 is down."), "{shown:?}");
+    assert!(shown.detail.contains("voteGranted") && !shown.detail.contains("Cause"), "{shown:?}");
+    assert!(shown.detail.ends_with("Current faults: S1 is down."), "{shown:?}");
     assert!(shown.repairs.iter().all(|(label, _)| label == "Go there"), "{shown:?}");
 }
 
@@ -142,7 +142,7 @@ fn a_timeout_without_a_range_is_named_and_keeps_its_size() {
         at_end("servers 3; election timeout 2s; heartbeat 200ms; network latency 1ms; end 9s");
     let mut shown = headline(&mut store);
     assert!(
-        shown.other.contains("Cause: the election timeout of 2s is not randomized."),
+        shown.detail.contains("Cause: the election timeout of 2s is not randomized."),
         "{shown:?}"
     );
 
@@ -160,7 +160,7 @@ fn the_first_line_names_the_present_fact() {
         ("pause S1", "No server leads.", "S1 is frozen. No write commits for now."),
     ] {
         let shown = headline(&mut at_end(&format!("{FIVE}; at 400ms {fault}; end 410ms")));
-        assert!(shown.sentence.starts_with(fact) && shown.other.contains(outlook), "{shown:?}");
+        assert!(shown.sentence.starts_with(fact) && shown.detail.contains(outlook), "{shown:?}");
     }
 }
 
@@ -177,12 +177,12 @@ fn an_overwrite_is_foreseen_outside_standard_raft() {
 fn one_of_several_faults_does_not_stand_for_the_others() {
     let slow = "at 200ms partition S4 S5; at 300ms link S1->all network latency 2s; at 500ms disk S2 stalled";
     let shown = headline(&mut at_end(&format!("{FIVE}; {slow}; end 4s")));
-    let (cause, others) = shown.other.split_once("Other faults:").unwrap();
+    let (cause, others) = shown.detail.split_once("Other faults:").unwrap();
     assert!(!cause.contains("disk") && others.contains("disk"), "{shown:?}");
 
     let joining = "at 200ms crash S3; at 300ms add S4; at 300ms cut S4<->all";
     let shown = headline(&mut at_end(&format!("servers 3; at 0us timeout S1; {joining}; end 3s")));
-    assert!(shown.other.contains("S3 is down"), "{shown:?}");
+    assert!(shown.detail.contains("S3 is down"), "{shown:?}");
 }
 
 #[test]
@@ -202,7 +202,7 @@ fn joint_causes_are_told_together() {
             "site us is down, the election timeout is too short",
         ),
     ] {
-        let text = headline(&mut at_end(&lines)).other;
+        let text = headline(&mut at_end(&lines)).detail;
         assert!(
             text.contains(&format!("Joint causes: {causes}")) && !text.contains("Other"),
             "{text}"
@@ -212,7 +212,7 @@ fn joint_causes_are_told_together() {
 
 #[test]
 fn a_removed_server_and_a_harmless_initial_setting_are_no_faults() {
-    let other = |lines: &str| headline(&mut at_end(&format!("{lines}; end 2s"))).other;
+    let other = |lines: &str| headline(&mut at_end(&format!("{lines}; end 2s"))).detail;
     assert_eq!(
         other("at 600ms crash S3; at 700ms remove S3"),
         "Writes can commit. S3 was removed."

@@ -69,7 +69,7 @@ fn the_facts_come_before_the_forecast_and_offer_no_earlier_remedy() {
     assert_eq!(interim.sentence, "S1 leads term 1, and 5 of 5 servers are up.");
 
     settle(&mut store);
-    assert!(headline(&mut store).other.contains(WORKS));
+    assert!(headline(&mut store).detail.contains(WORKS));
     store.dispatch(crash(1));
     assert!(headline(&mut store).sentence.starts_with("No server leads."));
 
@@ -90,8 +90,8 @@ fn a_forecast_adds_to_the_facts_and_replaces_none() {
         let shown = headline(&mut store);
         if shown.definition.is_none() {
             assert_eq!(shown.sentence, facts.sentence, "{lines}");
-            assert!(shown.other.starts_with(&facts.other), "{lines}: {shown:?}");
-            added += usize::from(shown.has_forecast() && shown.other.len() > facts.other.len());
+            assert!(shown.detail.starts_with(&facts.other), "{lines}: {shown:?}");
+            added += usize::from(shown.has_forecast() && shown.detail.len() > facts.other.len());
         }
     }
     assert!(added > 40, "{added}");
@@ -107,10 +107,10 @@ fn a_fault_that_the_facts_do_not_count_withdraws_the_promise() {
         ));
         store.dispatch(Msg::Seek(Time::ms(900)));
         settle(&mut store);
-        assert!(headline(&mut store).other.contains(WORKS));
+        assert!(headline(&mut store).detail.contains(WORKS));
 
         store.dispatch(Msg::ToEnd);
-        assert!(!headline(&mut store).other.contains("commit"), "{fault}");
+        assert!(!headline(&mut store).detail.contains("commit"), "{fault}");
     }
 }
 
@@ -120,7 +120,7 @@ fn a_sentence_that_stays_true_does_not_flicker() {
     let mut forecasts = 0;
     for msg in [crash(3), Msg::Undo].into_iter().chain(std::iter::repeat_n(Msg::StepForward, 60)) {
         store.dispatch(msg);
-        assert!(headline(&mut store).other.contains(WORKS));
+        assert!(headline(&mut store).detail.contains(WORKS));
         forecasts += usize::from(settle(&mut store) > 0);
     }
     assert!(forecasts > 3, "{forecasts}");
@@ -129,7 +129,7 @@ fn a_sentence_that_stays_true_does_not_flicker() {
 #[test]
 fn a_run_that_plays_faster_than_its_forecasts_still_gets_them() {
     let mut store = deferring(HEALTHY);
-    store.dispatch(Msg::Speed(u8::MAX));
+    store.dispatch(Msg::SetSpeed(u8::MAX));
     store.dispatch(Msg::PlayOrPause);
     for number in [2, 3, 4] {
         store.dispatch(crash(number));
@@ -141,7 +141,7 @@ fn a_run_that_plays_faster_than_its_forecasts_still_gets_them() {
         store.dispatch(Msg::Tick(100.0));
     }
     let shown = headline(&mut store);
-    assert!(shown.has_forecast() && shown.other.contains("No write commits"), "{shown:?}");
+    assert!(shown.has_forecast() && shown.detail.contains("No write commits"), "{shown:?}");
 }
 
 fn editor(store: &mut Store) -> EditorView {
@@ -179,7 +179,7 @@ fn a_key_in_a_large_table_shows_before_its_answers_and_without_outdated_ones() {
         }
         let is_checking = first.is_possible.is_none() && first.verdict.starts_with("Checking");
         assert!(is_checking || first.verdict == expected.verdict, "{key}: {}", first.verdict);
-        assert!(first.ring.is_none() || first.ring == expected.ring, "{key}");
+        assert!(first.election.is_none() || first.election == expected.election, "{key}");
         assert!([&Answers::default(), &expected.answers].contains(&&first.answers), "{key}");
 
         settle(&mut deferred);

@@ -8,7 +8,7 @@ use view::store::Store;
 use view::tools::{ScenarioMsg, SettingsMsg};
 
 fn write(store: &mut Store, text: &str) {
-    store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.into())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(text.into())));
 }
 
 fn has_old_draft(store: &mut Store) -> bool {
@@ -30,10 +30,10 @@ fn a_draft_that_is_replaced_can_be_restored_even_after_a_reload() {
         Msg::Scenario(ScenarioMsg::NewLesson),
         Msg::Scenario(ScenarioMsg::File(b"raft-scenario 1\n".into())),
         Msg::Scenario(ScenarioMsg::File(vec![0xff, 0xfe, 0])),
-        Msg::Scenario(ScenarioMsg::Reread),
+        Msg::Scenario(ScenarioMsg::DiscardDraft),
         Msg::Settings(SettingsMsg::Start),
         Msg::OpenLesson("figure-7"),
-        Msg::Fragment("servers=5".into()),
+        Msg::OpenFragment("servers=5".into()),
     ] {
         let mut store = open("servers=3");
         write(&mut store, "my draft");
@@ -63,7 +63,7 @@ fn restoring_cycles_through_the_drafts_and_loses_none() {
 fn typing_running_and_an_untouched_template_leave_nothing_to_restore() {
     let mut store = open("servers=3");
     store.dispatch(Msg::Scenario(ScenarioMsg::NewLesson));
-    store.dispatch(Msg::Scenario(ScenarioMsg::Reread));
+    store.dispatch(Msg::Scenario(ScenarioMsg::DiscardDraft));
     write(&mut store, "raft-scenario");
     write(&mut store, "raft-scenario 1\n");
     store.dispatch(Msg::Scenario(ScenarioMsg::Run));

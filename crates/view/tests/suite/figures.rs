@@ -1,8 +1,8 @@
 //! Figures that their reader operates: tasks with buttons, and faults in recordings.
 
 use sim::Time;
-use view::embed::Embed;
-use view::msg::{Msg, Press};
+use view::embed::EmbedOptions;
+use view::msg::{Msg, StageClick};
 use view::queries::{HostCommand, HostRequest};
 use view::store::Store;
 use view::words::Language;
@@ -16,7 +16,7 @@ fn text(name: &str) -> String {
 }
 
 fn embed(options: &str, run: &str) -> Store {
-    let options = Embed::of(&format!("embed&{options}")).expect("an embed");
+    let options = EmbedOptions::of(&format!("embed&{options}")).expect("an embed");
     Store::embedded("", run, options, Language::ENGLISH)
 }
 
@@ -106,7 +106,7 @@ fn the_run_is_the_plain_scenario_of_the_clicks_at_any_click_rate() {
         for _ in 0..frames {
             store.dispatch(Msg::Tick(16.0));
         }
-        store.dispatch(Msg::Option("theme".into(), "dark".into()));
+        store.dispatch(Msg::SetEmbedOption("theme".into(), "dark".into()));
         press(&mut store, 1).unwrap();
         rest(&mut store);
         assert_eq!(store.timeline().world().digest(), expected, "{frames}");
@@ -270,7 +270,7 @@ fn start_again_and_a_link_give_the_same_task_and_another_run_has_none() {
         assert_eq!(wins(again, ""), wins(&start, ""));
     }
 
-    store.dispatch(Msg::Fragment("servers=3".into()));
+    store.dispatch(Msg::OpenFragment("servers=3".into()));
     let page = Page::of(&mut store, false);
     assert!(
         !page.chrome.embed.as_ref().unwrap().has_task
@@ -289,8 +289,8 @@ fn a_readers_fault_plays_past_the_end_and_a_hosts_does_not() {
     assert_eq!((rest(&mut hosted), hosted.timeline().now()), (0, Time::ms(430)));
 
     let before = store.action_count();
-    store.dispatch(Msg::Press(Press::Server(leader)));
-    store.dispatch(store.sequel(before).unwrap());
+    store.dispatch(Msg::ClickStage(StageClick::Server(leader)));
+    store.dispatch(store.follow_up(before).unwrap());
     assert!(
         rest(&mut store) <= 12_000
             && Page::of(&mut store, false).chrome.embed.as_ref().unwrap().can_start_again
@@ -392,7 +392,7 @@ fn the_player_of_a_step_has_its_details_and_a_scrubber_that_spans_its_clip() {
             let notes: Vec<_> =
                 stage.servers.into_iter().map(|it| (it.note(), it.next_row, it.log)).collect();
             (
-                stage.plan,
+                stage.size,
                 notes,
                 page.stage.as_ref().unwrap().narration.scene.hides_candidate_lane,
                 page.run.pinned,

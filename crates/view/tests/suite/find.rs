@@ -123,10 +123,10 @@ fn the_choices_of_a_search_begin_it_again_and_it_goes_on_from_the_shown_moment()
     let first = asked(store.dispatch(Msg::Find(FindMsg::Start(rule)))).flatten().expect("a task");
     store.dispatch(Msg::Seek(Time::ms(500)));
     let mix = FaultMix::default().with(Fault::Crashes, Frequency::Never);
-    let quest =
+    let options =
         SearchOptions { mix, property: Some(Property::LeaderCompleteness), is_from_now: true };
     let task =
-        asked(store.dispatch(Msg::Find(FindMsg::SetOptions(quest)))).flatten().expect("a task");
+        asked(store.dispatch(Msg::Find(FindMsg::SetOptions(options)))).flatten().expect("a task");
     assert_eq!((first.search, task.search), (1, 2));
     let found = search(&mut store, task);
     assert!(found.violation.starts_with("“Leader Completeness”"), "{found:?}");

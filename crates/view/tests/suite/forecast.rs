@@ -21,7 +21,7 @@ fn cluster(name: &str) -> Store {
 
 fn is_called_healthy(store: &mut Store) -> bool {
     let shown = headline(store);
-    format!("{} {}", shown.sentence, shown.other).to_lowercase().contains("writes can commit")
+    format!("{} {}", shown.sentence, shown.detail).to_lowercase().contains("writes can commit")
 }
 
 /// The outcome after a click on the first button, if there is one.
@@ -41,7 +41,7 @@ fn no_odd_cluster_misleads_and_the_first_button_repairs_most() {
         assert_eq!(truth(store.timeline().world()) == Truth::Works, works, "the oracle on {name}");
         assert_eq!(is_called_healthy(&mut store), works, "{name}: {:?}", headline(&mut store));
         if expected == "stuck" {
-            assert!(headline(&mut store).other.contains(" write commits"), "{name}");
+            assert!(headline(&mut store).detail.contains(" write commits"), "{name}");
         }
         if !works && after_first_button(&mut store) != Some(Truth::Works) {
             unrepaired.push(name);
@@ -77,7 +77,7 @@ fn clusters_that_are_called_healthy_work_and_those_that_work_are_called_healthy(
 fn a_disruptive_server_is_named_and_both_remedies_work() {
     let shown = headline(&mut cluster("deaf-follower"));
     let reason = "Unstable: leaders keep changing, and writes fail. S5 keeps starting elections. Cause: the cut links of S5. Next 3 s: ";
-    assert!(shown.other.contains(reason) && shown.other.ends_with("of 20 writes fail."));
+    assert!(shown.detail.contains(reason) && shown.detail.ends_with("of 20 writes fail."));
 
     let labels: Vec<_> = shown.repairs.iter().map(|it| it.0.as_str()).collect();
     assert_eq!(labels, ["Heal the network", "Enable pre-vote"]);
@@ -109,14 +109,14 @@ fn a_cause_without_a_mechanism_does_not_hide_the_other_faults() {
     let lines = "servers 3; seed 12; at 0us timeout S1; at 200ms cut S3<->all; at 300ms put a 1; \
         at 400ms clock S2 10%; at 500ms crash S1; at 510ms heal; end 600ms";
     let shown = headline(&mut at_end(lines));
-    assert!(shown.other.contains("Joint causes: S1 is down, S2’s clock"), "{shown:?}");
+    assert!(shown.detail.contains("Joint causes: S1 is down, S2’s clock"), "{shown:?}");
 }
 
 #[test]
 fn a_fault_that_does_no_harm_yet_is_named_second() {
     let shown = headline(&mut at_end("seed 7; at 400ms partition S2 S5; end 410ms"));
     assert_eq!(shown.sentence, "S1 leads term 1, and 5 of 5 servers are up.");
-    assert_eq!(shown.other, "S2 and S5 are cut off from S1. Writes can commit.");
+    assert_eq!(shown.detail, "S2 and S5 are cut off from S1. Writes can commit.");
 }
 
 #[test]
@@ -127,8 +127,8 @@ fn a_cluster_that_is_only_slow_is_not_called_stuck() {
 
 #[test]
 fn the_reason_names_a_removal_and_the_servers_that_make_a_disk_matter() {
-    assert!(headline(&mut cluster("removed-disrupts")).other.contains("S4 was removed"));
-    let reason = headline(&mut cluster("down-stalled-frozen")).other;
+    assert!(headline(&mut cluster("removed-disrupts")).detail.contains("S4 was removed"));
+    let reason = headline(&mut cluster("down-stalled-frozen")).detail;
     assert!(reason.contains("S2 is down") && reason.contains("S3 is frozen"), "{reason}");
 }
 
@@ -153,7 +153,7 @@ fn a_moment_has_one_text_however_it_is_reached_and_the_run_is_unchanged() {
         let lines = random_cluster(seed)
             .replace("at 300ms", "at 100ms trouble 400ms crashes links; at 300ms");
         let mut played = open(&format!("raft-scenario 1\n{}", lines.replace("; ", "\n")));
-        played.dispatch(Msg::Speed(30));
+        played.dispatch(Msg::SetSpeed(30));
         for _ in 0..15 {
             played.dispatch(Msg::Tick(97.0));
         }
@@ -181,7 +181,7 @@ fn without_a_result_the_sentence_promises_nothing() {
     let manual = at_end("at 400ms set manual on; end 400ms");
     for mut store in [unloaded.clone(), over_budget, manual, open("lesson/cut-off-leader")] {
         let shown = headline(&mut store);
-        let text = format!("{} {}", shown.sentence, shown.other);
+        let text = format!("{} {}", shown.sentence, shown.detail);
         assert!(text.contains("servers are up") && !text.contains("commit"), "{text}");
     }
 

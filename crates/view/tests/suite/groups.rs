@@ -1,18 +1,18 @@
 //! The stage draws any partition as groups.
 
 use crate::support::at_end;
-use view::stage::{Plan, Scene, Stage, StageMark, captioned, marks};
+use view::stage::{Scene, Stage, StageMark, StageSize, captioned, marks};
 
 fn stage_of(lines: &str) -> Scene {
     let store = at_end(lines);
-    let (scene, _) = captioned(&store, Plan::small(0));
+    let (scene, _) = captioned(&store, StageSize::small(0));
     scene
 }
 
 /// The stage from left to right: `S1 S5 | S2 S3 S4`.
 fn drawn(stage: &Stage) -> String {
-    let names = stage.servers.iter().enumerate().map(|(column, actor)| {
-        format!("{}{}", if stage.cuts.contains(&column) { "| " } else { "" }, actor.id)
+    let names = stage.servers.iter().enumerate().map(|(column, server)| {
+        format!("{}{}", if stage.cuts.contains(&column) { "| " } else { "" }, server.id)
     });
     names.collect::<Vec<_>>().join(" ")
 }

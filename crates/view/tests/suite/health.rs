@@ -368,9 +368,9 @@ fn a_cluster_that_is_connected_but_stuck_says_so() {
         ),
     ] {
         let shown = headline(&mut open_at(&format!("{FIVE}{faults}\nend 6s"), 5_000));
-        assert!(shown.other.contains("No write commits."), "{shown:?}");
+        assert!(shown.detail.contains("No write commits."), "{shown:?}");
         let second_line = format!("{other} Next 3 s: no new write commits.");
-        assert!(shown.other.ends_with(&second_line), "{shown:?}");
+        assert!(shown.detail.ends_with(&second_line), "{shown:?}");
     }
 }
 
@@ -379,8 +379,8 @@ fn a_cluster_that_is_about_to_elect_is_not_called_stuck() {
     let isolated = format!("{FIVE}at 400ms cut S5<->all\nat 5s crash S1\nend 6s");
     let shown = headline(&mut open_at(&isolated, 5_010));
     assert_eq!(shown.sentence, "No server leads. Up: 4 of 5 servers.");
-    assert!(shown.other.starts_with("S1 is down. No write commits for now."), "{shown:?}");
-    assert!(shown.other.ends_with("Writes can commit within 1 s."), "{shown:?}");
+    assert!(shown.detail.starts_with("S1 is down. No write commits for now."), "{shown:?}");
+    assert!(shown.detail.ends_with("Writes can commit within 1 s."), "{shown:?}");
     assert_eq!([&shown.repairs[0].0, &shown.repairs[1].0], ["Play the election", "Restart S1"]);
 }
 
@@ -478,7 +478,7 @@ fn while_a_run_plays_a_sentence_is_true_or_is_replaced_in_the_next_frame() {
         });
         for speed in [17, 24, 30] {
             let mut store = Store::open("", &text, ENGLISH, Theme::System);
-            store.dispatch(Msg::Speed(speed));
+            store.dispatch(Msg::SetSpeed(speed));
             if !store.is_moving() {
                 store.dispatch(Msg::PlayOrPause);
             }
@@ -508,10 +508,10 @@ fn an_action_or_an_election_replaces_the_sentence_at_once() {
     store.dispatch(Msg::PlayOrPause);
     store.dispatch(Msg::Act(ServerAction::Crash(NodeId::new(1).expect("a server")).into()));
     assert!(headline(&mut store).sentence.starts_with("No server leads."));
-    store.dispatch(Msg::Speed(30));
+    store.dispatch(Msg::SetSpeed(30));
     store.dispatch(Msg::Tick(900.0));
     assert!(store.is_moving());
-    assert!(headline(&mut store).other.ends_with("Writes can commit."));
+    assert!(headline(&mut store).detail.ends_with("Writes can commit."));
 }
 
 #[test]
@@ -519,12 +519,12 @@ fn the_numbers_of_an_unstable_cluster_hold_still() {
     let mut store = open_at(&format!("{FIVE}at 500ms cut all->S5\nend 9s"), 2_000);
     store.dispatch(Msg::PlayOrPause);
     let first = headline(&mut store);
-    assert!(store.is_moving() && first.other.contains("of 20 writes fail"), "{first:?}");
-    let forecast = &first.other[first.other.find("Unstable").unwrap()..];
+    assert!(store.is_moving() && first.detail.contains("of 20 writes fail"), "{first:?}");
+    let forecast = &first.detail[first.detail.find("Unstable").unwrap()..];
 
     for _ in 0..40 {
         store.dispatch(Msg::Tick(250.0));
-        let now = headline(&mut store).other;
+        let now = headline(&mut store).detail;
         assert!(now.ends_with(forecast), "{now}");
     }
 }
@@ -551,5 +551,5 @@ fn the_reason_names_a_second_leader_after_a_violation() {
         "{three}at 500ms partition S1 | S2 S3\nat 600ms edit S1 members S1\nat 700ms put x 1 to S1"
     );
     let shown = headline(&mut open_at(&split, 2_000));
-    assert!(shown.is_violation && shown.other.contains("S1 does not know yet."), "{shown:?}");
+    assert!(shown.is_violation && shown.detail.contains("S1 does not know yet."), "{shown:?}");
 }

@@ -5,7 +5,7 @@ use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 use scenario::{Pin, Variable};
 use sim::{LinkAction, Script, ServerAction, Time};
-use view::choice::{Opening, Tool};
+use view::choice::{DialogKind, Tool};
 use view::msg::Msg;
 use view::store::Store;
 use view::tools::{AlgorithmMsg, CompareMsg, Edit, ScenarioMsg, SearchMsg};
@@ -32,16 +32,16 @@ impl Tab {
 
     fn back(&mut self) {
         if let Some(visit) = self.earlier.pop() {
-            self.send(Msg::Return(Box::new(visit)));
+            self.send(Msg::Navigate(Box::new(visit)));
         }
     }
 
     /// The part of the state that a change changes.
     fn run(&self) -> (Script, usize, Option<usize>, bool) {
-        let (play, timeline) = (self.store.playback(), self.store.timeline());
-        let notes = play.lesson().map(|it| it.scenario.notes.len());
+        let (playback, timeline) = (self.store.playback(), self.store.timeline());
+        let notes = playback.lesson().map(|it| it.scenario.notes.len());
         let (script, branches) = (timeline.branch().script(), timeline.branches().len());
-        (script.clone(), branches, notes, play.pair().is_some())
+        (script.clone(), branches, notes, playback.pair().is_some())
     }
 
     fn page(&mut self) -> Page {
@@ -61,7 +61,7 @@ impl Tab {
 
 /// Everything that a user can do in one go. Only the last message of each changes the run or opens a view.
 fn gestures() -> Vec<Vec<Msg>> {
-    let write = |text: &str| Msg::Scenario(ScenarioMsg::Write(text.into()));
+    let write = |text: &str| Msg::Scenario(ScenarioMsg::Edit(text.into()));
     let single = [
         Msg::Act(ServerAction::Crash(server(1)).into()),
         Msg::Act(ServerAction::Crash(server(2)).into()),
@@ -77,8 +77,8 @@ fn gestures() -> Vec<Vec<Msg>> {
         Msg::Algorithm(AlgorithmMsg::Switch(raft::Rule::LearnsCommit)),
         Msg::Undo,
         Msg::Redo,
-        Msg::Open(Opening::Share),
-        Msg::Open(Opening::Branches),
+        Msg::OpenDialog(DialogKind::Share),
+        Msg::OpenDialog(DialogKind::Branches),
         Msg::CloseDrawer,
         Msg::TogglePin(Pin::Variable(Variable::ALL[0])),
         Msg::EditTable(Edit::Open),
@@ -86,7 +86,7 @@ fn gestures() -> Vec<Vec<Msg>> {
     ];
     let tools = Tool::ALL.iter().map(|it| Msg::OpenTool(*it));
     let several = [
-        vec![Msg::Type("put x 1".into()), Msg::Send],
+        vec![Msg::TypeRequest("put x 1".into()), Msg::SendRequest],
         vec![Msg::BeginNote, Msg::TypeNote(Some("Look".into())), Msg::SaveNote],
         vec![Msg::OpenTool(Tool::Compare), Msg::Compare(CompareMsg::Start)],
         vec![
@@ -100,7 +100,7 @@ fn gestures() -> Vec<Vec<Msg>> {
 /// The gesture that is possible now: a dialog and the log editor cover the rest of the page.
 fn possible(tab: &mut Tab, chosen: Vec<Msg>) -> Vec<Msg> {
     match tab.views() {
-        [true, ..] => vec![Msg::Close],
+        [true, ..] => vec![Msg::CloseDialog],
         [_, _, true] if chosen.len() == 1 => vec![Msg::EditTable(Edit::Close)],
         [_, _, true] => vec![Msg::EditTable(Edit::Run)],
         _ => chosen,
@@ -141,7 +141,7 @@ proptest! {
                     assert_eq!((after.run(), after.moment()), (before.run(), before.moment()), "Undo after {msg:?}");
                     after.send(Msg::Redo);
                     assert_eq!((after.run(), after.moment()), (tab.run(), tab.moment()), "Redo after {msg:?}");
-                } else if opened.is_some() && matches!(msg, Msg::Open(_) | Msg::OpenTool(_) | Msg::EditTable(Edit::Open) | Msg::Search(_)) {
+                } else if opened.is_some() && matches!(msg, Msg::OpenDialog(_) | Msg::OpenTool(_) | Msg::EditTable(Edit::Open) | Msg::Search(_)) {
                     after.back();
                     assert_eq!((after.run(), after.moment()), (tab.run(), tab.moment()), "Back after {msg:?}");
                     // A view that the new one has replaced may stay closed.
@@ -163,7 +163,7 @@ fn typing_is_one_change_and_a_line_leads_to_its_moment() {
         "raft-scenario 1\nservers 3\nat 500ms crash S2\n",
         "raft-scenario 1\nservers 3\nat 500ms crash S2\nat 2s restart S2\n",
     ] {
-        tab.send(Msg::Scenario(ScenarioMsg::Write(text.into())));
+        tab.send(Msg::Scenario(ScenarioMsg::Edit(text.into())));
         tab.send(Msg::Scenario(ScenarioMsg::SeekToLine(4)));
     }
     assert_eq!((tab.page().chrome.header.servers, tab.moment().1), (3, Time(2_000_000)));
@@ -177,7 +177,7 @@ fn typing_is_one_change_and_a_line_leads_to_its_moment() {
 fn the_text_does_not_drop_an_action_that_came_after_it() {
     let mut tab = Tab { store: open("servers=5&at=1s"), earlier: Vec::new() };
     let text = "raft-scenario 1\nservers 5\nat 2s crsh S2\n";
-    tab.send(Msg::Scenario(ScenarioMsg::Write(text.into())));
+    tab.send(Msg::Scenario(ScenarioMsg::Edit(text.into())));
     tab.send(Msg::Act(sim::ServerAction::Crash(raft::NodeId::new(1).unwrap()).into()));
     let crashed = tab.run();
     let mut reloaded = Tab { store: open("lab"), earlier: Vec::new() };

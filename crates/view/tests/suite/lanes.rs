@@ -160,7 +160,7 @@ fn fast_play_keeps_only_deletions_and_the_committed_range() {
     store.dispatch(Msg::PlayOrPause);
     assert!(lane(store, 1).contains("nextIndex 3, was 6"));
 
-    store.dispatch(Msg::Speed(view::keys::FASTEST));
+    store.dispatch(Msg::SetSpeed(view::keys::FASTEST));
     assert_eq!(lane(store, 1), "");
     assert!(lane(store, 2).starts_with("deleted"));
     assert_eq!(lane(store, 5), "committed up to index 15");
@@ -191,7 +191,7 @@ fn no_text_overlaps_another_or_leaves_its_lane() {
     let mut crowded = 0;
     for seed in 0..test_scale::count(120).max(24) {
         let mut store = if seed < 12 { repair() } else { at_end(&random_cluster(seed)) };
-        store.dispatch(Msg::Speak(Language::ALL[seed as usize % 3]));
+        store.dispatch(Msg::SetLanguage(Language::ALL[seed as usize % 3]));
         store.dispatch(Msg::SetLogWidth([280, 350, 568, 900][seed as usize % 4]));
         for ms in (300..1_600).step_by(7) {
             seek(&mut store, ms);

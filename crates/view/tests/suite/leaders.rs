@@ -60,7 +60,7 @@ fn the_second_line_names_a_repair_only_while_the_leader_reaches_a_conflicting_lo
         [(300, false), (600, false), (1_499, false), (1_501, true), (2_000, false)]
     {
         seek(store, ms);
-        let line = headline(store).other;
+        let line = headline(store).detail;
         assert_eq!(
             line.contains("is repairing the logs of S3 and S4."),
             is_repairing,

@@ -5,7 +5,7 @@ use crate::support::open_any;
 use raft::NodeId;
 use sim::ServerAction;
 use std::rc::Rc;
-use view::choice::Opening;
+use view::choice::DialogKind;
 use view::msg::Msg;
 use view::panel::{Dialog, LessonPanel};
 use view::store::Store;
@@ -17,12 +17,12 @@ fn lesson(store: &Store) -> LessonPanel {
 }
 
 fn course(store: &mut Store) -> Course {
-    store.dispatch(Msg::Open(Opening::Lessons));
+    store.dispatch(Msg::OpenDialog(DialogKind::Lessons));
     let Some(Dialog::Lessons(course)) = Page::of_one_run(store).dialog.map(Rc::unwrap_or_clone)
     else {
         panic!("no dialog")
     };
-    store.dispatch(Msg::Close);
+    store.dispatch(Msg::CloseDialog);
     *course
 }
 
@@ -94,8 +94,8 @@ fn a_question_is_answered_by_key_by_server_and_not_at_all() {
     };
     let store = at_question();
     let cluster = Page::of_one_run(&store).run.cluster;
-    assert!(cluster.asks);
-    let places: Vec<_> = cluster.servers.iter().map(|server| server.answers).collect();
+    assert!(cluster.awaits_answer);
+    let places: Vec<_> = cluster.servers.iter().map(|server| server.answer_index).collect();
     assert_eq!(places, [None, Some(0), Some(1), Some(2), Some(3)]);
     let key = |key: &str| crate::support::meaning(key, &store);
     assert_eq!(key("5"), Some(Msg::Answer(3)));
@@ -129,9 +129,9 @@ fn a_goal_is_reached_by_the_readers_actions_and_can_be_begun_again() {
     crash(&mut store, 4);
     let goal = lesson(&store).goal.unwrap();
     assert_eq!((goal.faults, &*goal.conditions[0].state), (2, "S3, S4"));
-    assert!(goal.conditions[0].is_reached && !lesson(&store).is_left);
-    store.dispatch(Msg::Type("put x 2".to_owned()));
-    store.dispatch(Msg::Send);
+    assert!(goal.conditions[0].is_reached && !lesson(&store).has_diverged);
+    store.dispatch(Msg::TypeRequest("put x 2".to_owned()));
+    store.dispatch(Msg::SendRequest);
     store.dispatch(Msg::PlayOrPause);
     play(&mut store);
     let goal = lesson(&store).goal.unwrap();
@@ -160,7 +160,7 @@ fn the_course_knows_what_was_read_and_goes_on_there() {
     let next_lesson = course(&mut store).next.unwrap();
     assert_eq!((next_lesson.row.name, next_lesson.place), ("three-roles", 2));
     store.dispatch(Msg::Restart(7));
-    store.dispatch(Msg::Course(CourseMsg::GoOnWith("three-roles")));
+    store.dispatch(Msg::Course(CourseMsg::Resume("three-roles")));
     assert_eq!(lesson(&store).place, 2);
     while lesson(&store).place < lesson(&store).of {
         next(&mut store);
@@ -178,30 +178,30 @@ fn a_lesson_that_the_reader_wrote_stays_in_the_list() {
     let mut store = open_any("");
     store.dispatch(Msg::Scenario(ScenarioMsg::NewLesson));
     assert!(Page::of_one_run(&store).drawer.is_some(), "the editor opens");
-    store.dispatch(Msg::Scenario(ScenarioMsg::Write(OWN.to_owned())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(OWN.to_owned())));
     let requests = store.dispatch(Msg::Scenario(ScenarioMsg::Run));
     let kept = requests.into_iter().find_map(|effect| {
-        let Effect::Keep(learned) = effect else { return None };
-        Some(learned)
+        let Effect::SaveProgress(progress) = effect else { return None };
+        Some(progress)
     });
     // The browser gives it back at the next visit.
-    let mut later = open_any("").with_learned(kept.expect("it is kept"));
-    assert_eq!(course(&mut later).own, [("Mine".to_owned(), 0)]);
-    later.dispatch(Msg::Course(CourseMsg::OpenOwn(0)));
+    let mut later = open_any("").with_course_progress(kept.expect("it is kept"));
+    assert_eq!(course(&mut later).user_lessons, [("Mine".to_owned(), 0)]);
+    later.dispatch(Msg::Course(CourseMsg::OpenUserLesson(0)));
     assert_eq!(lesson(&later).note, "A.");
-    later.dispatch(Msg::Open(Opening::Lessons));
-    later.dispatch(Msg::Course(CourseMsg::DropOwn(0)));
+    later.dispatch(Msg::OpenDialog(DialogKind::Lessons));
+    later.dispatch(Msg::Course(CourseMsg::RemoveUserLesson(0)));
     let Some(Dialog::Lessons(course)) = Page::of_one_run(&later).dialog.map(Rc::unwrap_or_clone)
     else {
         panic!("no dialog")
     };
-    assert_eq!((course.own.len(), course.dropped.as_deref()), (0, Some("Mine")));
-    later.dispatch(Msg::Course(CourseMsg::PutBackOwn));
+    assert_eq!((course.user_lessons.len(), course.dropped.as_deref()), (0, Some("Mine")));
+    later.dispatch(Msg::Course(CourseMsg::RestoreUserLesson));
     let Some(Dialog::Lessons(course)) = Page::of_one_run(&later).dialog.map(Rc::unwrap_or_clone)
     else {
         panic!("no dialog")
     };
-    assert_eq!((course.own.len(), course.dropped), (1, None));
+    assert_eq!((course.user_lessons.len(), course.dropped), (1, None));
 }
 
 #[test]
@@ -229,13 +229,13 @@ fn an_authors_text_is_copied_and_kept_as_it_was_typed() {
     let typed = format!("{OWN}# To do: a question.\n");
     let mut store = open_any("");
     for draft in [format!("{typed}at noon"), typed.clone()] {
-        store.dispatch(Msg::Scenario(ScenarioMsg::Write(draft.clone())));
+        store.dispatch(Msg::Scenario(ScenarioMsg::Edit(draft.clone())));
         assert_eq!(copied_text(&mut store), draft);
     }
     let requests = store.dispatch(Msg::Scenario(ScenarioMsg::Run));
-    let kept = |it| if let Effect::Keep(learned) = it { Some(learned) } else { None };
-    let mut later = open_any("").with_learned(requests.into_iter().find_map(kept).unwrap());
-    later.dispatch(Msg::Course(CourseMsg::OpenOwn(0)));
+    let kept = |it| if let Effect::SaveProgress(progress) = it { Some(progress) } else { None };
+    let mut later = open_any("").with_course_progress(requests.into_iter().find_map(kept).unwrap());
+    later.dispatch(Msg::Course(CourseMsg::OpenUserLesson(0)));
     assert_eq!(copied_text(&mut later), typed);
 }
 
@@ -243,7 +243,7 @@ fn an_authors_text_is_copied_and_kept_as_it_was_typed() {
 fn a_scenario_with_its_own_server_is_refused_and_its_text_stays() {
     let text = format!("{OWN}program\nserver({{}})\n");
     let mut store = open_any("");
-    store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.clone())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(text.clone())));
     store.dispatch(Msg::Scenario(ScenarioMsg::Run));
     assert_eq!(copied_text(&mut store), text);
     for store in [store, open_any(&text)] {

@@ -70,7 +70,7 @@ fn a_step_outside_manual_mode_is_an_error_with_its_fix() {
 #[test]
 fn a_preview_shows_the_effect_and_changes_nothing() {
     let mut store = open(ELECTION);
-    store.dispatch(Msg::Screen(view::stage::Screen::Lab));
+    store.dispatch(Msg::SetScreen(view::stage::Screen::Lab));
     store.dispatch(Msg::TogglePin(scenario::Pin::Variable(scenario::Variable::VotedFor)));
     let digest = store.timeline().world().digest();
     press(&mut store, "ArrowDown");
@@ -171,9 +171,9 @@ fn each_branch_keeps_its_own_notes() {
     }
     store.dispatch(Msg::Reload(store.visit().into()));
     assert_eq!(notes(&store), ["Lost."]);
-    store.dispatch(Msg::Branch(sim::BranchId(0)));
+    store.dispatch(Msg::SwitchBranch(sim::BranchId(0)));
     assert_eq!(notes(&store), ["S2 votes.", "S1 leads."]);
-    store.dispatch(Msg::Branch(sim::BranchId(1)));
+    store.dispatch(Msg::SwitchBranch(sim::BranchId(1)));
     assert_eq!(notes(&store), ["Lost."]);
 }
 

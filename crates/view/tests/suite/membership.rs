@@ -73,7 +73,7 @@ fn nobody_is_removed_without_a_committed_removal_and_each_server_has_one_name() 
 
         let removed = removed_servers(&world);
         assert!(removed.without(removed_by_logs(&world)).is_empty(), "{lines}");
-        let says_removed = format!("{} {}", shown.sentence, shown.other).contains("removed");
+        let says_removed = format!("{} {}", shown.sentence, shown.detail).contains("removed");
         assert!(!says_removed || !removed.is_empty(), "{lines}: {shown:?}");
 
         for it in world.servers() {

@@ -82,7 +82,7 @@ fn the_same_run_with_one_difference_says_who_decided_differently_and_what_it_cos
     let store = compared(1_500);
     let pair = pair(&store);
     assert_eq!(
-        (pair.names.whole(0), pair.names.whole(1)),
+        (pair.names.full(0), pair.names.full(1)),
         ("Pre-vote off".into(), "Pre-vote on".into())
     );
     assert_eq!(pair.since, "since 0:00.300");
@@ -247,7 +247,7 @@ fn a_run_that_another_one_replaced_comes_back_with_the_one_beside_it() {
     tell(&mut store, [Msg::Undo]);
     assert_eq!(Page::of_one_run(&store).run.pair, before);
     let (compared, _) = store.timeline().compared().unwrap();
-    tell(&mut store, [Msg::Branch(compared)]);
+    tell(&mut store, [Msg::SwitchBranch(compared)]);
     assert_eq!(store.timeline().current(), compared);
     assert!(Page::of_one_run(&store).run.pair.unwrap().is_changed);
 }
@@ -271,7 +271,7 @@ fn an_action_that_only_one_run_takes_is_announced_until_that_is_dismissed() {
         );
         assert!(!notice.is_error, "a picture and an embed still show the run");
     }
-    tell(&mut store, [Msg::Dismiss]);
+    tell(&mut store, [Msg::DismissNotice]);
     assert_eq!(Page::of_one_run(&store).chrome.notice, None);
 }
 

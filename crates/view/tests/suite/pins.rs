@@ -4,17 +4,17 @@ use crate::support::{act, open, server, sharing};
 use scenario::{Pin, Variable};
 use sim::{ServerAction, Time};
 use view::Page;
-use view::choice::{Opening, Tool};
+use view::choice::{DialogKind, Tool};
 use view::msg::Msg;
 use view::stage::Screen;
 use view::store::Store;
 use view::tools::{ScenarioMsg, ShareMsg};
 
 fn shared(store: &mut Store, choices: &[Msg]) -> Store {
-    store.dispatch(Msg::Open(Opening::Share));
+    store.dispatch(Msg::OpenDialog(DialogKind::Share));
     choices.iter().for_each(|it| drop(store.dispatch(it.clone())));
     let said = crate::support::sharing(store).exports.url;
-    store.dispatch(Msg::Close);
+    store.dispatch(Msg::CloseDialog);
     open(&said)
 }
 
@@ -122,7 +122,7 @@ fn a_pinned_message_keeps_its_fields_after_delivery() {
 fn share_warns_only_about_text_that_the_run_lacks() {
     let mut store = open("servers=3");
     let text = "raft-scenario 1\nat 1s crash S1";
-    store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.into())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(text.into())));
     assert!(sharing(&store).has_draft);
 
     store.dispatch(Msg::Scenario(ScenarioMsg::SeekToLine(2)));
@@ -132,7 +132,7 @@ fn share_warns_only_about_text_that_the_run_lacks() {
 #[test]
 fn drafts_survive_a_reload() {
     let mut store = open("servers=3");
-    store.dispatch(Msg::Scenario(ScenarioMsg::Write("raft-scenario 1\nat 1s cra".into())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Edit("raft-scenario 1\nat 1s cra".into())));
     store.dispatch(Msg::TypeNote(Some("Half a".into())));
     let mut other = reloaded(&store);
     let page = Page::of(&mut other, false);
@@ -149,7 +149,7 @@ fn drafts_survive_a_reload() {
 fn every_lesson_can_be_presented() {
     for lesson in scenario::lessons::ALL {
         let mut store = open(&format!("lesson/{}", lesson.name));
-        store.dispatch(Msg::Screen(Screen::Present));
+        store.dispatch(Msg::SetScreen(Screen::Present));
         let page = Page::of(&mut store, false);
         assert!(
             page.lesson.as_ref().unwrap().is_presented != (page.chrome.screen == Screen::Present),

@@ -5,7 +5,7 @@ use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use scenario::{Language, MAX_MOVES, SolvedLevel};
 use view::choice::Theme;
-use view::puzzle::{Address, Advice, LEVELS, Phase, PuzzleMsg, PuzzleView, Rescue, Session};
+use view::puzzle::{Address, Advice, DecisiveStep, LEVELS, Phase, PuzzleMsg, PuzzleView, Session};
 use view::{Page, State, puzzle_fragment};
 
 /// A link to each level's solution, its struck line, and the digest of its run. Links promise these for good.
@@ -80,10 +80,10 @@ fn each_link_wins_with_its_digest_and_its_struck_line_saves_correct_raft() {
         let lines = rest(&mut session).listing.unwrap().lines;
         // A candidate counts its own vote once that is on disk, by the same line.
         let line = if line == "vote-reply.won" { "disk-done.won" } else { line };
-        assert_eq!(lines.iter().find(|it| it.is_lit).unwrap().id.to_string(), line);
+        assert_eq!(lines.iter().find(|it| it.is_highlighted).unwrap().id.to_string(), line);
 
         let world = session.store().timeline().world();
-        assert_eq!(world.record().number, Rescue::of(session.game()).unwrap().record.number);
+        assert_eq!(world.record().number, DecisiveStep::of(session.game()).unwrap().record.number);
         assert!(world.violations().is_empty(), "{path}");
     }
 }
@@ -150,7 +150,7 @@ fn a_game_with_detours_is_won_exactly_if_its_plain_run_violates_the_property() {
             .any(|(_, it)| level.text.contains(&format!("when {} broken", it.property.id())));
         assert_eq!(plain.digest(), game.world().digest(), "{address}");
         assert_eq!(
-            [view.phase == Phase::Won, Rescue::of(game).is_some()],
+            [view.phase == Phase::Won, DecisiveStep::of(game).is_some()],
             [is_violated; 2],
             "{address}"
         );
@@ -208,7 +208,7 @@ fn every_move_of_a_replay_has_a_sentence() {
 #[test]
 fn the_saving_step_is_the_first_vote_although_the_runs_converge_again() {
     let session = at("two-leaders/stall.S2,timeout.S1,reboot.S2,reboot.S1,unstall.S2,timeout.S3");
-    assert_eq!(Rescue::of(session.game()).unwrap().move_number, 2);
+    assert_eq!(DecisiveStep::of(session.game()).unwrap().move_number, 2);
 }
 
 #[test]

@@ -78,7 +78,7 @@ fn no_comes_with_its_bounds_and_holds_for_one_moment() {
     );
     assert!(
         first.details.iter().any(|it| it.contains("1 disk stall"))
-            && first.offer == Some(Offer::Further)
+            && first.offer == Some(Offer::Continue)
     );
     assert!(store.shared_link().expect("a link").ends_with(";search"));
     search(&mut store, SearchMsg::Start(ANY), 2_500.0);
@@ -237,7 +237,7 @@ fn the_search_answers_what_the_logs_leave_open() {
 fn figure_8_can_lose_its_entry_at_c_but_not_at_e() {
     let lesson = || Store::open("", "lesson/old-entry", Language::ENGLISH, Theme::default());
     let mut store = lesson();
-    assert!(Page::of(&mut store, false).lesson.unwrap().asks_figure_8);
+    assert!(Page::of(&mut store, false).lesson.unwrap().offers_figure_8);
     store.dispatch(Msg::Search(SearchMsg::Figure8(false)));
     let fate = Page::of(&mut store, false)
         .drawer
@@ -298,7 +298,7 @@ fn an_answer_does_not_outlive_a_change_of_the_run() {
     // Both runs are at their first record.
     let mut store = open("raft-scenario 1\nservers 3\nmanual on\nrules off keeps-vote\n");
     search(&mut store, SearchMsg::Start(ANY), 1.0);
-    store.dispatch(Msg::Fragment("servers=3&manual=on;find".into()));
+    store.dispatch(Msg::OpenFragment("servers=3&manual=on;find".into()));
     assert_eq!(safety(&mut store).verdict, None);
 }
 
@@ -327,12 +327,12 @@ fn a_counterexample_is_a_branch_whose_notes_stay_on_it() {
             assert!(
                 store.playback().name_of(BranchId(1)).is_some_and(|it| it.contains("violated"))
             );
-            store.dispatch(Msg::Branch(BranchId(0)));
+            store.dispatch(Msg::SwitchBranch(BranchId(0)));
             assert_eq!(
                 (title(&mut store), store.shared_link()),
                 (own_title.clone(), before.clone())
             );
-            store.dispatch(Msg::Branch(BranchId(1)));
+            store.dispatch(Msg::SwitchBranch(BranchId(1)));
             assert_eq!(title(&mut store), found_title);
             (0..9).for_each(|_| _ = store.dispatch(Msg::NextNote));
             (0..2_000).for_each(|_| _ = store.dispatch(Msg::Tick(100.0)));
@@ -432,7 +432,7 @@ fn q_asks_about_a_server_whose_log_is_empty() {
     let mut store = open("raft-scenario 1\nservers 5\nlog S1 1\nlog S2 1\n");
     store.dispatch(Msg::Select(server(3)));
     let effects = crate::support::press(&mut store, "q");
-    assert!(effects.contains(&view::Effect::Focus(view::choice::Place::Drawer)));
+    assert!(effects.contains(&view::Effect::Focus(view::choice::FocusTarget::Drawer)));
     let answers =
         Page::of(&mut store, false).drawer.and_then(crate::support::answers).expect("the tool");
     assert!(answers.election.as_ref().is_some_and(|it| it.0.starts_with("S3 can be elected")));

@@ -29,7 +29,7 @@ impl Tab {
 
     fn write(&mut self, lines: &str) {
         let text = format!("raft-scenario 1\n{lines}\n");
-        self.send(Msg::Scenario(ScenarioMsg::Write(text)));
+        self.send(Msg::Scenario(ScenarioMsg::Edit(text)));
         self.send(Msg::Scenario(ScenarioMsg::SeekToLine(2)));
     }
 
@@ -109,7 +109,7 @@ fn only_runs_that_consist_of_clicks_make_room() {
     let mut runs = Vec::new();
     for seed in 1..=20 {
         let mut tab = Tab::new(runs);
-        tab.send(Msg::Fragment(format!("seed={seed}&at=1s")));
+        tab.send(Msg::OpenFragment(format!("seed={seed}&at=1s")));
         match seed {
             1 => tab.run("seed 1\nat 100ms crash S1"),
             2 => tab.run("seed 2\n# Only a comment"),
@@ -121,12 +121,12 @@ fn only_runs_that_consist_of_clicks_make_room() {
             }
             6 => {
                 tab.write("a replaced draft");
-                tab.send(Msg::Scenario(ScenarioMsg::Reread));
+                tab.send(Msg::Scenario(ScenarioMsg::DiscardDraft));
                 tab.crash();
             }
             7 => {
                 tab.crash();
-                tab.send(Msg::Rename(sim::BranchId(0), "A name".into()));
+                tab.send(Msg::RenameBranch(sim::BranchId(0), "A name".into()));
             }
             _ => tab.crash(),
         }

@@ -2,7 +2,7 @@
 
 use raft::NodeId;
 use view::Page;
-use view::choice::{MenuOf, Theme};
+use view::choice::{MenuTarget, Theme};
 use view::msg::Msg;
 use view::panel::{MenuRow, MenuView};
 use view::store::Store;
@@ -25,7 +25,7 @@ fn the_cost_comes_before_the_recovery_and_undo_takes_it_back() {
     let mut store = Store::open("https://a.example/", LAGGING, Language::ENGLISH, Theme::System);
     store.dispatch(Msg::Seek(sim::Time::ms(700)));
     let digest = store.timeline().world().digest();
-    store.dispatch(Msg::Menu(MenuOf::Server(NodeId::new(3).expect("a server"))));
+    store.dispatch(Msg::OpenMenu(MenuTarget::Server(NodeId::new(3).expect("a server"))));
     store.dispatch(row(&menu(&store), "Forced recovery…").items[0].message.clone());
     assert_eq!(store.timeline().world().digest(), digest, "nothing has happened yet");
     let costs = menu(&store);

@@ -50,7 +50,7 @@ fn a_new_run_from_the_settings_of_an_old_one_has_the_newest_revision() {
     let mut store = open("raft-scenario 1\nrevision 0\nat 1s crash S1");
     assert_eq!(revision(&store), 0);
 
-    store.dispatch(Msg::Settings(SettingsMsg::Seed(9)));
+    store.dispatch(Msg::Settings(SettingsMsg::SetSeed(9)));
     store.dispatch(Msg::Settings(SettingsMsg::Start));
     assert_eq!(store.timeline().branch().script().seed, 9);
     assert_eq!(revision(&store), Settings::REVISION);

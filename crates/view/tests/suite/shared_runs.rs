@@ -3,8 +3,8 @@
 
 use crate::support::{act, open, put, seek, server, sharing};
 use sim::{BranchId, ServerAction, Target, Time, TimedAction};
-use view::choice::Opening;
-use view::embed::Embed;
+use view::choice::DialogKind;
+use view::embed::EmbedOptions;
 use view::msg::Msg;
 use view::store::Store;
 use view::tools::{ScenarioMsg, ShareMsg};
@@ -21,7 +21,7 @@ fn notes(store: &Store) -> Vec<String> {
 }
 
 fn embedded(query: &str, run: &str) -> Store {
-    let embed = Embed::of(&format!("embed&{query}")).unwrap();
+    let embed = EmbedOptions::of(&format!("embed&{query}")).unwrap();
     assert_eq!(embed.1, []);
     Store::embedded("https://a.example/", run, embed, Language::ENGLISH)
 }
@@ -96,7 +96,7 @@ fn what_is_shared_is_on_screen_after_any_actions_rewinds_branches_and_notes() {
                 6 => _ = store.dispatch(Msg::StepBack),
                 7 => {
                     let branch = random(store.timeline().branches().len() as u64);
-                    store.dispatch(Msg::Branch(BranchId(branch as usize)));
+                    store.dispatch(Msg::SwitchBranch(BranchId(branch as usize)));
                 }
                 8 => {
                     let visit = Box::new(store.visit());
@@ -157,7 +157,7 @@ fn a_branch_inherits_only_the_notes_from_before_it_began() {
     act(&mut store, ServerAction::Crash(server(3)));
     assert_eq!(notes(&received(&store)[0]), ["Early."]);
 
-    store.dispatch(Msg::Open(Opening::Share));
+    store.dispatch(Msg::OpenDialog(DialogKind::Share));
     store.dispatch(Msg::Share(ShareMsg::FromStart(true)));
     for other in received(&store) {
         assert_eq!(other.timeline().now(), Time::ms(300));
@@ -193,7 +193,7 @@ fn share_includes_a_note_that_is_typed_but_not_saved() {
 fn a_typed_text_that_the_run_has_followed_gets_the_next_action() {
     let mut store = open("");
     let text = "raft-scenario 1\n# Mine\nservers 3\nat 600ms crash S3\n";
-    store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.to_owned())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(text.to_owned())));
     store.dispatch(Msg::Scenario(ScenarioMsg::SeekToLine(4)));
     seek(&mut store, 700);
     act(&mut store, ServerAction::Crash(server(2)));

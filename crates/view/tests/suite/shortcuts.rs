@@ -3,7 +3,7 @@
 use crate::support::{open, server};
 use sim::Time;
 use view::Page;
-use view::choice::{Composed, MenuOf};
+use view::choice::{ComposeKind, MenuTarget};
 use view::keys::TABLE;
 use view::msg::Msg;
 use view::panel::Item;
@@ -17,18 +17,20 @@ fn a_key_in_a_menu_has_no_other_meaning_outside_it() {
     let mut items: Vec<Item> = Vec::new();
     store.dispatch(Msg::SelectMessage(message));
     for of in [
-        MenuOf::Shown,
-        MenuOf::Server(server(1)),
-        MenuOf::Server(server(3)),
-        MenuOf::Link(server(1), server(2)),
+        MenuTarget::Shown,
+        MenuTarget::Server(server(1)),
+        MenuTarget::Server(server(3)),
+        MenuTarget::Link(server(1), server(2)),
     ] {
-        store.dispatch(Msg::Menu(of));
+        store.dispatch(Msg::OpenMenu(of));
         let sections = Page::of_one_run(&store).run.card.menu.expect("a menu").sections;
         items.extend(sections.into_iter().flat_map(|it| it.rows).flat_map(|it| it.items));
     }
-    store.dispatch(Msg::Menu(MenuOf::Nothing));
-    store.dispatch(Msg::Compose(Composed::Servers));
-    items.extend(Page::of_one_run(&store).run.cluster.composing.clone().expect("a composer").makes);
+    store.dispatch(Msg::OpenMenu(MenuTarget::Nothing));
+    store.dispatch(Msg::Compose(ComposeKind::Servers));
+    items.extend(
+        Page::of_one_run(&store).run.cluster.composing.clone().expect("a composer").actions,
+    );
 
     let same = [
         ("c", "Crash"),
@@ -72,13 +74,13 @@ fn a_remote_turns_the_notes_on_the_stage_and_leaps_in_the_lab() {
     use view::panel::Keystroke;
     use view::stage::Screen;
     let mut store = open("lesson/cut-off-leader");
-    store.dispatch(Msg::Screen(Screen::Stage));
+    store.dispatch(Msg::SetScreen(Screen::Stage));
     let msg = |store: &view::store::Store, key, is_embedded| {
         Keystroke { key, store, menu: None, is_embedded }.msg()
     };
     assert_eq!(msg(&store, "PageDown", false), Some(Msg::Advance));
-    assert_eq!(msg(&store, "w", false), Some(Msg::Screen(Screen::Present)));
+    assert_eq!(msg(&store, "w", false), Some(Msg::SetScreen(Screen::Present)));
     assert_eq!(msg(&store, "w", true), None);
-    store.dispatch(Msg::Screen(Screen::Lab));
-    assert!(matches!(msg(&store, "PageDown", false), Some(Msg::Leap(_))));
+    store.dispatch(Msg::SetScreen(Screen::Lab));
+    assert!(matches!(msg(&store, "PageDown", false), Some(Msg::SeekBy(_))));
 }

@@ -63,8 +63,8 @@ fn the_sentence_names_the_failed_site_and_the_one_for_which_writes_wait() {
         "end 2s",
         "at 2s crash virginia; at 2.9s timeout S3; at 3.2s timeout S3; end 6s",
     )));
-    assert!(shown.other.contains("Site virginia is down."), "{}", shown.other);
-    assert!(shown.other.contains("a round trip of 50ms"), "{}", shown.other);
+    assert!(shown.detail.contains("Site virginia is down."), "{}", shown.detail);
+    assert!(shown.detail.contains("a round trip of 50ms"), "{}", shown.detail);
 }
 
 #[test]

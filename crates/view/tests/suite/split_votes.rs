@@ -22,7 +22,7 @@ fn go_there_shows_the_candidates_of_a_split_vote() {
 
     store.dispatch(Msg::Story(StoryMsg::Open(Some(row.position))));
     let reason = lost_elections(store).reason.unwrap();
-    store.dispatch(Msg::Story(StoryMsg::Go(reason.record)));
+    store.dispatch(Msg::Story(StoryMsg::Seek(reason.record)));
     let servers = &store.timeline().world().servers()[..3];
     assert!(servers.iter().all(|it| it.node().current_term().0 == 1));
     assert!(servers[..2].iter().all(|it| it.role() == RoleKind::Candidate));

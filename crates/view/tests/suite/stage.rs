@@ -7,9 +7,9 @@ use scenario::{Highlight, Language, lessons};
 use sim::Time;
 use view::Page;
 use view::choice::Tool;
-use view::embed::Embed;
+use view::embed::EmbedOptions;
 use view::msg::Msg;
-use view::stage::{Arrow, Lane, Narration, Press, Ring, Screen, StageMark, marks};
+use view::stage::{Arrow, Lane, Narration, RingKind, Screen, StageClick, StageMark, marks};
 use view::store::Store;
 
 fn told(store: &Store) -> Narration {
@@ -33,7 +33,7 @@ fn after(name: &str, steps: usize) -> Store {
 }
 
 fn press(store: &mut Store, number: u8) {
-    store.dispatch(Msg::Press(Press::Server(NodeId::new(number).unwrap())));
+    store.dispatch(Msg::ClickStage(StageClick::Server(NodeId::new(number).unwrap())));
 }
 
 #[test]
@@ -41,14 +41,14 @@ fn every_lesson_keeps_one_stage_to_its_end() {
     for lesson in lessons::ALL {
         let mut store = open_any(lesson.name);
         assert_eq!(store.screen(), Screen::Stage, "{}", lesson.name);
-        let plan = told(&store).scene.stage.plan;
+        let plan = told(&store).scene.stage.size;
         for note in &lesson.scenario().notes {
             let Narration { scene, large, rest, .. } = told(&store);
             assert!(
                 format!("{large} {rest}").contains(note.text.read(Language::ENGLISH)),
                 "{large}"
             );
-            assert_eq!(scene.stage.plan, plan);
+            assert_eq!(scene.stage.size, plan);
             store.dispatch(Msg::NextNote);
             play(&mut store);
         }
@@ -62,12 +62,12 @@ fn a_press_on_a_server_answers_and_the_right_ones_get_a_ring() {
         told(store).scene.stage.servers.iter().map(|it| it.ring).collect::<Vec<_>>()
     };
     assert_eq!(told(&store).large, "Who can win the next election?");
-    assert_eq!(rings(&store)[..2], [None, Some(Ring::Asked)]);
+    assert_eq!(rings(&store)[..2], [None, Some(RingKind::Clickable)]);
     press(&mut store, 4);
     play(&mut store);
     assert_eq!(
         rings(&store),
-        [None, Some(Ring::Right), Some(Ring::Right), Some(Ring::Wrong), None]
+        [None, Some(RingKind::Right), Some(RingKind::Right), Some(RingKind::Wrong), None]
     );
     assert_eq!(told(&store).scene.stage.servers[3].note(), "your answer");
 }
@@ -77,7 +77,7 @@ fn entries_are_marked_as_the_text_names_them_and_never_while_a_question_is_open(
     let marked = |name, steps| {
         let servers = told(&after(name, steps)).scene.stage.servers;
         let entries = servers.into_iter().flat_map(|it| it.log);
-        entries.filter(|it| it.is_lit || it.conflicts).map(|it| it.text).collect::<Vec<_>>()
+        entries.filter(|it| it.is_highlighted || it.conflicts).map(|it| it.text).collect::<Vec<_>>()
     };
     assert_eq!(marked("cut-off-leader", 4), ["x = 9"; 3]);
     assert_eq!(marked("cut-off-leader", 5), ["x = 7"; 2]);
@@ -93,7 +93,7 @@ fn a_goal_is_reached_with_three_presses_in_the_picture() {
     press(&mut store, 2);
     play(&mut store);
     assert_eq!(told(&store).scene.button.unwrap().text, "Send x = 2");
-    store.dispatch(Msg::Press(Press::Button));
+    store.dispatch(Msg::ClickStage(StageClick::Button));
     play(&mut store);
     assert_eq!(told(&store).large, "✓ Done.");
 }
@@ -102,7 +102,7 @@ fn a_goal_is_reached_with_three_presses_in_the_picture() {
 fn the_lab_has_the_same_moment_and_stays_for_visits_links_and_the_next_lesson() {
     let mut store = after("cut-off-leader", 2);
     let (link, on_stage) = (store.link(), store.visit());
-    store.dispatch(Msg::Screen(Screen::Lab));
+    store.dispatch(Msg::SetScreen(Screen::Lab));
     assert_eq!(store.link(), link);
     assert_eq!(open_any(&store.shared_link().unwrap()).screen(), Screen::Lab);
     for (visit, screen) in [(on_stage, Screen::Stage), (store.visit(), Screen::Lab)] {
@@ -132,7 +132,7 @@ fn a_remote_passes_an_open_question_at_its_second_press() {
 #[test]
 fn an_embedded_stage_says_what_holds_now_and_takes_no_fault_if_it_is_readonly() {
     let embed = |run| {
-        let options = Embed::of("embed&panels=stage&readonly&start=700ms").unwrap();
+        let options = EmbedOptions::of("embed&panels=stage&readonly&start=700ms").unwrap();
         Store::embedded("https://a.example/", run, options, Language::ENGLISH)
     };
     let mut store = embed("lesson/leader-crashes");
@@ -169,11 +169,13 @@ fn terms_and_stores_are_shown_where_the_text_speaks_of_them() {
 fn an_index_answers_and_the_marks_of_the_next_note_show_what_was_compared() {
     let mut store = after("conflicting-logs", 1);
     let (index, place) = told(&store).scene.answers[1];
-    store.dispatch(Msg::Press(Press::Answer(place)));
+    store.dispatch(Msg::ClickStage(StageClick::Answer(place)));
     play(&mut store);
     let Narration { scene, large, .. } = told(&store);
     assert_eq!(large, format!("Up to index {}.", index.0));
-    let shown = |it: &view::stage::Actor| (it.log.iter().position(|it| it.is_lit), it.next_row);
+    let shown = |it: &view::stage::StageServer| {
+        (it.log.iter().position(|it| it.is_highlighted), it.next_row)
+    };
     let shown: Vec<_> = scene.stage.servers.iter().map(shown).collect();
     assert_eq!(shown, [(Some(3), Some(4)), (Some(3), None), (None, None)]);
     assert_eq!(told(&after("conflicting-logs", 3)).scene.stage.servers[0].next_row, Some(2));
@@ -194,9 +196,10 @@ fn every_mark_of_a_lesson_points_at_something() {
                 .count();
             if 0 < marks {
                 let servers = told(&after(lesson.name, step)).scene.stage.servers;
-                let lit = servers.iter().flat_map(|it| &it.log).filter(|it| it.is_lit).count();
+                let highlighted =
+                    servers.iter().flat_map(|it| &it.log).filter(|it| it.is_highlighted).count();
                 let next = servers.iter().filter_map(|it| it.next_row).count();
-                assert!(marks <= lit + next, "{} {step}", lesson.name);
+                assert!(marks <= highlighted + next, "{} {step}", lesson.name);
             }
         }
     }
@@ -204,7 +207,7 @@ fn every_mark_of_a_lesson_points_at_something() {
 
 #[test]
 fn joint_consensus_has_its_room_from_the_first_step_and_counts_both_lists() {
-    assert!(told(&open_any("changing-members")).scene.stage.plan.has_joint);
+    assert!(told(&open_any("changing-members")).scene.stage.size.has_joint);
     let members = told(&after("changing-members", 2)).scene.members;
     assert_eq!(members[1].to_string(), "New members S1 S4 S5: 3 of 3 ✓");
 }
@@ -239,7 +242,7 @@ fn no_message_is_drawn_to_a_crashed_server() {
 #[test]
 fn an_embedded_stage_shows_a_whole_sentence_and_outlines_its_entries() {
     let embed = |start: &str, run: &str| {
-        let options = Embed::of(&format!("embed&panels=stage&start={start}")).unwrap();
+        let options = EmbedOptions::of(&format!("embed&panels=stage&start={start}")).unwrap();
         told(&Store::embedded("https://a.example/", run, options, Language::ENGLISH))
     };
     let sentence =
@@ -249,9 +252,9 @@ fn an_embedded_stage_shows_a_whole_sentence_and_outlines_its_entries() {
     );
     let Narration { large, scene, .. } = embed("600ms", &run);
     assert_eq!((large, scene.button), (sentence, None));
-    let lit = |scene: &view::stage::Scene| {
-        scene.stage.servers.iter().flat_map(|it| &it.log).filter(|it| it.is_lit).count()
+    let highlighted = |scene: &view::stage::Scene| {
+        scene.stage.servers.iter().flat_map(|it| &it.log).filter(|it| it.is_highlighted).count()
     };
-    assert_eq!(lit(&embed("600ms", &run).scene), 3);
-    assert_eq!(lit(&embed("229ms", "lesson/clean-election").scene), 3, "by its mark line");
+    assert_eq!(highlighted(&embed("600ms", &run).scene), 3);
+    assert_eq!(highlighted(&embed("229ms", "lesson/clean-election").scene), 3, "by its mark line");
 }

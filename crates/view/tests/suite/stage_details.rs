@@ -125,7 +125,7 @@ fn a_link_and_a_visit_keep_the_shown_run_and_an_older_link_keeps_the_first() {
     store.dispatch(Msg::OpenLesson("snapshots"));
     store.return_to(&visit);
     assert!(is_second_run(&mut store));
-    store.dispatch(Msg::Screen(Screen::Lab));
+    store.dispatch(Msg::SetScreen(Screen::Lab));
     assert_eq!(store.timeline().world().digest(), digest);
     let in_lab = open_any(&store.shared_link().unwrap());
     assert_eq!((in_lab.screen(), in_lab.timeline().world().digest()), (Screen::Lab, digest));
@@ -149,7 +149,7 @@ fn the_second_run_returns_after_the_reader_has_left_the_lesson() {
 fn replay_plays_the_second_run_from_the_first_difference() {
     let mut store = at("power-cut", 5);
     let end = store.timeline().world().digest();
-    store.dispatch(Msg::Replay);
+    store.dispatch(Msg::ReplayStep);
     assert!(is_second_run(&mut store) && store.timeline().now() < sim::Time::ms(500));
     play(&mut store);
     assert_eq!(store.timeline().world().digest(), end);
@@ -276,7 +276,7 @@ fn arrows_and_space_turn_the_steps_also_in_manual_mode() {
         press(&mut store, "ArrowLeft");
         assert_eq!(place(&store), 3);
     }
-    store.dispatch(Msg::Screen(Screen::Lab));
+    store.dispatch(Msg::SetScreen(Screen::Lab));
     let record = store.timeline().record();
     press(&mut store, "ArrowRight");
     assert!(place(&store) == 3 && record < store.timeline().record(), "in the lab it steps");
@@ -291,7 +291,7 @@ fn the_end_of_a_presentation_returns_to_the_editor_if_it_began_there() {
     press(&mut store, "Escape");
     assert!(Page::of(&mut store, false).drawer.and_then(crate::support::draft).is_some());
 
-    store.dispatch(Msg::Screen(Screen::Present));
+    store.dispatch(Msg::SetScreen(Screen::Present));
     press(&mut store, "Escape");
     assert_eq!(store.screen(), Screen::Stage);
 }
@@ -316,7 +316,7 @@ fn the_last_step_about_reads_shows_the_read_that_waited() {
 }
 
 fn embedded(query: &str, run: &str) -> Store {
-    let options = view::embed::Embed::of(query).unwrap();
+    let options = view::embed::EmbedOptions::of(query).unwrap();
     Store::embedded("https://a.example/", run, options, Language::ENGLISH)
 }
 
@@ -456,7 +456,7 @@ fn a_file_from_the_list_of_lessons_opens_as_a_lesson_unless_it_has_a_mistake() {
             scenario::Language::ENGLISH,
             view::choice::Theme::Light,
         );
-        store.dispatch(Msg::Open(view::choice::Opening::Lessons));
+        store.dispatch(Msg::OpenDialog(view::choice::DialogKind::Lessons));
         let file = format!("raft-scenario 1\nservers {servers}\nat 1s\nnote Mine.");
         store.dispatch(Msg::Scenario(ScenarioMsg::File(file.into_bytes())));
         assert_eq!(Page::of(&mut store, false).stage.map(|it| it.narration.large).as_deref(), note);

@@ -5,7 +5,7 @@ use raft::NodeId;
 use sim::RoleKind;
 use view::choice::Theme;
 use view::stage::Lane;
-use view::start::{Kind, Msg, Start, View};
+use view::start::{ButtonKind, Msg, Start, View};
 use view::words::Language;
 
 fn start() -> Start {
@@ -58,9 +58,9 @@ fn a_first_press_at_any_moment_elects_a_leader_at_the_first_try() {
 fn each_question_is_answered_by_pressing_its_button() {
     for number in 0..4 {
         let mut start = start();
-        start.update(Msg::Door(number));
+        start.update(Msg::OpenQuestion(number));
         let mut presses = 0;
-        while View::of(&start).doors[number].answer.is_none() {
+        while View::of(&start).questions[number].answer.is_none() {
             let view = View::of(&start);
             if view.button.is_some() {
                 presses += 1;
@@ -71,9 +71,9 @@ fn each_question_is_answered_by_pressing_its_button() {
         }
         let view = View::of(&start);
         let button = view.button.unwrap();
-        assert_eq!(button.kind, Kind::Repair);
+        assert_eq!(button.kind, ButtonKind::Repair);
         start.update(Msg::Act);
-        assert!(View::of(&start).doors[(number + 1) % 4].is_open, "the next question");
+        assert!(View::of(&start).questions[(number + 1) % 4].is_open, "the next question");
         start.update(Msg::Leave);
         assert!(View::of(&start).value.is_some());
     }
@@ -88,7 +88,8 @@ fn a_value_travels_to_three_servers_before_it_is_saved_and_waits_while_nobody_le
     for _ in 0..2_000 {
         let view = View::of(&start);
         if view.value == Some((2, true)) {
-            let has = |it: &&view::stage::Actor| it.log.iter().any(|entry| entry.text == "x = 2");
+            let has =
+                |it: &&view::stage::StageServer| it.log.iter().any(|entry| entry.text == "x = 2");
             min = min.min(view.stage.servers.iter().filter(has).count());
             break;
         }
@@ -124,7 +125,7 @@ fn every_sentence_about_a_random_run_is_true() {
     for run in 0..runs {
         let mut start = start();
         if run % 4 == 0 {
-            start.update(Msg::Door(3));
+            start.update(Msg::OpenQuestion(3));
         }
         for _ in 0..12 {
             let msg = match below(8) {
@@ -204,8 +205,8 @@ fn check(start: &Start, view: &View) {
         assert!(world.committed(last.unwrap()).is_some(), "{text}");
     }
     assert_eq!(
-        view.head[0] == "Five servers were asked to save",
-        view.value.is_some_and(|it| !it.1) && !view.doors.iter().any(|it| it.is_open)
+        view.headline[0] == "Five servers were asked to save",
+        view.value.is_some_and(|it| !it.1) && !view.questions.iter().any(|it| it.is_open)
     );
     if text.ends_with("one of them is the leader.") {
         assert!(view.stage.leader().is_some() && 3 <= up, "{text}");
@@ -240,11 +241,11 @@ fn a_value_is_saved_again_after_the_ninth() {
 #[test]
 fn the_button_that_cuts_the_network_stands_where_the_cut_will_be() {
     let mut start = Start::new(Language::ENGLISH, Theme::Light);
-    start.update(Msg::Door(1));
+    start.update(Msg::OpenQuestion(1));
     let place = View::of(&start).button.unwrap().place;
     start.update(Msg::Act);
     start.update(Msg::Tick(500.0));
-    assert_eq!(place, view::start::Place::Cut(View::of(&start).stage.cuts[0]));
+    assert_eq!(place, view::start::ButtonPosition::Cut(View::of(&start).stage.cuts[0]));
 }
 
 #[test]

@@ -61,7 +61,7 @@ fn a_truncation_is_one_sentence_that_strikes_its_own_entries() {
     let steps = steps(CLICKS);
     let (text, stage) = find(&steps, "overwritten");
     assert_eq!(text.matches("overwritten").count(), 1, "{text}");
-    assert_eq!(cells(stage, |it| it.is_lit), []);
+    assert_eq!(cells(stage, |it| it.is_highlighted), []);
     let struck = cells(stage, |it| it.conflicts);
     assert_eq!(struck, [1, 5].map(|id| [4, 5, 6, 7].map(|index| (id, index))).concat());
     assert_eq!(find(&steps, "S5 is a second leader").1.leaders().count(), 2);
@@ -102,20 +102,20 @@ fn the_text_of_a_random_step_names_its_voters_and_its_marked_writes() {
     let mut counts = [0; 2];
     for seed in 0..test_scale::count(150).max(30) {
         for (text, stage) in steps(&random_cluster(seed)) {
-            for actor in &stage.servers {
-                if let Some((_, candidate)) = actor.note().split_once("voted ") {
+            for server in &stage.servers {
+                if let Some((_, candidate)) = server.note().split_once("voted ") {
                     let is_told = text.contains(&format!("{candidate} won"))
-                        && text.contains(&actor.id.to_string());
+                        && text.contains(&server.id.to_string());
                     assert!(
                         is_told || text.contains(&format!("for {candidate}")),
                         "seed {seed}: {text}"
                     );
                     counts[0] += 1;
                 }
-                for entry in actor
+                for entry in server
                     .log
                     .iter()
-                    .filter(|it| (it.is_lit || it.conflicts) && it.text.contains('='))
+                    .filter(|it| (it.is_highlighted || it.conflicts) && it.text.contains('='))
                 {
                     assert!(
                         text.replace(' ', "").contains(&entry.text.replace(' ', "")),

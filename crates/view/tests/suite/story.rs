@@ -216,7 +216,7 @@ fn a_link_shows_the_note_of_its_moment_and_the_state_after_it() {
     assert_eq!(stage.large, "Second.");
     assert!(stage.status.starts_with("No quorum"), "{}", stage.status);
 
-    reader.dispatch(Msg::Screen(Screen::Lab));
+    reader.dispatch(Msg::SetScreen(Screen::Lab));
     assert_eq!(Page::of(&mut reader, false).headline.expect("the state").sentence, stage.status);
     reader.dispatch(Msg::OpenLesson("cut-off-leader"));
     assert_eq!(reader.screen(), Screen::Stage);
@@ -232,7 +232,7 @@ fn the_state_names_a_follower_whose_lost_entries_block_all_writes() {
         let mut store = played(&format!("{setting}{lines}"), 900);
         let headline = Page::of(&mut store, false).headline.expect("the state");
         assert!(
-            (headline.sentence.clone() + &headline.other).contains(start),
+            (headline.sentence.clone() + &headline.detail).contains(start),
             "{}",
             headline.sentence
         );
@@ -243,10 +243,10 @@ fn the_state_names_a_follower_whose_lost_entries_block_all_writes() {
 fn only_a_run_that_the_user_has_changed_is_kept_for_the_next_visit() {
     let mut store = open("servers=3&at=1s");
     let others =
-        [Msg::OpenLesson("cut-off-leader"), Msg::Restart(5), Msg::Fragment("servers=7".into())];
+        [Msg::OpenLesson("cut-off-leader"), Msg::Restart(5), Msg::OpenFragment("servers=7".into())];
     for other in others {
         assert!(!store.has_work());
-        store.dispatch(Msg::Screen(Screen::Lab));
+        store.dispatch(Msg::SetScreen(Screen::Lab));
         act(&mut store, ServerAction::Crash(server(2)));
         assert!(store.has_work());
         store.dispatch(other);

@@ -5,7 +5,7 @@ pub(crate) mod clusters;
 use raft::NodeId;
 use sim::{Action, ClientAction, Command, Duration, Target, Time, World};
 use std::rc::Rc;
-use view::choice::{Opening, Theme};
+use view::choice::{DialogKind, Theme};
 use view::msg::Msg;
 use view::panel::{Content, Dialog, DrawerPanel, Headline, Keystroke};
 use view::store::Store;
@@ -96,7 +96,7 @@ pub(crate) fn run_view(store: &Store) -> RunView {
 pub(crate) fn sharing(store: &Store) -> ShareView {
     let mut store = store.clone();
     if Page::of(&mut store, false).dialog.is_none() {
-        store.dispatch(Msg::Open(Opening::Share));
+        store.dispatch(Msg::OpenDialog(DialogKind::Share));
     }
     let dialog = Page::of(&mut store, false).dialog.expect("the dialog");
     let Dialog::Share(view) = &*dialog else { panic!("{dialog:?}") };

@@ -20,7 +20,7 @@ fn logs(store: &mut Store) -> Vec<Vec<u8>> {
     editor(store)
         .rows
         .into_iter()
-        .map(|it| it.stated.entries.iter().map(|it| it.0).collect())
+        .map(|it| it.entered.entries.iter().map(|it| it.0).collect())
         .collect()
 }
 
@@ -171,7 +171,7 @@ fn the_ring_shows_the_election_that_makes_a_table_impossible() {
         let view = editor(&mut store);
         assert_eq!(view.is_possible, Some(false), "{logs}");
         let voters = |it: raft::NodeSet| it.iter().map(|id| id.number()).collect::<Vec<_>>();
-        (view.ring.map(|it| (it.0, voters(it.1))), view.answers)
+        (view.election.map(|it| (it.0, voters(it.1))), view.answers)
     };
     let (ring, answers) = shown("S1 T3: 1 2 2\nS2 T3: 1 3\nS3 T3: 1 2 2");
     assert_eq!(ring, Some((server(2), vec![2])));

@@ -1,6 +1,6 @@
 //! A store that gets its tools later, as in the page, ends up like one that has them all.
 
-use view::choice::{Opening, Theme, Tool};
+use view::choice::{DialogKind, Theme, Tool};
 use view::msg::Msg;
 use view::store::Store;
 use view::tools::{Edit, ImportMsg, ScenarioMsg, SearchMsg, ToolSet, Viewers};
@@ -39,8 +39,8 @@ fn a_tool_that_arrives_late_shows_the_same_page() {
         (";log", None, ToolGroup::Import),
         ("", Some(log), ToolGroup::Import),
         ("", Some(Msg::Scenario(ScenarioMsg::NewLesson)), ToolGroup::Tools),
-        ("", Some(Msg::Open(Opening::Share)), ToolGroup::Tools),
-        ("", Some(Msg::Open(Opening::Lessons)), ToolGroup::Tools),
+        ("", Some(Msg::OpenDialog(DialogKind::Share)), ToolGroup::Tools),
+        ("", Some(Msg::OpenDialog(DialogKind::Lessons)), ToolGroup::Tools),
         ("", Some(Msg::EditTable(Edit::Open)), ToolGroup::Tools),
         ("", Some(Msg::Search(SearchMsg::Open)), ToolGroup::Tools),
     ];
@@ -66,7 +66,7 @@ fn a_tool_that_arrives_late_shows_the_same_page() {
 
 #[test]
 fn a_visit_keeps_the_work_of_a_tool_that_never_arrives() {
-    let draft = Msg::Scenario(ScenarioMsg::Write("half a".into()));
+    let draft = Msg::Scenario(ScenarioMsg::Edit("half a".into()));
     for (words, msg) in
         [("", draft), (";edit", Msg::EditTable(Edit::Key("1".into()))), (";search", Msg::Fit)]
     {

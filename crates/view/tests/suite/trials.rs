@@ -97,7 +97,7 @@ fn the_users_run_returns_whole_by_button_undo_and_back_also_after_a_reload() {
     assert_eq!(study(&mut reloaded), study(&mut store));
 
     let ways: [Msg; 3] =
-        [Msg::Trials(TrialsMsg::Return), Msg::Undo, Msg::Return(own.clone().into())];
+        [Msg::Trials(TrialsMsg::Return), Msg::Undo, Msg::Navigate(own.clone().into())];
     for way in ways {
         for mut store in [store.clone(), reloaded.clone()] {
             send(&mut store, way.clone());
@@ -177,7 +177,7 @@ fn a_text_with_a_scaled_profile_is_refused_until_one_click_corrects_it() {
         at 0us timeout S1\nat 5s crash S1\n";
     for has_click in [false, true] {
         let mut store = open_and_tick("");
-        send(&mut store, Msg::Scenario(ScenarioMsg::Write(text.to_owned())));
+        send(&mut store, Msg::Scenario(ScenarioMsg::Edit(text.to_owned())));
         send(&mut store, Msg::Scenario(ScenarioMsg::SeekToLine(6)));
         if has_click {
             crate::support::seek(&mut store, 6_000);

@@ -50,7 +50,7 @@ fn the_story_has_the_commit_the_wrong_votes_and_the_win() {
     let mut store = behind();
     let headline = Page::of(&mut store, false).headline.unwrap();
     assert_eq!(headline.sentence, "Violated: Leader Completeness.");
-    assert!(headline.other.starts_with("S4 is leader in term 4 without the committed entry"));
+    assert!(headline.detail.starts_with("S4 is leader in term 4 without the committed entry"));
     assert!(headline.definition.as_ref().is_some_and(|it| it.contains("If a log entry is")));
     assert_eq!(headline.repairs[0].0, "Replay with the rule on");
 
@@ -203,7 +203,7 @@ fn a_step_within_a_row_leads_to_its_own_handler() {
     assert_eq!(open_row(&mut store).handler, Some(reason.record));
 
     let denial = reason.steps.iter().find(|step| step.sentence.contains("denied")).unwrap();
-    store.dispatch(Msg::Story(StoryMsg::Go(denial.record)));
+    store.dispatch(Msg::Story(StoryMsg::Seek(denial.record)));
     assert_eq!(open_row(&mut store).handler, Some(denial.record));
 }
 
@@ -239,7 +239,7 @@ fn a_win_by_a_repeated_vote_is_no_removal() {
 fn a_strike_just_before_a_win_forecasts_no_interruption() {
     let mut store = at_end("servers 3; seed 7; end 190932us");
     store.dispatch(Msg::Algorithm(AlgorithmMsg::Switch(Rule::CountsVote)));
-    assert_eq!(crate::support::headline(&mut store).other, "Writes can commit.");
+    assert_eq!(crate::support::headline(&mut store).detail, "Writes can commit.");
 }
 
 #[test]

@@ -239,11 +239,11 @@ fn is_true_reason(text: &str, before: &World, after: &World) -> Option<bool> {
 
 /// Checks the entries and the steps that the page lists for the violation in the last record.
 fn check_account(script: &Script, world: &World, history: &History) {
-    let mut play = Playback::new(script.clone());
-    play.seek_at_once(world.now());
-    play.seek(Destination::Record(world.record().number));
-    play.explain();
-    let view = ViolationSummary::of(&play, Language::ENGLISH).unwrap();
+    let mut playback = Playback::new(script.clone());
+    playback.seek_at_once(world.now());
+    playback.seek(Destination::Record(world.record().number));
+    playback.explain();
+    let view = ViolationSummary::of(&playback, Language::ENGLISH).unwrap();
     for text in &view.entries {
         let [server] = fits(text, "S# has ").unwrap();
         let log = node(world, server).log();

@@ -4,7 +4,7 @@ use crate::support::{open, sharing};
 use raft::NodeId;
 use sim::{LinkAction, Time};
 use view::Page;
-use view::choice::Opening;
+use view::choice::DialogKind;
 use view::msg::Msg;
 use view::store::Store;
 use view::tools::StoryMsg;
@@ -118,7 +118,7 @@ fn only_an_untouched_run_with_actions_and_without_notes_offers_it() {
     }
 
     let mut store = recipient(LOST_WRITE, 1_600);
-    store.dispatch(Msg::Send);
+    store.dispatch(Msg::SendRequest);
     assert!(!page(&mut store).chrome.offers_walkthrough);
     store.dispatch(Msg::Undo);
     assert!(page(&mut store).chrome.offers_walkthrough);
@@ -138,7 +138,7 @@ fn a_reload_and_another_language_keep_the_step() {
     reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
     assert_eq!(note(&mut reloaded), english);
     for language in &Language::ALL[1..] {
-        reloaded.dispatch(Msg::Speak(*language));
+        reloaded.dispatch(Msg::SetLanguage(*language));
         let text = note(&mut reloaded);
         assert!(text.contains("balance = 100") && !text.contains("commit"), "{text}");
     }
@@ -149,7 +149,7 @@ fn the_sender_previews_the_same_steps_and_turns_them_into_notes() {
     let lines = format!("{LOST_WRITE}; at 1500ms put user/42 김철수");
     let mut store = sender(&lines, 1_600);
     let link = store.link().unwrap();
-    store.dispatch(Msg::Open(Opening::Share));
+    store.dispatch(Msg::OpenDialog(DialogKind::Share));
     let steps = watch(&mut store);
     assert_eq!(steps, watch(&mut open(&link)));
 
@@ -182,7 +182,7 @@ fn going_back_dims_the_later_rows_until_the_reader_actions() {
     let mut store = recipient(LOST_WRITE, 1_600);
     let before = rows(&mut store);
     let mut earlier = sender(LOST_WRITE, 600);
-    store.dispatch(Msg::Story(StoryMsg::Go(earlier.timeline().record())));
+    store.dispatch(Msg::Story(StoryMsg::Seek(earlier.timeline().record())));
 
     let (later, past): (Vec<_>, Vec<_>) = rows(&mut store).into_iter().partition(|it| it.1);
     assert_eq!(past, rows(&mut earlier));
@@ -208,7 +208,7 @@ fn a_lost_write_heads_its_step_and_returns_in_the_outcome() {
 fn no_later_row_answers_a_question() {
     let mut store = open("lesson/back-from-isolation;lab");
     store.dispatch(Msg::ToEnd);
-    store.dispatch(Msg::Story(StoryMsg::Go(20)));
+    store.dispatch(Msg::Story(StoryMsg::Seek(20)));
     assert!(rows(&mut store).iter().all(|it| !it.1));
 }
 

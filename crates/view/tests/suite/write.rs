@@ -24,7 +24,7 @@ fn write_and_send_count_on_from_the_highest_value_also_after_undo_and_reload() {
     let mut store = at_end("at 400ms put x 7; at 410ms put x blue; at 420ms put y 99");
     store.dispatch(Msg::Write(None));
     assert!(store.is_moving() && last_action(&store) == "put x 8");
-    store.dispatch(Msg::Send);
+    store.dispatch(Msg::SendRequest);
     assert_eq!(offers(&mut store), ["x=10", "put x 10"]);
 
     store.dispatch(Msg::Undo);
@@ -32,7 +32,7 @@ fn write_and_send_count_on_from_the_highest_value_also_after_undo_and_reload() {
     reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
     assert_eq!(offers(&mut reloaded), ["x=9", "put x 9"]);
 
-    reloaded.dispatch(Msg::Type("get y".into()));
+    reloaded.dispatch(Msg::TypeRequest("get y".into()));
     reloaded.dispatch(Msg::Write(None));
     assert_eq!(offers(&mut reloaded), ["x=10", "get y"]);
 }
@@ -62,8 +62,8 @@ fn a_command_of_another_store_gets_one_suggestion() {
         [("set x=9", "put x 9"), ("SET user:42 alice", "put user:42 alice"), ("del x", "delete x")]
     {
         let mut store = at_end("end 500ms");
-        store.dispatch(Msg::Type(typed.into()));
-        store.dispatch(Msg::Send);
+        store.dispatch(Msg::TypeRequest(typed.into()));
+        store.dispatch(Msg::SendRequest);
         let error = Page::of(&mut store, false).run.client.error.clone().unwrap();
         assert!(error.ends_with(&format!("Did you mean “{meant}”?")), "{error}");
     }

@@ -4,7 +4,7 @@ use crate::support::{act, open_any, seek, server};
 use sim::{ServerAction, Time};
 use std::rc::Rc;
 use view::Page;
-use view::choice::{Opening, Tool};
+use view::choice::{DialogKind, Tool};
 use view::msg::Msg;
 use view::panel::{Content, Dialog};
 use view::store::Store;
@@ -22,7 +22,7 @@ fn comments_survive_an_action_undo_a_reload_and_share() {
     let own = "raft-scenario 1\n# Why three?\nservers 3\nseed 7\nat 900ms crash S1 # the leader\n";
     let mut store = open_any("");
     store.dispatch(Msg::OpenTool(Tool::Text));
-    store.dispatch(Msg::Scenario(ScenarioMsg::Write(own.to_owned())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(own.to_owned())));
     store.dispatch(Msg::Scenario(ScenarioMsg::Run));
     assert_eq!(text(&store), own);
     store.dispatch(Msg::Seek(Time::ms(3_000)));
@@ -38,7 +38,7 @@ fn comments_survive_an_action_undo_a_reload_and_share() {
     reloaded.dispatch(Msg::Undo);
     assert_eq!(text(&reloaded), own);
 
-    reloaded.dispatch(Msg::Open(Opening::Share));
+    reloaded.dispatch(Msg::OpenDialog(DialogKind::Share));
     assert!(
         matches!(Page::of_one_run(&reloaded).dialog.map(Rc::unwrap_or_clone), Some(Dialog::Share(view)) if view.text == own)
     );
@@ -52,13 +52,13 @@ fn a_comment_keeps_the_other_branches_and_a_change_says_that_it_leaves_them() {
     act(&mut store, ServerAction::Crash(server(2)));
 
     let commented = text(&store) + "# mine\n";
-    store.dispatch(Msg::Scenario(ScenarioMsg::Write(commented.clone())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(commented.clone())));
     for follow in [Msg::Scenario(ScenarioMsg::SeekToLine(6)), Msg::Scenario(ScenarioMsg::Run)] {
         store.dispatch(follow);
         assert_eq!((store.timeline().branches().len(), text(&store)), (2, commented.clone()));
     }
 
-    store.dispatch(Msg::Scenario(ScenarioMsg::Write(commented + "at 2s crash S3\n")));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(commented + "at 2s crash S3\n")));
     store.dispatch(Msg::Scenario(ScenarioMsg::SeekToLine(7)));
     assert!(
         Page::of_one_run(&store).chrome.notice.is_some_and(|notice| notice.text.contains("Undo"))

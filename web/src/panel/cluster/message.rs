@@ -8,7 +8,7 @@ use scenario::text;
 use sim::MessageId;
 use view::drawing::MessageDrawing;
 use view::geometry::{Point, Round};
-use view::panel::Moving;
+use view::panel::MovingMessage;
 use view::shapes::shape_id;
 use view::words::Language;
 use wasm_bindgen::JsCast;
@@ -25,7 +25,7 @@ pub(crate) struct Drawn {
 
 impl Drawn {
     /// Draws it into `layer`.
-    pub(crate) fn new(layer: &Element, moving: &Moving, language: Language) -> Self {
+    pub(crate) fn new(layer: &Element, moving: &MovingMessage, language: Language) -> Self {
         let MessageId { from, to, number } = moving.id;
         let name = format!("{} {from} → {to}", language.part("message", moving.kind.id(), 0));
         let group = child(layer, "g");

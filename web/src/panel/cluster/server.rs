@@ -5,7 +5,7 @@ use crate::panel::button::on_key_press;
 use crate::panel::drawing::Drawing;
 use crate::panel::{role_class, shape, term_class};
 use raft::NodeId;
-use view::choice::{Composed, MenuOf};
+use view::choice::{ComposeKind, MenuTarget};
 use view::drawing::ServerDrawing;
 use view::geometry::{Round, translate};
 use view::msg::Msg;
@@ -39,11 +39,11 @@ impl Drawing for Server {
         let &ServerDrawing { id, place, ref description, composed, ref shape } = drawing;
 
         // A first click or key opens the card. A second one, or a right click, opens its other actions.
-        let menu = Msg::Menu(MenuOf::Server(id));
+        let menu = Msg::OpenMenu(MenuTarget::Server(id));
         let msg = if composed.is_some() {
-            Msg::SwitchSide(id)
+            Msg::MoveToNextGroup(id)
         } else {
-            server.answers.map_or(menu.clone(), Msg::Answer)
+            server.answer_index.map_or(menu.clone(), Msg::Answer)
         };
         let click_msg =
             if msg == menu && !server.is_selected { Msg::Select(id) } else { msg.clone() };
@@ -84,7 +84,7 @@ fn click(id: NodeId, msg: Msg, is_composing: bool, dispatch: &Dispatch) -> Callb
         let adds = event.shift_key() || event.ctrl_key() || event.meta_key();
         if adds && !is_composing {
             dispatch.emit(Msg::Select(id));
-            dispatch.emit(Msg::Compose(Composed::Servers));
+            dispatch.emit(Msg::Compose(ComposeKind::Servers));
         } else {
             dispatch.emit(msg.clone());
         }
@@ -92,12 +92,12 @@ fn click(id: NodeId, msg: Msg, is_composing: bool, dispatch: &Dispatch) -> Callb
 }
 
 /// The classes of a server. `composed` is the selection that is being composed, and the server's group in it.
-fn server_class(server: &ServerView, composed: Option<(Composed, usize)>) -> Classes {
+fn server_class(server: &ServerView, composed: Option<(ComposeKind, usize)>) -> Classes {
     let group_class = match composed {
         None | Some((_, 0)) => None,
-        Some((Composed::Partition, _)) => Some("is-other-side"),
-        Some((Composed::Members, _)) => Some("is-apart"),
-        Some((Composed::Servers, _)) => Some("is-chosen"),
+        Some((ComposeKind::Partition, _)) => Some("is-other-side"),
+        Some((ComposeKind::Members, _)) => Some("is-apart"),
+        Some((ComposeKind::Servers, _)) => Some("is-chosen"),
     };
     classes!(
         "server",
@@ -107,7 +107,7 @@ fn server_class(server: &ServerView, composed: Option<(Composed, usize)>) -> Cla
         server.frozen.is_some().then_some("is-frozen"),
         server.refuses_to_start.then_some("is-stopped"),
         server.violation_mark.is_some().then_some("is-concerned"),
-        server.answers.is_some().then_some("is-answer"),
+        server.answer_index.is_some().then_some("is-answer"),
         group_class,
     )
 }

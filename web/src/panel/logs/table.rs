@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, on_key_press};
-use crate::panel::word::{Reach, named};
+use crate::panel::glossary::{DefinitionKeys, named};
 use crate::panel::{pins, role_class, shape, term_class};
 use raft::NodeId;
 use scenario::text;
@@ -61,7 +61,7 @@ pub(crate) fn draw(
                 </tr>
             </thead>
             <tbody>{ for drawing.rows().into_iter().map(|it| row(it, drawing, size, selection)) }</tbody>
-            if !size.has_own_lanes() {
+            if !size.has_lane_per_row() {
                 <tfoot>{ lane_row(lanes.shared.and_then(|id| lanes.lane(id)), true, drawing) }</tfoot>
             }
         </table>
@@ -143,8 +143,8 @@ fn index_heading(drawing: &LogsDrawing, column: LogColumn, dispatch: &Dispatch) 
 fn heading(drawing: &LogsDrawing, column: SideColumn) -> Html {
     let text = drawing.heading(column);
     let content = match column {
-        SideColumn::Commit => named("committed", text, Reach::Tab, drawing.language),
-        SideColumn::Store => named("store", text, Reach::Arrows, drawing.language),
+        SideColumn::Commit => named("committed", text, DefinitionKeys::Tab, drawing.language),
+        SideColumn::Store => named("store", text, DefinitionKeys::Arrows, drawing.language),
         SideColumn::Pinned(..) => text.into(),
     };
     html! { <th class={side_class(column)} scope="col">{ content }</th> }
@@ -187,7 +187,7 @@ fn row(row: RowDrawing, drawing: &LogsDrawing, size: RowSize, selection: Selecti
                 { for cells }
                 { for values.into_iter().map(|it| value(it, drawing.language)) }
             </tr>
-            if size.has_own_lanes() { { lane_row(lane, false, drawing) } }
+            if size.has_lane_per_row() { { lane_row(lane, false, drawing) } }
         </>
     }
 }
@@ -225,7 +225,7 @@ fn cell(cell: CellDrawing, drawing: &LogsDrawing, has_command: bool, is_asked: b
             CellMark::ConflictNote(note) => contents.push(text("conflict-note", note)),
             CellMark::Compared => class.push(Mark::Compared.name()),
             CellMark::Rejected => class.push(Mark::Rejected.name()),
-            CellMark::Pointed => class.push("is-pointed"),
+            CellMark::Highlight => class.push("is-pointed"),
             CellMark::Command(_) if !has_command => {}
             CellMark::Command(whole) => {
                 contents.push(command(whole, drawing.panel.table.widths.slot))

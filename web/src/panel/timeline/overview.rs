@@ -7,7 +7,7 @@ use scenario::text;
 use sim::SortedMap;
 use std::fmt::Write as _;
 use std::rc::Rc;
-use view::choice::Opening;
+use view::choice::DialogKind;
 use view::geometry::{Lanes, Point, Round, Size, text_width, translate};
 use view::msg::Msg;
 use view::panel::{Lane, TimelinePanel};
@@ -91,7 +91,7 @@ pub(crate) fn Overview(Props { timeline, size, language, dispatch }: &Props) -> 
                 { for branches }
                 { for notes }
                 <line data-name={NOW} class="now" y1="0" y2={lanes.bottom().px().to_string()} />
-                if let Some(time) = overview.asks {
+                if let Some(time) = overview.question_time {
                     <g class="asks" transform={translate(Point::new(lanes.x(time), lanes.y(0)))}>
                         <circle r="7" />
                         <text y="4">{ "?" }</text>
@@ -141,8 +141,8 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
     });
 
     let id = lane.id;
-    let onkeydown = on_key_press(dispatch, Msg::Branch(id));
-    let onclick = on_click(dispatch, Msg::Branch(id));
+    let onkeydown = on_key_press(dispatch, Msg::SwitchBranch(id));
+    let onclick = on_click(dispatch, Msg::SwitchBranch(id));
     let can_go = !lane.is_current;
     let lane_class = classes!("lane", lane.is_current.then_some("is-current"));
 
@@ -155,7 +155,7 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
             aria-label={lane.name.clone()}
             {onclick}
             {onkeydown}
-            ondblclick={on_click(dispatch, Msg::Open(Opening::Branches))}
+            ondblclick={on_click(dispatch, Msg::OpenDialog(DialogKind::Branches))}
         >
             <title>{ &lane.name }</title>
             { for fork }

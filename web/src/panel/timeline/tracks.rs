@@ -107,7 +107,7 @@ impl Drawing for Marker {
         let height = Tracks::MARKS.px().to_string();
         element.add_child(html! { <rect class="hit" x="-8" width="16" {height} /> });
         let class =
-            classes!("marker", kind_class(marker.kind), marker.is_to_come.then_some("is-to-come"));
+            classes!("marker", kind_class(marker.kind), marker.is_future.then_some("is-to-come"));
         html! {
             <g
                 {class}

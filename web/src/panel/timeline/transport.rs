@@ -3,7 +3,7 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use scenario::text;
-use view::choice::Jump;
+use view::choice::JumpTarget;
 use view::msg::Msg;
 use view::panel::{Pending, TimelinePanel};
 use view::words::Language;
@@ -60,7 +60,7 @@ fn speed_menu(
 ) -> Html {
     let onchange = dispatch.reform(|event: Event| {
         let value = event.target_unchecked_into::<HtmlSelectElement>().value();
-        Msg::Speed(value.parse().unwrap_or_default())
+        Msg::SetSpeed(value.parse().unwrap_or_default())
     });
 
     // An option that the user has chosen ignores its attribute from then on, so the selected one is a new element.
@@ -97,9 +97,9 @@ pub(crate) fn jumps(language: Language, dispatch: &Dispatch) -> Html {
 
     html! {
         <div class="jumps">
-            { jump(Jump::Election, election_labels, dispatch) }
-            { jump(Jump::Commit, commit_labels, dispatch) }
-            { jump(Jump::Fault, fault_labels, dispatch) }
+            { jump(JumpTarget::Election, election_labels, dispatch) }
+            { jump(JumpTarget::Commit, commit_labels, dispatch) }
+            { jump(JumpTarget::Fault, fault_labels, dispatch) }
         </div>
     }
 }
@@ -130,7 +130,7 @@ pub(crate) fn icon(path: &'static str) -> Html {
 }
 
 /// The arrows to the previous and the next event of a kind, with its name between them.
-fn jump(jump: Jump, [name, before, after]: [&'static str; 3], dispatch: &Dispatch) -> Html {
+fn jump(jump: JumpTarget, [name, before, after]: [&'static str; 3], dispatch: &Dispatch) -> Html {
     html! {
         <span class="jump">
             { arrow(jump, false, before, dispatch) }
@@ -140,7 +140,7 @@ fn jump(jump: Jump, [name, before, after]: [&'static str; 3], dispatch: &Dispatc
     }
 }
 
-fn arrow(jump: Jump, forward: bool, label: &'static str, dispatch: &Dispatch) -> Html {
+fn arrow(jump: JumpTarget, forward: bool, label: &'static str, dispatch: &Dispatch) -> Html {
     let path = if forward { "m2 1 4 4-4 4" } else { "M6 1 2 5l4 4" };
     html! {
         <button

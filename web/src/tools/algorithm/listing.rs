@@ -110,7 +110,7 @@ impl Listings<'_> {
         let choice = if is_chosen { line.id.handler.id().to_owned() } else { name.clone() };
         let can_be_struck = self.view.can_strike && line.line.can_be_disabled;
         let class = classes!(line_class(line, ends_path), can_be_struck.then_some("can-be-struck"));
-        let pointed = Some((position, line.id));
+        let highlight = Some((position, line.id));
 
         html! {
             <li key={row} {class} data-line={name} data-depth={line.line.depth.to_string()}>
@@ -119,9 +119,9 @@ impl Listings<'_> {
                     translate="no"
                     aria-expanded={is_chosen.to_string()}
                     onclick={on_click(dispatch, Msg::Algorithm(AlgorithmMsg::Choose(choice)))}
-                    onpointerenter={dispatch.reform(move |_| Msg::Algorithm(AlgorithmMsg::Point(pointed)))}
+                    onpointerenter={dispatch.reform(move |_| Msg::Algorithm(AlgorithmMsg::Point(highlight)))}
                     onpointerleave={dispatch.reform(|_| Msg::Algorithm(AlgorithmMsg::Point(None)))}
-                    onfocus={dispatch.reform(move |_| Msg::Algorithm(AlgorithmMsg::Point(pointed)))}
+                    onfocus={dispatch.reform(move |_| Msg::Algorithm(AlgorithmMsg::Point(highlight)))}
                     onblur={dispatch.reform(|_| Msg::Algorithm(AlgorithmMsg::Point(None)))}
                 >
                     { line_text(line, has_values, language) }

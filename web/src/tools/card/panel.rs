@@ -3,12 +3,12 @@
 use super::actions::{action, row};
 use super::edit;
 use crate::dispatch::Dispatch;
+use crate::panel::arrow_keys::move_focus;
 use crate::panel::button::{button, on_click, sign_button};
 use crate::panel::drawing::Drawing;
 use crate::panel::entries::entries;
+use crate::panel::glossary::{DefinitionKeys, definition};
 use crate::panel::logs::write;
-use crate::panel::walk::walk;
-use crate::panel::word::{Reach, definition};
 use crate::panel::{MENU, term_class};
 use scenario::{GlossaryTerm, text};
 use std::rc::Rc;
@@ -43,7 +43,7 @@ impl Drawing for CardPanel {
                 role="group"
                 aria-label={card.title.clone()}
                 tabindex="-1"
-                onkeydown={walk}
+                onkeydown={move_focus}
             >
                 <header>
                     <h3 key={card.title.clone()} class={term_class(card.term)}>{ &card.title }</h3>
@@ -135,8 +135,10 @@ impl CardPanel {
     fn field(&self, name: &'static str, value: &str) -> Html {
         let is_long = name.chars().count() + value.chars().count() > MAX_SHORT;
         let value = self.value(name, value);
-        let name = GlossaryTerm::of_field(name)
-            .map_or_else(|| name.into(), |it| definition(it, name, Reach::Arrows, self.language));
+        let name = GlossaryTerm::of_field(name).map_or_else(
+            || name.into(),
+            |it| definition(it, name, DefinitionKeys::Arrows, self.language),
+        );
         html! { <div class={is_long.then_some("is-long")}><dt>{ name }</dt><dd>{ value }</dd></div> }
     }
 

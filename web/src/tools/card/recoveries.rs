@@ -3,10 +3,10 @@
 use super::actions::action;
 use crate::dispatch::Dispatch;
 use crate::panel::MENU;
+use crate::panel::arrow_keys::move_focus;
 use crate::panel::button::sign_button;
-use crate::panel::walk::walk;
 use scenario::text;
-use view::choice::MenuOf;
+use view::choice::MenuTarget;
 use view::msg::Msg;
 use view::panel::{MenuSection, MenuView};
 use view::words::Language;
@@ -24,11 +24,11 @@ pub(super) fn recoveries(menu: &MenuView, language: Language, dispatch: &Dispatc
             role="dialog"
             aria-label={menu.title.clone()}
             tabindex="-1"
-            onkeydown={walk}
+            onkeydown={move_focus}
         >
             <header>
                 <h3>{ &menu.title }</h3>
-                { sign_button("plain icon", text!(language, "close"), "×", Msg::Menu(MenuOf::Nothing), dispatch) }
+                { sign_button("plain icon", text!(language, "close"), "×", Msg::OpenMenu(MenuTarget::Nothing), dispatch) }
             </header>
             <p class="hint">{ &menu.state }</p>
             <dl>{ for styles }</dl>

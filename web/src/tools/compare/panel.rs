@@ -131,7 +131,7 @@ fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
             </tr>
         }
     };
-    let title = format!("{} {}", pair.names.whole(1), pair.since);
+    let title = format!("{} {}", pair.names.full(1), pair.since);
     let left_out = |text: &String| html! { <p key={text.clone()} class="hint">{ text }</p> };
     html! {
         <>
@@ -176,7 +176,7 @@ fn difference(
         let text = &first.actions[side];
         html! {
             <p key={format!("{side} {text}")}>
-                <span class="whose">{ pair.names.whole(side) }</span>
+                <span class="whose">{ pair.names.full(side) }</span>
                 { " " }
                 <b>{ text }</b>
             </p>

@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::button;
-use crate::panel::{presses, shape};
+use crate::panel::{is_activation_key, shape};
 use crate::ports::{self, SizeObserver};
 use scenario::text;
 use view::drawing::{PlotDrawing, PlotPoint};
@@ -68,7 +68,7 @@ impl Component for Plot {
             }
             PlotMsg::Key(event) => {
                 let Some(point) = self.current(study) else { return false };
-                if presses(&event) {
+                if is_activation_key(&event) {
                     dispatch.emit(Msg::Trials(study.open(point)));
                 } else {
                     self.selected = point.after_key(&event.key(), &study.report.plot);
@@ -199,7 +199,7 @@ fn on_key(ctx: &Context<Plot>) -> Callback<KeyboardEvent> {
     let report = ctx.props().study.report.clone();
     ctx.link().batch_callback(move |event: KeyboardEvent| {
         let moves = PlotPoint::first(&report.plot)?.after_key(&event.key(), &report.plot).is_some();
-        if event.alt_key() || event.meta_key() || !(moves || presses(&event)) {
+        if event.alt_key() || event.meta_key() || !(moves || is_activation_key(&event)) {
             return None;
         }
         event.prevent_default();

@@ -17,7 +17,7 @@ pub(crate) fn course(course: &Course, language: Language, dispatch: &Dispatch) -
         return html! {
             <div class="course">
                 <p><a {href}>{ text!(language, "stage-lessons") }</a>{ " · " }{ &course.summary }</p>
-                { own(course, language, dispatch) }
+                { user_lessons(course, language, dispatch) }
             </div>
         };
     }
@@ -30,16 +30,16 @@ pub(crate) fn course(course: &Course, language: Language, dispatch: &Dispatch) -
                 { " " }
                 <a href="#start">{ text!(language, "new-here") }</a>
             </p>
-            if let Some(next) = &course.next { { go_on(next, language, dispatch) } }
+            if let Some(next) = &course.next { { resume_button(next, language, dispatch) } }
             <div class="chapters">
                 { for course.chapters.iter().map(|it| chapter(it, current, language, dispatch)) }
-                { own(course, language, dispatch) }
+                { user_lessons(course, language, dispatch) }
             </div>
         </div>
     }
 }
 
-fn go_on(next: &NextLesson, language: Language, dispatch: &Dispatch) -> Html {
+fn resume_button(next: &NextLesson, language: Language, dispatch: &Dispatch) -> Html {
     let LessonRow { name, number, title, .. } = &next.row;
     let part = |place: usize| {
         let class = match place.cmp(&next.place) {
@@ -71,7 +71,7 @@ fn go_on(next: &NextLesson, language: Language, dispatch: &Dispatch) -> Html {
                 key={label}
                 class="primary"
                 autofocus=true
-                onclick={on_click(dispatch, Msg::Course(CourseMsg::GoOnWith(name)))}
+                onclick={on_click(dispatch, Msg::Course(CourseMsg::Resume(name)))}
             >
                 { label }
             </button>
@@ -120,7 +120,7 @@ fn chapter(
     html! {
         <details
             key={chapter.title}
-            open={chapter.is_current || ports::has_room()}
+            open={chapter.is_current || ports::is_wider_than_phone()}
             class={unit_class}
         >
             <summary>
@@ -133,14 +133,14 @@ fn chapter(
 }
 
 /// The reader's own lessons, and the ways to get one more.
-fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
+fn user_lessons(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
     let row = |(place, (title, minutes)): (usize, &(String, u32))| {
         let forget = text!(language, "forget-lesson", title = title);
         html! {
             <li key={format!("{place} {title}")}>
                 <button
                     class="choice"
-                    onclick={on_click(dispatch, Msg::Course(CourseMsg::OpenOwn(place)))}
+                    onclick={on_click(dispatch, Msg::Course(CourseMsg::OpenUserLesson(place)))}
                 >
                     <span class="number" />
                     <span>{ title }</span>
@@ -152,7 +152,7 @@ fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
                     class="plain icon small"
                     aria-label={forget.clone()}
                     title={forget}
-                    onclick={on_click(dispatch, Msg::Course(CourseMsg::DropOwn(place)))}
+                    onclick={on_click(dispatch, Msg::Course(CourseMsg::RemoveUserLesson(place)))}
                 >
                     { "×" }
                 </button>
@@ -168,12 +168,12 @@ fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
                 </button>
             }
             <ol>
-                { for course.own.iter().enumerate().map(row) }
+                { for course.user_lessons.iter().enumerate().map(row) }
             </ol>
             if let Some(title) = &course.dropped {
                 <button
                     key={title.clone()}
-                    onclick={on_click(dispatch, Msg::Course(CourseMsg::PutBackOwn))}
+                    onclick={on_click(dispatch, Msg::Course(CourseMsg::RestoreUserLesson))}
                 >
                     { text!(language, "course-undo", title = title) }
                 </button>

@@ -81,7 +81,7 @@ fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
             Offer::Start => {
                 ("small", text!(language, "search-start"), ask(SearchMsg::Start(view.goal)))
             }
-            Offer::Further => {
+            Offer::Continue => {
                 ("small", text!(language, "search-further"), ask(SearchMsg::Start(view.goal)))
             }
             Offer::Stop => ("small", text!(language, "find-stop"), ask(SearchMsg::Stop)),

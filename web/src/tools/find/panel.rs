@@ -66,7 +66,7 @@ pub(crate) fn find(
                     { for view.choices.iter().map(option) }
                 </select>
                 { for view.off.iter().map(off) }
-                { quest(view, language, dispatch) }
+                { search_options(view, language, dispatch) }
                 if let Some(run) = &view.found {
                     { found(run, language, dispatch) }
                 } else {
@@ -146,31 +146,31 @@ fn steps(steps: &StepsView, language: Language) -> Html {
 }
 
 /// The choices for a search: what may go wrong and how often, which property, and from where.
-fn quest(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
-    let (quest, asks) = (view.quest, |quest| Msg::Find(FindMsg::SetOptions(quest)));
+fn search_options(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
+    let (options, asks) = (view.options, |options| Msg::Find(FindMsg::SetOptions(options)));
     let shares = Frequency::ALL.map(|one| (one, language.part("find-share", one.id(), 0).into()));
     let share = |fault: Fault| {
         let choose =
-            move |share| asks(SearchOptions { mix: quest.mix.with(fault, share), ..quest });
+            move |share| asks(SearchOptions { mix: options.mix.with(fault, share), ..options });
         let text = language.part("choice", fault.id(), 0);
-        select(text, &shares, quest.mix.frequency(fault), choose, dispatch)
+        select(text, &shares, options.mix.frequency(fault), choose, dispatch)
     };
     let name =
         |property: &Property| (Some(*property), language.part("property", property.id(), 0).into());
     let any = core::iter::once((None, text!(language, "find-any").into()));
     let properties: Vec<_> = any.chain(Property::ALL.iter().map(name)).collect();
-    let property = move |property| asks(SearchOptions { property, ..quest });
-    let from = move |is_from_now| asks(SearchOptions { is_from_now, ..quest });
+    let property = move |property| asks(SearchOptions { property, ..options });
+    let from = move |is_from_now| asks(SearchOptions { is_from_now, ..options });
     let places =
         [(false, text!(language, "find-new").into()), (true, text!(language, "find-now").into())];
-    let places = if view.can_go_on { &places[..] } else { &places[..1] };
+    let places = if view.can_continue { &places[..] } else { &places[..1] };
     html! {
         <details class="quest">
             <summary>{ text!(language, "find-mix") }</summary>
             <div>
                 { for Fault::ALL.into_iter().map(share) }
-                { select(text!(language, "find-property"), &properties, quest.property, property, dispatch) }
-                { select(text!(language, "find-from"), places, quest.is_from_now, from, dispatch) }
+                { select(text!(language, "find-property"), &properties, options.property, property, dispatch) }
+                { select(text!(language, "find-from"), places, options.is_from_now, from, dispatch) }
             </div>
         </details>
     }

@@ -29,7 +29,7 @@ impl Tool for Import {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
         let Slot::Drawer(drawer) = slot else { return None };
         let Content::Log(view) = &drawer.content else { return None };
-        Some(panel::own_log(view, language, dispatch))
+        Some(panel::import_panel(view, language, dispatch))
     }
 
     fn perform(&self, effect: &Effect, store: &Store, dispatch: &Dispatch) {

@@ -14,7 +14,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-pub(crate) fn own_log(view: &ImportView, language: Language, dispatch: &Dispatch) -> Html {
+pub(crate) fn import_panel(view: &ImportView, language: Language, dispatch: &Dispatch) -> Html {
     let show_first = Msg::ShowViolation(0);
     html! {
         <>
@@ -206,7 +206,7 @@ fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
                     <p key={wrong.clone()} class="error" role="alert">{ wrong }</p>
                 }
                 <button
-                    onclick={on_click(dispatch, Msg::Import(ImportMsg::ReadAgain))}
+                    onclick={on_click(dispatch, Msg::Import(ImportMsg::Reparse))}
                 >
                     { text!(language, "log-read-again") }
                 </button>

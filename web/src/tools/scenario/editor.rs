@@ -6,7 +6,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use crate::ports;
 use scenario::text;
-use view::choice::Opening;
+use view::choice::DialogKind;
 use view::msg::Msg;
 use view::tools::{ScenarioMsg, State, TextView, VerdictView};
 use view::words::Language;
@@ -59,7 +59,7 @@ pub(super) fn Editor(props: &Props) -> Html {
                         <summary>{ text!(language, "file-menu") }</summary>
                         <div onclick={|_| _ = ports::close_dropdown(None)}>
                             { tool(text!(language, "new-lesson"), Msg::Scenario(ScenarioMsg::NewLesson)) }
-                            { button("plain", text!(language, "course-own"), Msg::Open(Opening::Lessons), dispatch) }
+                            { button("plain", text!(language, "course-own"), Msg::OpenDialog(DialogKind::Lessons), dispatch) }
                             { open_file(language, dispatch) }
                             { tool(text!(language, "save-file"), Msg::Scenario(ScenarioMsg::Save)) }
                             { tool(text!(language, "copy-link"), Msg::CopyLink) }
@@ -93,7 +93,7 @@ pub(super) fn Editor(props: &Props) -> Html {
             <footer>
                 <p class="hint" role="status">{ hint }</p>
                 if view.is_draft {
-                    { button("", text!(language, "reread"), Msg::Scenario(ScenarioMsg::Reread), dispatch) }
+                    { button("", text!(language, "reread"), Msg::Scenario(ScenarioMsg::DiscardDraft), dispatch) }
                 }
                 if view.is_lesson {
                     <button onclick={unless_wrong(Msg::Scenario(ScenarioMsg::Present))}>
@@ -117,8 +117,8 @@ pub(super) fn Editor(props: &Props) -> Html {
 fn input(dispatch: &Dispatch) -> Callback<Input> {
     let send = dispatch.clone();
     Callback::from(move |input| match input {
-        Input::Write(text) => send.emit(Msg::Scenario(ScenarioMsg::Write(text))),
-        Input::Follow(line) => send.emit(Msg::Scenario(ScenarioMsg::SeekToLine(line))),
+        Input::Edit(text) => send.emit(Msg::Scenario(ScenarioMsg::Edit(text))),
+        Input::MoveCaret(line) => send.emit(Msg::Scenario(ScenarioMsg::SeekToLine(line))),
         Input::Fix(index, line) => {
             send.emit(Msg::Scenario(ScenarioMsg::Correct(index)));
             send.emit(Msg::Scenario(ScenarioMsg::SeekToLine(line)));

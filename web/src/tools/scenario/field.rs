@@ -46,9 +46,11 @@ struct Contents {
 /// The user's input in the field.
 #[derive(Deserialize)]
 pub(super) enum Input {
-    Write(String),
+    #[serde(rename = "Write")]
+    Edit(String),
     /// The caret rests in this line.
-    Follow(u32),
+    #[serde(rename = "Follow")]
+    MoveCaret(u32),
     /// Applies the correction of the problem at this index, which is in this line.
     Fix(usize, u32),
     Run,
@@ -156,7 +158,7 @@ pub(super) fn Field(props: &Props) -> Html {
     });
     if *loading == Loading::Failed {
         let oninput = input.reform(|event: InputEvent| {
-            Input::Write(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+            Input::Edit(event.target_unchecked_into::<HtmlTextAreaElement>().value())
         });
         return html! {
             <textarea

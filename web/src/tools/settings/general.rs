@@ -34,7 +34,7 @@ pub(crate) fn settings(
                 <p class="changed">
                     <span key={changed.clone()}>{ changed }</span>
                     { " · " }
-                    { action("link", text!(language, "put-back"), Msg::Settings(SettingsMsg::PutBack), view.changed.is_some(), dispatch) }
+                    { action("link", text!(language, "put-back"), Msg::Settings(SettingsMsg::ResetAll), view.changed.is_some(), dispatch) }
                 </p>
                 if view.has_profiles() {
                     { super::profiles::profiles(view.profile, language, dispatch) }
@@ -144,7 +144,7 @@ fn control(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
         },
         (None, _) => {
             let fresh =
-                dispatch.reform(|_: MouseEvent| Msg::Settings(SettingsMsg::Seed(ports::seed())));
+                dispatch.reform(|_: MouseEvent| Msg::Settings(SettingsMsg::SetSeed(ports::seed())));
             let label = text!(language, "fresh-seed");
             html! {
                 <>

@@ -48,7 +48,7 @@ pub(super) fn profiles(
 }
 
 fn choose(profile: &'static Profile, dispatch: &Dispatch) -> Callback<MouseEvent> {
-    on_click(dispatch, Msg::Settings(SettingsMsg::Profile(profile)))
+    on_click(dispatch, Msg::Settings(SettingsMsg::ApplyProfile(profile)))
 }
 
 /// The switch between a system's scaled and real times.

@@ -8,7 +8,7 @@ use crate::panel::term_class;
 use crate::tools::compare::panel::{choosing, compare_button};
 use scenario::text;
 use scenario::typography::colon;
-use view::choice::Listed;
+use view::choice::RuleFilter;
 use view::msg::Msg;
 use view::sources::cited;
 use view::tools::{ChapterView, FindMsg, RuleRow, RulesView, Runs, SettingsMsg};
@@ -20,12 +20,12 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
     let explained = view.explained(language);
     let oninput = dispatch.reform(|event: InputEvent| {
         let words = event.target_unchecked_into::<HtmlInputElement>().value();
-        Msg::Settings(SettingsMsg::Words(words))
+        Msg::Settings(SettingsMsg::SearchRules(words))
     });
-    let kind = |(listed, id): &(Listed, &'static str)| {
-        let (listed, is_on) = (*listed, *listed == view.listed);
+    let kind = |(listed, id): &(RuleFilter, &'static str)| {
+        let (listed, is_on) = (*listed, *listed == view.filter);
         html! {
-            { choice("", language.part("list", id, 0), is_on, Msg::Settings(SettingsMsg::List(listed)), dispatch) }
+            { choice("", language.part("list", id, 0), is_on, Msg::Settings(SettingsMsg::FilterRules(listed)), dispatch) }
         }
     };
     let words = text!(language, "rules-words");
@@ -44,12 +44,12 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
                         role="searchbox"
                         placeholder={words}
                         aria-label={words}
-                        value={view.words.clone()}
+                        value={view.query.clone()}
                         autocomplete="off"
                         {oninput}
                     />
                     <div role="group" aria-label={text!(language, "rules-listed")}>
-                        { for Listed::ALL.iter().map(kind) }
+                        { for RuleFilter::ALL.iter().map(kind) }
                     </div>
                 </div>
                 if !explained.is_empty() {
@@ -107,7 +107,7 @@ fn reset_settings(
 
 fn chapter(view: &ChapterView, language: Language, dispatch: &Dispatch) -> Html {
     let section = view.section;
-    let fold = on_click(dispatch, Msg::Settings(SettingsMsg::Fold(section)));
+    let fold = on_click(dispatch, Msg::Settings(SettingsMsg::ToggleChapter(section)));
     html! {
         <section class="chapter" key={section}>
             <h3>

@@ -1,7 +1,7 @@
 //! The Share dialog: a link, a picture and an embed, side by side.
 
+use super::animation::animation_controls;
 use super::field::CopyField;
-use super::film::moving;
 use super::pictures::Picture;
 use super::png::PngButtons;
 use crate::dispatch::Dispatch;
@@ -60,9 +60,9 @@ pub(super) fn ShareDialog(props: &Props) -> Html {
                 <p class="is-modified">{ text!(language, "link-long", length = length) }</p>
             }
             if is_local { { files(props) } }
-            if let Some(film) = &view.film {
+            if let Some(animation) = &view.animation {
                 { picture_forms(props) }
-                { moving(film, &picture.svg, film_link(&exports.animation, *language), *language, dispatch) }
+                { animation_controls(animation, &picture.svg, animation_link(&exports.animation, *language), *language, dispatch) }
             } else {
                 <div class="share-columns">
                     { link(props, &link_form) }
@@ -70,7 +70,7 @@ pub(super) fn ShareDialog(props: &Props) -> Html {
                     if !props.has_user_code { { embed(props, &embed_form) } }
                 </div>
             }
-            if view.has_walkthrough && view.film.is_none() { { walkthrough(*language, dispatch) } }
+            if view.has_walkthrough && view.animation.is_none() { { walkthrough(*language, dispatch) } }
             if !is_local { { files(props) } }
         </div>
     }
@@ -186,13 +186,13 @@ fn still(props: &Props) -> Html {
 fn picture_forms(Props { view, language, dispatch, .. }: &Props) -> Html {
     html! {
         <div class="forms" role="group" aria-label={text!(language, "share-picture")}>
-            { choice("", "PNG", view.film.is_none(), Msg::Share(ShareMsg::Animate(false)), dispatch) }
-            { choice("", text!(language, "film"), view.film.is_some(), Msg::Share(ShareMsg::Animate(true)), dispatch) }
+            { choice("", "PNG", view.animation.is_none(), Msg::Share(ShareMsg::Animate(false)), dispatch) }
+            { choice("", text!(language, "film"), view.animation.is_some(), Msg::Share(ShareMsg::Animate(true)), dispatch) }
         </div>
     }
 }
 
-fn film_link(markdown: &str, language: Language) -> Html {
+fn animation_link(markdown: &str, language: Language) -> Html {
     html! {
         <div>
             <div class="with-button">

@@ -1,8 +1,8 @@
 //! The Share dialog.
 
+mod animation;
 mod dialog;
 mod field;
-mod film;
 mod pictures;
 mod png;
 

@@ -1,13 +1,13 @@
 //! The pictures of the Share dialog, which are drawn once for each choice.
 
-use render_picture::Passage;
+use render_picture::AnimationRange;
 use std::rc::Rc;
 use view::animation::AnimationOptions;
 use view::choice::{Panel, Tab};
 use view::file_name;
 use view::msg::Msg;
 use view::panel::{Chrome, Dialog};
-use view::stage::{Plan, Screen};
+use view::stage::{Screen, StageSize};
 use view::store::Store;
 use view::tools::StoryMsg;
 
@@ -18,7 +18,7 @@ pub(crate) struct Drawn(Option<(Choices, Rc<Picture>)>);
 #[derive(PartialEq)]
 struct Choices {
     /// The animation; without one, the picture shows the current moment.
-    film: Option<AnimationOptions>,
+    animation: Option<AnimationOptions>,
     /// True if a lesson is shared from its beginning.
     is_from_start: bool,
 }
@@ -44,13 +44,16 @@ impl Drawn {
             return;
         };
         let is_from_start = view.is_from_start == Some(true);
-        let choices = Choices { film: view.film.as_ref().map(|it| it.film.clone()), is_from_start };
+        let choices = Choices {
+            animation: view.animation.as_ref().map(|it| it.options.clone()),
+            is_from_start,
+        };
         if self.0.as_ref().is_some_and(|(drawn, _)| *drawn == choices) {
             return;
         }
 
         let name = file_name(&store.scenario(), store.language());
-        let picture = match choices.film.clone() {
+        let picture = match choices.animation.clone() {
             Some(film) => Picture { svg: animation(store, film), link: None, embed: None, name },
             None => {
                 let embed =
@@ -69,7 +72,7 @@ impl Drawn {
 /// The current moment: the stage if it is shown, or else the cluster, the last event and the logs.
 fn still(store: &Store) -> Result<String, String> {
     let is_staged = store.screen() != Screen::Lab;
-    let stage = is_staged.then(|| Plan::of(&store.scenario())).flatten();
+    let stage = is_staged.then(|| StageSize::of(&store.scenario())).flatten();
     let panels = [Panel::Cluster, Panel::Tab(Tab::Why), Panel::Tab(Tab::Logs)];
     let panels = panels[..if stage.is_some() { 1 } else { 3 }].to_vec();
     let picture =
@@ -95,7 +98,7 @@ fn at_first_step(store: &Store) -> Store {
 
 /// The current moment as an embed shows it.
 fn embedded(store: &Store) -> Option<String> {
-    let stage = Plan::of(&store.scenario());
+    let stage = StageSize::of(&store.scenario());
     let mut picture =
         render_picture::Picture { theme: Chrome::of(store).theme, ..Default::default() };
     if store.algorithm_word().is_some() {
@@ -108,9 +111,9 @@ fn embedded(store: &Store) -> Option<String> {
     picture.draw_on(store, stage).ok()
 }
 
-fn animation(store: &Store, film: AnimationOptions) -> Result<String, String> {
-    let AnimationOptions { from, until, slowdown, panels, theme } = film;
+fn animation(store: &Store, animation: AnimationOptions) -> Result<String, String> {
+    let AnimationOptions { from, until, slowdown, panels, theme } = animation;
     let picture = render_picture::Picture { panels, theme, ..Default::default() };
-    let passage = Passage { from, until, slowdown: f64::from(slowdown) };
+    let passage = AnimationRange { from, until, slowdown: f64::from(slowdown) };
     picture.play(store, passage).map_err(|why| why.to_string())
 }

@@ -97,10 +97,10 @@ impl Drawn {
 fn class_of(series: Series) -> Classes {
     match series {
         Series::Won(term) => classes!("of-won", term_class(term)),
-        Series::Begun | Series::Heartbeats => classes!("of-heartbeat"),
+        Series::Started | Series::Heartbeats => classes!("of-heartbeat"),
         Series::Answers => classes!("of-answer"),
         Series::Votes => classes!("of-vote"),
-        Series::Entries | Series::Only => classes!("of-entry"),
+        Series::Entries | Series::Total => classes!("of-entry"),
         Series::Median => classes!("of-line", "of-median"),
         Series::Tail => classes!("of-line", "of-tail"),
     }

@@ -82,7 +82,7 @@ fn reason(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let go = Msg::Story(StoryMsg::Go(reason.record));
+    let go = Msg::Story(StoryMsg::Seek(reason.record));
     html! {
         <div class="story-reason">
             { for reason.paragraphs.iter().map(|(text, rule)| paragraph(text, *rule, language, dispatch)) }
@@ -101,7 +101,7 @@ fn reason(
 /// An event within a row. The chosen one is that of Show the algorithm.
 fn step(step: &RowStep, is_chosen: bool, dispatch: &Dispatch) -> Html {
     html! {
-        <button class="earlier" aria-current={is_chosen.then_some("step")} onclick={on_click(dispatch, Msg::Story(StoryMsg::Go(step.record)))}>
+        <button class="earlier" aria-current={is_chosen.then_some("step")} onclick={on_click(dispatch, Msg::Story(StoryMsg::Seek(step.record)))}>
             <time translate="no">{ &step.time }</time>
             <span>{ &step.sentence }</span>
         </button>

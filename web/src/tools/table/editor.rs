@@ -50,7 +50,7 @@ impl Drawing for LogEditor {
         let count = view.rows.len() as u8;
         let max = InitialLogs::MAX_SERVERS as u8;
         let toggle_paste = Edit::Type(view.text.is_none().then(String::new));
-        let has_entries = view.rows.iter().any(|it| !it.stated.entries.is_empty());
+        let has_entries = view.rows.iter().any(|it| !it.entered.entries.is_empty());
         let show_how = Msg::EditTable(Edit::Show(Claim::ExtraRoles));
         html! {
             <main class={classes!("log-editor", view.text.is_some().then_some("is-pasting"))} aria-busy={view.is_interim.then_some("true")}>
@@ -181,7 +181,7 @@ impl LogEditor {
         let view = &self.view;
         let language = self.language;
         let id = row.id;
-        let stated = &row.stated;
+        let stated = &row.entered;
         let below = view.rows.get(usize::from(id.number())).and_then(|it| it.safe);
         let cell = |index: usize| {
             let is_safe = |safe: Option<usize>| safe.is_some_and(|it| index <= it);
@@ -248,7 +248,7 @@ impl LogEditor {
                     onclick={on_click(&self.dispatch, Msg::EditTable(Edit::Select(id, usize::MAX)))}
                 >
                     { id.to_string() }
-                    <small>{ remarks(stated, language) }</small>
+                    <small>{ row_notes(stated, language) }</small>
                 </th>
                 { for (0..=view.columns).map(cell) }
                 { for votes }
@@ -313,7 +313,7 @@ impl LogEditor {
 }
 
 /// The label of a row, and the facts that have no column.
-fn remarks(row: &InitialRow, language: Language) -> String {
+fn row_notes(row: &InitialRow, language: Language) -> String {
     let remarks = [
         Some(row.label.clone()).filter(|it| !it.is_empty()),
         row.is_leader.then(|| text!(language, "table-leader").to_owned()),

@@ -15,7 +15,7 @@ use yew::prelude::*;
 /// The fields of the selected server, and the table's note.
 pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -> Html {
     let (id, index) = view.cursor;
-    let Some(EditorRow { stated: row, .. }) = view.rows.iter().find(|it| it.id == id) else {
+    let Some(EditorRow { entered: row, .. }) = view.rows.iter().find(|it| it.id == id) else {
         return Html::default();
     };
     let toggle = |name, is_on: bool, edit: fn(bool) -> RowEdit| {
@@ -42,7 +42,7 @@ pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -
         }
     };
     let number = |value: Option<u8>| value.map(|it| it.to_string()).unwrap_or_default();
-    let has_next = !row.is_leader && view.rows.iter().any(|it| it.stated.is_leader);
+    let has_next = !row.is_leader && view.rows.iter().any(|it| it.entered.is_leader);
     let fields = [
         Some(field(
             text!(language, "table-label").to_owned(),
@@ -90,7 +90,7 @@ pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -
 
 /// The servers, with a line to each one that would vote for the candidate.
 pub(super) fn ring(view: &EditorView) -> Html {
-    let (candidate, voters) = view.ring.unzip();
+    let (candidate, voters) = view.election.unzip();
     let candidate = candidate.unwrap_or(view.cursor.0);
     let ring =
         Ring::of(view.rows.iter().map(|it| it.id).collect(), Size { width: 400.0, height: 380.0 });

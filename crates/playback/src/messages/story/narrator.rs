@@ -27,8 +27,8 @@ pub struct Narrator<'a> {
 impl<'a> Narrator<'a> {
     /// The story of the run or the imported log that is shown.
     #[must_use]
-    pub fn of(play: &'a Playback, language: Language) -> Self {
-        let Some(log) = play.log() else { return Self::of_run(play.timeline(), language) };
+    pub fn of(playback: &'a Playback, language: Language) -> Self {
+        let Some(log) = playback.log() else { return Self::of_run(playback.timeline(), language) };
         let story = log.trace.history().story(log.record);
         Self {
             story,
@@ -41,8 +41,8 @@ impl<'a> Narrator<'a> {
     }
 
     /// The story of a run up to this record, which may lie after the shown moment.
-    pub(crate) fn until(play: &'a Playback, record: u64, language: Language) -> Self {
-        Self { story: play.history().story(record), ..Self::of(play, language) }
+    pub(crate) fn until(playback: &'a Playback, record: u64, language: Language) -> Self {
+        Self { story: playback.history().story(record), ..Self::of(playback, language) }
     }
 
     /// The story of a timeline's current branch.

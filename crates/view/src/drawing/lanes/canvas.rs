@@ -29,7 +29,7 @@ pub struct LaneDrawing {
 }
 
 /// Words that go wherever room is left.
-struct Remark {
+struct Annotation {
     /// The same fact in ever shorter forms.
     forms: Vec<String>,
     near: f64,
@@ -39,11 +39,11 @@ struct Remark {
 pub(super) struct Canvas<'a> {
     pub(super) table: &'a Table,
     pub(super) language: Language,
-    pub(super) room: Strip,
+    pub(super) free_space: Strip,
     pub(super) lane: LaneDrawing,
     /// The frames on the row's cells.
     pub(super) frames: Vec<(Index, CellMark)>,
-    remarks: Vec<Remark>,
+    annotations: Vec<Annotation>,
 }
 
 impl<'a> Canvas<'a> {
@@ -51,10 +51,10 @@ impl<'a> Canvas<'a> {
         Self {
             table,
             language,
-            room: Strip::new(table.widths.lane()),
+            free_space: Strip::new(table.widths.lane()),
             lane: LaneDrawing { server, shapes: Vec::new(), description: String::new() },
             frames: Vec::new(),
-            remarks: Vec::new(),
+            annotations: Vec::new(),
         }
     }
 
@@ -87,17 +87,17 @@ impl<'a> Canvas<'a> {
     }
 
     /// Adds words near a place, in the first of these forms for which the marks leave room.
-    pub(super) fn remark(&mut self, forms: Vec<String>, near: f64, colour: Colour) {
-        self.remarks.push(Remark { forms, near, colour });
+    pub(super) fn annotate(&mut self, forms: Vec<String>, near: f64, colour: Colour) {
+        self.annotations.push(Annotation { forms, near, colour });
     }
 
     /// Places the remarks. None if the lane is empty.
     pub(super) fn finish(mut self) -> Option<LaneDrawing> {
         const PADDING: f64 = 2.0;
-        for Remark { forms, near, colour } in core::mem::take(&mut self.remarks) {
+        for Annotation { forms, near, colour } in core::mem::take(&mut self.annotations) {
             for form in forms {
                 let width = FONT.width(&form) + PADDING;
-                let Some(left) = self.room.take_near(near, width) else { continue };
+                let Some(left) = self.free_space.take_near(near, width) else { continue };
 
                 // The width is an estimate, so the words are anchored at the side of their mark.
                 self.draw(if left < near {

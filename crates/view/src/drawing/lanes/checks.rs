@@ -102,7 +102,7 @@ pub(super) fn draw_ballot(canvas: &mut Canvas, ballot: &Ballot) {
         Some(Denial::Other) => short.clone(),
     };
     canvas.describe(&words);
-    canvas.remark(vec![words, short], 0.0, Colour::Muted);
+    canvas.annotate(vec![words, short], 0.0, Colour::Muted);
 }
 
 /// The voter's log, compared with the candidate's as in §5.4.1.
@@ -134,7 +134,7 @@ fn draw_tag(
     let cell = canvas.cell(index);
     let width = (cell.end - cell.start).max(Font::SMALL.width(word) + 3.0);
     let left = (cell.end.min(canvas.table.widths.lane()) - width).max(0.0);
-    if !canvas.room.take(left, width) {
+    if !canvas.free_space.take(left, width) {
         return;
     }
 
@@ -148,5 +148,5 @@ fn draw_tag(
     ];
     canvas.draw(Shape::group(tag).marked(Mark::Comparison));
     canvas.frames.push((index, if is_rejected { CellMark::Rejected } else { CellMark::Compared }));
-    canvas.remark(reason.into_iter().collect(), left + width, colour);
+    canvas.annotate(reason.into_iter().collect(), left + width, colour);
 }

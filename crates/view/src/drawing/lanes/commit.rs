@@ -96,12 +96,12 @@ pub(super) fn draw_copies(canvas: &mut Canvas, copies: &Copies) {
 
     let left = canvas.cell(copies.index).start;
     let (long, width) = count_line(&counts, 0, canvas.language);
-    if canvas.room.take(left, width) {
+    if canvas.free_space.take(left, width) {
         return canvas.draw(long.at(Point::new(left, 0.0)));
     }
 
     let (short, width) = count_line(&counts, 1, canvas.language);
-    if let Some(left) = canvas.room.take_near(left, width) {
+    if let Some(left) = canvas.free_space.take_near(left, width) {
         canvas.draw(short.at(Point::new(left, 0.0)));
     }
 }
@@ -137,7 +137,7 @@ pub(super) fn draw_replying(canvas: &mut Canvas, index: Index) {
 
 fn draw_uncounted(canvas: &mut Canvas, index: Index, reason: &str) {
     canvas.describe_at(index, reason);
-    canvas.remark(vec![reason.to_owned()], canvas.cell(index).start, Colour::Muted);
+    canvas.annotate(vec![reason.to_owned()], canvas.cell(index).start, Colour::Muted);
 }
 
 /// Draws the bracket below the committed columns. An end that is not the true one has no hook.
@@ -153,7 +153,7 @@ pub(super) fn draw_committed(canvas: &mut Canvas, commit_index: Index) {
         return;
     };
     let end = canvas.slot(last).end;
-    let Some(edges) = canvas.room.take_part(0.0..end, 12.0) else { return };
+    let Some(edges) = canvas.free_space.take_part(0.0..end, 12.0) else { return };
 
     let left = edges.start + 0.5;
     let right = edges.end - 0.5;
@@ -180,6 +180,6 @@ pub(super) fn draw_committed(canvas: &mut Canvas, commit_index: Index) {
 
     // Words beside a short bracket could be taken for those of the uncommitted entry there.
     if gap == 0.0 && canvas.lane.shapes.len() == 1 && commit_index >= canvas.table.last {
-        canvas.remark(vec![word.to_owned()], edges.end, Colour::Muted);
+        canvas.annotate(vec![word.to_owned()], edges.end, Colour::Muted);
     }
 }

@@ -25,7 +25,7 @@ pub(super) fn draw_sending(
 ) {
     if let Some(arriving) = arriving {
         let wanted = canvas.cell(arriving.first).start..canvas.cell(arriving.last).end;
-        let bar = canvas.room.take_part(wanted.clone(), TRIANGLE);
+        let bar = canvas.free_space.take_part(wanted.clone(), TRIANGLE);
         let mut free = bar.clone().unwrap_or(wanted.end..wanted.end);
         if let Some(bar) = bar {
             canvas.draw(plate(&bar).fill(Colour::Solid(arriving.term)).marked(Mark::Arriving));
@@ -78,7 +78,7 @@ fn label_bar(canvas: &mut Canvas, arriving: &Arriving, command: &str, free: Rang
             Colour::OnSolid,
         ));
     }
-    canvas.remark(forms, free.end, Colour::Muted);
+    canvas.annotate(forms, free.end, Colour::Muted);
 }
 
 /// Draws `nextIndex` at the start of a bar, and returns the width that it takes there.
@@ -93,7 +93,7 @@ fn draw_next_index_in(
 
     let width = TRIANGLE + FONT.width(&forms[0]) + PADDING;
     if width > bar.end - bar.start {
-        canvas.remark(forms, bar.end, Colour::Ink);
+        canvas.annotate(forms, bar.end, Colour::Ink);
         return TRIANGLE - PADDING;
     }
     canvas.draw(text(&forms[0], bar.start + TRIANGLE, FONT, Colour::OnSolid));
@@ -104,15 +104,15 @@ fn draw_next_index_in(
 fn draw_next_index(canvas: &mut Canvas, index: Index, was: Option<Index>) {
     let forms = describe_next_index(canvas, index, was);
     let left = canvas.cell(index).start;
-    if canvas.room.take(left, TRIANGLE + FONT.width(&forms[0])) {
+    if canvas.free_space.take(left, TRIANGLE + FONT.width(&forms[0])) {
         canvas.draw(triangle(left, Colour::Muted));
         return canvas.draw(text(&forms[0], left + TRIANGLE, FONT, Colour::Muted));
     }
 
-    if canvas.room.take(left, TRIANGLE - PADDING) {
+    if canvas.free_space.take(left, TRIANGLE - PADDING) {
         canvas.draw(triangle(left, Colour::Muted));
     }
-    canvas.remark(forms, left + TRIANGLE - PADDING, Colour::Muted);
+    canvas.annotate(forms, left + TRIANGLE - PADDING, Colour::Muted);
 }
 
 /// Adds `nextIndex` to the description, and returns its words from long to short.
@@ -145,7 +145,9 @@ pub(super) fn draw_deleted(canvas: &mut Canvas, entries: &[DeletedEntry]) {
     for entry in entries.iter().filter(|entry| entry.column < canvas.table.columns.len()) {
         // The tag of the entry before it may reach into its column.
         let whole = canvas.slot(entry.column);
-        if let Some(cell) = canvas.room.take_part(whole.clone(), 0.7 * (whole.end - whole.start)) {
+        if let Some(cell) =
+            canvas.free_space.take_part(whole.clone(), 0.7 * (whole.end - whole.start))
+        {
             placed.push((entry, cell));
             left_out -= 1;
         }
@@ -153,7 +155,7 @@ pub(super) fn draw_deleted(canvas: &mut Canvas, entries: &[DeletedEntry]) {
 
     let (Some((_, first)), Some((_, last))) = (placed.first(), placed.last()) else {
         let words = text!(canvas.language, "lane-deleted-count", count = left_out);
-        return canvas.remark(vec![words], canvas.table.widths.lane(), Colour::Danger);
+        return canvas.annotate(vec![words], canvas.table.widths.lane(), Colour::Danger);
     };
     for (entry, cell) in &placed {
         let rest = if cell == last { more(left_out) } else { String::new() };
@@ -187,9 +189,9 @@ fn label_deleted(canvas: &mut Canvas, struck: &Range<f64>) {
     let word = text!(canvas.language, "lane-deleted");
     let after = format!("← {word}");
     let width = FONT.width(&after);
-    if canvas.room.take(struck.end + PADDING, width) {
+    if canvas.free_space.take(struck.end + PADDING, width) {
         canvas.draw(text(&after, struck.end + PADDING, FONT, Colour::Danger));
-    } else if let Some(left) = canvas.room.take_near(struck.start - PADDING - width, width)
+    } else if let Some(left) = canvas.free_space.take_near(struck.start - PADDING - width, width)
         && left < struck.start
     {
         canvas.draw(text(

@@ -42,7 +42,7 @@ impl Label {
     }
 
     /// The whole label on one line.
-    pub(super) fn whole(&self) -> String {
+    pub(super) fn full(&self) -> String {
         unbroken(&self.0[0])
     }
 

@@ -2,7 +2,7 @@
 //!
 //! Text keeps its size. A smaller server drops the word "term", then the term, then the letter of its name.
 
-use super::{DRAWN_FOR, ServerLayout};
+use super::{BASE_RADIUS, ServerLayout};
 use crate::drawing::mark::Mark;
 use crate::drawing::paint::{Colour, Font};
 use crate::drawing::shape::Shape;
@@ -39,7 +39,7 @@ impl ServerLayout<'_> {
 
     fn large_face(&self) -> Shape {
         let server = self.server;
-        let scale = self.ring.radius / DRAWN_FOR;
+        let scale = self.ring.radius / BASE_RADIUS;
         let is_candidate = matches!(server.role, RoleKind::Candidate | RoleKind::PreCandidate);
         let font = if self.ring.radius >= LARGE { Font::HEADING } else { Font::TEXT };
 

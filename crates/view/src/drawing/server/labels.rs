@@ -5,7 +5,7 @@ use crate::drawing::mark::Mark;
 use crate::drawing::paint::{Colour, Font};
 use crate::drawing::shape::Shape;
 use crate::geometry::{Anchor, LINE, Point};
-use crate::state::choice::Composed;
+use crate::state::choice::ComposeKind;
 use playback::ServerState;
 use scenario::text;
 use sim::RoleKind;
@@ -150,7 +150,7 @@ impl ServerLayout<'_> {
 
         // While members or groups are composed, the label says what a server will be.
         let shows_future =
-            matches!(self.composed, Some((Composed::Members | Composed::Partition, _)));
+            matches!(self.composed, Some((ComposeKind::Members | ComposeKind::Partition, _)));
         let is_follower = self.server.role == RoleKind::Follower;
         if is_follower && !self.ring.has_labels() {
             return words;
@@ -193,12 +193,12 @@ impl ServerLayout<'_> {
         let language = self.language;
         let mut words = self.server.role_details(language);
         let part = match self.composed {
-            None | Some((Composed::Partition | Composed::Servers, 0)) => return words,
-            Some((Composed::Servers, _)) => text!(language, "chosen"),
-            Some((Composed::Partition, _)) => text!(language, "other-side"),
-            Some((Composed::Members, 0)) => text!(language, "votes"),
-            Some((Composed::Members, 1)) => text!(language, "listens"),
-            Some((Composed::Members, _)) => text!(language, "no-member"),
+            None | Some((ComposeKind::Partition | ComposeKind::Servers, 0)) => return words,
+            Some((ComposeKind::Servers, _)) => text!(language, "chosen"),
+            Some((ComposeKind::Partition, _)) => text!(language, "other-side"),
+            Some((ComposeKind::Members, 0)) => text!(language, "votes"),
+            Some((ComposeKind::Members, 1)) => text!(language, "listens"),
+            Some((ComposeKind::Members, _)) => text!(language, "no-member"),
         };
         words.push(part.to_owned());
         words

@@ -61,7 +61,7 @@ impl Plot {
         let colour = if look.is_repair { Colour::Muted } else { colour };
         let guide = self.vertical(0.0, look.guide_top).stroke(colour, 1.0).marked(Mark::Guide);
         let mut shapes = vec![if sign.is_some() { guide } else { guide.dashed(1.5, 3.5) }];
-        let (body, ink) = if marker.is_to_come {
+        let (body, ink) = if marker.is_future {
             (Shape::path(outline).fill(Colour::Panel).stroke(colour, 1.4), colour)
         } else {
             (Shape::path(outline).fill(colour), Colour::Panel)

@@ -21,7 +21,7 @@ impl RoleLayout {
         match (from, to) {
             (Down, Follower) => self.start(),
             (_, Follower) => self.back(from),
-            _ if from == to => self.again(from),
+            _ if from == to => self.self_loop(from),
             (Follower, Candidate) if self.has_pre_vote => self.skip(from, to),
             (Follower, PreCandidate)
             | (Follower | PreCandidate, Candidate)
@@ -86,7 +86,7 @@ impl RoleLayout {
     }
 
     /// The loop above a box.
-    fn again(&self, role: RoleKind) -> Arrow {
+    fn self_loop(&self, role: RoleKind) -> Arrow {
         let rect = self.rect(role);
         let top = rect.y;
         let peak = top - self.rise();

@@ -23,10 +23,10 @@ fn message(key: &str, store: &Store) -> Option<Msg> {
 
 #[test]
 fn a_key_makes_what_is_composed_if_that_can_be_made() {
-    let mut store = after(&[Msg::Compose(Composed::Servers)]);
+    let mut store = after(&[Msg::Compose(ComposeKind::Servers)]);
     assert_eq!(message("Enter", &store), None);
 
-    store.dispatch(Msg::SwitchSide(id(3)));
+    store.dispatch(Msg::MoveToNextGroup(id(3)));
     let crash = Msg::ActAll(vec![ServerAction::Crash(id(3)).into()]);
     assert_eq!(message("c", &store), Some(crash));
     assert_eq!(message("r", &store), None, "it is running already");
@@ -41,11 +41,11 @@ fn a_digit_selects_a_server_and_switches_its_side_while_composing() {
     assert_eq!(message("0", &quiet), Some(Msg::Fit));
 
     let selected = after(&[Msg::Select(id(3))]);
-    assert_eq!(message("3", &selected), Some(Msg::Menu(MenuOf::Server(id(3)))));
+    assert_eq!(message("3", &selected), Some(Msg::OpenMenu(MenuTarget::Server(id(3)))));
 
-    let composing = after(&[Msg::Compose(Composed::Partition)]);
-    assert_eq!(message("3", &composing), Some(Msg::SwitchSide(id(3))));
-    assert_eq!(message("12", &composing), Some(Msg::SwitchInstead(id(12))));
+    let composing = after(&[Msg::Compose(ComposeKind::Partition)]);
+    assert_eq!(message("3", &composing), Some(Msg::MoveToNextGroup(id(3))));
+    assert_eq!(message("12", &composing), Some(Msg::ReplaceLastMove(id(12))));
 }
 
 #[test]
@@ -67,12 +67,12 @@ fn what_needs_a_selected_server_does_nothing_without_one() {
 #[test]
 fn escape_leaves_what_was_opened_last() {
     let mut store = after(&[
-        Msg::Compose(Composed::Partition),
+        Msg::Compose(ComposeKind::Partition),
         Msg::Select(id(1)),
         Msg::NotSaved,
-        Msg::Open(Opening::Help),
+        Msg::OpenDialog(DialogKind::Help),
     ]);
-    for expected in [Msg::Close, Msg::GiveUpComposed, Msg::Deselect, Msg::Dismiss] {
+    for expected in [Msg::CloseDialog, Msg::CancelComposing, Msg::Deselect, Msg::DismissNotice] {
         assert_eq!(message("Escape", &store).as_ref(), Some(&expected));
         store.dispatch(expected);
     }
@@ -81,15 +81,15 @@ fn escape_leaves_what_was_opened_last() {
 
 #[test]
 fn a_dialog_keeps_the_keys_to_itself() {
-    let open = after(&[Msg::Open(Opening::Help)]);
+    let open = after(&[Msg::OpenDialog(DialogKind::Help)]);
     assert_eq!(message(" ", &open), None);
     assert_eq!(message("p", &open), None);
 }
 
 #[test]
 fn the_speed_stays_on_its_slider() {
-    assert_eq!(message(".", &after(&[Msg::Speed(FASTEST)])), Some(Msg::Speed(FASTEST)));
-    assert_eq!(message(",", &after(&[Msg::Speed(0)])), Some(Msg::Speed(0)));
+    assert_eq!(message(".", &after(&[Msg::SetSpeed(FASTEST)])), Some(Msg::SetSpeed(FASTEST)));
+    assert_eq!(message(",", &after(&[Msg::SetSpeed(0)])), Some(Msg::SetSpeed(0)));
 }
 
 #[test]

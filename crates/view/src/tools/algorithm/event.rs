@@ -20,7 +20,7 @@ impl Store {
         let current = timeline.world().record();
         let server = self.selected.server();
 
-        if self.play.is_manual() {
+        if self.playback.is_manual() {
             return match self.selected.message() {
                 Some(id) if timeline.world().allows(&MessageAction::Deliver(id).into()).is_ok() => {
                     Subject::Preview(id, current.number)
@@ -73,7 +73,7 @@ impl Store {
     /// The records of the shown event, with their listings.
     pub(super) fn replayed(&self) -> Rc<Replayed> {
         let subject = self.algorithm_subject();
-        let key = (subject, self.timeline().current(), self.past.revision);
+        let key = (subject, self.timeline().current(), self.undo_history.revision);
         if let Some((cached_key, event)) = &*self.algorithm.cache.borrow()
             && *cached_key == key
         {
@@ -96,7 +96,7 @@ impl Store {
             Subject::Latest(server, last) => {
                 let event = latest(timeline, server, last);
                 match event.first() {
-                    Some((record, _)) if self.play.is_manual_at(record.time) => {
+                    Some((record, _)) if self.playback.is_manual_at(record.time) => {
                         self.replay_subject(Subject::Step(record.time, record.number))
                     }
                     _ => event,

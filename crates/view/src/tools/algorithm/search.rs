@@ -31,7 +31,7 @@ impl Store {
         let search =
             LineSearch { line, purpose, run: None, until: Time::NEVER, count: 0, last_hit: None };
         self.algorithm.search = Some(Box::new(search));
-        if !self.play.is_seeking() {
+        if !self.playback.is_seeking() {
             self.continue_line_search();
         }
     }
@@ -73,7 +73,7 @@ impl Store {
     }
 
     fn first_searched_record(&self, purpose: Purpose) -> u64 {
-        let shown = self.play.record();
+        let shown = self.playback.record();
         match purpose {
             Purpose::RunTo => shown + 1,
             Purpose::BackTo => shown.saturating_sub(u64::from(MAX_RECORDS)) + 1,
@@ -84,13 +84,13 @@ impl Store {
 
     /// The first record of the shown event. A manual step stands for all records of its time.
     fn first_shown_record(&self) -> u64 {
-        if self.play.is_manual() { self.first_record_of_now() } else { self.play.record() }
+        if self.playback.is_manual() { self.first_record_of_now() } else { self.playback.record() }
     }
 
     fn first_record_of_now(&self) -> u64 {
-        let now = self.play.now();
+        let now = self.playback.now();
         let records = self.timeline().records(now, now, 1);
-        records.first().map_or(self.play.record() + 1, |record| record.number)
+        records.first().map_or(self.playback.record() + 1, |record| record.number)
     }
 
     fn start_line_search(&self, search: &mut LineSearch, first: u64) {
@@ -119,9 +119,9 @@ impl Store {
         if self.selected.message().is_some() {
             self.selected.clear();
         }
-        let notice = self.play.start_seek_within(time, record);
-        self.notices.remark(notice);
-        self.play.show_note_at(time);
+        let notice = self.playback.start_seek_within(time, record);
+        self.notices.show_notice(notice);
+        self.playback.show_note_at(time);
     }
 
     /// Goes to the line's last run, or reports that it does not run. The beginning of the run may still be to search.

@@ -14,7 +14,7 @@ pub(crate) struct AlgorithmState {
     /// The name of the chosen handler or line, until the run moves; empty if there is none.
     pub(crate) chosen: String,
     /// The line under the pointer or the keyboard's focus, with the position of its listing.
-    pub(crate) pointed: Option<(usize, LineId)>,
+    pub(crate) highlight: Option<(usize, LineId)>,
     pub(crate) search: Option<Box<LineSearch>>,
     /// The record that stays in view while the run plays.
     pub(crate) held: Option<(BranchId, u64)>,

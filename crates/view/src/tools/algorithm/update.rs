@@ -14,7 +14,7 @@ impl Store {
         match msg {
             AlgorithmMsg::Choose(name) => self.choose_line(name),
             AlgorithmMsg::Validate => self.validate_chosen_line(),
-            AlgorithmMsg::Point(line) => self.algorithm.pointed = line,
+            AlgorithmMsg::Point(line) => self.algorithm.highlight = line,
             AlgorithmMsg::Find(name, purpose) => self.find_line(&name, purpose),
             AlgorithmMsg::Continue => self.continue_line_search(),
             AlgorithmMsg::Switch(rule) => self.switch_rule(rule),
@@ -30,9 +30,9 @@ impl Store {
     fn choose_line(&mut self, name: String) {
         if let Some((_, record)) = self.algorithm.held
             && name.contains('.')
-            && !self.play.is_manual()
+            && !self.playback.is_manual()
         {
-            self.go(Destination::Record(record));
+            self.seek_to(Destination::Record(record));
         }
         self.player.pause();
         self.choose_in_algorithm(name);
@@ -66,20 +66,20 @@ impl Store {
     }
 
     fn switch_before(&mut self, rule: Rule, record: &Record) {
-        let (time, last) = self.play.destination();
-        self.go(Destination::Record(record.number - 1));
+        let (time, last) = self.playback.destination();
+        self.seek_to(Destination::Record(record.number - 1));
 
-        if self.play.is_manual() {
+        if self.playback.is_manual() {
             if self.act_all(self.switching(rule).into_iter().chain(record.action().cloned())) {
                 return;
             }
         } else {
-            self.play.seek_within(record.time, record.number - 1);
+            self.playback.seek_within(record.time, record.number - 1);
             if self.act_all(self.switching(rule)) {
-                return self.go(Destination::Next);
+                return self.seek_to(Destination::Next);
             }
         }
-        self.play.seek_within(time, last);
+        self.playback.seek_within(time, last);
     }
 
     /// The action that disables a rule now, or enables it again.

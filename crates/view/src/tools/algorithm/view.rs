@@ -16,7 +16,7 @@ use std::ops::RangeInclusive;
 
 /// The things that a line of the algorithm is about.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Pointed {
+pub struct Highlight {
     /// The entries that it reads or writes.
     pub cells: Vec<(raft::NodeId, RangeInclusive<raft::Index>)>,
     /// The arrow that its server takes.
@@ -41,7 +41,7 @@ pub struct AlgorithmView {
     /// The sentences about the rules that those do not tell.
     pub notes: Vec<Reason>,
     /// The marks of the line that is pointed at or chosen.
-    pub pointed: Pointed,
+    pub highlight: Highlight,
     /// True during the search for the chosen line.
     pub is_searching: bool,
     /// True if Run to this line is offered.
@@ -65,23 +65,25 @@ impl AlgorithmView {
     /// The lit line, if a search from the shown time finds it at once.
     pub(crate) fn line_at_moment(&self, store: &Store) -> Option<LineId> {
         let is_now =
-            store.replayed().first().is_some_and(|(record, _)| record.time == store.play.now());
+            store.replayed().first().is_some_and(|(record, _)| record.time == store.playback.now());
         if !is_now || self.is_preview {
             return None;
         }
         let mut lines = self.listings.iter().flat_map(|listing| &listing.lines);
-        lines.find(|line| line.is_lit && line.state.is_hit()).map(|line| line.id)
+        lines.find(|line| line.is_highlighted && line.state.is_hit()).map(|line| line.id)
     }
 
     /// The event and the lit line with its values, for readers who do not see a picture.
     #[must_use]
     pub fn description(&self) -> String {
         let mut lines = self.listings.iter().flat_map(|listing| &listing.lines);
-        let Some(lit) = lines.find(|line| line.is_lit && line.state.is_reached()) else {
+        let Some(highlighted) = lines.find(|line| line.is_highlighted && line.state.is_reached())
+        else {
             return self.headline.clone();
         };
-        let values = format!("{}{}", lit.verdict, lit.values);
-        format!("{} “{}” {values}", self.headline, lit.line.text).trim_end().to_owned() + "."
+        let values = format!("{}{}", highlighted.verdict, highlighted.values);
+        format!("{} “{}” {values}", self.headline, highlighted.line.text).trim_end().to_owned()
+            + "."
     }
 
     pub(super) fn of(store: &Store) -> Self {
@@ -118,8 +120,12 @@ impl AlgorithmView {
 
         // Two disk writes have the same lines, of which only one can be the chosen one.
         let chosen = chosen.and_then(|line| Some((position_of(line, &steps)?, line)));
-        view.pointed =
-            store.algorithm.pointed.or(chosen).and_then(|it| marks(it, &steps)).unwrap_or_default();
+        view.highlight = store
+            .algorithm
+            .highlight
+            .or(chosen)
+            .and_then(|it| marks(it, &steps))
+            .unwrap_or_default();
         for (position, step) in steps.iter().enumerate() {
             let own_line = chosen.filter(|(of, _)| *of == position).map(|(_, line)| line);
             let mut listing = with_values(*step, own_line, store.language);
@@ -127,7 +133,7 @@ impl AlgorithmView {
                 && position == 0
                 && let Some(row) = deciding_row(*step)
             {
-                listing.lines[row].is_lit = true;
+                listing.lines[row].is_highlighted = true;
             }
             if view.is_preview {
                 listing.time.clear();
@@ -182,11 +188,11 @@ fn position_of(line: LineId, steps: &[Step<'_>]) -> Option<usize> {
     hit.or_else(|| steps.iter().position(|(_, listing)| listing.handler == line.handler))
 }
 
-fn marks((position, line): (usize, LineId), steps: &[Step<'_>]) -> Option<Pointed> {
+fn marks((position, line): (usize, LineId), steps: &[Step<'_>]) -> Option<Highlight> {
     let (_, listing) =
         steps.get(position).filter(|(_, listing)| listing.handler == line.handler)?;
     let row = listing.rows.iter().find(|row| row.line.id == line.id)?;
-    Some(Pointed {
+    Some(Highlight {
         cells: row.cells.clone(),
         arrow: row.transition.map(|(from, to)| RolePair::new(from, to)),
     })
@@ -336,7 +342,7 @@ fn lines(
             state: row.state,
             verdict,
             values: row.formula.clone(),
-            is_lit: is_chosen,
+            is_highlighted: is_chosen,
             can_fold: false,
             reason: if is_chosen { Some(general_reason(row, language)) } else { None },
         });

@@ -70,7 +70,7 @@ fn only_other_value(present: &Editable) -> Option<&'static str> {
 
 /// The selected server or message.
 fn target(store: &Store) -> Option<EditTarget> {
-    match store.selected.what {
+    match store.selected.selection {
         Some(Selection::Server(id)) => Some(EditTarget::Server(id)),
         Some(Selection::Message(id)) => Some(EditTarget::Message(id)),
         Some(Selection::Link(..) | Selection::Site(_)) | None => None,
@@ -82,7 +82,7 @@ pub(super) fn editable(store: &Store) -> Vec<Editable> {
     let world = store.timeline().world();
     let is_raft = !world.settings().raft.paxos && world.settings().user_servers.is_none();
     match target(store) {
-        Some(target) if is_raft && store.play.log().is_none() => {
+        Some(target) if is_raft && store.playback.log().is_none() => {
             Field::ALL.into_iter().filter_map(|field| present(world, target, field)).collect()
         }
         Some(_) | None => Vec::new(),

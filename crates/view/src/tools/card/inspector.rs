@@ -44,9 +44,9 @@ impl Inspector {
     pub(super) fn of(store: &Store, shown: &ObservedCluster<'_>) -> Option<Self> {
         let Some(world) = shown.world else {
             let server = shown.servers.iter().find(|it| Some(it.id) == store.selected.server())?;
-            return Some(of_log(store.play.log()?, server, store.language));
+            return Some(of_log(store.playback.log()?, server, store.language));
         };
-        match store.selected.what? {
+        match store.selected.selection? {
             Selection::Link(one, other) => Some(link(store, one, other)),
             Selection::Site(position) => Some(site(sites(store).get(position)?, store.language)),
             Selection::Server(id) => Some(server(store, world.server(id)?)),
@@ -141,7 +141,7 @@ pub(super) fn server(store: &Store, server: &Server) -> Inspector {
 fn message(store: &Store, flight: &InFlight) -> Inspector {
     let message = &flight.message;
     let mut fields = message_field_list(message);
-    if !store.play.is_manual() {
+    if !store.playback.is_manual() {
         fields.push(("sent", clock(flight.sent_at)));
         fields.push(("arrives", clock(flight.arrives_at)));
     }

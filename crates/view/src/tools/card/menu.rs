@@ -3,7 +3,7 @@
 
 use crate::panel::clock::clock;
 use crate::panel::menu_items::{Item, MenuView, Row, Section};
-use crate::state::choice::{Composed, MenuOf};
+use crate::state::choice::{ComposeKind, MenuTarget};
 use crate::state::msg::Msg;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
@@ -26,7 +26,7 @@ impl MenuView {
         }
         let world = store.timeline().world();
         let offer = MenuBuilder { store };
-        let Some(selection) = store.selected.what else { return Some(offer.cluster()) };
+        let Some(selection) = store.selected.selection else { return Some(offer.cluster()) };
         Some(match selection {
             Selection::Server(id) if store.selected.is_recovery_open => {
                 super::recovery::menu(world, id, store.language)
@@ -57,10 +57,10 @@ pub(crate) struct MenuBuilder<'a> {
 }
 
 /// The row that starts a selection of several servers.
-fn compose(key: &'static str, label: &str, hint: String, composed: Composed) -> Row {
+fn compose(key: &'static str, label: &str, hint: String, composed: ComposeKind) -> Row {
     let label = label.to_owned();
     let message = Msg::Compose(composed);
-    let item = Item { label, key, message, refusal: None, is_harm: false, is_on: false };
+    let item = Item { label, key, message, refusal: None, is_harmful: false, is_on: false };
     Row { name: String::new(), hint, items: vec![item] }
 }
 
@@ -74,7 +74,7 @@ impl MenuBuilder<'_> {
         let refusal = self.store.timeline().world().allows(&action).err();
         let refusal = refusal.map(|why| scenario::why_not(&why, self.store.language));
         let message = Msg::Act(action);
-        Item { label, key, message, refusal, is_harm: false, is_on: false }
+        Item { label, key, message, refusal, is_harmful: false, is_on: false }
     }
 
     /// A row with one action and its consequence.
@@ -92,7 +92,7 @@ impl MenuBuilder<'_> {
     pub(super) fn destructive_row(&self, key: &'static str, action: impl Into<Action>) -> Row {
         let mut row = self.row(key, action);
         for item in &mut row.items {
-            item.is_harm = true;
+            item.is_harmful = true;
         }
         row
     }
@@ -114,13 +114,13 @@ impl MenuBuilder<'_> {
             key: "",
             message,
             refusal: None,
-            is_harm: false,
+            is_harmful: false,
             is_on: false,
         };
         let menus = world
             .all_servers()
             .iter()
-            .map(|id| plain(id.to_string(), Msg::Menu(MenuOf::Server(id))));
+            .map(|id| plain(id.to_string(), Msg::OpenMenu(MenuTarget::Server(id))));
         let mut servers = vec![self.choice("one-server", String::new(), menus.collect())];
         let down = world.servers().iter().filter(|it| it.role() == RoleKind::Down);
         let restarts: Vec<Action> =
@@ -133,11 +133,15 @@ impl MenuBuilder<'_> {
             "g",
             text!(language, "several"),
             text!(language, "several-means").into(),
-            Composed::Servers,
+            ComposeKind::Servers,
         ));
         servers.push(self.all_timers());
-        let partition =
-            compose("", language.part("act", "partition", 0), String::new(), Composed::Partition);
+        let partition = compose(
+            "",
+            language.part("act", "partition", 0),
+            String::new(),
+            ComposeKind::Partition,
+        );
         let network = world.leader().map(|id| {
             let mut row = self.isolate(id);
             for it in &mut row.items {
@@ -153,7 +157,7 @@ impl MenuBuilder<'_> {
                 "",
                 text!(language, "members"),
                 self.part("act", "members", 3),
-                Composed::Members,
+                ComposeKind::Members,
             );
             let mut rows: Vec<Row> = self.new_server().into_iter().chain([change]).collect();
             let survivor = world.servers().iter().max_by_key(|it| it.running().is_some());
@@ -191,7 +195,7 @@ impl MenuBuilder<'_> {
         rows.push(self.isolate(id));
         rows.push(self.destructive_row("W", ServerAction::Wipe(id)));
         let hint = text!(language, "several-means").to_owned();
-        rows.push(compose("g", text!(language, "several"), hint, Composed::Servers));
+        rows.push(compose("g", text!(language, "several"), hint, ComposeKind::Servers));
         let state = ServerState::of(self.store.timeline().world(), server).name(language);
         let mut menu = MenuView {
             title: id.to_string(),
@@ -244,14 +248,14 @@ impl MenuBuilder<'_> {
             ServerState::NotMember.name(language).to_owned()
         };
         let out =
-            Item { is_harm: true, ..state(!is_member, &label, "R", MemberAction::Remove(id)) };
+            Item { is_harmful: true, ..state(!is_member, &label, "R", MemberAction::Remove(id)) };
         let now = vec![
             state(votes, text!(language, "votes"), "V", MemberAction::Add(id)),
             state(listens, text!(language, "listens"), "O", MemberAction::AddLearner(id)),
             out,
         ];
         let hint = self.part("act", "members", 3);
-        let more = compose("a", text!(language, "members"), hint, Composed::Members);
+        let more = compose("a", text!(language, "members"), hint, ComposeKind::Members);
 
         let member = self.choice("member", String::new(), now);
         [member].into_iter().chain(self.new_server()).chain([more, self.recovery(id)]).collect()
@@ -376,7 +380,7 @@ impl MenuBuilder<'_> {
     fn all(&self, selector: MessageSelector) -> Vec<Item> {
         let item = |id: &str, action: MessageAction| self.item(self.part("act", id, 0), "", action);
         vec![
-            Item { is_harm: true, ..item("drop", MessageAction::DropAll(selector)) },
+            Item { is_harmful: true, ..item("drop", MessageAction::DropAll(selector)) },
             item("duplicate", MessageAction::DuplicateAll(selector)),
             item("deliver", MessageAction::DeliverAll(selector)),
             self.item(
@@ -438,7 +442,7 @@ impl MenuBuilder<'_> {
             };
             let cut = Item {
                 is_on: is_cut,
-                is_harm: true,
+                is_harmful: true,
                 refusal: None,
                 key: if is_cut { "" } else { key },
                 ..self.item(self.part("menu", "cut", 0), "", LinkAction::Cut(links))
@@ -447,7 +451,7 @@ impl MenuBuilder<'_> {
         };
         let all = vec![
             Item {
-                is_harm: true,
+                is_harmful: true,
                 ..self.item(self.part("menu", "cut", 0), "B", LinkAction::Cut(both))
             },
             self.item(self.part("act", "mend", 0), "h", LinkAction::Restore(both)),
@@ -457,7 +461,7 @@ impl MenuBuilder<'_> {
             key: "",
             message: Msg::Settings(SettingsMsg::SelectLink(one, other)),
             refusal: None,
-            is_harm: false,
+            is_harmful: false,
             is_on: false,
         };
         let hint = self.part("panel", "network", 1);

@@ -38,8 +38,8 @@ impl Handler for Card {
 
 /// Adds the view models of the selection and of the open menu.
 pub(super) fn add_view(store: &Store, views: &mut Views) {
-    if store.selected.what.is_some() {
-        views.inspector = Inspector::of(store, &store.play.observed());
+    if store.selected.selection.is_some() {
+        views.inspector = Inspector::of(store, &store.playback.observed());
     }
     views.draw_lanes = Some(LanesDrawing::of);
     views.menu = MenuView::of(store);

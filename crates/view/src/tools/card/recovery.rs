@@ -56,7 +56,7 @@ fn row(world: &World, recovery: Recovery, is_up: bool, language: Language) -> Ro
         key: "",
         message: Msg::ActAll(actions.collect()),
         refusal,
-        is_harm: !cost.is_ok_and(|it| it.lost_entries.is_none()),
+        is_harmful: !cost.is_ok_and(|it| it.lost_entries.is_none()),
         is_on: false,
     };
     Row { name: String::new(), hint, items: vec![item] }

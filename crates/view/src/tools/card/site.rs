@@ -33,7 +33,10 @@ pub(super) fn actions(store: &Store, position: usize) -> Vec<Item> {
         actions.retain(|part| world.allows(part).is_ok());
         if !actions.is_empty() {
             let is_harm = matches!(action, SiteAction::Servers(ServerVerb::Crash, _));
-            items.push(Item { is_harm, ..button(label.to_owned(), Msg::ActAll(actions)) });
+            items.push(Item {
+                is_harmful: is_harm,
+                ..button(label.to_owned(), Msg::ActAll(actions))
+            });
         }
     }
     items
@@ -57,5 +60,5 @@ pub(super) fn round_trips(store: &Store, position: usize) -> Vec<Row> {
 }
 
 const fn button(label: String, message: Msg) -> Item {
-    Item { label, key: "", message, refusal: None, is_harm: false, is_on: false }
+    Item { label, key: "", message, refusal: None, is_harmful: false, is_on: false }
 }

@@ -8,7 +8,7 @@ use super::{edit, inspector, site};
 use crate::panel::clock::duration_text;
 use crate::panel::entries::{CarriedEntry, carried};
 use crate::panel::menu_items::{Item, MenuView, Row};
-use crate::state::choice::Composed;
+use crate::state::choice::ComposeKind;
 use crate::state::msg::Msg;
 use crate::state::selection::{CardSection, Selection};
 use crate::state::store::Store;
@@ -102,12 +102,12 @@ impl CardView {
         state: Option<&Inspector>,
         menu: Option<&MenuView>,
     ) -> Option<Self> {
-        if store.play.log().is_some() {
+        if store.playback.log().is_some() {
             return state.map(|state| Self::of_state(Subject::Server, state.clone()));
         }
 
         let world = store.timeline().world();
-        let mut card = match (store.selected.what, menu) {
+        let mut card = match (store.selected.selection, menu) {
             (Some(Selection::Server(id)), _) => {
                 Self::of_server(store, world.server(id)?, Subject::Server)
             }
@@ -196,7 +196,7 @@ impl CardView {
         let can_heal = store.timeline().world().allows(&LinkAction::Heal().into()).is_ok();
         let is_copy = |item: &Item| {
             item.message == Msg::Act(LinkAction::Heal().into())
-                || item.message == Msg::Compose(Composed::Partition) && !can_heal
+                || item.message == Msg::Compose(ComposeKind::Partition) && !can_heal
         };
         Self::of_menu(Subject::Cluster, menu, &|row| !row.items.iter().any(is_copy))
     }
@@ -232,7 +232,7 @@ impl CardView {
         let world = store.timeline().world();
         let mut kind =
             language.part("message", MessageKind::from(&flight.message.body).id(), 1).to_owned();
-        if flight.fate == Fate::Arrives && !store.play.is_manual() {
+        if flight.fate == Fate::Arrives && !store.playback.is_manual() {
             let left = duration_text(flight.arrives_at.since(world.now()));
             kind = format!("{kind} · {}", text!(language, "card-arrives", span = left));
         }
@@ -289,7 +289,7 @@ impl CardView {
 /// True for an action on all timers, on several servers or on a new one.
 fn is_of_cluster(item: &Item, store: &Store) -> bool {
     let Msg::Act(action) = &item.message else {
-        return item.message == Msg::Compose(Composed::Servers);
+        return item.message == Msg::Compose(ComposeKind::Servers);
     };
     let adds_server =
         action.joining_server().is_some_and(|id| store.timeline().world().server(id).is_none());

@@ -30,10 +30,10 @@ impl Handler for Compare {
             _ => return None,
         };
 
-        let comparison = store.compare.update(msg, store.play.timeline())?;
+        let comparison = store.compare.update(msg, store.playback.timeline())?;
         if store.compare.trials.study().is_some() {
             trials::update::add_difference(store, comparison.change);
-            return Some(Effect::Follow);
+            return Some(Effect::UpdateAddress);
         }
         store.start_comparison(comparison);
         None

@@ -93,20 +93,24 @@ pub(crate) fn other_value(setting: &'static Setting, settings: &Settings) -> Cha
 }
 
 /// The settings from which a difference starts. An open trial may have those of a variant.
-fn compared_settings(state: &CompareState, play: &Playback) -> Settings {
+fn compared_settings(state: &CompareState, playback: &Playback) -> Settings {
     match state.trials.study() {
         Some(study) => study.series[0].plan.settings(),
-        None => *play.timeline().world().settings(),
+        None => *playback.timeline().world().settings(),
     }
 }
 
 impl ChangeDraftView {
-    pub(crate) fn of(state: &CompareState, play: &Playback, language: Language) -> Option<Self> {
+    pub(crate) fn of(
+        state: &CompareState,
+        playback: &Playback,
+        language: Language,
+    ) -> Option<Self> {
         let open = state.choosing.as_ref()?;
-        let settings = &compared_settings(state, play);
+        let settings = &compared_settings(state, playback);
         let is_study = state.trials.study().is_some();
-        let script = play.timeline().branch().script();
-        let comparison = open.comparison(play.timeline());
+        let script = playback.timeline().branch().script();
+        let comparison = open.comparison(playback.timeline());
         let changed = comparison.changed(script);
         let (subject, [_, other]) = if is_study {
             change_names(open.change, settings, language)
@@ -130,7 +134,7 @@ impl ChangeDraftView {
             Change::Setting(..) | Change::Profile(_) => None,
         };
         let with = format!("{subject} {other}");
-        let clock = clock::clock(play.timeline().now());
+        let clock = clock::clock(playback.timeline().now());
         Some(Self {
             title: text!(language, "compare-same", with = with.trim()),
             summary: match actions {
@@ -153,14 +157,14 @@ impl ChangeDraftView {
 
 impl CompareView {
     pub(crate) fn of(store: &Store) -> Self {
-        let Store { compare: state, play, language, .. } = store;
+        let Store { compare: state, playback, language, .. } = store;
         let language = *language;
-        let pair = play.pair().and_then(|pair| PairView::of(store, pair));
+        let pair = playback.pair().and_then(|pair| PairView::of(store, pair));
         let has_choices = pair.is_none() || state.trials.study().is_some();
         Self {
-            choices: if has_choices { choices(state, play, language) } else { Vec::new() },
+            choices: if has_choices { choices(state, playback, language) } else { Vec::new() },
             pair,
-            choosing: ChangeDraftView::of(state, play, language),
+            choosing: ChangeDraftView::of(state, playback, language),
         }
     }
 }
@@ -168,10 +172,10 @@ impl CompareView {
 /// The differences that people ask for most: the mechanisms, the number of servers, real systems.
 fn choices(
     state: &CompareState,
-    play: &Playback,
+    playback: &Playback,
     language: Language,
 ) -> Vec<(&'static str, Vec<(Change, String)>)> {
-    let settings = &compared_settings(state, play);
+    let settings = &compared_settings(state, playback);
     let describe = |change: Change| {
         let (subject, [_, other]) = change_names(change, settings, language);
         (change, format!("{subject} {other}").trim().to_owned())
@@ -210,12 +214,12 @@ fn choices(
 
 impl PairView {
     fn of(store: &Store, pair: &Pair) -> Option<Self> {
-        let play = &store.play;
+        let playback = &store.playback;
         let language = store.language;
-        let names = Names::of(play, language)?;
-        let runs = runs(play)?;
+        let names = Names::of(playback, language)?;
+        let runs = runs(playback)?;
         let left_out =
-            skipped(runs).map(|(side, it)| skipped_action(&names.whole(side), it, language));
+            skipped(runs).map(|(side, it)| skipped_action(&names.full(side), it, language));
         let since = match pair.comparison.from {
             Some(time) => text!(language, "compare-since", clock = clock::clock(time)),
             None => text!(language, "compare-start").to_owned(),
@@ -265,7 +269,7 @@ impl PairView {
             since,
             first_difference: found.map(|found| first_difference(&found, language)),
             stats: figures,
-            skipped_actions: left_out.chain(renumbered(play, language)).chain(scaled).collect(),
+            skipped_actions: left_out.chain(renumbered(playback, language)).chain(scaled).collect(),
             names,
         })
     }

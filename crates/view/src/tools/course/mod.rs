@@ -6,7 +6,7 @@ pub(crate) mod view;
 
 use super::views::Views;
 use crate::panel::Dialog;
-use crate::state::choice::Opening;
+use crate::state::choice::DialogKind;
 use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::store::{Handler, Store};
@@ -25,10 +25,10 @@ impl Handler for Course {
     fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
         let Msg::Course(msg) = msg else { return None };
         match msg {
-            CourseMsg::GoOnWith(name) => update::go_on_with(store, name),
-            CourseMsg::OpenOwn(place) => update::open_own(store, place),
-            CourseMsg::DropOwn(place) => update::drop_own(store, place),
-            CourseMsg::PutBackOwn => update::put_back_own(store),
+            CourseMsg::Resume(name) => update::resume(store, name),
+            CourseMsg::OpenUserLesson(place) => update::open_user_lesson(store, place),
+            CourseMsg::RemoveUserLesson(place) => update::remove_user_lesson(store, place),
+            CourseMsg::RestoreUserLesson => update::restore_user_lesson(store),
         }
         None
     }
@@ -36,7 +36,7 @@ impl Handler for Course {
 
 /// Adds the view model, if the tool is open.
 pub(super) fn add_view(store: &Store, views: &mut Views) {
-    if store.dialogs.open == Some(Opening::Lessons) {
+    if store.dialogs.open == Some(DialogKind::Lessons) {
         views.dialog = Some(Dialog::Lessons(Box::new(CourseView::of(store))));
     }
 }

@@ -4,11 +4,11 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CourseMsg {
     /// Go on with the lesson of this name where it was left.
-    GoOnWith(&'static str),
+    Resume(&'static str),
     /// Open the reader's own lesson at this place of the list.
-    OpenOwn(usize),
+    OpenUserLesson(usize),
     /// Take it off the list.
-    DropOwn(usize),
+    RemoveUserLesson(usize),
     /// Put the last one back.
-    PutBackOwn,
+    RestoreUserLesson,
 }

@@ -3,33 +3,36 @@
 use crate::state::store::Store;
 use playback::Opening;
 
-pub(super) fn go_on_with(store: &mut Store, name: &'static str) {
-    let left = store.learned.reading.as_ref().filter(|(begun, _)| begun == name);
+pub(super) fn resume(store: &mut Store, name: &'static str) {
+    let left = store.course_progress.current.as_ref().filter(|(begun, _)| begun == name);
     let place = left.map_or(0, |(_, place)| *place);
     if let Some(lesson) = Opening::lesson(name, place) {
         store.open_chosen(lesson);
     }
 }
 
-pub(super) fn open_own(store: &mut Store, place: usize) {
-    let Some(text) = store.learned.own.get(place).cloned() else { return };
+pub(super) fn open_user_lesson(store: &mut Store, place: usize) {
+    let Some(text) = store.course_progress.user_lessons.get(place).cloned() else { return };
     if let Ok(scenario) = scenario::parse(&text) {
-        store.learned.edited = Some(text.clone());
+        store.course_progress.edited = Some(text.clone());
         store.open_chosen(Opening::scenario(scenario));
-        store.scenario.written = Some(text);
+        store.scenario.user_text = Some(text);
     }
 }
 
-pub(super) fn drop_own(store: &mut Store, place: usize) {
-    if place < store.learned.own.len() {
-        store.dialogs.dropped = Some((place, store.learned.own.remove(place)));
-        store.learned.is_new = true;
+pub(super) fn remove_user_lesson(store: &mut Store, place: usize) {
+    if place < store.course_progress.user_lessons.len() {
+        store.dialogs.dropped = Some((place, store.course_progress.user_lessons.remove(place)));
+        store.course_progress.is_new = true;
     }
 }
 
-pub(super) fn put_back_own(store: &mut Store) {
+pub(super) fn restore_user_lesson(store: &mut Store) {
     if let Some((place, text)) = store.dialogs.dropped.take() {
-        store.learned.own.insert(place.min(store.learned.own.len()), text);
-        store.learned.is_new = true;
+        store
+            .course_progress
+            .user_lessons
+            .insert(place.min(store.course_progress.user_lessons.len()), text);
+        store.course_progress.is_new = true;
     }
 }

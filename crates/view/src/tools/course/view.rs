@@ -14,7 +14,7 @@ pub struct Course {
     /// The chapters.
     pub chapters: Vec<ChapterRows>,
     /// The reader's own lessons: title and minutes, 0 if unknown.
-    pub own: Vec<(String, u32)>,
+    pub user_lessons: Vec<(String, u32)>,
     /// The title of the one that was just taken off the list.
     pub dropped: Option<String>,
     /// The reader's own scenario, if its notes are not shown.
@@ -66,7 +66,7 @@ pub struct LessonRow {
 
 impl Course {
     pub(crate) fn of(store: &Store) -> Self {
-        let learned = &store.learned;
+        let progress = &store.course_progress;
         let language = store.language;
         let row = |(lesson, number): (&Lesson, usize)| {
             let scenario = lesson.scenario();
@@ -76,12 +76,12 @@ impl Course {
                 title: scenario.title.read(language).to_owned(),
                 about: scenario.teaching.about.read(language).to_owned(),
                 minutes: scenario.teaching.minutes,
-                is_done: learned.has_finished(lesson.name),
+                is_done: progress.has_finished(lesson.name),
             };
             (heading_of(lesson, language), scenario.notes.len(), row)
         };
         let rows: Vec<_> = lessons::ALL.iter().zip(1..).map(row).collect();
-        let is_begun = |name: &str| learned.reading.as_ref().filter(|(begun, _)| begun == name);
+        let is_begun = |name: &str| progress.current.as_ref().filter(|(begun, _)| begun == name);
         let begun = rows.iter().find(|(_, _, row)| is_begun(row.name).is_some());
         let next = begun.or_else(|| rows.iter().find(|(_, _, row)| !row.is_done));
         let current = next.map(|(chapter, _, _)| *chapter);
@@ -119,7 +119,7 @@ impl Course {
             ),
             next,
             chapters: rows.chunk_by(|a, b| a.0 == b.0).map(chapter).collect(),
-            own: learned.titles(language),
+            user_lessons: progress.titles(language),
             dropped: store.dialogs.dropped.as_ref().map(|(_, text)| {
                 scenario::parse(text)
                     .map(|it| it.title.read(language).to_owned())
@@ -132,7 +132,7 @@ impl Course {
 
 /// The name of the reader's own scenario, if it has notes and its panel is closed.
 fn closed_scenario(store: &Store) -> Option<String> {
-    let lesson = store.play.lesson().filter(|lesson| lesson.is_closed)?;
+    let lesson = store.playback.lesson().filter(|lesson| lesson.is_closed)?;
     lesson.scenario.notes.first()?;
     Some(match lesson.scenario.title.read(store.language) {
         "" => text!(store.language, "own-scenario-untitled").to_owned(),

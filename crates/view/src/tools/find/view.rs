@@ -17,9 +17,9 @@ pub struct FindView {
     /// The rules that can be off, to choose one.
     pub choices: Vec<(Rule, &'static str)>,
     /// The choices for the search.
-    pub quest: SearchOptions,
+    pub options: SearchOptions,
     /// True if a search can go on from the moment that is shown.
-    pub can_go_on: bool,
+    pub can_continue: bool,
     /// True if threads search now.
     pub is_running: bool,
     /// `9120 clusters, 3800 a second`; empty before the first search.
@@ -103,8 +103,8 @@ impl FindView {
         };
         Self {
             off: off.map(|rule| (rule.id(), language.part("off", rule.id(), 0))).collect(),
-            quest: store.find.options,
-            can_go_on: can_find_from_now(store),
+            options: store.find.options,
+            can_continue: can_find_from_now(store),
             choices: rules.map(|rule| (rule, language.part("keeps", rule.id(), 0))).collect(),
             is_running: search.is_some_and(|search| search.is_running),
             progress: search.map_or(String::new(), progress),

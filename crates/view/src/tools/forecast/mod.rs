@@ -31,7 +31,7 @@ impl Handler for Forecaster {
             if store.forecasts.exactly(subject).is_none() {
                 store.forecasts = Forecasts::of(subject, OnceCell::new());
             }
-        } else if store.held_health.is_none() && store.forecasts.has_answer(subject, store) {
+        } else if store.displayed_health.is_none() && store.forecasts.has_answer(subject, store) {
             store.forecasts.described = Some(Health::of(store.timeline().world()));
         }
         None
@@ -70,7 +70,7 @@ impl Handler for Forecaster {
     }
 
     fn has_work(&self, store: &Store) -> bool {
-        let is_needed = store.held_health.is_none() || store.forecasts.is_requested;
+        let is_needed = store.displayed_health.is_none() || store.forecasts.is_requested;
         store.toolbox.defers_work
             && is_needed
             && Subject::of(store).is_some_and(|it| !store.forecasts.has_answer(it, store))
@@ -84,7 +84,7 @@ impl Handler for Forecaster {
 
         running.take_if(|(subject, _)| !subject.serves(current, is_moving));
         let (subject, computation) = running.get_or_insert_with(|| {
-            (current, Forecast::start(store.play.timeline(), current.origin))
+            (current, Forecast::start(store.playback.timeline(), current.origin))
         });
 
         if let Poll::Ready(forecast) = computation.resume() {
@@ -97,8 +97,8 @@ impl Handler for Forecaster {
 impl Subject {
     /// The subject of the store's moment; none if it can have no forecast.
     fn of(store: &Store) -> Option<Self> {
-        let origin = store.play.forecast_origin()?;
-        Some(Self { origin, revision: store.past.revision })
+        let origin = store.playback.forecast_origin()?;
+        Some(Self { origin, revision: store.undo_history.revision })
     }
 
     /// True if a forecast of this subject is worth finishing. A playing run would outrun every exact one.

@@ -32,7 +32,7 @@ impl Handler for Import {
             ImportMsg::Patterns(typed) => update::type_patterns(store, typed),
             ImportMsg::Unit(unit) => update::choose_unit(store, unit),
             ImportMsg::DateOrder(order) => update::choose_date_order(store, order),
-            ImportMsg::ReadAgain => update::read_again(store),
+            ImportMsg::Reparse => update::reparse(store),
             ImportMsg::Save => return update::save_log(store),
         }
         None

@@ -40,7 +40,7 @@ pub enum ImportMsg {
     /// The numeric dates of the log have this order.
     DateOrder(DateOrder),
     /// Read it again with these patterns.
-    ReadAgain,
+    Reparse,
     /// Save the page with the log as one file.
     Save,
 }

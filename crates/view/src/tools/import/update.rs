@@ -39,7 +39,7 @@ fn open_log(
     store.notices.dismiss();
     store.leave_run();
     store.drawer.tool = Some(Tool::Log);
-    store.play.open_log(log);
+    store.playback.open_log(log);
     fit_log(store);
     if follows == Some(true) {
         follow_log(store, true);
@@ -49,7 +49,7 @@ fn open_log(
 
 /// Reads more of each file. The newest moment stays shown if it was.
 fn append_log(store: &mut Store, chunks: Vec<Chunk>, skipped: &[SkippedFile]) -> Result<(), Limit> {
-    let Some(log) = store.play.log() else { return Ok(()) };
+    let Some(log) = store.playback.log() else { return Ok(()) };
     let position = Position::of(log);
     let reading = match &mut store.import.reading {
         Some(reading) => {
@@ -64,14 +64,14 @@ fn append_log(store: &mut Store, chunks: Vec<Chunk>, skipped: &[SkippedFile]) ->
         none => none.insert(Box::new(LogStream::new(chunks, skipped, log.options()))),
     };
     let grown = reading.open()?;
-    store.play.change_log(|_| position.restore(grown));
+    store.playback.change_log(|_| position.restore(grown));
     Ok(())
 }
 
 pub(super) fn follow_log(store: &mut Store, does: bool) {
     store.import.follows = store.import.follows.map(|_| does);
     if does {
-        let end = store.play.last_moment();
+        let end = store.playback.last_moment();
         store.seek(end);
     }
 }
@@ -82,37 +82,37 @@ pub(super) fn show_cluster(store: &mut Store, place: usize) {
 }
 
 pub(super) fn type_patterns(store: &mut Store, patterns: String) {
-    store.play.change_log(|log| OpenLog { patterns, pattern_error: None, ..log });
+    store.playback.change_log(|log| OpenLog { patterns, pattern_error: None, ..log });
 }
 
 pub(super) fn choose_unit(store: &mut Store, unit: Unit) {
-    store.play.change_log(|log| OpenLog { unit: Some(unit), ..log });
-    read_again(store);
+    store.playback.change_log(|log| OpenLog { unit: Some(unit), ..log });
+    reparse(store);
 }
 
 pub(super) fn choose_date_order(store: &mut Store, order: DateOrder) {
-    store.play.change_log(|log| OpenLog { date_order: Some(order), ..log });
-    read_again(store);
+    store.playback.change_log(|log| OpenLog { date_order: Some(order), ..log });
+    reparse(store);
 }
 
 /// Reads the same text with the typed patterns.
-pub(super) fn read_again(store: &mut Store) {
+pub(super) fn reparse(store: &mut Store) {
     change_log(store, OpenLog::reparse);
-    if let Some((reading, log)) = store.import.reading.as_mut().zip(store.play.log()) {
+    if let Some((reading, log)) = store.import.reading.as_mut().zip(store.playback.log()) {
         reading.resume(&log.trace, log.options());
     }
 }
 
 fn change_log(store: &mut Store, change: impl FnOnce(OpenLog) -> OpenLog) {
-    store.play.change_log(change);
-    if store.play.log().is_some_and(|log| log.pattern_error.is_none()) {
+    store.playback.change_log(change);
+    if store.playback.log().is_some_and(|log| log.pattern_error.is_none()) {
         fit_log(store);
     }
 }
 
 fn fit_log(store: &mut Store) {
-    let now = store.play.now();
-    let end = store.play.known_end();
+    let now = store.playback.now();
+    let end = store.playback.known_end();
     store.window.fit(end);
     if MAX_INITIAL_WINDOW < end.since(Time::ZERO) {
         let half = Duration(MAX_INITIAL_WINDOW.0 / 2);
@@ -122,7 +122,7 @@ fn fit_log(store: &mut Store) {
 }
 
 pub(super) fn save_log(store: &Store) -> Option<Effect> {
-    store.play.log().map(|_| Effect::SaveLog)
+    store.playback.log().map(|_| Effect::SaveLog)
 }
 
 /// The longest part of a log that the timeline shows at first.
@@ -135,7 +135,7 @@ mod tests {
     use crate::tools::import::state::ImportMsg;
     use crate::tools::import::view::ImportView;
 
-    use crate::state::choice::{Jump, Theme};
+    use crate::state::choice::{JumpTarget, Theme};
     use crate::state::msg::Msg;
     use crate::text::words::Language;
     use sim::ServerAction;
@@ -152,7 +152,7 @@ mod tests {
     }
 
     fn now(store: &Store) -> (u64, Time) {
-        let log = store.play.log().expect("a log");
+        let log = store.playback.log().expect("a log");
         (log.record, log.now)
     }
 
@@ -164,11 +164,11 @@ mod tests {
         store.dispatch(Msg::StepBack);
         assert_eq!(now(&store), (2, Time::ms(300)));
         assert!(Page::of_one_run(&store).run.why.violation.is_none());
-        store.dispatch(Msg::Jump(Jump::Election, false));
+        store.dispatch(Msg::Jump(JumpTarget::Election, false));
         assert_eq!(now(&store), (1, Time::ms(100)));
         store.dispatch(Msg::Seek(Time::ms(400)));
         assert_eq!(now(&store), (2, Time::ms(400)));
-        store.dispatch(Msg::Speed(30));
+        store.dispatch(Msg::SetSpeed(30));
         store.dispatch(Msg::PlayOrPause);
         (0..100).for_each(|_| drop(store.dispatch(Msg::Tick(16.0))));
         assert_eq!(now(&store), (3, Time::ms(700)), "it stops where a property breaks");
@@ -185,7 +185,7 @@ mod tests {
         store.dispatch(Msg::Undo);
         assert_eq!((store.timeline().now(), store.timeline().branch().script().clone()), before);
         store.dispatch(Msg::CloseLog);
-        assert!(store.play.log().is_none());
+        assert!(store.playback.log().is_none());
         assert_eq!(Page::of_one_run(&store).chrome.header.servers, 5);
     }
 
@@ -306,7 +306,7 @@ mod tests {
         assert_eq!(rows[1], "12:00:00  b2 was leader, in an unknown term.");
 
         store.dispatch(Msg::Fit);
-        assert!(store.window.from == Time::ZERO && store.window.to() >= store.play.now());
+        assert!(store.window.from == Time::ZERO && store.window.to() >= store.playback.now());
 
         // The log has no terms, so the page shows none.
         let page = format!("{:?}", crate::page::Page::of(&mut store, false));
@@ -340,17 +340,17 @@ mod tests {
     fn a_lesson_takes_the_place_of_a_log() {
         let mut store = open();
         store.dispatch(Msg::OpenLesson("cut-off-leader"));
-        assert!(store.play.log().is_none() && store.play.lesson().is_some());
+        assert!(store.playback.log().is_none() && store.playback.lesson().is_some());
     }
 
     #[test]
     fn typed_patterns_are_read_or_told_to_be_wrong() {
         let mut store = open();
         store.dispatch(Msg::Import(ImportMsg::Patterns("{server} {role".to_owned())));
-        store.dispatch(Msg::Import(ImportMsg::ReadAgain));
-        assert!(store.play.log().is_some_and(|log| log.pattern_error.is_some()));
+        store.dispatch(Msg::Import(ImportMsg::Reparse));
+        assert!(store.playback.log().is_some_and(|log| log.pattern_error.is_some()));
         store.dispatch(Msg::Import(ImportMsg::Patterns("{server}hing".to_owned())));
-        store.dispatch(Msg::Import(ImportMsg::ReadAgain));
-        assert!(store.play.log().is_some_and(|log| log.pattern_error.is_none()));
+        store.dispatch(Msg::Import(ImportMsg::Reparse));
+        assert!(store.playback.log().is_some_and(|log| log.pattern_error.is_none()));
     }
 }

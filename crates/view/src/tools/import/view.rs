@@ -29,7 +29,7 @@ impl ImportView {
     pub(super) fn of(store: &Store) -> Self {
         let language = store.language;
         Self {
-            file: store.play.log().map(|log| LogFile::of(log, language)),
+            file: store.playback.log().map(|log| LogFile::of(log, language)),
             format: text!(language, "log-format", example = EXAMPLE),
             follows: store.import.follows,
             clusters: cluster_rows(store),
@@ -54,7 +54,7 @@ pub struct ClusterRow {
 /// The clusters of the imported log; empty unless it has several.
 pub(crate) fn cluster_rows(store: &Store) -> Vec<ClusterRow> {
     let language = store.language;
-    let Some(log) = store.play.log().filter(|log| log.clusters.len() > 1) else {
+    let Some(log) = store.playback.log().filter(|log| log.clusters.len() > 1) else {
         return Vec::new();
     };
 

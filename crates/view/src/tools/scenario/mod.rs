@@ -26,21 +26,21 @@ impl Handler for Scenario {
     fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
         let Msg::Scenario(msg) = msg else { return None };
         match msg {
-            ScenarioMsg::Write(text) => update::edit_text(store, text),
+            ScenarioMsg::Edit(text) => update::edit_text(store, text),
             ScenarioMsg::File(bytes) => update::read_file(store, &bytes),
             ScenarioMsg::Run => update::run(store),
             ScenarioMsg::Correct(place) => update::correct(store, place),
             ScenarioMsg::NewLesson => {
-                store.learned.edited = None;
+                store.course_progress.edited = None;
                 update::write(store, scenario::template(store.language));
             }
-            ScenarioMsg::Reread => store.scenario.draft = None,
+            ScenarioMsg::DiscardDraft => store.scenario.draft = None,
             ScenarioMsg::Save => return Some(update::saved(store)),
             ScenarioMsg::CopyText => {
                 return Some(Effect::Copy(update::editor_text(store)));
             }
             ScenarioMsg::CopyTrace => {
-                let scenario = store.with_code(store.play.judged_scenario());
+                let scenario = store.with_code(store.playback.judged_scenario());
                 return Some(Effect::Copy(scenario::trace(&scenario)));
             }
             ScenarioMsg::RestoreDraft => update::restore_draft(store),
@@ -51,7 +51,7 @@ impl Handler for Scenario {
     }
 
     fn after_message(&self, store: &mut Store) -> Option<Effect> {
-        if store.play.log().is_none() {
+        if store.playback.log().is_none() {
             update::judge(store);
         }
         None

@@ -8,9 +8,9 @@ pub(crate) struct ScenarioState {
     /// The scenario that is being edited, if it differs from the run.
     pub(crate) draft: Option<Draft>,
     /// The text that the user wrote for this run, with its comments.
-    pub(crate) written: Option<String>,
+    pub(crate) user_text: Option<String>,
     /// The results of the expectations.
-    pub(crate) judged: Option<Judged>,
+    pub(crate) verdicts: Option<Verdicts>,
 }
 
 /// A scenario that is being written.
@@ -39,7 +39,7 @@ impl Draft {
 
 /// The results of a run's expectations.
 #[derive(Clone, Debug)]
-pub(crate) struct Judged {
+pub(crate) struct Verdicts {
     /// Of which run: which branch, with how many actions.
     pub(crate) of: (BranchId, usize),
     /// The run as text.
@@ -53,7 +53,7 @@ pub(crate) struct Judged {
 #[derive(Clone, Debug, PartialEq)]
 pub enum ScenarioMsg {
     /// The scenario is written like this.
-    Write(String),
+    Edit(String),
     /// Puts a file's contents into the editor.
     File(Vec<u8>),
     /// Opens the edited scenario.
@@ -63,7 +63,7 @@ pub enum ScenarioMsg {
     /// The editor gets the beginning of a new lesson.
     NewLesson,
     /// Returns to the text of the run.
-    Reread,
+    DiscardDraft,
     /// Saves the scenario as a file.
     Save,
     /// Show the scenario text that was replaced last.

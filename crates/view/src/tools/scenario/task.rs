@@ -1,6 +1,6 @@
 //! The check of a task or a puzzle, for its author.
 
-use crate::state::embed::Embed;
+use crate::state::embed::EmbedOptions;
 use crate::state::store::{Store, Toolbox};
 use scenario::{CHECKED_MOVES, Failure, Language, Solutions, SolvedLevel, text};
 
@@ -40,7 +40,7 @@ impl TaskPreview {
 }
 
 fn link(text: &str, language: Language) -> Option<String> {
-    let options = (Embed::default(), Vec::new());
+    let options = (EmbedOptions::default(), Vec::new());
     Store::embedded_with("", text, options, language, Toolbox::default()).link().ok()
 }
 

@@ -1,6 +1,6 @@
 //! Editing, running and saving the scenario.
 
-use super::state::{Draft, Judged};
+use super::state::{Draft, Verdicts};
 use crate::state::choice::Tool;
 use crate::state::effect::Effect;
 use crate::state::notice::Notice;
@@ -22,10 +22,10 @@ pub(super) fn write(store: &mut Store, text: String) {
 pub(super) fn edit_text(store: &mut Store, text: String) {
     // After a reload, only its content tells which own lesson is shown.
     if store.scenario.draft.is_none()
-        && store.learned.edited.is_none()
+        && store.course_progress.edited.is_none()
         && let Ok(shown) = scenario::parse(&editor_text(store))
     {
-        store.learned.select(&shown);
+        store.course_progress.select(&shown);
     }
 
     let is_outdated = store.scenario.draft.as_ref().is_some_and(|it| it.is_outdated);
@@ -39,7 +39,7 @@ pub(super) fn edit_text(store: &mut Store, text: String) {
 pub(super) fn read_file(store: &mut Store, bytes: &[u8]) {
     match scenario::decode(bytes) {
         Ok(text) => {
-            let is_lesson = store.dialogs.open == Some(crate::state::choice::Opening::Lessons);
+            let is_lesson = store.dialogs.open == Some(crate::state::choice::DialogKind::Lessons);
             write(store, text.into_owned());
             if is_lesson {
                 open_as_lesson(store);
@@ -59,7 +59,7 @@ pub(super) fn read_file(store: &mut Store, bytes: &[u8]) {
 fn open_as_lesson(store: &mut Store) {
     let text = store.scenario.draft.as_ref().map(|draft| draft.text.clone());
     run(store);
-    if store.scenario.written == text {
+    if store.scenario.user_text == text {
         store.drawer.tool = None;
         store.enter(crate::state::staging::Screen::Stage);
     }
@@ -88,7 +88,7 @@ pub(super) fn run(store: &mut Store) {
             let why = text!(store.language, "holds-program").to_owned();
             return store.notices.show(Notice::Refused(why));
         }
-        store.learned.keep(&scenario, text.clone());
+        store.course_progress.keep(&scenario, text.clone());
         if store.timeline().branches().len() > 1 && is_shown(store, &scenario) {
             rewind(store);
         } else {
@@ -101,15 +101,15 @@ pub(super) fn run(store: &mut Store) {
 /// Returns to the start of the shown run, as if it had been opened again, but with its other branches.
 fn rewind(store: &mut Store) {
     store.scenario.draft = None;
-    store.past.revision += 1;
-    if store.play.scenario().notes.is_empty() {
+    store.undo_history.revision += 1;
+    if store.playback.scenario().notes.is_empty() {
         store.seek(Time::ZERO);
         store.player.play();
-    } else if store.play.lesson_is_left() {
+    } else if store.playback.lesson_is_left() {
         store.seek(Time::ZERO);
     } else {
         store.reopen_lesson();
-        store.play.go_to_note(0);
+        store.playback.go_to_note(0);
     }
 }
 
@@ -117,7 +117,7 @@ fn rewind(store: &mut Store) {
 /// for Run.
 pub(super) fn follow_line(store: &mut Store, line: u32) {
     let draft = store.scenario.draft.clone();
-    let judged = || store.scenario.judged.as_ref().map(|it| it.text.clone());
+    let judged = || store.scenario.verdicts.as_ref().map(|it| it.text.clone());
     let Some(text) = draft.as_ref().map(|it| it.text.clone()).or_else(judged) else { return };
     let Ok(scenario) = scenario::parse(&text) else { return };
     let mut time = outline(&text).time_of(line, scenario.end);
@@ -126,7 +126,7 @@ pub(super) fn follow_line(store: &mut Store, line: u32) {
             return;
         }
         let window = store.window;
-        time = time.or(Some(store.play.now().min(scenario.end)));
+        time = time.or(Some(store.playback.now().min(scenario.end)));
         if !is_shown(store, &scenario) {
             replace_run(store, scenario);
         }
@@ -135,12 +135,12 @@ pub(super) fn follow_line(store: &mut Store, line: u32) {
         store.scenario.draft = Some(Draft { is_applied: true, ..draft });
     }
     let Some(time) = time else { return };
-    let notes = store.play.lesson().map_or(&[][..], |it| &it.scenario.notes);
+    let notes = store.playback.lesson().map_or(&[][..], |it| &it.scenario.notes);
     // Going to a note would return to the branch that it is about.
     if let Some(note) = notes.iter().rposition(|it| it.moment.at <= time)
-        && !store.play.lesson_is_left()
+        && !store.playback.lesson_is_left()
     {
-        store.play.go_to_note(note);
+        store.playback.go_to_note(note);
     }
     store.seek(time);
 }
@@ -149,9 +149,9 @@ pub(super) fn follow_line(store: &mut Store, line: u32) {
 pub(super) fn present(store: &mut Store) {
     run(store);
     if store.scenario.draft.is_none() {
-        store.play.go_to_note(0);
+        store.playback.go_to_note(0);
         store.show_screen(Screen::Present);
-        store.staging.presents_draft = true;
+        store.stage.presents_draft = true;
     }
 }
 
@@ -159,7 +159,7 @@ pub(super) fn present(store: &mut Store) {
 pub(super) fn editor_text(store: &Store) -> String {
     match &store.scenario.draft {
         Some(draft) => draft.text.clone(),
-        None => store.text_of(&store.with_code(store.play.judged_scenario())),
+        None => store.text_of(&store.with_code(store.playback.judged_scenario())),
     }
 }
 
@@ -172,9 +172,9 @@ pub(super) fn saved(store: &Store) -> Effect {
 
 /// True if a scenario is the shown one, so that its text differs at most in comments and spelling.
 fn is_shown(store: &Store, scenario: &Scenario) -> bool {
-    let mut shown = store.with_code(store.play.judged_scenario());
+    let mut shown = store.with_code(store.playback.judged_scenario());
     // The end of a plain run is only the moment that it has reached.
-    if store.play.lesson().is_none() && scenario.end == scenario.default_end() {
+    if store.playback.lesson().is_none() && scenario.end == scenario.default_end() {
         shown.end = scenario.end;
     }
     scenario::print(&shown) == scenario::print(scenario)
@@ -183,7 +183,7 @@ fn is_shown(store: &Store, scenario: &Scenario) -> bool {
 /// Replaces the run by that of a text, which describes only one branch.
 fn replace_run(store: &mut Store, scenario: Scenario) {
     let branches = store.timeline().branches().len();
-    let had_other_branches = branches > if store.play.pair().is_some() { 2 } else { 1 };
+    let had_other_branches = branches > if store.playback.pair().is_some() { 2 } else { 1 };
 
     store.open_run(Opening::scenario(scenario));
     if had_other_branches && store.notices.shown.is_none() {
@@ -193,23 +193,23 @@ fn replace_run(store: &mut Store, scenario: Scenario) {
 
 /// Makes this the text of the shown run.
 fn set_written(store: &mut Store, text: String) {
-    store.scenario.written = Some(text);
-    store.scenario.judged = None;
+    store.scenario.user_text = Some(text);
+    store.scenario.verdicts = None;
 }
 
 /// Judges the expectations again if the run has changed and the tool is open.
 pub(super) fn judge(store: &mut Store) {
     let of = (store.timeline().current(), store.timeline().branch().script().actions.len());
     if store.drawer.tool != Some(Tool::Text) {
-        store.scenario.judged = None;
-    } else if store.scenario.judged.as_ref().is_none_or(|judged| judged.of != of) {
-        let scenario = store.with_code(store.play.judged_scenario());
+        store.scenario.verdicts = None;
+    } else if store.scenario.verdicts.as_ref().is_none_or(|judged| judged.of != of) {
+        let scenario = store.with_code(store.playback.judged_scenario());
         let verdicts = scenario::verdicts(&scenario);
         let text = store.text_of(&scenario);
         let shown =
             store.scenario.draft.as_ref().filter(|it| it.is_applied).map_or(&text, |it| &it.text);
         let warnings = warnings(store, shown, &verdicts);
-        store.scenario.judged = Some(Judged { of, text, verdicts, warnings });
+        store.scenario.verdicts = Some(Verdicts { of, text, verdicts, warnings });
     }
 }
 
@@ -241,14 +241,14 @@ fn warnings(store: &Store, text: &str, verdicts: &[Verdict]) -> Vec<(u32, String
 
 /// Shows the latest kept draft. The one in the editor becomes the oldest, so repeated clicks cycle through all.
 pub(super) fn restore_draft(store: &mut Store) {
-    let Some(text) = store.past.drafts.pop() else { return };
+    let Some(text) = store.undo_history.drafts.pop() else { return };
     let replaced = store.scenario.draft.take();
     write(store, text);
-    let count = store.past.drafts.len();
+    let count = store.undo_history.drafts.len();
     if let Some(it) = replaced {
         store.keep_draft(it.text);
     }
-    let added = store.past.drafts.len().saturating_sub(count);
-    store.past.drafts.rotate_right(added);
+    let added = store.undo_history.drafts.len().saturating_sub(count);
+    store.undo_history.drafts.rotate_right(added);
     store.notices.dismiss();
 }

@@ -74,7 +74,7 @@ impl TextView {
     pub(crate) fn of(store: &Store) -> Self {
         let language = store.language;
         let draft = store.scenario.draft.as_ref();
-        let judged = store.scenario.judged.as_ref();
+        let judged = store.scenario.verdicts.as_ref();
         let run = || judged.map(|judged| judged.text.clone()).unwrap_or_default();
         let mistakes = draft.map_or(&[][..], |draft| &draft.errors);
         let mistakes = mistakes.iter().map(|error| error_view(error, language)).collect();
@@ -95,7 +95,7 @@ impl TextView {
 
         let is_current = draft.is_none_or(|it| it.is_applied);
         let warnings = if is_current { judged.map(|it| it.warnings.clone()) } else { None };
-        let has_notes = store.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
+        let has_notes = store.playback.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
         Self {
             text: draft.map_or_else(run, |draft| draft.text.clone()),
             is_draft: draft.is_some(),
@@ -105,7 +105,7 @@ impl TextView {
             is_current,
             is_outdated: draft.is_some_and(|it| it.is_outdated),
             is_lesson: has_notes && store.embedded.is_none(),
-            has_old_draft: !store.past.drafts.is_empty(),
+            has_old_draft: !store.undo_history.drafts.is_empty(),
             warnings: warnings.unwrap_or_default(),
         }
     }

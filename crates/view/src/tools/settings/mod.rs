@@ -45,29 +45,29 @@ impl Handler for Settings {
                 update::set_link_setting(store, links, setting, typed)
             }
             SettingsMsg::CopyLinkSettings(links) => update::copy_link_settings(store, links),
-            SettingsMsg::Profile(profile) => {
+            SettingsMsg::ApplyProfile(profile) => {
                 let settings = *store.timeline().world().settings();
                 for (setting, value) in profile.replacing(&settings) {
                     update::set(store, setting, value);
                 }
             }
-            SettingsMsg::List(listed) => store.settings.rules.listed = listed,
-            SettingsMsg::Words(words) => store.settings.rules.words = words,
+            SettingsMsg::FilterRules(listed) => store.settings.rules.filter = listed,
+            SettingsMsg::SearchRules(words) => store.settings.rules.query = words,
             SettingsMsg::ShowRule(rule) => {
                 store.settings.rules =
-                    RuleList { words: rule.id().to_owned(), ..RuleList::default() };
+                    RuleList { query: rule.id().to_owned(), ..RuleList::default() };
                 store.drawer.tool = Some(Tool::Rules);
             }
-            SettingsMsg::Fold(chapter) => store.settings.rules.turn(chapter),
+            SettingsMsg::ToggleChapter(chapter) => store.settings.rules.toggle(chapter),
             SettingsMsg::RunWithout(rule) => {
                 update::show_run(store, scenario::corpus::run_without(rule))
             }
             SettingsMsg::RunNamed(name) => update::show_run(store, scenario::corpus::named(name)),
             SettingsMsg::SetRandomFaults(faults) => update::set_random_faults(store, faults),
             SettingsMsg::SetFaultInterval(typed) => update::type_fault_interval(store, &typed),
-            SettingsMsg::Seed(seed) => update::plan_seed(store, seed),
+            SettingsMsg::SetSeed(seed) => update::plan_seed(store, seed),
             SettingsMsg::TypeSeed(typed) => update::type_seed(store, typed),
-            SettingsMsg::PutBack => update::reset_settings(store),
+            SettingsMsg::ResetAll => update::reset_settings(store),
             SettingsMsg::Discard => update::discard(store),
             SettingsMsg::Start => update::start_run(store),
         }

@@ -1,7 +1,7 @@
 //! The rules tool: the rules by chapter, their counts in this run, and those that can be off.
 
 use crate::panel::clock;
-use crate::state::choice::Listed;
+use crate::state::choice::RuleFilter;
 use crate::state::store::Store;
 use crate::text::words::Language;
 use crate::tools::compare::view::ChangeDraftView;
@@ -15,9 +15,9 @@ pub struct RulesView {
     /// `88 sentences, 30 can be off`.
     pub summary: String,
     /// The filter of the list.
-    pub listed: Listed,
+    pub filter: RuleFilter,
     /// Words that each of them has.
-    pub words: String,
+    pub query: String,
     /// The listed chapters.
     pub chapters: Vec<ChapterView>,
     /// Runs with partial connectivity, by name and title.
@@ -70,7 +70,7 @@ impl RulesView {
     /// The words of Raft that are sought, with their meanings.
     #[must_use]
     pub fn explained(&self, language: Language) -> Vec<(&'static str, &'static str)> {
-        explained(&self.words, language)
+        explained(&self.query, language)
     }
 
     pub(crate) fn of(store: &Store) -> Self {
@@ -100,8 +100,8 @@ impl RulesView {
                 count = of_raft().count(),
                 some = of_raft().filter(|rule| rule.can_be_off()).count()
             ),
-            listed: list.listed,
-            words: list.words.clone(),
+            filter: list.filter,
+            query: list.query.clone(),
             chapters,
             runs: runs(store),
             off: if count > 0 {
@@ -135,7 +135,7 @@ pub type Runs = (&'static str, &'static str, Vec<(&'static str, &'static str)>);
 fn runs(store: &Store) -> Vec<Runs> {
     let list = &store.settings.rules;
     let language = store.language;
-    if list.listed != Listed::All || !list.words.trim().is_empty() {
+    if list.filter != RuleFilter::All || !list.query.trim().is_empty() {
         return Vec::new();
     }
     let titles = |runs: &[(&'static str, &'static str)]| {
@@ -160,12 +160,12 @@ fn runs(store: &Store) -> Vec<Runs> {
 fn is_listed(store: &Store, rule: Rule) -> bool {
     let list = &store.settings.rules;
     let RuleCount { count, skipped: missed, .. } = store.timeline().world().rule_count(rule);
-    let is_kind = match list.listed {
-        Listed::All => true,
-        Listed::CanBeOff => rule.can_be_off(),
-        Listed::Fired => 0 < count + missed,
+    let is_kind = match list.filter {
+        RuleFilter::All => true,
+        RuleFilter::CanBeOff => rule.can_be_off(),
+        RuleFilter::Fired => 0 < count + missed,
     };
-    if !is_kind || list.words.trim().is_empty() {
+    if !is_kind || list.query.trim().is_empty() {
         return is_kind;
     }
     let describe = |kind| store.language.find(kind, rule.id(), "").unwrap_or_default();
@@ -180,7 +180,7 @@ fn is_listed(store: &Store, rule: Rule) -> bool {
         describe("tells"),
     ];
     let texts = texts.map(str::to_lowercase);
-    let words = list.words.to_lowercase();
+    let words = list.query.to_lowercase();
     // Each word may stand anywhere.
     words.split_whitespace().all(|word| texts.iter().any(|text| text.contains(word)))
 }
@@ -251,7 +251,7 @@ fn row(store: &Store, rule: Rule, off: RuleSet) -> RuleRow {
         change,
         is_off,
         choosing: if open.is_some() && open == change {
-            ChangeDraftView::of(&store.compare, &store.play, store.language)
+            ChangeDraftView::of(&store.compare, &store.playback, store.language)
         } else {
             None
         },
@@ -320,11 +320,11 @@ mod tests {
     #[test]
     fn a_rule_is_found_by_what_happens_without_it() {
         let mut store = Store::open("", "", Language::ENGLISH, Theme::System);
-        store.settings.rules.words = "older last term".to_owned();
+        store.settings.rules.query = "older last term".to_owned();
         let found: Vec<Rule> =
             Rule::ALL.iter().copied().filter(|rule| is_listed(&store, *rule)).collect();
         assert_eq!(found, [Rule::LogNotUpToDate]);
-        store.settings.rules.words = "counting replicas".to_owned();
+        store.settings.rules.query = "counting replicas".to_owned();
         assert!(is_listed(&store, Rule::OldTermNotCounted), "as the lessons say it");
     }
 

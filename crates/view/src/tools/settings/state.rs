@@ -1,6 +1,6 @@
 //! The choices and the typed texts in the Settings, Network and Rules tabs.
 
-use crate::state::choice::Listed;
+use crate::state::choice::RuleFilter;
 use raft::{NodeId, Rule};
 use scenario::Profile;
 use sim::{LinkSelector, RandomFaults, Setting, SettingValue, Sites};
@@ -52,9 +52,9 @@ pub enum SitesMsg {
 /// The filter of the rules' list.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RuleList {
-    pub(crate) listed: Listed,
+    pub(crate) filter: RuleFilter,
     /// Words that each of them has.
-    pub(crate) words: String,
+    pub(crate) query: String,
     /// The chapters that the user unfolded in the whole list.
     pub(crate) unfolded: Vec<&'static str>,
     /// The chapters that the user folded while something is sought; the others are open.
@@ -62,19 +62,19 @@ pub(crate) struct RuleList {
 }
 
 impl RuleList {
-    fn is_sought(&self) -> bool {
-        self.listed == Listed::CanBeOff || !self.words.trim().is_empty()
+    fn is_filtered(&self) -> bool {
+        self.filter == RuleFilter::CanBeOff || !self.query.trim().is_empty()
     }
 
     /// True if the rules of this chapter are shown.
     pub(crate) fn is_open(&self, chapter: &str) -> bool {
         let is_in = |list: &[&str]| list.contains(&chapter);
-        if self.is_sought() { !is_in(&self.folded) } else { is_in(&self.unfolded) }
+        if self.is_filtered() { !is_in(&self.folded) } else { is_in(&self.unfolded) }
     }
 
     /// Folds an open chapter, and unfolds another.
-    pub(crate) fn turn(&mut self, chapter: &'static str) {
-        let turned = if self.is_sought() { &mut self.folded } else { &mut self.unfolded };
+    pub(crate) fn toggle(&mut self, chapter: &'static str) {
+        let turned = if self.is_filtered() { &mut self.folded } else { &mut self.unfolded };
         match turned.iter().position(|it| *it == chapter) {
             Some(place) => drop(turned.remove(place)),
             None => turned.push(chapter),
@@ -96,15 +96,15 @@ pub enum SettingsMsg {
     /// Sets these links like the selected one.
     CopyLinkSettings(LinkSelector),
     /// Changes every setting of a profile to its value.
-    Profile(&'static Profile),
+    ApplyProfile(&'static Profile),
     /// List these rules.
-    List(Listed),
+    FilterRules(RuleFilter),
     /// List those that have these words.
-    Words(String),
+    SearchRules(String),
     /// Show this rule in the list of all.
     ShowRule(Rule),
     /// Fold this chapter, or unfold it.
-    Fold(&'static str),
+    ToggleChapter(&'static str),
     /// Show the run that breaks without this rule.
     RunWithout(Rule),
     /// Show the run of this name that shows something which is no rule.
@@ -114,11 +114,11 @@ pub enum SettingsMsg {
     /// Changes the average time between random faults, as typed.
     SetFaultInterval(String),
     /// The next run's seed.
-    Seed(u64),
+    SetSeed(u64),
     /// Changes the seed, as typed.
     TypeSeed(String),
     /// Resets every setting to its default.
-    PutBack,
+    ResetAll,
     /// Discards the changes that wait for the next run.
     Discard,
     /// The next run starts now.

@@ -208,7 +208,7 @@ pub(super) fn show_run(store: &mut Store, text: Option<&str>) {
     let begin = breaks.into_iter().chain(actions).min().unwrap_or_default();
     let rules = core::mem::take(&mut store.settings.rules);
     store.open_run(Opening::scenario(scenario));
-    store.play.seek_at_once(Time::ZERO + begin);
+    store.playback.seek_at_once(Time::ZERO + begin);
     // The explanation of the broken property stands in the place of the drawer.
     store.settings.rules = rules;
     store.drawer.tool = None;

@@ -135,7 +135,7 @@ fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowVie
         hint: hint(store, setting, settings),
         comparable_change: Some(other_value(setting, store.timeline().world().settings())),
         choosing: if chosen == Some(setting) {
-            ChangeDraftView::of(&store.compare, &store.play, store.language)
+            ChangeDraftView::of(&store.compare, &store.playback, store.language)
         } else {
             None
         },

@@ -42,17 +42,17 @@ impl AnimationOptions {
 
     /// The step of a lesson that is shown: from its first action, or else from the note before. Without a
     /// lesson, the moments before this one.
-    pub(crate) fn of(play: &Playback) -> Self {
-        let animation = Self::before(play.now());
-        let lesson = if play.is_at_note() { play.lesson() } else { None };
+    pub(crate) fn of(playback: &Playback) -> Self {
+        let animation = Self::before(playback.now());
+        let lesson = if playback.is_at_note() { playback.lesson() } else { None };
         let begin = lesson.and_then(|lesson| {
             let noted = lesson.scenario.notes.get(lesson.note_index.checked_sub(1)?)?.moment.at;
             let mut actions = lesson.scenario.script.actions.iter().map(|timed| timed.at);
-            Some(actions.find(|at| (noted..=play.now()).contains(at)).unwrap_or(noted))
+            Some(actions.find(|at| (noted..=playback.now()).contains(at)).unwrap_or(noted))
         });
         let Some(begin) = begin else { return animation };
         let from = Time((begin.0 / Self::STEP).saturating_sub(2) * Self::STEP);
-        Self { from, until: Time(play.now().0.next_multiple_of(Self::STEP)), ..animation }
+        Self { from, until: Time(playback.now().0.next_multiple_of(Self::STEP)), ..animation }
     }
 
     /// The same with these ends. One that passes the other takes it along.

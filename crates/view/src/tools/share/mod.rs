@@ -6,7 +6,7 @@ pub(crate) mod view;
 
 use super::views::Views;
 use crate::panel::Dialog;
-use crate::state::choice::Opening;
+use crate::state::choice::DialogKind;
 use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::store::{Handler, Store};
@@ -30,11 +30,11 @@ impl Handler for Share {
         match msg {
             ShareMsg::FromStart(is_so) => share.is_from_start = Some(is_so),
             ShareMsg::InLab(is_so) => share.in_lab = Some(is_so),
-            ShareMsg::Film(animation) => share.animation = Some(animation),
+            ShareMsg::SetAnimation(animation) => share.animation = Some(animation),
             ShareMsg::Animate(is_on) => {
                 share.is_animated = is_on;
                 if is_on {
-                    share.animation.get_or_insert_with(|| AnimationOptions::of(&store.play));
+                    share.animation.get_or_insert_with(|| AnimationOptions::of(&store.playback));
                 }
             }
         }
@@ -44,7 +44,7 @@ impl Handler for Share {
 
 /// Adds the view model, if the tool is open.
 pub(super) fn add_view(store: &Store, views: &mut Views) {
-    if store.dialogs.open == Some(Opening::Share) {
+    if store.dialogs.open == Some(DialogKind::Share) {
         views.dialog = Some(Dialog::Share(Rc::new(ShareView::of(store))));
     }
 }

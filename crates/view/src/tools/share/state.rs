@@ -26,7 +26,7 @@ pub enum ShareMsg {
     /// Chooses an animation, or a still picture.
     Animate(bool),
     /// Change the choices for a moving picture.
-    Film(AnimationOptions),
+    SetAnimation(AnimationOptions),
     /// Share a lesson from its beginning, or this moment of it.
     FromStart(bool),
     /// Share a link that opens in the lab, or on the stage.

@@ -3,7 +3,7 @@
 use super::animation::AnimationOptions;
 use crate::panel::clock::clock;
 use crate::state::embed::Start;
-use crate::state::plan::Plan;
+use crate::state::stage_size::StageSize;
 use crate::state::store::Store;
 use crate::text::file_name;
 use crate::tools::algorithm::view::AlgorithmView;
@@ -12,9 +12,9 @@ use sim::Time;
 
 /// A moving picture that is to be shared.
 #[derive(Clone, Debug, PartialEq)]
-pub struct FilmView {
+pub struct AnimationView {
     /// The choices.
-    pub film: AnimationOptions,
+    pub options: AnimationOptions,
     /// The last moment that can be in it.
     pub end: Time,
     /// The name of its file.
@@ -42,7 +42,7 @@ pub struct ShareView {
     /// The run as a scenario.
     pub text: String,
     /// The animation, while it is chosen.
-    pub film: Option<FilmView>,
+    pub animation: Option<AnimationView>,
     /// True if the link leads to the beginning of the open lesson; none if that is no choice.
     pub is_from_start: Option<bool>,
     /// True if the link opens in the lab; none if the stage cannot show the run.
@@ -57,33 +57,38 @@ pub struct ShareView {
 
 impl ShareView {
     pub(super) fn of(store: &Store) -> Self {
-        let has_beginning =
-            store.editor.is_none() && !store.is_asking() && store.play.first_fragment().is_some();
+        let has_beginning = store.editor.is_none()
+            && !store.is_asking()
+            && store.playback.first_fragment().is_some();
         let has_screens = store.fits_stage() && !store.is_task();
         let is_on_own_run =
-            !store.play.lesson_is_left() && store.code().is_none() && store.editor.is_none();
+            !store.playback.lesson_is_left() && store.code().is_none() && store.editor.is_none();
         let draft = store.scenario.draft.as_ref();
 
         Self {
             exports: Exports::of(store),
             text: store.text_of(&store.scenario()),
-            film: film(store),
+            animation: animation(store),
             is_from_start: if has_beginning { Some(store.shares_beginning()) } else { None },
             in_lab: if has_screens { Some(store.shares_lab()) } else { None },
             has_draft: draft.is_some_and(|it| !it.is_applied || it.is_outdated),
             has_walkthrough: store.has_walkthrough(),
-            lesson: if is_on_own_run { store.play.lesson().and_then(|it| it.name) } else { None },
+            lesson: if is_on_own_run {
+                store.playback.lesson().and_then(|it| it.name)
+            } else {
+                None
+            },
         }
     }
 }
 
-fn film(store: &Store) -> Option<FilmView> {
+fn animation(store: &Store) -> Option<AnimationView> {
     if !store.share.is_animated {
         return None;
     }
-    let film = store.share.animation.clone()?;
-    let end = store.play.last_moment().max(film.until);
-    Some(FilmView { film, end, file: picture_file(store) })
+    let animation = store.share.animation.clone()?;
+    let end = store.playback.last_moment().max(animation.until);
+    Some(AnimationView { options: animation, end, file: picture_file(store) })
 }
 
 pub(super) fn page(store: &Store) -> PageFile {
@@ -104,7 +109,7 @@ impl PageFile {
     /// The page with the log that is shown, if one is.
     #[must_use]
     pub fn of_log(store: &Store) -> Option<Self> {
-        let (name, text) = store.play.log()?.export();
+        let (name, text) = store.playback.log()?.export();
         Some(Self {
             name: format!("{}.html", if name.is_empty() { "raft-log" } else { &name }),
             run: String::new(),
@@ -185,7 +190,7 @@ impl Exports {
         let mut options = vec![("speed", "auto")];
         if has_moment && store.algorithm_word().is_some() {
             options.insert(0, ("panels", "algorithm,logs"));
-        } else if Plan::of(&store.scenario()).is_some() {
+        } else if StageSize::of(&store.scenario()).is_some() {
             options.insert(0, ("panels", "stage"));
         }
         let attributes: String =
@@ -199,7 +204,7 @@ impl Exports {
         }
 
         let figure = if has_moment {
-            store.with_code(store.play.figure_scenario())
+            store.with_code(store.playback.figure_scenario())
         } else {
             store.scenario()
         };

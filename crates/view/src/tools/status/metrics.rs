@@ -55,7 +55,7 @@ pub struct Layer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Series {
     /// Elections begun.
-    Begun,
+    Started,
     /// Elections won, in a term of this colour.
     Won(Term),
     /// Heartbeats.
@@ -67,7 +67,7 @@ pub enum Series {
     /// Requests for votes, votes, and orders to start an election.
     Votes,
     /// Something of which there is one kind.
-    Only,
+    Total,
     /// Half of the values are no greater.
     Median,
     /// Of a hundred values 99 are no greater.
@@ -100,7 +100,7 @@ impl Series {
             Self::Votes => text!(language, "metrics-votes"),
             Self::Median => "p50",
             Self::Tail => "p99",
-            Self::Begun | Self::Won(_) | Self::Only => return None,
+            Self::Started | Self::Won(_) | Self::Total => return None,
         })
     }
 
@@ -248,7 +248,7 @@ fn elections(store: &Store, bars: &Bars) -> Plot {
     let is_begun = |edge| matches!(edge, Some(Edge::StartsElection | Edge::NewElection));
     let begun = shown.iter().filter(|change| is_begun(change.edge));
     let begun = bars.count(begun.map(|change| (change.time, 1)));
-    let mut layers = vec![Layer { series: Series::Begun, values: begun }];
+    let mut layers = vec![Layer { series: Series::Started, values: begun }];
     let won = |change: &&sim::RoleChange| change.to == RoleKind::Leader;
     for colour in 0..TERM_COLOURS {
         let of_it = |change: &&sim::RoleChange| change.term.0 % TERM_COLOURS == colour;
@@ -352,7 +352,7 @@ fn throughput(store: &Store, bars: &Bars) -> Plot {
         format!("{}.{}/s", tenths / 10, tenths % 10)
     };
     let total = rate(all(&values), store.timeline().now().since(bars.from));
-    let layers = vec![Layer { series: Series::Only, values }];
+    let layers = vec![Layer { series: Series::Total, values }];
     plot(text!(store.language, "metrics-throughput"), total, layers, |top| rate(top, bars.bar))
 }
 
@@ -361,7 +361,7 @@ fn syncs(store: &Store, bars: &Bars) -> Plot {
     let values = history.syncs(bars.from, store.timeline().record()).map(|at| (at, 1));
     let values = bars.count(values);
     let total = count(all(&values));
-    let layers = vec![Layer { series: Series::Only, values }];
+    let layers = vec![Layer { series: Series::Total, values }];
     plot(text!(store.language, "metrics-syncs"), total, layers, count)
 }
 

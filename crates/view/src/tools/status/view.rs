@@ -78,7 +78,7 @@ impl StatusView {
     /// Of the server that was clicked, or the leader, or the first.
     pub(crate) fn of(store: &Store) -> Option<Self> {
         let world = store.timeline().world();
-        let chosen = match store.selected.what {
+        let chosen = match store.selected.selection {
             Some(Selection::Server(id)) => Some(id),
             Some(Selection::Message(_) | Selection::Link(..) | Selection::Site(_)) | None => {
                 world.leader()

@@ -63,7 +63,7 @@ pub enum StoryMsg {
     /// Explains an overwrite whose trace was clicked.
     Reveal(usize),
     /// Goes to a record, and keeps the story.
-    Go(u64),
+    Seek(u64),
     /// Goes to a record, and shows its handler.
     ShowHandler(u64),
     /// Adds a page of earlier rows.

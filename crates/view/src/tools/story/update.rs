@@ -14,7 +14,7 @@ impl Store {
             StoryMsg::ShowRecords(does) => self.choose_records(does),
             StoryMsg::Open(position) => self.open_row(position),
             StoryMsg::Reveal(position) => self.reveal_overwrite(position),
-            StoryMsg::Go(record) => self.go_to_row(record),
+            StoryMsg::Seek(record) => self.go_to_row(record),
             StoryMsg::ShowHandler(record) => self.show_handler(record),
             StoryMsg::ShowEarlier => self.story.earlier_rows += PAGE_ROWS,
             StoryMsg::Watch(plays) => return self.watch(0, plays),
@@ -25,29 +25,29 @@ impl Store {
     }
 
     pub(super) fn moment(&self) -> Moment {
-        Moment { time: self.play.now(), record: self.play.record() }
+        Moment { time: self.playback.now(), record: self.playback.record() }
     }
 
     /// The moment up to which rows are listed. A later one must not answer a question of a lesson.
     fn listed_until(&self) -> Moment {
         let left = self.story.left_at.filter(|(branch, moment)| {
             *branch == self.timeline().current()
-                && moment.record > self.play.record()
-                && moment.time <= self.play.seen_until()
+                && moment.record > self.playback.record()
+                && moment.time <= self.playback.seen_until()
         });
         left.map_or_else(|| self.moment(), |(_, moment)| moment)
     }
 
     /// The narrator of the listed rows.
     pub(super) fn narrator(&self) -> Narrator<'_> {
-        let mut narrator = Narrator::of(&self.play, self.language);
-        narrator.story = self.play.history().story(self.listed_until().record);
+        let mut narrator = Narrator::of(&self.playback, self.language);
+        narrator.story = self.playback.history().story(self.listed_until().record);
         narrator
     }
 
     fn go_to_row(&mut self, record: u64) {
         self.story.left_at = Some((self.timeline().current(), self.listed_until()));
-        self.go(Destination::Record(record));
+        self.seek_to(Destination::Record(record));
     }
 
     fn show_handler(&mut self, record: u64) {
@@ -92,11 +92,11 @@ impl Store {
     }
 
     fn has_room_for_story(&self) -> bool {
-        let play = &self.play;
+        let playback = &self.playback;
         self.embedded.is_none()
             && self.shown_tool().is_none()
-            && play.pair().is_none()
-            && !play.is_manual()
+            && playback.pair().is_none()
+            && !playback.is_manual()
             && !self.explains_violation()
             && !self.shows_note()
     }

@@ -81,7 +81,7 @@ impl StoryView {
                     reason.paragraphs.clear();
                 }
                 if store.has_handlers() && row.event.step().is_some_and(is_decision) {
-                    let shown = store.play.record();
+                    let shown = store.playback.record();
                     let is_at_step = reason.steps.iter().any(|step| step.record == shown);
                     view.handler = Some(if is_at_step { shown } else { reason.record });
                 }
@@ -95,7 +95,7 @@ impl StoryView {
     /// The sentences about the committed writes that were lost before this many of the newest rows.
     #[must_use]
     pub fn earlier_losses(store: &Store, newest: usize) -> Vec<String> {
-        Narrator::of(&store.play, store.language).earlier_losses(newest)
+        Narrator::of(&store.playback, store.language).earlier_losses(newest)
     }
 }
 
@@ -113,7 +113,7 @@ impl StoryRow {
             name_length = if sentence.starts_with(&name) { name.len() } else { 0 };
         }
 
-        let contents = if event.election().is_some() && store.play.log().is_none() {
+        let contents = if event.election().is_some() && store.playback.log().is_none() {
             Some(text!(store.language, "story-votes"))
         } else if event.entry().is_some() || event.election().is_some() || row.count > 1 {
             Some(text!(store.language, "story-steps"))
@@ -134,7 +134,7 @@ impl StoryRow {
             name_length,
             term: event.term(),
             is_harmful,
-            is_later: event.record > store.play.record(),
+            is_later: event.record > store.playback.record(),
             contents,
             handler: None,
             reason: None,

@@ -5,7 +5,7 @@
 //! marks (`stage/focus.rs`).
 
 use super::state::{Moment, Pace};
-use crate::state::choice::{Place, Tab, Tool};
+use crate::state::choice::{FocusTarget, Tab, Tool};
 use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::staging::Screen;
@@ -33,16 +33,16 @@ impl Store {
         let mut inner = self.at_story_end();
         let end = inner.moment();
         let steps = inner.steps();
-        inner.play.write_notes(self.language, notes(&steps));
+        inner.playback.write_notes(self.language, notes(&steps));
         inner.step_focuses = steps.iter().map(|step| step.focus.clone()).collect();
         inner.story.pace = Some(Pace { end, is_automatic, read_ms: 0.0 });
         inner.show_notes();
         inner.enter(Screen::Stage);
-        inner.play.go_to_note(step.min(steps.len() - 1));
+        inner.playback.go_to_note(step.min(steps.len() - 1));
         inner.stop_at_end();
 
         self.walkthrough = Some(Box::new(inner));
-        Some(Effect::Focus(Place::Lesson))
+        Some(Effect::Focus(FocusTarget::Lesson))
     }
 
     /// Adds the steps to the run as notes, and opens them in the scenario editor.
@@ -51,26 +51,26 @@ impl Store {
             return None;
         }
         let steps = self.at_story_end().steps();
-        self.play.write_notes(self.language, notes(&steps));
-        self.play.show_note_at(self.play.now());
-        self.past.revision += 1;
-        self.scenario.judged = None;
+        self.playback.write_notes(self.language, notes(&steps));
+        self.playback.show_note_at(self.playback.now());
+        self.undo_history.revision += 1;
+        self.scenario.verdicts = None;
 
         self.dialogs.close();
         self.plan_stage();
         self.show_panel(Tab::Lesson);
         self.drawer.tool = Some(Tool::Text);
-        Some(Effect::Focus(Place::Drawer))
+        Some(Effect::Focus(FocusTarget::Drawer))
     }
 
     /// Passes a message to the open walkthrough.
     pub(super) fn control_walkthrough(&mut self, msg: Msg) -> Option<Effect> {
         let inner = self.walkthrough.as_mut()?;
-        let step = inner.play.lesson()?.note_index;
+        let step = inner.playback.lesson()?.note_index;
         let pace = inner.story.pace.as_mut()?;
 
         match msg {
-            Msg::Speak(language) => {
+            Msg::SetLanguage(language) => {
                 let is_automatic = pace.is_automatic;
                 self.language = language;
                 self.watch(step, is_automatic);
@@ -85,7 +85,7 @@ impl Store {
             }
         }
         inner.stop_at_end();
-        if inner.play.lesson()?.note_index == step { None } else { Some(Effect::Follow) }
+        if inner.playback.lesson()?.note_index == step { None } else { Some(Effect::UpdateAddress) }
     }
 
     /// A copy of the run at the moment at which its story ends. Share tells it up to the moment that it shares.
@@ -93,12 +93,13 @@ impl Store {
         let received = if self.dialogs.open.is_some() { None } else { self.story.received };
         let Moment { time, record } = received.unwrap_or_else(|| self.story_end());
 
-        let mut play = self.play.clone();
-        play.end_comparison();
-        play.seek_within(time, record);
+        let mut playback = self.playback.clone();
+        playback.end_comparison();
+        playback.seek_within(time, record);
 
         let tools = self.toolbox.for_another_run();
-        let mut copy = Self::playing(play, String::new(), self.language, self.theme, tools);
+        let mut copy =
+            Self::with_playback(playback, String::new(), self.language, self.theme, tools);
         copy.layout = self.layout.for_another_run();
         copy.player.pause();
         copy
@@ -113,7 +114,11 @@ impl Store {
 
         let outcome = self.report(&Health::of(self.timeline().world())).without_numbers();
         let branch = self.timeline().branch();
-        Narrator::of(&self.play, self.language).walkthrough(branch, self.play.now(), &outcome)
+        Narrator::of(&self.playback, self.language).walkthrough(
+            branch,
+            self.playback.now(),
+            &outcome,
+        )
     }
 
     /// Plays towards the next step, or waits until this one has been read.
@@ -122,13 +127,15 @@ impl Store {
             self.dispatch(Msg::Tick(FASTER * ms));
 
             // A violation pauses a run, but a step is going to tell it.
-            if self.play.passage().is_some() {
+            if self.playback.passage().is_some() {
                 self.player.play();
             }
             return;
         }
 
-        let (Some(pace), Some(lesson)) = (&mut self.story.pace, self.play.lesson()) else { return };
+        let (Some(pace), Some(lesson)) = (&mut self.story.pace, self.playback.lesson()) else {
+            return;
+        };
         let text = lesson.scenario.notes[lesson.note_index].text.read(self.language);
         pace.read_ms += ms;
         if pace.is_automatic && pace.read_ms >= LOOK_MS + LETTER_MS * reading_length(text) as f64 {
@@ -146,9 +153,9 @@ impl Store {
 
         if was_playing {
             self.player.pause();
-        } else if self.play.now() >= pace.end.time {
-            self.play.go_to_note(0);
-        } else if self.play.passage().is_some() {
+        } else if self.playback.now() >= pace.end.time {
+            self.playback.go_to_note(0);
+        } else if self.playback.passage().is_some() {
             self.player.play();
         } else {
             self.next_note();
@@ -158,10 +165,10 @@ impl Store {
     /// Shows exactly the shared moment in the last step: later records can have the same time.
     fn stop_at_end(&mut self) {
         if let Some(pace) = &mut self.story.pace
-            && self.play.now() >= pace.end.time
+            && self.playback.now() >= pace.end.time
         {
             pace.is_automatic = false;
-            self.play.seek_within(pace.end.time, pace.end.record);
+            self.playback.seek_within(pace.end.time, pace.end.record);
         }
     }
 }

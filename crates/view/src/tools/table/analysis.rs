@@ -61,7 +61,7 @@ impl Analysis {
         if interim.is_possible != Some(false) {
             let (selected, _) = editor.cursor;
             let row = interim.rows.get(usize::from(selected.number()) - 1);
-            interim.ring = row.and_then(|row| row.voters).map(|voters| (selected, voters));
+            interim.election = row.and_then(|row| row.voters).map(|voters| (selected, voters));
             interim.answers = Answers::default();
         }
         interim
@@ -117,7 +117,7 @@ impl Analysis {
             is_possible,
             verdict: table::occurrence(&question, &occurrence, language),
             marked,
-            ring,
+            election: ring,
             answers,
             followers: table::followers(&question, &occurrence, language),
             assumptions: table::assumptions(&question, &occurrence, language),

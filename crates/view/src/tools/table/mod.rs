@@ -6,7 +6,7 @@ mod update;
 pub(crate) mod view;
 
 use super::views::Views;
-use crate::state::choice::{Place, Tool};
+use crate::state::choice::{FocusTarget, Tool};
 use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::store::{Handler, Store};
@@ -28,7 +28,7 @@ impl Handler for Table {
         // An entry that is asked about opens a tool, which takes the focus.
         let was_open = store.drawer.tool == Some(Tool::Find);
         update::edit(store, edit);
-        (!was_open && store.entry.is_some()).then_some(Effect::Focus(Place::Drawer))
+        (!was_open && store.entry.is_some()).then_some(Effect::Focus(FocusTarget::Drawer))
     }
 
     fn after_message(&self, store: &mut Store) -> Option<Effect> {

@@ -137,7 +137,7 @@ pub(crate) struct Analysis {
     pub(super) is_possible: Option<bool>,
     pub(super) verdict: String,
     pub(super) marked: Vec<(NodeId, usize)>,
-    pub(super) ring: Option<(NodeId, NodeSet)>,
+    pub(super) election: Option<(NodeId, NodeSet)>,
     pub(super) answers: Answers,
     pub(super) followers: Vec<String>,
     pub(super) assumptions: String,

@@ -134,7 +134,7 @@ fn open_editor(store: &mut Store) {
     let (start, note) = match copy_logs(store.timeline()) {
         // The run's own table has more than the terms: commands, labels and roles.
         Some(_) if is_at_start => {
-            (world.settings().start, note_of(&store.play.scenario(), store.language))
+            (world.settings().start, note_of(&store.playback.scenario(), store.language))
         }
         Some(copy) => (copy, String::new()),
         None => {

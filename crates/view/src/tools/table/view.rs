@@ -26,7 +26,7 @@ pub struct EditorView {
     /// The cells that show why they cannot.
     pub marked: Vec<(NodeId, usize)>,
     /// The candidate in the ring, and its voters: the selected server, or that of an election that cannot be won.
-    pub ring: Option<(NodeId, NodeSet)>,
+    pub election: Option<(NodeId, NodeSet)>,
     /// The answers about the selection, or about that election.
     pub answers: Answers,
     /// The answer for each follower beside the leader, if the whole table cannot occur.
@@ -51,7 +51,7 @@ pub struct EditorRow {
     /// `currentTerm`.
     pub term: u8,
     /// The state that the user has entered.
-    pub stated: InitialRow,
+    pub entered: InitialRow,
     /// The number of entries that cannot be lost; none if there is no answer.
     pub safe: Option<usize>,
     /// The servers that would vote for it; none if there is no answer.
@@ -73,10 +73,10 @@ impl EditorView {
         for ((id, stated), answers) in servers.iter().zip(editor.rows()).zip(&analysis.rows) {
             let RowAnswers { safe, voters, can_be_elected } = *answers;
             let term = editor.start.current_term(id, servers);
-            rows.push(EditorRow { id, term, stated, safe, voters, can_be_elected });
+            rows.push(EditorRow { id, term, entered: stated, safe, voters, can_be_elected });
         }
 
-        let longest = rows.iter().map(|row| row.stated.entries.len()).max().unwrap_or(0);
+        let longest = rows.iter().map(|row| row.entered.entries.len()).max().unwrap_or(0);
         let reading = |it: &TableReading| (paste::rows(&it.rows), paste::doubts(it, language));
         Some(Self {
             rows,
@@ -86,7 +86,7 @@ impl EditorView {
             is_possible: analysis.is_possible,
             verdict: analysis.verdict.clone(),
             marked: analysis.marked.clone(),
-            ring: analysis.ring,
+            election: analysis.election,
             answers: analysis.answers.clone(),
             followers: analysis.followers.clone(),
             assumptions: analysis.assumptions.clone(),

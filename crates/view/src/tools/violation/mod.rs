@@ -43,8 +43,8 @@ pub(super) fn add_view(store: &Store, views: &mut Views) {
 }
 
 fn show_handler(store: &mut Store, record: u64) {
-    store.go(Destination::Record(record));
-    store.play.close_explanation();
+    store.seek_to(Destination::Record(record));
+    store.playback.close_explanation();
     store.selected.clear();
     store.choose_in_algorithm(String::new());
     store.show_panel(Tab::Why);
@@ -52,24 +52,24 @@ fn show_handler(store: &mut Store, record: u64) {
 
 /// Repeats the run on a new branch without its edits, or else with every rule on, up to the first difference.
 fn replay(store: &mut Store) {
-    let last_step = store.play.causal_chain().and_then(|chain| chain.steps.last());
+    let last_step = store.playback.causal_chain().and_then(|chain| chain.steps.last());
     let Some(violated_at) = last_step.map(|step| step.record.time) else {
         return replay_moment(store);
     };
 
     let language = store.language;
-    let (correction, name) = if store.play.edit_count() > 0 {
+    let (correction, name) = if store.playback.edit_count() > 0 {
         (Correction::Edits, text!(language, "replay-without-edits").to_owned())
     } else {
         rules_to_enable(store)
     };
 
     store.player.pause();
-    match store.play.replay_with(correction, violated_at) {
+    match store.playback.replay_with(correction, violated_at) {
         Ok(difference) => {
-            store.past.revision += 1;
+            store.undo_history.revision += 1;
             store.selected.clear();
-            store.play.rename(store.timeline().current(), name);
+            store.playback.rename(store.timeline().current(), name);
 
             let is_safe = store.timeline().world().violations().is_empty();
             store.notices.show(Notice::Replay(match difference {
@@ -88,7 +88,7 @@ fn replay(store: &mut Store) {
 /// The correction that enables the blamed rules, or all if none is blamed, with the name of its branch.
 fn rules_to_enable(store: &Store) -> (Correction, String) {
     let disabled = store.timeline().branch().script().disabled_rules(None);
-    let steps = store.play.causal_chain().into_iter().flat_map(|chain| &chain.steps);
+    let steps = store.playback.causal_chain().into_iter().flat_map(|chain| &chain.steps);
     let blamed: RuleSet = steps.filter_map(|step| Some(step.skipped_rule.as_ref()?.rule)).collect();
     if blamed.is_empty() || blamed == disabled {
         return (
@@ -107,8 +107,8 @@ fn replay_moment(store: &mut Store) {
     let is_edited = !store.timeline().world().edits().is_empty();
     let disabled = store.timeline().branch().script().disabled_rules(None);
     let correction = if is_edited { Correction::Edits } else { Correction::Rules(disabled) };
-    let mut play = store.play.corrected(correction);
-    play.seek_at_once(store.play.now());
-    store.replace(play);
+    let mut playback = store.playback.corrected(correction);
+    playback.seek_at_once(store.playback.now());
+    store.replace(playback);
     store.window_shows_now();
 }

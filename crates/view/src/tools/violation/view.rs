@@ -29,14 +29,14 @@ impl ViolationView {
     #[must_use]
     pub(crate) fn of(store: &Store) -> Option<Self> {
         let language = store.language;
-        let violation = ViolationSummary::of(&store.play, language)?;
-        let is_log = store.play.log().is_some();
+        let violation = ViolationSummary::of(&store.playback, language)?;
+        let is_log = store.playback.log().is_some();
         let shows_chain = if is_log { None } else { Some(store.shows_causal_chain) };
 
         let mut rows = violation.steps.clone();
         let mut heading = violation.summary.clone();
         if shows_chain == Some(false) {
-            rows = causes(&store.play, &violation.steps, language);
+            rows = causes(&store.playback, &violation.steps, language);
             heading = text!(language, "violation-story").to_owned();
         }
         if !is_log {

@@ -23,10 +23,10 @@ fn a_lesson_goes_on_at_the_readers_pace_and_can_be_left_and_taken_up() {
         let up = Page::of_one_run(&store).run.cluster.servers.clone().into_iter();
         let up = up.rev().find(|server| server.role != RoleKind::Down).expect("a server is up");
         store.dispatch(Msg::Act(ServerAction::Crash(up.id).into()));
-        assert!(Page::of_one_run(&store).lesson.is_some_and(|lesson| lesson.is_left));
+        assert!(Page::of_one_run(&store).lesson.is_some_and(|lesson| lesson.has_diverged));
         store.dispatch(Msg::NextNote);
         let back = Page::of_one_run(&store).lesson.expect("the lesson");
-        assert!(!back.is_left && back.place == first.of);
+        assert!(!back.has_diverged && back.place == first.of);
     }
 }
 
@@ -40,7 +40,7 @@ fn another_branch_ends_the_passage_of_a_lesson() {
     store.dispatch(Msg::PreviousNote);
     store.dispatch(Msg::NextNote);
     play(&mut store, 320);
-    store.dispatch(Msg::Branch(branches[1]));
+    store.dispatch(Msg::SwitchBranch(branches[1]));
     assert!(!store.is_moving());
     let place = Page::of_one_run(&store).lesson.map(|lesson| lesson.place);
     store.dispatch(Msg::PlayOrPause);
@@ -55,7 +55,7 @@ fn a_lesson_is_shared_at_the_shown_moment_unless_one_chooses_its_beginning() {
     while store.is_moving() {
         store.dispatch(Msg::Tick(16.0));
     }
-    store.dispatch(Msg::Open(Opening::Share));
+    store.dispatch(Msg::OpenDialog(DialogKind::Share));
     let link = |store: &Store| match Page::of_one_run(store).dialog.map(Rc::unwrap_or_clone) {
         Some(Dialog::Share(view)) => view.exports.url.clone(),
         other => panic!("{other:?}"),
@@ -65,14 +65,14 @@ fn a_lesson_is_shared_at_the_shown_moment_unless_one_chooses_its_beginning() {
     assert!(link(&store).ends_with("#lesson/cut-off-leader"));
     // One's own lesson begins at its first note, too.
     let text = "raft-scenario 1\ntitle Mine\nservers 3\nat 500ms\nnote One.\nat 900ms\nnote Two.\n";
-    store.dispatch(Msg::Close);
-    store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.into())));
+    store.dispatch(Msg::CloseDialog);
+    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(text.into())));
     store.dispatch(Msg::Scenario(ScenarioMsg::Run));
     store.dispatch(Msg::NextNote);
     while store.is_moving() {
         store.dispatch(Msg::Tick(16.0));
     }
-    store.dispatch(Msg::Open(Opening::Share));
+    store.dispatch(Msg::OpenDialog(DialogKind::Share));
     store.dispatch(view::msg::Msg::Share(ShareMsg::FromStart(true)));
     let begins = open(link(&store).split('#').next_back().expect("a link"));
     assert_eq!(Page::of_one_run(&begins).lesson.map(|it| it.place), Some(1));
@@ -98,7 +98,7 @@ fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
     let keeps = |store: &Store, after: &str| {
         let text = match Page::of_one_run(&{
             let mut store = store.clone();
-            store.dispatch(Msg::Open(Opening::Share));
+            store.dispatch(Msg::OpenDialog(DialogKind::Share));
             store
         })
         .dialog
@@ -136,7 +136,7 @@ fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
     closed.dispatch(Msg::PlayOrPause);
     closed.dispatch(Msg::Act(ServerAction::Crash(server(2)).into()));
     keeps(&closed, "an act");
-    closed.dispatch(Msg::Open(Opening::Lessons));
+    closed.dispatch(Msg::OpenDialog(DialogKind::Lessons));
     let Some(Dialog::Lessons(course)) = Page::of_one_run(&closed).dialog.map(Rc::unwrap_or_clone)
     else {
         panic!("no dialog")
@@ -159,7 +159,7 @@ fn every_mistake_is_shown_and_corrected_by_a_press() {
     let mut store = open("");
     store.dispatch(Msg::OpenTool(Tool::Text));
     let text = "raft-scenario 1\nservers 3\nat 1,5s kill S1\nat 2 heal\nat 2100 heal\n";
-    store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.to_owned())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(text.to_owned())));
     let view =
         |store: &Store| match Page::of_one_run(store).drawer.expect("a drawer").content.clone() {
             Content::Text(text) => text,

@@ -10,11 +10,11 @@ fn a_link_opens_at_the_same_moment_of_the_same_run() {
     let leader = leaders(&store)[0];
     store.dispatch(Msg::Act(ServerAction::Crash(leader).into()));
     store.dispatch(Msg::Seek(Time(912_345)));
-    store.dispatch(Msg::Type("put colour blue".into()));
-    store.dispatch(Msg::Target(Some(server(if leader == server(2) { 3 } else { 2 }))));
-    store.dispatch(Msg::Send);
+    store.dispatch(Msg::TypeRequest("put colour blue".into()));
+    store.dispatch(Msg::SetTarget(Some(server(if leader == server(2) { 3 } else { 2 }))));
+    store.dispatch(Msg::SendRequest);
     store.dispatch(Msg::Seek(Time(1_500_001)));
-    store.dispatch(Msg::Open(Opening::Share));
+    store.dispatch(Msg::OpenDialog(DialogKind::Share));
     let link = store.visit().fragment;
     let ShareView { exports, text, .. } = crate::support::sharing(&store);
     let url = exports.url;
@@ -40,7 +40,7 @@ fn a_reload_finds_every_branch_with_its_name_and_the_moment() {
     store.dispatch(Msg::Act(ServerAction::Crash(server(5)).into()));
     store.dispatch(Msg::Seek(Time(1_234_567)));
     let first = Page::of_one_run(&store).run.timeline.branches[0].id;
-    store.dispatch(Msg::Rename(first, " what if S5 stays up ".into()));
+    store.dispatch(Msg::RenameBranch(first, " what if S5 stays up ".into()));
     store.dispatch(Msg::Select(server(3)));
     let again = visited_again(&store);
     let (ours, theirs) = (Page::of_one_run(&store), Page::of_one_run(&again));
@@ -86,11 +86,13 @@ fn a_lesson_survives_its_link_with_its_notes_and_what_the_reader_did() {
         Page::of_one_run(&store).chrome.header.engine
     );
     assert!(
-        Page::of_one_run(&shared).lesson.is_some_and(|lesson| lesson.is_left && lesson.place == 2)
+        Page::of_one_run(&shared)
+            .lesson
+            .is_some_and(|lesson| lesson.has_diverged && lesson.place == 2)
     );
     shared.dispatch(Msg::NextNote);
     let back = Page::of_one_run(&shared);
-    assert!(back.lesson.is_some_and(|lesson| !lesson.is_left && lesson.place == 3));
+    assert!(back.lesson.is_some_and(|lesson| !lesson.has_diverged && lesson.place == 3));
     assert_ne!(back.run.cluster.servers[3].role, RoleKind::Down);
 }
 
@@ -98,10 +100,10 @@ fn a_lesson_survives_its_link_with_its_notes_and_what_the_reader_did() {
 fn the_address_follows_what_is_done_and_where_the_run_stands() {
     let mut store = open("");
     assert!(store.dispatch(Msg::Tick(16.0)).is_empty(), "a run that plays goes on too fast");
-    assert_eq!(store.dispatch(Msg::PlayOrPause), [Effect::Follow]);
-    assert_eq!(store.dispatch(Msg::Seek(Time::ms(700))), [Effect::Follow]);
-    assert_eq!(store.dispatch(Msg::Type("put y 2".into())), [Effect::Follow]);
-    assert_eq!(store.dispatch(Msg::Send), [Effect::History(HistoryStep::Push)]);
+    assert_eq!(store.dispatch(Msg::PlayOrPause), [Effect::UpdateAddress]);
+    assert_eq!(store.dispatch(Msg::Seek(Time::ms(700))), [Effect::UpdateAddress]);
+    assert_eq!(store.dispatch(Msg::TypeRequest("put y 2".into())), [Effect::UpdateAddress]);
+    assert_eq!(store.dispatch(Msg::SendRequest), [Effect::History(HistoryStep::Push)]);
     assert_eq!(
         store.dispatch(Msg::Act(ServerAction::Crash(server(2)).into())),
         [Effect::History(HistoryStep::Push)]
@@ -110,10 +112,10 @@ fn the_address_follows_what_is_done_and_where_the_run_stands() {
         store.dispatch(Msg::Act(ServerAction::Crash(server(2)).into())).is_empty(),
         "it is down already"
     );
-    assert_eq!(store.dispatch(Msg::StepBack), [Effect::Follow]);
+    assert_eq!(store.dispatch(Msg::StepBack), [Effect::UpdateAddress]);
     let visit = store.visit();
     assert_eq!(store.dispatch(Msg::Restart(3)), [Effect::History(HistoryStep::Push)]);
-    let asked = store.dispatch(Msg::Return(Box::new(visit.clone())));
+    let asked = store.dispatch(Msg::Navigate(Box::new(visit.clone())));
     assert!(
         !asked.contains(&Effect::History(HistoryStep::Push)),
         "the browser has taken this step itself"
@@ -138,7 +140,7 @@ fn a_broken_link_is_said_beside_a_working_cluster() {
         assert!(notice.is_error && !notice.text.is_empty(), "{fragment}");
         play(&mut store, 2_000);
         assert_eq!(leaders(&store).len(), 1, "{fragment}");
-        store.dispatch(Msg::Dismiss);
+        store.dispatch(Msg::DismissNotice);
         assert!(Page::of_one_run(&store).chrome.notice.is_none());
     }
 }
@@ -212,7 +214,7 @@ fn no_address_and_no_query_breaks_the_page() {
         }
         let text: String = letters.into_iter().collect();
         let (query, fragment) = text.split_once('#').unwrap_or((&text, &text));
-        let mut store = match Embed::of(query) {
+        let mut store = match EmbedOptions::of(query) {
             Some(embed) => Store::embedded(ADDRESS, fragment, embed, Language::ENGLISH),
             None => open(fragment),
         };

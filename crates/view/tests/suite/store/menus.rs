@@ -6,12 +6,12 @@ use view::tools::SettingsMsg;
 #[test]
 fn a_command_that_cannot_be_read_is_said_and_not_sent() {
     let mut store = led();
-    store.dispatch(Msg::Type("set x 7".into()));
-    store.dispatch(Msg::Send);
+    store.dispatch(Msg::TypeRequest("set x 7".into()));
+    store.dispatch(Msg::SendRequest);
     let client = Page::of_one_run(&store).run.client;
     assert!(client.error.clone().is_some_and(|error| error.contains("put")));
     assert!(client.requests.is_empty());
-    store.dispatch(Msg::Type("put x 7".into()));
+    store.dispatch(Msg::TypeRequest("put x 7".into()));
     assert!(Page::of_one_run(&store).run.client.error.is_none());
 }
 
@@ -28,12 +28,12 @@ fn what_cannot_be_done_is_said_and_changes_nothing() {
 #[test]
 fn a_partition_needs_a_server_on_each_side() {
     let mut store = led();
-    store.dispatch(Msg::Compose(Composed::Partition));
+    store.dispatch(Msg::Compose(ComposeKind::Partition));
     assert!(!can_make(&store));
     make(&mut store);
     assert!(Page::of_one_run(&store).run.cluster.groups.is_empty());
-    store.dispatch(Msg::SwitchSide(server(1)));
-    (0..3).for_each(|_| drop(store.dispatch(Msg::SwitchSide(server(2)))));
+    store.dispatch(Msg::MoveToNextGroup(server(1)));
+    (0..3).for_each(|_| drop(store.dispatch(Msg::MoveToNextGroup(server(2)))));
     assert!(can_make(&store));
     make(&mut store);
     let page = Page::of_one_run(&store);
@@ -50,7 +50,7 @@ fn every_action_has_its_place_in_a_menu() {
     assert!(Page::of_one_run(&store).run.card.menu.is_none(), "one press shows what it holds");
     store.dispatch(Msg::SelectMessage(Motion::of(&store).messages[0].id));
     let (mut all, _) = offered(&store);
-    store.dispatch(Msg::Menu(MenuOf::Link(server(3), server(1))));
+    store.dispatch(Msg::OpenMenu(MenuTarget::Link(server(3), server(1))));
     let (of_link, menu) = offered(&store);
     assert_eq!(menu.title, "S1 – S3");
     all.extend(of_link);
@@ -60,7 +60,7 @@ fn every_action_has_its_place_in_a_menu() {
     for action in [None, Some(ServerAction::Pause(other)), Some(ServerAction::Crash(other))] {
         action.into_iter().for_each(|action| drop(store.dispatch(Msg::Act(action.into()))));
         for id in [leader, other] {
-            store.dispatch(Msg::Menu(MenuOf::Server(id)));
+            store.dispatch(Msg::OpenMenu(MenuTarget::Server(id)));
             all.extend(offered(&store).0);
         }
     }
@@ -78,7 +78,7 @@ fn every_action_has_its_place_in_a_menu() {
 #[test]
 fn what_cannot_be_done_stays_in_its_menu_with_the_reason_and_a_key_says_it_again() {
     let mut store = open("");
-    store.dispatch(Msg::Menu(MenuOf::Server(server(2))));
+    store.dispatch(Msg::OpenMenu(MenuTarget::Server(server(2))));
     let (_, menu) = offered(&store);
     let items = || menu.sections.iter().flat_map(|part| &part.rows).flat_map(|row| &row.items);
     let wipe = items().find(|item| item.key == "W").expect("it can be wiped, some time");
@@ -90,7 +90,7 @@ fn what_cannot_be_done_stays_in_its_menu_with_the_reason_and_a_key_says_it_again
     let labels: Vec<_> = items.map(|item| &*item.label).collect();
     assert!(labels.contains(&"Restart") && !labels.contains(&"Crash"), "{labels:?}");
     let shut = crate::support::meaning("Escape", &store).expect("Escape closes it");
-    assert_eq!(shut, Msg::Menu(MenuOf::Nothing));
+    assert_eq!(shut, Msg::OpenMenu(MenuTarget::Nothing));
     store.dispatch(shut);
     assert!(
         Page::of_one_run(&store).run.card.menu.is_none()
@@ -142,13 +142,13 @@ fn a_setting_is_typed_in_the_unit_that_it_has() {
 #[test]
 fn servers_are_put_into_any_number_of_groups() {
     let mut store = led();
-    store.dispatch(Msg::Compose(Composed::Partition));
+    store.dispatch(Msg::Compose(ComposeKind::Partition));
     let groups = |store: &Store| -> Vec<String> {
         let composing =
             Page::of_one_run(store).run.cluster.composing.clone().map_or(vec![], |it| it.parts);
         composing.iter().map(ToString::to_string).collect()
     };
-    let press = |store: &mut Store, number| store.dispatch(Msg::SwitchSide(server(number)));
+    let press = |store: &mut Store, number| store.dispatch(Msg::MoveToNextGroup(server(number)));
     press(&mut store, 4);
     press(&mut store, 5);
     assert_eq!(groups(&store), ["S1 S2 S3", "S4 S5"]);
@@ -177,10 +177,10 @@ fn the_second_digit_of_two_takes_back_what_the_first_did() {
         sim::SettingValue::Number(12),
     )));
     store.dispatch(Msg::Settings(SettingsMsg::Start));
-    store.dispatch(Msg::Compose(Composed::Partition));
-    store.dispatch(Msg::SwitchSide(server(2)));
-    store.dispatch(Msg::SwitchSide(server(1)));
-    store.dispatch(Msg::SwitchInstead(server(12)));
+    store.dispatch(Msg::Compose(ComposeKind::Partition));
+    store.dispatch(Msg::MoveToNextGroup(server(2)));
+    store.dispatch(Msg::MoveToNextGroup(server(1)));
+    store.dispatch(Msg::ReplaceLastMove(server(12)));
     let composing = Page::of_one_run(&store).run.cluster.composing.clone().unwrap();
     assert_eq!(composing.parts[1].to_string(), "S2 S12");
 }
@@ -201,7 +201,7 @@ fn who_is_isolated_can_rejoin_from_where_it_was_isolated() {
 #[test]
 fn a_server_goes_from_voting_to_listening_to_no_member_and_back_while_members_are_composed() {
     let mut store = led();
-    store.dispatch(Msg::Compose(Composed::Members));
+    store.dispatch(Msg::Compose(ComposeKind::Members));
     let parts =
         |store: &Store| Page::of_one_run(store).run.cluster.composing.clone().map(|it| it.parts);
     let told = |store: &Store| {
@@ -209,16 +209,16 @@ fn a_server_goes_from_voting_to_listening_to_no_member_and_back_while_members_ar
     };
     assert_eq!(told(&store), "S1 S2 S3 S4 S5 |  | ");
     assert!(!can_make(&store), "they are so already");
-    store.dispatch(Msg::SwitchSide(server(2)));
-    store.dispatch(Msg::SwitchSide(server(4)));
-    store.dispatch(Msg::SwitchSide(server(4)));
+    store.dispatch(Msg::MoveToNextGroup(server(2)));
+    store.dispatch(Msg::MoveToNextGroup(server(4)));
+    store.dispatch(Msg::MoveToNextGroup(server(4)));
     assert_eq!(told(&store), "S1 S3 S5 | S2 | S4");
     assert!(can_make(&store));
-    store.dispatch(Msg::SwitchSide(server(4)));
+    store.dispatch(Msg::MoveToNextGroup(server(4)));
     assert_eq!(told(&store), "S1 S3 S4 S5 | S2 | ");
-    store.dispatch(Msg::SwitchInstead(server(3)));
+    store.dispatch(Msg::ReplaceLastMove(server(3)));
     assert_eq!(told(&store), "S1 S5 | S2 S3 | S4");
-    store.dispatch(Msg::GiveUpComposed);
+    store.dispatch(Msg::CancelComposing);
     assert!(parts(&store).is_none());
 }
 

@@ -13,8 +13,8 @@ use sim::{
     CallerAction, ClientAction, LinkAction, MemberAction, MessageAction, RoleKind, ServerAction,
     Setting, Time,
 };
-use view::choice::{Composed, Jump, MenuOf, Opening, Theme, Tool};
-use view::embed::Embed;
+use view::choice::{ComposeKind, DialogKind, JumpTarget, MenuTarget, Theme, Tool};
+use view::embed::EmbedOptions;
 use view::msg::Msg;
 use view::panel::{Content, Dialog, Item, MenuView, Motion, RequestState, StepKind};
 use view::store::Store;
@@ -60,7 +60,7 @@ fn visited_again(store: &Store) -> Store {
 
 /// The only action that the selection allows.
 fn made(store: &Store) -> view::panel::Item {
-    Page::of_one_run(store).run.cluster.composing.clone().expect("it is composed").makes.remove(0)
+    Page::of_one_run(store).run.cluster.composing.clone().expect("it is composed").actions.remove(0)
 }
 
 fn can_make(store: &Store) -> bool {
@@ -100,7 +100,7 @@ fn broken_with(settings: &str) -> Store {
     let text = "raft-scenario 1\ntitle Lost\nservers 3\nseed 7\ndisk sync 60ms..90ms\nSETTINGS\
                 rules off entries-on-disk\nat 1500ms cut S1<->S3\nat 1500ms put x 7\n\
                 at 1540ms crash S2\nat 1600ms cut S1<->S2\nat 1600ms restart S2\n";
-    store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.replace("SETTINGS", settings))));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(text.replace("SETTINGS", settings))));
     store.dispatch(Msg::Scenario(ScenarioMsg::Run));
     play_on(&mut store);
     store

@@ -33,7 +33,7 @@ fn actions_still_to_come_are_marks_before_they_happen() {
     let link = store.visit().fragment;
     let to_come = |store: &Store| {
         let markers = Page::of_one_run(store).run.timeline.markers.clone();
-        let coming = markers.into_iter().filter(|marker| marker.is_to_come);
+        let coming = markers.into_iter().filter(|marker| marker.is_future);
         coming.map(|marker| (marker.time, marker.label)).collect::<Vec<_>>()
     };
     let mut opened = open(&link);
@@ -48,8 +48,8 @@ fn actions_still_to_come_are_marks_before_they_happen() {
 #[test]
 fn a_put_is_acknowledged_and_stands_in_every_store() {
     let mut store = led();
-    store.dispatch(Msg::Type("put x 7".into()));
-    store.dispatch(Msg::Send);
+    store.dispatch(Msg::TypeRequest("put x 7".into()));
+    store.dispatch(Msg::SendRequest);
     assert_eq!(Page::of_one_run(&store).run.client.requests[0].state, RequestState::Pending);
     store.dispatch(Msg::Seek(Time::ms(900)));
     let page = Page::of_one_run(&store);
@@ -64,8 +64,8 @@ fn a_put_is_acknowledged_and_stands_in_every_store() {
 fn a_leader_without_a_majority_is_shown_as_cut_off() {
     let mut store = led();
     let leader = leaders(&store)[0];
-    store.dispatch(Msg::Compose(Composed::Partition));
-    store.dispatch(Msg::SwitchSide(leader));
+    store.dispatch(Msg::Compose(ComposeKind::Partition));
+    store.dispatch(Msg::MoveToNextGroup(leader));
     make(&mut store);
     let page = Page::of_one_run(&store);
     let cut_off: Vec<NodeId> =
@@ -127,7 +127,7 @@ fn each_edge_of_the_role_diagram_is_counted_and_leads_to_when_it_was_taken() {
 fn a_jump_that_finds_nothing_says_so_and_leaves_the_run_as_it_is() {
     let mut store = led();
     let before = Page::of_one_run(&store);
-    store.dispatch(Msg::Jump(Jump::Fault, true));
+    store.dispatch(Msg::Jump(JumpTarget::Fault, true));
     let after = Page::of_one_run(&store);
     assert!(after.chrome.notice.is_some());
     assert_eq!(after.run.timeline.end, before.run.timeline.end);
@@ -135,7 +135,7 @@ fn a_jump_that_finds_nothing_says_so_and_leaves_the_run_as_it_is() {
     store.dispatch(Msg::Act(ServerAction::Crash(server(5)).into()));
     assert_eq!(Page::of_one_run(&store).run.timeline.branches.len(), 1);
     store.dispatch(Msg::Seek(Time::ZERO));
-    store.dispatch(Msg::Jump(Jump::Fault, true));
+    store.dispatch(Msg::Jump(JumpTarget::Fault, true));
     assert_eq!(Page::of_one_run(&store).run.cluster.servers[4].role, RoleKind::Down);
 }
 
@@ -143,7 +143,7 @@ fn a_jump_that_finds_nothing_says_so_and_leaves_the_run_as_it_is() {
 fn the_page_says_the_same_in_both_languages() {
     let mut store = open("#lesson/cut-off-leader");
     let english = Page::of_one_run(&store);
-    store.dispatch(Msg::Speak(Language::KOREAN));
+    store.dispatch(Msg::SetLanguage(Language::KOREAN));
     let korean = Page::of_one_run(&store);
     assert_ne!(korean.chrome.header.title, english.chrome.header.title);
     assert_ne!(korean.lesson, english.lesson);
@@ -166,7 +166,7 @@ fn a_message_that_has_arrived_is_not_inspected_any_more() {
 #[test]
 fn a_hundred_thousand_records_later_everything_still_answers() {
     let mut store = led();
-    store.dispatch(Msg::Speed(40));
+    store.dispatch(Msg::SetSpeed(40));
     store.dispatch(Msg::PlayOrPause);
     play(&mut store, 60_000);
     let page = Page::of_one_run(&store);

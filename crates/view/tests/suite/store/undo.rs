@@ -13,7 +13,7 @@ fn acting_in_the_past_starts_a_branch_and_keeps_the_old_one() {
     assert_eq!(Motion::of(&store).now, Time::ms(300));
     assert_eq!(frame.run.cluster.servers[0].role, RoleKind::Down);
     let first = frame.run.timeline.branches[0].id;
-    store.dispatch(Msg::Branch(first));
+    store.dispatch(Msg::SwitchBranch(first));
     store.dispatch(Msg::Seek(Time::ms(600)));
     assert_eq!(Page::of_one_run(&store).chrome.header.engine, before);
     assert_ne!(Page::of_one_run(&store).run.cluster.servers[0].role, RoleKind::Down);
@@ -81,14 +81,14 @@ fn what_back_left_can_be_had_back_once_something_else_is_done() {
     assert_eq!(Page::of_one_run(&store).run.timeline.branches.len(), 2);
     visits.push(store.visit());
     for visit in visits.iter().rev().chain(&visits) {
-        store.dispatch(Msg::Return(Box::new(visit.clone())));
+        store.dispatch(Msg::Navigate(Box::new(visit.clone())));
         assert!(store.visit().has_same_run(visit));
     }
     store.dispatch(Msg::Act(ServerAction::Crash(server(2)).into()));
     let undo = Page::of_one_run(&store).chrome.header.undo.clone();
     assert_eq!(undo.as_deref(), Some("Undo: S2 crashes"), "nothing else is lost");
-    store.dispatch(Msg::Return(Box::new(visits[1].clone())));
-    store.dispatch(Msg::Return(Box::new(visits[0].clone())));
+    store.dispatch(Msg::Navigate(Box::new(visits[1].clone())));
+    store.dispatch(Msg::Navigate(Box::new(visits[0].clone())));
     store.dispatch(Msg::Act(ServerAction::Crash(server(1)).into()));
     // The crash, and both steps back.
     (0..3).for_each(|_| _ = store.dispatch(Msg::Undo));
@@ -106,17 +106,17 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
     };
     let item = |store: &Store, key: &str| {
         let composer = Page::of_one_run(store).run.cluster.composing.clone().unwrap();
-        composer.makes.into_iter().find(|item| item.key == key)
+        composer.actions.into_iter().find(|item| item.key == key)
     };
-    store.dispatch(Msg::Compose(Composed::Servers));
+    store.dispatch(Msg::Compose(ComposeKind::Servers));
     assert_eq!(item(&store, "c"), None, "nobody is chosen");
-    store.dispatch(Msg::GiveUpComposed);
+    store.dispatch(Msg::CancelComposing);
 
     store.dispatch(Msg::Select(server(2)));
-    store.dispatch(Msg::Compose(Composed::Servers));
-    store.dispatch(Msg::SwitchSide(server(4)));
-    store.dispatch(Msg::SwitchSide(server(5)));
-    store.dispatch(Msg::SwitchSide(server(5)));
+    store.dispatch(Msg::Compose(ComposeKind::Servers));
+    store.dispatch(Msg::MoveToNextGroup(server(4)));
+    store.dispatch(Msg::MoveToNextGroup(server(5)));
+    store.dispatch(Msg::MoveToNextGroup(server(5)));
     assert_eq!(item(&store, "r"), None, "they are up");
     let before = Page::of_one_run(&store).chrome.header.engine.clone();
     store.dispatch(item(&store, "c").unwrap().message);
@@ -124,8 +124,8 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
     assert_eq!(Page::of_one_run(&store).run.cluster.composing, None);
 
     // An action that is impossible for some servers is done to the others.
-    store.dispatch(Msg::Compose(Composed::Servers));
-    (1..=3).for_each(|id| drop(store.dispatch(Msg::SwitchSide(server(id)))));
+    store.dispatch(Msg::Compose(ComposeKind::Servers));
+    (1..=3).for_each(|id| drop(store.dispatch(Msg::MoveToNextGroup(server(id)))));
     store.dispatch(item(&store, "c").unwrap().message);
     assert_eq!(downs(&store), "S1 S2 S3 S4");
     store.dispatch(Msg::Undo);

@@ -120,7 +120,7 @@ fn a_rule_that_is_off_says_how_often_it_was_passed_over_and_where_last() {
     let mut store = open("");
     store.dispatch(Msg::OpenTool(Tool::Rules));
     store.dispatch(Msg::Settings(SettingsMsg::RunWithout(raft::Rule::LogNotUpToDate)));
-    store.dispatch(Msg::Speed(40));
+    store.dispatch(Msg::SetSpeed(40));
     (0..600).for_each(|_| drop(store.dispatch(Msg::Tick(16.0))));
     assert!(Page::of_one_run(&store).run.why.violation.is_some(), "it stopped where it broke");
     store.dispatch(Msg::OpenTool(Tool::Rules));
@@ -138,8 +138,8 @@ fn a_rule_that_is_off_says_how_often_it_was_passed_over_and_where_last() {
     store.dispatch(Msg::SeekRecord(record));
     assert_eq!(Page::of_one_run(&store).run.timeline.record, record);
     assert!(rules.off.is_some());
-    store.dispatch(Msg::Settings(SettingsMsg::List(view::choice::Listed::CanBeOff)));
-    store.dispatch(Msg::Settings(SettingsMsg::Words("candidate".into())));
+    store.dispatch(Msg::Settings(SettingsMsg::FilterRules(view::choice::RuleFilter::CanBeOff)));
+    store.dispatch(Msg::Settings(SettingsMsg::SearchRules("candidate".into())));
     let Some(Content::Rules(rules)) = Page::of_one_run(&store).drawer.map(|it| it.content.clone())
     else {
         panic!("the rules are open")

@@ -67,7 +67,7 @@ pub(crate) struct Results {
     pub(super) written_end: Option<Time>,
     pub(super) study: Result<Study, Refusal>,
     /// The batches that have overtaken an earlier one.
-    pub(super) early: Vec<TrialBatch>,
+    pub(super) out_of_order: Vec<TrialBatch>,
     pub(super) work: Work,
     /// A cache, because the page is computed for each frame while the run plays.
     pub(super) report: Option<(Language, Rc<Report>)>,

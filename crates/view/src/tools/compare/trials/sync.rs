@@ -41,7 +41,9 @@ fn update_study(store: &mut Store) {
     let old = state.results.take();
     let (scenario, written_end) = match state.origin.as_ref().and_then(|visit| visit.scenario()) {
         Some(scenario) => (scenario, old.as_ref().and_then(|old| old.written_end)),
-        None => (store.play.scenario(), store.play.lesson().map(|lesson| lesson.scenario.end)),
+        None => {
+            (store.playback.scenario(), store.playback.lesson().map(|lesson| lesson.scenario.end))
+        }
     };
 
     let (mut options, invalid) = Options::from_words(&state.words);
@@ -61,7 +63,7 @@ fn update_study(store: &mut Store) {
 
     // A stored run has an earlier revision than its text, and keeps its plot.
     let revision = scenario.script.settings.revision;
-    let text = store.scenario.written.as_deref().filter(|text| {
+    let text = store.scenario.user_text.as_deref().filter(|text| {
         scenario::parse(text).is_ok_and(|own| own.script.settings.revision == revision)
     });
     let mut study = match text.and_then(UnrealProfile::in_text) {
@@ -79,7 +81,7 @@ fn update_study(store: &mut Store) {
         script: scenario.script,
         written_end,
         study,
-        early: Vec::new(),
+        out_of_order: Vec::new(),
         work: Work::Waiting,
         report: None,
     }));
@@ -95,7 +97,7 @@ impl TrialsState {
             match results.work {
                 Work::Waiting if is_needed => {
                     results.work = Work::Running;
-                    results.early.clear();
+                    results.out_of_order.clear();
                     self.task_number += 1;
                     self.has_workers = true;
                     let task = TrialTask::new(self.task_number, study);
@@ -118,11 +120,13 @@ impl TrialsState {
             return;
         }
 
-        results.early.push(batch);
-        while let Some(position) =
-            results.early.iter().position(|it| it.first == study.series[it.series].trials.len())
+        results.out_of_order.push(batch);
+        while let Some(position) = results
+            .out_of_order
+            .iter()
+            .position(|it| it.first == study.series[it.series].trials.len())
         {
-            let batch = results.early.swap_remove(position);
+            let batch = results.out_of_order.swap_remove(position);
             study.series[batch.series].trials.extend(batch.trials);
             results.report = None;
         }

@@ -1,7 +1,7 @@
 //! The messages about many runs.
 
 use super::state::{TrialsMsg, Work};
-use crate::state::choice::{Place, Tool};
+use crate::state::choice::{FocusTarget, Tool};
 use crate::state::effect::Effect;
 use crate::state::notice::Notice;
 use crate::state::selection::Selection;
@@ -27,10 +27,10 @@ pub(in crate::tools::compare) fn handle(store: &mut Store, msg: TrialsMsg) -> Op
         TrialsMsg::Plot(measure) => change_options(store, |options| options.measure = measure),
         TrialsMsg::FailSite(site) => change_options(store, |options| options.site = site),
         TrialsMsg::FailSelectedSite => {
-            let Some(Selection::Site(position)) = store.selected.what else { return None };
+            let Some(Selection::Site(position)) = store.selected.selection else { return None };
             show_many(store);
             change_options(store, |options| options.site = Some(position));
-            return Some(Effect::Focus(Place::Drawer));
+            return Some(Effect::Focus(FocusTarget::Drawer));
         }
         TrialsMsg::ToggleChoices => {
             store.compare.choosing = None;
@@ -72,7 +72,7 @@ fn show_many(store: &mut Store) {
         Some(_) | None => Options::default().words(),
     };
 
-    if let Some(comparison) = store.play.pair().map(|pair| pair.comparison) {
+    if let Some(comparison) = store.playback.pair().map(|pair| pair.comparison) {
         change_options(store, |options| {
             options.changes = vec![comparison.change];
             options.from = comparison.from;
@@ -96,7 +96,7 @@ pub(in crate::tools::compare) fn add_difference(store: &mut Store, change: Chang
 
 /// Corrects the user's text, and opens it in the place of the run.
 fn use_real_profiles(store: &mut Store) {
-    let Some(mut text) = store.scenario.written.clone() else { return };
+    let Some(mut text) = store.scenario.user_text.clone() else { return };
     let Ok(written) = scenario::parse(&text) else { return };
     while let Some(unreal) = UnrealProfile::in_text(&text) {
         text = unreal.correct(&text);
@@ -104,7 +104,7 @@ fn use_real_profiles(store: &mut Store) {
     let Ok(mut corrected) = scenario::parse(&text) else { return };
 
     // Actions and notes that were added by clicks are not in the text.
-    let mut shown = store.play.scenario();
+    let mut shown = store.playback.scenario();
     if shown.script != written.script || shown.notes != written.notes {
         shown.script.settings = corrected.script.settings;
         shown.teaching.comparison = corrected.teaching.comparison;
@@ -113,7 +113,7 @@ fn use_real_profiles(store: &mut Store) {
 
     store.open_run(Opening::scenario(corrected));
     store.player.pause();
-    store.scenario.written = Some(text);
+    store.scenario.user_text = Some(text);
     store.drawer.tool = Some(Tool::Compare);
     change_options(store, |options| {
         options.until = None;
@@ -138,11 +138,11 @@ fn open_trial(store: &mut Store, example: Example, measure: Measure) {
     let Some(trial) = series.and_then(|it| it.trials.get(example.trial)).cloned() else { return };
 
     // The trials belong to the run without the difference.
-    if store.play.pair().is_some_and(|pair| pair.is_changed) {
+    if store.playback.pair().is_some_and(|pair| pair.is_changed) {
         store.swap_pair();
     }
     let origin =
-        store.compare.trials.origin.clone().unwrap_or_else(|| Box::new(store.play.visit()));
+        store.compare.trials.origin.clone().unwrap_or_else(|| Box::new(store.playback.visit()));
     let link = trial.link.as_ref().and_then(|text| link::decode(text).ok());
     let (Some(link), Some(_)) = (link, origin.scenario()) else {
         return store.notices.show(Notice::NoLink(LinkError::TooLong));
@@ -169,8 +169,8 @@ fn open_trial(store: &mut Store, example: Example, measure: Measure) {
 fn return_to_origin(store: &mut Store) {
     let Some(origin) = store.compare.trials.origin.take() else { return };
     match Playback::reloaded(&origin) {
-        Some(play) => {
-            store.replace(play);
+        Some(playback) => {
+            store.replace(playback);
             store.show_notes();
             store.window_shows_now();
         }

@@ -56,7 +56,7 @@ pub enum Offer {
     /// Stop it.
     Stop,
     /// Continue it.
-    Further,
+    Continue,
     /// Play the run that was found.
     Play,
 }

@@ -9,12 +9,12 @@ use sim::{Action, Record, Run, Script, Time, Timeline, Violation, WorldInput};
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Story {
     script: Script,
-    begins: Time,
+    start: Time,
     end: Time,
     /// The number of its new steps.
     pub(crate) steps: usize,
     /// The steps that matter, in order.
-    turns: Vec<(Time, Turn)>,
+    events: Vec<(Time, StoryEvent)>,
     /// The first violation in the new steps.
     pub(crate) violation: Option<(Time, Violation)>,
     /// The things outside Raft before the new steps. A search adds none.
@@ -22,13 +22,13 @@ pub(crate) struct Story {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-enum Turn {
+enum StoryEvent {
     /// A fault, a repair or a request.
     Action(Box<Record>),
     Rule(Box<Record>, NodeId, Fired),
 }
 
-impl Turn {
+impl StoryEvent {
     /// Outside manual mode every action counts, because a shortened run has only those that it needs.
     fn of(record: &Record, is_manual: bool) -> Option<Self> {
         const RULES: [Rule; 4] =
@@ -83,28 +83,36 @@ impl Story {
                 let time = it.time;
                 let record = it.clone();
                 turns.extend(
-                    Turn::of(&record, run.world().settings().manual).map(|turn| (time, turn)),
+                    StoryEvent::of(&record, run.world().settings().manual).map(|turn| (time, turn)),
                 );
             }
         }
         let steps =
             script.actions.iter().skip(known).filter(|it| it.action.switches_manual().is_none());
         let circumstances = Departures::of(timeline.world(), u64::MAX);
-        Self { steps: steps.count(), script, begins, end, turns, violation, circumstances }
+        Self {
+            steps: steps.count(),
+            script,
+            start: begins,
+            end,
+            events: turns,
+            violation,
+            circumstances,
+        }
     }
 
     /// The last steps that matter.
     pub(crate) fn summary(&self, max: usize, language: Language) -> Vec<String> {
-        let last = &self.turns[self.turns.len().saturating_sub(max)..];
-        let skipped = (last.len() < self.turns.len()).then(|| "…".to_owned());
+        let last = &self.events[self.events.len().saturating_sub(max)..];
+        let skipped = (last.len() < self.events.len()).then(|| "…".to_owned());
         skipped.into_iter().chain(last.iter().map(|(_, it)| it.text(language))).collect()
     }
 
     /// The run with a note for each step that matters, between a first and a last one.
     pub(crate) fn scenario(&self, texts: &[String; 3], language: Language) -> Scenario {
-        let notes: Vec<_> = self.turns.iter().map(|(at, it)| (*at, it.text(language))).collect();
+        let notes: Vec<_> = self.events.iter().map(|(at, it)| (*at, it.text(language))).collect();
         let mut scenario =
-            narrated(self.script.clone(), (self.begins, &notes, self.end), texts, language);
+            narrated(self.script.clone(), (self.start, &notes, self.end), texts, language);
         let expect = |(at, it): (Time, Violation)| Expectation {
             line: SourceLine(0),
             claim: Claim::Violates(at, it.property),

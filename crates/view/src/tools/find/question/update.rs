@@ -1,6 +1,6 @@
 //! Starting, stopping and playing the searches about a moment.
 
-use crate::state::choice::{Place, Tool};
+use crate::state::choice::{FocusTarget, Tool};
 use crate::state::effect::Effect;
 use crate::state::notice::Notice;
 use crate::state::staging::Screen;
@@ -35,7 +35,7 @@ pub(crate) fn handle_search(store: &mut Store, msg: SearchMsg) -> Option<Effect>
     match msg {
         SearchMsg::Open => {
             store.open_questions();
-            return Some(Effect::Focus(Place::Drawer));
+            return Some(Effect::Focus(FocusTarget::Drawer));
         }
         SearchMsg::Start(goal) => start_search(store, goal),
         SearchMsg::Resume { word, is_typed } => {
@@ -78,7 +78,7 @@ fn start_search(store: &mut Store, goal: Goal) {
 
 fn follow_searches(store: &mut Store) {
     let timeline = store.timeline();
-    store.searches.follow((store.past.revision, timeline.current(), timeline.record()));
+    store.searches.follow((store.undo_history.revision, timeline.current(), timeline.record()));
 }
 
 /// The word of the latest search that the tool shows.
@@ -102,7 +102,7 @@ fn goals(store: &Store) -> Vec<Goal> {
 }
 
 fn receive_progress(store: &mut Store, news: &SearchProgress, ms: f64) {
-    let timeline = store.play.timeline();
+    let timeline = store.playback.timeline();
     if store.searches.running != Some(news.search) {
         return;
     }

@@ -141,7 +141,7 @@ impl SearchView {
     ) -> Self {
         let mut view = Self::new(goal, language);
         let runs = search::grouped(report.random_runs as usize);
-        view.offer = Some(if is_running { Offer::Stop } else { Offer::Further });
+        view.offer = Some(if is_running { Offer::Stop } else { Offer::Continue });
         view.progress = is_running.then(|| {
             text!(language, "search-progress", states = search::grouped(report.states), runs = runs)
         });

@@ -13,8 +13,8 @@ fn busy() -> Store {
     let mut store = Store::open("https://example.org/", "", Language::ENGLISH, Theme::System);
     for value in 0..10 {
         store.dispatch(Msg::Seek(Time::ms(700 + 100 * value)));
-        store.dispatch(Msg::Type(format!("put x {value}")));
-        store.dispatch(Msg::Send);
+        store.dispatch(Msg::TypeRequest(format!("put x {value}")));
+        store.dispatch(Msg::SendRequest);
     }
     store.dispatch(Msg::Seek(Time::ms(2_000)));
     store
@@ -36,7 +36,7 @@ fn every_plot_counts_what_happened_up_to_now() {
     let taken = |edge| history.changes().iter().filter(|change| change.edge == Some(edge)).count();
     let begun = taken(Edge::StartsElection) + taken(Edge::NewElection);
     let won = history.changes().iter().filter(|it| it.to == RoleKind::Leader).count();
-    assert_eq!(sum(elections, |series| series == Series::Begun), begun as u64);
+    assert_eq!(sum(elections, |series| series == Series::Started), begun as u64);
     assert_eq!(sum(elections, |series| matches!(series, Series::Won(_))), won as u64);
     assert_eq!(elections.total, format!("{begun} started, {won} won"));
 

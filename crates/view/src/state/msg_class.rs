@@ -3,7 +3,7 @@
 //! Every match here is exhaustive, so that the compiler asks for the class of a new message.
 
 use super::selection::CardEdit;
-use crate::state::choice::{Opening, Tab, Tool};
+use crate::state::choice::{DialogKind, Tab, Tool};
 use crate::state::msg::Msg;
 use crate::tools::algorithm::state::{AlgorithmMsg, Purpose};
 use crate::tools::compare::state::CompareMsg;
@@ -20,7 +20,7 @@ use crate::tools::violation::state::ViolationMsg;
 
 /// The relation of a message to the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub(crate) enum MsgKind {
     /// Changes the view or moves in time. An imported log allows that too.
     View,
     /// Needs a simulated run, and does not change it.
@@ -35,8 +35,8 @@ pub(crate) enum Kind {
 
 /// The properties of a message that the store acts on before and after its handler.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Class {
-    pub(crate) kind: Kind,
+pub(crate) struct MsgClass {
+    pub(crate) kind: MsgKind,
     /// True if it changes a draft or the pins, which the browser's history keeps.
     pub(crate) edits_draft: bool,
     /// True if a long seek continues, because no user sent it or it only explains.
@@ -47,14 +47,14 @@ pub(crate) struct Class {
     pub(crate) prepares_action: bool,
 }
 
-const VIEW: Class = Class::of(Kind::View);
-const RUN: Class = Class::of(Kind::Run);
-const CHANGES: Class = Class::of(Kind::Changes);
-const OPENS: Class = Class::of(Kind::Opens);
-const ADDRESS: Class = Class::of(Kind::Address);
+const VIEW: MsgClass = MsgClass::of(MsgKind::View);
+const RUN: MsgClass = MsgClass::of(MsgKind::Run);
+const CHANGES: MsgClass = MsgClass::of(MsgKind::Changes);
+const OPENS: MsgClass = MsgClass::of(MsgKind::Opens);
+const ADDRESS: MsgClass = MsgClass::of(MsgKind::Address);
 
-impl Class {
-    const fn of(kind: Kind) -> Self {
+impl MsgClass {
+    const fn of(kind: MsgKind) -> Self {
         Self {
             kind,
             edits_draft: false,
@@ -82,7 +82,7 @@ impl Class {
 
     /// True if the message can change or replace the run.
     pub(crate) const fn changes_run(self) -> bool {
-        matches!(self.kind, Kind::Changes | Kind::Opens)
+        matches!(self.kind, MsgKind::Changes | MsgKind::Opens)
     }
 }
 
@@ -90,13 +90,14 @@ impl Msg {
     /// True if the message can change the run, or open or close a view.
     #[must_use]
     pub const fn may_add_step(&self) -> bool {
-        if matches!(self, Self::Screen(_)) {
+        if matches!(self, Self::SetScreen(_)) {
             return true;
         }
 
         let class = self.class();
-        let closes = matches!(self, Self::Close);
-        !class.is_background && (class.is_lab_only || closes || !matches!(class.kind, Kind::View))
+        let closes = matches!(self, Self::CloseDialog);
+        !class.is_background
+            && (class.is_lab_only || closes || !matches!(class.kind, MsgKind::View))
     }
 
     /// True if the message changes a text or a pin that a reload must keep.
@@ -106,19 +107,19 @@ impl Msg {
     }
 
     #[expect(clippy::too_many_lines, reason = "a table with a row for each message")]
-    pub(crate) const fn class(&self) -> Class {
+    pub(crate) const fn class(&self) -> MsgClass {
         match self {
             Self::PlayOrPause
             | Self::StepForward
             | Self::StepBack
             | Self::ToStart
             | Self::ToEnd
-            | Self::Leap(_)
+            | Self::SeekBy(_)
             | Self::Seek(_)
             | Self::SeekRecord(_)
             | Self::SeekArrow(_)
             | Self::Jump(..)
-            | Self::Speed(_)
+            | Self::SetSpeed(_)
             | Self::Zoom(_)
             | Self::ZoomAt(..)
             | Self::Pan(_)
@@ -129,38 +130,38 @@ impl Msg {
             | Self::Deselect
             | Self::OpenStack(_)
             | Self::CloseStack
-            | Self::Close
-            | Self::Dismiss
-            | Self::Speak(_)
-            | Self::Paint(_)
+            | Self::CloseDialog
+            | Self::DismissNotice
+            | Self::SetLanguage(_)
+            | Self::SetTheme(_)
             | Self::CloseViolation
             | Self::ShowViolation(_)
             | Self::CloseLog => VIEW,
             Self::Tick(_)
-            | Self::Explain(_)
+            | Self::ExplainTerm(_)
             | Self::SetLogWidth(_)
             | Self::Unsaved(_)
             | Self::ShowLosses(_)
             | Self::FilterPending(_)
             | Self::HoverLink(..)
             | Self::HoverMessage(_) => VIEW.background(),
-            Self::Menu(_)
+            Self::OpenMenu(_)
             | Self::ToggleClusterMenu
             | Self::ToggleCardSection(_)
             | Self::ToggleCardValues
             | Self::ClickLink(..) => VIEW.prepares(),
-            Self::Show(Tab::Why | Tab::Logs | Tab::Roles)
-            | Self::Stretch(_)
-            | Self::Open(Opening::Menu | Opening::Lessons | Opening::Help)
+            Self::ShowPanel(Tab::Why | Tab::Logs | Tab::Roles)
+            | Self::ExpandTimeline(_)
+            | Self::OpenDialog(DialogKind::Menu | DialogKind::Lessons | DialogKind::Help)
             | Self::OpenTool(Tool::Log)
             | Self::CloseDrawer
             | Self::WidenDrawer(_) => VIEW.lab_only(),
             Self::SelectMessage(_)
             | Self::PreviewMessage(_)
-            | Self::SwitchSide(_)
-            | Self::SwitchInstead(_)
-            | Self::GiveUpComposed
-            | Self::Target(_)
+            | Self::MoveToNextGroup(_)
+            | Self::ReplaceLastMove(_)
+            | Self::CancelComposing
+            | Self::SetTarget(_)
             | Self::SetReadMethod(_)
             | Self::OpenRequest(_)
             | Self::FocusConsole
@@ -173,7 +174,7 @@ impl Msg {
             | Self::CloseLesson
             | Self::ReopenLesson
             | Self::Answer(_)
-            | Self::Replay
+            | Self::ReplayStep
             | Self::Advance
             | Self::SwapPair
             | Self::ToDifference
@@ -181,32 +182,32 @@ impl Msg {
             | Self::Share(_) => RUN,
             // A task is read-only apart from its buttons, and has no Undo.
             Self::Figure(_) => RUN,
-            Self::Option(..) | Self::Screen(_) => RUN.background(),
+            Self::SetEmbedOption(..) | Self::SetScreen(_) => RUN.background(),
             Self::TogglePin(_) | Self::TogglePinOfSelected | Self::TypeNote(_) => RUN.draft(),
-            Self::Type(_) => RUN.prepares().draft(),
-            Self::Show(Tab::Client | Tab::Lesson)
-            | Self::Open(Opening::Share | Opening::Text | Opening::Branches)
+            Self::TypeRequest(_) => RUN.prepares().draft(),
+            Self::ShowPanel(Tab::Client | Tab::Lesson)
+            | Self::OpenDialog(DialogKind::Share | DialogKind::Text | DialogKind::Branches)
             | Self::OpenTool(_)
             | Self::BeginNote
             | Self::Sites(_) => RUN.lab_only(),
             Self::Act(_)
             | Self::ActAll(_)
             | Self::Write(_)
-            | Self::Send
-            | Self::Branch(_)
+            | Self::SendRequest
+            | Self::SwitchBranch(_)
             | Self::Undo
             | Self::Redo
             | Self::StartAgain
-            | Self::Press(_)
+            | Self::ClickStage(_)
             | Self::SaveNote
             | Self::CardEdit(CardEdit::Apply) => CHANGES,
             Self::Compose(_) | Self::Drag(..) | Self::CardEdit(_) | Self::OpenRecoveries(_) => {
                 RUN.prepares()
             }
-            Self::Rename(..) => CHANGES.lab_only(),
+            Self::RenameBranch(..) => CHANGES.lab_only(),
             Self::Restart(_) => OPENS,
             Self::OpenLesson(_) => OPENS.lab_only(),
-            Self::Fragment(_) | Self::Return(_) | Self::Reload(_) => ADDRESS,
+            Self::OpenFragment(_) | Self::Navigate(_) | Self::Reload(_) => ADDRESS,
             Self::Algorithm(msg) => msg.class(),
             Self::Compare(msg) => msg.class(),
             Self::Course(msg) => msg.class(),
@@ -224,21 +225,21 @@ impl Msg {
 }
 
 impl CourseMsg {
-    const fn class(self) -> Class {
+    const fn class(self) -> MsgClass {
         match self {
-            Self::DropOwn(_) | Self::PutBackOwn => VIEW,
-            Self::GoOnWith(_) | Self::OpenOwn(_) => OPENS,
+            Self::RemoveUserLesson(_) | Self::RestoreUserLesson => VIEW,
+            Self::Resume(_) | Self::OpenUserLesson(_) => OPENS,
         }
     }
 }
 
 impl SettingsMsg {
-    const fn class(&self) -> Class {
+    const fn class(&self) -> MsgClass {
         match self {
-            Self::List(_)
-            | Self::Words(_)
-            | Self::Fold(_)
-            | Self::Seed(_)
+            Self::FilterRules(_)
+            | Self::SearchRules(_)
+            | Self::ToggleChapter(_)
+            | Self::SetSeed(_)
             | Self::TypeSeed(_)
             | Self::Discard => RUN,
             Self::ShowRule(_) => RUN.lab_only(),
@@ -247,10 +248,10 @@ impl SettingsMsg {
             | Self::SelectLink(..)
             | Self::SetLinkSetting(..)
             | Self::CopyLinkSettings(_)
-            | Self::Profile(_)
+            | Self::ApplyProfile(_)
             | Self::SetRandomFaults(_)
             | Self::SetFaultInterval(_)
-            | Self::PutBack
+            | Self::ResetAll
             | Self::RunWithout(_)
             | Self::RunNamed(_)
             | Self::Start => CHANGES,
@@ -259,14 +260,14 @@ impl SettingsMsg {
 }
 
 impl ScenarioMsg {
-    const fn class(&self) -> Class {
+    const fn class(&self) -> MsgClass {
         match self {
             Self::Save | Self::CopyText | Self::CopyTrace => RUN,
-            Self::Write(_)
+            Self::Edit(_)
             | Self::File(_)
             | Self::Correct(_)
             | Self::NewLesson
-            | Self::Reread
+            | Self::DiscardDraft
             | Self::RestoreDraft => RUN.draft(),
             Self::Run => CHANGES,
             Self::SeekToLine(_) | Self::Present => OPENS,
@@ -275,7 +276,7 @@ impl ScenarioMsg {
 }
 
 impl FindMsg {
-    const fn class(&self) -> Class {
+    const fn class(&self) -> MsgClass {
         match self {
             Self::Start(_) | Self::SetOptions(_) | Self::Stop | Self::CopyLink => RUN,
             Self::Progress(..) => RUN.background(),
@@ -285,7 +286,7 @@ impl FindMsg {
 }
 
 impl CompareMsg {
-    const fn class(&self) -> Class {
+    const fn class(&self) -> MsgClass {
         match self {
             Self::Choose(_) | Self::TypeValue(_) | Self::SetFromStart(_) => RUN,
             Self::Start => CHANGES,
@@ -294,12 +295,12 @@ impl CompareMsg {
 }
 
 impl ImportMsg {
-    const fn class(&self) -> Class {
+    const fn class(&self) -> MsgClass {
         match self {
             Self::Patterns(_)
             | Self::Unit(_)
             | Self::DateOrder(_)
-            | Self::ReadAgain
+            | Self::Reparse
             | Self::Save
             | Self::Follow(_)
             | Self::ShowCluster(_) => VIEW,
@@ -310,7 +311,7 @@ impl ImportMsg {
 }
 
 impl ViolationMsg {
-    const fn class(self) -> Class {
+    const fn class(self) -> MsgClass {
         match self {
             Self::ShowChain(_) => VIEW,
             Self::ShowHandler(_) => RUN.draft(),
@@ -320,7 +321,7 @@ impl ViolationMsg {
 }
 
 impl Edit {
-    const fn class(&self) -> Class {
+    const fn class(&self) -> MsgClass {
         match self {
             Self::Open
             | Self::OpenInitial
@@ -341,7 +342,7 @@ impl Edit {
 }
 
 impl SearchMsg {
-    const fn class(&self) -> Class {
+    const fn class(&self) -> MsgClass {
         match self {
             Self::Resume { .. } | Self::Stop => RUN,
             Self::Open | Self::Start(_) => RUN.draft(),
@@ -352,10 +353,10 @@ impl SearchMsg {
 }
 
 impl StoryMsg {
-    const fn class(self) -> Class {
+    const fn class(self) -> MsgClass {
         match self {
             Self::ShowRecords(_) | Self::ShowHandler(_) => VIEW.draft(),
-            Self::Open(_) | Self::Reveal(_) | Self::Go(_) | Self::ShowEarlier => VIEW,
+            Self::Open(_) | Self::Reveal(_) | Self::Seek(_) | Self::ShowEarlier => VIEW,
             Self::Watch(_) => RUN.lab_only(),
             Self::ResumeWatching(_) => RUN.lab_only().background(),
             Self::TurnIntoNotes => CHANGES.lab_only(),
@@ -364,7 +365,7 @@ impl StoryMsg {
 }
 
 impl AlgorithmMsg {
-    const fn class(&self) -> Class {
+    const fn class(&self) -> MsgClass {
         match self {
             Self::Choose(_) | Self::Find(_, Purpose::RunTo | Purpose::BackTo) => RUN.draft(),
             Self::Find(..) | Self::Validate | Self::Point(_) | Self::Continue => RUN.background(),
@@ -374,7 +375,7 @@ impl AlgorithmMsg {
 }
 
 impl TrialsMsg {
-    const fn class(&self) -> Class {
+    const fn class(&self) -> MsgClass {
         match self {
             Self::Resume | Self::Cancel | Self::Played(_) | Self::Failed => RUN.background(),
             Self::ToggleChoices | Self::CopyLink | Self::SaveCsv => RUN,

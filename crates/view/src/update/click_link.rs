@@ -1,6 +1,6 @@
 //! Catching a message, which crosses its link faster than a hand moves.
 
-use crate::state::choice::MenuOf;
+use crate::state::choice::MenuTarget;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use raft::NodeId;
@@ -15,20 +15,20 @@ impl Store {
         let is_on_link = |id: MessageId| [(one, other), (other, one)].contains(&(id.from, id.to));
         let messages = self.timeline().world().messages().filter(|it| is_on_link(it.id));
         let first = messages.min_by_key(|it| it.arrives_at)?;
-        if self.play.log().is_none() { Some(first.id) } else { None }
+        if self.playback.log().is_none() { Some(first.id) } else { None }
     }
 
     /// The meaning of a click on a link: the message that has just passed there, or else the link.
     pub(super) fn click_link(&mut self, one: NodeId, other: NodeId) -> Msg {
         let is_playing =
-            self.player.is_playing() && !self.play.is_manual() && self.play.log().is_none();
-        let caught = if is_playing { self.catch(one, other) } else { None };
-        caught.map_or(Msg::Menu(MenuOf::Link(one, other)), Msg::SelectMessage)
+            self.player.is_playing() && !self.playback.is_manual() && self.playback.log().is_none();
+        let caught = if is_playing { self.find_clicked_message(one, other) } else { None };
+        caught.map_or(Msg::OpenMenu(MenuTarget::Link(one, other)), Msg::SelectMessage)
     }
 
     /// Finds that message. If it has arrived since, the run goes back to it, but not beyond an action.
-    fn catch(&mut self, one: NodeId, other: NodeId) -> Option<MessageId> {
-        let now = self.play.now();
+    fn find_clicked_message(&mut self, one: NodeId, other: NodeId) -> Option<MessageId> {
+        let now = self.playback.now();
         let in_flight: Vec<MessageId> =
             self.timeline().world().messages().map(|it| it.id).collect();
         let actions = &self.timeline().branch().script().actions;
@@ -36,11 +36,11 @@ impl Store {
 
         let caught = DELAYS_MS.into_iter().find_map(|ms| {
             let delay = (1_000.0 * ms * self.player.rate()) as u64;
-            self.play.seek_at_once(Time(now.0.saturating_sub(delay)).max(last_action));
+            self.playback.seek_at_once(Time(now.0.saturating_sub(delay)).max(last_action));
             self.message_between(one, other)
         });
         if caught.is_none_or(|id| in_flight.contains(&id)) {
-            self.play.seek_at_once(now);
+            self.playback.seek_at_once(now);
         }
         caught
     }

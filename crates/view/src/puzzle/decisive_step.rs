@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 /// The step in which the level's rule decides against the reader.
 #[derive(Clone, Debug)]
-pub struct Rescue {
+pub struct DecisiveStep {
     /// The last move after which the two runs began to differ, from 1.
     pub move_number: usize,
     /// The record in the run of correct Raft. It may belong to an earlier move.
@@ -20,7 +20,7 @@ pub struct Rescue {
     pub line: LineId,
 }
 
-impl Rescue {
+impl DecisiveStep {
     /// Replays a won game on correct Raft. None if that loses too, or if no step with the rule's line decides.
     #[must_use]
     pub fn of(game: &Game) -> Option<Self> {

@@ -1,6 +1,6 @@
 //! Words that explain themselves: pointed at, or clicked.
 
-use super::walk::walk;
+use super::arrow_keys::move_focus;
 use scenario::GlossaryTerm;
 use scenario::typography::closing_length;
 use view::words::Language;
@@ -8,14 +8,19 @@ use yew::prelude::*;
 
 /// The keys that lead to a definition. A panel has one tab stop for all of them.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Reach {
+pub(crate) enum DefinitionKeys {
     Tab,
     Arrows,
 }
 
 /// The name of something, with its meaning. The label has both, or a screen reader would take
 /// the word "next" for the button Next.
-pub(crate) fn definition(word: GlossaryTerm, text: &str, reach: Reach, language: Language) -> Html {
+pub(crate) fn definition(
+    word: GlossaryTerm,
+    text: &str,
+    reach: DefinitionKeys,
+    language: Language,
+) -> Html {
     let meaning = word.definition(language);
     html! {
         <button
@@ -24,8 +29,8 @@ pub(crate) fn definition(word: GlossaryTerm, text: &str, reach: Reach, language:
             title={meaning}
             aria-label={format!("{text}: {meaning}")}
             data-word={word.id()}
-            tabindex={(reach == Reach::Arrows).then_some("-1")}
-            onkeydown={walk}
+            tabindex={(reach == DefinitionKeys::Arrows).then_some("-1")}
+            onkeydown={move_focus}
         >
             { text.to_owned() }
         </button>
@@ -33,7 +38,7 @@ pub(crate) fn definition(word: GlossaryTerm, text: &str, reach: Reach, language:
 }
 
 /// The word of this id with its meaning; the plain text if there is none.
-pub(crate) fn named(id: &str, text: &str, reach: Reach, language: Language) -> Html {
+pub(crate) fn named(id: &str, text: &str, reach: DefinitionKeys, language: Language) -> Html {
     match GlossaryTerm::named(id) {
         Some(known) => definition(known, text, reach, language),
         None => html! { { text.to_owned() } },
@@ -80,7 +85,7 @@ pub(crate) fn with_glossary(
 }
 
 /// The word that a click was on, if it was on one.
-pub(crate) fn pressed(event: &Event) -> Option<GlossaryTerm> {
+pub(crate) fn clicked_term(event: &Event) -> Option<GlossaryTerm> {
     let target = event.target_dyn_into::<web_sys::Element>()?;
     GlossaryTerm::named(&target.closest(".word").ok()??.get_attribute("data-word")?)
 }

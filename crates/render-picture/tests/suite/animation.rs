@@ -1,7 +1,7 @@
 //! Pictures that play by themselves.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use render_picture::{NoMotion, Passage, Picture, open};
+use render_picture::{AnimationError, AnimationRange, Picture, open};
 use roxmltree::{Document, Node};
 use sim::Time;
 use view::choice::{Panel, Tab, Theme};
@@ -15,8 +15,8 @@ fn picture() -> Picture {
     Picture { panels: PANELS.to_vec(), theme: Theme::System, ..Picture::default() }
 }
 
-fn passage(from: u64, until: u64) -> Passage {
-    Passage { from: Time::ms(from), until: Time::ms(until), slowdown: 20.0 }
+fn passage(from: u64, until: u64) -> AnimationRange {
+    AnimationRange { from: Time::ms(from), until: Time::ms(until), slowdown: 20.0 }
 }
 
 /// True if this element is visible at that share of the picture: by its own animation, or as the
@@ -106,7 +106,7 @@ fn its_captions_are_the_notes_or_what_happened() {
 fn what_it_cannot_show_it_says() {
     let store = open("servers=25&seed=1", Some(Time::ms(9_000)), Language::ENGLISH).unwrap();
     let why = picture().play(&store, passage(0, 9_000)).unwrap_err();
-    assert!(matches!(why, NoMotion::TooMuch(until) if until < Time::ms(9_000)), "{why}");
+    assert!(matches!(why, AnimationError::TooMuch(until) if until < Time::ms(9_000)), "{why}");
     let panels = vec![Panel::Timeline];
     let why = Picture { panels, ..picture() }.play(&store, passage(0, 100)).unwrap_err();
     assert!(why.to_string().ends_with("but not timeline"), "{why}");
@@ -129,7 +129,7 @@ fn the_picture_of_the_read_me_is_of_today() {
 fn a_note_is_no_caption_after_the_next_action() {
     let store =
         render_picture::open("lesson/real-systems", None, scenario::Language::ENGLISH).unwrap();
-    let passage = Passage { from: Time::ms(4_100), until: Time::ms(5_300), slowdown: 20.0 };
+    let passage = AnimationRange { from: Time::ms(4_100), until: Time::ms(5_300), slowdown: 20.0 };
     let svg = Picture::default().play(&store, passage).unwrap();
     assert!(!svg.contains("is about to crash") && svg.contains("is the new leader"));
 }
@@ -140,11 +140,11 @@ fn the_stage_is_drawn_with_its_sentence_still_and_moving() {
     let store =
         render_picture::open("lesson/cut-off-leader", Some(at), scenario::Language::ENGLISH)
             .unwrap();
-    let (picture, stage) = (Picture::default(), view::stage::Plan::of(&store.scenario()));
+    let (picture, stage) = (Picture::default(), view::stage::StageSize::of(&store.scenario()));
     let still = picture.draw_on(&store, stage).unwrap();
     assert!(still.contains(">x = 9 is on S3, S4 and S5") && still.contains(">Candidate<"));
     assert_eq!(still.matches(">x = 9<").count(), 3);
-    let passage = Passage { from: Time::ms(700), until: at, slowdown: 20.0 };
+    let passage = AnimationRange { from: Time::ms(700), until: at, slowdown: 20.0 };
     let moving = picture.play_on(&store, passage, stage).unwrap();
     assert!(moving.contains(">x = 9<") && moving.contains("<animateMotion"));
 }
@@ -154,7 +154,7 @@ fn an_animated_stage_has_the_names_of_its_lanes_and_the_word_for_a_refusal() {
     let text = "scenario/raft-scenario 1\nservers 3\nseed 7\nnetwork latency 10ms\nat 0ms timeout S1\n\
         at 0ms timeout S2\nat 15ms\nnote S2 has voted for itself.\n";
     let store = open(text, Some(Time::ms(19)), Language::ENGLISH).unwrap();
-    let stage = view::stage::Plan::of(&store.scenario());
+    let stage = view::stage::StageSize::of(&store.scenario());
     let still = picture().draw_on(&store, stage).unwrap();
     let svg = picture().play_on(&store, passage(0, 40), stage).unwrap();
     let moving = svg.split("raft-moves\">").nth(1).unwrap();

@@ -7,13 +7,15 @@ use serde::{Deserialize, Serialize};
 /// The reader's progress in the course and their own lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Learned {
+pub struct CourseProgress {
     /// The names of the lessons that were read to the end.
     pub(crate) finished: Vec<String>,
     /// The lesson that was opened last and is not finished, with the number of its note.
-    pub(crate) reading: Option<(String, usize)>,
+    #[serde(rename = "reading")]
+    pub(crate) current: Option<(String, usize)>,
     /// The reader's own lessons, as text.
-    pub(crate) own: Vec<String>,
+    #[serde(rename = "own")]
+    pub(crate) user_lessons: Vec<String>,
     /// True if the browser does not have it yet.
     #[serde(skip)]
     pub(crate) is_new: bool,
@@ -22,11 +24,11 @@ pub struct Learned {
     pub(crate) edited: Option<String>,
 }
 
-impl Learned {
+impl CourseProgress {
     /// True if both have the same own lessons.
     #[must_use]
     pub fn has_same_lessons(&self, other: &Self) -> bool {
-        self.own == other.own
+        self.user_lessons == other.user_lessons
     }
 
     pub(crate) fn has_finished(&self, name: &str) -> bool {
@@ -39,15 +41,15 @@ impl Learned {
         let is_here =
             |(begun, place): &(String, usize)| begun == name && *place == lesson.note_index;
         if lesson.note_index + 1 < lesson.scenario.notes.len() {
-            if !self.reading.as_ref().is_some_and(is_here) {
-                self.reading = Some((name.to_owned(), lesson.note_index));
+            if !self.current.as_ref().is_some_and(is_here) {
+                self.current = Some((name.to_owned(), lesson.note_index));
                 self.is_new = true;
             }
         } else if !self.has_finished(name) {
             self.finished.push(name.to_owned());
-            self.reading = None;
+            self.current = None;
             self.is_new = true;
-        } else if self.reading.take().is_some() {
+        } else if self.current.take().is_some() {
             self.is_new = true;
         }
     }
@@ -58,14 +60,14 @@ impl Learned {
             return;
         }
 
-        let previous = self.own.iter().position(|own| {
+        let previous = self.user_lessons.iter().position(|own| {
             self.edited.as_ref() == Some(own)
                 && scenario::parse(own).is_ok_and(|it| it.title == scenario.title)
         });
-        if !self.own.contains(&text) {
+        if !self.user_lessons.contains(&text) {
             match previous {
-                Some(place) => self.own[place].clone_from(&text),
-                None => self.own.push(text.clone()),
+                Some(place) => self.user_lessons[place].clone_from(&text),
+                None => self.user_lessons.push(text.clone()),
             }
         }
         self.edited = Some(text);
@@ -74,8 +76,10 @@ impl Learned {
 
     /// Makes the own lesson with this content the edited one, if there is one.
     pub(crate) fn select(&mut self, scenario: &Scenario) {
-        let found =
-            self.own.iter().find(|own| scenario::parse(own).is_ok_and(|it| it == *scenario));
+        let found = self
+            .user_lessons
+            .iter()
+            .find(|own| scenario::parse(own).is_ok_and(|it| it == *scenario));
         if let Some(text) = found {
             self.edited = Some(text.clone());
         }
@@ -88,14 +92,15 @@ impl Learned {
                 self.finished.push(name.clone());
             }
         }
-        if self.reading == base.reading {
-            self.reading.clone_from(&stored.reading);
+        if self.current == base.current {
+            self.current.clone_from(&stored.current);
         }
 
-        self.own.retain(|text| stored.own.contains(text) || !base.own.contains(text));
-        for (place, text) in stored.own.iter().enumerate() {
-            if !base.own.contains(text) && !self.own.contains(text) {
-                self.own.insert(place.min(self.own.len()), text.clone());
+        self.user_lessons
+            .retain(|text| stored.user_lessons.contains(text) || !base.user_lessons.contains(text));
+        for (place, text) in stored.user_lessons.iter().enumerate() {
+            if !base.user_lessons.contains(text) && !self.user_lessons.contains(text) {
+                self.user_lessons.insert(place.min(self.user_lessons.len()), text.clone());
             }
         }
     }
@@ -106,7 +111,7 @@ impl Learned {
             let scenario = scenario::parse(text).unwrap_or_default();
             (scenario.title.read(language).to_owned(), scenario.teaching.minutes)
         };
-        self.own.iter().map(describe).collect()
+        self.user_lessons.iter().map(describe).collect()
     }
 }
 
@@ -114,15 +119,15 @@ impl Learned {
 mod tests {
     use super::*;
 
-    fn write(learned: &mut Learned, title: &str, note: &str) -> String {
+    fn write(progress: &mut CourseProgress, title: &str, note: &str) -> String {
         let text = format!("raft-scenario 1\ntitle {title}\nnote {note}\n");
-        learned.keep(&scenario::parse(&text).unwrap(), text.clone());
+        progress.keep(&scenario::parse(&text).unwrap(), text.clone());
         text
     }
 
     #[test]
     fn a_lesson_that_two_tabs_edit_keeps_both_versions() {
-        let mut base = Learned::default();
+        let mut base = CourseProgress::default();
         write(&mut base, "Week 1", "Draft");
         let mut ours = base.clone();
         let mut stored = base.clone();
@@ -131,39 +136,40 @@ mod tests {
         ours.merge(&base, &stored);
         write(&mut ours, "Week 1", "Ours");
         let latest = write(&mut ours, "Week 1", "Ours again");
-        assert_eq!(ours.own, [theirs, latest]);
+        assert_eq!(ours.user_lessons, [theirs, latest]);
     }
 
     #[test]
     fn a_later_visit_replaces_a_lesson_only_if_it_edits_that_lesson() {
-        let mut earlier = Learned::default();
+        let mut earlier = CourseProgress::default();
         let first = write(&mut earlier, "Week 1", "Elections");
-        let mut later = Learned { own: earlier.own, ..Learned::default() };
+        let mut later =
+            CourseProgress { user_lessons: earlier.user_lessons, ..CourseProgress::default() };
         let second = write(&mut later, "Week 1", "Logs");
 
         later.select(&scenario::parse(&first).unwrap());
         let revised = write(&mut later, "Week 1", "Elections, revised");
-        assert_eq!(later.own, [revised, second]);
+        assert_eq!(later.user_lessons, [revised, second]);
     }
 
     #[test]
     fn no_number_of_lessons_removes_an_earlier_one() {
-        let mut learned = Learned::default();
+        let mut progress = CourseProgress::default();
         let texts: Vec<String> =
-            (0..150).map(|week| write(&mut learned, &format!("Week {week}"), "Text")).collect();
-        assert_eq!(learned.own, texts);
+            (0..150).map(|week| write(&mut progress, &format!("Week {week}"), "Text")).collect();
+        assert_eq!(progress.user_lessons, texts);
     }
 
     #[test]
     fn a_lesson_that_either_tab_has_removed_stays_removed() {
-        let mut base = Learned::default();
+        let mut base = CourseProgress::default();
         let texts = ["A", "B", "C"].map(|title| write(&mut base, title, "Text"));
         let mut ours = base.clone();
         let mut stored = base.clone();
-        ours.own.remove(0);
-        stored.own.remove(2);
+        ours.user_lessons.remove(0);
+        stored.user_lessons.remove(2);
 
         ours.merge(&base, &stored);
-        assert_eq!(ours.own, texts[1..2]);
+        assert_eq!(ours.user_lessons, texts[1..2]);
     }
 }

@@ -8,7 +8,7 @@ use view::geometry::text_width;
 use view::words::Language;
 
 /// Writes SVG from top to bottom.
-pub(crate) struct Pen {
+pub(crate) struct SvgWriter {
     text: String,
     /// The names of the parts, and where each begins.
     parts: Vec<(String, usize)>,
@@ -19,7 +19,7 @@ pub(crate) struct Pen {
     language: Language,
 }
 
-impl Pen {
+impl SvgWriter {
     pub(crate) const fn new(palette: Palette, language: Language) -> Self {
         Self {
             text: String::new(),

@@ -6,7 +6,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// Moves the focus up and down through the buttons of the panel or card that has it.
-pub(crate) fn walk(event: KeyboardEvent) {
+pub(crate) fn move_focus(event: KeyboardEvent) {
     let is_backward = match event.key().as_str() {
         "ArrowDown" => false,
         "ArrowUp" => true,

@@ -10,13 +10,13 @@ const MAX_WHOLE_RUNS: usize = 8;
 
 /// The state behind Undo and the browser's Back.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Past {
+pub(crate) struct UndoHistory {
     /// The changes that can be undone, oldest first.
     pub(crate) changes: Vec<Change>,
     /// The changes that can be redone, each as the state after it, the next one last.
     pub(crate) undone: Vec<Change>,
     /// The description of the change that the current message makes.
-    pub(crate) label: Label,
+    pub(crate) label: ChangeLabel,
     /// True if the user has changed this run in the lab, and not only opened it.
     pub(crate) has_work: bool,
     /// Grows whenever the run is changed or replaced.
@@ -24,9 +24,9 @@ pub(crate) struct Past {
     /// Grows whenever the run is replaced by another.
     pub(crate) run_number: u64,
     /// The view whose opening added the current entry to the browser's history, if that is all that the entry adds.
-    pub(crate) entry_view: Option<View>,
+    pub(crate) entry_view: Option<OpenView>,
     /// The views that are open in the entry before that one.
-    pub(crate) earlier_views: Vec<View>,
+    pub(crate) earlier_views: Vec<OpenView>,
     /// True if the last change came from typing in the scenario editor. Further typing extends that change.
     pub(crate) is_typing: bool,
     /// The texts that were replaced in the scenario editor before they were run, the latest last.
@@ -37,7 +37,7 @@ pub(crate) struct Past {
     pub(crate) dismissed_unsaved: usize,
 }
 
-impl Past {
+impl UndoHistory {
     /// Adds a change, and drops the oldest ones beyond the limits.
     pub(crate) fn push(&mut self, change: Change) {
         self.changes.push(change);
@@ -54,7 +54,7 @@ impl Past {
 /// A change, as the state before it.
 #[derive(Clone, Debug)]
 pub(crate) struct Change {
-    pub(crate) label: Label,
+    pub(crate) label: ChangeLabel,
     pub(crate) visit: Visit,
     /// True if the run held work of the user.
     pub(crate) has_work: bool,
@@ -64,7 +64,7 @@ pub(crate) struct Change {
 
 /// The description of a change, for the Undo button.
 #[derive(Clone, Debug, Default)]
-pub(crate) enum Label {
+pub(crate) enum ChangeLabel {
     Actions(Vec<Action>),
     /// The run of an answer was opened.
     Answer,
@@ -76,7 +76,7 @@ pub(crate) enum Label {
 
 /// A view that Back closes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum View {
+pub(crate) enum OpenView {
     Dialog,
     Drawer,
     LogEditor,

@@ -6,9 +6,9 @@
 use crate::flights::{Flights, TimerRing};
 use crate::palette::Palette;
 use crate::parts::{Pace, Parts};
-use crate::pen::{Pen, lines};
-use crate::stage::{Look, Staged, TIMER_RADIUS};
-use crate::{NoPicture, Picture, caption, cluster, in_words, palette, whole};
+use crate::stage::{MessageStyle, StageAt, TIMER_RADIUS};
+use crate::svg_writer::{SvgWriter, lines};
+use crate::{Picture, UnsupportedPanel, caption, cluster, description, document, palette};
 use scenario::Text;
 use sim::Time;
 use std::fmt;
@@ -19,7 +19,7 @@ use view::drawing::ScreenSpeed;
 use view::geometry::Round;
 use view::msg::Msg;
 use view::panel::{Chrome, Header, Motion, Table};
-use view::stage::{Plan, StageMark, marks};
+use view::stage::{StageMark, StageSize, marks};
 use view::store::Store;
 use view::tools::StoryMsg;
 
@@ -32,7 +32,7 @@ pub(crate) const STILL: &str = "@media \
 
 /// The part of a run that a moving picture shows.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Passage {
+pub struct AnimationRange {
     /// The first moment.
     pub from: Time,
     /// The last moment.
@@ -43,17 +43,17 @@ pub struct Passage {
 
 /// The reason why there is no moving picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NoMotion {
+pub enum AnimationError {
     /// A panel that no moving picture has.
-    Panel(NoPicture),
+    Panel(UnsupportedPanel),
     /// More happens in this span than a picture can hold. It holds what happens until this moment.
     TooMuch(Time),
 }
 
-impl fmt::Display for NoMotion {
+impl fmt::Display for AnimationError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Panel(NoPicture(Panel::Timeline)) => f.write_str(
+            Self::Panel(UnsupportedPanel(Panel::Timeline)) => f.write_str(
                 "an animated SVG supports cluster, logs, roles and why, but not timeline",
             ),
             Self::Panel(panel) => panel.fmt(f),
@@ -64,7 +64,7 @@ impl fmt::Display for NoMotion {
     }
 }
 
-impl std::error::Error for NoMotion {}
+impl std::error::Error for AnimationError {}
 
 impl Picture {
     /// Draws this part of the run that `store` shows as SVG that plays by itself. With the colours of
@@ -72,7 +72,7 @@ impl Picture {
     ///
     /// # Errors
     /// A panel that no moving picture has, or that too much happens.
-    pub fn play(&self, store: &Store, passage: Passage) -> Result<String, NoMotion> {
+    pub fn play(&self, store: &Store, passage: AnimationRange) -> Result<String, AnimationError> {
         self.play_on(store, passage, None)
     }
 
@@ -83,22 +83,22 @@ impl Picture {
     pub fn play_on(
         &self,
         store: &Store,
-        passage: Passage,
-        stage: Option<Plan>,
-    ) -> Result<String, NoMotion> {
+        passage: AnimationRange,
+        stage: Option<StageSize>,
+    ) -> Result<String, AnimationError> {
         let Animation { drawing, height, header, when, description } =
             self.animate(store, passage, stage, true)?;
         let palette = Palette::of(self.theme);
         let size = (self.width.clamp(Self::NARROWEST, Self::WIDEST), height + 10.0);
-        let svg = whole(
+        let svg = document(
             &header,
-            Pen::new(palette, store.language()),
+            SvgWriter::new(palette, store.language()),
             (&when, &description),
             &drawing,
             size,
         );
         let svg = match self.theme {
-            Theme::System => palette::following_reader(&svg),
+            Theme::System => palette::adaptive_style(&svg),
             Theme::Light | Theme::Dark => svg,
         };
         Ok(svg.replacen("</desc>", &format!("</desc><style>{STILL}</style>"), 1))
@@ -109,21 +109,21 @@ impl Picture {
     pub(crate) fn animate(
         &self,
         store: &Store,
-        passage: Passage,
-        stage: Option<Plan>,
+        passage: AnimationRange,
+        stage: Option<StageSize>,
         has_story: bool,
-    ) -> Result<Animation, NoMotion> {
-        self.check().map_err(NoMotion::Panel)?;
+    ) -> Result<Animation, AnimationError> {
+        self.check().map_err(AnimationError::Panel)?;
         if self.panels.contains(&Panel::Timeline) {
-            return Err(NoMotion::Panel(NoPicture(Panel::Timeline)));
+            return Err(AnimationError::Panel(UnsupportedPanel(Panel::Timeline)));
         }
         let palette = Palette::of(self.theme);
-        let Passage { from, until, slowdown } = passage;
+        let AnimationRange { from, until, slowdown } = passage;
         let pace = Pace::new(from, until, slowdown * store.slowdown_between(from, until));
-        let mut scenes = Scenes::new(self, store, passage, stage);
+        let mut scenes = Frames::new(self, store, passage, stage);
         let mut header = Chrome::of(&scenes.store).header;
         let first = scenes.run_view();
-        let opening = in_words(&scenes.store, &first);
+        let opening = description(&scenes.store, &first);
         let still = scenes.draw(&first, &Motion::of(&scenes.store)).into_text();
         let begin = Motion::of(&scenes.store).clock;
         let has_captions = self.has_why();
@@ -137,13 +137,13 @@ impl Picture {
 
         let width = scenes.picture.width;
         let radius = match stage {
-            Some(plan) => Staged::of(&scenes.store, plan).room(width).radius(),
+            Some(plan) => StageAt::of(&scenes.store, plan).layout(width).radius(),
             None => cluster::ring(&first, width).radius,
         };
         let messages = scenes.flights.messages(pace, radius);
         let arcs = scenes.flights.arcs(pace);
         let moves =
-            scenes.parts.develop(pace, &[(cluster::FLIGHTS, &messages), (cluster::TIMERS, &arcs)]);
+            scenes.parts.into_svg(pace, &[(cluster::FLIGHTS, &messages), (cluster::TIMERS, &arcs)]);
         let captions = if has_captions { scenes.captions() } else { Vec::new() };
         let (text, below) = draw_captions(&captions, &scenes, palette, pace);
         let (first_caption, _) =
@@ -174,13 +174,13 @@ pub(crate) struct Animation {
 }
 
 /// A run, drawn record by record.
-struct Scenes {
+struct Frames {
     /// The panels whose height is always the same come first.
     picture: Picture,
     store: Store,
     table: Table,
     speed: ScreenSpeed,
-    stage: Option<Plan>,
+    stage: Option<StageSize>,
     until: Time,
     parts: Parts,
     flights: Flights,
@@ -189,18 +189,23 @@ struct Scenes {
     height: f64,
 }
 
-impl Scenes {
-    fn new(picture: &Picture, store: &Store, passage: Passage, stage: Option<Plan>) -> Self {
-        let Passage { from, until, .. } = passage;
+impl Frames {
+    fn new(
+        picture: &Picture,
+        store: &Store,
+        passage: AnimationRange,
+        stage: Option<StageSize>,
+    ) -> Self {
+        let AnimationRange { from, until, .. } = passage;
         let order = [Panel::Cluster, Panel::Tab(Tab::Roles), Panel::Tab(Tab::Logs)];
         let is_chosen = |place: &Panel| picture.panels.iter().any(|it| it.place() == *place);
         let panels = order.into_iter().filter(is_chosen).collect();
         let width = picture.width.clamp(Picture::NARROWEST, Picture::WIDEST);
         let mut store = store.for_picture();
         // The logs keep the columns that they have at the end.
-        go(&mut store, until);
+        seek(&mut store, until);
         let table = Table::of_picture(&store, width - 2.0 * Picture::MARGIN);
-        go(&mut store, from);
+        seek(&mut store, from);
         let slowdown = passage.slowdown * store.slowdown_between(from, until);
         Self {
             picture: Picture { panels, theme: picture.theme, width },
@@ -220,39 +225,39 @@ impl Scenes {
         self.picture.run_view(&self.store, &self.table, self.speed)
     }
 
-    fn draw(&self, run: &RunView, motion: &Motion) -> Pen {
-        let mut stage = self.stage.map(|plan| Staged::of(&self.store, plan));
+    fn draw(&self, run: &RunView, motion: &Motion) -> SvgWriter {
+        let mut stage = self.stage.map(|plan| StageAt::of(&self.store, plan));
         // Without a motion, messages and timers are animated by themselves.
-        if let Some(Staged { scene, .. }) = stage.as_mut()
+        if let Some(StageAt { scene, .. }) = stage.as_mut()
             && *motion == Motion::default()
         {
             scene.stage.flights.clear();
-            for actor in &mut scene.stage.servers {
-                actor.waited = None;
+            for server in &mut scene.stage.servers {
+                server.waited = None;
             }
         }
         self.picture.panels(&Chrome::of(&self.store).header, run, motion, stage.as_ref())
     }
 
     /// Takes in the messages and timers of this moment.
-    fn see(&mut self, run: &RunView, now: Time) {
+    fn observe(&mut self, run: &RunView, now: Time) {
         let ring = cluster::ring(run, self.picture.width);
-        let staged = self.stage.map(|plan| Staged::of(&self.store, plan));
-        let stage = staged.map(|it| (it.room(self.picture.width), it));
+        let staged = self.stage.map(|plan| StageAt::of(&self.store, plan));
+        let stage = staged.map(|it| (it.layout(self.picture.width), it));
         let setting = |id| match &stage {
-            Some((room, Staged { scene, .. })) => {
-                let actor = scene.stage.servers.iter().find(|it| it.id == id)?;
-                let radius = TIMER_RADIUS * room.unit(actor.lane);
-                Some(TimerRing { centre: room.place(actor), radius })
+            Some((layout, StageAt { scene, .. })) => {
+                let server = scene.stage.servers.iter().find(|it| it.id == id)?;
+                let radius = TIMER_RADIUS * layout.unit(server.lane);
+                Some(TimerRing { centre: layout.place(server), radius })
             }
             None => Some(TimerRing { centre: ring.place(id)?, radius: ring.radius }),
         };
-        let pen = Pen::new(Palette::of(self.picture.theme), run.language);
+        let svg = SvgWriter::new(Palette::of(self.picture.theme), run.language);
         let mut looks = Vec::new();
-        if let Some((room, staged)) = &stage {
+        if let Some((layout, staged)) = &stage {
             for mark in marks(&staged.scene) {
                 if let StageMark::Flight(it, details) = mark {
-                    looks.push((it.id, Look::of(&pen, it, &details, *room)));
+                    looks.push((it.id, MessageStyle::of(&svg, it, &details, *layout)));
                 }
             }
         }
@@ -260,7 +265,7 @@ impl Scenes {
     }
 
     /// Draws every record up to the end. If captions are needed, `story_rows` is the number of rows in each.
-    fn play(&mut self, story_rows: Option<usize>) -> Result<(), NoMotion> {
+    fn play(&mut self, story_rows: Option<usize>) -> Result<(), AnimationError> {
         let markers = self.store.timeline().branch().history().markers();
         let notable: Vec<u64> = markers.iter().map(|marker| marker.record).collect();
         for count in 0.. {
@@ -269,12 +274,12 @@ impl Scenes {
             let now = world.now();
             let record = world.record().number;
             if MAX < count {
-                return Err(NoMotion::TooMuch(now));
+                return Err(AnimationError::TooMuch(now));
             }
-            self.see(&run, now);
-            let pen = self.draw(&run, &Motion::default());
-            self.height = self.height.max(pen.height());
-            self.parts.add(now, pen.into_parts());
+            self.observe(&run, now);
+            let svg = self.draw(&run, &Motion::default());
+            self.height = self.height.max(svg.height());
+            self.parts.add(now, svg.into_parts());
 
             if let Some(rows) = story_rows {
                 let is_notable = count == 0 || notable.binary_search(&record).is_ok();
@@ -287,14 +292,14 @@ impl Scenes {
                 }
             }
 
-            self.store.dispatch(Msg::Story(StoryMsg::Go(record + 1)));
+            self.store.dispatch(Msg::Story(StoryMsg::Seek(record + 1)));
             let world = self.store.timeline().world();
             if self.until < world.now() || world.record().number == record {
                 break;
             }
         }
-        go(&mut self.store, self.until);
-        self.see(&self.run_view(), self.until);
+        seek(&mut self.store, self.until);
+        self.observe(&self.run_view(), self.until);
         Ok(())
     }
 
@@ -325,7 +330,7 @@ impl Scenes {
 }
 
 /// Goes to this moment, and stands there.
-fn go(store: &mut Store, at: Time) {
+fn seek(store: &mut Store, at: Time) {
     store.dispatch(Msg::Seek(at));
     while store.is_seeking() {
         store.dispatch(Msg::Tick(0.0));
@@ -335,7 +340,7 @@ fn go(store: &mut Store, at: Time) {
 /// The captions below the drawing, and the height that they need.
 fn draw_captions(
     captions: &[(Time, String)],
-    scenes: &Scenes,
+    scenes: &Frames,
     palette: Palette,
     pace: Pace,
 ) -> (String, f64) {
@@ -345,14 +350,14 @@ fn draw_captions(
     for (at, caption) in captions {
         let lines = lines(caption, width, 13.0);
         max = max.max(lines.len());
-        let mut pen = Pen::new(palette, scenes.store.language());
-        pen.part("caption");
+        let mut svg = SvgWriter::new(palette, scenes.store.language());
+        svg.part("caption");
         for (place, line) in lines.iter().enumerate() {
             let y = (scenes.height + 18.0 + 18.0 * place as f64).px();
             let look = format!("x=\"14\" y=\"{y}\" font-size=\"13\" fill=\"{}\"", palette.ink);
-            pen.element("text", &look, line);
+            svg.element("text", &look, line);
         }
-        parts.add(*at, pen.into_parts());
+        parts.add(*at, svg.into_parts());
     }
-    (parts.develop(pace, &[]), 18.0 * max as f64 + 6.0)
+    (parts.into_svg(pace, &[]), 18.0 * max as f64 + 6.0)
 }

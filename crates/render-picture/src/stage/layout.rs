@@ -3,7 +3,7 @@
 use raft::NodeId;
 use view::geometry::Point;
 use view::stage::measures::{Layout, figure};
-use view::stage::{Actor, Lane, Plan, Scene, Stage, measures};
+use view::stage::{Lane, Scene, Stage, StageServer, StageSize, measures};
 
 /// The font size.
 pub(super) const EM: f64 = figure::EM as f64;
@@ -16,28 +16,28 @@ pub(super) fn em(length: f32) -> f64 {
 
 /// The places on a stage.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Room {
-    pub(super) layout: Layout,
+pub(crate) struct StageLayout {
+    pub(super) measures: Layout,
     /// The width of the picture.
     pub(super) width: f64,
     /// The top of the lanes.
     pub(super) top: f64,
-    pub(super) plan: Plan,
+    pub(super) plan: StageSize,
     /// The servers from left to right.
-    servers: [Option<NodeId>; Plan::MAX_COLUMNS],
+    servers: [Option<NodeId>; StageSize::MAX_COLUMNS],
     has_clusters: bool,
     has_wide_entries: bool,
 }
 
-impl Room {
+impl StageLayout {
     /// The room of a stage that begins at this height, with its clients.
     pub(super) fn new(scene: &Scene, width: f64, top: f64) -> Self {
         let clients = if scene.clients.is_some() { em(figure::CLIENTS_HEIGHT) } else { 0.0 };
         Self {
-            layout: layout(scene, width),
+            measures: layout(scene, width),
             width,
             top: top + clients,
-            plan: scene.stage.plan,
+            plan: scene.stage.size,
             servers: core::array::from_fn(|column| scene.stage.servers.get(column).map(|it| it.id)),
             has_clusters: scene.clusters.is_some(),
             has_wide_entries: scene.has_wide_entries(),
@@ -50,7 +50,7 @@ impl Room {
 
     /// The left edge of the first column.
     pub(super) fn left(self) -> f64 {
-        let names = f64::from(self.layout.figure_names(self.plan.has_indexes));
+        let names = f64::from(self.measures.figure_names(self.plan.has_indexes));
         MARGIN + self.lane_width() * names / 100.0
     }
 
@@ -65,12 +65,12 @@ impl Room {
 
     /// The place at this height, in percent of the lanes' scale.
     pub(super) fn y(self, percent: f32) -> f64 {
-        self.top + em(self.layout.figure_scale()) * f64::from(percent) / 100.0
+        self.top + em(self.measures.figure_scale()) * f64::from(percent) / 100.0
     }
 
     /// A point of a message or a link.
     pub(super) fn on_path(self, (x, y): (f32, f32)) -> Point {
-        Point::new(self.x(x), self.y(self.layout.height_of_path(y)))
+        Point::new(self.x(x), self.y(self.measures.height_of_path(y)))
     }
 
     pub(super) fn column_middle(self, server: NodeId) -> f64 {
@@ -80,14 +80,14 @@ impl Room {
     }
 
     /// The centre of a server.
-    pub(crate) fn place(self, actor: &Actor) -> Point {
-        Point::new(self.column_middle(actor.id), self.y(self.layout.middle(actor.lane)))
+    pub(crate) fn place(self, server: &StageServer) -> Point {
+        Point::new(self.column_middle(server.id), self.y(self.measures.middle(server.lane)))
     }
 
     /// The radius from which the sizes of all servers follow.
     pub(crate) fn radius(self) -> f64 {
-        let across = self.column_width() * f64::from(self.layout.radius_across()) / 100.0;
-        across.min(self.y(self.layout.radius_down()) - self.top)
+        let across = self.column_width() * f64::from(self.measures.radius_across()) / 100.0;
+        across.min(self.y(self.measures.radius_down()) - self.top)
     }
 
     /// The pixels for one unit of the square of 100 in which a server of this lane is drawn.

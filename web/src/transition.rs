@@ -3,25 +3,25 @@
 use crate::ports;
 use gloo_timers::callback::Timeout;
 use view::geometry::Round;
-use view::stage::Plan;
+use view::stage::StageSize;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement};
 
 /// The time after which a circle is removed; `.flyer` in the styles has faded by then.
-const LIFE_MS: u32 = 600;
+const LIFETIME_MS: u32 = 600;
 
 /// Leaves a circle in the place of each server on the stage, which flies when the ring is there.
-pub(crate) fn take_off() {
+pub(crate) fn begin() {
     if ports::prefers_reduced_motion() {
         return;
     }
-    let flyers: Vec<HtmlElement> = (0..Plan::MAX_COLUMNS).map_while(flyer).collect();
+    let flyers: Vec<HtmlElement> = (0..StageSize::MAX_COLUMNS).map_while(ghost).collect();
     // The ring has its size one frame after it was drawn.
     next_frame(move || next_frame(move || land(flyers)));
 }
 
-fn flyer(place: usize) -> Option<HtmlElement> {
+fn ghost(place: usize) -> Option<HtmlElement> {
     let server = ports::find(&format!(".front-column.at-{place} .front-server"))?;
     let flyer: HtmlElement = ports::document().create_element("span").ok()?.unchecked_into();
     flyer.set_class_name(&server.class_name().replace("front-server", "flyer"));
@@ -40,7 +40,7 @@ fn land(flyers: Vec<HtmlElement>) {
         }
         drop(flyer.style().set_property("opacity", "0"));
     }
-    Timeout::new(LIFE_MS, move || flyers.iter().for_each(|it| it.remove())).forget();
+    Timeout::new(LIFETIME_MS, move || flyers.iter().for_each(|it| it.remove())).forget();
 }
 
 /// Gives the circle the place and the size of an element.

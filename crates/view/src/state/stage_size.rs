@@ -7,7 +7,7 @@ use sim::{Action, RoleKind, Run, Script, Server, Timeline, World, WorldInput};
 
 /// The size of the stage. It is counted ahead, so that the picture never jumps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Plan {
+pub struct StageSize {
     /// The number of servers, with those that join later.
     pub columns: usize,
     /// The number of entries that are shown of each log.
@@ -18,7 +18,7 @@ pub struct Plan {
     pub has_joint: bool,
 }
 
-impl Plan {
+impl StageSize {
     /// The most servers.
     pub const MAX_COLUMNS: usize = 9;
     const MIN_ROWS: usize = 3;
@@ -42,21 +42,21 @@ impl Plan {
     /// The stage for this run; none if it has too many servers.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Option<Self> {
-        Outlook::of(scenario, &scenario.script).map(|outlook| outlook.plan)
+        StageNeeds::of(scenario, &scenario.script).map(|needs| needs.size)
     }
 }
 
 /// The needs of a run, found by playing it ahead.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Outlook {
-    pub(crate) plan: Plan,
+pub(crate) struct StageNeeds {
+    pub(crate) size: StageSize,
     /// True if the stage shows everything that the run's actions do.
     shows_all: bool,
     /// True if candidates get a lane. Otherwise they pass between the other two.
     pub(crate) has_candidate_lane: bool,
 }
 
-impl Outlook {
+impl StageNeeds {
     /// The needs of a lesson and its second run; none if it is about something that only the lab shows.
     pub(crate) fn of_lesson(lesson: &Scenario) -> Option<Self> {
         let teaching = &lesson.teaching;
@@ -70,15 +70,15 @@ impl Outlook {
             return None;
         }
 
-        let mut outlook = Self::of(lesson, &lesson.script)?;
+        let mut needs = Self::of(lesson, &lesson.script)?;
         if let Some(comparison) = teaching.comparison {
             let mut timeline = Timeline::new(lesson.script.clone());
             comparison.begin(&mut timeline).ok()?;
             timeline.swap_compared();
-            outlook.include(Self::of(lesson, timeline.branch().script())?);
+            needs.include(Self::of(lesson, timeline.branch().script())?);
         }
-        outlook.has_candidate_lane |= has_goals || details::has_candidate_lane(lesson);
-        if outlook.shows_all { Some(outlook) } else { None }
+        needs.has_candidate_lane |= has_goals || details::has_candidate_lane(lesson);
+        if needs.shows_all { Some(needs) } else { None }
     }
 
     /// The needs of this script with the scenario's notes; none if it has too many servers.
@@ -91,7 +91,7 @@ impl Outlook {
         'run: for note in stops {
             let until = note.unwrap_or(scenario.end).min(scenario.end);
             while let Some(record) = run.step(script, until) {
-                if Plan::MAX_RECORDS < record.number {
+                if StageSize::MAX_RECORDS < record.number {
                     shows_all = false;
                     break 'run;
                 }
@@ -121,24 +121,24 @@ impl Outlook {
             longest = world.servers().iter().map(length).fold(longest, usize::max);
             has_joint |= world.configuration().0.is_joint();
         }
-        if columns > Plan::MAX_COLUMNS {
+        if columns > StageSize::MAX_COLUMNS {
             return None;
         }
 
         let initial = |id| script.settings.start.log(id).len();
         let longest_initial =
             run.world().all_servers().iter().map(initial).max().unwrap_or_default();
-        let rows = longest.clamp(Plan::MIN_ROWS, Plan::MAX_ROWS);
-        let rows = rows.max(longest_initial.min(Plan::MAX_INITIAL_ROWS));
-        let plan = Plan { columns, rows, has_indexes, has_joint };
-        Some(Self { plan, shows_all, has_candidate_lane })
+        let rows = longest.clamp(StageSize::MIN_ROWS, StageSize::MAX_ROWS);
+        let rows = rows.max(longest_initial.min(StageSize::MAX_INITIAL_ROWS));
+        let plan = StageSize { columns, rows, has_indexes, has_joint };
+        Some(Self { size: plan, shows_all, has_candidate_lane })
     }
 
     /// Makes room for another run of the same lesson.
     fn include(&mut self, other: Self) {
-        self.plan.columns = self.plan.columns.max(other.plan.columns);
-        self.plan.rows = self.plan.rows.max(other.plan.rows);
-        self.plan.has_joint |= other.plan.has_joint;
+        self.size.columns = self.size.columns.max(other.size.columns);
+        self.size.rows = self.size.rows.max(other.size.rows);
+        self.size.has_joint |= other.size.has_joint;
         self.shows_all &= other.shows_all;
         self.has_candidate_lane |= other.has_candidate_lane;
     }
@@ -160,7 +160,8 @@ fn is_of_clocks(action: &Action) -> bool {
 
 /// True if the stage shows every fault of this world.
 pub(crate) fn shows(world: &World) -> bool {
-    world.all_servers().len() <= Plan::MAX_COLUMNS && !world.servers().iter().any(Server::is_frozen)
+    world.all_servers().len() <= StageSize::MAX_COLUMNS
+        && !world.servers().iter().any(Server::is_frozen)
 }
 
 /// The borders of the network, each by the number of columns left of it. None if the groups of running servers

@@ -9,14 +9,14 @@ use sim::Time;
 use view::animation::AnimationOptions;
 use view::choice::{Panel, Tab, Theme};
 use view::msg::Msg;
-use view::tools::{FilmView, ShareMsg};
+use view::tools::{AnimationView, ShareMsg};
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The moving picture as it plays, and its choices.
-pub(super) fn moving(
-    FilmView { film, end, file }: &FilmView,
+pub(super) fn animation_controls(
+    AnimationView { options: animation, end, file }: &AnimationView,
     picture: &Result<String, String>,
     link: Html,
     language: Language,
@@ -40,18 +40,24 @@ pub(super) fn moving(
         | Panel::Tool(_) => language.part("panel", panel.id(), 0),
     };
     let panel = |panel: Panel| {
-        let is_on = film.panels.contains(&panel);
+        let is_on = animation.panels.contains(&panel);
         choice(
             "",
             text(panel),
             is_on,
-            Msg::Share(ShareMsg::Film(film.clone().switch(panel))),
+            Msg::Share(ShareMsg::SetAnimation(animation.clone().switch(panel))),
             dispatch,
         )
     };
     let theme = |(theme, text): (Theme, &'static str)| {
-        let chosen = AnimationOptions { theme, ..film.clone() };
-        choice("", text, film.theme == theme, Msg::Share(ShareMsg::Film(chosen)), dispatch)
+        let chosen = AnimationOptions { theme, ..animation.clone() };
+        choice(
+            "",
+            text,
+            animation.theme == theme,
+            Msg::Share(ShareMsg::SetAnimation(chosen)),
+            dispatch,
+        )
     };
     let themes = [
         (Theme::System, text!(language, "film-auto")),
@@ -69,11 +75,12 @@ pub(super) fn moving(
     };
     let speeds =
         AnimationOptions::SLOWDOWNS.map(|slowdown| (slowdown, format!("1/{slowdown}×").into()));
-    let with_from = film.clone();
-    let with_until = film.clone();
-    let other = film.clone();
-    let slowdown =
-        move |slowdown| Msg::Share(ShareMsg::Film(AnimationOptions { slowdown, ..other.clone() }));
+    let with_from = animation.clone();
+    let with_until = animation.clone();
+    let other = animation.clone();
+    let slowdown = move |slowdown| {
+        Msg::Share(ShareMsg::SetAnimation(AnimationOptions { slowdown, ..other.clone() }))
+    };
     let from = move |from| with_from.clone().with_ends(from, with_from.until);
     let until = move |until| with_until.clone().with_ends(with_until.from, until);
     html! {
@@ -87,9 +94,9 @@ pub(super) fn moving(
                     { for themes.map(theme) }
                 </div>
             </div>
-            { slider(text!(language, "film-from"), film.from, *end, from, dispatch) }
-            { slider(text!(language, "film-until"), film.until, *end, until, dispatch) }
-            { select(text!(language, "speed"), &speeds, film.slowdown, slowdown, dispatch) }
+            { slider(text!(language, "film-from"), animation.from, *end, from, dispatch) }
+            { slider(text!(language, "film-until"), animation.until, *end, until, dispatch) }
+            { select(text!(language, "speed"), &speeds, animation.slowdown, slowdown, dispatch) }
             <button class="primary" disabled={picture.is_err()} onclick={save}>
                 { text!(language, "film-save") }
             </button>
@@ -109,7 +116,7 @@ fn slider(
 ) -> Html {
     let onchange = dispatch.reform(move |event: Event| {
         let value = event.target_unchecked_into::<HtmlInputElement>().value();
-        Msg::Share(ShareMsg::Film(choose(Time(
+        Msg::Share(ShareMsg::SetAnimation(choose(Time(
             value.parse::<u64>().unwrap_or(0) * AnimationOptions::STEP,
         ))))
     });
