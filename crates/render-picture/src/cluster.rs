@@ -5,7 +5,7 @@ use crate::shape::svg;
 use crate::svg_writer::SvgWriter;
 use sim::MessageKind;
 use view::RunView;
-use view::drawing::{Colour, Mark, MessageDrawing, RingDrawing, Shape, icons};
+use view::drawing::{ClusterDrawing, Colour, Mark, MessageDrawing, Shape, icons};
 use view::geometry::{Ring, Size};
 use view::panel::Motion;
 
@@ -23,8 +23,8 @@ pub(crate) fn draw(svg: &mut SvgWriter, run: &RunView, motion: &Motion, width: f
 /// Draws the ring at this size.
 pub(crate) fn draw_within(svg: &mut SvgWriter, run: &RunView, motion: &Motion, size: Size) {
     let ring = run.cluster.ring(size);
-    let RingDrawing { network, servers } =
-        RingDrawing::of(&run.cluster, &ring, &motion.timers, run.language);
+    let ClusterDrawing { network, servers } =
+        ClusterDrawing::of(&run.cluster, &ring, &motion.timers, run.language);
 
     svg.part("cluster");
     svg.open_panel("cluster", 0.0, size);

@@ -3,7 +3,7 @@
 use crate::drawing::ScreenSpeed;
 use crate::host::task::TaskView;
 use crate::panel::Header;
-use crate::panel::table::Table;
+use crate::panel::logs::table::Table;
 use crate::run::RunView;
 use crate::stage::Scene;
 use crate::stage::narration::captioned;

@@ -8,7 +8,7 @@ use crate::ports;
 use core::f64::consts::TAU;
 use sim::{MessageId, SortedMap};
 use view::drawing::{MessageDrawing, timer_offset};
-use view::geometry::{Lanes, Point, Ring, Round, Scale, translate};
+use view::geometry::{OverviewLayout, Point, Ring, Round, Scale, translate};
 use view::panel::Motion;
 use view::words::Language;
 use web_sys::Element;
@@ -27,7 +27,7 @@ pub(crate) struct Scene<'a> {
     pub(crate) scale: Scale,
     /// The scale of an embed's scrubber.
     pub(crate) scrubber: Option<Scale>,
-    pub(crate) lanes: Lanes,
+    pub(crate) lanes: OverviewLayout,
     pub(crate) selected: Option<MessageId>,
     pub(crate) is_playing: bool,
     pub(crate) language: Language,

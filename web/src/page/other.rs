@@ -3,7 +3,7 @@
 use super::app::App;
 use super::motion::{Animator, Scene};
 use crate::ports;
-use view::geometry::{Lanes, Scale};
+use view::geometry::{OverviewLayout, Scale};
 use view::panel::Motion;
 use web_sys::Element;
 use yew::prelude::*;
@@ -46,7 +46,7 @@ impl App {
             ring: &other.cluster.ring(self.sizes.stage),
             scale: Scale::of(timeline.from, timeline.to, self.sizes.tracks.width),
             scrubber: None,
-            lanes: Lanes::of(1, timeline.overview.to, self.sizes.overview),
+            lanes: OverviewLayout::of(1, timeline.overview.to, self.sizes.overview),
             selected: None,
             is_playing: timeline.is_playing,
             language: other.language,

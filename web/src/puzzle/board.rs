@@ -8,7 +8,7 @@ use crate::panel::{cluster, logs, shape};
 use raft::NodeId;
 use scenario::text;
 use view::RunView;
-use view::drawing::RingDrawing;
+use view::drawing::ClusterDrawing;
 use view::geometry::{Round, Size, translate};
 use view::msg::Msg;
 use view::puzzle::{MoveButton, PuzzleMsg, PuzzleView};
@@ -36,8 +36,8 @@ pub(super) fn board(
 
 /// The servers and their links, without controls.
 pub(crate) fn ring(run: &RunView, size: Size) -> Html {
-    let RingDrawing { network, servers } =
-        RingDrawing::of(&run.cluster, &run.cluster.ring(size), &[], run.language);
+    let ClusterDrawing { network, servers } =
+        ClusterDrawing::of(&run.cluster, &run.cluster.ring(size), &[], run.language);
     let descriptions: Vec<&str> =
         servers.iter().map(|server| server.description.as_str()).collect();
 

@@ -15,39 +15,32 @@
 //!
 //! Invariant: the page and its picture paint the same shapes (`web/tests/pictures.test.mjs`).
 
-mod cell;
+pub(crate) mod cluster;
 mod curves;
 pub mod icons;
-mod lanes;
-pub(crate) mod links;
 mod listing;
 mod logs;
 mod mark;
-mod message;
 mod paint;
-mod ring;
 mod roles;
-mod server;
 mod shape;
-mod sites;
 mod timeline;
-mod traffic;
 
-pub use crate::geometry::diagram::RolePair;
-pub use crate::geometry::folds::LogColumn;
-pub use crate::geometry::rows::RowSize;
-pub use crate::panel::lanes::ScreenSpeed;
-pub use crate::panel::table::{COMMAND_PADDING, COMMAND_SIZE, GAP, SideColumn};
-pub use cell::{CellDrawing, CellMark, Pointer};
+pub use crate::geometry::logs::LogColumn;
+pub use crate::geometry::logs::rows::RowSize;
+pub use crate::geometry::roles::RolePair;
+pub use crate::panel::logs::lanes::ScreenSpeed;
+pub use crate::panel::logs::table::{COMMAND_PADDING, COMMAND_SIZE, GAP, SideColumn};
+pub use cluster::ClusterDrawing;
+pub use cluster::message::{CROSSED_FROM, MessageDrawing};
+pub use cluster::server::ServerDrawing;
 pub use curves::{PlotDrawing, PlotPoint};
-pub use lanes::{LANE_HEIGHT, LaneDrawing, LanesDrawing};
 pub use listing::ListingDrawing;
+pub use logs::cell::{CellDrawing, CellMark, Pointer};
+pub use logs::lanes::{LANE_HEIGHT, LaneDrawing, LanesDrawing};
 pub use logs::{LogsDrawing, RowDrawing, SideValue};
 pub use mark::Mark;
-pub use message::{CROSSED_FROM, MessageDrawing};
 pub use paint::{Colour, Font, Paint};
-pub use ring::RingDrawing;
 pub use roles::{ArrowDrawing, RoleBox, RolesDrawing};
-pub use server::ServerDrawing;
 pub use shape::{Form, Shape, Transform, timer_offset};
 pub use timeline::TimelineDrawing;

@@ -2,28 +2,23 @@
 //!
 //! Invariant: nothing here knows the browser; sizes come in as arguments, in CSS pixels.
 
-mod axis;
-pub(crate) mod chips;
+pub(crate) mod cluster;
 pub(crate) mod curve;
-pub(crate) mod diagram;
-pub(crate) mod folds;
-mod lanes;
+pub(crate) mod logs;
 pub mod plot;
-mod ring;
+pub(crate) mod roles;
 mod rounded;
-pub(crate) mod rows;
 pub mod shapes;
-pub(crate) mod sites;
-pub(crate) mod strip;
+pub(crate) mod timeline;
 
-pub use axis::{Scale, Tracks};
-pub(crate) use axis::{place_labels, ticks};
-pub use diagram::ExtraRoles;
-pub(crate) use diagram::{LINE, RoleArea};
-pub use lanes::Lanes;
-pub(crate) use ring::Border;
-pub use ring::{PathPoint, Ring, along};
+pub(crate) use cluster::Border;
+pub use cluster::{PathPoint, Ring, along};
+pub use roles::ExtraRoles;
+pub(crate) use roles::{LINE, RoleArea};
 pub use rounded::{Round, Rounded};
+pub use timeline::overview::OverviewLayout;
+pub use timeline::{Scale, Tracks};
+pub(crate) use timeline::{place_labels, ticks};
 
 use std::fmt::Write as _;
 
@@ -139,6 +134,6 @@ pub(crate) fn code_width(text: &str, size: f64) -> f64 {
 pub fn translate(point: Point) -> String {
     format!("translate({} {})", point.x.px(), point.y.px())
 }
-pub use diagram::RolePair;
-pub use folds::LogColumn;
-pub use sites::SiteBox;
+pub use cluster::sites::SiteBox;
+pub use logs::LogColumn;
+pub use roles::RolePair;

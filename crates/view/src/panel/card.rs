@@ -1,6 +1,6 @@
 //! The card and the menu of the selection.
 
-use super::menu_items::MenuView;
+use super::menu::MenuView;
 use crate::state::store::Store;
 use crate::tools::card::inspector::Inspector;
 use crate::tools::card::view::CardView;

@@ -1,6 +1,6 @@
 //! A handler with its values, as the page and pictures show it.
 
-use super::explanation::Reason;
+use super::why::records::Reason;
 use raft::Term;
 use sim_pseudocode::{Handler, Line, LineId, State};
 

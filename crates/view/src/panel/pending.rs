@@ -1,7 +1,7 @@
 //! The events that wait for a choice in manual mode.
 
 use super::entries::{CarriedEntry, carried};
-use super::explanation::step_why;
+use super::why::records::step_why;
 use crate::state::store::Store;
 use crate::text::fields::message_field_list;
 use raft::{NodeId, NodeSet, Term, Timer};

@@ -1,8 +1,8 @@
 //! The pinned values.
 
-use super::log_rows::{progress, stored};
+use super::client::requests::{self, RequestState};
+use super::logs::rows::{progress, stored};
 use super::pending::{fields, previewed};
-use super::requests::{self, RequestState};
 use crate::state::store::Store;
 use raft::NodeId;
 use scenario::{Language, Pin, Variable, text};

@@ -3,7 +3,7 @@
 use super::cluster::separate_clusters;
 use super::names::ServerNames;
 use crate::geometry::ExtraRoles;
-use crate::geometry::diagram::RolePair;
+use crate::geometry::roles::RolePair;
 use crate::state::store::Store;
 use playback::{ObservedCluster, UnknownValues, deciding_configuration};
 use raft::{NodeId, Term};

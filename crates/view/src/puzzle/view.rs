@@ -10,7 +10,7 @@ use super::{LEVELS, buttons};
 use crate::drawing::ScreenSpeed;
 use crate::panel::chrome::Chrome;
 use crate::panel::listing::ListingView;
-use crate::panel::table::Table;
+use crate::panel::logs::table::Table;
 use crate::run::RunView;
 use crate::tools::algorithm::view::{Highlight, with_values, without_values};
 use raft::NodeId;

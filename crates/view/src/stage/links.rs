@@ -3,7 +3,7 @@
 use super::cluster::{Stage, StageServer};
 use super::lane::{Lane, column};
 use crate::geometry::text_width;
-use crate::panel::marks::{Direction, network_faults};
+use crate::panel::cluster::faults::{Direction, network_faults};
 use crate::text::words::{Language, parts};
 use raft::NodeId;
 use scenario::text;

@@ -54,7 +54,7 @@ pub(super) fn is_shortened(world: &World, plan: StageSize, first: Option<Index>)
 /// The commands of clients in a log, the newest first.
 fn newest_commands(node: &Node) -> impl Iterator<Item = (Index, &Entry)> {
     let log = node.log();
-    let first = crate::panel::log_rows::compacted(node).index.next();
+    let first = crate::panel::logs::rows::compacted(node).index.next();
     let indexes = (first.0..=log.last_index().0).rev().map(Index);
     let entries = indexes.filter_map(|index| Some((index, log.entry(index)?)));
     entries.filter(|(_, entry)| matches!(entry.payload, Payload::Command(_)))
@@ -85,7 +85,7 @@ pub(super) fn shown(
     };
 
     let log = node.log();
-    let compacted = crate::panel::log_rows::compacted(node);
+    let compacted = crate::panel::logs::rows::compacted(node);
     let snapshot =
         EntryView { term: compacted.term, covers: 1, is_safe: true, ..EntryView::default() };
     if let Some(first) = first {

@@ -1,6 +1,6 @@
 //! The part of the page that is shown where there is no room for all of it.
 
-use crate::geometry::folds::LogColumn;
+use crate::geometry::logs::LogColumn;
 use crate::state::choice::Tab;
 use raft::NodeId;
 

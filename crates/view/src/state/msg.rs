@@ -2,8 +2,8 @@
 
 use super::figure::FigureMsg;
 use super::selection::{CardEdit, CardSection};
-use crate::geometry::diagram::RolePair;
-use crate::geometry::folds::LogColumn;
+use crate::geometry::logs::LogColumn;
+use crate::geometry::roles::RolePair;
 use crate::state::choice::{ComposeKind, DialogKind, JumpTarget, MenuTarget, Tab, Theme, Tool};
 use crate::state::staging::Screen;
 use crate::text::words::Language;

@@ -2,7 +2,7 @@
 //!
 //! Invariant: nothing here knows Yew, a browser or a clock; real time comes in as a message.
 
-use crate::geometry::folds::LogColumn;
+use crate::geometry::logs::LogColumn;
 use crate::state::choice::{Tab, Theme};
 use crate::state::console::Console;
 use crate::state::course_progress::CourseProgress;

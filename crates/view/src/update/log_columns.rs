@@ -1,6 +1,6 @@
 //! The columns of the log table, which stay in place while the run plays or steps.
 
-use crate::panel::table::Table;
+use crate::panel::logs::table::Table;
 use crate::state::store::Store;
 
 impl Store {

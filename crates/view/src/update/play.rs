@@ -1,7 +1,7 @@
 //! Playing, and moving in time.
 
 use super::pace::{MANUAL_SLOWER, QUIET_FASTER};
-use crate::geometry::diagram::RolePair;
+use crate::geometry::roles::RolePair;
 use crate::state::choice::JumpTarget;
 use crate::state::notice::Notice;
 use crate::state::player::Player;

@@ -8,7 +8,7 @@ use sim::SortedMap;
 use std::fmt::Write as _;
 use std::rc::Rc;
 use view::choice::DialogKind;
-use view::geometry::{Lanes, Point, Round, Size, text_width, translate};
+use view::geometry::{OverviewLayout, Point, Round, Size, text_width, translate};
 use view::msg::Msg;
 use view::panel::{Lane, TimelinePanel};
 use view::words::Language;
@@ -44,7 +44,7 @@ impl PartialEq for Props {
 #[component]
 pub(crate) fn Overview(Props { timeline, size, language, dispatch }: &Props) -> Html {
     let overview = &timeline.overview;
-    let lanes = Lanes::of(overview.lanes.len(), overview.to, *size);
+    let lanes = OverviewLayout::of(overview.lanes.len(), overview.to, *size);
     let strip = use_node_ref();
     let from = lanes.x(overview.window.0);
     let to = lanes.x(overview.window.1);
@@ -103,7 +103,13 @@ pub(crate) fn Overview(Props { timeline, size, language, dispatch }: &Props) -> 
 }
 
 /// Draws a branch: a line from its start at the parent, thick while there is a leader.
-fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dispatch) -> Html {
+fn line(
+    place: usize,
+    lane: &Lane,
+    lanes: &OverviewLayout,
+    can_name: bool,
+    dispatch: &Dispatch,
+) -> Html {
     let y = lanes.y(place);
     let thick = lanes.thick(lane.is_current);
     let end = lanes.x(lane.end);
@@ -179,7 +185,7 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
 }
 
 /// A click beside the frame moves the window there; from then on it follows the pointer.
-fn press(strip: &NodeRef, lanes: Lanes, dispatch: &Dispatch) -> Callback<PointerEvent> {
+fn press(strip: &NodeRef, lanes: OverviewLayout, dispatch: &Dispatch) -> Callback<PointerEvent> {
     let strip = strip.clone();
     let dispatch = dispatch.clone();
     Callback::from(move |event: PointerEvent| {
@@ -203,7 +209,7 @@ fn press(strip: &NodeRef, lanes: Lanes, dispatch: &Dispatch) -> Callback<Pointer
 
 fn drag(
     strip: &NodeRef,
-    lanes: Lanes,
+    lanes: OverviewLayout,
     overview: &view::panel::Overview,
     dispatch: &Dispatch,
 ) -> Callback<PointerEvent> {

@@ -6,7 +6,7 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use crate::panel::listing::{facts, line_class, line_text};
-use crate::panel::reason::paragraph;
+use crate::panel::why::reason::paragraph;
 use scenario::text;
 use view::msg::Msg;
 use view::panel::{ListingLine, ListingView, Reason};

@@ -2,8 +2,8 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
-use crate::panel::reason::paragraph;
 use crate::panel::term_class;
+use crate::panel::why::reason::paragraph;
 use scenario::text;
 use view::msg::Msg;
 use view::tools::{StoryMsg, StoryRow, StoryView};

@@ -3,7 +3,7 @@
 use crate::drawing::mark::Mark;
 use crate::drawing::paint::{Colour, Font};
 use crate::drawing::shape::Shape;
-use crate::geometry::chips::{Chip, chips};
+use crate::geometry::roles::chips::{Chip, chips};
 use crate::geometry::{Anchor, Point, Rect, RoleArea, text_width};
 use crate::panel::roles::RolesPanel;
 use raft::{NodeId, Term};

@@ -1,7 +1,7 @@
 //! The words of the role diagram: the label of an arrow, and the sentence about a transition.
 
 use crate::drawing::paint::Font;
-use crate::geometry::diagram::{LabelArea, RolePair};
+use crate::geometry::roles::{LabelArea, RolePair};
 use crate::panel::roles::RolesPanel;
 use scenario::typography::{comma, join};
 use scenario::{Language, text};

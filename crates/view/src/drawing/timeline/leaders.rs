@@ -4,7 +4,7 @@ use super::{FONT, first_of_colour};
 use crate::drawing::paint::{Colour, Font};
 use crate::drawing::shape::Shape;
 use crate::geometry::{Point, Rect, Round, Scale};
-use crate::panel::leadership::Leadership;
+use crate::panel::timeline::leadership::Leadership;
 use playback::clock::duration_text;
 use raft::Term;
 use scenario::{Language, text};

@@ -1,7 +1,7 @@
 //! The choice of the shown event, and its replay.
 
 use super::state::{Replayed, Subject};
-use crate::panel::explanation::{is_idle_timer, step_records};
+use crate::panel::why::records::{is_idle_timer, step_records};
 use crate::state::store::Store;
 use raft::NodeId;
 use sim::replay::{run_before, step_run, step_world};

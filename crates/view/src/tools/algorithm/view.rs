@@ -2,7 +2,7 @@
 
 use super::facts;
 use super::state::{Replayed, Subject};
-use crate::geometry::diagram::RolePair;
+use crate::geometry::roles::RolePair;
 use crate::panel::Reason;
 use crate::panel::listing::{ListingLine, ListingView};
 use crate::state::store::Store;

@@ -2,7 +2,7 @@
 //! it is not possible.
 
 use super::menu::MenuBuilder;
-use crate::panel::menu_items::Item;
+use crate::panel::menu::Item;
 use raft::{NodeId, Timer};
 use scenario::text;
 use sim::{

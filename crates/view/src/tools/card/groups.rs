@@ -1,6 +1,6 @@
 //! The further actions of a card, in labelled rows.
 
-use crate::panel::menu_items::{Item, Row, Section};
+use crate::panel::menu::{Item, Row, Section};
 
 /// One labelled row.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,7 +2,7 @@
 //! possible.
 
 use crate::panel::clock::clock;
-use crate::panel::menu_items::{Item, MenuView, Row, Section};
+use crate::panel::menu::{Item, MenuView, Row, Section};
 use crate::state::choice::{ComposeKind, MenuTarget};
 use crate::state::msg::Msg;
 use crate::state::selection::Selection;

@@ -11,7 +11,7 @@ pub(crate) mod view;
 
 use super::views::Views;
 use crate::drawing::LanesDrawing;
-use crate::panel::menu_items::MenuView;
+use crate::panel::menu::MenuView;
 use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::store::{Handler, Store};

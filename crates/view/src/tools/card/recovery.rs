@@ -1,6 +1,6 @@
 //! The menu of forced recoveries, with the cost of each.
 
-use crate::panel::menu_items::{Item, MenuView, Row, Section};
+use crate::panel::menu::{Item, MenuView, Row, Section};
 use crate::state::msg::Msg;
 use raft::NodeId;
 use scenario::typography::join;

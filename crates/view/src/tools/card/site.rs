@@ -1,6 +1,6 @@
 //! The actions and the round trips of a site.
 
-use crate::panel::menu_items::{Item, Row};
+use crate::panel::menu::{Item, Row};
 use crate::state::choice::Tool;
 use crate::state::msg::Msg;
 use crate::state::store::Store;

@@ -7,7 +7,7 @@ use super::menu::MenuBuilder;
 use super::{edit, inspector, site};
 use crate::panel::clock::duration_text;
 use crate::panel::entries::{CarriedEntry, carried};
-use crate::panel::menu_items::{Item, MenuView, Row};
+use crate::panel::menu::{Item, MenuView, Row};
 use crate::state::choice::ComposeKind;
 use crate::state::msg::Msg;
 use crate::state::selection::{CardSection, Selection};
@@ -258,7 +258,9 @@ impl CardView {
         let state = if is_partitioned {
             text!(store.language, "cut-off").to_owned()
         } else {
-            crate::panel::marks::link(store, one, other).map(|link| link.label).unwrap_or_default()
+            crate::panel::cluster::faults::link(store, one, other)
+                .map(|link| link.label)
+                .unwrap_or_default()
         };
 
         let actions = offer.main_link_actions(one, other);

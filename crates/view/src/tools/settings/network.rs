@@ -1,6 +1,6 @@
 //! The network tool: the reachability of servers, and the properties of each link.
 
-use crate::panel::marks::{self, Mark};
+use crate::panel::cluster::faults::{self, Mark};
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::tools::settings::state::SettingsMsg;
@@ -162,7 +162,7 @@ fn cell(store: &Store, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)
         | SettingValue::Rules(_) => say_amount(*value),
     });
     let figure = figure.unwrap_or_default();
-    let mark = marks::kind(world.link(from, to), world.settings());
+    let mark = faults::kind(world.link(from, to), world.settings());
     let mut name = format!("{from} → {to}: ");
     name += language.part("menu", if is_cut { "cut" } else { "open" }, 0);
     for (setting, value) in own {

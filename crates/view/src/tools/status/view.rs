@@ -1,7 +1,7 @@
 //! A server's full status.
 
 use crate::panel::clock::duration_text;
-use crate::panel::servers::waiting_for;
+use crate::panel::cluster::servers::waiting_for;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::tools::status::metrics::MetricsView;

@@ -1,6 +1,6 @@
 //! The cluster that a study is about, for a screen on which the plot covers it.
 
-use crate::panel::header::other_settings;
+use crate::panel::chrome::header::other_settings;
 use raft::{NodeId, NodeSet};
 use scenario::typography::{colon, comma};
 use scenario::{Language, text};

@@ -1,0 +1,86 @@
+//! The selection of several servers, and the actions that are possible with it.
+
+use crate::panel::menu::Item;
+use crate::state::choice::ComposeKind;
+use crate::state::groups::Composing;
+use crate::state::msg::Msg;
+use crate::state::store::Store;
+use raft::{NodeId, NodeSet};
+use scenario::text;
+use sim::{Action, LinkAction, MemberAction, ServerAction};
+
+/// A selection of several servers.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Composer {
+    /// The purpose of the selection.
+    pub kind: ComposeKind,
+    /// The parts, of which a server is in one.
+    pub parts: Vec<NodeSet>,
+    /// The instruction for the reader.
+    pub hint: &'static str,
+    /// The possible actions.
+    pub actions: Vec<Item>,
+}
+
+type OfServer = fn(NodeId) -> ServerAction;
+
+/// The actions on several servers at once: the key, the verb, the action, and whether it does harm.
+const GROUP_ACTIONS: [(&str, &str, OfServer, bool); 5] = [
+    ("c", "crash", ServerAction::Crash, true),
+    ("r", "restart", ServerAction::Restart, false),
+    ("z", "pause", ServerAction::Pause, false),
+    ("Z", "resume", ServerAction::Resume, false),
+    ("W", "wipe", ServerAction::Wipe, true),
+];
+
+impl Composer {
+    pub(crate) fn kind(store: &Store) -> Option<Self> {
+        let composing = store.composing.as_ref()?;
+        let language = store.language;
+        let (hint, makes) = match composing {
+            Composing::Partition(groups) => {
+                let action = LinkAction::Partition(groups.groups().to_vec()).into();
+                let cut = item(store, text!(language, "cut"), "Enter", vec![action]);
+                (text!(language, "partition-hint"), vec![Item { is_harmful: true, ..cut }])
+            }
+            Composing::Members(groups) => {
+                let action = MemberAction::SetMembers(groups.members()).into();
+                let change = item(store, text!(language, "change"), "Enter", vec![action]);
+                (text!(language, "members-hint"), vec![change])
+            }
+            Composing::Servers(groups) => {
+                (text!(language, "several-hint"), group_actions(store, groups.selected()))
+            }
+        };
+        Some(Self { kind: composing.of(), parts: composing.parts(), hint, actions: makes })
+    }
+
+    /// The message for this key.
+    #[must_use]
+    pub(crate) fn key_msg(&self, key: &str) -> Option<Msg> {
+        let item = self.actions.iter().find(|item| item.key == key)?;
+        item.refusal.is_none().then(|| item.message.clone())
+    }
+}
+
+/// The actions that are possible on at least one of the selected servers. Others are omitted, because
+/// five reasons have no room.
+fn group_actions(store: &Store, chosen: NodeSet) -> Vec<Item> {
+    let world = store.timeline().world();
+    let offer = |&(key, id, action, is_harm): &(&'static str, &str, OfServer, bool)| {
+        let actions = chosen.iter().map(|id| action(id).into());
+        let can: Vec<Action> = actions.filter(|one| world.allows(one).is_ok()).collect();
+        let label = store.language.part("act", id, 0);
+        (!can.is_empty()).then(|| Item { is_harmful: is_harm, ..item(store, label, key, can) })
+    };
+    GROUP_ACTIONS.iter().filter_map(offer).collect()
+}
+
+fn item(store: &Store, label: &str, key: &'static str, actions: Vec<Action>) -> Item {
+    let world = store.timeline().world();
+    let language = store.language;
+    let refused = actions.iter().find_map(|action| world.allows(action).err());
+    let refusal = refused.map(|why| scenario::why_not(&why, language));
+    let message = Msg::ActAll(actions);
+    Item { label: label.to_owned(), key, message, refusal, is_harmful: false, is_on: false }
+}

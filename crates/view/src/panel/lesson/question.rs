@@ -1,0 +1,144 @@
+//! The question and the goal of a lesson.
+
+use crate::state::store::Store;
+use crate::text::words::Language;
+use playback::Lesson;
+use raft::NodeId;
+use scenario::{Choice, progress, text};
+
+/// A question with its answers.
+#[derive(Clone, Debug, PartialEq)]
+pub struct QuestionView {
+    /// The text; empty below the note that explains the answer.
+    pub text: String,
+    /// The answers, in the order of their keys.
+    pub answers: Vec<AnswerView>,
+    /// True if it waits for an answer.
+    pub is_open: bool,
+}
+
+/// An answer.
+#[derive(Clone, Debug, PartialEq)]
+pub struct AnswerView {
+    /// The answer in words.
+    pub label: String,
+    /// The server, if it is one.
+    pub server: Option<NodeId>,
+    /// True if it is right and the run has shown that.
+    pub is_right: bool,
+    /// True if the reader gave this answer.
+    pub is_yours: bool,
+}
+
+/// The task of a lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub struct GoalView {
+    /// The task.
+    pub text: String,
+    /// The facts that must hold together.
+    pub conditions: Vec<ConditionView>,
+    /// The number of faults that the reader has caused so far.
+    pub faults: usize,
+    /// The reason why it worked, once all facts held together.
+    pub reached: Option<String>,
+}
+
+/// A fact that must hold.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ConditionView {
+    /// The fact.
+    pub text: String,
+    /// True if it holds.
+    pub is_reached: bool,
+    /// The state in a few words; may be empty.
+    pub state: String,
+}
+
+impl QuestionView {
+    /// The question of the open lesson's current note, or the one that the note answers.
+    pub(crate) fn current(store: &Store) -> Option<Self> {
+        let lesson = store.playback.lesson().filter(|lesson| !lesson.is_closed)?;
+        Self::of(store, lesson)
+    }
+
+    /// The question of the current note, or else the answered one of the note before.
+    pub(crate) fn of(store: &Store, lesson: &Lesson) -> Option<Self> {
+        let here =
+            lesson.question_at(lesson.note_index).map(|question| (lesson.note_index, question));
+        let before = || {
+            let place = lesson.note_index.checked_sub(1)?;
+            lesson.answers.get(&place)?;
+            lesson.question_at(place).map(|question| (place, question))
+        };
+        let (place, question) = here.or_else(before)?;
+        let answered = lesson.answers.get(&place);
+        let is_here = place == lesson.note_index;
+        // While the run is on its way to the explanation, it has not shown who was right.
+        let is_shown = answered.is_some() && !(is_here && lesson.passage.is_some());
+        let language = store.language;
+        let choices = match answered {
+            Some(answered) => answered.choices.clone(),
+            None => store.playback.answers_now(question),
+        };
+        let answer = |(at, choice): (usize, &Choice)| AnswerView {
+            label: label(choice, language),
+            server: if let Choice::Server(id) = choice { Some(*id) } else { None },
+            is_right: is_shown && question.answers.get(at).is_some_and(|answer| answer.is_right),
+            is_yours: answered.is_some_and(|answered| answered.chosen == at),
+        };
+        Some(Self {
+            text: if is_here { question.text.read(language).to_owned() } else { String::new() },
+            answers: choices.iter().enumerate().map(answer).collect(),
+            is_open: is_here && store.playback.open_question().is_some(),
+        })
+    }
+
+    /// The answer that a key with this number gives: the server, or the place in the list.
+    #[must_use]
+    pub(crate) fn key_msg(&self, number: u8) -> Option<usize> {
+        if !self.is_open {
+            return None;
+        }
+        if self.answers.iter().any(|answer| answer.server.is_some()) {
+            let is_it = |id: NodeId| id.number() == number;
+            return self.answers.iter().position(|answer| answer.server.is_some_and(is_it));
+        }
+        let place = usize::from(number).checked_sub(1)?;
+        (place < self.answers.len()).then_some(place)
+    }
+
+    /// The place of this server among the answers, while they wait.
+    #[must_use]
+    pub(crate) fn of_server(&self, id: NodeId) -> Option<usize> {
+        let place = self.answers.iter().position(|answer| answer.server == Some(id));
+        if self.is_open { place } else { None }
+    }
+}
+
+fn label(choice: &Choice, language: Language) -> String {
+    match choice {
+        Choice::Server(id) => scenario::server_name(*id, language),
+        Choice::Number(number) => number.to_string(),
+        Choice::Yes => text!(language, "yes").to_owned(),
+        Choice::No => text!(language, "no").to_owned(),
+        Choice::Phrase(text) => text.read(language).to_owned(),
+    }
+}
+
+impl GoalView {
+    pub(crate) fn of(store: &Store, lesson: &Lesson) -> Option<Self> {
+        let goal = lesson.goal()?;
+        let language = store.language;
+        let condition = |condition: &scenario::Condition| {
+            let state = progress(condition, store.timeline().world(), language);
+            let is_reached = state.is_reached || lesson.goal_faults.is_some();
+            ConditionView { text: condition.text(language), is_reached, state: state.state }
+        };
+        Some(Self {
+            text: goal.text.read(language).to_owned(),
+            conditions: goal.conditions().map(condition).collect(),
+            faults: lesson.goal_faults.unwrap_or_else(|| store.playback.faults_since(goal)),
+            reached: lesson.goal_faults.map(|_| goal.reason.read(language).to_owned()),
+        })
+    }
+}

@@ -1,0 +1,56 @@
+//! The names of branches.
+
+use crate::panel::clock::clock;
+use crate::state::store::Store;
+use scenario::text;
+use sim::{Branch, BranchId};
+
+/// One branch.
+#[derive(Clone, Debug, PartialEq)]
+pub struct BranchView {
+    /// The identifier.
+    pub id: BranchId,
+    /// `Branch 2, from 1.2s: crash S1`, or its name.
+    pub label: String,
+    /// The name that the user gave it; empty without one.
+    pub name: String,
+    /// The depth in the tree.
+    pub depth: usize,
+    /// True if it is the current branch.
+    pub is_current: bool,
+}
+
+impl BranchView {
+    pub(crate) fn all(store: &Store) -> Vec<Self> {
+        let language = store.language;
+        let all = store.timeline().branches();
+        let depth = |branch: &Branch| {
+            core::iter::successors(branch.parent(), |(parent, ..)| all.get(parent.0)?.parent())
+                .count()
+        };
+        let view = |(place, branch): (usize, &Branch)| Self {
+            id: BranchId(place),
+            label: match (
+                store.playback.name_of(BranchId(place)),
+                branch.parent(),
+                branch.first_action(),
+            ) {
+                (Some(name), ..) => name.clone(),
+                (None, Some((_, at, _)), Some(action)) => {
+                    let number = place + 1;
+                    let clock = clock(at);
+                    let action = scenario::mark(action, language);
+                    text!(language, "branch", number = number, clock = clock, act = action)
+                }
+                (None, Some((_, at, _)), None) => {
+                    text!(language, "branch-without-act", number = place + 1, clock = clock(at))
+                }
+                (None, None, _) => text!(language, "main-branch").to_owned(),
+            },
+            name: store.playback.name_of(BranchId(place)).cloned().unwrap_or_default(),
+            depth: depth(branch),
+            is_current: store.timeline().current() == BranchId(place),
+        };
+        all.iter().enumerate().map(view).collect()
+    }
+}

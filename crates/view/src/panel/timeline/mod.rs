@@ -1,0 +1,206 @@
+//! The panel with the timeline.
+
+pub(crate) mod branches;
+pub(crate) mod leadership;
+pub(crate) mod overview;
+pub(crate) mod tracks;
+
+use super::clock::ticks;
+use super::names::ServerNames;
+use crate::state::player::Player;
+use crate::state::store::Store;
+use branches::BranchView;
+use leadership::Leadership;
+use overview::Overview;
+use playback::failover::Period;
+use playback::messages::failover::bracket_label;
+use playback::{ObservedCluster, is_harmful};
+use sim::{Annotation, Duration, History, Mark, Stamped, Time};
+use tracks::{
+    Band, ComparedView, FlightView, HistoryAt, MarkerKind, MarkerView, band, flights, markers,
+    step_ticks,
+};
+
+/// The most lines of console output on the timeline.
+const MAX_CONSOLE_LINES: usize = 300;
+
+/// The timeline, with its marks.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TimelinePanel {
+    /// The left edge.
+    pub from: Time,
+    /// The right edge.
+    pub to: Time,
+    /// The time up to which the run is known. Everything after the current moment is drawn paler.
+    pub end: Time,
+    /// The record that was reached.
+    pub record: u64,
+    /// True if the whole timeline is open over the panels.
+    pub is_expanded: bool,
+    /// True if the run is playing.
+    pub is_playing: bool,
+    /// The position on the scale of speeds, from 0 (1/1000) to 40 (10×): ten steps a decade.
+    pub speed: u8,
+    /// `1/20×`.
+    pub speed_label: String,
+    /// Elections, commits and faults: how many up to now, and how many are known.
+    pub jumps: [(usize, usize); 3],
+    /// One band a server, ascending.
+    pub bands: Vec<Band>,
+    /// The messages, as lines between bands.
+    pub flights: Vec<FlightView>,
+    /// Marks above the bands.
+    pub markers: Vec<MarkerView>,
+    /// Ticks of the axis: place and label.
+    pub ticks: Vec<(Time, String)>,
+    /// The branches, in the order of their making.
+    pub branches: Vec<BranchView>,
+    /// The whole run, and every branch of it.
+    pub overview: Overview,
+    /// The run beside this one, if two are compared.
+    pub compared: Option<ComparedView>,
+    /// The servers' names in an imported log.
+    pub names: ServerNames,
+    /// The server and the time of the selected step towards a violation.
+    pub selected_step: Option<(raft::NodeId, sim::Time)>,
+    /// The recent console output of user servers, within the window.
+    pub console: Vec<Stamped<Annotation>>,
+    /// The period that an open trial has measured, with its label.
+    pub measured: Option<(Period, String)>,
+    /// The band of who leads. Only the lab has it, and not for an imported log, which cannot prove a majority.
+    pub band: Option<LeaderBand>,
+    /// For each marker, true if it stands only for repairs, such as a restart.
+    pub repairs: Vec<bool>,
+}
+
+/// The periods of the band above the servers' rows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LeaderBand {
+    /// The periods of the shown run.
+    pub shown: Vec<Leadership>,
+    /// Those of the compared run.
+    pub compared: Vec<Leadership>,
+    /// True if the gaps give their length. The steps of manual mode take no time.
+    pub(crate) has_lengths: bool,
+}
+
+impl TimelinePanel {
+    pub(crate) fn of(store: &Store, shown: &ObservedCluster<'_>, is_in_lab: bool) -> Self {
+        let window = store.window;
+        let history = shown.history;
+        let until = store.visible_until();
+        let end = match store.playback.log() {
+            Some(log) => log.trace.end(),
+            None => store.timeline().branch().end().min(until),
+        };
+        let seen = end.min(window.to());
+        let past = HistoryAt { history, record: shown.record, language: store.language };
+        let servers = match store.playback.log() {
+            Some(log) => log.trace.servers().iter().map(|(id, _)| *id).collect(),
+            None => store.timeline().world().all_servers(),
+        };
+        let is_run = shown.world.is_some();
+        let known_until = |id| {
+            let gone = store.open_trace().and_then(|it| it.gone_since(id));
+            gone.map_or(seen, |it| it.min(seen))
+        };
+        let markers = if is_run { markers(store, window) } else { past.markers(window) };
+
+        let mut panel = Self {
+            from: window.from,
+            to: window.to(),
+            end,
+            record: shown.record,
+            is_expanded: store.layout.is_expanded,
+            is_playing: store.is_moving(),
+            speed: store.player.speed(),
+            speed_label: store.player.speed_label(),
+            jumps: past.jumps(),
+            bands: servers.iter().map(|id| band(id, history, window, known_until(id))).collect(),
+            flights: flights(history, window, if is_run { until } else { end }),
+            repairs: markers.iter().map(|it| is_repair(it, store, history)).collect(),
+            markers,
+            ticks: if store.layout.shows_steps {
+                step_ticks(store)
+            } else {
+                ticks(window.from, window.to(), 14)
+            },
+            branches: if is_run { BranchView::all(store) } else { Vec::new() },
+            overview: Overview::of(store),
+            compared: store.playback.pair().and_then(|_| ComparedView::of(store)),
+            names: ServerNames::of(store),
+            selected_step: selected_step(store, shown),
+            console: Vec::new(),
+            measured: None,
+            band: None,
+        };
+        if !is_run {
+            return panel;
+        }
+
+        let bracket = store.compare.trials.shown_bracket(store.timeline());
+        panel.measured = bracket.map(|it| (it.period, bracket_label(it, store.language)));
+        panel.console = console(store);
+        if is_in_lab {
+            panel.band = Some(LeaderBand::of(store, history, end));
+        }
+        panel
+    }
+
+    /// The choices of the speed menu, with their labels. The current speed is among them.
+    #[must_use]
+    pub fn speeds(&self) -> Vec<(u8, String)> {
+        let current = self.speed;
+        let mut speeds: Vec<_> = Player::offered_speeds().filter(|it| it.0 != current).collect();
+        let place = speeds.partition_point(|it| it.0 < current);
+        speeds.insert(place, (current, self.speed_label.clone()));
+        speeds
+    }
+}
+
+impl LeaderBand {
+    fn of(store: &Store, history: &History, end: Time) -> Self {
+        let timeline = store.timeline();
+        let other = timeline.compared().and_then(|(id, _)| timeline.branches().get(id.0));
+        Self {
+            shown: Leadership::all(history, store.window, end),
+            compared: other
+                .map(|it| Leadership::all(it.history(), store.window, end))
+                .unwrap_or_default(),
+            has_lengths: !store.playback.is_manual(),
+        }
+    }
+}
+
+/// True if a marker stands for actions, none of which does harm. Markers at one moment cover each other, so all
+/// actions of that moment count.
+fn is_repair(marker: &MarkerView, store: &Store, history: &History) -> bool {
+    if marker.kind != MarkerKind::Fault || marker.count > 1 {
+        return false;
+    }
+    if marker.record.is_none() {
+        let actions = store.timeline().branch().script().actions.iter();
+        return !actions.filter(|it| it.at == marker.time).any(|it| is_harmful(&it.action));
+    }
+
+    let first = history.notable_before(marker.time);
+    let last = history.notable_before(marker.time + Duration(1));
+    !history.non_commits(first..last).any(|it| match &it.mark {
+        Mark::Action(action) | Mark::RandomFault(action) => is_harmful(action),
+        Mark::Election(..) | Mark::Commit(_) | Mark::Violation(_) => false,
+    })
+}
+
+fn console(store: &Store) -> Vec<Stamped<Annotation>> {
+    let lines = store.timeline().world().console();
+    let start = lines.partition_point(|line| line.time < store.window.from);
+    let end = lines.partition_point(|line| line.time < store.window.to());
+    lines[start.max(end.saturating_sub(MAX_CONSOLE_LINES))..end].to_vec()
+}
+
+fn selected_step(store: &Store, shown: &ObservedCluster<'_>) -> Option<(raft::NodeId, sim::Time)> {
+    let mut servers = shown.servers.iter().map(|server| server.id);
+    let server =
+        servers.find(|id| playback::messages::selected_step(&store.playback, *id).is_some())?;
+    Some((server, store.playback.now()))
+}

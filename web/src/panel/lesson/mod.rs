@@ -1,0 +1,174 @@
+//! The open lesson, at the reader's pace.
+
+pub(crate) mod question;
+
+use super::drawing::Drawing;
+use super::glossary::glossary_text;
+use super::pins;
+use crate::dispatch::Dispatch;
+use crate::panel::button::{button, on_click, sign_button};
+use question::{goal, question};
+use scenario::text;
+use std::rc::Rc;
+use view::msg::Msg;
+use view::panel::{LessonPanel, Pinned};
+use view::sources::further_reading;
+use view::stage::Screen;
+use view::tools::{Edit, SearchMsg, figure_8_title};
+use view::words::Language;
+use yew::prelude::*;
+
+/// The name of the text.
+pub(crate) const NOTE: &str = "lesson-note";
+
+/// The lesson. Back and Next are in its head, so they never move, and it is as high as its text.
+#[derive(PartialEq)]
+pub(crate) struct Lesson {
+    pub(crate) panel: Option<Rc<LessonPanel>>,
+    /// The pinned values, for screens on which the log table is another tab.
+    pub(crate) pinned: Option<Rc<Pinned>>,
+    pub(crate) language: Language,
+    pub(crate) dispatch: Dispatch,
+}
+
+impl Drawing for Lesson {
+    fn draw(&self) -> Html {
+        let Self { panel, pinned, language, dispatch } = self;
+        let Some(panel) = panel else { return Html::default() };
+        let lesson = &panel;
+
+        let note_class = classes!("note", lesson.is_advancing.then_some("is-passing"));
+        let (screen, screen_label) = if panel.fits_stage {
+            (Screen::Stage, text!(language, "stage-return"))
+        } else if panel.is_presented {
+            (Screen::Lab, text!(language, "stage-leave"))
+        } else {
+            (Screen::Present, text!(language, "stage-present"))
+        };
+        let sign = if screen == Screen::Lab { "⤡" } else { "⤢" };
+        let screen_class =
+            if screen == Screen::Present { "plain icon small present" } else { "plain icon small" };
+        let edit_logs = Msg::EditTable(Edit::OpenInitial);
+
+        html! {
+            <section class="panel lesson" aria-label={text!(language, "panel.lesson")}>
+                <div class="panel-head">
+                    <h2>{ text!(language, "panel.lesson") }</h2>
+                    <span key={lesson.title.clone()} class="name">{ &lesson.title }</span>
+                    <span key={lesson.place} class="place">
+                        { text!(language, "note-of", place = lesson.place, of = lesson.of) }
+                    </span>
+                    <span class="turn">
+                        <button
+                            disabled={lesson.place <= 1 && !lesson.has_diverged}
+                            onclick={on_click(dispatch, Msg::PreviousNote)}
+                        >
+                            { text!(language, "back") }
+                        </button>
+                        { next_link(lesson, *language, dispatch) }
+                    </span>
+                    { sign_button(screen_class, screen_label, sign, Msg::SetScreen(screen), dispatch) }
+                    { sign_button("plain icon small", text!(language, "leave-lesson"), "×", Msg::CloseLesson, dispatch) }
+                </div>
+                { steps(lesson) }
+                <div
+                    data-name={NOTE}
+                    class={note_class}
+                    aria-live="polite"
+                    tabindex="0"
+                    role="group"
+                    aria-label={text!(language, "panel.lesson")}
+                >
+                    if !lesson.note.is_empty() {
+                        <p key={lesson.note.clone()}>{ glossary_text(&lesson.note, &panel.words, *language) }</p>
+                    }
+                    { for pinned.as_ref().map(|it| pins::pinned(it, *language)) }
+                    if let Some(asked) = &lesson.question {
+                        { question(asked, *language, dispatch) }
+                    }
+                    if let Some(task) = &lesson.goal { { goal(task, *language, dispatch) } }
+                    if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) {
+                        <p key={lesson.section.clone()} class="section">
+                            { further_reading(&lesson.section, *language) }
+                        </p>
+                    }
+                    if lesson.is_last && panel.offers_log_editor {
+                        <p>
+                            { button("small", text!(language, "table-edit-these"), edit_logs, dispatch) }
+                        </p>
+                    }
+                    if lesson.is_last && panel.offers_figure_8 { { figure_8(*language, dispatch) } }
+                    { exercise_link(lesson, panel.exercise.as_ref(), *language) }
+                    if lesson.has_diverged { <p class="left">{ text!(language, "lesson-left") }</p> }
+                </div>
+            </section>
+        }
+    }
+}
+
+/// The link from the last note to the lesson's exercise, if it has one.
+pub(crate) fn exercise_link(
+    lesson: &LessonPanel,
+    exercise: Option<&String>,
+    language: Language,
+) -> Html {
+    if !lesson.is_last {
+        return Html::default();
+    }
+    html! {
+        if let Some(address) = exercise {
+            <p><a class="write-it" href={address.clone()}>{ text!(language, "own-write") }</a></p>
+        }
+    }
+}
+
+/// The progress as a line.
+pub(crate) fn steps(lesson: &LessonPanel) -> Html {
+    let dots = (1..=lesson.of).map(|place| {
+        let class = match place.cmp(&lesson.place) {
+            std::cmp::Ordering::Less => "is-done",
+            std::cmp::Ordering::Equal => "is-here",
+            std::cmp::Ordering::Greater => "",
+        };
+        html! { <i {class} /> }
+    });
+    html! { <p class="steps" aria-hidden="true">{ for dots }</p> }
+}
+
+/// The button that leads to the next note. At the last one, it opens the next article or lesson, or lets the run play on.
+pub(crate) fn next_link(lesson: &LessonPanel, language: Language, dispatch: &Dispatch) -> Html {
+    let (key, text, msg) = match lesson.next_lesson {
+        _ if !lesson.is_last || lesson.has_diverged => {
+            ("next", text!(language, "next"), Msg::NextNote)
+        }
+        Some(name) => ("next-lesson", text!(language, "next-lesson"), Msg::OpenLesson(name)),
+        None => ("play-on", text!(language, "play-on"), Msg::CloseLesson),
+    };
+
+    // While something is to be answered or done, going on is not the first thing to do.
+    let is_open = lesson.question.as_ref().is_some_and(|question| question.is_open)
+        || lesson.goal.as_ref().is_some_and(|goal| goal.reached.is_none());
+    let class = (!is_open).then_some("primary");
+
+    let dispatch = dispatch.clone();
+    let onclick = move |_: MouseEvent| match (&msg, crate::ports::reachable_course(language)) {
+        (Msg::OpenLesson(name), Some(folder)) => {
+            drop(crate::ports::window().location().set_href(&format!("{folder}{name}.html")));
+        }
+        _ => dispatch.emit(msg.clone()),
+    };
+    html! { <button {key} {class} {onclick}>{ text }</button> }
+}
+
+/// The buttons with which the lesson on Figure 8 ends.
+pub(crate) fn figure_8(language: Language, dispatch: &Dispatch) -> Html {
+    let buttons = [(false, "c"), (true, "e")].into_iter().map(|(is_later, part)| {
+        let onclick = on_click(dispatch, Msg::Search(SearchMsg::Figure8(is_later)));
+        html! {
+            <button class="small" title={figure_8_title(is_later, language)} {onclick}>
+                { text!(language, "search-ask-figure", part = part) }
+            </button>
+        }
+    });
+    html! { <p class="figure-8">{ for buttons }</p> }
+}
