@@ -205,7 +205,7 @@ impl Picture {
         let highlight = algorithm.as_ref().map(|view| view.highlight.clone()).unwrap_or_default();
 
         let mut run = RunView::with_table(store, table.filled(store), speed, highlight);
-        run.why.algorithm = algorithm.map(Rc::new);
+        run.algorithm = algorithm.map(Rc::new);
         run
     }
 
@@ -237,7 +237,7 @@ impl Picture {
                 }
                 Panel::Tab(Tab::Roles) => roles::draw(&mut svg, run, width),
                 Panel::Timeline => timeline::draw(&mut svg, run, motion.now, width),
-                Panel::Tab(_) | Panel::Algorithm | Panel::Tool(_) => match &run.why.algorithm {
+                Panel::Tab(_) | Panel::Algorithm | Panel::Tool(_) => match &run.algorithm {
                     Some(view) => listings(&mut svg, view, width),
                     None => write_caption(&mut svg, run, width),
                 },

@@ -1,8 +1,6 @@
 //! Everything that the lab shows at one moment, as one value.
 
 use crate::panel::chrome::Chrome;
-use crate::panel::dialog::Dialog;
-use crate::panel::drawer::DrawerPanel;
 use crate::panel::headline::Headline;
 use crate::panel::lesson::LessonPanel;
 use crate::panel::pending::Pending;
@@ -10,6 +8,8 @@ use crate::run::RunView;
 use crate::stage::narration::Sources;
 use crate::stage::panel::StagePanel;
 use crate::state::store::Store;
+use crate::tools::dialog::Dialog;
+use crate::tools::drawer::DrawerPanel;
 use crate::tools::list::ToolSet;
 use crate::tools::table::view::EditorView;
 use crate::tools::views::Viewers;
@@ -87,7 +87,7 @@ impl Page {
 
         let mut pending = None;
         if store.playback.is_manual() {
-            let has_preview = run.why.algorithm.as_ref().is_some_and(|it| it.is_preview);
+            let has_preview = run.algorithm.as_ref().is_some_and(|it| it.is_preview);
             pending = Some(Rc::new(Pending::of(store, has_preview)));
         }
 

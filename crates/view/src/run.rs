@@ -2,7 +2,6 @@
 
 use crate::drawing::{LanesDrawing, LogsDrawing, ScreenSpeed};
 use crate::panel::Names;
-use crate::panel::card::CardPanel;
 use crate::panel::client::ClientPanel;
 use crate::panel::cluster::ClusterPanel;
 use crate::panel::headline::Headline;
@@ -14,8 +13,11 @@ use crate::panel::timeline::TimelinePanel;
 use crate::panel::why::WhyPanel;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
-use crate::tools::algorithm::view::Highlight;
+use crate::tools::algorithm::view::{AlgorithmView, Highlight};
+use crate::tools::card::panel::CardPanel;
+use crate::tools::story::view::StoryView;
 use crate::tools::views::{Viewers, Views};
+use crate::tools::violation::view::ViolationView;
 use scenario::Language;
 use std::rc::Rc;
 
@@ -42,6 +44,12 @@ pub struct RunView {
     pub timeline: Rc<TimelinePanel>,
     /// The explanation.
     pub why: WhyPanel,
+    /// The story in that panel, if it is shown and its code has arrived.
+    pub story: Option<Rc<StoryView>>,
+    /// The algorithm in that panel, likewise.
+    pub algorithm: Option<Rc<AlgorithmView>>,
+    /// The rows of a violation's explanation, likewise.
+    pub causes: Option<Rc<ViolationView>>,
     /// The selection.
     pub card: CardPanel,
     /// The client's console.
@@ -113,7 +121,8 @@ impl RunView {
     fn new(store: &Store, tools: &mut Views, placement: Placement<'_>) -> Self {
         let Placement { table, lanes, highlight, controls, headline, is_in_lab } = placement;
         let shown = store.playback.observed();
-        let why = WhyPanel::of(store, tools);
+        let has_listing = tools.algorithm.as_ref().is_some_and(|it| !it.listings.is_empty());
+        let why = WhyPanel::of(store, has_listing);
         let timeline = TimelinePanel::of(store, &shown, is_in_lab);
 
         Self {
@@ -127,6 +136,9 @@ impl RunView {
             pinned: Pinned::of(store).map(Rc::new),
             timeline: Rc::new(timeline),
             why,
+            story: tools.story.take(),
+            algorithm: tools.algorithm.take(),
+            causes: tools.violation.take(),
             card: CardPanel::of(store, tools),
             client: Rc::new(ClientPanel::of(store, headline)),
         }

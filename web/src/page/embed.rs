@@ -98,7 +98,7 @@ impl App {
                 if let Some(panel) = first { { self.panel(panel) } }
                 { self.recoveries() }
                 if let Some(it) = pins { { pinned(it, language) } }
-                if run.why.causes.is_some() && !embed_chrome.is_bare {
+                if run.causes.is_some() && !embed_chrome.is_bare {
                     { self.panel(Panel::Tab(Tab::Why)) }
                 } else if !has_why && stage.is_none() {
                     { self.embedded_sentence() }

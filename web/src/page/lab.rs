@@ -136,7 +136,7 @@ impl App {
             is_turned.then_some("is-turned"),
             is_writing.then_some("is-writing"),
             page.pending.is_some().then_some("is-manual"),
-            page.run.why.algorithm.is_some().then_some("with-algorithm"),
+            page.run.algorithm.is_some().then_some("with-algorithm"),
             run.logs.has_initial_logs.then_some("has-table"),
             page.lesson.as_ref().is_some_and(|lesson| lesson.is_presented).then_some("is-enlarged"),
         )

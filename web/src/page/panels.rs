@@ -101,7 +101,7 @@ impl App {
     }
 
     pub(super) fn violation_or_why(&self, run: &RunView) -> Html {
-        match &run.why.causes {
+        match &run.causes {
             Some(view) => self.tools.view(Slot::Violation(view), run.language, &self.dispatch),
             None => self.why(run),
         }
@@ -113,7 +113,7 @@ impl App {
         let contents = if panel.shows_records {
             Contents::Records(Rc::clone(&panel.records), panel.shows_losses)
         } else {
-            Contents::Story(panel.story.clone())
+            Contents::Story(run.story.clone())
         };
 
         let is_alone = page.compared.is_none() && page.chrome.embed.is_none();
@@ -126,7 +126,7 @@ impl App {
 
         let why = Why {
             contents,
-            algorithm: panel.algorithm.clone(),
+            algorithm: run.algorithm.clone(),
             has_handlers: panel.has_handlers,
             pair: run.pair.clone(),
             fact,
@@ -161,7 +161,7 @@ impl App {
         let dispatch = self.dispatch.clone();
 
         // Only a desktop has room for both Why and the pending messages.
-        let algorithm = match &run.why.algorithm {
+        let algorithm = match &run.algorithm {
             Some(view) if !ports::is_desktop() && (view.is_preview || run.why.wants_algorithm) => {
                 Some(Rc::clone(view))
             }

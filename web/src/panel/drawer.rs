@@ -9,7 +9,7 @@ use scenario::text;
 use std::rc::Rc;
 use view::choice::Tool;
 use view::msg::Msg;
-use view::panel::DrawerPanel;
+use view::tools::DrawerPanel;
 use view::words::Language;
 use yew::prelude::*;
 

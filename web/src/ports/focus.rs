@@ -101,7 +101,7 @@ pub(crate) fn reveal_open_row(playground: &Element) {
 
 /// Scrolls the algorithm to its chosen or deciding line.
 pub(crate) fn reveal_highlighted_line(playground: &Element) {
-    reveal(playground, ".why .algorithm", ".is-lit");
+    reveal(playground, ".algorithm", ".is-lit");
 }
 
 fn reveal(playground: &Element, list: &str, row: &str) {

@@ -3,9 +3,10 @@
 use crate::dispatch::Dispatch;
 use crate::screen::DroppedFile;
 use std::rc::Rc;
-use view::panel::{Dialog, DrawerPanel, MenuView};
+use view::panel::MenuView;
 use view::store::Store;
 use view::tools::{AlgorithmView, CardView, EditorView, StoryView, ViolationView};
+use view::tools::{Dialog, DrawerPanel};
 use view::words::Language;
 use view::{Effect, Page};
 use yew::Html;

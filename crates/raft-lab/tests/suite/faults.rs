@@ -5,9 +5,10 @@ use raft::NodeId;
 use view::Page;
 use view::choice::{Theme, Tool};
 use view::msg::Msg;
-use view::panel::{Content, Headline};
+use view::panel::Headline;
 use view::stage::{StageSize, captioned};
 use view::store::Store;
+use view::tools::Content;
 use view::words::Language;
 
 /// The actions that cause a fault of S2, and the word that names it.

@@ -2,14 +2,10 @@
 //! value has changed. [`Motion`] is the part that moves between two records.
 
 pub(crate) mod badges;
-pub(crate) mod card;
 pub(crate) mod chrome;
 pub(crate) mod client;
 pub(crate) mod clock;
 pub(crate) mod cluster;
-pub(crate) mod content;
-pub(crate) mod dialog;
-pub(crate) mod drawer;
 pub(crate) mod entries;
 pub(crate) mod headline;
 pub mod keys;
@@ -27,7 +23,6 @@ pub(crate) mod timeline;
 pub(crate) mod why;
 
 pub use badges::{PropertyBadge, PropertyBadges};
-pub use card::CardPanel;
 pub use chrome::Chrome;
 pub use chrome::embed::EmbedView;
 pub use chrome::header::Header;
@@ -39,9 +34,6 @@ pub use cluster::composer::Composer;
 pub use cluster::faults::{LinkView, Mark};
 pub use cluster::servers::{Joint, ServerView};
 pub use cluster::sites::SiteDetails;
-pub use content::Content;
-pub use dialog::Dialog;
-pub use drawer::DrawerPanel;
 pub use entries::CarriedEntry;
 pub use headline::Headline;
 pub use keys::modes::Keystroke;

@@ -28,8 +28,8 @@ mod step;
 pub(crate) mod texts;
 
 pub use crate::state::msg::StageClick;
+pub use crate::state::stage::Screen;
 pub use crate::state::stage_size::StageSize;
-pub use crate::state::staging::Screen;
 pub use clients::{ClientCard, Clients};
 pub(crate) use cluster::votes;
 pub use cluster::{RingKind, Stage, StageServer};

@@ -1,7 +1,7 @@
 //! The view model of the stage.
 
 use super::narration::{Narration, Sources};
-use crate::state::staging::Screen;
+use crate::state::stage::Screen;
 use crate::state::store::Store;
 use scenario::typography::reading_length;
 use scenario::{edit_label, modifications};

@@ -1,8 +1,8 @@
 //! The output of [`Store::dispatch`](crate::store::Store::dispatch): the work that only a browser can do.
 
+use super::stage::Screen;
 use crate::state::choice::{FocusTarget, Theme};
 use crate::state::course_progress::CourseProgress;
-use crate::state::staging::Screen;
 use crate::state::undo_history::HistoryStep;
 use crate::text::words::Language;
 use crate::tools::compare::trials::worker::TrialTask;

@@ -1,13 +1,14 @@
 //! The input of [`Store::dispatch`](crate::state::store::Store::dispatch).
 
 use super::figure::FigureMsg;
-use super::selection::{CardEdit, CardSection};
+use super::msg_class::{ADDRESS, CHANGES, MsgClass, MsgKind, OPENS, RUN, VIEW};
+use super::stage::Screen;
 use crate::geometry::logs::LogColumn;
 use crate::geometry::roles::RolePair;
 use crate::state::choice::{ComposeKind, DialogKind, JumpTarget, MenuTarget, Tab, Theme, Tool};
-use crate::state::staging::Screen;
 use crate::text::words::Language;
 use crate::tools::algorithm::state::AlgorithmMsg;
+use crate::tools::card::state::{CardEdit, CardSection};
 use crate::tools::compare::state::CompareMsg;
 use crate::tools::compare::trials::state::TrialsMsg;
 use crate::tools::course::state::CourseMsg;
@@ -269,6 +270,144 @@ pub enum Msg {
     Trials(TrialsMsg),
     /// A message about the explanation of a violation.
     Violation(ViolationMsg),
+}
+
+impl Msg {
+    /// True if the message can change the run, or open or close a view.
+    #[must_use]
+    pub const fn may_add_step(&self) -> bool {
+        if matches!(self, Self::SetScreen(_)) {
+            return true;
+        }
+
+        let class = self.class();
+        let closes = matches!(self, Self::CloseDialog);
+        !class.is_background
+            && (class.is_lab_only || closes || !matches!(class.kind, MsgKind::View))
+    }
+
+    /// True if the message changes a text or a pin that a reload must keep.
+    #[must_use]
+    pub const fn edits_draft(&self) -> bool {
+        self.class().edits_draft
+    }
+
+    #[expect(clippy::too_many_lines, reason = "a table with a row for each message")]
+    pub(crate) const fn class(&self) -> MsgClass {
+        match self {
+            Self::PlayOrPause
+            | Self::StepForward
+            | Self::StepBack
+            | Self::ToStart
+            | Self::ToEnd
+            | Self::SeekBy(_)
+            | Self::Seek(_)
+            | Self::SeekRecord(_)
+            | Self::SeekArrow(_)
+            | Self::Jump(..)
+            | Self::SetSpeed(_)
+            | Self::Zoom(_)
+            | Self::ZoomAt(..)
+            | Self::Pan(_)
+            | Self::Center(_)
+            | Self::Fit
+            | Self::Select(_)
+            | Self::SelectSite(_)
+            | Self::Deselect
+            | Self::OpenStack(_)
+            | Self::CloseStack
+            | Self::CloseDialog
+            | Self::DismissNotice
+            | Self::SetLanguage(_)
+            | Self::SetTheme(_)
+            | Self::CloseViolation
+            | Self::ShowViolation(_)
+            | Self::CloseLog => VIEW,
+            Self::Tick(_)
+            | Self::ExplainTerm(_)
+            | Self::SetLogWidth(_)
+            | Self::Unsaved(_)
+            | Self::ShowLosses(_)
+            | Self::FilterPending(_)
+            | Self::HoverLink(..)
+            | Self::HoverMessage(_) => VIEW.background(),
+            Self::OpenMenu(_)
+            | Self::ToggleClusterMenu
+            | Self::ToggleCardSection(_)
+            | Self::ToggleCardValues
+            | Self::ClickLink(..) => VIEW.prepares(),
+            Self::ShowPanel(Tab::Why | Tab::Logs | Tab::Roles)
+            | Self::ExpandTimeline(_)
+            | Self::OpenDialog(DialogKind::Menu | DialogKind::Lessons | DialogKind::Help)
+            | Self::OpenTool(Tool::Log)
+            | Self::CloseDrawer
+            | Self::WidenDrawer(_) => VIEW.lab_only(),
+            Self::SelectMessage(_)
+            | Self::PreviewMessage(_)
+            | Self::MoveToNextGroup(_)
+            | Self::ReplaceLastMove(_)
+            | Self::CancelComposing
+            | Self::SetTarget(_)
+            | Self::SetReadMethod(_)
+            | Self::OpenRequest(_)
+            | Self::FocusConsole
+            | Self::CopyLink
+            | Self::CopyStatus
+            | Self::CopyRefused(_)
+            | Self::NotSaved
+            | Self::NextNote
+            | Self::PreviousNote
+            | Self::CloseLesson
+            | Self::ReopenLesson
+            | Self::Answer(_)
+            | Self::ReplayStep
+            | Self::Advance
+            | Self::SwapPair
+            | Self::ToDifference
+            | Self::EndComparison
+            | Self::Share(_) => RUN,
+            // A task is read-only apart from its buttons, and has no Undo.
+            Self::Figure(_) => RUN,
+            Self::SetEmbedOption(..) | Self::SetScreen(_) => RUN.background(),
+            Self::TogglePin(_) | Self::TogglePinOfSelected | Self::TypeNote(_) => RUN.draft(),
+            Self::TypeRequest(_) => RUN.prepares().draft(),
+            Self::ShowPanel(Tab::Client | Tab::Lesson)
+            | Self::OpenDialog(DialogKind::Share | DialogKind::Text | DialogKind::Branches)
+            | Self::OpenTool(_)
+            | Self::BeginNote
+            | Self::Sites(_) => RUN.lab_only(),
+            Self::Act(_)
+            | Self::ActAll(_)
+            | Self::Write(_)
+            | Self::SendRequest
+            | Self::SwitchBranch(_)
+            | Self::Undo
+            | Self::Redo
+            | Self::StartAgain
+            | Self::ClickStage(_)
+            | Self::SaveNote
+            | Self::CardEdit(CardEdit::Apply) => CHANGES,
+            Self::Compose(_) | Self::Drag(..) | Self::CardEdit(_) | Self::OpenRecoveries(_) => {
+                RUN.prepares()
+            }
+            Self::RenameBranch(..) => CHANGES.lab_only(),
+            Self::Restart(_) => OPENS,
+            Self::OpenLesson(_) => OPENS.lab_only(),
+            Self::OpenFragment(_) | Self::Navigate(_) | Self::Reload(_) => ADDRESS,
+            Self::Algorithm(msg) => msg.class(),
+            Self::Compare(msg) => msg.class(),
+            Self::Course(msg) => msg.class(),
+            Self::Find(msg) => msg.class(),
+            Self::Import(msg) => msg.class(),
+            Self::Scenario(msg) => msg.class(),
+            Self::Search(msg) => msg.class(),
+            Self::Settings(msg) => msg.class(),
+            Self::Story(msg) => msg.class(),
+            Self::Violation(msg) => msg.class(),
+            Self::EditTable(edit) => edit.class().draft().lab_only(),
+            Self::Trials(msg) => msg.class().lab_only(),
+        }
+    }
 }
 
 /// A thing on the stage that can be clicked.

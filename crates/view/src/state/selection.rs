@@ -1,5 +1,6 @@
 //! The server, message, link or site that the user selected.
 
+use crate::tools::card::state::CardSection;
 use raft::NodeId;
 use sim::{Field, MessageId, World};
 
@@ -12,20 +13,6 @@ pub(crate) enum Selection {
     Link(NodeId, NodeId),
     /// A site, by its position.
     Site(usize),
-}
-
-/// A group of actions that opens inside a card.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum CardSection {
-    /// A server's disk.
-    Disk,
-    /// Its clock.
-    Clock,
-    /// Its membership.
-    Members,
-    /// All other actions.
-    #[default]
-    More,
 }
 
 /// The selection, and its place on the page.
@@ -42,19 +29,6 @@ pub(crate) struct SelectionState {
     pub(crate) editing: Option<Field>,
     /// True if the selection is shown in place of a panel, where there is room for one.
     pub(crate) replaces_panel: bool,
-}
-
-/// A step of an edit in the card.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum CardEdit {
-    /// Pauses, and opens this field.
-    Begin(Field),
-    /// Replaces the new value.
-    Type(String),
-    /// Makes the edit, if it is possible.
-    Apply,
-    /// Closes the field.
-    Cancel,
 }
 
 impl SelectionState {

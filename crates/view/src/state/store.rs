@@ -2,6 +2,7 @@
 //!
 //! Invariant: nothing here knows Yew, a browser or a clock; real time comes in as a message.
 
+use super::stage::{Screen, StageState};
 use crate::geometry::logs::LogColumn;
 use crate::state::choice::{Tab, Theme};
 use crate::state::console::Console;
@@ -18,7 +19,6 @@ use crate::state::notice::{Notice, Notices};
 use crate::state::player::Player;
 use crate::state::request::OpenRequest;
 use crate::state::selection::SelectionState;
-use crate::state::staging::{Screen, StageState};
 use crate::state::tool_id::ToolId;
 use crate::state::undo_history::{ChangeLabel, UndoHistory};
 use crate::state::user_code::UserCode;

@@ -12,9 +12,10 @@ use super::violation::view::ViolationView;
 use crate::drawing::{LanesDrawing, ScreenSpeed};
 use crate::panel::logs::table::Table;
 use crate::panel::menu::MenuView;
-use crate::panel::{Content, Dialog};
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
+use crate::tools::dialog::Dialog;
+use crate::tools::drawer::Content;
 use std::rc::Rc;
 
 /// The view models of the open tools.

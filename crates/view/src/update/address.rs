@@ -5,7 +5,7 @@ use crate::state::choice::{DialogKind, Tab, Tool};
 use crate::state::msg::Msg;
 use crate::state::notice::Notice;
 use crate::state::selection::Selection;
-use crate::state::staging::Screen;
+use crate::state::stage::Screen;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use crate::tools::algorithm::state::{AlgorithmMsg, Purpose};

@@ -8,7 +8,7 @@ use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::msg_class::MsgKind;
 use crate::state::selection::Selection;
-use crate::state::staging::Screen;
+use crate::state::stage::Screen;
 use crate::state::store::Store;
 use crate::state::undo_history::{Change, ChangeLabel, HistoryStep, OpenView};
 use crate::state::window::Window;

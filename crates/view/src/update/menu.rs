@@ -1,8 +1,9 @@
 //! The menu of the selection.
 
 use crate::state::choice::MenuTarget;
-use crate::state::selection::{CardSection, Selection};
+use crate::state::selection::Selection;
 use crate::state::store::Store;
+use crate::tools::card::state::CardSection;
 use raft::NodeId;
 use sim::Action;
 

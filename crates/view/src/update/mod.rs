@@ -1,11 +1,9 @@
 //! The effect of messages on the state, one file for each subject.
 
 mod address;
-mod algorithm;
 mod click_link;
 mod compose;
 mod dispatch;
-mod drafts;
 mod drawer;
 mod embed;
 mod figure;
@@ -23,10 +21,7 @@ pub(crate) mod recent;
 pub(crate) mod runs;
 mod stage;
 mod toolbox;
-mod trials;
 mod undo;
 mod user_code;
 mod versions;
-mod violation;
-mod walkthrough;
 mod write;

@@ -2,7 +2,7 @@
 
 use crate::state::choice::{Tab, Theme, Tool};
 use crate::state::notice::Notice;
-use crate::state::staging::Screen;
+use crate::state::stage::Screen;
 use crate::state::store::{Store, Toolbox};
 use crate::state::undo_history::{ChangeLabel, UndoHistory};
 use crate::text::words::Language;

@@ -44,7 +44,7 @@ fn at_truncation() -> Store {
 }
 
 fn shown(store: &mut Store) -> Rc<AlgorithmView> {
-    Page::of(store, false).run.why.algorithm.expect("the algorithm")
+    Page::of(store, false).run.algorithm.expect("the algorithm")
 }
 
 fn handlers(store: &mut Store) -> Vec<Handler> {
@@ -79,7 +79,7 @@ fn run_to_a_line_shows_its_values_and_marks_its_cells() {
 fn a_story_row_leads_to_its_handler_whose_line_marks_its_arrow() {
     let store = &mut at_end(REPAIR);
     let won = |store: &mut Store| {
-        let story = Page::of(store, false).run.why.story.unwrap();
+        let story = Page::of(store, false).run.story.unwrap();
         story.rows.iter().find(|row| row.sentence.contains("won term 2")).unwrap().clone()
     };
     let row = won(store);
@@ -204,7 +204,7 @@ fn a_selected_server_shows_its_own_handler_and_an_event_without_one_its_sentence
     store.dispatch(Msg::Deselect);
     act(store, ServerAction::Crash(server(3)));
     assert_eq!(handlers(store), []);
-    assert_eq!(Page::of(&mut open("raft.paxos=on&at=1s;algorithm"), false).run.why.algorithm, None);
+    assert_eq!(Page::of(&mut open("raft.paxos=on&at=1s;algorithm"), false).run.algorithm, None);
 }
 
 #[test]

@@ -18,7 +18,7 @@ fn story(store: &mut Store, property: Option<Property>) -> Vec<StepView> {
     let first = violations.find(|(_, it)| property.is_none_or(|property| it.property == property));
     store.dispatch(Msg::SeekRecord(first.expect("a violation").0));
 
-    let causes = Page::of(store, false).run.why.causes.expect("an explanation");
+    let causes = Page::of(store, false).run.causes.expect("an explanation");
     causes.rows.iter().rev().cloned().collect()
 }
 

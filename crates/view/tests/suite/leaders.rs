@@ -74,7 +74,7 @@ fn the_second_line_names_a_repair_only_while_the_leader_reaches_a_conflicting_lo
 fn the_appends_of_a_leader_that_cannot_commit_are_one_row() {
     let store = &mut at_end(TWO_LEADERS);
     seek(store, 1_000);
-    let story = Page::of(store, false).run.why.story.unwrap();
+    let story = Page::of(store, false).run.story.unwrap();
     let rows: Vec<_> = story.rows.iter().filter(|row| row.sentence.contains("appended")).collect();
     assert_eq!(rows.len(), 1);
     assert_eq!(rows[0].sentence, "S3 appended x = 1 and x = 2.");

@@ -7,8 +7,9 @@ use sim::ServerAction;
 use std::rc::Rc;
 use view::choice::DialogKind;
 use view::msg::Msg;
-use view::panel::{Dialog, LessonPanel};
+use view::panel::LessonPanel;
 use view::store::Store;
+use view::tools::Dialog;
 use view::tools::{Course, CourseMsg, ScenarioMsg};
 use view::{Effect, Page};
 

@@ -8,8 +8,8 @@ use sim::{ServerAction, Setting, SettingValue, Time};
 use view::Page;
 use view::choice::Tool;
 use view::msg::Msg;
-use view::panel::Content;
 use view::store::Store;
+use view::tools::Content;
 use view::tools::{CompareMsg, CompareView, PairView, RuleRow, SettingsMsg};
 
 /// S5 is alone from 600 ms to 1 s.

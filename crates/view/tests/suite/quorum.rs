@@ -9,9 +9,9 @@ use sim::RoleKind;
 use view::Page;
 use view::choice::{Theme, Tool};
 use view::msg::Msg;
-use view::panel::Content;
 use view::stage::Stage;
 use view::store::Store;
+use view::tools::Content;
 
 /// The old majority is down during a membership change.
 const JOINT: &str = "servers 5\nat 0us timeout S1\nat 400ms crash S3\nat 400ms crash S4\n\

@@ -36,7 +36,7 @@ fn a_site_fails_with_one_click_one_row_one_marker_and_one_undo() {
         assert!(text(&store).contains(line), "{}", text(&store));
 
         let after = Page::of(&mut store, false);
-        let rows = |page: &Page| page.run.why.story.as_ref().expect("a story").rows.len();
+        let rows = |page: &Page| page.run.story.as_ref().expect("a story").rows.len();
         assert_eq!(rows(&after), rows(&before) + 1, "{label}");
         assert_eq!(
             after.run.timeline.markers.len(),

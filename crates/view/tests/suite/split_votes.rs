@@ -10,7 +10,7 @@ use view::tools::{StoryMsg, StoryRow};
 const RIVALS: &str = "at 1ms timeout S1; at 1ms timeout S2";
 
 fn lost_elections(store: &mut Store) -> StoryRow {
-    let story = Page::of(store, false).run.why.story.expect("a story");
+    let story = Page::of(store, false).run.story.expect("a story");
     story.rows.iter().rfind(|row| row.sentence.contains("failed to win")).expect("a row").clone()
 }
 

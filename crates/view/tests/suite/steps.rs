@@ -136,7 +136,7 @@ fn a_truncation_of_committed_entries_is_one_sentence_too() {
          at 110ms put y 2; at 150ms crash S1 S2; at 150ms wipe S2; at 150ms restart S2; at 150ms heal; \
          at 151ms timeout S3; at 400ms restart S1; end 1s",
     );
-    let story = Page::of(store, false).run.why.story.expect("a story");
+    let story = Page::of(store, false).run.story.expect("a story");
     let rows: Vec<_> =
         story.rows.iter().map(|row| &row.sentence).filter(|it| it.contains("overwr")).collect();
     assert_eq!(

@@ -7,9 +7,10 @@ use sim::{Action, ClientAction, Command, Duration, Target, Time, World};
 use std::rc::Rc;
 use view::choice::{DialogKind, Theme};
 use view::msg::Msg;
-use view::panel::{Content, Dialog, DrawerPanel, Headline, Keystroke};
+use view::panel::{Headline, Keystroke};
 use view::store::Store;
 use view::tools::{Answers, ShareView, SitesView, TextView, TrialsView};
+use view::tools::{Content, Dialog, DrawerPanel};
 use view::words::Language;
 use view::{Effect, Page, RunView};
 

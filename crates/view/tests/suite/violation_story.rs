@@ -20,7 +20,7 @@ fn behind() -> Store {
 }
 
 fn explanation(store: &mut Store) -> ViolationView {
-    Page::of(store, false).run.why.causes.expect("an explanation").as_ref().clone()
+    Page::of(store, false).run.causes.expect("an explanation").as_ref().clone()
 }
 
 fn sentences(store: &mut Store) -> Vec<String> {
@@ -193,7 +193,7 @@ fn a_step_within_a_row_leads_to_its_own_handler() {
     let mut store = open_any("#AQ7aQt1ZM8714Fe3DXYmNJA");
     store.dispatch(Msg::Seek(Time::ms(400)));
     let open_row = |store: &mut Store| {
-        let story = Page::of(store, false).run.why.story.unwrap();
+        let story = Page::of(store, false).run.story.unwrap();
         story.rows.iter().find(|row| row.sentence.contains("won")).unwrap().clone()
     };
     let position = open_row(&mut store).position;

@@ -168,7 +168,6 @@ fn the_sender_previews_the_same_steps_and_turns_them_into_notes() {
 fn rows(store: &mut Store) -> Vec<(String, bool)> {
     page(store)
         .run
-        .why
         .story
         .expect("a story")
         .rows

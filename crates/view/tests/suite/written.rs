@@ -6,8 +6,8 @@ use std::rc::Rc;
 use view::Page;
 use view::choice::{DialogKind, Tool};
 use view::msg::Msg;
-use view::panel::{Content, Dialog};
 use view::store::Store;
+use view::tools::{Content, Dialog};
 use view::tools::{Edit, ScenarioMsg, SettingsMsg};
 
 /// The text in the editor.

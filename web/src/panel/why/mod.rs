@@ -164,7 +164,7 @@ pub(crate) fn why_line(page: &Page) -> Html {
         };
     }
 
-    let row = panel.story.as_ref().and_then(|story| story.rows.first());
+    let row = page.run.story.as_ref().and_then(|story| story.rows.first());
     let (term, headline, reason) = match (row, panel.records.first()) {
         (Some(row), _) => (row.term, &row.sentence, None),
         (None, Some(why)) => (why.term, &why.headline, why.reasons.first()),

@@ -10,8 +10,8 @@ use crate::dispatch::Dispatch;
 use crate::workers::Pool;
 use std::cell::RefCell;
 use view::Effect;
-use view::panel::Content;
 use view::store::Store;
+use view::tools::Content;
 use view::words::Language;
 use yew::{Html, html};
 

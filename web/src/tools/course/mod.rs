@@ -4,7 +4,7 @@ mod dialog;
 
 use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
-use view::panel::Dialog;
+use view::tools::Dialog;
 use view::words::Language;
 use yew::Html;
 

@@ -7,7 +7,7 @@ pub(super) mod task;
 use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
 use editor::Editor;
-use view::panel::Content;
+use view::tools::Content;
 use view::words::Language;
 use yew::{Html, html};
 

@@ -9,7 +9,7 @@ mod switch;
 
 use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
-use view::panel::Content;
+use view::tools::Content;
 use view::words::Language;
 use yew::Html;
 

@@ -12,8 +12,8 @@ use dialog::ShareDialog;
 use std::cell::RefCell;
 use std::rc::Rc;
 use view::Page;
-use view::panel::Dialog;
 use view::store::Store;
+use view::tools::Dialog;
 use view::words::Language;
 use yew::{Html, html};
 

@@ -6,9 +6,10 @@ use view::animation::AnimationOptions;
 use view::choice::{Panel, Tab};
 use view::file_name;
 use view::msg::Msg;
-use view::panel::{Chrome, Dialog};
+use view::panel::Chrome;
 use view::stage::{Screen, StageSize};
 use view::store::Store;
+use view::tools::Dialog;
 use view::tools::StoryMsg;
 
 /// The dialog's picture, with the choices that it was drawn for.

@@ -5,7 +5,7 @@ mod servers;
 
 use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
-use view::panel::Content;
+use view::tools::Content;
 use view::words::Language;
 use yew::Html;
 

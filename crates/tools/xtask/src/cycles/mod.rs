@@ -22,9 +22,13 @@ pub(crate) fn check() -> Outcome {
     let sources = project::crate_folders().into_iter().map(|folder| folder.join("src"));
     for source in sources.filter(|source| source.is_dir()) {
         let files = edges(&modules(&source)?);
-        let mut folders = folders(&files);
-        // The store holds the state of the tools that use it, so the folder `tools` is on both sides. Its files are not.
-        folders.retain(|(_, to), _| to != &["tools"]);
+        let mut layered = files.clone();
+        layered.retain(|(from, to), _| !is_to_tool_state(from, to));
+        let mut folders = folders(&layered);
+        if source.ends_with("web/src") {
+            // The page downloads its tools, which are built from the page's own parts.
+            folders.retain(|(_, to), _| to != &["tools"]);
+        }
         for edges in [&files, &folders] {
             for cycle in cycles(edges) {
                 count += 1;
@@ -42,6 +46,15 @@ pub(crate) fn check() -> Outcome {
     }
 
     layers::check()
+}
+
+/// True for the only imports that may point upwards. The store in `state` holds the state, the messages and the
+/// tasks of the tools that use it, so a tool's `state.rs` is as low as the store.
+fn is_to_tool_state(from: &Module, to: &Module) -> bool {
+    let is_of_store = from.first().is_some_and(|folder| folder == "state");
+    let is_to_tool = to.first().is_some_and(|folder| folder == "tools");
+    let is_to_state = to.last().is_some_and(|file| file == "state");
+    is_to_tool && (is_of_store || is_to_state)
 }
 
 fn print(source: &Path, cycle: &BTreeSet<Module>, edges: &Edges) {
@@ -181,6 +194,18 @@ mod tests {
         assert!(cycles(&files).is_empty());
         assert_eq!(cycles(&folders(&files)).len(), 1);
         assert_eq!(chain(&folders(&files)), None);
+    }
+
+    #[test]
+    fn below_the_tools_only_the_store_imports_more_than_their_state() {
+        let allows = |from: &str, to: &str| {
+            let [from, to] = [from, to].map(|it| it.split("::").map(String::from).collect());
+            is_to_tool_state(&from, &to)
+        };
+        assert!(allows("state::effect", "tools::find::finder"));
+        assert!(allows("panel::keys", "tools::find::state"));
+        assert!(!allows("panel::why", "tools::story::view"));
+        assert!(!allows("state::store", "panel::state"));
     }
 
     #[test]

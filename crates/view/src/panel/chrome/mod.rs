@@ -6,7 +6,7 @@ pub(crate) mod notice;
 
 use super::motion::Motion;
 use crate::state::choice::{Tab, Theme};
-use crate::state::staging::Screen;
+use crate::state::stage::Screen;
 use crate::state::store::Store;
 use embed::EmbedView;
 use header::Header;

@@ -8,7 +8,7 @@ use crate::panel::pending::{Pending, filtered, oldest_first};
 use crate::state::choice::{DialogKind, MenuTarget};
 use crate::state::msg::Msg;
 use crate::state::selection::Selection;
-use crate::state::staging::Screen;
+use crate::state::stage::Screen;
 use crate::state::store::Store;
 use crate::tools::find::question::state::SearchMsg;
 use crate::tools::table::state::{Edit, Editor};

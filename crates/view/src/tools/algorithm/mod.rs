@@ -3,6 +3,7 @@
 mod event;
 mod facts;
 pub(crate) mod names;
+pub(crate) mod player;
 mod search;
 pub(crate) mod state;
 mod update;

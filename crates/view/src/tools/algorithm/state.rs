@@ -1,5 +1,6 @@
 //! The state of the algorithm in Why.
 
+use crate::state::msg_class::{CHANGES, MsgClass, RUN};
 use raft::{NodeId, Rule};
 use sim::{BranchId, MessageId, Record, Run, Time};
 use sim_pseudocode::{LineId, Listing};
@@ -85,4 +86,14 @@ pub enum AlgorithmMsg {
     Continue,
     /// Disables a rule just before the shown event, or enables it again.
     Switch(Rule),
+}
+
+impl AlgorithmMsg {
+    pub(crate) const fn class(&self) -> MsgClass {
+        match self {
+            Self::Choose(_) | Self::Find(_, Purpose::RunTo | Purpose::BackTo) => RUN.draft(),
+            Self::Find(..) | Self::Validate | Self::Point(_) | Self::Continue => RUN.background(),
+            Self::Switch(_) => CHANGES,
+        }
+    }
 }

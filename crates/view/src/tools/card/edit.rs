@@ -1,6 +1,7 @@
 //! The editing of a field in the card, with a preview from a copy of the world.
 
-use crate::state::selection::{CardEdit, Selection};
+use super::state::CardEdit;
+use crate::state::selection::Selection;
 use crate::state::store::Store;
 use playback::ServerState;
 use scenario::typography::join;

@@ -5,8 +5,10 @@ pub(crate) mod edit;
 pub(crate) mod groups;
 pub(crate) mod inspector;
 pub(crate) mod menu;
+pub(crate) mod panel;
 mod recovery;
 mod site;
+pub(crate) mod state;
 pub(crate) mod view;
 
 use super::views::Views;

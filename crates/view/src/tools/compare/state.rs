@@ -1,6 +1,7 @@
 //! The state of the Compare tool.
 
 use super::trials::state::TrialsState;
+use crate::state::msg_class::{CHANGES, MsgClass, RUN};
 use scenario::Change;
 
 #[derive(Clone, Debug, Default)]
@@ -37,4 +38,13 @@ pub enum CompareMsg {
     SetFromStart(bool),
     /// Play the second run beside this one.
     Start,
+}
+
+impl CompareMsg {
+    pub(crate) const fn class(&self) -> MsgClass {
+        match self {
+            Self::Choose(_) | Self::TypeValue(_) | Self::SetFromStart(_) => RUN,
+            Self::Start => CHANGES,
+        }
+    }
 }

@@ -5,13 +5,13 @@ mod update;
 pub(crate) mod view;
 
 use super::views::Views;
-use crate::panel::Dialog;
 use crate::state::choice::DialogKind;
 use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::store::{Handler, Store};
 use crate::state::tool_id::ToolId;
 use crate::tools::course::state::CourseMsg;
+use crate::tools::dialog::Dialog;
 use view::Course as CourseView;
 
 #[derive(Debug)]

@@ -1,5 +1,7 @@
 //! The messages of the list of lessons.
 
+use crate::state::msg_class::{MsgClass, OPENS, VIEW};
+
 /// A message to the list of lessons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CourseMsg {
@@ -11,4 +13,13 @@ pub enum CourseMsg {
     RemoveUserLesson(usize),
     /// Put the last one back.
     RestoreUserLesson,
+}
+
+impl CourseMsg {
+    pub(crate) const fn class(self) -> MsgClass {
+        match self {
+            Self::RemoveUserLesson(_) | Self::RestoreUserLesson => VIEW,
+            Self::Resume(_) | Self::OpenUserLesson(_) => OPENS,
+        }
+    }
 }

@@ -1,5 +1,6 @@
 //! A search for a run that breaks, as the page shows it.
 
+use crate::state::msg_class::{CHANGES, MsgClass, RUN};
 use crate::tools::find::finder::{SearchOptions, Task, WorkerProgress};
 use raft::{Rule, RuleSet};
 use scenario::Scenario;
@@ -95,4 +96,14 @@ pub enum FindMsg {
     OpenFound,
     /// Copies the link to the found run.
     CopyLink,
+}
+
+impl FindMsg {
+    pub(crate) const fn class(&self) -> MsgClass {
+        match self {
+            Self::Start(_) | Self::SetOptions(_) | Self::Stop | Self::CopyLink => RUN,
+            Self::Progress(..) => RUN.background(),
+            Self::OpenFound => CHANGES,
+        }
+    }
 }

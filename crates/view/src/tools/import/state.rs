@@ -1,5 +1,6 @@
 //! Log files that the browser has read.
 
+use crate::state::msg_class::{MsgClass, VIEW};
 use log_reader::{DateOrder, SkippedFile, Unit};
 use playback::{Chunk, LogStream};
 
@@ -43,4 +44,20 @@ pub enum ImportMsg {
     Reparse,
     /// Save the page with the log as one file.
     Save,
+}
+
+impl ImportMsg {
+    pub(crate) const fn class(&self) -> MsgClass {
+        match self {
+            Self::Patterns(_)
+            | Self::Unit(_)
+            | Self::DateOrder(_)
+            | Self::Reparse
+            | Self::Save
+            | Self::Follow(_)
+            | Self::ShowCluster(_) => VIEW,
+            Self::Open(..) => VIEW.lab_only(),
+            Self::Load(_) => VIEW.lab_only().background(),
+        }
+    }
 }

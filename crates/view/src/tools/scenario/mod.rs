@@ -1,17 +1,18 @@
 //! The scenario editor.
 
+pub(crate) mod player;
 pub(crate) mod state;
 pub(crate) mod task;
 mod update;
 pub(crate) mod view;
 
 use super::views::Views;
-use crate::panel::Content;
 use crate::state::choice::Tool;
 use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::store::{Handler, Store};
 use crate::state::tool_id::ToolId;
+use crate::tools::drawer::Content;
 use crate::tools::scenario::state::ScenarioMsg;
 use view::TextView;
 

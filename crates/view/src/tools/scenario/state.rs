@@ -1,5 +1,6 @@
 //! The text in the scenario editor.
 
+use crate::state::msg_class::{CHANGES, MsgClass, OPENS, RUN};
 use scenario::{ParseError, Verdict};
 use sim::BranchId;
 
@@ -76,4 +77,20 @@ pub enum ScenarioMsg {
     CopyText,
     /// Copies the trace of the run.
     CopyTrace,
+}
+
+impl ScenarioMsg {
+    pub(crate) const fn class(&self) -> MsgClass {
+        match self {
+            Self::Save | Self::CopyText | Self::CopyTrace => RUN,
+            Self::Edit(_)
+            | Self::File(_)
+            | Self::Correct(_)
+            | Self::NewLesson
+            | Self::DiscardDraft
+            | Self::RestoreDraft => RUN.draft(),
+            Self::Run => CHANGES,
+            Self::SeekToLine(_) | Self::Present => OPENS,
+        }
+    }
 }

@@ -4,7 +4,7 @@ use super::state::{Draft, Verdicts};
 use crate::state::choice::Tool;
 use crate::state::effect::Effect;
 use crate::state::notice::Notice;
-use crate::state::staging::Screen;
+use crate::state::stage::Screen;
 use crate::state::store::Store;
 use crate::text::file_name;
 use playback::Opening;
@@ -61,7 +61,7 @@ fn open_as_lesson(store: &mut Store) {
     run(store);
     if store.scenario.user_text == text {
         store.drawer.tool = None;
-        store.enter(crate::state::staging::Screen::Stage);
+        store.enter(crate::state::stage::Screen::Stage);
     }
 }
 

@@ -9,12 +9,12 @@ mod update;
 pub(crate) mod view;
 
 use super::views::Views;
-use crate::panel::Content;
 use crate::state::choice::Tool;
 use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::store::{Handler, Store};
 use crate::state::tool_id::ToolId;
+use crate::tools::drawer::Content;
 use crate::tools::settings::state::SettingsMsg;
 use network::NetworkView;
 use rules::RulesView;

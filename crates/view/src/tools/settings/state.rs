@@ -1,6 +1,7 @@
 //! The choices and the typed texts in the Settings, Network and Rules tabs.
 
 use crate::state::choice::RuleFilter;
+use crate::state::msg_class::{CHANGES, MsgClass, RUN};
 use raft::{NodeId, Rule};
 use scenario::Profile;
 use sim::{LinkSelector, RandomFaults, Setting, SettingValue, Sites};
@@ -123,4 +124,30 @@ pub enum SettingsMsg {
     Discard,
     /// The next run starts now.
     Start,
+}
+
+impl SettingsMsg {
+    pub(crate) const fn class(&self) -> MsgClass {
+        match self {
+            Self::FilterRules(_)
+            | Self::SearchRules(_)
+            | Self::ToggleChapter(_)
+            | Self::SetSeed(_)
+            | Self::TypeSeed(_)
+            | Self::Discard => RUN,
+            Self::ShowRule(_) => RUN.lab_only(),
+            Self::Set(..)
+            | Self::Type(..)
+            | Self::SelectLink(..)
+            | Self::SetLinkSetting(..)
+            | Self::CopyLinkSettings(_)
+            | Self::ApplyProfile(_)
+            | Self::SetRandomFaults(_)
+            | Self::SetFaultInterval(_)
+            | Self::ResetAll
+            | Self::RunWithout(_)
+            | Self::RunNamed(_)
+            | Self::Start => CHANGES,
+        }
+    }
 }

@@ -5,12 +5,12 @@ pub(crate) mod state;
 pub(crate) mod view;
 
 use super::views::Views;
-use crate::panel::Dialog;
 use crate::state::choice::DialogKind;
 use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::store::{Handler, Store};
 use crate::state::tool_id::ToolId;
+use crate::tools::dialog::Dialog;
 use crate::tools::share::state::ShareMsg;
 use crate::tools::share::view::ShareView;
 use animation::AnimationOptions;

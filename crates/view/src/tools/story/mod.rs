@@ -1,5 +1,6 @@
 //! The rows of the story in Why, their reasons, and the walkthrough.
 
+pub(crate) mod player;
 pub(crate) mod state;
 mod update;
 pub(crate) mod view;

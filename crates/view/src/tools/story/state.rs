@@ -1,5 +1,6 @@
 //! The state of the panel Why: the story, or the last records.
 
+use crate::state::msg_class::{CHANGES, MsgClass, RUN, VIEW};
 use sim::{BranchId, Time};
 
 /// The number of rows that the story shows at first, and adds on request.
@@ -74,4 +75,16 @@ pub enum StoryMsg {
     ResumeWatching(usize),
     /// Adds its steps to the run as notes.
     TurnIntoNotes,
+}
+
+impl StoryMsg {
+    pub(crate) const fn class(self) -> MsgClass {
+        match self {
+            Self::ShowRecords(_) | Self::ShowHandler(_) => VIEW.draft(),
+            Self::Open(_) | Self::Reveal(_) | Self::Seek(_) | Self::ShowEarlier => VIEW,
+            Self::Watch(_) => RUN.lab_only(),
+            Self::ResumeWatching(_) => RUN.lab_only().background(),
+            Self::TurnIntoNotes => CHANGES.lab_only(),
+        }
+    }
 }

@@ -8,7 +8,7 @@ use super::state::{Moment, Pace};
 use crate::state::choice::{FocusTarget, Tab, Tool};
 use crate::state::effect::Effect;
 use crate::state::msg::Msg;
-use crate::state::staging::Screen;
+use crate::state::stage::Screen;
 use crate::state::store::Store;
 use playback::Health;
 use playback::messages::{Narrator, StoryStep};

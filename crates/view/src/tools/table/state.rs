@@ -1,5 +1,6 @@
 //! The log editor: a table of terms, a cursor, and the keys that change them.
 
+use crate::state::msg_class::{MsgClass, OPENS, RUN};
 use crate::tools::find::question::model::Answers;
 use playback::Playback;
 use raft::{NodeId, NodeSet};
@@ -41,6 +42,27 @@ pub enum Edit {
     Search,
     /// Play the run that shows an answer.
     Show(Claim),
+}
+
+impl Edit {
+    pub(crate) const fn class(&self) -> MsgClass {
+        match self {
+            Self::Open
+            | Self::OpenInitial
+            | Self::Close
+            | Self::Key(..)
+            | Self::Select(..)
+            | Self::Preset(..)
+            | Self::Servers(..)
+            | Self::Clear
+            | Self::Type(..)
+            | Self::Paste(..)
+            | Self::Choose(..)
+            | Self::Row(_)
+            | Self::Note(_) => RUN,
+            Self::Run | Self::Search | Self::Show(_) => OPENS,
+        }
+    }
 }
 
 /// A change of a server's row, other than its terms.

@@ -1,5 +1,6 @@
 //! A violation as a short story, and its replay on correct Raft.
 
+pub(crate) mod player;
 pub(crate) mod state;
 pub(crate) mod view;
 

@@ -1,5 +1,7 @@
 //! The state of a violation's explanation.
 
+use crate::state::msg_class::{CHANGES, MsgClass, RUN, VIEW};
+
 /// A message about the explanation of a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ViolationMsg {
@@ -9,4 +11,14 @@ pub enum ViolationMsg {
     ShowHandler(u64),
     /// The same run once more, as Raft is written.
     Replay,
+}
+
+impl ViolationMsg {
+    pub(crate) const fn class(self) -> MsgClass {
+        match self {
+            Self::ShowChain(_) => VIEW,
+            Self::ShowHandler(_) => RUN.draft(),
+            Self::Replay => CHANGES,
+        }
+    }
 }

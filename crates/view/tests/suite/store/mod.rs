@@ -16,9 +16,10 @@ use sim::{
 use view::choice::{ComposeKind, DialogKind, JumpTarget, MenuTarget, Theme, Tool};
 use view::embed::EmbedOptions;
 use view::msg::Msg;
-use view::panel::{Content, Dialog, Item, MenuView, Motion, RequestState, StepKind};
+use view::panel::{Item, MenuView, Motion, RequestState, StepKind};
 use view::store::Store;
 use view::tools::ScenarioMsg;
+use view::tools::{Content, Dialog};
 use view::{Effect, Page};
 
 const ADDRESS: &str = "https://example.org/raft/";

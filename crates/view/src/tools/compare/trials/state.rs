@@ -1,6 +1,7 @@
 //! The state of a comparison over many runs.
 
 use super::worker::TrialBatch;
+use crate::state::msg_class::{MsgClass, OPENS, RUN};
 use playback::Visit;
 use playback::failover::{Bracket, Measure, Obstacle, Study};
 use playback::messages::failover::{Example, Report};
@@ -41,6 +42,21 @@ pub enum TrialsMsg {
     CopyLink,
     /// Saves the trials as CSV.
     SaveCsv,
+}
+
+impl TrialsMsg {
+    pub(crate) const fn class(&self) -> MsgClass {
+        match self {
+            Self::Resume | Self::Cancel | Self::Played(_) | Self::Failed => RUN.background(),
+            Self::ToggleChoices | Self::CopyLink | Self::SaveCsv => RUN,
+            Self::Show(_)
+            | Self::Plot(_)
+            | Self::FailSite(_)
+            | Self::FailSelectedSite
+            | Self::Remove(_) => RUN.draft(),
+            Self::Open(..) | Self::Return | Self::UseRealProfile => OPENS,
+        }
+    }
 }
 
 #[derive(Clone, Debug, Default)]

@@ -1,5 +1,6 @@
 //! The searches about the moment that is shown.
 
+use crate::state::msg_class::{MsgClass, OPENS, RUN};
 use crate::tools::find::question::story::Story;
 use crate::tools::find::question::worker::SearchProgress;
 use sim::BranchId;
@@ -27,6 +28,17 @@ pub enum SearchMsg {
     Play(Goal),
     /// Asks about Figure 8 (c), or about (e) if true.
     Figure8(bool),
+}
+
+impl SearchMsg {
+    pub(crate) const fn class(&self) -> MsgClass {
+        match self {
+            Self::Resume { .. } | Self::Stop => RUN,
+            Self::Open | Self::Start(_) => RUN.draft(),
+            Self::Progress(..) => RUN.background(),
+            Self::Play(_) | Self::Figure8(_) => OPENS,
+        }
+    }
 }
 
 /// The lesson on Figure 8.

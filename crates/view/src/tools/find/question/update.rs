@@ -3,7 +3,7 @@
 use crate::state::choice::{FocusTarget, Tool};
 use crate::state::effect::Effect;
 use crate::state::notice::Notice;
-use crate::state::staging::Screen;
+use crate::state::stage::Screen;
 use crate::state::store::Store;
 use crate::tools::find::question::model::Answers;
 use crate::tools::find::question::state::{FIGURE_8, Search, SearchMsg};

@@ -1,10 +1,10 @@
 //! Dialogs in front of the page.
 
-use super::keys;
+use super::course::view::Course;
+use super::share::view::ShareView;
+use crate::panel::keys;
 use crate::state::choice::DialogKind;
 use crate::state::store::Store;
-use crate::tools::course::view::Course;
-use crate::tools::share::view::ShareView;
 use std::rc::Rc;
 
 /// A dialog.

@@ -1,6 +1,6 @@
 //! The choice between the stage and the lab.
 
-use crate::state::stage_size::StageSize;
+use super::stage_size::StageSize;
 use scenario::GlossaryTerm;
 
 /// The place in which a lesson is shown.

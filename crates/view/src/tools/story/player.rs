@@ -1,11 +1,11 @@
 //! The player's side of Watch what happened: when it is offered, and which messages it takes.
 
+use super::state::{Moment, StoryMsg};
 use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::msg_class::MsgKind;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
-use crate::tools::story::state::{Moment, StoryMsg};
 use sim::{BranchId, MarkKind};
 
 impl Store {
@@ -55,7 +55,7 @@ impl Store {
     }
 
     /// Prepares a run that an address has opened: remembers its moment, and brings its actions into view.
-    pub(super) fn receive(&mut self) {
+    pub(crate) fn receive(&mut self) {
         self.story.received = Some(self.story_end());
 
         let (now, _) = self.playback.destination();
@@ -73,7 +73,7 @@ impl Store {
     }
 
     /// Gives the open walkthrough its messages, and closes it for others. Returns what is left for the run.
-    pub(super) fn filter_for_walkthrough(
+    pub(crate) fn filter_for_walkthrough(
         &mut self,
         msg: Msg,
         effects: &mut Vec<Effect>,
@@ -111,11 +111,11 @@ impl Store {
     }
 
     /// The step of the open walkthrough, for a visit.
-    pub(super) fn walkthrough_step(&self) -> Option<usize> {
+    pub(crate) fn walkthrough_step(&self) -> Option<usize> {
         Some(self.walkthrough.as_ref()?.playback.lesson()?.note_index)
     }
 
-    pub(super) fn resume_walkthrough(&mut self, step: Option<usize>) {
+    pub(crate) fn resume_walkthrough(&mut self, step: Option<usize>) {
         if let Some(step) = step {
             self.delegate(ToolId::Story, Msg::Story(StoryMsg::ResumeWatching(step)));
         }

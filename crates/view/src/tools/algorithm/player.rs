@@ -1,10 +1,10 @@
 //! The player's side of the algorithm in Why: when it is shown, and its word in an address.
 
+use super::state::{AlgorithmMsg, Purpose};
 use crate::state::choice::Tab;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
-use crate::tools::algorithm::state::{AlgorithmMsg, Purpose};
 use scenario::ViewOption;
 
 impl Store {
@@ -55,7 +55,7 @@ impl Store {
     }
 
     /// Opens the algorithm with a handler or a line, and sends it `msg` about that. The name may be empty.
-    pub(super) fn show_in_algorithm(&mut self, name: &str, msg: AlgorithmMsg) {
+    pub(crate) fn show_in_algorithm(&mut self, name: &str, msg: AlgorithmMsg) {
         self.choose_in_algorithm(name.to_owned());
         self.show_panel(Tab::Why);
         if !name.is_empty() {
@@ -64,7 +64,7 @@ impl Store {
     }
 
     /// Goes to the line that an embed's options name. An element that was moved in its page keeps its moment.
-    pub(super) fn open_at_line(&mut self) {
+    pub(crate) fn open_at_line(&mut self) {
         let Some(embed) = self.embedded.as_ref().map(|embedded| &embedded.embed) else { return };
         if embed.line.is_empty() || embed.at.is_some() {
             return;
@@ -75,7 +75,7 @@ impl Store {
         self.send_to_algorithm(AlgorithmMsg::Find(embed.line.clone(), purpose));
     }
 
-    pub(super) fn send_to_algorithm(&mut self, msg: AlgorithmMsg) {
+    pub(crate) fn send_to_algorithm(&mut self, msg: AlgorithmMsg) {
         self.delegate(ToolId::Algorithm, Msg::Algorithm(msg));
     }
 }

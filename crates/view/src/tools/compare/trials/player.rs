@@ -1,18 +1,18 @@
 //! The player's side of the comparison over many runs: its words in an address, and the measured period.
 
+use super::state::TrialsMsg;
 use crate::state::choice::Tool;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use crate::state::window::Window;
-use crate::tools::compare::trials::state::TrialsMsg;
 use playback::failover::Bracket;
 use scenario::ViewOption;
 use sim::{Duration, Time};
 
 impl Store {
     /// Opens the Compare tool with many runs, if some of these words of an address are its options.
-    pub(super) fn show_trial_words(&mut self, words: &[String]) {
+    pub(crate) fn show_trial_words(&mut self, words: &[String]) {
         let mut options = words.to_vec();
         options.retain(|word| ViewOption::Study.matches(word));
 
@@ -27,7 +27,7 @@ impl Store {
     }
 
     /// Sets the options. If the tool has not arrived, a message waits for it and then starts the trials.
-    pub(super) fn resume_trials(&mut self, words: Vec<String>) {
+    pub(crate) fn resume_trials(&mut self, words: Vec<String>) {
         self.compare.trials.words = words;
         let is_shown =
             self.drawer.tool == Some(Tool::Compare) && !self.compare.trials.words.is_empty();
@@ -37,7 +37,7 @@ impl Store {
     }
 
     /// The words of a shared link. That of an open trial shows the trial, and not a study of it.
-    pub(super) fn trial_words(&self) -> Vec<String> {
+    pub(crate) fn trial_words(&self) -> Vec<String> {
         let trials = &self.compare.trials;
         let mut words = Vec::new();
         if self.drawer.tool == Some(Tool::Compare) && trials.origin.is_none() {

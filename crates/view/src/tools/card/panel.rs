@@ -1,9 +1,9 @@
 //! The card and the menu of the selection.
 
-use super::menu::MenuView;
+use super::inspector::Inspector;
+use super::view::CardView;
+use crate::panel::menu::MenuView;
 use crate::state::store::Store;
-use crate::tools::card::inspector::Inspector;
-use crate::tools::card::view::CardView;
 use crate::tools::views::Views;
 use std::rc::Rc;
 

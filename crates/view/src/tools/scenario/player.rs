@@ -1,11 +1,11 @@
 //! The texts that the user has typed: that of the run, and the drafts that something else has replaced in the editor.
 
+use super::state::ScenarioMsg;
 use crate::state::msg::Msg;
 use crate::state::msg_class::MsgKind;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::tools::compare::trials::state::TrialsMsg;
-use crate::tools::scenario::state::ScenarioMsg;
 use scenario::Scenario;
 use sim::Settings;
 

@@ -1,0 +1,30 @@
+//! The state of the card, and its messages.
+
+use sim::Field;
+
+/// A group of actions that opens inside a card.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum CardSection {
+    /// A server's disk.
+    Disk,
+    /// Its clock.
+    Clock,
+    /// Its membership.
+    Members,
+    /// All other actions.
+    #[default]
+    More,
+}
+
+/// A step of an edit in the card.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CardEdit {
+    /// Pauses, and opens this field.
+    Begin(Field),
+    /// Replaces the new value.
+    Type(String),
+    /// Makes the edit, if it is possible.
+    Apply,
+    /// Closes the field.
+    Cancel,
+}
