@@ -194,7 +194,7 @@ impl Component for Front {
                                 <span>{ text!(language, "scene.slow") }</span>
                             }
                             if view.button.as_ref().is_some_and(|button| button.address.is_some()) {
-                                <a href="#own">{ text!(language, "own-rules") }</a>
+                                <a href="#own">{ text!(language, "user-server-rules") }</a>
                             }
                             <span class="front-spring" />
                             <a class="front-learn" href={course_address(language)} data-page={Section::Learn.page()}>

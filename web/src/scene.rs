@@ -469,7 +469,7 @@ fn between(view: &Scene, place: usize, notify: &Callback<StageClick>) -> Html {
     let label = view.language.text(if view.stage.cuts.is_empty() {
         key!("scene.cut-here")
     } else {
-        key!("scene.mend-here")
+        key!("scene.heal-here")
     });
     html! {
         <button

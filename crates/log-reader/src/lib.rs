@@ -8,7 +8,7 @@
 //! let trace = log_reader::Trace::read(log.to_owned(), &[], None);
 //!
 //! assert_eq!(trace.servers().len(), 2);
-//! assert_eq!(trace.broken()[0].violation.property, sim::Property::ElectionSafety);
+//! assert_eq!(trace.violations()[0].violation.property, sim::Property::ElectionSafety);
 //! ```
 //!
 //! [`Trace::read`] takes any text. It reads each line about a server, as JSON, as `key=value` or as free-form

@@ -33,12 +33,12 @@ impl RunNotice {
                 text!(language, "run-differs", theirs = engine, ours = ENGINE_VERSION)
             }
             Self::LessonGone(name) => text!(language, "lesson-gone", name = name),
-            Self::TooFar => text!(language, "too-far", most = MAX_RECORDS),
+            Self::TooFar => text!(language, "too-far", max = MAX_RECORDS),
             Self::Nowhere => String::new(),
             Self::HoldsProgram => text!(language, "holds-program").to_owned(),
             Self::ActionFailed(ActionError::Refused(why)) => refusal(why, language),
             Self::ActionFailed(ActionError::TooManyBranches) => {
-                text!(language, "too-many-branches", most = Timeline::MAX_BRANCHES)
+                text!(language, "too-many-branches", max = Timeline::MAX_BRANCHES)
             }
         }
     }

@@ -70,7 +70,7 @@ impl OpenError {
                 match errors.others.len() {
                     0 => first,
                     count => {
-                        [first, crate::text!(language, "mistakes-more", count = count)].join(" ")
+                        [first, crate::text!(language, "errors-more", count = count)].join(" ")
                     }
                 }
             }

@@ -8,7 +8,7 @@
 //! let steps = step_run(&mut Run::new(&script), &script, Time::NEVER).unwrap();
 //! let listing = &Listing::of_record(&steps)[0];
 //! assert_eq!(listing.handler, Handler::ElectionTimeout);
-//! assert_eq!(listing.rows[1].says, "0 + 1 = 1");
+//! assert_eq!(listing.rows[1].formula, "0 + 1 = 1");
 //! ```
 //!
 //! # Layout

@@ -3,17 +3,18 @@
 //! This finds what goes wrong if voters do not compare logs:
 //!
 //! ```
-//! use sim_search::{Mix, Search, Wanted};
+//! use sim_search::{FaultMix, Search, SearchSpec};
 //!
 //! let mut settings = sim::Settings::default();
 //! settings.raft.off = [raft::Rule::LogNotUpToDate].into_iter().collect();
 //!
-//! let wanted = Wanted { settings, property: None, varies_settings: true, mix: Mix::default() };
-//! let mut search = Search::new(wanted, 7);
+//! let mix = FaultMix::default();
+//! let spec = SearchSpec { settings, property: None, varies_settings: true, mix };
+//! let mut search = Search::new(spec, 7);
 //! search.advance(200_000);
 //!
 //! let found = search.shortest().expect("a counterexample");
-//! println!("{:?} after {} actions", found.failure, found.script.acts.len());
+//! println!("{:?} after {} actions", found.failure, found.script.actions.len());
 //! ```
 //!
 //! [`SearchSpec`] says what to look for, and which settings and faults may be tried. The rules are those of

@@ -3,13 +3,13 @@
 //! This crashes the leader, waits for the next one, and rewinds:
 //!
 //! ```
-//! use sim::{Script, ServerAct, Time, Timeline};
+//! use sim::{Script, ServerAction, Time, Timeline};
 //!
 //! let mut timeline = Timeline::new(Script::default());
 //! timeline.seek(Time::ms(1_000));
 //! let first = timeline.world().leader().expect("a leader");
 //!
-//! timeline.act(ServerAct::Crash(first)).expect("a running server");
+//! timeline.act(ServerAction::Crash(first)).expect("a running server");
 //! timeline.seek(Time::ms(3_000));
 //! assert_ne!(timeline.world().leader().expect("a new leader"), first);
 //!

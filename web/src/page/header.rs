@@ -74,7 +74,7 @@ impl Drawing for Header {
                 { site::link(Section::Search, None, "site-search", *language) }
                 if *has_user_code {
                     <button class="plain" onclick={back_to_code.clone()}>
-                        { text!(language, "own-back") }
+                        { text!(language, "user-server-back") }
                     </button>
                 }
                 if *is_log {

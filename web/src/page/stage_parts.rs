@@ -23,7 +23,7 @@ pub(super) fn runs(tabs: &[RunTab; 2], language: Language, dispatch: &Dispatch) 
                 <b key={tab.name.clone()}>{ &tab.name }</b>
                 <small class={tab.is_violated.then_some("is-violated")}>
                     if tab.is_violated {
-                        <span role="img" aria-label={text!(language, "broken")}>{ "✕ " }</span>
+                        <span role="img" aria-label={text!(language, "violated")}>{ "✕ " }</span>
                     }
                     { &tab.summary }
                 </small>

@@ -47,7 +47,7 @@ fn violated_badge(badge: &PropertyBadge, language: Language, dispatch: &Dispatch
                     { language.part("property", badge.property.id(), 1) }
                 </span>
                 <span class="unseen">
-                    { format!("{name}: {}. {text}", text!(language, "broken")) }
+                    { format!("{name}: {}. {text}", text!(language, "violated")) }
                 </span>
             </button>
         </li>

@@ -65,7 +65,7 @@ impl Drawing for PendingList {
                         { button("plain small", text!(language, "pending-deliver-all"), Msg::ActAll(pending.deliver_all.clone()), dispatch) }
                     }
                     if !pending.drop_all.is_empty() {
-                        { button("plain small", language.part("act", "drop-all", 0), Msg::ActAll(pending.drop_all.clone()), dispatch) }
+                        { button("plain small", language.part("action", "drop-all", 0), Msg::ActAll(pending.drop_all.clone()), dispatch) }
                     }
                 </div>
                 <div
@@ -149,8 +149,8 @@ impl PendingList {
                 </button>
                 <span class="acts">
                     if message.is_deliverable { { self.action("small", text!(language, "pending-deliver"), MessageAction::Deliver(id)) } }
-                    { self.action("plain small", language.part("act", "drop", 0), MessageAction::Drop(id)) }
-                    { self.action("plain small", language.part("act", "duplicate", 0), MessageAction::Duplicate(id)) }
+                    { self.action("plain small", language.part("action", "drop", 0), MessageAction::Drop(id)) }
+                    { self.action("plain small", language.part("action", "duplicate", 0), MessageAction::Duplicate(id)) }
                 </span>
                 <p class="fields" translate="no">{ &message.fields }</p>
                 if let Some(text) = preview {

@@ -115,7 +115,7 @@ impl Side<'_> {
         html! {
             <div class="puzzle-switch">
                 <button aria-pressed={(!is_correct).to_string()} onclick={self.on_click(PuzzleMsg::ShowViolation)}>
-                    { text!(self.language, "puzzle-broken") }
+                    { text!(self.language, "puzzle-violated") }
                 </button>
                 <button aria-pressed={is_correct.to_string()} onclick={self.on_click(PuzzleMsg::ShowCorrect)}>
                     { text!(self.language, "puzzle-correct") }
@@ -173,7 +173,7 @@ fn next_link(position: usize, language: Language) -> Html {
         Some(next) => {
             (format!("#{}", Address::new(next.name, &[])), text!(language, "puzzle-next"))
         }
-        None => ("#own".to_owned(), text!(language, "own-rules")),
+        None => ("#own".to_owned(), text!(language, "user-server-rules")),
     };
     html! { <a class="puzzle-onward" {href}>{ label }</a> }
 }

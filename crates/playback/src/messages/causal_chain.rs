@@ -41,12 +41,12 @@ impl ViolationSummary {
             text = format!("{text} {}", text!(language, "start-needs-unknown"));
         }
         Some(Self {
-            title: text!(language, "broke-at", property = name, time = time),
+            title: text!(language, "violation-at", property = name, time = time),
             text,
             sentence: language.part("property", id, 3),
             section: chain.violation.property.section(),
             entries: entries.unwrap_or_default(),
-            summary: text!(language, "broke-steps", steps = steps.len(), records = chain.record),
+            summary: text!(language, "violation-steps", steps = steps.len(), records = chain.record),
             steps,
             can_replay: playback.edit_count() > 0
                 || world.past_departures().since_start().any(is_undone_by_replay),
@@ -129,7 +129,7 @@ fn skipped_rule_view(step: &Step, language: Language) -> Option<SkippedRuleView>
 
     let mut with = String::new();
     if !difference.decisions_only_in(1).is_empty() {
-        with = text!(language, "broke-with-rule", sentence = with_rule);
+        with = text!(language, "violation-with-rule", sentence = with_rule);
     }
     let instead = language.part("off", rule.id(), 0);
     Some(SkippedRuleView {
@@ -169,7 +169,7 @@ fn entries(
                 if disk.log.contains(index, term) {
                     text!(
                         language,
-                        "broke-entry",
+                        "violation-entry",
                         server = server,
                         entry = entry,
                         term = term,
@@ -178,7 +178,7 @@ fn entries(
                 } else {
                     text!(
                         language,
-                        "broke-unwritten",
+                        "violation-unwritten",
                         server = server,
                         entry = entry,
                         term = term,
@@ -187,9 +187,9 @@ fn entries(
                 }
             }
             None if index <= node.log().compacted().index => {
-                text!(language, "broke-compacted", server = server, index = index)
+                text!(language, "violation-compacted", server = server, index = index)
             }
-            None => text!(language, "broke-no-entry", server = server, index = index),
+            None => text!(language, "violation-no-entry", server = server, index = index),
         })
     };
     chain.involved_servers().iter().filter_map(holds).collect()

@@ -231,7 +231,7 @@ pub(super) fn remedy_label(remedy: &Remedy, language: Language) -> String {
     }
 
     let [fault] = remedy.faults[..] else {
-        return text!(language, "repair-several", count = remedy.faults.len());
+        return text!(language, "repair-many", count = remedy.faults.len());
     };
     match fault {
         Fault::Network(NetworkFault::Partition) => text!(language, "repair-partition").to_owned(),

@@ -201,9 +201,9 @@ fn verdict(trace: &Trace, language: Language) -> String {
 #[must_use]
 pub fn violation_count(count: usize, language: Language) -> String {
     match count {
-        0 => text!(language, "log-none-broken").to_owned(),
-        1 => text!(language, "log-broken.one").to_owned(),
-        _ => text!(language, "log-broken", count = count),
+        0 => text!(language, "log-no-violation").to_owned(),
+        1 => text!(language, "log-violations.one").to_owned(),
+        _ => text!(language, "log-violations", count = count),
     }
 }
 

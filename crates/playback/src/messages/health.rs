@@ -121,7 +121,7 @@ impl ServerState {
     /// The state in a word or two.
     #[must_use]
     pub fn name(self, language: Language) -> &'static str {
-        language.part("standing", self.id(), 0)
+        language.part("role", self.id(), 0)
     }
 }
 
@@ -157,7 +157,7 @@ impl Wait {
                 text!(language, "wait-acknowledgements", count = count_of(it, language))
             }
             Self::Apply(id) => text!(language, "wait-apply", server = id),
-            Self::Superseded => text!(language, "wait-doomed").to_owned(),
+            Self::Superseded => text!(language, "wait-superseded").to_owned(),
             Self::OwnCommit(id) => text!(language, "wait-own-commit", server = id),
             Self::CatchUp(id) => text!(language, "wait-catch-up", server = id),
             Self::Session => text!(language, "wait-session").to_owned(),

@@ -24,7 +24,7 @@ pub(crate) fn causal_chain(log: &OpenLog, language: Language) -> Option<Violatio
     let next = next.and_then(|place| Some((place, log.trace.violations().get(place)?)));
     let next = next.map(|(place, next)| (place, next.violation.property.id()));
     Some(ViolationSummary {
-        title: text!(language, "broke-at", property = name, time = time),
+        title: text!(language, "violation-at", property = name, time = time),
         text: violation(&log.trace, broken, &|id| server_name(&log.trace, id), language),
         sentence: language.part("property", id, 3),
         section: broken.violation.property.section(),
@@ -141,7 +141,7 @@ pub fn notable_fact(log: &OpenLog, now: &StateAt, language: Language) -> String 
     };
     let is_role = matches!(fact, Fact::Leads | Fact::Campaigns | Fact::Follows | Fact::VotesFor(_));
     if is_role && !is_stated(Field::Term) || fact == Fact::Follows && !is_stated(Field::Role) {
-        let role = language.part("standing", new.role.id(), 0);
+        let role = language.part("role", new.role.id(), 0);
         return match (is_stated(Field::Role), is_stated(Field::Term)) {
             (true, _) => text!(language, "tells.role", server = server, role = role),
             (false, true) => text!(language, "tells.in-term", server = server, term = new.term),

@@ -59,7 +59,7 @@ impl Claim {
         };
         Self {
             title: if assumptions.is_empty() {
-                text!(language, "broke-at", property = property, time = time)
+                text!(language, "violation-at", property = property, time = time)
             } else {
                 text!(language, "log-warning", property = property, time = time)
             },
@@ -259,11 +259,11 @@ fn date_doubt(doubt: &DateDoubt, language: Language) -> String {
 pub fn log_refusal(limit: Limit, language: Language) -> String {
     let max = limit.max();
     match limit {
-        Limit::Bytes => text!(language, "log-limit-bytes", most = max >> 20),
-        Limit::Events => text!(language, "log-limit-events", most = max),
+        Limit::Bytes => text!(language, "log-limit-bytes", max = max >> 20),
+        Limit::Events => text!(language, "log-limit-events", max = max),
         Limit::Servers => {
-            text!(language, "log-limit-servers", most = max, example = "around: [{group}]")
+            text!(language, "log-limit-servers", max = max, example = "around: [{group}]")
         }
-        Limit::Clusters => text!(language, "log-limit-clusters", most = max),
+        Limit::Clusters => text!(language, "log-limit-clusters", max = max),
     }
 }

@@ -200,7 +200,7 @@ fn verdict(trace: &Trace, language: Language) -> String {
     if !trace.violations().is_empty() {
         lines.push(text!(
             language,
-            "log-verdict-broken",
+            "log-verdict-violated",
             properties = names.collect::<Vec<_>>().join(comma(language))
         ));
     } else if !trace.checked_properties().is_empty() && trace.suspects().is_empty() {

@@ -23,7 +23,7 @@ pub(super) fn index(Edition { texts, entries }: &Edition, description: &str) -> 
                 }
             }
         }
-        p.guide { a href={ (HOME) "#lab;lessons" } { (text!(texts.language, "course-own")) } }
+        p.guide { a href={ (HOME) "#lab;lessons" } { (text!(texts.language, "course-user-lessons")) } }
     }
 }
 

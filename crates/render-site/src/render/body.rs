@@ -170,7 +170,7 @@ fn ending(lesson: &Lesson, context: Context<'_>) -> Markup {
             a.button href=(context.playground(&lab)) { (texts.get("open-lab")) }
             a.button.playback href=(context.playground(&lesson.address)) { (text!(language, "stage-present")) }
             @if let Some(exercise) = exercise {
-                a.button href={ (context.home) (exercise) } { (text!(language, "own-write")) }
+                a.button href={ (context.home) (exercise) } { (text!(language, "user-server-write")) }
             }
             @if has_initial_logs {
                 a.button href={ (context.playground(&lesson.address)) ";edit" } {

@@ -226,7 +226,7 @@ fn done(action: &Action, message: Option<&Message>, language: Language) -> Strin
 
 /// Several messages in flight, in words.
 fn messages(selector: MessageSelector, language: Language) -> String {
-    let line = |id| language.part("several", id, 0);
+    let line = |id| language.part("selector", id, 0);
     let named = |kind: MessageKind| language.part("message", kind.id(), 0);
     match selector {
         MessageSelector::All => line("all").to_string(),
@@ -234,7 +234,7 @@ fn messages(selector: MessageSelector, language: Language) -> String {
         MessageSelector::Kind(kind) => fill(line("kind"), &[("kind", &named(kind))]),
         MessageSelector::Link(from, to, kind) => {
             let way = format!("{from} → {to}");
-            fill(line("way"), &[("kind", &named(kind)), ("way", &way)])
+            fill(line("link"), &[("kind", &named(kind)), ("way", &way)])
         }
     }
 }
@@ -307,14 +307,14 @@ fn describe_action(
     if let Some(message) = message {
         values.add("message", message_name(message, language));
     }
-    let line = row_text(language, "act", &id, one(is_one));
+    let line = row_text(language, "action", &id, one(is_one));
     values.fill(nth(line, part))
 }
 
 /// Links in a sentence: `S1 → S3`, `S1 ↔ S3`, `S1 → all`.
 #[must_use]
 pub fn links_text(links: LinkSelector, language: Language) -> String {
-    let all = language.part("several", "ways", 0);
+    let all = language.part("selector", "links", 0);
     if links == LinkSelector::ALL {
         return all.into();
     }
@@ -415,10 +415,10 @@ pub fn why_not(refusal: &Refusal, language: Language) -> String {
 pub fn bounds(bounds: Bounds, in_full: bool, language: Language) -> String {
     let values = Values::default();
     let (id, values) = match bounds {
-        Bounds::Number(min, max) => ("number", values.with("least", min).with("most", max)),
+        Bounds::Number(min, max) => ("number", values.with("min", min).with("max", max)),
         Bounds::Fraction => ("share", values),
-        Bounds::Duration(min, max) => ("span", values.with("least", min).with("most", max)),
-        Bounds::Range(min, max) => ("range", values.with("least", min).with("most", max)),
+        Bounds::Duration(min, max) => ("span", values.with("min", min).with("max", max)),
+        Bounds::Range(min, max) => ("range", values.with("min", min).with("max", max)),
         Bounds::Switch => ("switch", values),
         Bounds::Rules => ("rules", values),
     };

@@ -26,11 +26,11 @@ pub fn describe_site_action(action: &SiteAction, part: usize, language: Language
             (if groups.len() == 1 { "partition.one" } else { "partition" }, "groups", text)
         }
     };
-    fill(language.part("act", verb, part), &[(name, &value)])
+    fill(language.part("action", verb, part), &[(name, &value)])
 }
 
 /// `home ↔ remote`, `home → all`.
 fn links_text(links: &SiteLinks, language: Language) -> String {
-    let to = links.to.as_ref().map_or(language.part("several", "ways", 0), Site::name);
+    let to = links.to.as_ref().map_or(language.part("selector", "links", 0), Site::name);
     format!("{} {} {to}", links.from, if links.both { "↔" } else { "→" })
 }

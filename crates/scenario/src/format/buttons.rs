@@ -52,7 +52,7 @@ impl ButtonReader {
         self.merge_warning = None;
 
         if self.drafts.len() == MAX_BUTTONS {
-            return Err(too_many_error(&words, phrase!("wants-buttons", most = MAX_BUTTONS)));
+            return Err(too_many_error(&words, phrase!("wants-buttons", max = MAX_BUTTONS)));
         }
 
         // A button with a bad label still takes its `do` lines.
@@ -84,7 +84,7 @@ impl ButtonReader {
             return Err(words.error(words.peek(), phrase!("wants-running-clock")));
         }
         if draft.button.actions.len() + actions.len() > MAX_BUTTON_ACTIONS {
-            return Err(too_many_error(words, phrase!("wants-acts", most = MAX_BUTTON_ACTIONS)));
+            return Err(too_many_error(words, phrase!("wants-actions", max = MAX_BUTTON_ACTIONS)));
         }
 
         draft.button.actions.extend(actions);

@@ -42,7 +42,7 @@ pub fn complete(line: &str, language: Language) -> Vec<Completion> {
         | ["compare", "rules", "off", ..]
         | ["at", _, "set", "rules", "off", ..] => {
             let rules = Rule::ALL.iter().filter(|rule| rule.can_be_off());
-            rules.map(|rule| described("keeps", rule.id(), language)).collect()
+            rules.map(|rule| described("protection", rule.id(), language)).collect()
         }
         ["expect", "always"] => {
             let mut completions = keywords(["all"]);
@@ -74,7 +74,7 @@ fn described(table: &str, word: &'static str, language: Language) -> Completion 
 fn verbs(language: Language) -> Vec<Completion> {
     let mut verbs = Vec::new();
     for verb in Action::verbs().filter(|verb| verb.suffix.is_none()) {
-        let description = language.part("act", &verb.id(), 3).into();
+        let description = language.part("action", &verb.id(), 3).into();
         verbs.push(Completion { word: verb.name, description });
     }
     verbs.dedup_by_key(|verb| verb.word);

@@ -62,7 +62,7 @@ impl GivenLine {
         if (min..=max).contains(&index.into()) {
             return None;
         }
-        let expected = phrase!("wants-log-index-within", least = min, most = max);
+        let expected = phrase!("wants-log-index-within", min = min, max = max);
         Some(self.at_value.clone().with_expected(expected))
     }
 }
@@ -89,7 +89,7 @@ impl InitialReader {
                 }
             }
             InitialLine::Label => {
-                let expected = phrase!("wants-label", most = InitialRow::MAX_TEXT_BYTES);
+                let expected = phrase!("wants-label", max = InitialRow::MAX_TEXT_BYTES);
                 let error = words.error(words.peek(), expected);
                 let label = words.rest();
                 if label.is_empty() || !InitialRow::is_label(label) {
@@ -147,7 +147,7 @@ impl InitialReader {
         } else if errors.is_empty()
             && let Some(last) = self.given.last()
         {
-            let expected = phrase!("wants-texts", most = InitialRow::MAX_TEXTS);
+            let expected = phrase!("wants-texts", max = InitialRow::MAX_TEXTS);
             let error = last.at_server.clone().with_expected(expected);
             errors.push(error.with_found(phrase!("found-too-many")));
         }
@@ -182,14 +182,14 @@ impl InitialReader {
 }
 
 fn expected_term(min: u8) -> Phrase {
-    phrase!("wants-term", least = min, most = u8::MAX)
+    phrase!("wants-term", min = min, max = u8::MAX)
 }
 
 /// Reads the rest of a `log` line into a server's row.
 fn read_entries(words: &mut Words<'_>, row: &mut InitialRow) -> Result<(), ParseError> {
     while let Some(word) = words.item() {
         if row.entries.len() == InitialLogs::MAX_ENTRIES {
-            let expected = phrase!("wants-entries", most = InitialLogs::MAX_ENTRIES);
+            let expected = phrase!("wants-entries", max = InitialLogs::MAX_ENTRIES);
             return Err(words.error(Some(word), expected).with_found(phrase!("found-more")));
         }
         row.entries.push(parse_entry(words, word)?);
@@ -206,7 +206,7 @@ fn parse_entry(words: &Words<'_>, word: Word<'_>) -> Result<(u8, String), ParseE
 
     let has_command = word.text.contains(':');
     if has_command && !InitialRow::is_command(command) {
-        let expected = phrase!("wants-entry-command", most = InitialRow::MAX_TEXT_BYTES);
+        let expected = phrase!("wants-entry-command", max = InitialRow::MAX_TEXT_BYTES);
         return Err(words.error(Some(word), expected));
     }
     Ok((term, command.into()))

@@ -148,7 +148,7 @@ impl LessonReader {
             LessonLine::When => {
                 let goal = current_goal(self.teaching.goals.last_mut(), moment, &words)?;
                 if goal.lines.len() == MAX_ANSWERS {
-                    return Err(too_many_error(&words, phrase!("wants-aims", most = MAX_ANSWERS)));
+                    return Err(too_many_error(&words, phrase!("wants-conditions", max = MAX_ANSWERS)));
                 }
                 let condition = condition::parse(&mut words, servers)?;
                 goal.lines.push(GoalLine { line: SourceLine(words.line()), condition });
@@ -205,7 +205,7 @@ impl LessonReader {
             return Err(duplicate_error(&words, "minutes"));
         }
 
-        let expected = phrase!("wants-number-within", least = 1, most = MAX_MINUTES);
+        let expected = phrase!("wants-number-within", min = 1, max = MAX_MINUTES);
         self.teaching.minutes = words.value(&expected, |word| {
             value::number(word).filter(|minutes| (1..=MAX_MINUTES).contains(minutes))
         })?;
@@ -269,7 +269,7 @@ impl LessonReader {
             answers.push(Answer { choice, is_right });
         }
         if answers.len() > MAX_ANSWERS {
-            return Err(too_many_error(words, phrase!("wants-few-answers", most = MAX_ANSWERS)));
+            return Err(too_many_error(words, phrase!("wants-few-answers", max = MAX_ANSWERS)));
         }
 
         // Servers and numbers have an order of their own; phrases have the author's.

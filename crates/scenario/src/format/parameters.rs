@@ -58,7 +58,7 @@ impl ParameterError {
 /// The text is too long, or a parameter lacks its `=`; otherwise as for [`fresh`].
 pub fn parameters(text: &str) -> Result<FreshCluster, ParameterError> {
     if text.len() > MAX_LINK_BYTES {
-        let expected = phrase!("wants-text", most = MAX_LINK_BYTES);
+        let expected = phrase!("wants-text", max = MAX_LINK_BYTES);
         return Err(mismatch_error(text, expected, phrase!("found-bytes", count = text.len())));
     }
 

@@ -136,7 +136,7 @@ pub fn outline(text: &str) -> Outline {
 fn read_lines(text: &str) -> Result<Reader, ParseErrors> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     if text.len() > MAX_BYTES {
-        let error = Words::new(1, "").error(None, phrase!("wants-text", most = MAX_BYTES));
+        let error = Words::new(1, "").error(None, phrase!("wants-text", max = MAX_BYTES));
         return Err(error.with_found(phrase!("found-bytes", count = text.len())).into());
     }
 
@@ -159,7 +159,7 @@ fn read_lines(text: &str) -> Result<Reader, ParseErrors> {
 
     for words in lines {
         if words.line() > MAX_LINES {
-            reader.errors.push(too_many_error(&words, phrase!("wants-lines", most = MAX_LINES)));
+            reader.errors.push(too_many_error(&words, phrase!("wants-lines", max = MAX_LINES)));
             break;
         }
         reader.read_line(words);

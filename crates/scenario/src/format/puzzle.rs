@@ -84,7 +84,7 @@ impl PuzzleReader {
         let hints = &mut self.lines.hints;
         let position = hints.iter().take_while(|hint| hint.get(language).is_some()).count();
         if position == MAX_HINTS {
-            return Err(too_many_error(&words, phrase!("wants-hints", most = MAX_HINTS)));
+            return Err(too_many_error(&words, phrase!("wants-hints", max = MAX_HINTS)));
         }
 
         if position == hints.len() {
@@ -102,7 +102,7 @@ impl PuzzleReader {
         let mut moves = Vec::new();
         while moves.is_empty() || words.peek().is_some() {
             if moves.len() == MAX_MOVES {
-                return Err(too_many_error(&words, phrase!("wants-acts", most = MAX_MOVES)));
+                return Err(too_many_error(&words, phrase!("wants-actions", max = MAX_MOVES)));
             }
             moves.push(Move::parse(&mut words, servers)?);
         }

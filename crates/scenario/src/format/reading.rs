@@ -47,7 +47,7 @@ pub(crate) fn add_text(
     language: Language,
     words: &Words<'_>,
 ) -> Result<(), ParseError> {
-    let expected = phrase!("wants-text", most = MAX_TEXT_BYTES);
+    let expected = phrase!("wants-text", max = MAX_TEXT_BYTES);
     let rest = words.clone().rest();
     if rest.is_empty() {
         return Err(words.error(words.peek(), expected));

@@ -60,14 +60,14 @@ impl SiteReader {
         let word = words.label();
         let name = word.map_or("", |word| word.text);
         if !Site::is_name(name) {
-            let error = words.error(word, phrase!("wants-site-name", most = Site::MAX_NAME_BYTES));
+            let error = words.error(word, phrase!("wants-site-name", max = Site::MAX_NAME_BYTES));
             return Err(error.with_hint(example_hint("site east S1 S2")));
         }
         if self.sites.iter().any(|site| site.name.eq_ignore_ascii_case(name)) {
             return Err(duplicate_error(&words, &format!("site {name}")));
         }
         if self.sites.len() == Sites::MAX {
-            return Err(too_many_error(&words, phrase!("wants-sites", most = Sites::MAX)));
+            return Err(too_many_error(&words, phrase!("wants-sites", max = Sites::MAX)));
         }
 
         let servers = self.read_servers(&mut words, name)?;
@@ -355,7 +355,7 @@ fn read_duration(
     let range = words.peek().and_then(|word| value::duration_range(word.text));
 
     let expected =
-        phrase!("wants-time-within", least = Duration::ZERO, most = Sites::MAX_ROUND_TRIP);
+        phrase!("wants-time-within", min = Duration::ZERO, max = Sites::MAX_ROUND_TRIP);
     let span = words.value(&expected, |word| {
         value::duration(word).filter(|duration| *duration <= Sites::MAX_ROUND_TRIP)
     });

@@ -37,7 +37,7 @@ impl WrongChoiceReader {
         let Some(choice) = self.choices.last_mut() else { return Ok(()) };
         let conditions = conditions?;
         if choice.conditions.len() + conditions.len() > MAX_ANSWERS {
-            return Err(too_many_error(words, phrase!("wants-aims", most = MAX_ANSWERS)));
+            return Err(too_many_error(words, phrase!("wants-conditions", max = MAX_ANSWERS)));
         }
         choice.conditions.extend(conditions);
         Ok(())

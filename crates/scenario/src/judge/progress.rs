@@ -57,7 +57,7 @@ fn copies(key: &str, value: &str, world: &World, language: Language) -> Progress
     let stands = match count.group {
         _ if holders.is_empty() => String::new(),
         Group::Servers | Group::Voters => {
-            text!(language, "aim-copies", on = count.have, of = count.of, needed = needed)
+            text!(language, "condition-copies", on = count.have, of = count.of, needed = needed)
         }
         Group::Old | Group::New => {
             text!(language, "wait-copies", count = count_of(count, language), needed = needed)

@@ -57,6 +57,6 @@ impl Mismatch {
     pub(crate) fn text(&self, language: Language) -> String {
         let expected = self.expected.text(language);
         let found = self.found.text(language);
-        crate::text!(language, "mistake", expected = expected, found = found)
+        crate::text!(language, "error", expected = expected, found = found)
     }
 }

@@ -18,7 +18,7 @@ pub fn template(language: Language) -> String {
     let question = text!(language, "template-question");
     let [settings, actions, notes, expectations] = [
         text!(language, "template-settings"),
-        text!(language, "template-acts"),
+        text!(language, "template-actions"),
         text!(language, "template-notes"),
         text!(language, "template-expects"),
     ];

@@ -36,7 +36,7 @@ pub enum Condition {
 /// Reads the rest of a `when` line.
 pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Condition, ParseError> {
     let Some(first) = words.peek() else {
-        return Err(words.error(None, phrase!("wants-aim")));
+        return Err(words.error(None, phrase!("wants-condition")));
     };
     if let Some(count) = value::number::<u32>(first.text) {
         words.next();
@@ -55,7 +55,7 @@ pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Condition
 
     match expect::fact(words, servers) {
         Err(error) if value::server(first.text).is_none() => {
-            Err(error.with_expected(phrase!("wants-aim")))
+            Err(error.with_expected(phrase!("wants-condition")))
         }
         fact => fact.map(Condition::Fact),
     }
@@ -80,14 +80,14 @@ impl Condition {
     #[must_use]
     pub fn text(&self, language: Language) -> String {
         match self {
-            Self::Down(count) => text!(language, "aim-down", count = count),
+            Self::Down(count) => text!(language, "condition-down", count = count),
             Self::Committed { key, value } => {
-                text!(language, "aim-committed", key = key, value = value)
+                text!(language, "condition-committed", key = key, value = value)
             }
             Self::Violated(property) => {
                 text!(
                     language,
-                    "aim-broken",
+                    "condition-violated",
                     property = language.part("property", property.id(), 0)
                 )
             }
@@ -101,26 +101,26 @@ fn fact_text(fact: &Fact, language: Language) -> String {
     let name = |server: &NodeId| server_name(*server, language);
     match fact {
         Fact::HasRole { server, role: standing, term } => {
-            let role = language.part("standing", standing.id(), 0);
-            let text = text!(language, "aim-stands", server = name(server), role = role);
+            let role = language.part("role", standing.id(), 0);
+            let text = text!(language, "condition-role", server = name(server), role = role);
             match term {
                 Some(term) => [text, text!(language, "term", term = term)].join(", "),
                 None => text,
             }
         }
         Fact::Has { server, key, value } => {
-            text!(language, "aim-has", server = name(server), key = key, value = value)
+            text!(language, "condition-has", server = name(server), key = key, value = value)
         }
         Fact::LacksKey { server, key } => {
-            text!(language, "aim-has-no", server = name(server), key = key)
+            text!(language, "condition-has-no", server = name(server), key = key)
         }
         Fact::Commit { server, index } => {
-            text!(language, "aim-commit", server = name(server), index = index)
+            text!(language, "condition-commit", server = name(server), index = index)
         }
-        Fact::LogsEqual => text!(language, "aim-logs-equal").to_owned(),
-        Fact::NoLeader => text!(language, "aim-no-leader").to_owned(),
+        Fact::LogsEqual => text!(language, "condition-logs-equal").to_owned(),
+        Fact::NoLeader => text!(language, "condition-no-leader").to_owned(),
         Fact::Request { number, fate } => {
-            text!(language, "aim-request", number = number, fate = fate)
+            text!(language, "condition-request", number = number, fate = fate)
         }
         // Only expectations have these, and they are shown as written.
         Fact::State { .. } | Fact::Returns { .. } | Fact::Committed { .. } => fact.to_string(),
@@ -131,8 +131,8 @@ fn fact_text(fact: &Fact, language: Language) -> String {
 #[must_use]
 pub fn server_name(server: NodeId, language: Language) -> String {
     match server {
-        LEADER => text!(language, "aim-leader").to_owned(),
-        FOLLOWER => text!(language, "aim-follower").to_owned(),
+        LEADER => text!(language, "condition-leader").to_owned(),
+        FOLLOWER => text!(language, "condition-follower").to_owned(),
         server => server.to_string(),
     }
 }

@@ -148,7 +148,7 @@ impl Fact {
     #[must_use]
     pub const fn id(&self) -> &'static str {
         match self {
-            Self::HasRole { .. } => "stands",
+            Self::HasRole { .. } => "role",
             Self::Has { .. } => "has",
             Self::LacksKey { .. } => "has-no",
             Self::Commit { .. } => "commit",

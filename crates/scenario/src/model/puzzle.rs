@@ -116,7 +116,7 @@ impl Move {
     /// Reads the two words of a move.
     pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Self, ParseError> {
         if words.take("button") {
-            let expected = phrase!("wants-number-within", least = 1, most = MAX_BUTTONS);
+            let expected = phrase!("wants-number-within", min = 1, max = MAX_BUTTONS);
             let number: usize = words.value(&expected, |word| {
                 value::number(word).filter(|number| (1..=MAX_BUTTONS).contains(number))
             })?;

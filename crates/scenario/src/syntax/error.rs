@@ -129,7 +129,7 @@ impl ParseError {
         let Mismatch { expected, found, .. } = &self.details.mismatch;
         let expected = expected.text(language);
         let found = found.text(language);
-        crate::text!(language, "mistake-told", expected = expected, found = found)
+        crate::text!(language, "error-text", expected = expected, found = found)
     }
 
     /// A guess at the intended text.
@@ -141,7 +141,7 @@ impl ParseError {
     /// Place, sentence and hint: `line 7, column 12: expected …`.
     #[must_use]
     pub fn full_text(&self, language: Language) -> String {
-        let place = crate::text!(language, "mistake-at", line = self.line, column = self.column);
+        let place = crate::text!(language, "error-at", line = self.line, column = self.column);
         format!("{place}: {}", self.text_with_hint(language))
     }
 

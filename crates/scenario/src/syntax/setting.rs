@@ -109,7 +109,7 @@ fn single(bounds: Bounds) -> (Phrase, fn(&str) -> Option<SettingValue>) {
             (phrase!("wants-number"), |word| value::number(word).map(SettingValue::Number))
         }
         Bounds::Fraction => {
-            (phrase!("wants-share"), |word| value::fraction(word).map(SettingValue::Fraction))
+            (phrase!("wants-fraction"), |word| value::fraction(word).map(SettingValue::Fraction))
         }
         Bounds::Duration(..) => {
             (phrase!("wants-time"), |word| value::duration(word).map(SettingValue::Duration))
@@ -127,10 +127,10 @@ fn single(bounds: Bounds) -> (Phrase, fn(&str) -> Option<SettingValue>) {
 /// The limits of a setting, as the expectation in an error.
 fn within(bounds: Bounds) -> Phrase {
     match bounds {
-        Bounds::Number(min, max) => phrase!("wants-number-within", least = min, most = max),
-        Bounds::Fraction => phrase!("wants-share-within", least = "0%", most = "100%"),
-        Bounds::Duration(min, max) => phrase!("wants-time-within", least = min, most = max),
-        Bounds::Range(min, max) => phrase!("wants-range-within", least = min, most = max),
+        Bounds::Number(min, max) => phrase!("wants-number-within", min = min, max = max),
+        Bounds::Fraction => phrase!("wants-fraction-within", min = "0%", max = "100%"),
+        Bounds::Duration(min, max) => phrase!("wants-time-within", min = min, max = max),
+        Bounds::Range(min, max) => phrase!("wants-range-within", min = min, max = max),
         Bounds::Switch | Bounds::Rules => phrase!("wants-switch"),
     }
 }

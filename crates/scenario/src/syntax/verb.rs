@@ -89,7 +89,7 @@ fn edit(words: &mut Words<'_>, servers: NodeSet) -> Result<Edit, ParseError> {
         Field::VotedFor => phrase!("wants-edit-vote"),
         Field::Members => phrase!("wants-edit-members"),
         Field::Term | Field::CurrentTerm | Field::LastLogIndex => {
-            phrase!("wants-edit-number", most = Field::MAX_NUMBER)
+            phrase!("wants-edit-number", max = Field::MAX_NUMBER)
         }
     };
     let start = words.clone();
@@ -147,16 +147,16 @@ fn read(
         OperandKind::Links => OperandValue::Links(links(words, servers)?),
         OperandKind::Duration => {
             let fits = |duration: &Duration| (1..=3_600_000_000).contains(&duration.0);
-            let expected = phrase!("wants-span");
+            let expected = phrase!("wants-duration");
             OperandValue::Duration(
                 words.value(&expected, |word| value::duration(word).filter(fits))?,
             )
         }
         OperandKind::Fraction(min, max) => {
             let expected = phrase!(
-                "wants-share-within",
-                least = fraction_text(min),
-                most = fraction_text(max)
+                "wants-fraction-within",
+                min = fraction_text(min),
+                max = fraction_text(max)
             );
             let fits = |ppm: &u32| (min..=max).contains(ppm);
             OperandValue::Fraction(
@@ -172,7 +172,7 @@ fn read(
             OperandValue::Choice(words.choice(&choices, None)?)
         }
         OperandKind::Client => {
-            let expected = phrase!("wants-client", most = ClientId::MAX);
+            let expected = phrase!("wants-client", max = ClientId::MAX);
             OperandValue::Client(words.value(&expected, value::client)?)
         }
         OperandKind::Request => {
@@ -226,11 +226,11 @@ fn ends(servers: NodeSet) -> (String, String) {
 }
 
 pub(crate) fn a_key() -> Phrase {
-    phrase!("wants-key", most = Command::MAX_BYTES)
+    phrase!("wants-key", max = Command::MAX_BYTES)
 }
 
 pub(crate) fn a_value() -> Phrase {
-    phrase!("wants-value", most = Command::MAX_BYTES)
+    phrase!("wants-value", max = Command::MAX_BYTES)
 }
 
 /// A key or a value.
@@ -281,7 +281,7 @@ fn message_selector(
     let kinds = MessageKind::ALL.map(|kind| (kind.id(), MessageSelector::Kind(kind)));
     let choices: Vec<(&str, MessageSelector)> =
         [("all", MessageSelector::All)].into_iter().chain(kinds).collect();
-    words.choice(&choices, Some(phrase!("wants-several"))).map_err(with_kinds)
+    words.choice(&choices, Some(phrase!("wants-messages"))).map_err(with_kinds)
 }
 
 /// The error with a list of the message types, unless it already suggests one.

@@ -149,7 +149,7 @@ fn act(verb: &Verb) -> Action {
 
 fn verbs() -> String {
     let rows = Action::verbs().map(|verb| {
-        let does = Language::ENGLISH.part("act", &verb.id(), 3).to_owned();
+        let does = Language::ENGLISH.part("action", &verb.id(), 3).to_owned();
         vec![code(&action_text(&act(verb))), does]
     });
     table(&["Action", "Effect"], rows)

@@ -84,10 +84,10 @@ fn first() -> Record {
 fn every_row_has_its_line_in_every_language() {
     let mut keys: Vec<(&str, String)> = Vec::new();
     keys.extend(Fired::EXAMPLES.iter().map(|fired| ("rule", fired.rule().id().to_owned())));
-    keys.extend(Action::verbs().map(|verb| ("act", verb.id())));
+    keys.extend(Action::verbs().map(|verb| ("action", verb.id())));
     keys.extend(Setting::ALL.iter().map(|setting| ("setting", setting.id())));
     let can_be_off = Rule::ALL.iter().filter(|rule| rule.can_be_off());
-    keys.extend(can_be_off.map(|rule| ("keeps", rule.id().to_owned())));
+    keys.extend(can_be_off.map(|rule| ("protection", rule.id().to_owned())));
     keys.extend(Fact::examples().iter().map(|fact| ("fact", fact.id().to_owned())));
     keys.extend(Property::ALL.iter().map(|property| ("property", property.id().to_owned())));
     for (kind, id) in keys {

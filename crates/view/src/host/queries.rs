@@ -108,7 +108,7 @@ impl HostRequest {
     fn time(&self, store: &Store) -> Result<Time, String> {
         let micros = decimal(&self.argument, 3).filter(|micros| *micros <= MAX_TIME.0);
         let found = self.argument.as_str();
-        let wrong = || text!(store.language, "mistake", expected = "0 … 86400000", found = found);
+        let wrong = || text!(store.language, "error", expected = "0 … 86400000", found = found);
         micros.map(Time).ok_or_else(wrong)
     }
 

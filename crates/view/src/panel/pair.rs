@@ -93,7 +93,7 @@ pub(crate) fn skipped_action(name: &str, left_out: &SkippedAction, language: Lan
     let action = action_text(action);
     text!(
         language,
-        "compare-left-out",
+        "compare-skipped",
         name = name,
         act = action,
         clock = clock::clock(*time),

@@ -163,7 +163,7 @@ impl Session {
         let rule = text!(
             language,
             "puzzle-rule",
-            rule = language.part("keeps", self.game.level.rule.id(), 0)
+            rule = language.part("protection", self.game.level.rule.id(), 0)
         );
 
         let heading = if let Some(step) = self.reached_decisive_step() {
@@ -192,7 +192,7 @@ impl Session {
             return None;
         }
         if self.game.turns.len() == MAX_MOVES {
-            return Some(text!(language, "puzzle-limit", most = MAX_MOVES));
+            return Some(text!(language, "puzzle-limit", max = MAX_MOVES));
         }
         if let Some((button, Obstacle::Refused(why))) = self.game.lost_button() {
             let name = buttons::name(button, &self.game, language);

@@ -72,9 +72,9 @@ impl Scene {
                 let circumstances = Departures::of(world, world.record().number);
                 cause = circumstances.cause(violation.property, language);
                 self.replay = Some(if world.edits().len() == 1 {
-                    text!(language, "broke-without-edit")
+                    text!(language, "violation-without-edit")
                 } else {
-                    text!(language, "broke-without-edits")
+                    text!(language, "violation-without-edits")
                 });
             }
 

@@ -151,7 +151,7 @@ pub fn marks(scene: &Scene) -> Vec<StageMark<'_>> {
     if !scene.hides_candidate_lane {
         for (arrow, line) in [
             (Arrow::Wins, wins(scene)),
-            (Arrow::Campaigns, key!("scene.edge-stands")),
+            (Arrow::Campaigns, key!("scene.edge-campaigns")),
             (Arrow::StepsDown, key!("scene.edge-falls")),
         ] {
             all.push(StageMark::Arrow(

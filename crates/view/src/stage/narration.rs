@@ -229,7 +229,7 @@ impl Narration {
             };
             if question.is_open {
                 server.ring = Some(RingKind::Clickable);
-                *hint = text!(language, "stage-press").to_owned();
+                *hint = text!(language, "stage-click").to_owned();
             } else if answer.is_right {
                 server.ring = Some(RingKind::Right);
             } else if answer.is_yours && is_decided {

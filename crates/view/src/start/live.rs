@@ -363,18 +363,18 @@ impl LiveCluster {
             language.format(key, &[&known, values].concat())
         };
         match self.caption {
-            Caption::Healthy => text(key!("scene.calm"), &[]),
-            Caption::Recovered => text(key!("scene.whole"), &[]),
+            Caption::Healthy => text(key!("scene.healthy"), &[]),
+            Caption::Recovered => text(key!("scene.recovered"), &[]),
             Caption::Silence(gone) => text(key!("scene.silence"), &[("gone", &gone)]),
             Caption::Waits => text(key!("scene.waits"), &[]),
             Caption::Campaigning(server) => {
                 let votes = shown.servers.iter().find(|it| it.id == server);
                 let votes = votes.map_or(0, crate::stage::votes);
-                let asks = text(key!("scene.asks"), &[("server", &server), ("votes", &votes)]);
+                let asks = text(key!("scene.campaigns"), &[("server", &server), ("votes", &votes)]);
                 let mut others = shown.servers.iter().filter(|it| it.id != server);
                 match others.find(|it| it.role == RoleKind::Candidate) {
                     Some(rival) => {
-                        join([asks, text(key!("scene.asks-too"), &[("server", &rival.id)])])
+                        join([asks, text(key!("scene.campaigns-too"), &[("server", &rival.id)])])
                     }
                     None => asks,
                 }
@@ -385,7 +385,7 @@ impl LiveCluster {
             Caption::Elected(server) => {
                 let mut servers = self.playback.timeline().world().servers().iter();
                 let is_everywhere = servers.all(|it| has(it.node(), "x", &kept));
-                let keys = [key!("scene.crowned-most"), key!("scene.crowned")];
+                let keys = [key!("scene.elected-most"), key!("scene.elected")];
                 text(keys[usize::from(is_everywhere)], &[("server", &server)])
             }
             Caption::Third(server) => text(key!("scene.third"), &[("server", &server)]),
@@ -409,7 +409,7 @@ impl LiveCluster {
                 let node = self.playback.timeline().world().server(server).map(sim::Server::node);
                 let is_whole = node.is_some_and(|node| has(node, "x", &value.to_string()));
                 let key =
-                    if is_whole { key!("scene.returned-whole") } else { key!("scene.returned") };
+                    if is_whole { key!("scene.restarted-recovered") } else { key!("scene.returned") };
                 text(key, &[("server", &server)])
             }
             Caption::Writing => text(key!("scene.writing"), &[]),

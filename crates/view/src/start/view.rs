@@ -159,7 +159,7 @@ impl View {
 
 fn question_text(number: usize, language: Language) -> &'static str {
     let all =
-        [key!("scene.door-1"), key!("scene.door-2"), key!("scene.door-3"), key!("scene.door-4")];
+        [key!("scene.question-1"), key!("scene.question-2"), key!("scene.question-3"), key!("scene.question-4")];
     all.get(number).map_or("", |line| language.text(*line))
 }
 

@@ -77,7 +77,7 @@ impl Store {
     /// The reason why an action would come to nothing, though the engine would take it.
     pub(crate) fn unsupported_reason(&self, action: &Action) -> Option<String> {
         if self.code().is_some() && needs_reference_server(action) {
-            return Some(scenario::text!(self.language, "own-lacks").to_owned());
+            return Some(scenario::text!(self.language, "user-server-lacks").to_owned());
         }
         // A bare refusal would lose the remedy of an edit.
         if matches!(action, Action::Edit(_)) {

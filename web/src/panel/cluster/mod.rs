@@ -164,7 +164,7 @@ fn head(
         return compose(composer, language, dispatch);
     }
     if cluster.awaits_answer {
-        return html! { <p key="asks" class="asks">{ text!(language, "press-server") }</p> };
+        return html! { <p key="asks" class="asks">{ text!(language, "click-server") }</p> };
     }
 
     let groups: Vec<String> = cluster.groups.iter().map(ToString::to_string).collect();
@@ -193,10 +193,10 @@ fn head(
                     aria-label={text!(language, "heal")}
                     onclick={on_click(dispatch, Msg::Act(LinkAction::Heal().into()))}
                 >
-                    { language.part("act", "heal", 0) }
+                    { language.part("action", "heal", 0) }
                 </button>
             } else if cluster.servers.len() > 1 {
-                { button("partition", language.part("act", "partition", 0), Msg::Compose(ComposeKind::Partition), dispatch) }
+                { button("partition", language.part("action", "partition", 0), Msg::Compose(ComposeKind::Partition), dispatch) }
             }
             <button
                 data-name={MENU_BUTTON}
@@ -214,9 +214,9 @@ fn head(
 /// The selection that is being composed, and the possible actions. Impossible ones give their reason.
 fn compose(composer: &view::panel::Composer, language: Language, dispatch: &Dispatch) -> Html {
     let name = match composer.kind {
-        ComposeKind::Partition => language.part("act", "partition", 0),
-        ComposeKind::Members => language.part("act", "members", 0),
-        ComposeKind::Servers => text!(language, "several"),
+        ComposeKind::Partition => language.part("action", "partition", 0),
+        ComposeKind::Members => language.part("action", "members", 0),
+        ComposeKind::Servers => text!(language, "select-servers"),
     };
 
     html! {

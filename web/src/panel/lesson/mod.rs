@@ -117,7 +117,7 @@ pub(crate) fn exercise_link(
     }
     html! {
         if let Some(address) = exercise {
-            <p><a class="write-it" href={address.clone()}>{ text!(language, "own-write") }</a></p>
+            <p><a class="write-it" href={address.clone()}>{ text!(language, "user-server-write") }</a></p>
         }
     }
 }

@@ -109,8 +109,8 @@ fn chapter(
                     <a
                         class="write-it"
                         href={address}
-                        title={text!(language, "own-write")}
-                        aria-label={format!("{}: {}", text!(language, "own-write"), row.title)}
+                        title={text!(language, "user-server-write")}
+                        aria-label={format!("{}: {}", text!(language, "user-server-write"), row.title)}
                     />
                 }
             </li>
@@ -161,7 +161,7 @@ fn user_lessons(course: &Course, language: Language, dispatch: &Dispatch) -> Htm
     };
     html! {
         <section class="unit is-own">
-            <header><h3>{ text!(language, "course-own") }</h3></header>
+            <header><h3>{ text!(language, "course-user-lessons") }</h3></header>
             if let Some(closed) = &course.closed {
                 <button class="choice" onclick={on_click(dispatch, Msg::ReopenLesson)}>
                     { closed.clone() }

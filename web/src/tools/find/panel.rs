@@ -121,7 +121,7 @@ fn found(run: &FoundView, language: Language, dispatch: &Dispatch) -> Html {
                 { button("primary", text!(language, "find-open"), Msg::Find(FindMsg::OpenFound), dispatch) }
                 { button("", text!(language, "copy-link"), Msg::Find(FindMsg::CopyLink), dispatch) }
             </p>
-            if run.actions.is_empty() { <p>{ text!(language, "find-no-acts") }</p> }
+            if run.actions.is_empty() { <p>{ text!(language, "find-no-actions") }</p> }
             <ol>{ for run.actions.iter().enumerate().map(action) }</ol>
         </section>
     }
@@ -133,7 +133,7 @@ fn steps(steps: &StepsView, language: Language) -> Html {
     let first = steps.counts.first();
     let last = steps.counts.last();
     let actions = |count: Option<&(u32, u32, usize)>| count.map_or(0, |(_, _, actions)| *actions);
-    let text = text!(language, "find-acts", first = actions(first), last = actions(last));
+    let text = text!(language, "find-actions", first = actions(first), last = actions(last));
     let count = |(x, y, actions): &(u32, u32, usize)| {
         html! { <text x={x.to_string()} y={y.to_string()}>{ *actions }</text> }
     };

@@ -186,7 +186,7 @@ fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
             if let Some(order) = file.date_order { { date_orders(order, language, dispatch) } }
             { for file.notes.iter().map(note) }
             if !file.skipped_lines.is_empty() {
-                <h3>{ text!(language, "log-left-out") }</h3>
+                <h3>{ text!(language, "log-skipped") }</h3>
                 <ul class="left-out">{ for file.skipped_lines.iter().map(left_out) }</ul>
             }
             if has_prints {
@@ -208,7 +208,7 @@ fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
                 <button
                     onclick={on_click(dispatch, Msg::Import(ImportMsg::Reparse))}
                 >
-                    { text!(language, "log-read-again") }
+                    { text!(language, "log-reparse") }
                 </button>
             }
             <h3>{ text!(language, "share") }</h3>

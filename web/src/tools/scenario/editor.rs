@@ -59,7 +59,7 @@ pub(super) fn Editor(props: &Props) -> Html {
                         <summary>{ text!(language, "file-menu") }</summary>
                         <div onclick={|_| _ = ports::close_dropdown(None)}>
                             { tool(text!(language, "new-lesson"), Msg::Scenario(ScenarioMsg::NewLesson)) }
-                            { button("plain", text!(language, "course-own"), Msg::OpenDialog(DialogKind::Lessons), dispatch) }
+                            { button("plain", text!(language, "course-user-lessons"), Msg::OpenDialog(DialogKind::Lessons), dispatch) }
                             { open_file(language, dispatch) }
                             { tool(text!(language, "save-file"), Msg::Scenario(ScenarioMsg::Save)) }
                             { tool(text!(language, "copy-link"), Msg::CopyLink) }
@@ -79,7 +79,7 @@ pub(super) fn Editor(props: &Props) -> Html {
                     {input}
                 />
                 if !problems.is_empty() {
-                    <ul class="mistakes" aria-label={text!(language, "mistakes")}>{ for items }</ul>
+                    <ul class="mistakes" aria-label={text!(language, "errors")}>{ for items }</ul>
                 }
                 if view.is_current {
                     <Task text={view.text.clone()} {language} is_folded=true>
@@ -162,7 +162,7 @@ fn problem(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let place = text!(language, "mistake-at", line = it.line, column = it.column);
+    let place = text!(language, "error-at", line = it.line, column = it.column);
     let line = it.line;
     let (class, sign) =
         if it.is_error { ("mistake", "✕ ") } else { ("mistake is-warning", "! ") };

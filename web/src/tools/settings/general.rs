@@ -34,7 +34,7 @@ pub(crate) fn settings(
                 <p class="changed">
                     <span key={changed.clone()}>{ changed }</span>
                     { " · " }
-                    { action("link", text!(language, "put-back"), Msg::Settings(SettingsMsg::ResetAll), view.changed.is_some(), dispatch) }
+                    { action("link", text!(language, "reset-settings"), Msg::Settings(SettingsMsg::ResetAll), view.changed.is_some(), dispatch) }
                 </p>
                 if view.has_profiles() {
                     { super::profiles::profiles(view.profile, language, dispatch) }

@@ -75,7 +75,7 @@ fn random_faults(view: &RandomFaultsView, language: Language, dispatch: &Dispatc
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
         Msg::Settings(SettingsMsg::SetFaultInterval(typed))
     });
-    let name = language.part("act", "trouble", 0);
+    let name = language.part("action", "trouble", 0);
     html! {
         <section class="way-dials trouble-maker" aria-label={name}>
             <p class="way-head">
@@ -89,10 +89,10 @@ fn random_faults(view: &RandomFaultsView, language: Language, dispatch: &Dispatc
                 { switch(view.is_on, name, language, send(&view.switch)) }
             </p>
             <div class="dial">
-                <span class="name">{ text!(language, "trouble-every") }</span>
+                <span class="name">{ text!(language, "random-faults-interval") }</span>
                 <input
                     type="text"
-                    aria-label={text!(language, "trouble-every")}
+                    aria-label={text!(language, "random-faults-interval")}
                     value={view.every.clone()}
                     spellcheck="false"
                     autocomplete="off"

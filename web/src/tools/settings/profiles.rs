@@ -81,7 +81,7 @@ fn facts(profile: &'static Profile, language: Language) -> Html {
                 </details>
             }
             <details>
-                <summary>{ text!(language, "profile-figures") }</summary>
+                <summary>{ text!(language, "profile-values") }</summary>
                 <ul translate="no">{ for profile.known_settings().map(known_setting) }</ul>
             </details>
         </div>

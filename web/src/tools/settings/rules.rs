@@ -62,7 +62,7 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
                 { for view.chapters.iter().map(|it| chapter(it, language, dispatch)) }
                 { for view.runs.iter().map(|it| runs(it, dispatch)) }
                 <p>
-                    <a class="write-it" href="#own">{ text!(language, "own-rules") }</a>
+                    <a class="write-it" href="#own">{ text!(language, "user-server-rules") }</a>
                 </p>
                 if view.chapters.is_empty() && explained.is_empty() {
                     <p class="hint">{ text!(language, "rules-none") }</p>

@@ -25,13 +25,13 @@ pub(super) fn animation_controls(
     let shown = match picture {
         Ok(svg) => {
             html! {
-                <img key={file.clone()} src={ports::svg_address(svg)} alt={text!(language, "film")} />
+                <img key={file.clone()} src={ports::svg_address(svg)} alt={text!(language, "animation")} />
             }
         }
         Err(why) => html! { <p key={why.clone()} role="alert">{ why }</p> },
     };
     let text = |panel: Panel| match panel {
-        Panel::Tab(Tab::Why) => text!(language, "film-captions"),
+        Panel::Tab(Tab::Why) => text!(language, "animation-captions"),
         Panel::Cluster
         | Panel::Timeline
         | Panel::Tab(_)
@@ -60,9 +60,9 @@ pub(super) fn animation_controls(
         )
     };
     let themes = [
-        (Theme::System, text!(language, "film-auto")),
-        (Theme::Light, text!(language, "film-light")),
-        (Theme::Dark, text!(language, "film-dark")),
+        (Theme::System, text!(language, "animation-auto")),
+        (Theme::Light, text!(language, "animation-light")),
+        (Theme::Dark, text!(language, "animation-dark")),
     ];
     let save = {
         let svg = picture.clone().ok();
@@ -87,20 +87,20 @@ pub(super) fn animation_controls(
         <div class="film">
             <div class="screen">{ shown }</div>
             <div class="seek">
-                <div role="group" aria-label={text!(language, "film-shows")}>
+                <div role="group" aria-label={text!(language, "animation-shows")}>
                     { for AnimationOptions::PANELS.map(panel) }
                 </div>
                 <div role="group" aria-label={text!(language, "colours")}>
                     { for themes.map(theme) }
                 </div>
             </div>
-            { slider(text!(language, "film-from"), animation.from, *end, from, dispatch) }
-            { slider(text!(language, "film-until"), animation.until, *end, until, dispatch) }
+            { slider(text!(language, "animation-from"), animation.from, *end, from, dispatch) }
+            { slider(text!(language, "animation-until"), animation.until, *end, until, dispatch) }
             { select(text!(language, "speed"), &speeds, animation.slowdown, slowdown, dispatch) }
             <button class="primary" disabled={picture.is_err()} onclick={save}>
-                { text!(language, "film-save") }
+                { text!(language, "animation-save") }
             </button>
-            <p class="hint">{ text!(language, "film-hint") }</p>
+            <p class="hint">{ text!(language, "animation-hint") }</p>
             { link }
         </div>
     }

@@ -187,7 +187,7 @@ fn picture_forms(Props { view, language, dispatch, .. }: &Props) -> Html {
     html! {
         <div class="forms" role="group" aria-label={text!(language, "share-picture")}>
             { choice("", "PNG", view.animation.is_none(), Msg::Share(ShareMsg::Animate(false)), dispatch) }
-            { choice("", text!(language, "film"), view.animation.is_some(), Msg::Share(ShareMsg::Animate(true)), dispatch) }
+            { choice("", text!(language, "animation"), view.animation.is_some(), Msg::Share(ShareMsg::Animate(true)), dispatch) }
         </div>
     }
 }
@@ -197,13 +197,13 @@ fn animation_link(markdown: &str, language: Language) -> Html {
         <div>
             <div class="with-button">
                 <CopyField
-                    label={text!(language, "film")}
+                    label={text!(language, "animation")}
                     text={markdown.to_owned()}
                     action={text!(language, "copy")}
                     {language}
                 />
             </div>
-            <p class="hint">{ text!(language, "film-link") }</p>
+            <p class="hint">{ text!(language, "animation-link") }</p>
         </div>
     }
 }

@@ -32,7 +32,7 @@ impl Panel<'_> {
         html! {
             <section {class} aria-label={text!(language, "panel.why")}>
                 <div class="panel-head"><h2>{ text!(language, "panel.why") }</h2></div>
-                { sign_button("plain close", text!(language, "broke-close"), "×", Msg::CloseViolation, dispatch) }
+                { sign_button("plain close", text!(language, "violation-close"), "×", Msg::CloseViolation, dispatch) }
                 <div class="account" tabindex="0" role="group" aria-label={violation.title.clone()}>
                     { self.verdict() }
                     { self.heading() }

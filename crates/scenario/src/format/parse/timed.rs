@@ -77,7 +77,7 @@ impl Reader {
             return Err(words.error(None, phrase!("wants-message")));
         }
         if self.scenario.script.actions.len() + actions.len() > MAX_ACTIONS {
-            return Err(too_many_error(&words, phrase!("wants-acts", most = MAX_ACTIONS)));
+            return Err(too_many_error(&words, phrase!("wants-actions", max = MAX_ACTIONS)));
         }
 
         let Moment { at, after } = moment;
@@ -130,7 +130,7 @@ impl Reader {
         let moment = *self.progress.moment.get_or_insert_default();
         let has_note = self.scenario.notes.last().is_some_and(|note| note.moment == moment);
         if !has_note && self.scenario.notes.len() == MAX_NOTES {
-            return Err(too_many_error(words, phrase!("wants-notes", most = MAX_NOTES)));
+            return Err(too_many_error(words, phrase!("wants-notes", max = MAX_NOTES)));
         }
 
         self.scenario.add_note(moment, Language::ENGLISH, "");
@@ -244,7 +244,7 @@ impl Reader {
         let claim = expect::parse(&mut words, self.servers())?;
 
         if self.scenario.expectations.len() == MAX_EXPECTATIONS {
-            return Err(too_many_error(&start, phrase!("wants-expects", most = MAX_EXPECTATIONS)));
+            return Err(too_many_error(&start, phrase!("wants-expectations", max = MAX_EXPECTATIONS)));
         }
         self.scenario.expectations.push(Expectation { line: SourceLine(words.line()), claim });
         Ok(())

@@ -258,7 +258,7 @@ impl BadMove {
                 "puzzle-no-move",
                 number = number,
                 found = found,
-                most = MAX_MOVES
+                max = MAX_MOVES
             );
         }
         text!(

@@ -86,7 +86,7 @@ const OF_PAXOS: [Fault; 4] = [
     Fault {
         what: "deletes what follows the entries that it replaces",
         file: "election/paxos.rs",
-        right: "self.persistent.log.replace_places(previous, entries)",
+        right: "self.persistent.log.replace_in_place(previous, entries)",
         wrong: "self.persistent.log.replace_after(previous, entries)",
     },
     Fault {

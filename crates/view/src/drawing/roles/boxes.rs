@@ -35,7 +35,7 @@ pub(super) fn role_box(
     let mut shapes =
         vec![if is_down { outline.dashed(4.0, 4.0) } else { outline.fill(Colour::Empty) }];
 
-    let name = language.part("standing", role.id(), 0);
+    let name = language.part("role", role.id(), 0);
     let mut at = Point::new(rect.x + rect.width / 2.0, rect.y + area.name_height() - 4.0);
     if area.is_low() {
         font = Font::SMALL.bold().anchored(Anchor::Start);

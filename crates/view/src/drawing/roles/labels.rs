@@ -90,7 +90,7 @@ fn list(kinds: &[TransitionCount], part: usize, has_counts: bool, language: Lang
 }
 
 fn role_name(role: RoleKind, language: Language) -> String {
-    language.part("standing", role.id(), 0).to_ascii_lowercase()
+    language.part("role", role.id(), 0).to_ascii_lowercase()
 }
 
 /// The row of a transition's label in the language files.

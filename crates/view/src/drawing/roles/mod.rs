@@ -153,7 +153,7 @@ fn description(
     language: Language,
 ) -> String {
     let [from, to] = [pair.from, Some(pair.to)]
-        .map(|role| role.map_or("", |role| language.part("standing", role.id(), 0)));
+        .map(|role| role.map_or("", |role| language.part("role", role.id(), 0)));
     let causes = Label::new(pair, taken, true, language).full();
     let last_use = match latest(taken) {
         Some(last) => join([&sentence(last, panel, language), text!(language, "edge-hint")]),

@@ -66,7 +66,7 @@ fn badge(store: &Store, modifications: Option<&str>) -> String {
     }
 
     let protocol = if store.code().is_some() {
-        text!(language, "own-badge")
+        text!(language, "user-server-badge")
     } else if modifications.is_some() {
         text!(language, "modified-raft")
     } else if settings.raft.paxos {
@@ -118,7 +118,7 @@ fn undo(store: &Store) -> Option<String> {
     }
     let kept = || store.playback.last_actions().map(ChangeLabel::Actions);
     Some(match store.undo_history.changes.last().map(|it| it.label.clone()).or_else(kept)? {
-        ChangeLabel::Actions(actions) => text!(language, "undo-act", act = marks(store, &actions)),
+        ChangeLabel::Actions(actions) => text!(language, "undo-action", act = marks(store, &actions)),
         ChangeLabel::Answer => text!(language, "undo-answer").to_owned(),
         ChangeLabel::Run => text!(language, "undo-hint").to_owned(),
         ChangeLabel::Other => text!(language, "undo-change").to_owned(),

@@ -44,7 +44,7 @@ impl NoticeView {
             Notice::BadViewOption(word) => (true, text!(language, "bad-word", word = word)),
             Notice::BadOptions(errors) => (true, bad_options(errors, language)),
             Notice::NoteTooLong => {
-                (true, text!(language, "note-too-long", most = MAX_TEXT_BYTES, notes = MAX_NOTES))
+                (true, text!(language, "note-too-long", max = MAX_TEXT_BYTES, notes = MAX_NOTES))
             }
             Notice::NotCopied => (
                 false,

@@ -49,7 +49,7 @@ impl Composer {
                 (text!(language, "members-hint"), vec![change])
             }
             Composing::Servers(groups) => {
-                (text!(language, "several-hint"), group_actions(store, groups.selected()))
+                (text!(language, "selection-hint"), group_actions(store, groups.selected()))
             }
         };
         Some(Self { kind: composing.of(), parts: composing.parts(), hint, actions: makes })
@@ -70,7 +70,7 @@ fn group_actions(store: &Store, chosen: NodeSet) -> Vec<Item> {
     let offer = |&(key, id, action, is_harm): &(&'static str, &str, OfServer, bool)| {
         let actions = chosen.iter().map(|id| action(id).into());
         let can: Vec<Action> = actions.filter(|one| world.allows(one).is_ok()).collect();
-        let label = store.language.part("act", id, 0);
+        let label = store.language.part("action", id, 0);
         (!can.is_empty()).then(|| Item { is_harmful: is_harm, ..item(store, label, key, can) })
     };
     GROUP_ACTIONS.iter().filter_map(offer).collect()

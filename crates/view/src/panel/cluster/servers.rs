@@ -70,9 +70,9 @@ impl ServerView {
         if self.refuses_to_start {
             text!(language, "stopped")
         } else if self.role == RoleKind::Learner && !self.is_member {
-            language.part("standing", "no-member", 0)
+            language.part("role", "no-member", 0)
         } else {
-            language.part("standing", self.role.id(), 0)
+            language.part("role", self.role.id(), 0)
         }
     }
 

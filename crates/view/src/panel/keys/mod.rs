@@ -60,7 +60,7 @@ pub const TABLE: &[Row] = &[
     },
     Row {
         shown: "PageUp PageDown",
-        description: line("key-leap"),
+        description: line("key-seek"),
         keys: &["PageUp", "PageDown"],
         meaning: InLab(|Keystroke { key, .. }| {
             Some(Msg::SeekBy(if key == "PageUp" { -SEEK_FRACTION } else { SEEK_FRACTION }))
@@ -162,7 +162,7 @@ pub const TABLE: &[Row] = &[
     Row { shown: "p, Enter", description: line("key-cut"), keys: &[], meaning: InLab(|_| None) },
     Row {
         shown: "g",
-        description: line("key-several"),
+        description: line("key-many"),
         keys: &["g"],
         meaning: InLab(|now| Some(composed(now.store, ComposeKind::Servers))),
     },

@@ -43,7 +43,7 @@ impl BranchView {
                     text!(language, "branch", number = number, clock = clock, act = action)
                 }
                 (None, Some((_, at, _)), None) => {
-                    text!(language, "branch-without-act", number = place + 1, clock = clock(at))
+                    text!(language, "branch-without-action", number = place + 1, clock = clock(at))
                 }
                 (None, None, _) => text!(language, "main-branch").to_owned(),
             },

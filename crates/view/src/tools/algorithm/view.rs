@@ -356,7 +356,7 @@ fn general_reason(row: &Row, language: Language) -> Reason {
     let text = if row.line.is_replacement || row.state == State::Disabled {
         text!(language, "algorithm-without", instead = language.part("off", rule.id(), 0))
     } else if rule.can_be_off() && language != Language::ENGLISH {
-        language.part("keeps", rule.id(), 0).to_owned()
+        language.part("protection", rule.id(), 0).to_owned()
     } else {
         rule.sentence().to_owned()
     };

@@ -84,7 +84,7 @@ fn of_log(log: &OpenLog, server: &ObservedServer, language: Language) -> Inspect
         server: Some(server.id),
         term: server.term,
         state: language
-            .part("standing", if is_unknown { "unknown" } else { server.role.id() }, 0)
+            .part("role", if is_unknown { "unknown" } else { server.role.id() }, 0)
             .to_owned(),
         fields,
         peers: Vec::new(),

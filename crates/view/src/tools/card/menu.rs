@@ -84,7 +84,7 @@ impl MenuBuilder<'_> {
         let label = scenario::verb(&action, self.store.language);
         Row {
             name: String::new(),
-            hint: self.part("act", &id, 3),
+            hint: self.part("action", &id, 3),
             items: vec![self.item(label, key, action)],
         }
     }
@@ -131,14 +131,14 @@ impl MenuBuilder<'_> {
         }
         servers.push(compose(
             "g",
-            text!(language, "several"),
-            text!(language, "several-means").into(),
+            text!(language, "select-servers"),
+            text!(language, "selection-description").into(),
             ComposeKind::Servers,
         ));
         servers.push(self.all_timers());
         let partition = compose(
             "",
-            language.part("act", "partition", 0),
+            language.part("action", "partition", 0),
             String::new(),
             ComposeKind::Partition,
         );
@@ -156,7 +156,7 @@ impl MenuBuilder<'_> {
             let change = compose(
                 "",
                 text!(language, "members"),
-                self.part("act", "members", 3),
+                self.part("action", "members", 3),
                 ComposeKind::Members,
             );
             let mut rows: Vec<Row> = self.new_server().into_iter().chain([change]).collect();
@@ -194,8 +194,8 @@ impl MenuBuilder<'_> {
         });
         rows.push(self.isolate(id));
         rows.push(self.destructive_row("W", ServerAction::Wipe(id)));
-        let hint = text!(language, "several-means").to_owned();
-        rows.push(compose("g", text!(language, "several"), hint, ComposeKind::Servers));
+        let hint = text!(language, "selection-description").to_owned();
+        rows.push(compose("g", text!(language, "select-servers"), hint, ComposeKind::Servers));
         let state = ServerState::of(self.store.timeline().world(), server).name(language);
         let mut menu = MenuView {
             title: id.to_string(),
@@ -254,7 +254,7 @@ impl MenuBuilder<'_> {
             state(listens, text!(language, "listens"), "O", MemberAction::AddLearner(id)),
             out,
         ];
-        let hint = self.part("act", "members", 3);
+        let hint = self.part("action", "members", 3);
         let more = compose("a", text!(language, "members"), hint, ComposeKind::Members);
 
         let member = self.choice("member", String::new(), now);
@@ -378,7 +378,7 @@ impl MenuBuilder<'_> {
 
     /// Everything that can be done to several messages at once.
     fn all(&self, selector: MessageSelector) -> Vec<Item> {
-        let item = |id: &str, action: MessageAction| self.item(self.part("act", id, 0), "", action);
+        let item = |id: &str, action: MessageAction| self.item(self.part("action", id, 0), "", action);
         vec![
             Item { is_harmful: true, ..item("drop", MessageAction::DropAll(selector)) },
             item("duplicate", MessageAction::DuplicateAll(selector)),
@@ -454,7 +454,7 @@ impl MenuBuilder<'_> {
                 is_harmful: true,
                 ..self.item(self.part("menu", "cut", 0), "B", LinkAction::Cut(both))
             },
-            self.item(self.part("act", "mend", 0), "h", LinkAction::Restore(both)),
+            self.item(self.part("action", "mend", 0), "h", LinkAction::Restore(both)),
         ];
         let more = Item {
             label: format!("{}…", self.part("panel", "network", 0)),

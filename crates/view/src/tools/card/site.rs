@@ -26,8 +26,8 @@ pub(super) fn actions(store: &Store, position: usize) -> Vec<Item> {
         (SiteAction::Servers(ServerVerb::Restart, site), text!(language, "site-restart")),
         (SiteAction::Cut(around), language.part("menu", "isolate", 0)),
         (SiteAction::Restore(around), language.part("menu", "rejoin", 0)),
-        (SiteAction::Servers(ServerVerb::Pause, site), language.part("act", "pause", 0)),
-        (SiteAction::Servers(ServerVerb::Resume, site), language.part("act", "resume", 0)),
+        (SiteAction::Servers(ServerVerb::Pause, site), language.part("action", "pause", 0)),
+        (SiteAction::Servers(ServerVerb::Resume, site), language.part("action", "resume", 0)),
     ] {
         let mut actions = action.actions(&sites);
         actions.retain(|part| world.allows(part).is_ok());

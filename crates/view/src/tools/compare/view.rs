@@ -139,8 +139,8 @@ impl ChangeDraftView {
             title: text!(language, "compare-same", with = with.trim()),
             summary: match actions {
                 _ if is_study => text!(language, "trials-same-seeds").to_owned(),
-                0 => text!(language, "compare-told-alone").to_owned(),
-                _ => text!(language, "compare-told", count = actions),
+                0 => text!(language, "compare-summary-alone").to_owned(),
+                _ => text!(language, "compare-summary", count = actions),
             },
             value,
             is_invalid: open.invalid.is_some(),

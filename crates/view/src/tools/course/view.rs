@@ -112,7 +112,7 @@ impl Course {
         Self {
             summary: text!(
                 language,
-                "course-told",
+                "course-summary",
                 lessons = rows.len(),
                 minutes = minutes,
                 done = done
@@ -135,7 +135,7 @@ fn closed_scenario(store: &Store) -> Option<String> {
     let lesson = store.playback.lesson().filter(|lesson| lesson.is_closed)?;
     lesson.scenario.notes.first()?;
     Some(match lesson.scenario.title.read(store.language) {
-        "" => text!(store.language, "own-scenario-untitled").to_owned(),
-        title => text!(store.language, "own-scenario", title = title),
+        "" => text!(store.language, "user-scenario-untitled").to_owned(),
+        title => text!(store.language, "user-scenario", title = title),
     })
 }

@@ -59,7 +59,7 @@ pub(crate) fn failure(property: Option<Property>, language: Language) -> String 
     match property {
         Some(property) => {
             let property = language.part("property", property.id(), 0);
-            text!(language, "find-breaks", property = property)
+            text!(language, "find-violation", property = property)
         }
         None => text!(language, "find-stuck").to_owned(),
     }

@@ -105,7 +105,7 @@ impl FindView {
             off: off.map(|rule| (rule.id(), language.part("off", rule.id(), 0))).collect(),
             options: store.find.options,
             can_continue: can_find_from_now(store),
-            choices: rules.map(|rule| (rule, language.part("keeps", rule.id(), 0))).collect(),
+            choices: rules.map(|rule| (rule, language.part("protection", rule.id(), 0))).collect(),
             is_running: search.is_some_and(|search| search.is_running),
             progress: search.map_or(String::new(), progress),
             reached: search.map_or(String::new(), |search| {

@@ -65,7 +65,7 @@ pub(crate) fn cluster_rows(store: &Store) -> Vec<ClusterRow> {
         let violations = trace.violations().len();
         rows.push(ClusterRow {
             name: trace.name().unwrap_or(text!(language, "log-cluster-unnamed")).to_owned(),
-            summary: text!(language, "log-cluster-told", servers = servers, leaders = leaders),
+            summary: text!(language, "log-cluster-summary", servers = servers, leaders = leaders),
             violation_count: if violations > 0 {
                 Some(violation_count(violations, language))
             } else {

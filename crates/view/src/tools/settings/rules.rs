@@ -96,7 +96,7 @@ impl RulesView {
         Self {
             summary: text!(
                 language,
-                "rules-told",
+                "rules-summary",
                 count = of_raft().count(),
                 some = of_raft().filter(|rule| rule.can_be_off()).count()
             ),
@@ -186,7 +186,7 @@ fn is_listed(store: &Store, rule: Rule) -> bool {
 }
 
 fn protection_name(language: Language, rule: Rule) -> &'static str {
-    if rule.can_be_off() { language.part("keeps", rule.id(), 0) } else { "" }
+    if rule.can_be_off() { language.part("protection", rule.id(), 0) } else { "" }
 }
 
 fn chapter(store: &Store, section: &'static str) -> ChapterView {
@@ -199,8 +199,8 @@ fn chapter(store: &Store, section: &'static str) -> ChapterView {
         section,
         name: language.part("chapter", section.replace(" §", "-").trim_start_matches('§'), 0),
         summary: match rules.count() {
-            1 => text!(language, "chapter-told.one", fired = fired),
-            count => text!(language, "chapter-told", count = count, fired = fired),
+            1 => text!(language, "chapter-summary.one", fired = fired),
+            count => text!(language, "chapter-summary", count = count, fired = fired),
         },
         rules: Vec::new(),
         is_open: list.is_open(section),

@@ -204,10 +204,10 @@ impl SitesView {
 
 fn allowed(field: SiteField, language: Language) -> String {
     match field {
-        SiteField::Name(_) => text!(language, "site-bad-name", most = Site::MAX_NAME_BYTES),
-        SiteField::Size(_) => text!(language, "site-bad-size", most = Setting::MAX_SERVERS),
+        SiteField::Name(_) => text!(language, "site-bad-name", max = Site::MAX_NAME_BYTES),
+        SiteField::Size(_) => text!(language, "site-bad-size", max = Setting::MAX_SERVERS),
         SiteField::RoundTrip(..) => {
-            text!(language, "site-bad-round-trip", most = Sites::MAX_ROUND_TRIP)
+            text!(language, "site-bad-round-trip", max = Sites::MAX_ROUND_TRIP)
         }
     }
 }

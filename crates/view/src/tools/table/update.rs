@@ -97,15 +97,15 @@ fn report(store: &mut Store, result: Result<(), InputError>) {
     let why = match result {
         Ok(()) => return store.notices.dismiss(),
         Err(InputError::Term(text)) => {
-            text!(language, "table-bad-term", most = u8::MAX, text = text)
+            text!(language, "table-bad-term", max = u8::MAX, text = text)
         }
         Err(InputError::Index(text)) => text!(language, "table-bad-index", text = text),
-        Err(InputError::Full) => text!(language, "table-full", most = InitialLogs::MAX_ENTRIES),
+        Err(InputError::Full) => text!(language, "table-full", max = InitialLogs::MAX_ENTRIES),
         Err(InputError::Text) => {
             text!(
                 language,
                 "table-bad-text",
-                most = InitialRow::MAX_TEXT_BYTES,
+                max = InitialRow::MAX_TEXT_BYTES,
                 texts = InitialRow::MAX_TEXTS
             )
         }

@@ -32,9 +32,9 @@ impl Store {
             return None;
         }
         Some(match self.playback.edit_count() {
-            0 => text!(self.language, "broke-again"),
-            1 => text!(self.language, "broke-without-edit"),
-            _ => text!(self.language, "broke-without-edits"),
+            0 => text!(self.language, "violation-again"),
+            1 => text!(self.language, "violation-without-edit"),
+            _ => text!(self.language, "violation-without-edits"),
         })
     }
 }

@@ -173,7 +173,7 @@ impl ServerLayout<'_> {
 
     fn state_name(&self) -> &'static str {
         if self.is_unknown() {
-            self.language.part("standing", "unknown", 0)
+            self.language.part("role", "unknown", 0)
         } else {
             self.panel.state_name(self.server, self.language)
         }

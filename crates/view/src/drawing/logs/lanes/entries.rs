@@ -61,7 +61,7 @@ fn label_bar(canvas: &mut Canvas, arriving: &Arriving, command: &str, free: Rang
         ]
     } else {
         vec![
-            text!(language, "lane-on-its-way", server = server),
+            text!(language, "lane-in-flight", server = server),
             text!(language, "lane-to", server = server),
         ]
     };
