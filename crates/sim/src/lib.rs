@@ -63,7 +63,7 @@
 
 extern crate alloc;
 
-mod act;
+mod action;
 mod bytes;
 mod check;
 mod client;
@@ -81,11 +81,11 @@ mod sorted;
 pub mod table;
 mod time;
 
-pub use act::action::WorldInput;
-pub use act::event::Event;
-pub use act::setting::set;
-pub use act::site::{ServerVerb, SiteAction, SiteFold, SiteLinks, crossing_links};
-pub use act::{
+pub use action::event::Event;
+pub use action::input::WorldInput;
+pub use action::setting::set;
+pub use action::site::{ServerVerb, SiteAction, SiteFold, SiteLinks, crossing_links};
+pub use action::{
     Action, CallerAction, ClientAction, ClockAction, DiskAction, LikelyServer, LinkAction,
     MemberAction, MessageAction, MessageSelector, OperandKind, OperandValue, Prior,
     RandomFaultsAction, ServerAction, SettingAction, StateAfter, Verb,

@@ -4,7 +4,7 @@
 //! The first twenty were written down action by action, and stay as they are. The others are drawn from the
 //! rows. A new verb or setting needs new runs at the end, which `tests/parity.rs` asks for.
 
-use crate::act::{
+use crate::action::{
     Action, ClientAction, LikelyServer, LinkAction, MessageAction, MessageSelector, OperandKind,
     OperandValue, ServerAction,
 };

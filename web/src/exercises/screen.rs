@@ -83,7 +83,8 @@ impl Component for ExerciseScreen {
         let language = crate::downloads::language();
         let theme = ports::theme();
         ports::apply_preferences(language, theme);
-        ports::document().set_title(&format!("{} · Raft Playground", text!(language, "user-server-rules")));
+        ports::document()
+            .set_title(&format!("{} · Raft Playground", text!(language, "user-server-rules")));
         Self {
             open: Err(key!("exercise.loading")),
             language,

@@ -46,7 +46,12 @@ impl ViolationSummary {
             sentence: language.part("property", id, 3),
             section: chain.violation.property.section(),
             entries: entries.unwrap_or_default(),
-            summary: text!(language, "violation-steps", steps = steps.len(), records = chain.record),
+            summary: text!(
+                language,
+                "violation-steps",
+                steps = steps.len(),
+                records = chain.record
+            ),
             steps,
             can_replay: playback.edit_count() > 0
                 || world.past_departures().since_start().any(is_undone_by_replay),

@@ -27,8 +27,7 @@ fn cells(trace: &Trace, row: &ServerRow<'_>, language: Language) -> [String; 4] 
     if !row.aliases.is_empty() {
         name = parenthesized(&name, &row.aliases.join(comma(language)), language);
     }
-    let mut parts =
-        Vec::from_iter(row.role.map(|it| language.part("role", it.id(), 0).to_owned()));
+    let mut parts = Vec::from_iter(row.role.map(|it| language.part("role", it.id(), 0).to_owned()));
     parts.extend(row.term.map(|it| text!(language, "term", term = it.0)));
     if row.is_gone {
         parts.push(text!(language, "log-then-unknown").to_owned());

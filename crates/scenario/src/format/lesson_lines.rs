@@ -148,7 +148,10 @@ impl LessonReader {
             LessonLine::When => {
                 let goal = current_goal(self.teaching.goals.last_mut(), moment, &words)?;
                 if goal.lines.len() == MAX_ANSWERS {
-                    return Err(too_many_error(&words, phrase!("wants-conditions", max = MAX_ANSWERS)));
+                    return Err(too_many_error(
+                        &words,
+                        phrase!("wants-conditions", max = MAX_ANSWERS),
+                    ));
                 }
                 let condition = condition::parse(&mut words, servers)?;
                 goal.lines.push(GoalLine { line: SourceLine(words.line()), condition });

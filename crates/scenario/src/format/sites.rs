@@ -354,8 +354,7 @@ fn read_duration(
     words.take("=");
     let range = words.peek().and_then(|word| value::duration_range(word.text));
 
-    let expected =
-        phrase!("wants-time-within", min = Duration::ZERO, max = Sites::MAX_ROUND_TRIP);
+    let expected = phrase!("wants-time-within", min = Duration::ZERO, max = Sites::MAX_ROUND_TRIP);
     let span = words.value(&expected, |word| {
         value::duration(word).filter(|duration| *duration <= Sites::MAX_ROUND_TRIP)
     });

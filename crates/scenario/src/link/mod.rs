@@ -4,7 +4,7 @@
 //! is, not what an engine's defaults happen to be.
 //! Invariant: reading takes no more memory than the limits allow, whatever the link claims.
 
-mod acts;
+pub(crate) mod actions;
 mod base64;
 mod checksum;
 mod coder;
@@ -18,7 +18,7 @@ pub use error::{LINK_VERSION, LinkError};
 
 use crate::play::Play;
 use crate::syntax::limits::{MAX_ACTIONS, MAX_LINK_BYTES, MAX_RECORDS, MAX_TIME};
-use acts::ActionCoder;
+use actions::ActionCoder;
 use alloc::string::String;
 use alloc::vec::Vec;
 use coder::{Coder, Number, Reader, Tree, Writer, unzigzag, zigzag};

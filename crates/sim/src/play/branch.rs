@@ -1,6 +1,6 @@
 //! One course of events: a script, and how far it was played.
 
-use crate::act::Action;
+use crate::action::Action;
 use crate::play::observer::Observer;
 use crate::play::run::{Run, Script};
 use crate::records::history::History;

@@ -4,7 +4,7 @@
 //! it, committed it), the votes of one term, who led, and what was done to the servers that took part in that. A
 //! disabled rule is named only where `blame` shows that it caused the violation.
 
-use crate::act::{Action, ServerAction};
+use crate::action::{Action, ServerAction};
 use crate::check::violation::{Property, Violation};
 use crate::cluster::consequences::Unsynced;
 use crate::network::flight::Flight;

@@ -3,7 +3,7 @@
 //! Both have the same seed and the same actions, and differ in settings. [`Timeline::swap_compared`] plays the
 //! other one instead, so that whatever works on a run works on either.
 
-use crate::act::{Action, CallerAction};
+use crate::action::{Action, CallerAction};
 use crate::cluster::refusal::Refusal;
 use crate::play::branch::{Branch, BranchId, ComparedPosition};
 use crate::play::run::{Run, TimedAction};

@@ -6,9 +6,9 @@
 //!
 //! Invariant: the result does not depend on the slices in which the runs are played.
 
-use crate::act::Action;
-use crate::act::action::WorldInput;
-use crate::act::event::Event;
+use crate::action::Action;
+use crate::action::event::Event;
+use crate::action::input::WorldInput;
 use crate::network::flight::MessageKind;
 use crate::play::branch::BranchId;
 use crate::play::run::{Run, Script};

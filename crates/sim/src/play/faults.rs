@@ -3,7 +3,7 @@
 //! The views match these lists in full, so a listed fault cannot be missing from any. The safety
 //! checks use none of them.
 
-use crate::act::{Action, ClockAction, DiskAction, LinkAction, ServerAction, SettingAction};
+use crate::action::{Action, ClockAction, DiskAction, LinkAction, ServerAction, SettingAction};
 use crate::cluster::state::Cluster;
 use crate::network::fault::{LinkFault, link_faults};
 use crate::play::world::World;

@@ -1,6 +1,6 @@
 //! Replays that capture the steps of servers.
 
-use crate::act::action::WorldInput;
+use crate::action::input::WorldInput;
 use crate::cluster::capture::ServerStep;
 use crate::network::message::MessageId;
 use crate::play::branch::{Branch, BranchId};

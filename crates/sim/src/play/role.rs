@@ -3,7 +3,7 @@
 //!
 //! They are two identities that no server has, so every verb, link and text takes them as servers.
 
-use crate::act::{Action, MessageSelector, OperandValue};
+use crate::action::{Action, MessageSelector, OperandValue};
 use crate::client::request::Target;
 use crate::network::message::MessageId;
 use crate::play::world::World;
@@ -158,7 +158,7 @@ fn grouped(groups: &[NodeSet], world: &World) -> Vec<NodeSet> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::act::{LinkAction, ServerAction};
+    use crate::action::{LinkAction, ServerAction};
     use crate::settings::values::Settings;
     use crate::time::Time;
 

@@ -1,6 +1,6 @@
 //! A script, and a run that plays it.
 
-use crate::act::Action;
+use crate::action::Action;
 use crate::play::world::World;
 use crate::records::record::Record;
 use crate::settings::values::Settings;

@@ -1,6 +1,6 @@
 //! The values that a script gives its settings over time, and the same script with other values.
 
-use crate::act::{Action, SettingAction};
+use crate::action::{Action, SettingAction};
 use crate::play::run::{Script, TimedAction};
 use crate::settings::setting::{Setting, SettingValue};
 use crate::settings::values::Settings;

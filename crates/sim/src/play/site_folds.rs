@@ -1,8 +1,8 @@
 //! The actions on whole sites in a script, for its text, its story, its timeline and its warnings.
 
 use super::run::Script;
-use crate::act::Action;
-use crate::act::site::{SiteAction, SiteFold};
+use crate::action::Action;
+use crate::action::site::{SiteAction, SiteFold};
 use alloc::vec::Vec;
 use core::ops::Range;
 

@@ -2,7 +2,7 @@
 
 use super::quorum::{Count, is_running, reached_by, servers_where};
 use super::world::World;
-use crate::act::action::WorldInput;
+use crate::action::input::WorldInput;
 use crate::server::role_kind::RoleKind;
 use crate::server::state::Server;
 use raft::{Index, NodeId, Term};

@@ -2,9 +2,9 @@
 //!
 //! Invariant: apart from the clock, only [`World::step`] changes it, and every step adds one record to the digest.
 
-use crate::act::Action;
-use crate::act::action::WorldInput;
-use crate::act::event::Event;
+use crate::action::Action;
+use crate::action::event::Event;
+use crate::action::input::WorldInput;
 use crate::check::violation::Violation;
 use crate::client::request::ClientRequest;
 use crate::cluster::consequences::Consequences;
@@ -62,7 +62,7 @@ impl World {
         // The initial state's servers that are down stop without a record.
         if settings.user_servers.is_none() {
             for id in settings.start.down().intersection(settings.all_servers()).iter() {
-                let crash = Action::from(crate::act::ServerAction::Crash(id));
+                let crash = Action::from(crate::action::ServerAction::Crash(id));
                 let result = crash.perform(&mut cluster, &mut Consequences::default());
                 debug_assert!(result.is_ok(), "{id} has just started");
             }

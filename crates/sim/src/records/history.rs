@@ -1,8 +1,8 @@
 //! The history of a run, small enough to keep whole.
 
-use crate::act::Action;
-use crate::act::action::WorldInput;
-use crate::act::event::Event;
+use crate::action::Action;
+use crate::action::event::Event;
+use crate::action::input::WorldInput;
 use crate::cluster::consequences::Rerouted;
 use crate::cluster::edit::PastEdit;
 use crate::cluster::refusal::Refusal;

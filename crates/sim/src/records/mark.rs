@@ -1,6 +1,6 @@
 //! Marks on the timeline.
 
-use crate::act::{Action, MessageAction, ServerAction, SettingAction};
+use crate::action::{Action, MessageAction, ServerAction, SettingAction};
 use crate::check::violation::Property;
 use crate::settings::setting::Section;
 use crate::time::Time;

@@ -1,8 +1,8 @@
 //! The record of one action.
 
-use crate::act::action::WorldInput;
-use crate::act::event::Event;
-use crate::act::{Action, LinkAction, MessageAction, ServerAction};
+use crate::action::event::Event;
+use crate::action::input::WorldInput;
+use crate::action::{Action, LinkAction, MessageAction, ServerAction};
 use crate::cluster::consequences::{Caveat, Consequences};
 use crate::cluster::refusal::Refusal;
 use crate::network::flight::MessageKind;

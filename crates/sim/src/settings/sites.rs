@@ -4,7 +4,7 @@
 //! link's latency, so no action on links can change it. Whatever waits for messages asks
 //! `Settings::longest_round_trip`.
 //!
-//! A run holds no action on a site: `SiteAction` (`sim/src/act/site.rs`) expands into other actions at one moment,
+//! A run holds no action on a site: `SiteAction` (`sim/src/action/site.rs`) expands into other actions at one moment,
 //! and folds them back for the text, the story, the timeline and Undo. `RingKind::with_sites` places the servers in
 //! boxes.
 //!

@@ -5,8 +5,8 @@ mod common;
 
 mod account;
 mod actions;
-mod beside;
 mod commands;
+mod comparison;
 mod draws;
 mod faults;
 mod flow;

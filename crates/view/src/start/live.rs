@@ -408,8 +408,11 @@ impl LiveCluster {
             Caption::Returned(server) => {
                 let node = self.playback.timeline().world().server(server).map(sim::Server::node);
                 let is_whole = node.is_some_and(|node| has(node, "x", &value.to_string()));
-                let key =
-                    if is_whole { key!("scene.restarted-recovered") } else { key!("scene.returned") };
+                let key = if is_whole {
+                    key!("scene.restarted-recovered")
+                } else {
+                    key!("scene.returned")
+                };
                 text(key, &[("server", &server)])
             }
             Caption::Writing => text(key!("scene.writing"), &[]),

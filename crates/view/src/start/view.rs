@@ -158,8 +158,12 @@ impl View {
 }
 
 fn question_text(number: usize, language: Language) -> &'static str {
-    let all =
-        [key!("scene.question-1"), key!("scene.question-2"), key!("scene.question-3"), key!("scene.question-4")];
+    let all = [
+        key!("scene.question-1"),
+        key!("scene.question-2"),
+        key!("scene.question-3"),
+        key!("scene.question-4"),
+    ];
     all.get(number).map_or("", |line| language.text(*line))
 }
 

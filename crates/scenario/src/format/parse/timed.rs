@@ -244,7 +244,10 @@ impl Reader {
         let claim = expect::parse(&mut words, self.servers())?;
 
         if self.scenario.expectations.len() == MAX_EXPECTATIONS {
-            return Err(too_many_error(&start, phrase!("wants-expectations", max = MAX_EXPECTATIONS)));
+            return Err(too_many_error(
+                &start,
+                phrase!("wants-expectations", max = MAX_EXPECTATIONS),
+            ));
         }
         self.scenario.expectations.push(Expectation { line: SourceLine(words.line()), claim });
         Ok(())

@@ -4,7 +4,7 @@ use super::duplicates;
 use super::entries::{holders, identify, known};
 use super::previous::Previous;
 use super::report::Report;
-use crate::act::{Action, ServerAction};
+use crate::action::{Action, ServerAction};
 use crate::client::request::ClientOperation;
 use crate::records::story::event::{Content, Entry, Loss, Overwrite, Step, Subject};
 use crate::server::role_kind::RoleKind;

@@ -15,7 +15,7 @@ pub(crate) mod sequel;
 mod transitions;
 mod violation;
 
-use crate::act::action::WorldInput;
+use crate::action::input::WorldInput;
 use crate::play::working_leader::WorkingLeader;
 use crate::play::world::World;
 use crate::records::history::History;

@@ -1,7 +1,7 @@
 //! The events that a record states itself.
 
-use crate::act::action::WorldInput;
-use crate::act::{Action, CallerAction, ServerAction};
+use crate::action::input::WorldInput;
+use crate::action::{Action, CallerAction, ServerAction};
 use crate::client::request::{ClientOperation, ClientRequest, Outcome};
 use crate::cluster::edit::{EditTarget, PastEdit};
 use crate::play::quorum::{Count, reached_by, servers_where};

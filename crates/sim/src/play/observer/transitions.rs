@@ -6,7 +6,7 @@
 
 use super::previous::Previous;
 use super::report::Report;
-use crate::act::Action;
+use crate::action::Action;
 use crate::cluster::edit::Field;
 use crate::records::transition::{Transition, Trigger, diagram_role};
 use crate::server::role_kind::RoleKind::{self, Candidate, Down, Follower, Leader, PreCandidate};

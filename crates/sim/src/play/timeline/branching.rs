@@ -1,7 +1,7 @@
 //! Changes to a timeline's script: actions, Undo, and the branches that they start.
 
 use super::{ActionError, Timeline, is_at_or_before};
-use crate::act::Action;
+use crate::action::Action;
 use crate::cluster::manual::STEP;
 use crate::play::branch::{Branch, BranchId};
 use crate::play::observer::Observer;

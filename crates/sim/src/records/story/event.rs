@@ -1,7 +1,7 @@
 //! The events of a story.
 
 use super::defeat::Defeat;
-use crate::act::Action;
+use crate::action::Action;
 use crate::check::violation::Violation;
 use crate::client::request::{ClientOperation, Outcome};
 use crate::cluster::edit::PastEdit;

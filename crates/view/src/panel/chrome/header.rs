@@ -118,7 +118,9 @@ fn undo(store: &Store) -> Option<String> {
     }
     let kept = || store.playback.last_actions().map(ChangeLabel::Actions);
     Some(match store.undo_history.changes.last().map(|it| it.label.clone()).or_else(kept)? {
-        ChangeLabel::Actions(actions) => text!(language, "undo-action", act = marks(store, &actions)),
+        ChangeLabel::Actions(actions) => {
+            text!(language, "undo-action", act = marks(store, &actions))
+        }
         ChangeLabel::Answer => text!(language, "undo-answer").to_owned(),
         ChangeLabel::Run => text!(language, "undo-hint").to_owned(),
         ChangeLabel::Other => text!(language, "undo-change").to_owned(),

@@ -73,7 +73,12 @@ impl LogsPanel {
         let language = store.language;
         let world = store.timeline().world();
         let exception = world.program_faults().first().map(|fault| {
-            text!(language, "user-server-stopped", server = fault.server, handler = fault.value.handler)
+            text!(
+                language,
+                "user-server-stopped",
+                server = fault.server,
+                handler = fault.value.handler
+            )
         });
 
         let narrator = Narrator::of(&store.playback, language);

@@ -378,7 +378,8 @@ impl MenuBuilder<'_> {
 
     /// Everything that can be done to several messages at once.
     fn all(&self, selector: MessageSelector) -> Vec<Item> {
-        let item = |id: &str, action: MessageAction| self.item(self.part("action", id, 0), "", action);
+        let item =
+            |id: &str, action: MessageAction| self.item(self.part("action", id, 0), "", action);
         vec![
             Item { is_harmful: true, ..item("drop", MessageAction::DropAll(selector)) },
             item("duplicate", MessageAction::DuplicateAll(selector)),

@@ -343,7 +343,7 @@ macro_rules! verbs {
             pub(super) fn of(number: u8, values: &[OperandValue]) -> Option<Self> {
                 let mut values = values.iter();
                 match number {
-                    $($number => Some(Self::$name($(<$type as crate::act::verb::Operand>::of(values.next()?)?),*)),)+
+                    $($number => Some(Self::$name($(<$type as crate::action::verb::Operand>::of(values.next()?)?),*)),)+
                     _ => None,
                 }
             }

@@ -1,6 +1,6 @@
 //! The events that happen in manual mode without an action.
 
-use crate::act::event::Event;
+use super::event::Event;
 use crate::cluster::queue::Alarm;
 use crate::cluster::state::Cluster;
 use crate::network::message::Fate;

@@ -1,7 +1,7 @@
 //! An action in the world: an event, or an action of the user.
 
-use crate::act::Action;
-use crate::act::event::Event;
+use super::Action;
+use super::event::Event;
 use raft::{NodeId, StableHash};
 
 /// Anything that can happen to the world.

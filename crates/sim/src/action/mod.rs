@@ -3,13 +3,13 @@
 //! Each subject has a file with its verbs as rows, the check whether they are possible now, and their effect. The
 //! check and the effect are side by side, because they read the same state.
 
-pub(crate) mod action;
 mod caller;
 mod client;
 mod clock;
 mod disk;
 mod edit;
 pub(crate) mod event;
+pub(crate) mod input;
 mod link;
 mod manual;
 mod member;
@@ -29,7 +29,6 @@ pub use link::LinkAction;
 pub use member::MemberAction;
 pub use message::MessageAction;
 pub use random_faults::RandomFaultsAction;
-pub(crate) use random_faults::inject;
 pub use server::ServerAction;
 pub use setting::SettingAction;
 pub use verb::{LikelyServer, MessageSelector, OperandKind, OperandValue, Prior, StateAfter, Verb};

@@ -1,7 +1,7 @@
 //! Events that happen by themselves.
 
-use crate::act::server::server;
-use crate::act::{self, Action};
+use super::{Action, random_faults};
+use super::server::server;
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
@@ -30,11 +30,11 @@ pub enum Event {
 }
 
 impl Event {
-    /// Performs the event. `did` receives the random fault, if there is one.
+    /// Performs the event. `injected_fault` receives the random fault, if there is one.
     pub(crate) fn perform(
         self,
         cluster: &mut Cluster,
-        did: &mut Option<Action>,
+        injected_fault: &mut Option<Action>,
         consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         match self {
@@ -54,7 +54,7 @@ impl Event {
                 Ok(())
             }
             Self::RandomFault => {
-                *did = act::inject(cluster, consequences);
+                *injected_fault = random_faults::inject(cluster, consequences);
                 Ok(())
             }
             Self::Timeout(id, timer) => {
