@@ -77,14 +77,15 @@ pub mod diagnosis;
 mod export;
 mod file;
 mod format;
+mod headings;
 mod journal;
 mod line;
 mod log;
+mod read;
 #[cfg(test)]
 mod samples;
 mod text;
 
-pub use cluster::check::{Cause, Evidence, Fact, LogViolation, Suspect};
 pub use cluster::entries::EntryId;
 pub use cluster::findings::{Finding, Quote};
 pub use cluster::leaders::Leadership;
@@ -95,6 +96,7 @@ pub use cluster::proof::Assumption;
 pub use cluster::state::{State, StateAt};
 pub use cluster::status::Status;
 pub use cluster::trace::{Counts, Entry, Trace};
+pub use cluster::violation::{Cause, Evidence, Fact, LogViolation, Suspect};
 pub use export::Export;
 pub use file::{FileSkipReason, Limit, SkippedFile, SkippedLines};
 pub use format::pattern::{Pattern, PatternError};

@@ -1,26 +1,25 @@
 //! A log that is read file by file and line by line, while it grows.
 
+use super::headings::file_headings;
 use crate::cluster::assembly::Assembly;
 use crate::cluster::options::Options;
 use crate::cluster::trace::Trace;
 use crate::file::{
     File, FileSkipReason, Input, Limit, Original, Passage, SkippedLines, Source, skip_line,
 };
-use crate::format::pattern::{MAX_MATCHED, Pattern};
+use crate::format::pattern::MAX_MATCHED;
 use crate::format::suggest;
 use crate::line::prose::may_have_event;
 use crate::line::report::Report;
 use crate::line::{LineSkipReason, Reader};
 use crate::text::grep::{Excerpt, Prefix};
-use crate::text::heading::{self, Heading, heading};
+use crate::text::heading::{Heading, heading};
 use crate::text::path::labels;
-use crate::text::stamp::Unit;
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use core::ops::Range;
 use sim::SortedMap;
 
 /// A log of one or more files.
@@ -32,7 +31,7 @@ pub struct Log {
     options: Options,
     file: Arc<File>,
     pub(crate) reader: Reader,
-    assembly: Assembly,
+    pub(super) assembly: Assembly,
     /// The number of lines that are not empty.
     lines: usize,
     skipped_lines: Vec<SkippedLines>,
@@ -365,26 +364,6 @@ impl Log {
     }
 }
 
-/// The lines that `tail` prints between files, as their byte ranges with their paths.
-fn file_headings(text: &str) -> Vec<(Range<usize>, &str)> {
-    // `contains` is several times as fast as a search for all positions.
-    let mut headings = Vec::new();
-    if !text.contains("==> ") {
-        return headings;
-    }
-
-    for (start, _) in text.match_indices("==> ") {
-        let starts_line = start == 0 || text.as_bytes()[start - 1] == b'\n';
-        if starts_line
-            && let Some(line) = text[start..].split_inclusive('\n').next()
-            && let Some(path) = heading::path(line)
-        {
-            headings.push((start..start + line.len(), path));
-        }
-    }
-    headings
-}
-
 /// Parses a line that is not empty. `above` is the last line that was not indented. True if its text is needed later.
 fn read_line(
     reader: &mut Reader,
@@ -443,34 +422,6 @@ fn exceeded_limit(reader: &Reader, file: &File) -> Option<Limit> {
 }
 
 impl Trace {
-    /// Reads a log, and returns its [most notable](Self::most) cluster. `patterns` are for free-form lines, and
-    /// `unit` is that of numeric timestamps. Both are guessed if they are not given.
-    ///
-    /// A text without any line about a server gives an empty trace, whose [`Self::left_out`] says why.
-    #[must_use]
-    pub fn read(text: String, patterns: &[Pattern], unit: Option<Unit>) -> Self {
-        let mut traces = Self::read_all("", text, patterns, unit);
-        let best = Self::most_notable(&traces);
-        traces.swap_remove(best)
-    }
-
-    /// Reads all clusters of a file, in the order of their appearance: there is one at least. `name` is the
-    /// file's, for lines that name no server. A log that exceeds a limit gives one empty trace.
-    #[must_use]
-    pub fn read_all(
-        name: &str,
-        text: String,
-        patterns: &[Pattern],
-        unit: Option<Unit>,
-    ) -> Vec<Self> {
-        let mut log =
-            Log::new(&[name], Options { patterns: patterns.into(), unit, ..Options::default() });
-        log.push(0, &text);
-        drop(text);
-        log.clusters();
-        log.assembly.traces.into_iter().map(Rc::unwrap_or_clone).collect()
-    }
-
     /// The position of the most notable cluster: one with a violation, then with a leader, then the longest.
     #[must_use]
     pub(crate) fn most_notable(all: &[Self]) -> usize {

@@ -29,6 +29,7 @@ mod exhaustive;
 mod find;
 mod format;
 mod generate;
+mod help;
 mod input;
 mod interrupt;
 mod judge;
@@ -48,6 +49,7 @@ mod table;
 mod tla;
 mod trace;
 mod user_server;
+mod values;
 
 use arguments::{Arguments, Command};
 use clap::Parser;

@@ -1,5 +1,6 @@
 //! The command that draws a moment of a run, or writes a span of it.
 
+use crate::open::{finish_seek, show};
 use crate::{AnimationRange, Picture, mermaid, palette};
 use clap::{CommandFactory, FromArgMatches, Parser};
 use output_files::{File, Replaces};
@@ -83,7 +84,7 @@ impl Moment {
     pub fn time_in(self, opened: &scenario::OpenedRun) -> Result<Time, String> {
         match self {
             Self::Time(time) => Ok(time),
-            Self::End => Ok(crate::show(opened.clone(), None, Language::ENGLISH)?.outcome_time()),
+            Self::End => Ok(show(opened.clone(), None, Language::ENGLISH)?.outcome_time()),
         }
     }
 }
@@ -202,7 +203,7 @@ fn render(args: &Arguments) -> Result<Vec<u8>, String> {
         Some(moment) => Some(moment.time_in(&opened)?),
         None => end,
     };
-    let store: Store = crate::show(opened, at, args.lang)?;
+    let store: Store = show(opened, at, args.lang)?;
 
     if let Some((from, until)) = args.mermaid {
         let diagram = mermaid(&store, from, until, args.heartbeats);
@@ -235,7 +236,7 @@ fn with_algorithm(args: &Arguments, mut store: Store) -> Result<Store, String> {
         let purpose =
             if args.at.is_some() { Purpose::OpenFromStart } else { Purpose::OpenAnywhere };
         store.dispatch(Msg::Algorithm(AlgorithmMsg::Find(line.clone(), purpose)));
-        return crate::finish_seek(store).map_err(|why| format!("--line: {why}"));
+        return finish_seek(store).map_err(|why| format!("--line: {why}"));
     }
 
     if args.panels.contains(&Panel::Algorithm) && store.algorithm_word().is_none() {

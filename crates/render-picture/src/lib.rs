@@ -21,6 +21,7 @@ mod command;
 mod flights;
 mod logs;
 mod mermaid;
+mod open;
 mod palette;
 mod parts;
 mod pins;
@@ -42,6 +43,7 @@ pub use command::Moment;
 #[cfg(feature = "command")]
 pub use command::command;
 pub use mermaid::{MermaidError, mermaid};
+pub use open::open;
 pub use palette::Palette;
 pub use plot::{bare_plot, plot_description, plot_file};
 #[cfg(feature = "png")]
@@ -65,7 +67,6 @@ use view::stage::StageSize;
 use view::stage::measures::figure;
 use view::store::Store;
 use view::tools::{AlgorithmView, StoryView};
-use view::words::Language;
 
 const FONTS: &str = "system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', sans-serif";
 
@@ -416,47 +417,4 @@ fn paragraph(svg: &mut SvgWriter, text: &str, bar: &str, width: f64) {
         );
     }
     svg.down(high + 10.0);
-}
-
-/// Opens a run as [`scenario::open`] reads it, standing at its moment, or at `at` if that is given.
-///
-/// # Errors
-/// What the page would say of it.
-pub fn open(
-    run: impl AsRef<[u8]>,
-    at: Option<sim::Time>,
-    language: Language,
-) -> Result<Store, String> {
-    let opened = scenario::open_built_in(run.as_ref()).map_err(|error| error.text(language))?;
-    show(opened, at, language)
-}
-
-/// Shows a run that was opened, standing at its moment, or at `at` if that is given.
-///
-/// # Errors
-/// What the page would say of it.
-pub(crate) fn show(
-    opened: scenario::OpenedRun,
-    at: Option<sim::Time>,
-    language: Language,
-) -> Result<Store, String> {
-    let mut store =
-        Store::from_opened("https://playground.invalid/", opened, language, Theme::Light);
-    if let Some(at) = at {
-        store.dispatch(Msg::Seek(at));
-    }
-    finish_seek(store)
-}
-
-/// Lets a store reach its moment, and pauses it there. The error is the notice that the page would show.
-fn finish_seek(mut store: Store) -> Result<Store, String> {
-    // Distant moments are reached piece by piece.
-    while store.is_seeking() {
-        store.dispatch(Msg::Tick(0.0));
-    }
-    if store.is_moving() {
-        store.dispatch(Msg::PlayOrPause);
-    }
-    let notice = Chrome::of(&store).notice.filter(|notice| notice.is_error);
-    notice.map_or(Ok(store), |notice| Err(notice.text))
 }

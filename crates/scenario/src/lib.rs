@@ -59,11 +59,12 @@ pub use explain::departure::{Departure, departures, setting};
 pub use explain::difference::explain_difference;
 pub use explain::edit::{edit_label, explain_edit};
 pub use explain::recovery::explain_cost;
+pub use explain::refusals::{bounds, explain_link_error, why_not};
 pub use explain::rejection::rejection_in;
 pub use explain::rules::{RuleExplanation, decision, decision_in, explain, explain_in};
 pub use explain::sentences::{
-    bounds, by_weight, explain_link_error, explain_named, explain_violation, headline,
-    headline_of_program, links_text, mark, verb, why_not,
+    by_weight, explain_named, explain_violation, headline, headline_of_program, links_text, mark,
+    verb,
 };
 pub use explain::sites::{describe_site_action, site_mark};
 pub use explain::{counts, described};

@@ -93,5 +93,6 @@ pub use random::coverage::RuleCoverage;
 pub use random::search::{Phase, Progress, Search, half_shortened, is_at_limit, run_length};
 pub use shrink::effect::{Effect, effects};
 pub use shrink::shrink;
-pub use table::answers::{Fate, Occurrence, Question, Unsupported, is_safely_committed};
+pub use table::answers::{Fate, Occurrence, Question, is_safely_committed};
+pub use table::support::Unsupported;
 pub use table::witness::{Driver, Origin, Witness};

@@ -22,6 +22,7 @@ mod editor;
 mod evidence;
 mod exercise;
 mod job;
+mod open;
 mod replay;
 mod report;
 mod sentence;

@@ -6,7 +6,7 @@ use crate::panel::Header;
 use crate::panel::logs::table::Table;
 use crate::run::RunView;
 use crate::stage::Scene;
-use crate::stage::narration::captioned;
+use crate::stage::captions::captioned;
 use crate::state::embed::EmbedOptions;
 use crate::state::msg::Msg;
 use crate::state::store::{Store, Toolbox};

@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use crate::panel::client::outcome_class;
 use crate::panel::term_class;
-use crate::scene::{at, percent};
+use crate::scene::place::{at, percent};
 use raft::Term;
 use scenario::text;
 use view::msg::Msg;

@@ -1,9 +1,9 @@
 //! The diagnosis of a cluster, and the sources of its lines.
 
-use super::check::Suspect;
 use super::findings::Finding;
 use super::outage::Outage;
 use super::trace::Trace;
+use super::violation::Suspect;
 use crate::file::{FileSkipReason, SkippedFile};
 use crate::format::pattern::Pattern;
 use crate::text::calendar::DateDoubt;

@@ -5,7 +5,7 @@
 //! product never mention each other. `ServerPerFile` is not needed for several files of a product,
 //! or if two files each report a win of the same term.
 
-use crate::cluster::check::{Fact, LogViolation};
+use super::violation::{Fact, LogViolation};
 use crate::cluster::event::Event;
 use crate::cluster::proof::Assumption;
 use crate::cluster::runs::{LONG_PAUSE, first_term};

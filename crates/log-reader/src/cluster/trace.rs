@@ -1,6 +1,6 @@
 //! A parsed cluster: the states of its servers, its history and its violations.
 
-use crate::cluster::check::{LogViolation, Suspect};
+use super::violation::{LogViolation, Suspect};
 use crate::cluster::entries::{Entries, EntryId};
 use crate::cluster::findings::Finding;
 use crate::cluster::leaders::Leadership;

@@ -7,6 +7,7 @@ pub mod described;
 pub(crate) mod difference;
 pub(crate) mod edit;
 pub(crate) mod recovery;
+pub(crate) mod refusals;
 pub(crate) mod rejection;
 pub(crate) mod rules;
 pub(crate) mod sentences;

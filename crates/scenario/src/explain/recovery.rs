@@ -1,6 +1,6 @@
 //! Sentences about forced recoveries.
 
-use super::sentences::why_not;
+use super::refusals::why_not;
 use crate::language::Language;
 use crate::language::typography::{comma, join};
 use crate::text;

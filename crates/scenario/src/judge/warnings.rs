@@ -1,7 +1,7 @@
 //! Valid actions that probably mean something other than their author thinks.
 
+use crate::explain::refusals::refusal_in;
 use crate::explain::rejection::rejection_in;
-use crate::explain::sentences::refusal_in;
 use crate::language::Language;
 use crate::model::scenario::Scenario;
 use crate::play::Play;

@@ -3,18 +3,22 @@
 
 use super::coder::{Bit, Coder, Number, Tree, unzigzag, zigzag};
 use super::error::{LinkError, bad};
-use super::setting_value::setting_value;
 use super::strings::{Letters, Strings};
 use crate::syntax::limits::MAX_TIME;
 use crate::syntax::value;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use raft::{Index, NodeId, NodeSet, RequestId};
+use raft::{Index, NodeSet, RequestId};
 use sim::{
-    Action, ClientId, Command, Duration, LikelyServer, LinkSelector, MessageId, MessageKind,
-    MessageSelector, Mutability, OperandKind, OperandValue, Prior, Section, Setting, SettingValue,
-    StateAfter, Target, Time, TimedAction, Verb, roles,
+    Action, ClientId, Command, Duration, LikelyServer, OperandKind, OperandValue, Prior, Section,
+    StateAfter, Time, TimedAction, Verb,
 };
+
+const TOO_MANY: &str = "members of more than two kinds";
+
+pub(super) const fn groups_of(known: Option<&OperandValue>) -> &[NodeSet] {
+    if let Some(OperandValue::Groups(groups)) = known { groups.as_slice() } else { &[] }
+}
 
 /// The number of bits of a verb's number.
 const VERB_BITS: u32 = 6;
@@ -34,12 +38,12 @@ macro_rules! known {
 
 /// The coder of actions, with the state that it learns from them.
 pub(super) struct ActionCoder<'a> {
-    coder: &'a mut dyn Coder,
+    pub(super) coder: &'a mut dyn Coder,
     /// The unit of time in microseconds.
     unit: u64,
-    servers: NodeSet,
+    pub(super) servers: NodeSet,
     /// The servers that are down, as far as the actions say.
-    down: NodeSet,
+    pub(super) down: NodeSet,
     /// True if the network is partitioned, as far as the actions tell.
     is_partitioned: bool,
     /// The models of the verb: by whether a server is down, then by whether the network is partitioned.
@@ -47,18 +51,18 @@ pub(super) struct ActionCoder<'a> {
     time_delta: Number,
     after: Number,
     /// The probability that an action addresses a server for which it makes sense.
-    likely: Bit,
-    group_count: Number,
-    message: Number,
-    to_server: Bit,
+    pub(super) likely: Bit,
+    pub(super) group_count: Number,
+    pub(super) message: Number,
+    pub(super) to_server: Bit,
     is_number: Bit,
     number_delta: Number,
     last_number: i64,
     keys: Strings,
     values: Strings,
     letters: Letters,
-    setting: Number,
-    setting_value: Number,
+    pub(super) setting: Number,
+    pub(super) setting_value: Number,
     requests: Number,
 }
 
@@ -312,171 +316,6 @@ impl<'a> ActionCoder<'a> {
         words.get(position as usize).copied().ok_or(bad("an unknown choice"))
     }
 
-    /// A server, by its position among the `likely` ones or among the others.
-    fn server(&mut self, likely: NodeSet, known: Option<NodeId>) -> Result<NodeId, LinkError> {
-        if known.is_some_and(|server| !self.servers.contains(server)) {
-            return Err(bad(NO_SERVER));
-        }
-
-        let is_likely = known.is_some_and(|server| likely.contains(server));
-        let is_likely = self.coder.bit(&mut self.likely, is_likely)?;
-        let pool = if is_likely { likely } else { self.servers.without(likely) };
-
-        let position = pool.iter().position(|server| Some(server) == known);
-        let position = position.map_or(0, |position| position as u64);
-        let position = uniform_model::<32>(pool.len() as u64).code(self.coder, position)?;
-        pool.iter().nth(position as usize).ok_or(bad(NO_SERVER))
-    }
-
-    /// The next new server, or an existing one.
-    fn new_server(&mut self, known: Option<NodeId>) -> Result<NodeId, LinkError> {
-        let existing = self.servers;
-        let next: NodeSet = Setting::next_server(existing.without(roles())).into_iter().collect();
-        self.servers = existing.union(next);
-        let server = self.server(next, known);
-        self.servers = existing;
-        server
-    }
-
-    /// Groups that partition the cluster.
-    fn partition(&mut self, known: Option<&OperandValue>) -> Result<Vec<NodeSet>, LinkError> {
-        let groups = self.groups(groups_of(known))?;
-        if *groups == [self.servers] { Err(bad(UNDIVIDED)) } else { Ok(groups) }
-    }
-
-    /// The number of groups, then for each server the number of its group; 0 for none.
-    fn groups(&mut self, known: &[NodeSet]) -> Result<Vec<NodeSet>, LinkError> {
-        let mut free = self.servers;
-        let are_distinct_members =
-            known.iter().flat_map(|group| group.iter()).all(|server| free.remove(server));
-        if !are_distinct_members {
-            return Err(bad("a server that is in no cluster, or in two groups"));
-        }
-
-        let max = self.servers.len() as u64;
-        let count = self.group_count.code(self.coder, known.len() as u64)?;
-        if count == 0 || count > max {
-            return Err(bad("a partition without a group, or with more groups than servers"));
-        }
-
-        let mut groups = alloc::vec![NodeSet::EMPTY; count as usize];
-        let mut group = group_model(count);
-        for server in self.servers.iter() {
-            let position = known.iter().position(|group| group.contains(server));
-            let position = position.map_or(0, |position| position as u64 + 1);
-            let position = group.code(self.coder, position)?;
-            if position > count {
-                return Err(bad("a group that the partition does not have"));
-            }
-            if let Some(members) =
-                position.checked_sub(1).and_then(|at| groups.get_mut(at as usize))
-            {
-                members.insert(server);
-            }
-        }
-
-        let has_empty_group = groups.iter().any(|group| group.is_empty());
-        if has_empty_group { Err(bad(UNDIVIDED)) } else { Ok(groups) }
-    }
-
-    /// A sender, which is likely to be up, and a receiver.
-    fn directed_link(
-        &mut self,
-        known: Option<(NodeId, NodeId)>,
-    ) -> Result<(NodeId, NodeId), LinkError> {
-        let from = self.server(self.servers.without(self.down), known.map(|(from, _)| from))?;
-        let others = self.servers.without(NodeSet::from_iter([from]));
-        Ok((from, self.server(others, known.map(|(_, to)| to))?))
-    }
-
-    fn message(&mut self, known: Option<MessageId>) -> Result<MessageId, LinkError> {
-        let (from, to) = self.directed_link(known.map(|id| (id.from, id.to)))?;
-        let number = self.message.code(self.coder, known.map_or(0, |id| u64::from(id.number)))?;
-        match u32::try_from(number) {
-            Ok(number) if from != to => Ok(MessageId { from, to, number }),
-            Ok(_) | Err(_) => Err(bad("a message that no server ever sent")),
-        }
-    }
-
-    /// One end of a link, if it names one.
-    fn link_end(&mut self, known: Option<NodeId>) -> Result<Option<NodeId>, LinkError> {
-        if !self.coder.even_bit(known.is_some())? {
-            return Ok(None);
-        }
-        let up = self.servers.without(self.down);
-        self.server(up, known).map(Some)
-    }
-
-    fn link_selector(&mut self, known: Option<LinkSelector>) -> Result<LinkSelector, LinkError> {
-        let known = known.unwrap_or(LinkSelector::ALL);
-        let from = self.link_end(known.from)?;
-        let to = self.link_end(known.to)?;
-        let both = self.coder.even_bit(known.both)?;
-
-        let selector = LinkSelector { from, to, both };
-        if selector.is_valid() { Ok(selector) } else { Err(bad("an empty set of links")) }
-    }
-
-    /// A selection of messages: 0 for all, 1 for those to a server, then one number for each kind. The kinds
-    /// on one link start at [`ON_A_LINK`], which leaves room for more kinds.
-    fn message_selector(
-        &mut self,
-        known: Option<MessageSelector>,
-    ) -> Result<MessageSelector, LinkError> {
-        let number = match known {
-            None | Some(MessageSelector::All) => 0,
-            Some(MessageSelector::To(_)) => 1,
-            Some(MessageSelector::Kind(kind)) => 2 + kind as u64,
-            Some(MessageSelector::Link(.., kind)) => ON_A_LINK + kind as u64,
-        };
-
-        match self.setting_value.code(self.coder, number)? {
-            0 => Ok(MessageSelector::All),
-            1 => {
-                let known = if let Some(MessageSelector::To(id)) = known { Some(id) } else { None };
-                let up = self.servers.without(self.down);
-                self.server(up, known).map(MessageSelector::To)
-            }
-            number if number < ON_A_LINK => message_kind(number, 2).map(MessageSelector::Kind),
-            number => {
-                let link = if let Some(MessageSelector::Link(from, to, _)) = known {
-                    Some((from, to))
-                } else {
-                    None
-                };
-                let (from, to) = self.directed_link(link)?;
-                message_kind(number, ON_A_LINK).map(|kind| MessageSelector::Link(from, to, kind))
-            }
-        }
-    }
-
-    /// The number of a setting, and its value.
-    fn setting(
-        &mut self,
-        known: Option<(&'static Setting, SettingValue)>,
-    ) -> Result<(&'static Setting, SettingValue), LinkError> {
-        let number = known.map_or(0, |(setting, _)| u64::from(setting.number));
-        let number = self.setting.code(self.coder, number)?;
-        let setting =
-            Setting::by_number(number).ok_or(LinkError::Newer { kind: "setting", number })?;
-        if setting.mutability == Mutability::NewRun {
-            return Err(bad("a setting that cannot change while the cluster runs"));
-        }
-
-        let known = known.map(|(_, value)| value);
-        Ok((setting, setting_value(self.coder, &mut self.setting_value, setting, known)?))
-    }
-
-    fn target(&mut self, known: Option<Target>) -> Result<Target, LinkError> {
-        let known = if let Some(Target::Server(server)) = known { Some(server) } else { None };
-        if self.coder.bit(&mut self.to_server, known.is_some())? {
-            let up = self.servers.without(self.down);
-            self.server(up, known).map(Target::Server)
-        } else {
-            Ok(Target::Leader)
-        }
-    }
-
     /// A number as its difference from the last one, anything else as text.
     fn content(&mut self, known: &str) -> Result<String, LinkError> {
         let number = value::number::<u64>(known).and_then(|number| i64::try_from(number).ok());
@@ -510,22 +349,16 @@ const fn as_number(known: Option<&OperandValue>) -> u64 {
     }
 }
 
-const fn groups_of(known: Option<&OperandValue>) -> &[NodeSet] {
-    if let Some(OperandValue::Groups(groups)) = known { groups.as_slice() } else { &[] }
-}
-
-const UNDIVIDED: &str = "a partition that divides nothing";
-const TOO_MANY: &str = "members of more than two kinds";
-const NO_SERVER: &str = "a server that the cluster does not have";
+pub(super) const NO_SERVER: &str = "a server that the cluster does not have";
 const NO_WORD: &str = "a key or value that is empty, too long, or not one word";
 
 /// The numbers below `count`, each as likely as the others.
-fn uniform_model<const SIZE: usize>(count: u64) -> Tree<SIZE> {
+pub(super) fn uniform_model<const SIZE: usize>(count: u64) -> Tree<SIZE> {
     Tree::new(bits_for(count), |number| u32::from(number < count))
 }
 
 /// The groups of a partition by their numbers; most people name them all, and leave no rest.
-fn group_model(count: u64) -> Tree<32> {
+pub(super) fn group_model(count: u64) -> Tree<32> {
     Tree::new(bits_for(count + 1), |position| match position {
         0 => 1,
         _ if position <= count => 6,
@@ -536,15 +369,6 @@ fn group_model(count: u64) -> Tree<32> {
 /// The number of bits that distinguish `count` numbers.
 const fn bits_for(count: u64) -> u32 {
     u64::BITS - count.saturating_sub(1).leading_zeros()
-}
-
-/// The least number of the messages of a kind on one link.
-const ON_A_LINK: u64 = 64;
-
-/// The kind with this number, where the first kind has `first`.
-fn message_kind(number: u64, first: u64) -> Result<MessageKind, LinkError> {
-    let kind = MessageKind::ALL.into_iter().find(|kind| *kind as u64 + first == number);
-    kind.ok_or(LinkError::Newer { kind: "kind of message", number })
 }
 
 /// A key or a value, which must be one word of a scenario.

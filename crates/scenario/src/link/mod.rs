@@ -10,6 +10,7 @@ mod checksum;
 mod coder;
 mod error;
 mod initial;
+pub(crate) mod operands;
 mod setting_value;
 mod sites;
 mod strings;

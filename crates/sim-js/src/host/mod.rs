@@ -8,5 +8,6 @@ mod memory;
 mod omissions;
 pub(crate) mod program;
 mod received;
+mod replication;
 pub(crate) mod session;
 mod wire;

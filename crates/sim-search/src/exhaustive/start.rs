@@ -3,7 +3,8 @@
 use crate::exhaustive::bound_schedule::is_modelled;
 use crate::exhaustive::goal::Goal;
 use crate::exhaustive::model::replica::Replica;
-use crate::table::answers::{Question, Unsupported};
+use crate::table::answers::Question;
+use crate::table::support::Unsupported;
 use crate::table::witness::Origin;
 use alloc::vec::Vec;
 use raft::{LocalTime, Message, NodeSet, Rule, Term};

@@ -6,4 +6,5 @@
 
 pub(crate) mod answers;
 mod future;
+pub(crate) mod support;
 pub(crate) mod witness;

@@ -1,7 +1,7 @@
 //! Events that happen by themselves.
 
-use super::{Action, random_faults};
 use super::server::server;
+use super::{Action, random_faults};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;

@@ -4,6 +4,7 @@
 
 pub(crate) mod blame;
 pub(crate) mod branch;
+pub(crate) mod causal_step;
 pub(crate) mod cause;
 pub(crate) mod comparison;
 pub(crate) mod cost;

@@ -5,6 +5,7 @@ pub(crate) mod digest;
 pub(crate) mod exchange;
 pub(crate) mod history;
 pub(crate) mod mark;
+pub(crate) mod queries;
 pub(crate) mod record;
 pub(crate) mod story;
 pub(crate) mod transition;

@@ -5,6 +5,7 @@
 //! text of a lesson. All places are shares of the picture, so that it fits every size without being
 //! measured.
 
+pub(crate) mod captions;
 pub(crate) mod clients;
 mod cluster;
 pub(crate) mod clusters;
@@ -30,6 +31,7 @@ pub(crate) mod texts;
 pub use crate::state::msg::StageClick;
 pub use crate::state::stage::Screen;
 pub use crate::state::stage_size::StageSize;
+pub use captions::captioned;
 pub use clients::{ClientCard, Clients};
 pub(crate) use cluster::votes;
 pub use cluster::{RingKind, Stage, StageServer};
@@ -41,8 +43,8 @@ pub use lane::Lane;
 pub use links::{LinkLine, Links};
 pub use logs::{EntryView, has, saved};
 pub use members::Members;
+pub use narration::Narration;
 pub(crate) use narration::wanted_write;
-pub use narration::{Narration, captioned};
 pub use panel::StagePanel;
 pub use runs::RunTab;
 pub use scene::{Button, ButtonKind, ButtonPosition, Scene};

@@ -2,9 +2,9 @@
 //!
 //! Invariant: nothing here knows Yew, a browser or a clock; real time comes in as a message.
 
-use super::stage::{Screen, StageState};
+use super::stage::StageState;
 use crate::geometry::logs::LogColumn;
-use crate::state::choice::{Tab, Theme};
+use crate::state::choice::Theme;
 use crate::state::console::Console;
 use crate::state::course_progress::CourseProgress;
 use crate::state::dialogs::Dialogs;
@@ -37,12 +37,10 @@ use crate::tools::share::state::ShareState;
 use crate::tools::story::state::StoryState;
 use crate::tools::table::state::{Analysis, Editor};
 use playback::messages::{StateReport, StepFocus};
-use playback::{ActionResult, Health, Opening, Playback, RunNotice};
+use playback::{ActionResult, Health, Playback, RunNotice};
 use raft::NodeId;
-use scenario::link::LinkError;
-use scenario::{Moment, Scenario};
 use sim::table::{impossible_start, needs_unknown_logs};
-use sim::{Action, BranchId, Duration, MessageId, Script, Settings, Sites, Time, Timeline};
+use sim::{Action, BranchId, Duration, MessageId, Time, Timeline};
 use std::fmt::Debug;
 use std::rc::Rc;
 
@@ -317,60 +315,6 @@ impl Store {
         self.selected.message()
     }
 
-    /// The link to this moment, as a fragment.
-    ///
-    /// # Errors
-    /// What of it no link can hold.
-    pub fn link(&self) -> Result<String, LinkError> {
-        if let Some(run) = self.edited_run() {
-            return run.link();
-        }
-        let timeline = self.timeline();
-        match self.code() {
-            Some(code) => code.link(timeline.branch().script(), Some(timeline.world())),
-            None => self.playback.link(),
-        }
-    }
-
-    /// The run as a scenario, with the notes about this branch.
-    #[must_use]
-    pub fn scenario(&self) -> Scenario {
-        match self.edited_run() {
-            Some(run) => run.scenario(),
-            None => self.with_code(self.playback.scenario()),
-        }
-    }
-
-    /// The run that starts from the edited logs in manual mode, with the current settings.
-    pub(crate) fn edited_script(&self) -> Option<Script> {
-        let Editor { start, servers, .. } = **self.editor.as_ref()?;
-        let mut settings =
-            Settings { start, servers, manual: true, ..*self.timeline().world().settings() };
-        settings.revision = Settings::REVISION;
-        settings.raft.paxos = false;
-        if settings.sites.servers() != settings.all_servers() {
-            // A preset or a pasted table is another cluster.
-            settings.sites = Sites::default();
-        }
-        Some(Script { settings, ..Script::default() })
-    }
-
-    /// That run, with the table's note.
-    pub(crate) fn edited_run(&self) -> Option<Playback> {
-        let script = self.edited_script()?;
-        let note = &self.editor.as_ref()?.note;
-        if note.trim().is_empty() {
-            return Some(Playback::new(script));
-        }
-        let mut scenario = Scenario { script, ..Scenario::default() };
-        scenario.add_note(
-            Moment::default(),
-            Language::ENGLISH,
-            &note.split_whitespace().collect::<Vec<_>>().join(" "),
-        );
-        Some(Playback::open(Opening::scenario(scenario)).playback)
-    }
-
     /// True if a question about this moment has been asked.
     pub(crate) fn is_asking(&self) -> bool {
         self.entry.is_some() || self.search_word().is_some()
@@ -433,65 +377,6 @@ impl Store {
             self.notices.show(Notice::Run(RunNotice::ActionFailed(why)));
         }
         0 < count
-    }
-
-    /// Shows this panel in the place of the selection.
-    pub(crate) fn show_panel(&mut self, tab: Tab) {
-        self.layout.tab = Some(tab);
-        self.selected.replaces_panel = false;
-    }
-
-    /// The panel that is shown where there is room for one.
-    pub(crate) fn tab(&self) -> Tab {
-        self.layout.tab.unwrap_or_else(|| self.first_tab())
-    }
-
-    /// The state of the cluster with these facts, and with a forecast if there can be one.
-    pub(crate) fn report(&self, health: &Health) -> StateReport {
-        let forecast =
-            self.toolbox.get(ToolId::Forecast).and_then(|tool| tool.report(self, health));
-        if let Some(report) = forecast {
-            return report;
-        }
-
-        let mut facts = StateReport::of_facts(health, self.language);
-        if self.is_forecasting() {
-            // No fix has been tested yet.
-            facts.repairs.clear();
-        }
-        facts
-    }
-
-    /// True if the report lacks a forecast that is still to come.
-    pub(crate) fn is_forecasting(&self) -> bool {
-        self.toolbox.get(ToolId::Forecast).is_some_and(|tool| tool.has_work(self))
-    }
-
-    /// True if the screen has the panel Why.
-    pub(crate) fn has_why(&self) -> bool {
-        match &self.embedded {
-            Some(embedded) => embedded.embed.has_why(),
-            None => self.stage.screen == Screen::Lab,
-        }
-    }
-
-    /// True if Why explains single records instead of the story: by the algorithm, or else in sentences. Only those
-    /// have console output.
-    pub(crate) fn shows_records(&self) -> bool {
-        let has_console = !self.timeline().world().console().is_empty();
-        let by_default =
-            self.playback.log().is_none() && (self.playback.is_manual() || has_console);
-        self.story.is_stepping || self.story.wants_records.unwrap_or(by_default)
-    }
-
-    /// The shown panel until the user chooses one. The pending messages of manual mode have Why's tab.
-    pub(crate) fn first_tab(&self) -> Tab {
-        let shows_violation = self.playback.causal_chain().is_some();
-        if shows_violation || self.playback.is_manual() || self.playback.log().is_some() {
-            Tab::Why
-        } else {
-            Tab::Logs
-        }
     }
 }
 

@@ -7,6 +7,7 @@ mod dispatch;
 mod drawer;
 mod embed;
 mod figure;
+mod handlers;
 mod health;
 mod history;
 mod lesson;

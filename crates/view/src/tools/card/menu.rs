@@ -1,22 +1,18 @@
 //! The menu of a server, message or link: the possible actions, and the reason for each that is not
 //! possible.
 
-use crate::panel::clock::clock;
 use crate::panel::menu::{Item, MenuView, Row, Section};
 use crate::state::choice::{ComposeKind, MenuTarget};
 use crate::state::msg::Msg;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::state::user_code::needs_reference_server;
-use crate::text::fields::message_field_list;
-use crate::tools::settings::state::SettingsMsg;
 use playback::{ServerState, removed_servers};
 use raft::{Index, NodeId, Role, Timer};
 use scenario::{say_amount, text};
 use sim::{
-    Action, Clock, ClockAction, DiskAction, DiskState, Duration, DurationRange, InFlight,
-    LinkAction, LinkSelector, MemberAction, MessageAction, MessageKind, MessageSelector, Recovery,
-    RecoveryStyle, RoleKind, ServerAction, Setting, SettingValue,
+    Action, Clock, ClockAction, DiskAction, DiskState, Duration, LinkAction, LinkSelector,
+    MemberAction, Recovery, RecoveryStyle, RoleKind, ServerAction, SettingValue,
 };
 
 impl MenuView {
@@ -44,12 +40,9 @@ const JUMP: Duration = Duration::ms(100);
 /// The steps of a clock's rate, in millionths.
 const RATES: [u32; 8] =
     [100_000, 500_000, 800_000, Clock::NORMAL_RATE, 1_200_000, 1_500_000, 2_000_000, 10_000_000];
-/// The delays that a message can be given, in milliseconds, with their keys.
-const DELAYS: [(u64, &str); 3] = [(10, ""), (50, "P"), (200, "")];
-/// The percentages of messages that a link can be made to lose or duplicate.
-const FRACTIONS: [u32; 3] = [0, 20, 50];
+
 /// The factors by which a link can be made slower.
-const SLOWDOWN: [u64; 3] = [1, 4, 10];
+pub(super) const SLOWDOWN: [u64; 3] = [1, 4, 10];
 
 /// Makes the rows.
 pub(crate) struct MenuBuilder<'a> {
@@ -65,7 +58,7 @@ fn compose(key: &'static str, label: &str, hint: String, composed: ComposeKind) 
 }
 
 impl MenuBuilder<'_> {
-    fn part(&self, group: &str, id: &str, part: usize) -> String {
+    pub(super) fn part(&self, group: &str, id: &str, part: usize) -> String {
         self.store.language.part(group, id, part).to_owned()
     }
 
@@ -97,11 +90,11 @@ impl MenuBuilder<'_> {
         row
     }
 
-    fn section(&self, id: &str, rows: Vec<Row>) -> Section {
+    pub(super) fn section(&self, id: &str, rows: Vec<Row>) -> Section {
         Section { name: self.part("menu", id, 0), rows }
     }
 
-    fn choice(&self, id: &str, hint: String, items: Vec<Item>) -> Row {
+    pub(super) fn choice(&self, id: &str, hint: String, items: Vec<Item>) -> Row {
         Row { name: self.part("menu", id, 0), hint, items }
     }
 
@@ -369,160 +362,5 @@ impl MenuBuilder<'_> {
             self.choice("rate", say_amount(SettingValue::Fraction(now)), rates),
             self.choice("jump", jumped, jumps),
         ]
-    }
-
-    /// All messages to a server at once.
-    fn all_messages_to(&self, id: NodeId) -> Vec<Row> {
-        vec![self.choice("all-to-it", String::new(), self.all(MessageSelector::To(id)))]
-    }
-
-    /// Everything that can be done to several messages at once.
-    fn all(&self, selector: MessageSelector) -> Vec<Item> {
-        let item =
-            |id: &str, action: MessageAction| self.item(self.part("action", id, 0), "", action);
-        vec![
-            Item { is_harmful: true, ..item("drop", MessageAction::DropAll(selector)) },
-            item("duplicate", MessageAction::DuplicateAll(selector)),
-            item("deliver", MessageAction::DeliverAll(selector)),
-            self.item(
-                format!("+{}", Duration::ms(50)),
-                "",
-                MessageAction::DelayAll(selector, Duration::ms(50)),
-            ),
-        ]
-    }
-
-    fn message(&self, flight: &InFlight) -> MenuView {
-        let id = flight.id;
-        let message = &flight.message;
-        let kind = MessageKind::from(&message.body);
-        let mut fields = message_field_list(message);
-        fields.push(("sent", clock(flight.sent_at)));
-        fields.push(("arrives", clock(flight.arrives_at)));
-        let delay = |(ms, key): (u64, &'static str)| {
-            let by = Duration::ms(ms);
-            self.item(format!("+{by}"), key, MessageAction::Delay(id, by))
-        };
-        MenuView {
-            title: message.body.name().to_owned(),
-            state: format!("{} → {}", id.from, id.to),
-            term: Some(message.term),
-            fields,
-            sections: vec![
-                self.section(
-                    "message",
-                    vec![
-                        self.destructive_row("x", MessageAction::Drop(id)),
-                        self.row("D", MessageAction::Duplicate(id)),
-                        self.choice("delay", String::new(), DELAYS.map(delay).into()),
-                        self.row("G", MessageAction::Deliver(id)),
-                    ],
-                ),
-                self.section(
-                    "kind",
-                    vec![self.choice(
-                        "all-of-it",
-                        String::new(),
-                        self.all(MessageSelector::Kind(kind)),
-                    )],
-                ),
-            ],
-        }
-    }
-
-    pub(super) fn link(&self, one: NodeId, other: NodeId) -> MenuView {
-        let both = LinkSelector::between(one, other);
-        let link = |from: NodeId, to: NodeId, key| {
-            let is_cut = self.store.timeline().world().is_cut(from, to);
-            let links = LinkSelector::one(from, to);
-            let open = Item {
-                is_on: !is_cut,
-                refusal: None,
-                key: if is_cut { key } else { "" },
-                ..self.item(self.part("menu", "open", 0), "", LinkAction::Restore(links))
-            };
-            let cut = Item {
-                is_on: is_cut,
-                is_harmful: true,
-                refusal: None,
-                key: if is_cut { "" } else { key },
-                ..self.item(self.part("menu", "cut", 0), "", LinkAction::Cut(links))
-            };
-            Row { name: format!("{from} → {to}"), hint: String::new(), items: vec![open, cut] }
-        };
-        let all = vec![
-            Item {
-                is_harmful: true,
-                ..self.item(self.part("menu", "cut", 0), "B", LinkAction::Cut(both))
-            },
-            self.item(self.part("action", "mend", 0), "h", LinkAction::Restore(both)),
-        ];
-        let more = Item {
-            label: format!("{}…", self.part("panel", "network", 0)),
-            key: "",
-            message: Msg::Settings(SettingsMsg::SelectLink(one, other)),
-            refusal: None,
-            is_harmful: false,
-            is_on: false,
-        };
-        let hint = self.part("panel", "network", 1);
-        let more = Row { name: String::new(), hint, items: vec![more] };
-        MenuView {
-            title: format!("{one} – {other}"),
-            state: self.part("menu", "each-way", 0),
-            term: None,
-            fields: Vec::new(),
-            sections: vec![
-                self.section(
-                    "link",
-                    vec![
-                        link(one, other, "("),
-                        link(other, one, ")"),
-                        self.choice("both-ways", String::new(), all),
-                    ],
-                ),
-                self.section("dials", self.link_settings(one, other)),
-                Section { name: text!(self.store.language, "more").to_owned(), rows: vec![more] },
-            ],
-        }
-    }
-
-    /// The values that a click can give to both directions of a link.
-    fn link_settings(&self, one: NodeId, other: NodeId) -> Vec<Row> {
-        let both = LinkSelector::between(one, other);
-        let world = self.store.timeline().world();
-        let usual = world.settings().link.latency;
-        let row = |name: &str, values: Vec<(String, SettingValue)>| {
-            let dial = Setting::ALL.iter().find(|setting| setting.name == name)?;
-            let settings =
-                |from, to| sim::Settings { link: *world.link(from, to), ..*world.settings() };
-            let there = dial.get(&settings(one, other));
-            let back = dial.get(&settings(other, one));
-            let item = |(label, value): (String, SettingValue)| Item {
-                is_on: there == value && back == value,
-                refusal: None,
-                ..self.item(label, "", LinkAction::Configure(both, (dial, value)))
-            };
-            Some(Row {
-                name: self.part("setting", &dial.id(), 0),
-                hint: String::new(),
-                items: values.into_iter().map(item).collect(),
-            })
-        };
-        let shares = FRACTIONS.map(|hundredth| {
-            let value = SettingValue::Fraction(hundredth * 10_000);
-            (say_amount(value), value)
-        });
-        let slowdown = SLOWDOWN.map(|times| {
-            let DurationRange { min: Duration(min), max: Duration(max) } = usual;
-            let range = DurationRange { min: Duration(min * times), max: Duration(max * times) };
-            (say_amount(SettingValue::Range(range)), SettingValue::Range(range))
-        });
-        let rows = [
-            row("network latency", slowdown.into()),
-            row("network loss", shares.clone().into()),
-            row("network twice", shares.into()),
-        ];
-        rows.into_iter().flatten().collect()
     }
 }

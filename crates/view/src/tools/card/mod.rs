@@ -5,6 +5,7 @@ pub(crate) mod edit;
 pub(crate) mod groups;
 pub(crate) mod inspector;
 pub(crate) mod menu;
+pub(crate) mod network_menu;
 pub(crate) mod panel;
 mod recovery;
 mod site;

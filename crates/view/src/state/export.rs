@@ -1,0 +1,65 @@
+//! The run as a link or a scenario, including a table of logs that is being edited.
+
+use super::store::Store;
+use crate::text::words::Language;
+use crate::tools::table::state::Editor;
+use playback::{Opening, Playback};
+use scenario::link::LinkError;
+use scenario::{Moment, Scenario};
+use sim::{Script, Settings, Sites};
+
+impl Store {
+    /// The link to this moment, as a fragment.
+    ///
+    /// # Errors
+    /// What of it no link can hold.
+    pub fn link(&self) -> Result<String, LinkError> {
+        if let Some(run) = self.edited_run() {
+            return run.link();
+        }
+        let timeline = self.timeline();
+        match self.code() {
+            Some(code) => code.link(timeline.branch().script(), Some(timeline.world())),
+            None => self.playback.link(),
+        }
+    }
+
+    /// The run as a scenario, with the notes about this branch.
+    #[must_use]
+    pub fn scenario(&self) -> Scenario {
+        match self.edited_run() {
+            Some(run) => run.scenario(),
+            None => self.with_code(self.playback.scenario()),
+        }
+    }
+
+    /// The run that starts from the edited logs in manual mode, with the current settings.
+    pub(crate) fn edited_script(&self) -> Option<Script> {
+        let Editor { start, servers, .. } = **self.editor.as_ref()?;
+        let mut settings =
+            Settings { start, servers, manual: true, ..*self.timeline().world().settings() };
+        settings.revision = Settings::REVISION;
+        settings.raft.paxos = false;
+        if settings.sites.servers() != settings.all_servers() {
+            // A preset or a pasted table is another cluster.
+            settings.sites = Sites::default();
+        }
+        Some(Script { settings, ..Script::default() })
+    }
+
+    /// That run, with the table's note.
+    pub(crate) fn edited_run(&self) -> Option<Playback> {
+        let script = self.edited_script()?;
+        let note = &self.editor.as_ref()?.note;
+        if note.trim().is_empty() {
+            return Some(Playback::new(script));
+        }
+        let mut scenario = Scenario { script, ..Scenario::default() };
+        scenario.add_note(
+            Moment::default(),
+            Language::ENGLISH,
+            &note.split_whitespace().collect::<Vec<_>>().join(" "),
+        );
+        Some(Playback::open(Opening::scenario(scenario)).playback)
+    }
+}
