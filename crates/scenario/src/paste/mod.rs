@@ -26,7 +26,7 @@ use alloc::vec::Vec;
 use alloc::{format, vec};
 use line::{Reading, has_contents};
 use readings::unnamed;
-use rows::fitting;
+use rows::within_limits;
 use sim::InitialRow;
 
 /// The maximum size of a text. Nine rows of the longest entries, with a header, need less than half of it.
@@ -39,7 +39,7 @@ pub fn read(text: &str) -> Pasted {
     }
     if let Some(rows) = of_scenario(text) {
         let doubts = unused_lines(text);
-        return match fitting(rows) {
+        return match within_limits(rows) {
             Ok(rows) if doubts.is_empty() => Pasted::Certain(rows),
             Ok(rows) => Pasted::Uncertain(vec![TableReading { rows, doubts }]),
             Err(why) => Pasted::Refused(why),

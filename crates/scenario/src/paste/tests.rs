@@ -1,6 +1,6 @@
 //! Pasted tables that are read, confirmed or refused.
 
-use super::{Doubt, InitialRow, NoTable, String, Vec, fitting, format, vec};
+use super::{Doubt, InitialRow, NoTable, String, Vec, format, vec, within_limits};
 
 type Rows = Vec<(Vec<u8>, Option<u8>)>;
 
@@ -341,7 +341,7 @@ fn no_text_panics() {
         if let super::Pasted::Certain(rows) =
             super::read(&(0..14).map(&mut part).collect::<String>())
         {
-            assert_eq!(fitting(rows.clone()), Ok(rows));
+            assert_eq!(within_limits(rows.clone()), Ok(rows));
         }
     }
 }
