@@ -1,12 +1,13 @@
-//! Two runs at one moment: the branch that is played, and another one beside it.
+//! Two runs at one moment: the current branch, and a compared one.
 //!
-//! Both have the same seed and the same actions, and differ in settings. [`Timeline::swap_compared`] plays the
-//! other one instead, so that whatever works on a run works on either.
+//! Both have the same seed and the same actions, and differ in settings. The timeline's methods work on the current
+//! run, so the compared one takes its place for as long as it is moved or changed.
 
 use crate::action::{Action, CallerAction};
+use crate::client::request::ClientOperation;
 use crate::cluster::refusal::Refusal;
 use crate::play::branch::{Branch, BranchId, ComparedPosition};
-use crate::play::run::{Run, TimedAction};
+use crate::play::run::{Run, Script, TimedAction};
 use crate::play::timeline::{ActionError, Timeline};
 use crate::play::world::World;
 use crate::settings::setting::{Mutability, Setting, SettingValue};
@@ -14,11 +15,13 @@ use crate::time::Time;
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
+use core::mem;
+use raft::RequestId;
 
 impl Timeline {
-    /// Plays a second run beside this one, with other settings from the beginning of this
-    /// microsecond, or from that of the run. It keeps the seed and all actions, those to come too, unless
-    /// they change these settings. It replaces a run that is beside this one.
+    /// Starts a compared run, with other settings from the beginning of this microsecond, or from that of the
+    /// run. It keeps the seed and all actions, future ones too, unless they change these settings. It replaces
+    /// an earlier compared run.
     ///
     /// # Errors
     /// There are too many branches, or a setting cannot change while the cluster runs.
@@ -27,143 +30,161 @@ impl Timeline {
         changes: &[(&'static Setting, SettingValue)],
         from_start: bool,
     ) -> Result<(), ActionError> {
-        let fixed = changes.iter().find(|(setting, _)| setting.mutability == Mutability::NewRun);
         let original = self.branch().script();
-        let just_before = if from_start { None } else { self.now().0.checked_sub(1) };
-        let (branch, beside) = match just_before {
-            None => {
-                let branch = Branch::new(original.with_settings(changes, None));
-                let run = Run::new(branch.script());
-                (branch, (run, VecDeque::new()))
+        if from_start || self.now() == Time::ZERO {
+            let branch = Branch::new(original.with_settings(changes, None));
+            let id = self.add(branch)?;
+            self.set_compared(id);
+            return Ok(());
+        }
+
+        for (setting, _) in changes {
+            if setting.mutability == Mutability::NewRun {
+                return Err(ActionError::Refused(Refusal::OnlyForANewRun(setting)));
             }
-            Some(before) => {
-                if let Some((setting, _)) = fixed {
-                    return Err(ActionError::Refused(Refusal::OnlyForANewRun(setting)));
-                }
-                let script = original.with_settings(changes, Some(self.now()));
-                let mut run = self.run.clone();
-                let mut recent = self.recent.clone();
-                self.seek(Time(before));
-                let branch = self.branch_from_here(script);
-                core::mem::swap(&mut self.run, &mut run);
-                core::mem::swap(&mut self.recent, &mut recent);
-                (branch, (run, recent))
-            }
-        };
-        let current = self.add(branch)?;
-        let (run, recent) = beside;
-        self.compared = Some(Box::new(ComparedPosition { current, run, recent }));
+        }
+
+        let script = original.with_settings(changes, Some(self.now()));
+        self.compared = Some(Box::new(self.branch_before_now(script)?));
         self.advance_compared(usize::MAX);
         Ok(())
     }
 
-    /// Plays two branches that exist already: `other` beside the current one. Nothing happens if they
-    /// are the same, or there is no such branch.
+    /// Adds a branch that shares all records before this microsecond, and returns the position at its fork. The
+    /// current run stays where it is.
+    fn branch_before_now(&mut self, script: Script) -> Result<ComparedPosition, ActionError> {
+        let present_run = self.run.clone();
+        let present_records = self.recent.clone();
+
+        self.seek(Time(self.now().0 - 1));
+        let branch = self.branch_from_here(script);
+        let run = mem::replace(&mut self.run, present_run);
+        let recent = mem::replace(&mut self.recent, present_records);
+
+        Ok(ComparedPosition { current: self.add(branch)?, run, recent })
+    }
+
+    /// Compares the current branch with an existing one. Nothing happens if they are the same, or there is no
+    /// such branch.
     pub fn set_compared(&mut self, other: BranchId) {
         if other == self.current() {
             return;
         }
         let Some(branch) = self.branches().get(other.0) else { return };
+
         let run = Run::new(branch.script());
-        self.compared =
-            Some(Box::new(ComparedPosition { current: other, run, recent: VecDeque::new() }));
+        let position = ComparedPosition { current: other, run, recent: VecDeque::new() };
+        self.compared = Some(Box::new(position));
         self.advance_compared(usize::MAX);
     }
 
-    /// Plays the run that is beside this one, and this one beside it.
-    pub fn swap_compared(&mut self) {
-        if let Some(compared) = &mut self.compared {
-            core::mem::swap(&mut self.current, &mut compared.current);
-            core::mem::swap(&mut self.run, &mut compared.run);
-            core::mem::swap(&mut self.recent, &mut compared.recent);
-        }
-    }
-
-    /// Brings the run beside this one to this moment, over at most `max` records. True if it
-    /// arrived, or if there is none.
-    pub fn advance_compared(&mut self, max: usize) -> bool {
-        if self.compared.is_none() {
-            return true;
-        }
-        let now = self.now();
-        self.swap_compared();
-        let is_there = self.now() == now || self.seek_within(now, u64::MAX, max);
-        self.swap_compared();
-        is_there
-    }
-
-    /// Repeats this run's last action in the run beside it, at the same moment. An action that is impossible
-    /// there is left out, and [`History::skipped_actions`](crate::History::left_out) lists it.
-    ///
-    /// # Errors
-    /// There are too many branches; then nothing changed.
-    pub fn repeat_in_compared(&mut self) -> Result<(), ActionError> {
-        let done = self.run.actions_done();
-        let timed = done.checked_sub(1).and_then(|last| self.branch().script().actions.get(last));
-        let (Some(timed), true) = (timed.cloned(), self.compared.is_some()) else { return Ok(()) };
-        let keeps = !self.future_actions().is_empty();
-        self.swap_compared();
-        self.rewind_to((timed.at, timed.after));
-        let later = if keeps { self.future_actions().to_vec() } else { Vec::new() };
-        let is_step = self.world().settings().manual && self.now() < timed.at && later.is_empty();
-        let done = self.act_before(timed.action, is_step.then_some(timed.at), later);
-        self.swap_compared();
-        done
-    }
-
-    /// Undoes the last `count` actions before this moment in the run beside this one, whether they were
-    /// possible there or not.
-    ///
-    /// # Errors
-    /// There are too many branches; then nothing changed.
-    pub fn undo_in_compared(&mut self, count: usize) -> Result<(), ActionError> {
-        if self.compared.is_none() {
-            return Ok(());
-        }
-        let keeps = !self.future_actions().is_empty();
-        self.swap_compared();
-        let left = self.run.actions_done().saturating_sub(count);
-        let later = if keeps { self.future_actions().to_vec() } else { Vec::new() };
-        let undone = match self.record_of_action(left) {
-            Some(record) => {
-                self.seek_record(record - 1);
-                self.branch_off_before(later)
-            }
-            None => Ok(()),
-        };
-        self.swap_compared();
-        undone
-    }
-
-    /// Plays no run beside this one any more. Its branch stays.
+    /// Ends the comparison. The compared run's branch stays.
     pub fn end_comparison(&mut self) {
         self.compared = None;
     }
 
-    /// The actions so far that name a request by a number which stands for another request in the run beside this one.
-    /// A session's registration, for example, takes a number in only one of the runs.
-    pub fn renumbered(&self) -> impl Iterator<Item = &TimedAction> {
-        let request = |world: &World, id| {
-            let found = world.completed_from(0).chain(world.pending()).find(|it| it.id == id)?;
-            Some(found.operation.clone())
-        };
-        self.branch().script().actions.iter().take(self.run.actions_done()).filter(move |timed| {
-            let (
-                Action::Caller(CallerAction::Retry(id, _) | CallerAction::Unwatch(id)),
-                Some((_, other)),
-            ) = (&timed.action, self.compared())
-            else {
-                return false;
-            };
-            request(self.world(), *id)
-                .zip(request(other, *id))
-                .is_some_and(|(one, other)| one != other)
-        })
-    }
-
-    /// The branch beside this one, and its world.
+    /// The compared branch, and its world.
     #[must_use]
     pub fn compared(&self) -> Option<(BranchId, &World)> {
         self.compared.as_ref().map(|compared| (compared.current, compared.run.world()))
     }
+
+    /// Exchanges the current run and the compared one.
+    pub fn swap_compared(&mut self) {
+        if let Some(compared) = &mut self.compared {
+            mem::swap(&mut self.current, &mut compared.current);
+            mem::swap(&mut self.run, &mut compared.run);
+            mem::swap(&mut self.recent, &mut compared.recent);
+        }
+    }
+
+    /// Calls `work` with the compared run as the current one, and exchanges them again. None without a comparison.
+    fn with_compared<T>(&mut self, work: impl FnOnce(&mut Self) -> T) -> Option<T> {
+        self.compared.as_ref()?;
+
+        self.swap_compared();
+        let result = work(self);
+        self.swap_compared();
+        Some(result)
+    }
+
+    /// Moves the compared run to this moment, over at most `max` records. True if it arrived, or if there is none.
+    pub fn advance_compared(&mut self, max: usize) -> bool {
+        let now = self.now();
+        self.with_compared(|other| other.now() == now || other.seek_within(now, u64::MAX, max))
+            .unwrap_or(true)
+    }
+
+    /// Repeats this run's last action in the compared run, at the same moment. An action that is impossible
+    /// there is skipped, and [`History::skipped_actions`](crate::History::skipped_actions) lists it.
+    ///
+    /// # Errors
+    /// There are too many branches; then nothing changed.
+    pub fn repeat_in_compared(&mut self) -> Result<(), ActionError> {
+        let Some(last) = self.past_actions().last().cloned() else { return Ok(()) };
+
+        // The compared run loses its future actions if this one did.
+        let keeps_future = !self.future_actions().is_empty();
+        self.with_compared(|other| other.repeat(last, keeps_future)).unwrap_or(Ok(()))
+    }
+
+    fn repeat(&mut self, timed: TimedAction, keeps_future: bool) -> Result<(), ActionError> {
+        self.rewind_to((timed.at, timed.after));
+        let future = if keeps_future { self.future_actions().to_vec() } else { Vec::new() };
+
+        // In manual mode, only an action advances the time.
+        let is_manual_step =
+            self.world().settings().manual && self.now() < timed.at && future.is_empty();
+        let step_time = if is_manual_step { Some(timed.at) } else { None };
+        self.act_before(timed.action, step_time, future)
+    }
+
+    /// Undoes the last `count` actions before this moment in the compared run, whether they were possible there
+    /// or not.
+    ///
+    /// # Errors
+    /// There are too many branches; then nothing changed.
+    pub fn undo_in_compared(&mut self, count: usize) -> Result<(), ActionError> {
+        let keeps_future = !self.future_actions().is_empty();
+        self.with_compared(|other| other.remove_last_actions(count, keeps_future)).unwrap_or(Ok(()))
+    }
+
+    fn remove_last_actions(&mut self, count: usize, keeps_future: bool) -> Result<(), ActionError> {
+        let future = if keeps_future { self.future_actions().to_vec() } else { Vec::new() };
+        let first_removed = self.run.actions_done().saturating_sub(count);
+        let Some(record) = self.record_of_action(first_removed) else { return Ok(()) };
+
+        self.seek_record(record - 1);
+        self.branch_off_before(future)
+    }
+
+    /// The past actions that name a request by a number which stands for another request in the compared run.
+    /// A session's registration, for example, takes a number in only one of the runs.
+    pub fn renumbered(&self) -> impl Iterator<Item = &TimedAction> {
+        self.past_actions().iter().filter(|timed| self.names_other_request(&timed.action))
+    }
+
+    fn names_other_request(&self, action: &Action) -> bool {
+        let Action::Caller(CallerAction::Retry(id, _) | CallerAction::Unwatch(id)) = action else {
+            return false;
+        };
+        let Some((_, other)) = self.compared() else { return false };
+
+        match (operation_of(self.world(), *id), operation_of(other, *id)) {
+            (Some(ours), Some(theirs)) => ours != theirs,
+            (None, _) | (_, None) => false,
+        }
+    }
+
+    /// The actions up to the current moment.
+    fn past_actions(&self) -> &[TimedAction] {
+        &self.branch().script().actions[..self.run.actions_done()]
+    }
+}
+
+/// The operation of a completed or pending request.
+fn operation_of(world: &World, id: RequestId) -> Option<&ClientOperation> {
+    let request =
+        world.completed_from(0).chain(world.pending()).find(|request| request.id == id)?;
+    Some(&request.operation)
 }
