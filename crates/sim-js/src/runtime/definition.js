@@ -64,6 +64,17 @@ const server = parts => {
   return (latest = parts)
 }
 
+/** The class that this name has at the top level of a file, if any. @type {(lookUp: (name: string) => unknown, name: string) => unknown} */
+const classInFile = (lookUp, name) => {
+  try {
+    const value = lookUp(name)
+    return typeof value === "function" ? value : undefined
+  } catch {
+    // The name is declared in an inner scope, or nowhere.
+    return undefined
+  }
+}
+
 const evaluate = () => {
   const empty = {}
   const module = { exports: empty }
@@ -71,12 +82,12 @@ const evaluate = () => {
   const lookUp = file(module)()
   if (latest === reference && module.exports !== empty) server(module.exports)
   if (latest === reference) fail("server", `The file never calls \`server\`. Put your handlers inside ${EXAMPLE}.`)
-  return { self: latest, lookUp }
+  return { self: latest, findClass: (/** @type {string} */ name) => classInFile(lookUp, name) }
 }
 
 /** A server in its initial state, and the names of its fields on disk. @param {string} id @param {string[]} others */
 export const instantiate = (id, others) => {
-  const { self, lookUp } = evaluate()
+  const { self, findClass } = evaluate()
   const onDisk = Object.keys(self.disk)
   for (const place of ["disk", "memory"]) {
     const fields = self[place]
@@ -88,7 +99,7 @@ export const instantiate = (id, others) => {
   }
   const values = [id, Object.seal(others.slice()), others.length + 1]
   GIVEN.forEach((name, i) => Object.defineProperty(self, name, { value: values[i], writable: false, enumerable: false }))
-  return { self, lookUp, onDisk }
+  return { self, findClass, onDisk }
 }
 
 /** @type {(name: string, value: unknown, written: string[], handlers: string[]) => void} */

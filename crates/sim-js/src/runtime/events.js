@@ -160,11 +160,11 @@ const start = text => {
   const others = all.toSpliced(number - 1, 1)
   self = undefined
   printed.length = 0
-  const { self: started, lookUp, onDisk } = instantiate(all[number - 1], others)
+  const { self: started, findClass, onDisk } = instantiate(all[number - 1], others)
   for (const name of ["currentTerm", "votedFor"]) if (onDisk.includes(name)) started[name] = disk[name]
   if (Object.isFrozen(started.log)) started.log = started.log.slice()
-  for (const entry of disk.log) started.log.push(Object.freeze(decode(entry, lookUp)))
-  Object.assign(started, decode(disk.extras, lookUp))
+  for (const entry of disk.log) started.log.push(Object.freeze(decode(entry, findClass)))
+  Object.assign(started, decode(disk.extras, findClass))
   // A server always starts as a follower (§5.2).
   const extras = onDisk.filter(name => name !== "role" && !PERSISTENT.includes(name))
   processes[slot] = { self: started, all, others, tracker: new LogTracker(started.log), extras, saved: "" }
