@@ -1,5 +1,5 @@
 // The optional script of the course's static pages: the reader's theme and progress, the search, the typeface and the player's download.
-// `web/src/ports/storage.rs` has the same keys, and `view/src/state/learned.rs` the same rules for the progress.
+// `web/src/ports/storage.rs` has the same keys, and `view/src/state/course_progress.rs` the same rules for the progress.
 {
   /** @typedef {{ finished?: string[], reading?: [string, number] | null }} Progress */
 

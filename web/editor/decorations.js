@@ -1,4 +1,4 @@
-// The section headings and line marks that the workshop asks for (`web/src/own/editor.rs`).
+// The section headings and line marks that the workshop asks for (`web/src/exercises/editor.rs`).
 
 import { Decoration, WidgetType } from '@codemirror/view';
 

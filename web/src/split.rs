@@ -17,7 +17,7 @@
 //! loader for each. `cargo xtask build` has [wasm-split](https://github.com/WorldSEnder/wasm-split-prototype)
 //! divide the program, into one file for each set of downloads that share code. The development build of `cargo
 //! xtask serve` and a plain `trunk build` give one whole program. `index.html` lists the files, and `web/loader.js`
-//! fetches them. It also inlines the CSS of the first paint (`xtask/src/first.rs`).
+//! fetches them. It also inlines the CSS of the first paint (`xtask/src/first_paint.rs`).
 //!
 //! Invariants: every file that must match its build has a versioned name (`xtask/src/versions.rs`,
 //! `upgrade.test.mjs`). The first screen and the embed stay within their sizes in `web/budget.json`

@@ -109,7 +109,7 @@ fn what_is_no_fence_of_ours_stays_to_the_letter() {
 }
 
 #[test]
-fn every_mistake_is_told_with_file_line_and_column() {
+fn every_error_is_reported_with_file_line_and_column() {
     let text = "\n```raft\nraft-scenario 1\nservers many\n```\n\n```raft panels=clutser\n```\n\n  ```raft wide\n  ```\n\n```raft src=lesson/none\n```\n\n```raft src=lesson/clean-election\nraft-scenario 1\n```\n";
     let mistakes = played(text).unwrap_err();
     assert_eq!(mistakes.len(), 5, "{mistakes:#?}");
@@ -160,7 +160,7 @@ fn a_playground_beside_the_book_is_found_from_every_page() {
 }
 
 #[test]
-fn a_mistake_below_an_include_is_told_with_the_line_that_was_written() {
+fn a_mistake_below_an_include_is_reported_with_the_line_that_was_written() {
     let root = std::env::temp_dir().join(format!("raft-book-{}", std::process::id()));
     std::fs::create_dir_all(root.join("text/deep")).unwrap();
     let fence = "```raft\nraft-scenario 1\nat noon heal\n```\n";

@@ -30,7 +30,7 @@ export interface Playground {
 }
 "#;
 
-/// Declares types of [`report`] in TypeScript. That crate has declarations of its own, but the linker
+/// Declares types of [`json_types`] in TypeScript. That crate has declarations of its own, but the linker
 /// drops them, because nothing else in their object file is used.
 macro_rules! declare {
     ($($type:ident)*) => {

@@ -84,7 +84,7 @@ fn records_are_those_of_the_run() {
 }
 
 #[test]
-fn a_run_stops_where_a_property_breaks_and_what_it_expects_is_judged() {
+fn a_run_stops_where_a_property_is_violated_and_what_it_expects_is_judged() {
     let text = scenario::corpus::run_without(raft::Rule::KeepsVote).expect("it can be off");
     let mut playground = of_text(text).expect("a run of the corpus");
     assert_eq!(playground.run_until(900.0, None, 100_000), Ok(StopReason::Violation));

@@ -25,7 +25,7 @@ pub enum RunNotice {
 }
 
 impl RunNotice {
-    /// The remark in a sentence or two.
+    /// The notice in a sentence or two.
     #[must_use]
     pub fn text(&self, language: Language) -> String {
         match self {

@@ -50,7 +50,7 @@ pub struct ObservedServer {
 }
 
 impl ObservedCluster<'_> {
-    /// The first time that a property broke: the record, and how.
+    /// The first time that a property was violated: the record, and how.
     #[must_use]
     pub fn first_violation(&self, property: Property) -> Option<(u64, &Violation)> {
         if let Some(log) = self.log {

@@ -12,7 +12,7 @@ use scenario::{Moment, Pin, Scenario};
 use sim::{BranchId, CausalChain, History, Script, SortedMap, Time, Timeline};
 use std::borrow::Cow;
 
-/// A run at a moment, with its branches, its lesson and the run beside it; or the log of another
+/// A run at a moment, with its branches, its lesson and the compared run; or the log of another
 /// cluster, which lies over the run until it is closed.
 #[derive(Clone, Debug)]
 pub struct Playback {
@@ -77,7 +77,7 @@ impl Playback {
         self.log.as_ref()
     }
 
-    /// The comparison with the run beside this one. A log has none.
+    /// The comparison with the compared run. A log has none.
     #[must_use]
     pub const fn pair(&self) -> Option<&Pair> {
         if self.log.is_some() { None } else { self.pair.as_ref() }
@@ -89,7 +89,7 @@ impl Playback {
         if self.log.is_some() { None } else { self.lesson.as_ref() }
     }
 
-    /// The explanation of the property that broke here in a run.
+    /// The explanation of the property that was violated here in a run.
     #[must_use]
     pub const fn causal_chain(&self) -> Option<&CausalChain> {
         if self.log.is_some() { None } else { self.explanation.causal_chain.as_ref() }

@@ -246,7 +246,7 @@ impl Examined {
     }
 }
 
-/// The remarks on initial logs and settings under which Raft's guarantees may not hold.
+/// The warnings about initial logs and settings under which Raft's guarantees may not hold.
 fn setting_warnings(scenario: &Scenario, world: &World, language: Language) -> Vec<String> {
     let settings = &scenario.script.settings;
     let mut remarks = Vec::new();

@@ -45,7 +45,7 @@ pub(crate) fn run(args: &Run) -> Result<ExitCode> {
     Ok(if examined.failures.is_empty() { ExitCode::SUCCESS } else { ExitCode::from(FAILED) })
 }
 
-/// Prints the summary for people, followed by the remarks and the failures.
+/// Prints the summary for people, followed by the warnings and the failures.
 fn print_text(
     source: &Source,
     examined: &Examined,

@@ -6,7 +6,7 @@ use view::panel::Chrome;
 use view::store::Store;
 use view::words::Language;
 
-/// Opens a run as [`scenario::open`] reads it, standing at its moment, or at `at` if that is given.
+/// Opens a run as [`scenario::open`] reads it, paused at its moment, or at `at` if that is given.
 ///
 /// # Errors
 /// What the page would say of it.
@@ -19,7 +19,7 @@ pub fn open(
     show(opened, at, language)
 }
 
-/// Shows a run that was opened, standing at its moment, or at `at` if that is given.
+/// Shows a run that was opened, paused at its moment, or at `at` if that is given.
 ///
 /// # Errors
 /// What the page would say of it.

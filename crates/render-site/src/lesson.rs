@@ -152,7 +152,7 @@ fn still(mut scene: Scene) -> Scene {
         server.ring = None;
     }
 
-    // A message that starts in another lane, or is lost on its way to a crashed server, would seem to be another's.
+    // A message that starts in another lane, or is lost in flight to a crashed server, would seem to be another's.
     let lane = |id| stage.servers.iter().find(|it| it.id == id).map_or(Lane::Down, |it| it.lane);
     stage.flights.retain(|flight: &Flight| {
         let starts_at_sender = (lane(flight.id.from).height() - flight.ends[0].1).abs() < 1.0;

@@ -23,7 +23,7 @@ fn busy(seed: u64, user_servers: UserServers) -> Script {
 }
 
 #[test]
-fn a_right_server_breaks_nothing_and_answers_as_raft_does() {
+fn a_correct_server_violates_nothing_and_answers_as_raft_does() {
     let user_servers = own(SERVER);
     let storms = test_scale::count(150);
     let (mut events, mut slow) = (0, 0);
@@ -160,7 +160,7 @@ fn one_own_server_works_among_ours() {
 
 /// Files that need more than Figure 2, such as changes of members, are among the others.
 #[test]
-fn a_right_server_passes_the_corpus() {
+fn a_correct_server_passes_the_corpus() {
     let corpus = concat!(env!("CARGO_MANIFEST_DIR"), "/../scenario/corpus");
     for (folder, min) in [("paper", 5), ("liveness", 6), ("implementations", 12)] {
         let files = std::fs::read_dir(format!("{corpus}/{folder}")).unwrap();

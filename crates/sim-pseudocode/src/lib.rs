@@ -17,7 +17,7 @@
 //! server's variables. `compare` checks that walk against the core's step, and `listing` joins the results.
 //!
 //! A run stores no steps: `sim/src/play/replay.rs` captures each prior `Node` and input from a replay of one
-//! record. A change to a handler in `raft` needs the same change in `listing`, or its events fall back to
+//! record. A change to a handler in `raft` needs the same change in this crate, or its events fall back to
 //! sentences.
 //!
 //! # Invariants

@@ -30,7 +30,7 @@ fn shortest(spec: SearchSpec, slices: u64, records: u64) -> Option<Counterexampl
 /// Five rules of different kinds, each with the most actions that its run may have.
 #[test]
 #[ignore = "slow"]
-fn a_rule_that_is_off_breaks_what_it_is_there_for() {
+fn a_rule_that_is_off_violates_what_it_is_there_for() {
     for (id, max) in [
         ("commits", 1),
         ("counts-itself", 1),
@@ -53,8 +53,8 @@ fn a_rule_that_is_off_breaks_what_it_is_there_for() {
     }
 }
 
-/// Each rule without which the algorithm goes on without a word. It is counted all the same, and so
-/// a search can go on from such a moment.
+/// Each rule without which the algorithm continues without a word. It is counted all the same, and so
+/// a search can continue from such a moment.
 #[test]
 #[ignore = "slow"]
 fn a_rule_that_is_passed_over_in_silence_is_counted() {
@@ -152,7 +152,7 @@ fn every_rule_decides_in_some_cluster_of_a_search() {
     assert_eq!(missing(&search), [""; 0]);
 }
 
-/// A run goes on from a moment: what was before it stays, and the found actions are after it.
+/// A run continues from a moment: what was before it stays, and the found actions are after it.
 #[test]
 fn a_search_goes_on_from_a_moment_of_a_run() {
     let write = ClientAction::Put("x".into(), "1".into(), Target::Leader);

@@ -115,7 +115,7 @@ mod tests {
     use alloc::string::ToString;
 
     #[test]
-    fn a_span_is_written_in_the_largest_unit_that_it_fills_and_loses_nothing() {
+    fn a_duration_is_written_in_the_largest_unit_that_it_fills_and_loses_nothing() {
         let written = |micros| Duration(micros).to_string();
         assert_eq!(written(0), "0us");
         assert_eq!(written(999), "999us");

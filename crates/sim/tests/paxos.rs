@@ -199,7 +199,7 @@ fn after_any_storm_every_operation_is_kept_and_a_healed_cluster_agrees() {
 /// The rules about disks, each with the first storm that shows it: a server's vote, the entries that it
 /// acknowledges, and those that it counts as its own copy are on its disk.
 #[test]
-fn a_storm_breaks_something_without_a_rule_about_disks_and_nothing_with_it() {
+fn a_storm_violates_something_without_a_rule_about_disks_and_nothing_with_it() {
     for (rule, seed) in
         [(Rule::VoteOnDisk, 29_072), (Rule::EntriesOnDisk, 2), (Rule::CountsItself, 178)]
     {

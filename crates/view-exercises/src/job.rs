@@ -42,7 +42,7 @@ pub enum WorkerMsg {
 
 /// The number of clusters in one message.
 const BATCH: usize = 20;
-/// The time for which the run of a cluster that has passed goes on after its last action.
+/// The time for which the run of a cluster that has passed continues after its last action.
 const AFTER_LAST_ACTION: Duration = Duration::ms(300);
 /// The maximum number of records for shrinking a run: a few seconds in a browser.
 const MAX_SHRINK_RECORDS: u64 = 60_000;

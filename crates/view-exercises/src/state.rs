@@ -117,7 +117,7 @@ pub enum Msg {
     Run,
     /// Search for a cluster in which it fails.
     Search,
-    /// Go on with a search that was stopped.
+    /// Continue a search that was stopped.
     Resume,
     /// End the search, or go back to its dots.
     Stop,

@@ -365,7 +365,7 @@ fn a_whole_server_that_differs_only_in_its_timer_is_not_accused() {
 }
 
 #[test]
-fn each_answer_stands_at_its_line_and_only_the_cell_that_matters_is_open() {
+fn each_answer_is_at_its_line_and_only_the_cell_that_matters_is_open() {
     let lines = "if (this.votedFor) return { voteGranted: false }\nthis.votedFor = candidate";
     let mut page = Page::open("own", Some(&with_line(lines)));
     let open = |page: &Page| {

@@ -2,16 +2,17 @@
 //!
 //! A [`msg::Msg`] changes the [`store::Store`]. A [`Page`] says what there is to show, and a
 //! [`panel::Motion`] what moves between two records. `drawing` lays the panels out as shapes, which
-//! the page translates to Yew, and `picture` to SVG.
+//! the page translates to Yew, and `render-picture` to SVG.
 //!
 //! # Layout
 //!
-//! From the top layer down: `page`, `run`, `host`, `update`, `drawing`, `panel`,
-//! `state`, `geometry`, `text`. Each of them may use the types in `tools`. `stage` is the simplified
-//! view of a lesson; `start` and `puzzle` are screens with their own state and messages.
+//! From the top layer down: `page`, `run`, `host`, `update`, `tools`, `drawing`, `panel`, `state`, `geometry`,
+//! `text`. A layer imports only from lower ones, except that the store in `state` holds the tools' state and
+//! messages. A panel has the same name in each layer. `stage` is the simplified view of a lesson; `start` and
+//! `puzzle` are screens with their own state and messages.
 //!
 //! Other crates change a store only through its methods, nearly always `Store::dispatch`.
-//! `state/kind.rs` declares what each message requires and changes.
+//! `Msg::class` declares what each message requires and changes.
 //!
 //! # Where a shown value belongs
 //!

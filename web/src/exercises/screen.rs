@@ -1,4 +1,4 @@
-//! The root of an exercise: it owns the workshop, and carries out its requests.
+//! The root of an exercise: it owns its state, and performs its effects.
 
 use super::editor::Contents;
 use super::threads::Engine;
@@ -203,7 +203,7 @@ impl Component for ExerciseScreen {
 }
 
 impl ExerciseScreen {
-    /// Passes a message to the workshop. True if the screen must be redrawn.
+    /// Passes a message to the exercise's state. True if the screen must be redrawn.
     fn handle(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let Ok((state, _)) = &mut self.open else { return false };
         if matches!(msg, Msg::Type(..)) {

@@ -72,7 +72,7 @@ impl Stored {
         self.refresh(state).map_or(Vec::new(), |code| view_exercises::follow(state, code))
     }
 
-    /// Stores the code and its earlier versions, and tells the workshop whether that worked.
+    /// Stores the code and its earlier versions, and tells the exercise's state whether that worked.
     pub(super) fn keep(&mut self, state: &mut ExerciseState, kept: &SavedExercise) {
         // A suspended tab misses storage events, and is about to overwrite newer code.
         if let Some(newer) = self.refresh(state) {

@@ -24,7 +24,7 @@ pub(crate) enum AppMsg {
     Store(Msg),
     /// The browser draws a frame at this time.
     Frame(f64),
-    /// A frame has been painted, and the deferred work can go on.
+    /// A frame has been painted, and the deferred work can continue.
     Work,
     /// A panel has this size.
     Measured(Pane, Size),

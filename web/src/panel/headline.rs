@@ -80,7 +80,7 @@ fn Contents(props: &Props) -> Html {
     }
     let announcement = announced.borrow().1.clone();
 
-    // The buttons that were there when the pointer or the focus came. They stay until it leaves or presses one.
+    // The buttons that were there when the pointer or the focus came. They stay until it leaves or clicks one.
     let held = use_state_eq(|| None::<Vec<(String, Msg)>>);
     let hold = {
         let held = held.clone();

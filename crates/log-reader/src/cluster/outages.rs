@@ -224,7 +224,7 @@ impl Outages {
                 return;
             }
 
-            // The leader goes on, so perhaps only the server that opened the period has lost it.
+            // The leader continues, so perhaps only the server that opened the period has lost it.
             if now.state.role == RoleKind::Leader {
                 let misses_reporter =
                     report.symptom == Some(Symptom::Unreachable) && peer == Some(open.server);

@@ -452,7 +452,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_pattern_is_told_why() {
+    fn what_is_no_pattern_gets_a_reason() {
         assert_eq!(
             Pattern::read("{server} {rolle}"),
             Err(PatternError::Unknown("rolle".to_owned()))
@@ -468,7 +468,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unmatched_brace_is_reported_wherever_it_stands() {
+    fn an_unmatched_brace_is_reported_wherever_it_is() {
         for text in
             ["{server} state} is {role}", "{server is {role}", "{server} is }role}", "{role}}"]
         {

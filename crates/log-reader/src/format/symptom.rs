@@ -157,7 +157,7 @@ impl Symptom {
         )
     }
 
-    /// True if it describes a condition that goes on, and not the event that ended a leadership.
+    /// True if it describes a condition that continues, and not the event that ended a leadership.
     pub(crate) const fn is_condition(self) -> bool {
         self.is_about_vote()
             || matches!(

@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn logs_are_told_from_other_files_by_name() {
+    fn logs_are_distinguished_from_other_files_by_name() {
         for log in
             ["a/n1.LOG", "stdout", "n1.log-20260101", "n.host.log.INFO.20260102-1.7", "a.1.gz"]
         {

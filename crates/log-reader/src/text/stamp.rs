@@ -422,7 +422,7 @@ mod tests {
     }
 
     #[test]
-    fn the_unit_is_told_by_the_size_of_the_numbers_and_by_their_distance() {
+    fn the_unit_is_inferred_from_the_size_of_the_numbers_and_by_their_distance() {
         let unit = |min, max, count| Unit::of(Stamp::whole(min), Stamp::whole(max), count, false);
         assert_eq!(unit(1_767_355_200, 1_767_355_260, 100), Unit::Seconds);
         assert_eq!(unit(1_767_355_200_000, 1_767_355_260_000, 100), Unit::Milliseconds);

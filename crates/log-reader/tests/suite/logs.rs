@@ -17,7 +17,7 @@ fn last(trace: &Trace, number: u8) -> State {
     trace.state(server(number), trace.records()).expect("a state").state
 }
 
-/// The broken properties, each with the lines that show it, from 1.
+/// The violated properties, each with the lines that show it, from 1.
 fn broken(text: &str) -> Vec<(Property, Vec<u32>)> {
     let trace = read(text);
     let line = |record| trace.moment(record).expect("a record").line + 1;
@@ -129,7 +129,7 @@ fn a_vote_that_a_crash_made_forget_is_found_with_its_cause() {
 }
 
 #[test]
-fn each_property_is_found_broken() {
+fn each_property_is_found_violated() {
     let cases = [
         (
             Property::MonotonicTerm,

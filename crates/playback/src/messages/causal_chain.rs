@@ -1,4 +1,4 @@
-//! The explanation of the property that broke at the moment that is shown.
+//! The explanation of the property that was violated at the moment that is shown.
 
 use super::story::Narrator;
 use super::violation::{SkippedRuleView, StepKind, StepView, ViolationMark, ViolationSummary};
@@ -11,7 +11,7 @@ use sim::table::{impossible_start, needs_unknown_logs};
 use sim::{Action, CausalChain, Difference, Flight, PastDeparture, SkippedRule, Step};
 
 impl ViolationSummary {
-    /// The explanation of the property that broke here, if it is open.
+    /// The explanation of the property that was violated here, if it is open.
     #[must_use]
     pub fn of(playback: &Playback, language: Language) -> Option<Self> {
         if let Some(log) = playback.log() {

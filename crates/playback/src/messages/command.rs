@@ -75,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn commands_are_told_in_few_letters() {
+    fn commands_are_reported_in_few_letters() {
         assert_eq!(short("put x 1"), "x=1");
         assert_eq!(short("SET x 1"), "x=1");
         assert_eq!(short("x = 1"), "x=1");

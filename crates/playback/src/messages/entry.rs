@@ -107,7 +107,7 @@ mod tests {
     use raft::NodeSet;
 
     #[test]
-    fn a_configuration_is_told_by_what_it_changes() {
+    fn a_configuration_is_reported_by_what_it_changes() {
         let set = |numbers: &[u8]| -> NodeSet {
             numbers.iter().filter_map(|number| raft::NodeId::new(*number)).collect()
         };

@@ -1,4 +1,4 @@
-//! The lines that show how a property broke, and the line that is shown, in words.
+//! The lines that show how a property was violated, and the line that is shown, in words.
 
 use super::file::is_named_by_number;
 use super::quote::{location, name, sentence};
@@ -72,7 +72,7 @@ fn kind(log: &OpenLog, it: &Evidence) -> StepKind {
     }
 }
 
-/// The last line about this server that shows how the property broke.
+/// The last line about this server that shows how the property was violated.
 pub(super) fn violation_mark(log: &OpenLog, id: NodeId) -> Option<ViolationMark> {
     let evidence = &log.causal_chain()?.evidence;
     let moment = |it: &Evidence| log.trace.moment(it.record).filter(|it| it.server == id);

@@ -1,4 +1,4 @@
-//! The sentences about the end of an imported log. `trace` has decided what they say.
+//! The sentences about the end of an imported log. `log-reader` has decided what they say.
 
 use super::findings::{opening, reporter, sentence, sentence_for, with_errors};
 use super::quote::{Nouns, when};

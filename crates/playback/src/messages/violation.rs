@@ -1,9 +1,9 @@
-//! The explanation of a broken property, as plain values: the violation, the affected entries, and the
+//! The explanation of a violated property, as plain values: the violation, the affected entries, and the
 //! steps that led to it.
 
 use raft::{NodeId, Rule, Term};
 
-/// A property that broke.
+/// A property that was violated.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ViolationSummary {
     /// `Broken at 0.718 s: Leader Completeness`.
@@ -24,7 +24,7 @@ pub struct ViolationSummary {
     pub can_replay: bool,
     /// In a log: a mistake that often has this effect, and its section.
     pub cause: Option<(&'static str, &'static str)>,
-    /// In a log: the place and the name of the property that broke next.
+    /// In a log: the place and the name of the property that was violated next.
     pub next: Option<(usize, &'static str)>,
 }
 
@@ -88,7 +88,7 @@ pub enum StepKind {
     Rule,
     /// Something was done to the cluster.
     Fault,
-    /// The step that breaks the property.
+    /// The step that violates the property.
     Violation,
 }
 

@@ -1,8 +1,8 @@
-//! The explanation of a broken property.
+//! The explanation of a violated property.
 
 use sim::{CausalChain, Timeline};
 
-/// The explanation of a broken property, which is shown where the property broke, until the run
+/// The explanation of a violated property, which is shown where the property was violated, until the run
 /// moves on.
 #[derive(Clone, Debug, Default)]
 pub struct Explanation {

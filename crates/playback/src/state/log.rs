@@ -20,7 +20,7 @@ pub struct OpenLog {
     pub record: u64,
     /// The time of the moment.
     pub now: Time,
-    /// The place of the broken property that is explained.
+    /// The place of the violated property that is explained.
     pub explained: Option<usize>,
     /// The unit of its times, if the user chose it.
     pub unit: Option<Unit>,
@@ -130,19 +130,19 @@ impl OpenLog {
         self.explained = None;
     }
 
-    /// Goes to this record, and explains the property that broke there.
+    /// Goes to this record, and explains the property that was violated there.
     pub(crate) fn seek_record(&mut self, record: u64) {
         self.record = record.min(self.trace.records());
         self.now = self.trace.moment(self.record).map_or(Time::ZERO, |moment| moment.time);
         self.explained = self.trace.violations().iter().position(|it| record_of(it) == self.record);
     }
 
-    /// Plays on to a time. True if it stops there or earlier: a property broke, or the log has ended.
+    /// Plays on to a time. True if it stops there or earlier: a property was violated, or the log has ended.
     pub(crate) fn play_to(&mut self, time: Time) -> bool {
         let before = self.record;
         self.seek(time);
         let is_passed = |record: &u64| before < *record && *record <= self.record;
-        // Playing on from where a property broke is not stopped by the same again.
+        // Playing on from where a property was violated is not stopped by the same again.
         if let Some(record) = self.trace.violations().iter().map(record_of).find(is_passed) {
             self.seek_record(record);
             return true;
@@ -150,7 +150,7 @@ impl OpenLog {
         self.now == self.trace.end()
     }
 
-    /// The broken property that is explained.
+    /// The violated property that is explained.
     #[must_use]
     pub fn causal_chain(&self) -> Option<&LogViolation> {
         self.trace.violations().get(self.explained?)
@@ -201,7 +201,7 @@ impl Position {
     }
 }
 
-/// The record that broke a property.
+/// The record that violated a property.
 #[must_use]
 pub fn record_of(violation: &LogViolation) -> u64 {
     violation.evidence.last().map_or(0, |evidence| evidence.record)

@@ -4,7 +4,7 @@ use scenario::Comparison;
 use serde::{Deserialize, Serialize};
 use sim::{Baseline, BranchId, DivergenceSearch, Timeline};
 
-/// The comparison of the run that is shown with the one beside it.
+/// The comparison of the run that is shown with the compared one.
 #[derive(Clone, Debug)]
 pub struct Pair {
     /// The difference.
@@ -34,7 +34,7 @@ impl Pair {
 pub(crate) struct SavedPair {
     /// The difference, as a scenario says it.
     pub(crate) comparison: String,
-    /// The branch beside the current one.
+    /// The compared branch.
     #[serde(rename = "beside")]
     pub(crate) compared: usize,
     /// True if the current one has the difference.

@@ -1,10 +1,10 @@
-//! Explaining a broken property, and closing the explanation.
+//! Explaining a violated property, and closing the explanation.
 
 use crate::playback::Playback;
 use crate::state::explanation::Explanation;
 
 impl Playback {
-    /// Explains the property that broke at this record. True if that is new.
+    /// Explains the property that was violated at this record. True if that is new.
     pub fn explain(&mut self) -> bool {
         self.explanation.update(&self.timeline)
     }
@@ -14,7 +14,7 @@ impl Playback {
         self.explanation = Explanation::default();
     }
 
-    /// Takes the explanation away, to look at the run beside this one.
+    /// Takes the explanation away, to look at the compared run.
     pub fn take_explanation(&mut self) -> Explanation {
         core::mem::take(&mut self.explanation)
     }

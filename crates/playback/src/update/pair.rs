@@ -62,7 +62,7 @@ impl Playback {
         }
     }
 
-    /// The comparison of the current run with the one beside it.
+    /// The comparison of the current run with the compared one.
     fn pair_of(&self, comparison: Comparison, since: Baseline) -> Option<Pair> {
         let (compared, _) = self.timeline.compared()?;
         let parting = DivergenceSearch::new(&self.timeline, [self.timeline.current(), compared])?;

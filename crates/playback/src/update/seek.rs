@@ -144,7 +144,7 @@ impl Playback {
         }
     }
 
-    /// Plays on to a time, over so many records at most. True if it stops there: a property broke, a
+    /// Plays on to a time, over so many records at most. True if it stops there: a property was violated, a
     /// passage of the lesson has ended, or the log has.
     pub fn play_to(&mut self, time: Time, max: usize) -> bool {
         if let Some(log) = &mut self.log {
@@ -153,7 +153,7 @@ impl Playback {
         // After the last manual step nothing happens any more.
         let end = self.step_before(Time::NEVER).filter(|end| *end <= time);
         let done = self.timeline.play_to(end.unwrap_or(time), max);
-        // Playing on from where a property broke is not stopped by the same again.
+        // Playing on from where a property was violated is not stopped by the same again.
         let breaks = 0 < done && !self.timeline.world().record().consequences.violations.is_empty();
         let breaks = breaks && !self.narrates_violation();
         self.end_passage() || breaks || end.is_some_and(|end| end <= self.timeline.now())

@@ -16,7 +16,7 @@ use std::time::Duration;
 struct Line<'a> {
     /// The rules that are off.
     off: Vec<&'static str>,
-    /// The broken property; none if the servers never agree.
+    /// The violated property; none if the servers never agree.
     property: Option<&'static str>,
     #[serde(rename = "acts")]
     actions: usize,

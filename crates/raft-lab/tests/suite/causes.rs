@@ -64,7 +64,7 @@ fn a_second_vote_is_one_violation_with_the_digest_of_the_release() {
 }
 
 #[test]
-fn denials_are_told_after_an_edit() {
+fn denials_are_reported_after_an_edit() {
     let lines = "servers 3; log S1 1 1 1 1; log S2 1 1; log S3 1 1 2; down S2; manual on; step timeout S3; \
         step deliver S3->S1; step edit S1->S3 voteGranted false; step deliver S1->S3; step timeout S1; \
         step deliver S1->S3; step deliver S3->S1; step set manual off";

@@ -44,7 +44,7 @@ fn every_scenario_of_the_corpus_comes_out_as_it_says() {
 }
 
 #[test]
-fn a_failure_is_told_with_file_line_expectation_and_finding() {
+fn a_failure_is_reported_with_file_line_expectation_and_finding() {
     let folder = folder("failure");
     let file = folder.join("a.raft");
     fs::write(&file, GOOD.replace("x = 1", "x = 2")).expect("written");
@@ -63,7 +63,7 @@ fn a_failure_is_told_with_file_line_expectation_and_finding() {
 }
 
 #[test]
-fn all_mistakes_are_told_with_their_places() {
+fn all_errors_are_reported_with_their_places() {
     let text = "raft-scenario 1\nservers 3\nat 1s crush S1\nat 2s crash S9\n";
     let (code, told, _) = lab(&["check", "-"], text);
     assert_eq!(code, 2);
@@ -320,7 +320,7 @@ fn with_all_rules_on_nothing_is_found() {
 }
 
 #[test]
-fn a_search_prints_a_scenario_that_breaks_as_it_says() {
+fn a_search_prints_a_scenario_that_fails_as_it_expects() {
     let (code, told, errors) = lab(&["find", "--off", "commits", "--records", "100000"], "");
     assert_eq!(code, 1, "{errors}");
     assert!(errors.contains("committed-is-kept") || errors.contains("breaks"), "{errors}");

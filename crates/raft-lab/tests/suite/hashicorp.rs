@@ -89,7 +89,7 @@ fn a_refused_candidate_is_cut_off_only_until_it_follows_again() {
 }
 
 #[test]
-fn a_lost_majority_is_told_by_the_server_that_reaches_the_fewest() {
+fn a_lost_majority_is_reported_by_the_server_that_reaches_the_fewest() {
     let fails = |second, server, peer: u8| {
         line(
             second,

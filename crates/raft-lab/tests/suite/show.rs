@@ -40,7 +40,7 @@ const OTHERS: [&str; 6] = [
 /// The engine checks a run from the inside; a log of it shows the same faults, and no others.
 #[test]
 #[ignore = "slow"]
-fn the_log_of_each_lesson_and_of_each_run_that_breaks_is_judged_as_the_run_is() {
+fn the_log_of_each_lesson_and_of_each_failing_run_is_judged_as_the_run_is() {
     let mut runs = Vec::new();
     for folder in ["../scenario/lessons", "../scenario/corpus"] {
         runs_in(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &mut runs);
@@ -130,7 +130,7 @@ fn shown(page: &Page) -> Vec<String> {
 /// Our own runs are exported, and opened again as the log of any cluster.
 #[test]
 fn a_run_looks_the_same_when_its_log_is_opened() {
-    // A message that a fault stops on its way was written down as it was sent.
+    // A message that a fault stops in flight was written down as it was sent.
     const RUNS: [(&str, bool); 5] = [
         ("clean-election", true),
         ("way-of-a-command", true),

@@ -65,7 +65,7 @@ fn a_server_that_is_down_has_no_commit_index_and_may_be_removed() {
 }
 
 #[test]
-fn the_cause_of_many_violations_is_told_once() {
+fn the_cause_of_many_violations_is_reported_once() {
     let lines = three(
         "at 500ms crash S3; at 600ms put y 2; at 800ms crash S1 S2; at 1s force-recovery S3 etcd; \
          at 1.5s add S4; at 2s add S5; at 2.5s get y; end 3s",

@@ -5,7 +5,7 @@
 //! that it may lack. For each index it adopts the entry with the highest term, and rewrites it in its own term.
 //!
 //! Search for `paxos` to find its other branches: in the core's `become_leader`, `on_append_entries` and disk code,
-//! in the property checks of `sim` and `trace`, and where membership changes and snapshots are refused. Rules that
+//! in the property checks of `sim` and `log-reader`, and where membership changes and snapshots are refused. Rules that
 //! exist only in Raft's elections count as disabled.
 //!
 //! Invariant: entries are overwritten, never truncated, because later entries may be committed.

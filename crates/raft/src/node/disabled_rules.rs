@@ -40,7 +40,7 @@ impl Node {
         self.voted_for().is_some() && self.config.skips_rule(Rule::NewerTerm, out)
     }
 
-    /// False in Raft. With [`Rule::RevertsToFollower`] disabled, a leader goes on in a term that it has not won.
+    /// False in Raft. With [`Rule::RevertsToFollower`] disabled, a leader continues in a term that it has not won.
     #[cold]
     pub(crate) fn stays_leader(&self, out: &mut impl Out) -> bool {
         self.never_reverts() && self.config.skips_rule(Rule::RevertsToFollower, out)

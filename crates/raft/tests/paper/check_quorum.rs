@@ -44,7 +44,7 @@ fn any_answer_of_the_term_shows_that_the_follower_follows() {
 
 /// "This allows clients to retry their requests with another server."
 #[test]
-fn its_clients_hear_that_the_outcome_is_unknown() {
+fn its_clients_learn_that_the_outcome_is_unknown() {
     let mut s1 = watching(3);
     s1.time_out();
     s1.propose("x");

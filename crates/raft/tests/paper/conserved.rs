@@ -1,10 +1,10 @@
-//! Messages are conserved: an answer, however old, however often it comes, never puts more on its way
-//! than it took off, and the window bounds what is on its way.
+//! Messages are conserved: an answer, however old, however often it comes, never puts more in flight
+//! than it took off, and the window bounds what is in flight.
 
 use crate::support::*;
 use raft::{Message, ReadMode};
 
-/// A leader and one follower; what is on its way between them keeps no order.
+/// A leader and one follower; what is in flight between them keeps no order.
 struct Pair {
     leader: Server,
     follower: Server,
@@ -40,7 +40,7 @@ impl Pair {
         self.take(sent);
     }
 
-    /// Everything arrives, the oldest first, until nothing is on its way.
+    /// Everything arrives, the oldest first, until nothing is in flight.
     fn calm(&mut self) {
         for _ in 0..20_000 {
             if self.flying.is_empty() {
@@ -155,7 +155,7 @@ fn sending() -> (Server, Vec<Message>) {
 /// Figure 13: "Leaders always send chunks in order." An answer of long ago, however often it comes,
 /// turns them back once at most until the next heartbeat.
 #[test]
-fn an_old_answer_to_a_chunk_puts_no_chunks_on_their_way() {
+fn an_old_answer_to_a_chunk_puts_no_chunks_in_flight() {
     let (mut s1, _) = sending();
     let (term, last) = (s1.term(), s1.node.snapshot().expect("there is one").last);
     let mut sent = 0;
@@ -191,7 +191,7 @@ fn reads_do_not_send_chunks_again() {
 /// A server whose disk is busy, or that is being sent a snapshot, is there all the same: reads need not
 /// wait for disks (thesis §6.4), and a leader whose heartbeats arrive keeps its quorum (§6.2).
 #[test]
-fn a_busy_disk_keeps_an_answer_and_not_the_sign_of_life() {
+fn a_busy_disk_keeps_an_answer_and_not_the_heartbeat_reply() {
     let mut s2 = Server::new(S2, 3).in_term(1).with_log(&[1]).with_slow_disk();
     assert_eq!(s2.receive(append(S1, 1, at(1, 1), &[1], 0)), [], "nobody counts");
     let counted = append(S1, 1, at(2, 1), &[], 0).in_round(3);

@@ -239,7 +239,7 @@ fn a_crash_keeps_only_what_the_disk_has() {
 
 /// A candidate that crashes before its vote is durable has asked nobody for theirs.
 #[test]
-fn a_candidate_that_crashes_can_stand_again_in_the_same_term() {
+fn a_candidate_that_crashes_can_campaign_again_in_the_same_term() {
     let mut s1 = follower(3).with_slow_disk();
     let asked = s1.time_out().len();
     s1.crash();

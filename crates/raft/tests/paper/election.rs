@@ -177,7 +177,7 @@ fn a_server_votes_for_at_most_one_candidate_in_a_term() {
 
 /// The same for a server that voted for itself, in whichever role it is now.
 #[test]
-fn a_server_that_stood_for_election_gives_no_other_vote_in_that_term() {
+fn a_server_that_campaigned_gives_no_other_vote_in_that_term() {
     let mut back = candidate(3);
     back.receive(heartbeat(S2, 1));
     assert_eq!(back.role(), "follower");

@@ -16,7 +16,7 @@ fn limited(batch: u32, window: u32) -> Server {
 /// A proposed entry is sent at once while the window has room, and otherwise waits for
 /// acknowledgements.
 #[test]
-fn no_more_than_the_window_is_on_its_way_to_a_follower() {
+fn no_more_than_the_window_is_in_flight_to_a_follower() {
     let mut s1 = limited(2, 3);
     for index in 2..=10 {
         let sent = s1.propose("x");
@@ -71,10 +71,10 @@ fn what_was_lost_is_sent_again_after_the_next_heartbeat() {
     assert_eq!(to_s2(&s1.receive(success(S2, 1, 3))), [2, 1]);
 }
 
-/// Of many requests on their way to a follower whose log differs each is refused. If each refusal
+/// Of many requests in flight to a follower whose log differs each is refused. If each refusal
 /// brought a window of new ones, which are refused in turn, there would be no end of them.
 #[test]
-fn while_the_logs_are_compared_one_request_is_on_its_way() {
+fn while_the_logs_are_compared_one_request_is_in_flight() {
     let mut s1 = follower(3).in_term(1).with_log(&[1; 20]).with(|config| config.batch = 1);
     s1.elect();
     for _ in 0..5 {

@@ -25,7 +25,7 @@ fn answers(server: &Server, id: u64) -> Vec<Answer> {
 /// §4.2.2: "It might still be needed until the new configuration entry is committed": S1 made itself
 /// a learner, the entry is on S1 alone, and S2's log is too short to win without it.
 #[test]
-fn a_voter_that_became_a_learner_stands_until_that_is_committed() {
+fn a_voter_that_became_a_learner_campaigns_until_that_is_committed() {
     let mut s1 = settled_leader(2);
     s1.change_one(MemberChange::Learner(S1));
     assert_eq!(s1.commit(), 1);
@@ -41,7 +41,7 @@ fn a_voter_that_became_a_learner_stands_until_that_is_committed() {
 
 /// §4.3: a voter of the old configuration alone may still be needed, and stands.
 #[test]
-fn a_voter_of_the_outgoing_configuration_stands() {
+fn a_voter_of_the_outgoing_configuration_campaigns() {
     let mut s3 = Server::new(S3, 3).in_term(1);
     let joint = Configuration { outgoing: servers(&[1, 2, 3]), ..of(&[1, 2]) };
     s3.receive(append_these(S1, 1, at(0, 0), vec![configuration(1, joint)], 1));
@@ -141,7 +141,7 @@ fn catching_up() -> Server {
 
 /// Thesis §4.2.1: the request to add a server has one end, also if its leader steps down meanwhile.
 #[test]
-fn who_asked_for_a_server_that_catches_up_hears_that_the_leader_stepped_down() {
+fn who_asked_for_a_server_that_catches_up_learns_that_the_leader_stepped_down() {
     let mut s1 = catching_up();
     s1.receive(heartbeat(S2, 2));
     assert_eq!(answers(&s1, 2), [Answer::Unknown]);

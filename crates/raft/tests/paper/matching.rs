@@ -154,7 +154,7 @@ fn a_new_leader_starts_with_next_index_just_after_its_last_entry() {
         for message in first {
             assert_eq!(carried(&message), Some(1), "nothing but the no-op");
         }
-        // The no-op is on its way, so the next to send is the one after it.
+        // The no-op is in flight, so the next to send is the one after it.
         assert_eq!(s1.progress(S2), (last + 2, 0));
     }
 }

@@ -280,7 +280,7 @@ fn the_configuration_before_an_entry_is_the_latest_before_it() {
 /// start new elections, as it might still be needed until the C_new entry is committed." It wins
 /// by the others' votes.
 #[test]
-fn a_removed_server_stands_until_its_removal_is_committed() {
+fn a_removed_server_campaigns_until_its_removal_is_committed() {
     let mut s1 = follower(2).in_term(1);
     s1.receive(append_these(S2, 1, at(0, 0), vec![configuration(1, of(&[2]))], 0));
     s1.time_out();
@@ -293,7 +293,7 @@ fn a_removed_server_stands_until_its_removal_is_committed() {
 
 /// A server that is removed hears so, in order that it stops.
 #[test]
-fn a_removed_follower_hears_that_its_removal_is_committed() {
+fn a_removed_follower_learns_that_its_removal_is_committed() {
     let mut s1 = settled_leader(3);
     let sent = s1.change_one(MemberChange::Remove(S3));
     assert_eq!(sent.iter().filter(|message| message.to == S3).count(), 1);

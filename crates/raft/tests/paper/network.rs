@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 /// The maximum number of messages in flight; one more drops the oldest.
 const FLYING: usize = 200;
 
-/// Servers, what is on its way between them, and what was true of them so far.
+/// Servers, what is in flight between them, and what was true of them so far.
 struct Network {
     servers: Vec<Server>,
     flying: Vec<Message>,
@@ -95,7 +95,7 @@ impl Network {
         (place < self.flying.len()).then(|| self.flying.swap_remove(place))
     }
 
-    /// All that is on its way to a server and some of its writes and requests reach it together.
+    /// All that is in flight to a server and some of its writes and requests reach it together.
     fn hand_over_all(&mut self, place: usize) -> Vec<Message> {
         let id = self.servers[place].node.id();
         let is_for = |message: &mut Message| message.to == id;

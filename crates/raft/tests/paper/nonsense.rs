@@ -2,7 +2,7 @@
 //! correct server sends, with any values in them, leave it in order.
 //!
 //! Such a message can make a follower overwrite what was committed: the paper's servers trust each
-//! other. What must hold then is only that the node goes on.
+//! other. What must hold then is only that the node continues.
 
 use crate::support::*;
 use raft::{

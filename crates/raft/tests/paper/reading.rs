@@ -192,7 +192,7 @@ fn a_lease_needs_stickiness_and_a_commit() {
 
 /// §6.4.1, §3.10: a target that was told to stand may do so at any time, with leave to disrupt.
 #[test]
-fn a_leader_that_told_another_to_stand_has_no_lease() {
+fn a_leader_that_told_another_to_campaign_has_no_lease() {
     let mut s1 = leased();
     s1.act(Input::Transfer(S2));
     s1.time_out();
@@ -223,7 +223,7 @@ fn a_server_that_restarts_waits_before_it_votes() {
 /// Everything that waits has a bound, and who reaches it is told so, on a leader that hears nobody and
 /// on a follower that asks it.
 #[test]
-fn no_more_than_so_many_reads_wait_and_who_comes_after_hears_why() {
+fn no_more_than_so_many_reads_wait_and_who_comes_after_gets_a_reason() {
     let mut leads = settled_leader(3);
     let mut follows = Server::new(S2, 3).in_term(1);
     follows.receive(heartbeat(S1, 1));

@@ -27,7 +27,7 @@ fn the_leader_appends_the_command_and_sends_it_to_each_of_the_other_servers() {
 /// highest index it knows to be committed, and it includes that index in future AppendEntries RPCs
 /// (including heartbeats) so that the other servers eventually find out." A12.
 #[test]
-fn a_replicated_entry_is_applied_answered_and_told_with_the_next_append_entries() {
+fn a_replicated_entry_is_applied_answered_and_reported_with_the_next_append_entries() {
     let mut s1 = settled_leader(3);
     s1.propose("x");
     assert!(!s1.asked(&applied(2)));

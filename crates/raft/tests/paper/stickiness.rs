@@ -104,7 +104,7 @@ fn a_leader_is_not_deposed_by_a_vote_request() {
 /// "RequestVote requests used in leadership transfer may include a special flag: I have permission
 /// to disrupt the leader."
 #[test]
-fn a_candidate_whom_the_leader_told_to_stand_may_disrupt() {
+fn a_candidate_whom_the_leader_told_to_campaign_may_disrupt() {
     let mut s1 = sticky(3);
     s1.receive(heartbeat(S2, 1));
     let answer = s1.receive(ordered_vote_request(S3, 2, at(9, 9)));

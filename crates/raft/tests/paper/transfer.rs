@@ -13,7 +13,7 @@ fn transfer(s1: &mut Server, target: NodeId) -> Vec<Message> {
 
 /// "It sends a TimeoutNow request to the target server" once the target's log is its own.
 #[test]
-fn a_target_that_is_up_to_date_is_told_at_once() {
+fn a_target_that_is_up_to_date_gets_timeout_now_at_once() {
     let mut s1 = settled_leader(3);
     assert_eq!(transfer(&mut s1, S2), [timeout_now(S1, 1).to(S2)]);
     assert_eq!((s1.role(), s1.term()), ("leader", 1), "it leads until the target does");
@@ -48,7 +48,7 @@ fn the_prior_leader_stops_accepting_new_requests() {
 /// "The target server starts a new election (incrementing its term and becoming a candidate)": at
 /// once, without asking for pre-votes, and with leave to disrupt.
 #[test]
-fn the_target_stands_at_once() {
+fn the_target_campaigns_at_once() {
     let mut s1 = follower(3).in_term(1).with(|config| config.pre_vote = true);
     s1.receive(heartbeat(S2, 1));
     let sent = s1.receive(timeout_now(S2, 1));

@@ -128,7 +128,7 @@ fn no_diagram_of_a_run_with_random_faults_has_a_false_line() {
 }
 
 #[test]
-fn a_span_is_a_sequence_diagram() {
+fn a_time_range_is_a_sequence_diagram() {
     let store = open("lesson/clean-election", Some(Time::ms(600)), Language::ENGLISH).unwrap();
     let diagram = mermaid(&store, Time::ZERO, Time::ms(400), false).unwrap();
     let lines: Vec<&str> = diagram.lines().collect();

@@ -51,7 +51,7 @@ fn every_lesson_is_a_picture_at_every_note_in_every_language_and_theme_at_every_
 }
 
 #[test]
-fn a_command_is_whole_or_has_an_ellipsis_and_stands_whole_in_the_legend() {
+fn a_command_is_whole_or_has_an_ellipsis_and_is_whole_in_the_legend() {
     let run = "scenario/raft-scenario 1\nservers 3\nat 400ms put stock 100\nat 410ms put stock 15\nat 420ms put balance 2500\n";
     let store = open(run, Some(Time::ms(900)), Language::ENGLISH).unwrap();
     let logs = |width| {
@@ -68,7 +68,7 @@ fn a_command_is_whole_or_has_an_ellipsis_and_stands_whole_in_the_legend() {
 }
 
 #[test]
-fn whoever_does_not_see_it_is_told_what_there_is() {
+fn whoever_does_not_see_it_gets_a_description() {
     let svg = draw("lesson/cut-off-leader", 1_100, Language::ENGLISH, Theme::Light, 640.0);
     let document = roxmltree::Document::parse(&svg).unwrap();
     let root = document.root_element();

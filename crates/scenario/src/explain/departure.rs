@@ -54,7 +54,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_as_usual_is_not_said_and_everything_else_is() {
+    fn only_departures_from_the_defaults_are_reported() {
         assert_eq!(departures(&Settings::default()), []);
         let mut settings = Settings {
             link: sim::Link { loss_ppm: 300_000, ..sim::Link::default() },
@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn a_rule_that_is_off_is_said_by_its_name() {
+    fn a_rule_that_is_off_is_reported_by_its_name() {
         for rule in Rule::ALL.iter().filter(|rule| rule.can_be_off()) {
             let mut settings = Settings::default();
             settings.raft.off = RuleSet::NONE.with(*rule);

@@ -1,4 +1,4 @@
-//! The plain description of a cluster and its records; see the crate [`report`].
+//! The plain description of a cluster and its records; see the crate [`json_types`].
 
 use super::cause::modifications;
 use super::edit::edit_label;
@@ -92,7 +92,7 @@ pub fn record(record: &Record, language: Language) -> RunRecord {
     }
 }
 
-/// A broken property.
+/// A violated property.
 #[must_use]
 pub(crate) fn violation(violation: &Violation, language: Language) -> PropertyViolation {
     let sentence = explain_violation(violation, language);

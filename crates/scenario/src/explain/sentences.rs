@@ -322,7 +322,7 @@ pub fn links_text(links: LinkSelector, language: Language) -> String {
     format!("{} {arrow} {}", end(links.from), end(links.to))
 }
 
-/// The meaning of a broken property, in one sentence.
+/// The meaning of a violated property, in one sentence.
 #[must_use]
 pub fn explain_violation(violation: &Violation, language: Language) -> String {
     let other = violation.other.map(|other| other.to_string());
@@ -351,7 +351,7 @@ pub fn explain_named(
 }
 
 /// The rules for headlines, in descending importance for the cluster. Then come all others, and
-/// last [`TOLD_LAST`].
+/// last [`LOW_PRIORITY`].
 const HIGH_PRIORITY: &[&[Rule]] = &[
     &[Rule::WinsElection],
     &[Rule::Commits],

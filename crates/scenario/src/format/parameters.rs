@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fresh_cluster_is_said_in_an_address() {
+    fn a_fresh_cluster_is_written_in_an_address() {
         let fresh = of("servers=3&seed=7&at=1.5s");
         assert_eq!((fresh.script.settings.servers, fresh.script.seed), (3, 7));
         assert_eq!((fresh.at, fresh.script.actions.len()), (Time::ms(1_500), 0));
@@ -195,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_said_beside_a_profile_wins_wherever_it_stands() {
+    fn what_is_reported_beside_a_profile_wins_wherever_it_is() {
         let heartbeat = |text: &str| of(text).script.settings.heartbeat;
         let profile = heartbeat("profile=etcd");
         assert_ne!(profile, Duration::ms(40));

@@ -153,7 +153,7 @@ impl Attempt {
         performed
     }
 
-    /// Every sequence of up to so many further clicks, the shortest first. None goes on after a win.
+    /// Every sequence of up to so many further clicks, the shortest first. None continues after a win.
     #[must_use]
     pub fn continuations(&self, max_clicks: usize) -> Vec<Self> {
         let mut all = Vec::from([self.clone()]);

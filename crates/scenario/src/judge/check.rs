@@ -44,7 +44,7 @@ pub struct Verdict {
     pub line: u32,
     /// The expectation as text.
     pub expected: String,
-    /// The time at which it is decided: its own, the end, or the moment at which a property broke.
+    /// The time at which it is decided: its own, the end, or the moment at which a property was violated.
     pub at: Time,
     /// The actual state, if the expectation failed.
     pub found: Option<String>,
@@ -198,7 +198,7 @@ fn judge(
     }
 }
 
-/// The actual time at which this property first broke, if it differs from `time`.
+/// The actual time at which this property was first violated, if it differs from `time`.
 fn check_violated_at(
     record: &[(Time, Property)],
     time: Time,
@@ -235,7 +235,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_property_breaks_at_the_time_that_is_named_and_not_before() {
+    fn a_property_is_violated_at_the_time_that_is_named_and_not_before() {
         let describe = |expect: &str| {
             let text = "raft-scenario 1\nservers 1\nrules off keeps-vote\nat 1s crash S1\n";
             let scenario = crate::parse(&format!("{text}{expect}\n")).expect("a scenario");

@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 use sim::quorum::{Count, Group, servers_where};
 use sim::{RoleKind, Server, World};
 
-/// The state of one aim.
+/// The state of one condition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
     /// True if the fact holds.
@@ -20,7 +20,7 @@ pub struct Progress {
     pub state: String,
 }
 
-/// The state of this aim in this world.
+/// The state of this condition in this world.
 #[must_use]
 pub fn progress(condition: &Condition, world: &World, language: Language) -> Progress {
     let is = |is_reached| Progress { is_reached, state: String::new() };

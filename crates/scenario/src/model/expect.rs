@@ -44,7 +44,7 @@ pub enum Claim {
     At(Time, Fact),
     /// At the end.
     Finally(Fact),
-    /// At this time, and not before, this property breaks. `Time::NEVER` stands for any time up to the end.
+    /// At this time, and not before, this property is violated. `Time::NEVER` stands for any time up to the end.
     Violates(Time, Property),
     /// At the end, beside a run with another setting.
     Costs(Cost),
@@ -251,7 +251,7 @@ fn property(words: &mut Words<'_>) -> Option<Property> {
     None
 }
 
-/// A claim about this time: a fact, or that a property breaks.
+/// A claim about this time: a fact, or that a property is violated.
 fn at(time: Time, words: &mut Words<'_>, servers: NodeSet) -> Result<Claim, ParseError> {
     match property(words) {
         Some(property) => {

@@ -216,7 +216,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_value_can_be_said_and_has_its_real_figure_and_its_source() {
+    fn every_value_can_be_reported_and_has_its_real_figure_and_its_source() {
         for profile in Profile::ALL {
             assert_eq!(
                 profile.values().count(),

@@ -259,7 +259,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_is_named_by_its_way_and_a_number_from_one() {
+    fn a_message_is_named_by_its_link_and_a_number_from_one() {
         let link = link("S1->S3").unwrap();
         assert_eq!(message(link, "#12").unwrap().number, 12);
         assert_eq!(message(link, "#0"), None);

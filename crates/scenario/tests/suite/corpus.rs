@@ -34,7 +34,7 @@ fn without_the_rule_what_the_run_expects_is_so() {
     }
 }
 
-/// A rule for safety breaks a property at a record; one for liveness leaves a client waiting
+/// A rule for safety violates a property at a record; one for liveness leaves a client waiting
 /// forever.
 #[test]
 fn it_is_what_the_rule_is_there_for() {
@@ -77,7 +77,7 @@ fn with_the_rule_the_same_actions_do_no_harm() {
 /// The explanation of a stale read starts with the write that was acknowledged elsewhere, and says
 /// when the read was sent.
 #[test]
-fn of_a_stale_read_it_is_told_who_committed_and_when_it_was_asked() {
+fn of_a_stale_read_it_is_reported_who_committed_and_when_it_was_asked() {
     let mut reads = 0;
     for (rule, scenario) in runs() {
         let mut timeline = Timeline::new(scenario.script.clone());

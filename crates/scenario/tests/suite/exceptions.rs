@@ -11,7 +11,7 @@ const WIPED: &str = "servers 3\nrules off lost-its-identity\nat 0us timeout S1\n
     at 300ms crash S3\nat 310ms wipe S3\nat 320ms restart S3\nend 1s\n";
 
 #[test]
-fn a_duplicated_vote_or_pre_vote_is_said_to_count_once() {
+fn a_duplicated_vote_or_pre_vote_is_reported_to_count_once() {
     for (setting, vote) in
         [("", "vote"), ("raft paxos on\n", "vote"), ("raft pre-vote on\n", "pre-vote")]
     {

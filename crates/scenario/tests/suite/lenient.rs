@@ -102,7 +102,7 @@ fn a_mistake_that_is_understood_comes_with_its_correction() {
 }
 
 #[test]
-fn every_mistake_of_a_text_is_told_in_the_order_of_its_lines() {
+fn every_error_of_a_text_is_reported_in_the_order_of_its_lines() {
     let text = of("servers many\nat 1s crash S9\nend 500ms\nat 2s kill S1\nnote fine\nexpect soon");
     let errors = parse_all(&text).expect_err("five mistakes");
     let lines: Vec<u32> = errors.iter().map(|mistake| mistake.line).collect();

@@ -15,7 +15,7 @@ fn marks_in_any_case_and_spacing_are_printed_in_one_way() {
 }
 
 #[test]
-fn a_wrong_mark_is_told_with_its_column_and_what_was_expected() {
+fn a_wrong_mark_is_reported_with_its_column_and_what_was_expected() {
     for (line, column, expected) in [
         ("mark S9 1", 6, "a server from S1 to S3"),
         ("mark S1 0", 9, "an index from 1"),

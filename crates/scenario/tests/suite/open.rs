@@ -44,7 +44,7 @@ fn an_address_opens_the_same_run_with_its_signs_encoded() {
 }
 
 #[test]
-fn what_is_shown_besides_is_told_apart() {
+fn what_is_shown_besides_is_distinguished() {
     let OpenedRun { run, view_options: shown, .. } =
         open(b"lesson/stale-read%3BS1%3Blogs").unwrap();
     assert_eq!((run, shown), (lesson("stale-read"), vec!["S1".to_owned(), "logs".to_owned()]));

@@ -144,7 +144,7 @@ expect     finally all logs equal
 }
 
 #[test]
-fn a_scenario_names_the_run_beside_it() {
+fn a_scenario_names_its_compared_run() {
     let read = |line: &str| parse(&format!("raft-scenario 1\n{line}\nat 400ms put x 1\n"));
     let kept = |line: &str| read(line).unwrap().teaching.comparison.unwrap().to_string();
     assert_eq!(kept("compare raft pre-vote on"), "raft pre-vote on");
@@ -212,7 +212,7 @@ fn comments_blank_lines_and_spaces_say_nothing() {
 }
 
 #[test]
-fn a_scenario_that_says_nothing_is_the_usual_cluster() {
+fn a_scenario_that_says_nothing_is_the_default_cluster() {
     let scenario = parse("raft-scenario 1").unwrap();
     assert_eq!(scenario.script.settings, Settings::default());
     assert_eq!(scenario.end, Time::ms(1_000));
@@ -394,7 +394,7 @@ const WRONG: &[(&str, &str)] = &[
 ];
 
 #[test]
-fn what_is_wrong_is_said_with_its_place() {
+fn what_is_wrong_is_reported_with_its_place() {
     let differs = |(body, told): &(&str, &str)| {
         let said = parse(&format!("raft-scenario 1\n{body}\n")).err().map(|it| it.to_string());
         // `everyday.rs` tests the advice that may follow in parentheses.
@@ -608,7 +608,7 @@ fn a_verdict_says_when_it_was_known() {
 
 /// A forgotten vote was once reported as a second vote.
 #[test]
-fn what_broke_is_told_as_it_is() {
+fn a_violation_is_reported_as_it_happened() {
     let server = NodeId::new(2).unwrap();
     let told = |other| {
         let (property, term, index) = (sim::Property::OneVotePerTerm, Term(3), Index::ZERO);

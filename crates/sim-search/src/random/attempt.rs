@@ -85,7 +85,7 @@ impl Attempt {
         Some(Self { property, max_records, end, ..attempt })
     }
 
-    /// A run that goes on from the end of a script until it reaches a target. None if it is too long.
+    /// A run that continues from the end of a script until it reaches a target. None if it is too long.
     pub(crate) fn towards(script: Script, at: Time, target: Target) -> Option<Self> {
         let mut attempt = Self { target: Some(target), ..Self::new(script, None) };
         attempt.begin_at(at);

@@ -272,7 +272,7 @@ impl Generator {
         None
     }
 
-    /// Keeps a moment to go on from.
+    /// Keeps a moment to continue from.
     fn keep(&mut self, attempt: &Attempt, theme: Theme) {
         let moment = (attempt.clone(), theme);
         if self.moments.len() < MAX_MOMENTS {

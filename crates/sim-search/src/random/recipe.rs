@@ -78,7 +78,7 @@ impl Recipe<'_> {
         Some(())
     }
 
-    /// Lets a leader that is cut off take writes that nobody else has, while the others go on.
+    /// Lets a leader that is cut off take writes that nobody else has, while the others continue.
     fn write_to_an_old_leader(&mut self) -> Option<()> {
         if !self.mix.has(Fault::Links) {
             return None;

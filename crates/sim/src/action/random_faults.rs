@@ -20,7 +20,7 @@ use raft::{NodeId, StableHash};
 verbs! {
     /// Faults at random.
     RandomFaultsAction {
-        /// From now on such faults happen, so far apart on the average, and are mended after a while.
+        /// From now on such faults happen, so far apart on the average, and are repaired after a while.
         Start(every: Duration as OperandKind::Duration, faults: FaultKinds as OperandKind::Choices(FaultKinds::IDS))
             = 33 "trouble", Prior::LATER;
         /// Stops random faults. Existing ones stay.

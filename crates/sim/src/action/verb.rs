@@ -231,7 +231,7 @@ pub(super) fn words_of((number, values): (u8, Vec<OperandValue>), sink: &mut imp
 }
 
 /// The likelihood of a verb, and of the verbs after it, which makes links short. The numbers are
-/// part of the link format; a verb newer than its version 1 has [`Usual::LATER`].
+/// part of the link format; a verb newer than its version 1 has [`Prior::LATER`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Prior {
     /// The weight.

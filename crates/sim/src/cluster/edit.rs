@@ -1,6 +1,6 @@
 //! An edit: a new value for one field of a message or a server, as a bug or a lie would leave it.
 //!
-//! This file has the eight fields, `editing.rs` their guards and effects, and `act/edit.rs` their verbs.
+//! This file has the eight fields, `editing.rs` their guards and effects, and `action/edit.rs` their verbs.
 //! The core changes only through `raft::simulation`.
 //!
 //! A sentence or an answer that relies on Raft's guarantees asks `PastDepartures` (`sim/src/play/departures.rs`).

@@ -1,6 +1,6 @@
 //! The guards and the effect of an edit.
 //!
-//! The guards keep the core's own invariants, so that correct Raft can go on from the wrong state.
+//! The guards keep the core's own invariants, so that correct Raft can continue from the wrong state.
 
 use super::consequences::Consequences;
 use super::edit::{Edit, EditTarget, Field, PastEdit, as_set};

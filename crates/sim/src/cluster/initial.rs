@@ -1,4 +1,4 @@
-//! The loading of a cluster's initial state. `explore` decides whether that state can occur.
+//! The loading of a cluster's initial state. `sim-search` decides whether that state can occur.
 
 use crate::cluster::consequences::Consequences;
 use crate::cluster::state::Cluster;

@@ -80,7 +80,7 @@ impl Cluster {
             running.is_uncacheable |=
                 !matches!(request, EntryContent::Command(_)) || !off.is_empty();
 
-            // Watchers are told the difference between the values before and after the command.
+            // Watchers are notified of the difference between the values before and after the command.
             let command = if is_watched { request.command() } else { None };
             let old_values =
                 command.map(|command| WatchedValues::of_command(running.machine.store(), command));

@@ -113,7 +113,7 @@ impl From<&Body> for MessageKind {
     }
 }
 
-/// The life of one message, as a line between two bands.
+/// The path of one message, as a line between two bands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Flight {
     /// The identifier.

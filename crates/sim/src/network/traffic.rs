@@ -65,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_server_that_joins_leaves_the_ways_of_the_others_as_they_were() {
+    fn a_server_that_joins_leaves_the_links_of_the_others_as_they_were() {
         let mut traffic = Traffic::between(2);
         for (from, to) in [(0, 1), (1, 0)] {
             traffic.link_mut(from, to).sent = (10 * from + to) as u32;

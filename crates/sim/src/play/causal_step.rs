@@ -18,7 +18,7 @@ pub struct Step {
     pub server: Option<NodeId>,
     /// The term of that server.
     pub term: Term,
-    /// The rule that fired and made it one; none if something was done, or broke.
+    /// The rule that fired and made it one; none if something was done, or a property was violated.
     pub rule: Option<Fired>,
     /// The message that it sent, if a mistake accepted that in a later term.
     pub sent: Option<Flight>,

@@ -1,4 +1,4 @@
-//! The causes of a broken property: the few records that decided it, out of all that came before.
+//! The causes of a violated property: the few records that decided it, out of all that came before.
 //!
 //! The candidates follow from the property's subject: the entry at one index (who wrote it, deleted it, acknowledged
 //! it, committed it), the votes of one term, who led, and what was done to the servers that took part in that. A
@@ -20,14 +20,14 @@ use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use raft::{Fired, Index, NodeId, NodeSet, RequestId, Rule, RuleSet, Term};
 
-/// The causes of a broken property.
+/// The causes of a violated property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CausalChain {
-    /// The broken property.
+    /// The violated property.
     pub violation: Violation,
     /// In which record.
     pub record: u64,
-    /// The causes in the order of time; the last one breaks the property.
+    /// The causes in the order of time; the last one violates the property.
     pub steps: Vec<Step>,
 }
 
@@ -55,7 +55,7 @@ impl Topic {
     }
 }
 
-/// The subject of a broken property.
+/// The subject of a violated property.
 #[derive(Clone, Copy)]
 struct Scope {
     violation: Violation,
@@ -302,8 +302,8 @@ impl CausalChain {
 }
 
 impl Timeline {
-    /// The causes of the first property that broke in record `broke`, which lies before the current
-    /// moment. None if none broke there. Replays the run from a keyframe on.
+    /// The causes of the first property that was violated in this record, which lies before the current
+    /// moment. None if it has no violation. Replays the run from a keyframe on.
     #[must_use]
     pub fn causal_chain(&self, broke: u64) -> Option<CausalChain> {
         let mut violations = self.world().violations().iter();
@@ -311,7 +311,7 @@ impl Timeline {
         self.causal_chain_of(broke, *violation)
     }
 
-    /// The causes of this property, which broke in record `broke`.
+    /// The causes of this property, which was violated in this record.
     #[must_use]
     pub fn causal_chain_of(&self, broke: u64, violation: Violation) -> Option<CausalChain> {
         let mut run = self.run_before(broke.saturating_sub(CausalChain::MAX_RECORDS));

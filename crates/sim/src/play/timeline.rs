@@ -25,7 +25,7 @@ pub struct Timeline {
     pub(super) current: BranchId,
     pub(super) run: Run,
     pub(super) recent: VecDeque<Record>,
-    /// The run beside this one, while two are compared.
+    /// The compared run, while two are compared.
     pub(super) compared: Option<Box<ComparedPosition>>,
 }
 

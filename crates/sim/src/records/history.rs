@@ -165,7 +165,7 @@ impl History {
         }
     }
 
-    /// Takes in a record that begins or ends in manual mode, as [`History::take_in`] does.
+    /// Takes in a record that begins or ends in manual mode, as [`History::add_record`] does.
     #[inline(never)]
     pub(crate) fn add_manual_record<'a>(
         &mut self,
@@ -354,7 +354,7 @@ impl History {
         those.map(|(at, _)| *at)
     }
 
-    /// Every change of term or standing, in order.
+    /// Every change of term or role, in order.
     #[must_use]
     pub fn changes(&self) -> &[RoleChange] {
         &self.changes

@@ -28,7 +28,7 @@ pub enum Mark {
     Election(NodeId, Term),
     /// A leader committed entries.
     Commit(NodeId),
-    /// A property broke.
+    /// A property was violated.
     Violation(Property),
 }
 

@@ -10,7 +10,7 @@ use crate::network::message::MessageId;
 use crate::time::Time;
 use raft::{Fired, Rule, Timer};
 
-/// The record of one action: its server and time, the fired rules, the sent messages, the broken
+/// The record of one action: its server and time, the fired rules, the sent messages, the violated
 /// properties.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record {

@@ -99,7 +99,7 @@ impl Edge {
         }
     }
 
-    /// The edge that leads from one standing to another, if Figure 4 has one.
+    /// The edge that leads from one role to another, if Figure 4 has one.
     #[must_use]
     pub const fn between(from: RoleKind, to: RoleKind) -> Option<Self> {
         match (from, to) {
@@ -147,7 +147,7 @@ impl Edge {
     }
 }
 
-/// A server's term or standing changed.
+/// A server's term or role changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RoleChange {
     /// The record that did it.

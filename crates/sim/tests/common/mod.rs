@@ -233,7 +233,7 @@ fn some_setting(settings: &Settings, dice: &mut Dice) -> (&'static Setting, Sett
     }
 }
 
-/// One on its way, or one that never was.
+/// One in flight, or one that never was.
 fn some_message(world: &World, dice: &mut Dice) -> MessageId {
     let on_their_way = world.messages().count() as u64;
     let flight = world.messages().nth(dice.below(on_their_way.max(1)) as usize);

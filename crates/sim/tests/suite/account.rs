@@ -1,4 +1,4 @@
-//! Of a property that broke it can be told how that came about, by records that the run has.
+//! Of a property that was violated it can be told how that came about, by records that the run has.
 
 use crate::common::{does, on};
 use raft::{NodeId, Rule};
@@ -61,7 +61,7 @@ fn lost() -> Timeline {
 }
 
 #[test]
-fn that_a_leader_lacks_what_was_committed_is_told_by_entry_acknowledgement_faults_and_votes() {
+fn that_a_leader_lacks_what_was_committed_is_reported_by_entry_acknowledgement_faults_and_votes() {
     let chain = causal_chain_of(&lost(), Property::LeaderCompleteness);
     let steps = [
         "S1 wins-election",
@@ -81,7 +81,7 @@ fn that_a_leader_lacks_what_was_committed_is_told_by_entry_acknowledgement_fault
 }
 
 #[test]
-fn that_a_committed_entry_is_on_too_few_disks_is_told_from_its_making_on() {
+fn that_a_committed_entry_is_on_too_few_disks_is_reported_from_its_making_on() {
     let timeline = lost();
     let (record, _) = timeline.world().violations()[1];
     let chain = timeline.causal_chain(record).expect("it is known how");
@@ -97,7 +97,7 @@ fn that_a_committed_entry_is_on_too_few_disks_is_told_from_its_making_on() {
 
 /// A voter's disk does not have its vote yet when it crashes, so it votes a second time.
 #[test]
-fn that_a_term_has_two_leaders_is_told_by_who_voted_for_whom() {
+fn that_a_term_has_two_leaders_is_reported_by_who_voted_for_whom() {
     let disk_sync = DurationRange::ms(30, 30);
     let mut settings = Settings { servers: 3, disk_sync, ..Settings::default() };
     settings.raft.off = [Rule::VoteOnDisk].into_iter().collect();
@@ -133,7 +133,7 @@ fn that_a_term_has_two_leaders_is_told_by_who_voted_for_whom() {
 /// The report says that a follower received the entry, and omits its acknowledgement and that it
 /// later learned of the commit.
 #[test]
-fn of_servers_that_a_property_does_not_name_what_they_said_and_committed_is_told() {
+fn of_servers_that_a_property_does_not_name_what_they_acknowledged_and_committed_is_reported() {
     let settings = Settings { servers: 3, ..Settings::default() };
     let mut timeline = Timeline::new(Script { settings, seed: 7, actions: vec![] });
     timeline.seek(Time::ms(600));
@@ -165,7 +165,7 @@ fn of_servers_that_a_property_does_not_name_what_they_said_and_committed_is_told
 
 /// A read is not current because the user else committed.
 #[test]
-fn of_a_stale_read_the_commit_elsewhere_is_told() {
+fn of_a_stale_read_the_commit_elsewhere_is_reported() {
     let mut settings = Settings { servers: 3, ..Settings::default() };
     settings.raft.off = [Rule::ConfirmsLeadership].into_iter().collect();
     let mut timeline = Timeline::new(Script { settings, seed: 7, actions: vec![] });
@@ -192,7 +192,7 @@ fn of_a_stale_read_the_commit_elsewhere_is_told() {
 
 /// The moment may be later, and the run longer than what is looked at.
 #[test]
-fn an_account_is_the_same_whenever_it_is_asked_for() {
+fn a_causal_chain_is_the_same_whenever_it_is_asked_for() {
     let mut timeline = lost();
     let chain = causal_chain_of(&timeline, Property::LeaderCompleteness);
     on(&mut timeline, 60_000);
@@ -204,7 +204,7 @@ fn an_account_is_the_same_whenever_it_is_asked_for() {
 
 /// Steps ascend, none is told twice, and there are not more than can be read.
 #[test]
-fn whatever_breaks_has_an_account_that_can_be_read() {
+fn every_violation_has_a_readable_causal_chain() {
     let off: Vec<Rule> = Rule::ALL.iter().copied().filter(|rule| rule.can_be_off()).collect();
     let mut accounts = 0;
     for (seed, rule) in (0..).zip(off.iter().cycle().take(400)) {

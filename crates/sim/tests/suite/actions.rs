@@ -20,7 +20,7 @@ fn tried(world: &World, input: impl Into<WorldInput>) -> World {
 }
 
 /// A world in which every standing occurs: one server leads, one follows, one was cut off and
-/// stands for election in vain, and one is down.
+/// campaigns in vain, and one is down.
 struct Stage {
     world: World,
     leader: NodeId,
@@ -380,7 +380,7 @@ fn the_clients_of_a_server_that_crashes_learn_that_nobody_knows() {
 }
 
 #[test]
-fn a_way_keeps_the_order_of_its_messages_and_every_message_ends_once() {
+fn a_link_keeps_the_order_of_its_messages_and_every_message_ends_once() {
     for seed in 1..=10 {
         let latency = DurationRange::ms(1, 80);
         let settings = Settings {

@@ -95,7 +95,7 @@ fn an_added_action_draws_nothing_anew() {
 
 /// Each direction of each pair of servers has draws of its own.
 #[test]
-fn messages_of_one_number_take_different_times_on_different_ways() {
+fn messages_of_one_number_take_different_times_on_different_links() {
     let settings = Settings {
         link: sim::Link { latency: DurationRange::ms(0, 1_000), ..sim::Link::default() },
         ..Settings::default()

@@ -268,7 +268,7 @@ fn all_messages_of_a_kind_or_to_a_server_are_dropped_delayed_copied_or_delivered
 }
 
 #[test]
-fn a_way_that_is_cut_passes_nothing_and_the_way_back_passes_all() {
+fn a_link_that_is_cut_passes_nothing_and_the_reverse_link_passes_all() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let (follower, leader) = both(&timeline);
     let links = LinkSelector::one(follower, leader);
@@ -293,7 +293,7 @@ fn a_way_that_is_cut_passes_nothing_and_the_way_back_passes_all() {
 }
 
 #[test]
-fn healing_undoes_partitions_cuts_and_whatever_single_ways_were_set_to() {
+fn healing_undoes_partitions_cuts_and_whatever_single_links_were_set_to() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let loss = Setting::by_number(5).expect("loss");
     does(&mut timeline, LinkAction::Cut(LinkSelector::around(server(2))));
@@ -310,7 +310,7 @@ fn healing_undoes_partitions_cuts_and_whatever_single_ways_were_set_to() {
 }
 
 #[test]
-fn a_link_setting_turns_some_ways_and_stays_when_all_are_set() {
+fn a_link_setting_changes_some_links_and_stays_when_all_are_set() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let (loss, latency) = (Setting::by_number(5), Setting::by_number(4));
     let (loss, latency) = (loss.expect("loss"), latency.expect("latency"));
@@ -379,7 +379,7 @@ fn so_many_messages_are_overtaken_by_later_ones() {
 }
 
 #[test]
-fn what_a_way_carries_waits_until_its_bytes_have_room() {
+fn what_a_link_carries_waits_until_its_bytes_have_room() {
     let slow = Link { bandwidth: 1_500, latency: DurationRange::ms(10, 10), ..Link::default() };
     let flights = sent_over(slow);
     assert!(100 < flights.len());
@@ -394,7 +394,7 @@ fn what_a_way_carries_waits_until_its_bytes_have_room() {
 }
 
 #[test]
-fn a_disk_is_slow_stands_still_or_is_full_and_recovers() {
+fn a_disk_is_slow_stalls_or_is_full_and_recovers() {
     let syncs = |state| {
         let mut timeline = timeline(Settings::default(), 1_000);
         let (follower, _) = both(&timeline);
@@ -430,7 +430,7 @@ fn a_disk_is_slow_stands_still_or_is_full_and_recovers() {
 }
 
 #[test]
-fn a_disk_that_stands_still_keeps_the_sync_that_was_under_way_and_one_that_is_full_ends_it() {
+fn a_disk_that_stalls_keeps_the_sync_that_was_under_way_and_one_that_is_full_ends_it() {
     for (state, ends) in [(DiskState::Stalled, false), (DiskState::Full, true)] {
         let mut timeline = timeline(Settings::default(), 1_000);
         let leader = leader(&timeline);
@@ -579,7 +579,7 @@ fn timers_that_are_aligned_split_the_vote_and_timers_that_are_spread_do_not() {
 }
 
 #[test]
-fn random_fault_comes_as_often_as_wished_spares_most_servers_and_stops_when_told() {
+fn random_faults_come_at_their_rate_spare_most_servers_and_stop_on_request() {
     for place in 0..FaultKinds::IDS.len() {
         let mut timeline = timeline(Settings::default(), 1_000);
         assert_eq!(refused(&timeline, RandomFaultsAction::Stop()), "no-trouble");
@@ -635,7 +635,7 @@ fn broken(timeline: &Timeline) -> Vec<Property> {
 }
 
 #[test]
-fn a_committed_entry_that_too_few_disks_keep_is_said_once() {
+fn a_committed_entry_that_too_few_disks_keep_is_reported_once() {
     let mut timeline = timeline(Settings::default(), 1_000);
     put(&mut timeline, 1);
     on(&mut timeline, 300);
@@ -683,7 +683,7 @@ fn an_entry_that_is_corrupt_is_not_kept() {
 
 /// Switched off is the rule that lets a commit wait for the disk.
 #[test]
-fn an_acknowledgement_of_what_is_not_on_the_disk_yet_breaks_that_committed_entries_are_kept() {
+fn an_acknowledgement_of_what_is_not_on_the_disk_yet_violates_commit_durability() {
     let mut settings = Settings { disk_sync: DurationRange::ms(60, 90), ..Settings::default() };
     let mut right = timeline(settings, 1_500);
     settings.raft.off = [raft::Rule::EntriesOnDisk, raft::Rule::CountsItself].into_iter().collect();
@@ -698,7 +698,7 @@ fn an_acknowledgement_of_what_is_not_on_the_disk_yet_breaks_that_committed_entri
 
 /// Without this rule the leader sends what the other log does not fit, again and again.
 #[test]
-fn a_member_that_the_leader_reaches_catches_up_or_it_is_said() {
+fn a_member_that_the_leader_reaches_catches_up_or_it_is_reported() {
     let cut_off = |off: raft::RuleSet| {
         let mut settings = Settings::default();
         settings.raft.off = off;
@@ -725,7 +725,7 @@ fn a_member_that_the_leader_reaches_catches_up_or_it_is_said() {
 }
 
 #[test]
-fn a_majority_that_is_left_alone_has_a_leader_in_time_or_it_is_said() {
+fn a_majority_that_is_left_alone_has_a_leader_in_time_or_it_is_reported() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let old = leader(&timeline);
     does(&mut timeline, ServerAction::Crash(old));

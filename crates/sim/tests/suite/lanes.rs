@@ -288,7 +288,7 @@ fn judge(seed: u64, seen: &mut BTreeMap<String, usize>) {
             assert!(!oracle.is_true(*id, &wrong), "seed {seed}: {id} {wrong:?} passes");
         }
 
-        // The other timeline's history goes on after this record.
+        // The other timeline's history continues after this record.
         if record.number.is_multiple_of(97) {
             jumping.seek_record(record.number);
             assert_eq!(marks(&jumping, true), paused, "seed {seed}, record {}", record.number);

@@ -296,7 +296,7 @@ fn without_the_rule_the_property_says_that_it_was_done_twice() {
 }
 
 #[test]
-fn a_client_that_loses_its_patience_asks_whoever_leads_then() {
+fn a_client_that_times_out_asks_whoever_leads_then() {
     let patience = ClientSettings { sessions: 4, timeout: Duration::ms(900), retries: 3 };
     let mut timeline = start(Settings { servers: 3, clients: patience, ..Settings::default() });
     let old = leader(&timeline);
@@ -322,7 +322,7 @@ fn a_client_that_loses_its_patience_asks_whoever_leads_then() {
 }
 
 #[test]
-fn a_client_asks_again_as_often_as_is_said_and_no_more() {
+fn a_client_asks_again_as_often_as_is_set_and_no_more() {
     let patience = ClientSettings { sessions: 0, timeout: Duration::ms(100), retries: 3 };
     let mut timeline = start(Settings { servers: 3, clients: patience, ..Settings::default() });
     let all: Vec<_> = (1..=3).map(|number| [server(number)].into_iter().collect()).collect();
@@ -400,7 +400,7 @@ fn a_request_is_asked_again_only_if_there_is_no_answer() {
     does(&mut timeline, retry(lost));
     let again = last(&timeline).id;
     assert_eq!(refused(&mut timeline, lost), Refusal::AlreadyRetried(lost, again));
-    // While it waits its client may lose its patience.
+    // While it waits its client may lose its timeout.
     does(&mut timeline, retry(again));
     on(&mut timeline, 500);
     assert_eq!(answer(&last(&timeline)), value("11"), "done once in spite of three attempts");
@@ -428,7 +428,7 @@ fn a_server_that_starts_again_finds_the_sessions_in_its_log() {
 
 /// A record tells of one server. What waited for a session at another one is that one's next step.
 #[test]
-fn what_waited_at_two_servers_is_told_of_each_by_its_own_record() {
+fn what_waited_at_two_servers_is_reported_of_each_by_its_own_record() {
     let mut timeline = cluster(4);
     let leads = leader(&timeline);
     let follower =

@@ -45,7 +45,7 @@ fn a_command_costs_a_round_of_messages_and_a_majoritys_writes() {
 }
 
 #[test]
-fn commands_that_were_gathered_share_their_messages_and_that_is_said() {
+fn commands_that_were_gathered_share_their_messages_and_that_is_reported() {
     let mut timeline = cluster(Settings { batch_wait: Duration::ms(10), ..Settings::default() });
     (0..10).for_each(|value| does(&mut timeline, put(value)));
     on(&mut timeline, 200);
@@ -77,7 +77,7 @@ fn a_read_costs_the_round_that_confirms_it_a_lease_and_a_local_one_nothing() {
 }
 
 #[test]
-fn what_was_refused_left_no_trail_and_costs_nothing_that_could_be_told() {
+fn what_was_refused_left_no_trail_and_costs_nothing_that_could_be_reported() {
     let mut timeline = cluster(Settings::default());
     let at = follower(&timeline);
     does(&mut timeline, ClientAction::Put("x".into(), "1".into(), Target::Server(at)));

@@ -328,7 +328,7 @@ fn an_action_that_is_not_taken_changes_nothing() {
     assert_eq!((view(timeline.world()), timeline.branch().script()), (before, &script));
 }
 
-/// A cluster that is down does nothing; its clock goes on, and it can be restarted later.
+/// A cluster that is down does nothing; its clock continues, and it can be restarted later.
 #[test]
 fn time_goes_on_when_nothing_happens_any_more() {
     let mut timeline = Timeline::new(Script { seed: 1, ..Script::default() });

@@ -15,7 +15,7 @@ fn timeline() -> Timeline {
 }
 
 #[test]
-fn the_leader_brings_the_target_up_to_date_and_has_it_stand_at_once() {
+fn the_leader_brings_the_target_up_to_date_and_has_it_campaign_at_once() {
     let mut timeline = timeline();
     let (leader, target) = both(&timeline);
     let term = timeline.world().server(leader).map(|server| server.node().current_term());

@@ -55,7 +55,7 @@ fn pair(key: &str, value: Option<&str>) -> (String, Option<String>) {
 }
 
 #[test]
-fn a_client_is_told_of_every_change_of_its_key_at_the_server_that_it_watches() {
+fn a_client_is_notified_of_every_change_of_its_key_at_the_server_that_it_watches() {
     let mut timeline = cluster(Settings::default());
     put(&mut timeline, "x", "0");
     on(&mut timeline, 500);
@@ -163,7 +163,7 @@ fn a_watch_ends_with_its_server_and_can_be_asked_for_again_and_be_ended() {
 
 /// A client that does not wait for ever for an answer has one here.
 #[test]
-fn a_watch_outlasts_its_clients_patience() {
+fn a_watch_outlasts_its_clients_timeout() {
     let mut settings = Settings::default();
     settings.clients.timeout = sim::Duration::ms(100);
     settings.clients.retries = 3;

@@ -64,7 +64,7 @@ impl Work {
     /// were.
     ///
     /// # Panics
-    /// If a property broke: then the figure would be worth nothing.
+    /// If a property was violated: then the figure would be worth nothing.
     #[must_use]
     pub fn actions(self, ms: u64) -> u64 {
         let script = self.script(ms);

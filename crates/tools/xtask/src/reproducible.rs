@@ -43,7 +43,7 @@ impl SecondBuild {
 }
 
 impl Drop for SecondBuild {
-    /// Nothing goes on after the tests have ended.
+    /// Nothing continues after the tests have ended.
     fn drop(&mut self) {
         if matches!(self.build.try_wait(), Ok(None)) {
             report::note("waiting for the second build");

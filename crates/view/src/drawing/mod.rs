@@ -8,8 +8,8 @@
 //! | Panel | Layout in `view/src` | Values | Page, in `web/src` | Picture, in `render-picture/src` |
 //! | --- | --- | --- | --- | --- |
 //! | ring, role diagram, timeline | `drawing` | a tree of `Shape`s, with colours by their meaning | `panel/shape.rs` | `shape.rs` |
-//! | log table | `panel/table.rs`, `geometry/folds.rs`, `drawing/logs.rs` | the indexes of each column, and the `CellMark`s of each cell | `panel/logs/table.rs` | `logs` |
-//! | its lanes | `panel/lanes.rs`, `drawing/lanes` | a line of `Shape`s below each row | `panel/shape.rs` | `shape.rs` |
+//! | log table | `panel/logs`, `drawing/logs` | the indexes of each column, and the `CellMark`s of each cell | `panel/logs/table.rs` | `logs` |
+//! | its lanes | `panel/logs/lanes.rs`, `drawing/logs/lanes` | a line of `Shape`s below each row | `panel/shape.rs` | `shape.rs` |
 //! | algorithm | `panel/listing.rs`, `drawing/listing.rs` | its lines and values, and for pictures their `Shape`s | `tools/algorithm` | `shape.rs` |
 //! | stage | `stage/drawing.rs` | closed lists of marks | `scene.rs` | `stage` |
 //!

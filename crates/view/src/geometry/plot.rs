@@ -43,7 +43,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bars_stand_on_each_other_and_never_leave_the_plot() {
+    fn bars_are_stacked_and_never_leave_the_plot() {
         assert_eq!(
             bars(&[Some(5), None, Some(0), Some(10)], &[], 10),
             "M0.1 100V52h.8V100zM3.1 100V4h.8V100z"

@@ -42,11 +42,11 @@ pub enum HostEvent {
         #[serde(rename = "says")]
         text: String,
     },
-    /// A property broke.
+    /// A property was violated.
     Violation {
         /// The time in milliseconds.
         time: f64,
-        /// The number of the record that broke it.
+        /// The number of the record that violated it.
         record: u64,
         /// The property's id.
         property: &'static str,

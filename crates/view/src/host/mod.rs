@@ -1,4 +1,4 @@
-//! The page around an embedded playground: the queries it sends, and the events it is told.
+//! The page around an embedded playground: the queries it sends, and the events it receives.
 
 pub mod events;
 pub mod queries;

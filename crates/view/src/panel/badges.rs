@@ -8,7 +8,7 @@ use sim::Property;
 /// The properties that are checked after every action.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PropertyBadges {
-    /// The properties of Figure 3, and any other one that is broken.
+    /// The properties of Figure 3, and any other one that is violated.
     pub named: Vec<PropertyBadge>,
     /// The others, which hold.
     pub others: Vec<Property>,
@@ -19,7 +19,7 @@ pub struct PropertyBadges {
 pub struct PropertyBadge {
     /// The property.
     pub property: Property,
-    /// The record in which it broke, with the sentence that describes it.
+    /// The record in which it was violated, with the sentence that describes it.
     pub violation: Option<(u64, String)>,
 }
 
@@ -27,7 +27,7 @@ pub struct PropertyBadge {
 const MAX_NAMED: usize = Property::FIGURE_3.len();
 
 impl PropertyBadges {
-    /// Names the broken properties, and as many of Figure 3 as there is room for.
+    /// Names the violated properties, and as many of Figure 3 as there is room for.
     fn new(badges: impl Iterator<Item = PropertyBadge>) -> Self {
         let lamps: Vec<PropertyBadge> = badges.collect();
         let broken = lamps.iter().filter(|badge| badge.violation.is_some()).count();

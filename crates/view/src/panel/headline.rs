@@ -108,7 +108,7 @@ impl Headline {
             world.pending().filter(|request| report.fates.iter().any(|it| it.0 == request.id));
         let fates = foreseen.map(|request| (request.id, report.pending(world, request, language)));
 
-        // An embed has no second line, so trouble brings its forecast along. A stage has no room for the causes.
+        // An embed has no second line, so a failure brings its forecast along. A stage has no room for the causes.
         let is_in_random_fault = matches!(report.outcome, Some(Outcome::Unstable | Outcome::Stuck));
         let sentence = match &store.embedded {
             Some(embedded) if is_in_random_fault && embedded.embed.has_stage() => {

@@ -106,7 +106,7 @@ fn of_manual(world: &World, since: Time) -> Motion {
     }
 }
 
-/// The messages of a log that are on their way. No log tells when a timer runs out.
+/// The messages of a log that are in flight. No log tells when a timer runs out.
 fn of_log(log: &OpenLog) -> Motion {
     let history = log.trace.history();
     let sent = history.sent_before(log.now + Duration(1));

@@ -18,7 +18,7 @@ pub struct Stage {
     pub size: StageSize,
     /// The servers, each in a column.
     pub servers: Vec<StageServer>,
-    /// The messages on their way.
+    /// The messages in flight.
     pub flights: Vec<Flight>,
     /// The borders of a cut network, each by the number of columns left of it.
     pub cuts: Vec<usize>,

@@ -5,7 +5,7 @@ use crate::panel::MovingMessage;
 use raft::Term;
 use sim::{MessageId, MessageKind};
 
-/// A message on its way.
+/// A message in flight.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
     /// The message.
@@ -22,7 +22,7 @@ pub struct Flight {
     pub will_be_lost: bool,
     /// A word beside it; may be empty.
     pub label: String,
-    /// True if it is the answer that broke a rule.
+    /// True if it is the answer that violated a rule.
     pub is_invalid: bool,
 }
 

@@ -41,7 +41,7 @@ pub(super) fn apply(focus: &StepFocus, stage: &mut Stage, world: &World, languag
             }
         }
 
-        // The text counts the votes that were cast, of which some may still be on their way.
+        // The text counts the votes that were cast, of which some may still be in flight.
         let votes = focus.votes.iter().filter(|(_, candidate)| *candidate == id).count();
         if votes > 0 {
             actor.votes = votes + 1;

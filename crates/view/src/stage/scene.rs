@@ -88,7 +88,7 @@ pub struct Button {
 pub enum ButtonKind {
     /// Something breaks.
     Fault,
-    /// Something is mended, or goes on.
+    /// Something is repaired, or continues.
     Repair,
     /// The reader gives up.
     Quiet,

@@ -43,7 +43,7 @@ pub(super) enum Caption {
     Fewer(NodeId),
     /// A server came back.
     Returned(NodeId),
-    /// A client's value is on its way.
+    /// A client's value is in flight.
     Writing,
     /// The same is saved.
     Written,

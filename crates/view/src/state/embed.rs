@@ -91,7 +91,7 @@ pub(crate) struct EmbedState {
     pub(crate) attempt: Option<Box<Attempt>>,
     /// True if no few further clicks win that task.
     pub(crate) is_stuck: bool,
-    /// The task at its start, from which a click after a win goes on.
+    /// The task at its start, from which a click after a win continues.
     pub(crate) first_attempt: Option<Box<Attempt>>,
     /// True if the last click came after a win, and so started from the beginning.
     pub(crate) has_restarted: bool,
@@ -433,7 +433,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_is_said_and_the_rest_is_as_asked() {
+    fn what_cannot_be_is_reported_and_the_rest_is_as_asked() {
         let languages = Language::ALL.iter().map(|it| it.code()).collect::<Vec<_>>().join(", ");
         let wrong = [
             (

@@ -148,7 +148,7 @@ pub enum Msg {
     CloseStack,
     /// List lost messages among the last events, or fold them.
     ShowLosses(bool),
-    /// Returns from the explanation of a broken property to the last events.
+    /// Returns from the explanation of a violated property to the last events.
     CloseViolation,
     /// Explain this word.
     ExplainTerm(GlossaryTerm),
@@ -190,7 +190,7 @@ pub enum Msg {
     ToDifference,
     /// Compare no more.
     EndComparison,
-    /// Explain the broken property at this place.
+    /// Explain the violated property at this place.
     ShowViolation(usize),
     /// Back to the run.
     CloseLog,

@@ -222,7 +222,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_speed_goes_from_a_thousandth_to_ten_and_is_said_in_round_numbers() {
+    fn the_speed_goes_from_a_thousandth_to_ten_and_is_reported_in_round_numbers() {
         let label = |place| {
             let mut player = Player::default();
             player.set_speed(place);

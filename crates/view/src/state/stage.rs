@@ -29,7 +29,7 @@ pub(crate) struct StageState {
     pub(crate) has_candidate_lane: bool,
     /// The position of the note whose picture an article's player sets in motion.
     pub(crate) figure: Option<usize>,
-    /// The word that is explained, and the number of the note at which it was pressed.
+    /// The word that is explained, and the number of the note at which it was clicked.
     pub(crate) word: Option<(GlossaryTerm, usize)>,
     /// The number of the note whose open question a presenter has tried to pass once.
     pub(crate) waited_at: Option<usize>,

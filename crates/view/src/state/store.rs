@@ -119,7 +119,7 @@ pub struct Store {
 pub(crate) trait Handler: Debug {
     fn id(&self) -> ToolId;
 
-    /// Handles a message that `update/dispatch.rs` has routed to this tool.
+    /// Handles a message that `update/handlers.rs` has routed to this tool.
     fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect>;
 
     /// Reacts to a change of the run or the moment. It is called after every message.
@@ -263,7 +263,7 @@ impl Store {
         self.player.is_playing() || self.playback.is_seeking()
     }
 
-    /// True if it changes with time: the run moves, the one beside it catches up, or a walkthrough plays.
+    /// True if it changes with time: the run moves, the compared one catches up, or a walkthrough plays.
     #[must_use]
     pub fn needs_time(&self) -> bool {
         self.is_moving()

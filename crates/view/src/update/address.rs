@@ -344,7 +344,7 @@ mod tests {
     }
 
     #[test]
-    fn words_may_stand_behind_whatever_opens_a_run() {
+    fn words_may_follow_whatever_opens_a_run() {
         for run in [
             "",
             "lesson/clean-election",
@@ -358,7 +358,7 @@ mod tests {
     }
 
     #[test]
-    fn a_word_that_names_nothing_is_said_and_the_others_hold() {
+    fn a_word_that_names_nothing_is_reported_and_the_others_hold() {
         for word in ["S9", "S1-S1", "S0", "Snow", "clutser", "S1-"] {
             let store = open(&format!("servers=3;{word};S2"));
             let notice = Page::of_one_run(&store).chrome.notice.unwrap();

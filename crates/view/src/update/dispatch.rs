@@ -221,7 +221,7 @@ impl Store {
         self.playback.stop() || was_searching
     }
 
-    /// Updates what depends on the run: the run beside it, expectations, goals and explanations.
+    /// Updates what depends on the run: the compared run, expectations, goals and explanations.
     fn update_run_dependents(&mut self, is_same_run: bool) {
         if self.playback.restore_notes() {
             self.layout.tab = None;
@@ -267,7 +267,7 @@ impl Store {
         (self.timeline().current(), self.playback.now(), self.playback.is_manual())
     }
 
-    /// Updates the explanation of a broken property. It is shown where the property broke, until
+    /// Updates the explanation of a violated property. It is shown where the property was violated, until
     /// the run moves on.
     fn update_explanation(&mut self, is_same_run: bool) {
         if self.is_moving() || !is_same_run {

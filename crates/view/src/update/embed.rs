@@ -96,7 +96,7 @@ impl Store {
         self.embedded.as_ref().map(|_| error)
     }
 
-    /// Another run is shown, in the same frame if it is one: from its own moment, standing still.
+    /// Another run is shown, in the same frame if it is one: from its own moment, paused.
     pub(crate) fn open_here(&mut self, fragment: &str) {
         self.open_fragment(fragment);
         if let Some(embedded) = &mut self.embedded {
@@ -168,7 +168,7 @@ impl Store {
     }
 
     /// Pauses for a reader who prefers reduced motion. An embed that would show an empty cluster, or that
-    /// has no controls to go on with, shows its outcome instead; Play then starts it again.
+    /// has no controls to continue with, shows its outcome instead; Play then starts it again.
     pub fn pause_for_reduced_motion(&mut self) {
         if self.is_moving() {
             self.dispatch(Msg::PlayOrPause);
@@ -259,7 +259,7 @@ impl Store {
     const SHORTEST_REACH: Duration = Duration::ms(10);
 
     pub(crate) fn play_or_pause(&mut self) {
-        // Between two turns, only a button goes on.
+        // Between two turns, only a button continues.
         if self.attempt().is_some() && self.is_at_end() {
             return;
         }
@@ -360,7 +360,7 @@ mod tests {
     }
 
     #[test]
-    fn it_stands_at_its_start_unless_it_is_to_play() {
+    fn it_pauses_at_its_start_unless_it_is_to_play() {
         let store = embedded("?embed&start=900ms", "");
         assert!(!store.is_moving());
         assert_eq!(store.timeline().now(), Time::ms(900));
@@ -368,7 +368,7 @@ mod tests {
     }
 
     #[test]
-    fn it_stands_at_its_end_and_plays_again_from_its_start() {
+    fn it_pauses_at_its_end_and_plays_again_from_its_start() {
         let mut store = embedded("?embed&start=500ms&end=600ms&speed=1&autoplay", "");
         play(&mut store, 500);
         assert!(!store.is_moving());
@@ -450,7 +450,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wrong_option_is_said_beside_what_could_be_shown() {
+    fn a_wrong_option_is_reported_beside_what_could_be_shown() {
         let store = embedded("?embed&panels=clutser&start=1s", "");
         assert_eq!(store.timeline().now(), Time::ms(1_000));
         let notice = Page::of_one_run(&store).chrome.notice.unwrap();
@@ -505,7 +505,7 @@ mod tests {
     }
 
     #[test]
-    fn an_element_that_was_moved_stands_where_it_stood_and_begins_where_it_began() {
+    fn an_element_that_was_moved_stays_where_it_was_and_begins_where_it_began() {
         let mut store = embedded("?embed&start=500ms&end=600ms&at=600ms", "");
         assert_eq!(store.timeline().now(), Time::ms(600));
         store.dispatch(Msg::PlayOrPause);
@@ -564,7 +564,7 @@ mod tests {
     }
 
     #[test]
-    fn a_far_start_is_reached_whatever_the_page_around_it_sets_and_stands_when_told_to() {
+    fn a_far_start_is_reached_whatever_the_page_around_it_sets_and_pauses_on_request() {
         const BUSY: &str =
             "servers=25&seed=7&election.timeout=1ms..2ms&heartbeat=200us&network.latency=1ms..9ms";
         let mut store = embedded("?embed&autoplay&start=3s", BUSY);

@@ -5,7 +5,7 @@ use crate::state::store::Store;
 use playback::{Destination, record_of};
 
 impl Store {
-    /// Explains the broken property at this place of the list.
+    /// Explains the violated property at this place of the list.
     pub(crate) fn show_violation(&mut self, place: usize) {
         let broken =
             self.playback.log().and_then(|log| log.trace.violations().get(place)).map(record_of);

@@ -197,7 +197,7 @@ mod tests {
 
     #[test]
     #[ignore = "slow"]
-    fn what_lies_beyond_all_patience_is_not_gone_to() {
+    fn a_moment_beyond_the_record_limit_is_not_reached() {
         let mut store = open(BUSY);
         store.dispatch(Msg::Seek(Time::ms(86_400_000)));
         while store.is_moving() {

@@ -11,7 +11,7 @@ use scenario::Scenario;
 use sim::{Action, Duration};
 
 impl Store {
-    /// Shows a run of user code, standing at its moment.
+    /// Shows a run of user code, paused at its moment.
     #[must_use]
     pub fn showing_user_code(
         address: &str,

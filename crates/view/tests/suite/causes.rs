@@ -233,7 +233,7 @@ fn a_removed_server_and_a_harmless_initial_setting_are_no_faults() {
 }
 
 #[test]
-fn no_write_is_said_to_succeed_if_every_client_times_out() {
+fn no_write_is_reported_to_succeed_if_every_client_times_out() {
     let store = &mut at_end("servers 3; client timeout 10ms; at 0us timeout S1; end 1s");
     let headline = format!("{:?}", headline(store));
     assert!(

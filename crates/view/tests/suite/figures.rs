@@ -171,7 +171,7 @@ fn at_a_dead_end_a_disabled_button_asks_to_start_again() {
 }
 
 #[test]
-fn a_write_that_a_hidden_no_op_replaces_is_said_to_be_gone() {
+fn a_write_that_a_hidden_no_op_replaces_is_reported_to_be_gone() {
     let mut store = embed("", &text("heal"));
     press(&mut store, 1).unwrap();
     rest(&mut store);
@@ -196,7 +196,7 @@ fn caption_after(earlier: &str, actions: &[&str]) -> String {
 }
 
 #[test]
-fn a_write_that_is_repeated_at_another_index_is_not_said_to_be_gone() {
+fn a_write_that_is_repeated_at_another_index_is_not_reported_to_be_gone() {
     let lost = "at 800ms put x 7 to S1";
     let caption = caption_after(lost, &["put x 8 to S4", "heal"]);
     assert!(caption.contains("“put x 7” is gone from the log on S1 S2"), "{caption}");
@@ -206,7 +206,7 @@ fn a_write_that_is_repeated_at_another_index_is_not_said_to_be_gone() {
 }
 
 #[test]
-fn a_write_beyond_the_end_of_the_new_leaders_log_is_said_to_be_gone() {
+fn a_write_beyond_the_end_of_the_new_leaders_log_is_reported_to_be_gone() {
     let caption = caption_after("at 750ms remove S5\nat 800ms put x 7 to S1", &["heal"]);
     assert!(caption.contains("“put x 7” is gone from the log on S1 S2"), "{caption}");
 }

@@ -51,7 +51,7 @@ fn search(store: &mut Store, task: Task) -> FoundView {
 }
 
 #[test]
-fn a_rule_that_is_off_is_searched_for_and_the_run_opens_where_it_breaks() {
+fn a_rule_that_is_off_is_searched_for_and_the_run_opens_at_the_violation() {
     let mut store = open_greeting();
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "commits");
     let task = asked(store.dispatch(Msg::Find(FindMsg::Start(rule)))).flatten().expect("a task");
@@ -97,7 +97,7 @@ fn a_found_run_is_read_as_it_was_written_and_its_notes_name_each_action() {
 }
 
 #[test]
-fn a_search_ends_and_news_of_an_old_one_change_nothing() {
+fn a_search_ends_and_progress_of_an_old_one_changes_nothing() {
     let mut store = open_greeting();
     store.dispatch(Msg::Find(FindMsg::Start(None)));
     assert!(view(&store).off.is_empty(), "all rules are on: there is nothing to search for");

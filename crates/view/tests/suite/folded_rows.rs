@@ -210,7 +210,7 @@ fn every_folded_row_is_true_of_each_of_its_servers() {
 }
 
 #[test]
-fn a_server_is_not_said_to_lose_the_term_that_it_wins() {
+fn a_server_is_not_reported_to_lose_the_term_that_it_wins() {
     let told = story(
         "servers 5; seed 1; at 0us timeout S1; at 300ms isolate S5; at 600ms crash S1; end 2.5s",
     );

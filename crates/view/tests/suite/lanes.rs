@@ -135,7 +135,7 @@ fn a_selected_heartbeat_shows_its_check_and_the_result_only_on_delivery() {
 }
 
 #[test]
-fn the_table_of_an_idle_cluster_stands_still() {
+fn the_table_of_an_idle_cluster_does_not_change() {
     for fault in ["put y 1", "crash S2", "crash S2 S3 S4", "pause S2", "set network loss 5%"] {
         let mut store =
             at_end(&format!("at 0us timeout S1; at 200ms {fault}; at 250ms put x 1; end 800ms"));

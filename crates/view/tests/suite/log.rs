@@ -13,9 +13,9 @@ fn open_log(text: &str) -> Store {
     store
 }
 
-/// A property that broke needs more room than one that holds.
+/// A property that was violated needs more room than one that holds.
 #[test]
-fn broken_properties_are_named_and_the_row_stays_short() {
+fn violated_properties_are_named_and_the_row_stays_short() {
     let text = "{'t':1,'node':1,'role':'leader','term':1,'vote':1,'log':[1],'commit':1}\n\
         {'t':2,'node':2,'role':'leader','term':1,'vote':2,'log':[1],'commit':1}\n\
         {'t':3,'node':2,'role':'leader','term':1,'vote':1,'log':[1,1]}\n\

@@ -26,7 +26,7 @@ fn style(name: &str, movements: &[String]) -> String {
     format!("\n.is-painted {name} {{\n  animation: {};\n}}\n", movements.join(", "))
 }
 
-/// A follower's election timeouts, and the heartbeats on their way to it.
+/// A follower's election timeouts, and the heartbeats in flight to it.
 #[derive(Default)]
 struct Waits {
     timeouts: Vec<(Time, Time)>,

@@ -21,7 +21,7 @@ at 1s heal
 at 1100ms put z 9
 ";
 
-/// A page with this run, standing still.
+/// A page with this run, paused.
 fn open_paused(run: &str) -> Store {
     let mut store = open_any(run);
     if store.is_moving() {
@@ -210,7 +210,7 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
 }
 
 #[test]
-fn a_value_that_cannot_be_is_said_and_the_same_value_is_no_difference() {
+fn a_value_that_cannot_be_is_reported_and_the_same_value_is_no_difference() {
     let mut store = open_paused(RUN);
     let heartbeat = setting("heartbeat");
     tell(&mut store, [Msg::OpenTool(Tool::Compare)]);
@@ -239,7 +239,7 @@ fn a_setting_that_is_changed_in_the_past_keeps_what_people_did_later() {
 }
 
 #[test]
-fn a_run_that_another_one_replaced_comes_back_with_the_one_beside_it() {
+fn a_run_that_another_one_replaced_comes_back_with_its_compared_run() {
     let mut store = compared(700);
     let before = Page::of_one_run(&store).run.pair;
     tell(&mut store, [Msg::OpenLesson("clean-election")]);

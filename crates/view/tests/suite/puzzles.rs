@@ -164,7 +164,7 @@ fn a_game_with_detours_is_won_exactly_if_its_plain_run_violates_the_property() {
 }
 
 #[test]
-fn another_violation_is_told_and_does_not_win() {
+fn another_violation_is_reported_and_does_not_win() {
     let view = rest(&mut at("early-ack/stall.S1,stall.S2,stall.S3,write.S1"));
     assert_eq!(view.phase, Phase::Playing);
     assert!(view.moves[3].1.contains("another guarantee of Raft, but does not win"));
@@ -279,7 +279,7 @@ fn the_share_link_of_a_level_opens_as_a_puzzle_and_that_of_its_run_in_the_lab() 
 }
 
 #[test]
-fn unsynced_state_and_changed_members_are_told_while_they_last() {
+fn unsynced_state_and_changed_members_are_reported_while_they_last() {
     for (path, expected) in [
         ("two-leaders/stall.S2,timeout.S1", "S2’s vote for S1 is only in memory."),
         ("two-leaders/stall.S2,timeout.S1,unstall.S2", ""),
@@ -389,6 +389,6 @@ fn a_button_that_was_used_too_early_is_reported_unasked() {
 }
 
 #[test]
-fn a_read_is_told_without_its_method() {
+fn a_read_is_reported_without_its_method() {
     assert!(last_story(&mut at("stale-read/read.S1")).contains("answered “read x” with 1"));
 }

@@ -69,7 +69,7 @@ fn the_cluster_menu_needs_no_selection_and_escape_closes_it() {
 }
 
 #[test]
-fn a_remote_turns_the_notes_on_the_stage_and_leaps_in_the_lab() {
+fn a_remote_turns_the_notes_on_the_stage_and_seeks_in_the_lab() {
     use view::msg::Msg;
     use view::panel::Keystroke;
     use view::stage::Screen;

@@ -56,7 +56,7 @@ fn every_lesson_keeps_one_stage_to_its_end() {
 }
 
 #[test]
-fn a_press_on_a_server_answers_and_the_right_ones_get_a_ring() {
+fn a_click_on_a_server_answers_and_the_right_ones_get_a_ring() {
     let mut store = after("up-to-date-log", 1);
     let rings = |store: &Store| {
         told(store).scene.stage.servers.iter().map(|it| it.ring).collect::<Vec<_>>()
@@ -87,7 +87,7 @@ fn entries_are_marked_as_the_text_names_them_and_never_while_a_question_is_open(
 }
 
 #[test]
-fn a_goal_is_reached_with_three_presses_in_the_picture() {
+fn a_goal_is_reached_with_three_clicks_in_the_picture() {
     let mut store = after("majorities", 5);
     press(&mut store, 1);
     press(&mut store, 2);
@@ -121,7 +121,7 @@ fn a_tool_opens_the_lab() {
 }
 
 #[test]
-fn a_remote_passes_an_open_question_at_its_second_press() {
+fn a_remote_passes_an_open_question_at_its_second_click() {
     let mut store = after("up-to-date-log", 1);
     for moves in [false, true] {
         store.dispatch(Msg::Advance);

@@ -43,7 +43,7 @@ fn one_button_leads_from_the_first_crash_to_a_whole_cluster_again() {
 
 #[test]
 #[ignore = "slow"]
-fn a_first_press_at_any_moment_elects_a_leader_at_the_first_try() {
+fn a_first_click_at_any_moment_elects_a_leader_at_the_first_try() {
     for wait in 0..40 {
         let mut start = start();
         start.update(Msg::Tick(f64::from(wait) * 300.0));
@@ -239,7 +239,7 @@ fn a_value_is_saved_again_after_the_ninth() {
 }
 
 #[test]
-fn the_button_that_cuts_the_network_stands_where_the_cut_will_be() {
+fn the_button_that_cuts_the_network_is_where_the_cut_will_be() {
     let mut start = Start::new(Language::ENGLISH, Theme::Light);
     start.update(Msg::OpenQuestion(1));
     let place = View::of(&start).button.unwrap().place;

@@ -30,7 +30,7 @@ fn sentences(store: &Store) -> Vec<String> {
 }
 
 #[test]
-fn a_crash_and_the_election_after_it_are_still_told_much_later() {
+fn a_crash_and_the_election_after_it_are_still_reported_much_later() {
     let told = sentences(&played("seed 7\nat 400ms crash S1\n", 10_000));
     assert_eq!(told[..2], ["S1 won term 1 with S3 and S4.", "S1 crashed."]);
     assert!(told.len() == 3 && told[2].contains("won term 2 with"), "{told:?}");

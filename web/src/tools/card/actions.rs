@@ -22,7 +22,7 @@ pub(super) fn row(row: &CardRow, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// A button. An impossible action keeps its place, and gives its reason as a tooltip and when pressed.
+/// A button. An impossible action keeps its place, and gives its reason as a tooltip and when clicked.
 pub(super) fn action(item: &Item, hint: &str, dispatch: &Dispatch) -> Html {
     let Item { label, key, message, refusal, is_harmful: is_harm, is_on } = item;
     let class = classes!("small", is_harm.then_some("danger"), is_on.then_some("is-on"));

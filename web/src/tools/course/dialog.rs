@@ -10,7 +10,7 @@ use view::tools::{ChapterRows, Course, CourseMsg, LessonRow, NextLesson, Scenari
 use view::words::Language;
 use yew::prelude::*;
 
-/// The lesson to go on with, the chapters, and the reader's own lessons. The articles have their own list, so
+/// The lesson to continue with, the chapters, and the reader's own lessons. The articles have their own list, so
 /// beside them only the last are shown.
 pub(crate) fn course(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
     if let Some(href) = ports::reachable_course(language) {

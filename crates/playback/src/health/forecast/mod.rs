@@ -1,4 +1,4 @@
-//! The near future of a cluster, found by playing copies of it, and the remedy if it is in trouble.
+//! The near future of a cluster, found by playing copies of it, and the remedy if writes fail.
 //!
 //! Invariant: a forecast depends only on the script and its [`Origin`]. Budgets count events, not time.
 

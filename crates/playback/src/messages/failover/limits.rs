@@ -66,7 +66,7 @@ fn of_series(series: &Series, language: Language) -> Vec<&'static str> {
 struct Exposure {
     /// True if a link loses some messages, but not all.
     random_loss: bool,
-    /// True if a sync can outlast an election timeout while its server goes on.
+    /// True if a sync can outlast an election timeout while its server continues.
     long_sync_without_blocking: bool,
     blocking_sync: bool,
 }

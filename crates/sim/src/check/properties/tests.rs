@@ -1,4 +1,4 @@
-//! Each property is broken here on purpose, beside a healthy twin that must not be blamed.
+//! Each property is violated here on purpose, beside a healthy twin that must not be blamed.
 
 use super::*;
 use crate::server::disk::Disk;
@@ -127,7 +127,7 @@ fn between(before: Summary, after: Summary) -> Vec<Property> {
 }
 
 #[test]
-fn two_leaders_of_one_term_break_election_safety() {
+fn two_leaders_of_one_term_violate_election_safety() {
     let mut checks = Checks::default();
     let (mut one, mut other) = (server(1, &[]), server(2, &[]));
     assert_eq!(broken_by(&mut checks, &mut one, &[&other], elect), []);
@@ -141,7 +141,7 @@ fn two_leaders_of_one_term_break_election_safety() {
 }
 
 #[test]
-fn a_leader_that_writes_over_an_entry_or_cuts_its_log_breaks_leader_append_only() {
+fn a_leader_that_writes_over_an_entry_or_cuts_its_log_violates_leader_append_only() {
     let mut checks = Checks::default();
     let mut leader = server(1, &[1, 1]);
     elect(&mut leader);
@@ -158,7 +158,7 @@ fn a_leader_that_writes_over_an_entry_or_cuts_its_log_breaks_leader_append_only(
 }
 
 #[test]
-fn two_entries_of_one_index_and_term_that_differ_break_log_matching() {
+fn two_entries_of_one_index_and_term_that_differ_violate_log_matching() {
     let mut checks = Checks::default();
     assert_eq!(broken_by_write(&mut checks, &server(1, &[1, 1, 2]), 1), []);
     assert_eq!(broken_by_write(&mut checks, &server(2, &[1, 1, 2]), 1), [], "the same entries");
@@ -179,7 +179,7 @@ fn two_entries_of_one_index_and_term_that_differ_break_log_matching() {
 
 /// "then the logs are identical in all entries up through the given index"
 #[test]
-fn equal_entries_after_different_ones_break_log_matching() {
+fn equal_entries_after_different_ones_violate_log_matching() {
     for logs in [[&[1, 1, 3], &[1, 2, 3]], [&[1, 3, 3], &[1, 2, 3]], [&[2, 2, 3], &[2, 3, 3]]] {
         let mut checks = Checks::default();
         let [one, other] = logs.map(|terms| server(1, terms));
@@ -189,7 +189,7 @@ fn equal_entries_after_different_ones_break_log_matching() {
 }
 
 #[test]
-fn a_leader_without_what_was_committed_before_its_term_breaks_leader_completeness() {
+fn a_leader_without_what_was_committed_before_its_term_violates_leader_completeness() {
     let mut checks = Checks::default();
     let mut knows = server(1, &[1, 1]);
     assert_eq!(broken_by(&mut checks, &mut knows, &[], |one| told_commit(one, 3, 1)), []);
@@ -227,7 +227,7 @@ fn what_is_found_to_be_committed_is_looked_for_in_newer_leaders() {
 }
 
 #[test]
-fn two_servers_that_apply_different_entries_at_one_index_break_state_machine_safety() {
+fn two_servers_that_apply_different_entries_at_one_index_violate_state_machine_safety() {
     let mut checks = Checks::default();
     let mut one = server(1, &[1, 1]);
     assert_eq!(broken_by(&mut checks, &mut one, &[], |one| told_commit(one, 3, 1)), []);
@@ -240,7 +240,7 @@ fn two_servers_that_apply_different_entries_at_one_index_break_state_machine_saf
 }
 
 #[test]
-fn a_vote_that_is_changed_or_forgotten_within_a_term_breaks_one_vote_per_term() {
+fn a_vote_that_is_changed_or_forgotten_within_a_term_violates_one_vote_per_term() {
     let voted = |who| Summary { voted_for: Some(id(who)), ..follower_in_term(2) };
     assert_eq!(between(follower_in_term(2), voted(1)), []);
     assert_eq!(between(voted(1), voted(1)), []);
@@ -250,7 +250,7 @@ fn a_vote_that_is_changed_or_forgotten_within_a_term_breaks_one_vote_per_term() 
 }
 
 #[test]
-fn a_second_vote_after_a_crash_breaks_one_vote_per_term() {
+fn a_second_vote_after_a_crash_violates_one_vote_per_term() {
     let request = Body::RequestVoteRequest { last: LogPosition::default(), disrupt: false };
     let vote = |granted| Body::RequestVoteResponse { granted };
     let send = |checks: &mut Checks, to, term, body| {
@@ -269,13 +269,13 @@ fn a_second_vote_after_a_crash_breaks_one_vote_per_term() {
 }
 
 #[test]
-fn a_term_that_falls_breaks_term_never_falls() {
+fn a_term_that_falls_violates_monotonic_term() {
     assert_eq!(between(follower_in_term(2), follower_in_term(1)), [Property::MonotonicTerm]);
     assert_eq!(between(follower_in_term(2), follower_in_term(3)), []);
 }
 
 #[test]
-fn a_commit_or_applied_index_that_falls_breaks_commit_never_falls() {
+fn a_commit_or_applied_index_that_falls_violates_monotonic_commit() {
     let before = follower_in_term(2);
     let applied = Summary { applied: Index(1), ..before };
     let commit = Summary { commit: Index(1), ..applied };
@@ -285,7 +285,7 @@ fn a_commit_or_applied_index_that_falls_breaks_commit_never_falls() {
 }
 
 #[test]
-fn indexes_out_of_order_break_indexes_in_order() {
+fn indexes_out_of_order_violate_indexes_in_order() {
     let before = follower_in_term(2);
     let applied = Summary { applied: Index(3), ..before };
     let commit = Summary { commit: Index(4), ..before };

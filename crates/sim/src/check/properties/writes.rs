@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use raft::{Chunked, Entries, Index, Log, Node, Payload, Term};
 
 impl Checks {
-    /// Records the entries of an initial log as written. `explore` decides whether such logs can occur.
+    /// Records the entries of an initial log as written. `sim-search` decides whether such logs can occur.
     pub(crate) fn record_initial_log(&mut self, log: &Log) {
         for (index, entry) in log.iter_from(Index(1)) {
             let previous_term = log.term_at(index.previous()).unwrap_or_default();

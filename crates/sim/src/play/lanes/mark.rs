@@ -13,7 +13,7 @@ pub enum LaneMark {
     Ballot(Ballot),
     /// It has checked a request of the leader, or is about to.
     Check(Check),
-    /// Entries or a snapshot are on their way to it.
+    /// Entries or a snapshot are in flight to it.
     Arriving(Arriving),
     /// The leader's `nextIndex` for it.
     NextIndex {

@@ -37,7 +37,7 @@ pub enum WriteState<'a> {
     Appended,
     /// The entry is committed.
     Committed,
-    /// Some server still has the entry, but since this event a history goes on without it.
+    /// Some server still has the entry, but since this event a history continues without it.
     Superseded(&'a Event),
     /// No server has had the entry since this event.
     Lost(&'a Event),

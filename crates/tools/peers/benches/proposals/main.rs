@@ -56,7 +56,7 @@ trait Cluster {
     fn elected(servers: usize, merges: bool) -> Self;
     /// The leader takes `command`.
     fn propose(&mut self, command: Self::Command);
-    /// Messages and writes go on until there are none.
+    /// Messages and writes continue until there are none.
     fn settle(&mut self);
     /// The number of commands that the slowest server has applied.
     fn applied(&self) -> usize;

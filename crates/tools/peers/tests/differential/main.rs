@@ -2,7 +2,7 @@
 //! that are cut off, messages that come late, twice or in another order. What is the same for both is
 //! said of servers and links; which messages flow is each one's own affair.
 //!
-//! Links are cut both ways and an exchange goes on until nothing is left to say: then the two have to
+//! Links are cut both ways and an exchange continues until nothing is left to say: then the two have to
 //! agree on everything that Raft decides. Who leads in which term, every log, every commit index.
 
 mod dice;
@@ -22,7 +22,7 @@ struct View {
     commit: u64,
 }
 
-/// A message on its way: from which place, to which.
+/// A message in flight: from which place, to which.
 trait Envelope: Clone {
     fn way(&self) -> (usize, usize);
 }
@@ -130,7 +130,7 @@ impl<C: Cluster> Network<C> {
         }
     }
 
-    /// Until nothing is on its way: in any order, some of it twice.
+    /// Until nothing is in flight: in any order, some of it twice.
     fn settle(&mut self) {
         let mut flying = Vec::new();
         for _ in 0..20_000 {

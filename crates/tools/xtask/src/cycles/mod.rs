@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn two_files_that_import_each_other_are_a_circle_and_a_way_down_is_none() {
+    fn two_files_that_import_each_other_are_a_cycle_and_a_one_way_import_is_none() {
         let cycle = [("a", "use crate::b::B;"), ("b", "fn f() -> crate::a::A { todo!() }")];
         assert_eq!(found(&cycle).len(), 1);
         assert!(
@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn folders_that_import_each_other_are_a_circle_although_their_files_are_none() {
+    fn folders_that_import_each_other_are_a_cycle_although_their_files_are_none() {
         let files = [
             ("a", "mod x; mod y;"),
             ("b", "mod z;"),

@@ -1,4 +1,4 @@
-//! Faults planted into a copy of the algorithm: the search of `explore` must find each of them.
+//! Faults planted into a copy of the algorithm: the search of `sim-search` must find each of them.
 //!
 //! Unlike a disabled rule, they are not reported by the core. All are in one build, and a variable of the
 //! environment chooses one: a build for each would take ten times as long.

@@ -394,7 +394,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_server_stands_at_the_top_left_and_the_rest_follow_clockwise() {
+    fn the_first_server_is_at_the_top_left_and_the_rest_follow_clockwise() {
         let ring = Ring::of(NodeSet::first(5), STAGE);
         let place = |number| ring.place(id(number)).expect("it is on the ring");
         assert!(place(1).x < place(2).x && (place(1).y - place(2).y).abs() < 0.1);

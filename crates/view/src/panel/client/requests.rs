@@ -67,7 +67,7 @@ pub(crate) fn latest(store: &Store) -> Vec<RequestView> {
     let ended = world.completed_from(world.completed().saturating_sub(SHOWN));
     let mut lives: Vec<&ClientRequest> = ended.chain(world.pending()).collect();
 
-    // A watch goes on, and stays in sight.
+    // A watch continues, and stays in sight.
     let watches = |status: &ClientRequest| matches!(status.status, RequestStatus::Watching(_));
     sim::sort_by_key(&mut lives, |status| (!watches(status), core::cmp::Reverse(status.id)));
     lives.truncate(SHOWN);
@@ -267,7 +267,7 @@ fn outcome_text(
 }
 
 /// True if a forced recovery or an edit has split the cluster, a running server has committed the write, and
-/// another history goes on without it.
+/// another history continues without it.
 fn is_in_one_history(store: &Store, write: &WriteHistory<'_>) -> bool {
     let world = store.timeline().world();
     if !world.past_departures().may_be_split() {

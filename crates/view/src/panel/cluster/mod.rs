@@ -25,7 +25,7 @@ use sites::SiteDetails;
 pub struct ClusterPanel {
     /// The servers, ascending.
     pub servers: Vec<ServerView>,
-    /// True if pressing a server answers a question.
+    /// True if clicking a server answers a question.
     pub awaits_answer: bool,
     /// The links that are not as most are.
     pub links: Vec<LinkView>,

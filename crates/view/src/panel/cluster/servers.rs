@@ -55,7 +55,7 @@ pub struct ServerView {
     pub transfer_target: Option<NodeId>,
     /// The next chunk of an incoming snapshot, and the number of chunks.
     pub receiving: Option<(u64, u64)>,
-    /// The step of a broken property that concerns it last.
+    /// The step of a violated property that concerns it last.
     pub violation_mark: Option<ViolationMark>,
     /// True if it is shown in the inspector.
     pub is_selected: bool,

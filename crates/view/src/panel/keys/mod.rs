@@ -313,7 +313,7 @@ pub const TABLE: &[Row] = &[
 /// The factor by which one press changes the length of the timeline.
 pub const ZOOM: f64 = 1.5;
 
-/// A leap is this share of the window.
+/// A key seeks by this fraction of the window.
 const SEEK_FRACTION: f64 = 0.2;
 
 /// The position of the highest speed.

@@ -73,7 +73,7 @@ impl QuestionView {
         let (place, question) = here.or_else(before)?;
         let answered = lesson.answers.get(&place);
         let is_here = place == lesson.note_index;
-        // While the run is on its way to the explanation, it has not shown who was right.
+        // While the run is in flight to the explanation, it has not shown who was right.
         let is_shown = answered.is_some() && !(is_here && lesson.passage.is_some());
         let language = store.language;
         let choices = match answered {

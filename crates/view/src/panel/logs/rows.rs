@@ -30,7 +30,7 @@ pub struct LogRow {
     pub match_index: Option<Index>,
     /// The state in memory, which is lost when the server goes down.
     pub volatile: Option<Volatile>,
-    /// The index at which a property broke, with the last step that concerns it.
+    /// The index at which a property was violated, with the last step that concerns it.
     pub violation_mark: Option<(Index, ViolationMark)>,
 }
 

@@ -57,7 +57,7 @@ pub struct TimelinePanel {
     pub branches: Vec<BranchView>,
     /// The whole run, and every branch of it.
     pub overview: Overview,
-    /// The run beside this one, if two are compared.
+    /// The compared run, if two are compared.
     pub compared: Option<ComparedView>,
     /// The servers' names in an imported log.
     pub names: ServerNames,

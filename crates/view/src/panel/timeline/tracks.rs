@@ -13,7 +13,7 @@ use sim::{
     TimedAction, is_routine,
 };
 
-/// The run beside the one that is shown.
+/// The compared run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ComparedView {
     /// The names of both.
@@ -26,7 +26,7 @@ pub struct ComparedView {
     pub first: Option<Time>,
 }
 
-/// One server's life, from left to right.
+/// One server's roles over time, from left to right.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Band {
     /// The server.
@@ -97,7 +97,7 @@ pub enum MarkerKind {
     Fault,
     /// The first difference between two runs.
     Difference,
-    /// A property broke.
+    /// A property was violated.
     Violation,
 }
 

@@ -1,4 +1,4 @@
-//! The algorithm in Why: the handler that ran, with its values. The crate `listing` evaluates it.
+//! The algorithm in Why: the handler that ran, with its values. The crate `sim-pseudocode` evaluates it.
 
 mod event;
 mod facts;

@@ -1,4 +1,4 @@
-//! The inspector: the fields of the selection by the paper's names, and acts on it.
+//! The inspector: the fields of the selection by the paper's names, and actions on it.
 
 use super::site::sites;
 use crate::panel::clock::clock;
@@ -223,7 +223,7 @@ mod tests {
 
     /// A longer value takes two columns, and pushes what a leader knows out of sight.
     #[test]
-    fn what_is_on_the_disk_is_said_in_one_column() {
+    fn what_is_on_the_disk_is_reported_in_one_column() {
         let on_disk = |index, waiting| on_disk(index, waiting, Language::default());
         assert_eq!(on_disk(Index(0), 0), "–");
         assert_eq!(on_disk(Index(0), 1), "1 waiting");

@@ -5,7 +5,7 @@ use crate::state::msg_class::{MsgClass, OPENS, VIEW};
 /// A message to the list of lessons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CourseMsg {
-    /// Go on with the lesson of this name where it was left.
+    /// Continue the lesson of this name where it was left.
     Resume(&'static str),
     /// Open the reader's own lesson at this place of the list.
     OpenUserLesson(usize),

@@ -9,7 +9,7 @@ use scenario::{lessons, text};
 pub struct Course {
     /// `21 lessons · 76 minutes · 8 done`.
     pub summary: String,
-    /// The lesson to go on with; none after the last.
+    /// The lesson to continue with; none after the last.
     pub next: Option<NextLesson>,
     /// The chapters.
     pub chapters: Vec<ChapterRows>,
@@ -21,7 +21,7 @@ pub struct Course {
     pub closed: Option<String>,
 }
 
-/// The lesson to go on with.
+/// The lesson to continue with.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NextLesson {
     /// The row.

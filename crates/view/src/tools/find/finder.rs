@@ -14,7 +14,7 @@ pub struct SearchOptions {
     pub mix: FaultMix,
     /// The property that must break; none for any failure.
     pub property: Option<Property>,
-    /// True if each run goes on from the moment that is shown.
+    /// True if each run continues from the moment that is shown.
     pub is_from_now: bool,
 }
 
@@ -29,7 +29,7 @@ pub struct Task {
     pub property: Option<String>,
     /// The frequency of each kind of fault: its place in [`Frequency::ALL`].
     pub mix: Vec<u8>,
-    /// The scenario from whose end each run goes on; none if each begins anew.
+    /// The scenario from whose end each run continues; none if each begins anew.
     pub begin: Option<String>,
     /// The start of the search. Each thread has its own.
     pub seed: u32,
@@ -62,7 +62,7 @@ impl Finder {
     /// The number of records between two messages: about 60 ms in a browser.
     const SLICE: u64 = 50_000;
 
-    /// A search that has done nothing yet; none if the task cannot be read, or if nothing can go on
+    /// A search that has done nothing yet; none if the task cannot be read, or if nothing can continue
     /// from its moment.
     #[must_use]
     pub fn new(task: &Task) -> Option<Self> {

@@ -1,4 +1,4 @@
-//! The notes of a found run: which rule is off, what each action does to break the property, and how it
+//! The notes of a found run: which rule is off, what each action does to violate the property, and how it
 //! breaks.
 
 use raft::{Rule, RuleSet};
@@ -97,7 +97,7 @@ fn without(off: &[Rule], language: Language) -> String {
 struct Sentences {
     /// Each action.
     actions: Vec<String>,
-    /// The property that breaks.
+    /// The property that is violated.
     violation: Option<String>,
 }
 

@@ -20,7 +20,7 @@ pub(crate) struct FindState {
 pub(crate) struct RandomSearch {
     /// The rules that are off.
     pub(crate) off: RuleSet,
-    /// The number of the search: news of another one count for nothing.
+    /// The number of the search: progress of another one counts for nothing.
     pub(crate) number: u32,
     /// True if threads search now.
     pub(crate) is_running: bool,
@@ -52,7 +52,7 @@ impl RandomSearch {
         }
     }
 
-    /// The task of its threads. Each run begins anew, or goes on from the end of `begin`.
+    /// The task of its threads. Each run begins anew, or continues from the end of `begin`.
     pub(crate) fn task(&self, options: SearchOptions, begin: Option<String>) -> Task {
         let place =
             |fault| Frequency::ALL.iter().position(|share| *share == options.mix.frequency(fault));
@@ -66,7 +66,7 @@ impl RandomSearch {
         }
     }
 
-    /// Takes over the news of a thread, and keeps the shortest run.
+    /// Takes over the progress of a thread, and keeps the shortest run.
     pub(crate) fn update(&mut self, progress: &WorkerProgress, ms: f64) {
         self.ms = ms;
         self.worlds += u64::from(progress.worlds);

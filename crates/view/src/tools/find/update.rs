@@ -31,7 +31,7 @@ fn start_random_search(store: &mut Store, off: RuleSet) -> Effect {
     Effect::Find(Some(task))
 }
 
-/// True if a search can go on from this moment: its start can occur, nothing is violated yet, and the run
+/// True if a search can continue from this moment: its start can occur, nothing is violated yet, and the run
 /// is not too long.
 pub(super) fn can_find_from_now(store: &Store) -> bool {
     let world = store.timeline().world();
@@ -92,7 +92,7 @@ pub(super) fn open_found(store: &mut Store) -> Option<Effect> {
     let stops = stop_random_search(store);
     let (found, note) = found(store)?;
     store.open_run(Opening::scenario_at(found, note));
-    // The explanation of the broken property stands in the place of the drawer.
+    // The explanation of the violated property stands in the place of the drawer.
     store.drawer.tool = None;
     stops
 }

@@ -18,7 +18,7 @@ pub struct FindView {
     pub choices: Vec<(Rule, &'static str)>,
     /// The choices for the search.
     pub options: SearchOptions,
-    /// True if a search can go on from the moment that is shown.
+    /// True if a search can continue from the moment that is shown.
     pub can_continue: bool,
     /// True if threads search now.
     pub is_running: bool,
@@ -33,7 +33,7 @@ pub struct FindView {
 /// A found run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FoundView {
-    /// The broken property, or that the servers never agree.
+    /// The violated property, or that the servers never agree.
     pub violation: String,
     /// `found after 0.8 s`.
     pub after: String,

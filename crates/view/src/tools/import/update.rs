@@ -76,7 +76,7 @@ pub(super) fn follow_log(store: &mut Store, does: bool) {
     }
 }
 
-/// Shows another cluster of the log that is open, by its place in [`Store::open_traces`].
+/// Shows another cluster of the log that is open, by its place in [`Store::open_trace`].
 pub(super) fn show_cluster(store: &mut Store, place: usize) {
     change_log(store, |log| log.with(place));
 }
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_opens_at_the_first_broken_property_and_is_travelled_like_a_run() {
+    fn a_log_opens_at_the_first_violated_property_and_is_travelled_like_a_run() {
         let mut store = open();
         assert_eq!(now(&store), (3, Time::ms(700)));
         assert!(Page::of_one_run(&store).run.why.violation.is_some());
@@ -244,7 +244,7 @@ mod tests {
         store.dispatch(append(line(400, 1, 4)));
         assert_eq!(now(&store), (1, Time::ms(100)));
         store.dispatch(Msg::ToEnd);
-        // A broken property is shown, also when more comes after it.
+        // A violated property is shown, also when more comes after it.
         store.dispatch(append(line(500, 2, 4) + &line(600, 3, 5)));
         assert_eq!(now(&store), (5, Time::ms(500)));
     }
@@ -344,7 +344,7 @@ mod tests {
     }
 
     #[test]
-    fn typed_patterns_are_read_or_told_to_be_wrong() {
+    fn typed_patterns_are_read_or_reported_as_wrong() {
         let mut store = open();
         store.dispatch(Msg::Import(ImportMsg::Patterns("{server} {role".to_owned())));
         store.dispatch(Msg::Import(ImportMsg::Reparse));

@@ -9,7 +9,7 @@ use scenario::{CHECKED_MOVES, Failure, Language, Solutions, SolvedLevel, text};
 pub struct TaskPreview {
     /// True if `raft-lab check` would accept the task.
     pub passes: bool,
-    /// The verdict, followed by the failures and the remarks of that check.
+    /// The verdict, followed by the failures and the warnings of that check.
     pub check: Vec<String>,
     /// The fragment that opens a puzzle, which needs a screen of its own; none for a task with buttons.
     pub puzzle_link: Option<String>,

@@ -98,7 +98,7 @@ pub struct LinkSettingView {
     pub is_overridden: bool,
 }
 
-/// The rows that are dials.
+/// The rows that a single link can override.
 pub(crate) fn link_setting_rows() -> impl Iterator<Item = &'static Setting> {
     Setting::ALL.iter().filter(|row| row.section == Section::Network)
 }

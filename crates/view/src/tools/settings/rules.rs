@@ -270,7 +270,7 @@ fn protection(rule: Rule, language: Language) -> Option<String> {
     }
 }
 
-/// The name of the check that reports when this property breaks.
+/// The name of the check that reports when this property is violated.
 const fn checked(property: Guarantee) -> &'static str {
     match property {
         Guarantee::ElectionSafety

@@ -209,7 +209,7 @@ pub(super) fn show_run(store: &mut Store, text: Option<&str>) {
     let rules = core::mem::take(&mut store.settings.rules);
     store.open_run(Opening::scenario(scenario));
     store.playback.seek_at_once(Time::ZERO + begin);
-    // The explanation of the broken property stands in the place of the drawer.
+    // The explanation of the violated property stands in the place of the drawer.
     store.settings.rules = rules;
     store.drawer.tool = None;
 }

@@ -144,7 +144,7 @@ impl Store {
         }
     }
 
-    /// Pauses, or goes on at once. After the last step, it starts again.
+    /// Pauses, or continues at once. After the last step, it starts again.
     fn toggle_pace(&mut self) {
         let was_playing = self.needs_time();
         let Some(pace) = &mut self.story.pace else { return };

@@ -155,7 +155,7 @@ fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
 }
 
 #[test]
-fn every_mistake_is_shown_and_corrected_by_a_press() {
+fn every_error_is_shown_and_corrected_by_a_click() {
     let mut store = open("");
     store.dispatch(Msg::OpenTool(Tool::Text));
     let text = "raft-scenario 1\nservers 3\nat 1,5s kill S1\nat 2 heal\nat 2100 heal\n";

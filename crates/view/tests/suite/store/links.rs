@@ -97,7 +97,7 @@ fn a_lesson_survives_its_link_with_its_notes_and_what_the_reader_did() {
 }
 
 #[test]
-fn the_address_follows_what_is_done_and_where_the_run_stands() {
+fn the_address_follows_what_is_done_and_the_current_moment() {
     let mut store = open("");
     assert!(store.dispatch(Msg::Tick(16.0)).is_empty(), "a run that plays goes on too fast");
     assert_eq!(store.dispatch(Msg::PlayOrPause), [Effect::UpdateAddress]);
@@ -133,7 +133,7 @@ fn a_link_opens_with_its_moment_on_the_timeline() {
 }
 
 #[test]
-fn a_broken_link_is_said_beside_a_working_cluster() {
+fn a_broken_link_is_reported_beside_a_working_cluster() {
     for fragment in ["#AAAA", "#not a link", "#lesson/of-no-name", "#ZZZZZZZZZZZZZZZZZZZZZZ"] {
         let mut store = open(fragment);
         let notice = Page::of_one_run(&store).chrome.notice.expect("a notice");

@@ -4,7 +4,7 @@ use super::*;
 use view::tools::SettingsMsg;
 
 #[test]
-fn a_command_that_cannot_be_read_is_said_and_not_sent() {
+fn a_command_that_cannot_be_read_is_reported_and_not_sent() {
     let mut store = led();
     store.dispatch(Msg::TypeRequest("set x 7".into()));
     store.dispatch(Msg::SendRequest);
@@ -16,7 +16,7 @@ fn a_command_that_cannot_be_read_is_said_and_not_sent() {
 }
 
 #[test]
-fn what_cannot_be_done_is_said_and_changes_nothing() {
+fn what_cannot_be_done_is_reported_and_changes_nothing() {
     let mut store = led();
     let before = Page::of_one_run(&store).chrome.header;
     store.dispatch(Msg::Act(ServerAction::Restart(server(1)).into()));

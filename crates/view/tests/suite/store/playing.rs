@@ -46,7 +46,7 @@ fn actions_still_to_come_are_marks_before_they_happen() {
 }
 
 #[test]
-fn a_put_is_acknowledged_and_stands_in_every_store() {
+fn a_put_is_acknowledged_and_is_in_every_store() {
     let mut store = led();
     store.dispatch(Msg::TypeRequest("put x 7".into()));
     store.dispatch(Msg::SendRequest);
@@ -75,7 +75,7 @@ fn a_leader_without_a_majority_is_shown_as_cut_off() {
 
 /// A run says so where it is not Raft as it is written, or not a usual network.
 #[test]
-fn standard_is_said_of_standard_raft_only() {
+fn standard_is_reported_of_standard_raft_only() {
     let opened = |lines: &str| {
         let text = format!("raft-scenario 1\nservers 5\nseed 7\n{lines}");
         let script = scenario::parse(&text).expect("a scenario").script;
@@ -192,7 +192,7 @@ fn a_fresh_cluster_follows_from_its_seed() {
 }
 
 #[test]
-fn a_message_dropped_early_on_its_way_is_drawn_as_far_as_it_came() {
+fn a_message_dropped_early_in_flight_is_drawn_as_far_as_it_came() {
     let mut store = open("");
     let moving = Motion::of(&store).messages[0].clone();
     assert!(moving.progress < 0.3);
@@ -205,7 +205,7 @@ fn a_message_dropped_early_on_its_way_is_drawn_as_far_as_it_came() {
 
 /// A test walks all faults that last: each has its mark, its line in the trace and its sentence.
 #[test]
-fn every_fault_that_lasts_is_marked_told_and_explained() {
+fn every_fault_that_lasts_is_marked_reported_and_explained() {
     for (action, id) in [
         ("disk S2 slow", "disk-slow"),
         ("disk S2 stalled", "disk-stalled"),
@@ -260,7 +260,7 @@ fn what_a_crashed_server_saved_stays_saved() {
 }
 
 #[test]
-fn a_removed_server_is_no_member_wherever_its_role_is_said() {
+fn a_removed_server_is_no_member_wherever_its_role_is_reported() {
     let mut store = open("servers=3&seed=7&at=600ms");
     store.dispatch(Msg::Act(MemberAction::Remove(server(3)).into()));
     store.dispatch(Msg::Seek(Time::ms(1_500)));

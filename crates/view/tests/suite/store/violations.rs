@@ -4,7 +4,7 @@ use super::*;
 use view::tools::{SettingsMsg, ViolationMsg};
 
 #[test]
-fn an_entry_that_a_snapshot_has_the_place_of_is_not_said_to_be_missing() {
+fn an_entry_that_a_snapshot_has_the_place_of_is_not_reported_to_be_missing() {
     let mut store = broken_with("raft snapshot-every 2\n");
     while !Page::of_one_run(&store)
         .run
@@ -21,7 +21,7 @@ fn an_entry_that_a_snapshot_has_the_place_of_is_not_said_to_be_missing() {
 }
 
 #[test]
-fn where_a_property_breaks_play_stops_and_the_page_tells_how_it_came_about() {
+fn where_a_property_is_violated_play_stops_and_the_page_explains_it() {
     let mut store = open("");
     store.dispatch(Msg::Tick(16.0));
     assert!(Page::of_one_run(&store).run.why.violation.is_none());
@@ -69,7 +69,7 @@ fn where_a_property_breaks_play_stops_and_the_page_tells_how_it_came_about() {
 }
 
 #[test]
-fn how_a_property_broke_stays_while_one_looks_at_its_steps() {
+fn how_a_property_was_violated_stays_while_one_looks_at_its_steps() {
     let mut store = broken();
     let told = |store: &Store| Page::of_one_run(store).run.why.violation.map(|it| it.title.clone());
     let title = told(&store).expect("it broke");
@@ -87,7 +87,7 @@ fn how_a_property_broke_stays_while_one_looks_at_its_steps() {
     assert_eq!(told(&store), None, "it is not told again by itself");
     store.dispatch(Msg::SeekRecord(last));
     assert_eq!(told(&store), Some(title.clone()));
-    // An action goes on from there.
+    // An action continues from there.
     store.dispatch(Msg::Act(ServerAction::Crash(server(1)).into()));
     assert_eq!(told(&store), None);
     store.dispatch(Msg::Undo);

@@ -91,7 +91,7 @@ impl<'a> Canvas<'a> {
         self.annotations.push(Annotation { forms, near, colour });
     }
 
-    /// Places the remarks. None if the lane is empty.
+    /// Places the annotations. None if the lane is empty.
     pub(super) fn finish(mut self) -> Option<LaneDrawing> {
         const PADDING: f64 = 2.0;
         for Annotation { forms, near, colour } in core::mem::take(&mut self.annotations) {
