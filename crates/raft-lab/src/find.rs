@@ -6,7 +6,7 @@ mod finding;
 mod merge;
 mod report;
 
-use crate::arguments::Find;
+use crate::arguments::find::Find;
 use crate::input::Source;
 use crate::{FAILED, Result, blame, interrupt, print, processors, user_server};
 use campaign::Campaign;

@@ -29,7 +29,6 @@ mod exhaustive;
 mod find;
 mod format;
 mod generate;
-mod help;
 mod input;
 mod interrupt;
 mod judge;
@@ -49,7 +48,6 @@ mod table;
 mod tla;
 mod trace;
 mod user_server;
-mod values;
 
 use arguments::{Arguments, Command};
 use clap::Parser;

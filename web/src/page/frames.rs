@@ -1,9 +1,13 @@
 //! The frames of a playing run. Most have no event, and move only the handles.
 
 use super::app::App;
+use super::motion::Scene;
+use crate::panel::scrubber;
 use crate::ports::KeyboardFocus;
+use view::geometry::OverviewLayout;
 use view::geometry::Scale;
 use view::msg::Msg;
+use view::panel::Motion;
 use yew::prelude::*;
 
 /// Between two events, the panels are redrawn after this many milliseconds at the latest.
@@ -40,5 +44,31 @@ impl App {
         let scale = Scale::of(timeline.from, timeline.to, self.sizes.tracks.width);
         let lag = scale.x(playback.now()) - scale.x(self.page_time);
         playback.record() == timeline.record && lag < MAX_LAG_PX && self.page_age < MAX_PAGE_AGE_MS
+    }
+
+    /// Positions the messages, timers and playhead, and requests another frame if the run needs one.
+    pub(super) fn animate(&mut self) {
+        self.animate_compared_run();
+        let timeline = &self.page.run.timeline;
+        let store = self.store.on_screen();
+        let selected = store.selected_message();
+        let embed = self.page.chrome.embed.as_ref();
+
+        self.animator.show(&Scene {
+            motion: &Motion::of(store),
+            ring: &self.page.run.cluster.ring(self.sizes.stage),
+            scale: Scale::of(timeline.from, timeline.to, self.sizes.tracks.width),
+            scrubber: embed.map(|embed| scrubber::scale(embed, self.sizes.scrubber)),
+            lanes: OverviewLayout::of(
+                timeline.overview.lanes.len(),
+                timeline.overview.to,
+                self.sizes.overview,
+            ),
+            selected,
+            is_playing: timeline.is_playing,
+            language: self.page.chrome.language,
+        });
+
+        self.shell.animate(self.store.needs_time());
     }
 }

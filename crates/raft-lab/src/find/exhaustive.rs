@@ -2,7 +2,7 @@
 
 use super::finding::Finding;
 use super::report;
-use crate::arguments::Find;
+use crate::arguments::find::Find;
 use crate::exhaustive::{Summary, advance_until_stopped};
 use crate::{FAILED, NO_VERDICT, Result, print};
 use playback::messages::search as sentences;

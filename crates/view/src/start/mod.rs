@@ -2,6 +2,7 @@
 //!
 //! [`Msg`] changes the [`Start`], and a [`View`] says what there is to show.
 
+mod caption;
 mod live;
 mod questions;
 mod view;

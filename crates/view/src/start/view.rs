@@ -1,6 +1,7 @@
 //! The contents of the first screen, as plain values.
 
-use super::live::{LiveCluster, Suggestion};
+use super::caption::Suggestion;
+use super::live::LiveCluster;
 use super::questions::{CUT, LESSONS, Passage, QUESTIONS};
 use super::{OpenQuestion, QuestionRun, Start};
 use crate::stage::{Button, ButtonKind, ButtonPosition, Scene, Stage};

@@ -3,6 +3,10 @@
 use super::*;
 use crate::panel::MenuView;
 use crate::state::choice::Theme;
+use crate::state::choice::{ComposeKind, DialogKind, MenuTarget};
+use crate::state::store::Store;
+use raft::NodeId;
+use sim::ServerAction;
 
 fn id(number: u8) -> NodeId {
     NodeId::new(number).expect("a server's number")

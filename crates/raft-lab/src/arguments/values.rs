@@ -6,13 +6,13 @@ use scenario::Language;
 use sim::Time;
 use sim_search::{Bound, Fault, Frequency};
 
-pub(super) fn time(text: &str) -> Result<Time, String> {
+pub(crate) fn time(text: &str) -> Result<Time, String> {
     let duration =
         scenario::duration(text.trim()).ok_or("expected a time such as 400ms or 1.5s")?;
     Ok(Time(duration.0))
 }
 
-pub(super) fn time_or_end(text: &str) -> Result<Moment, String> {
+pub(crate) fn time_or_end(text: &str) -> Result<Moment, String> {
     if text.trim().eq_ignore_ascii_case("end") {
         return Ok(Moment::End);
     }
@@ -20,7 +20,7 @@ pub(super) fn time_or_end(text: &str) -> Result<Moment, String> {
 }
 
 /// Parses a fault's frequency, such as `crashes=often`.
-pub(super) fn fault(text: &str) -> Result<(Fault, Frequency), String> {
+pub(crate) fn fault(text: &str) -> Result<(Fault, Frequency), String> {
     let (kind, share) = text.split_once('=').unwrap_or((text, ""));
     let fault = Fault::ALL.into_iter().find(|fault| fault.id().eq_ignore_ascii_case(kind.trim()));
     let share =
@@ -35,7 +35,7 @@ pub(super) fn fault(text: &str) -> Result<(Fault, Frequency), String> {
 }
 
 /// Parses a shard. `2/10` is the third of ten.
-pub(super) fn shard(text: &str) -> Result<(u64, u64), String> {
+pub(crate) fn shard(text: &str) -> Result<(u64, u64), String> {
     if let Some((index, count)) = text.split_once('/')
         && let Ok(index) = index.trim().parse()
         && let Ok(count) = count.trim().parse()
@@ -46,16 +46,16 @@ pub(super) fn shard(text: &str) -> Result<(u64, u64), String> {
     Err("expected a shard index, from 0, and the number of shards, such as 2/10".to_owned())
 }
 
-pub(super) fn language_codes() -> String {
+pub(crate) fn language_codes() -> String {
     Language::ALL.iter().map(|language| language.code()).collect::<Vec<_>>().join(", ")
 }
 
-pub(super) fn language(code: &str) -> Result<Language, String> {
+pub(crate) fn language(code: &str) -> Result<Language, String> {
     Language::from_code(code).ok_or_else(|| format!("expected one of {}", language_codes()))
 }
 
 /// Parses a server with an optional log index: `S2` or `S2:3`.
-pub(super) fn entry(text: &str) -> Result<(NodeId, Option<usize>), String> {
+pub(crate) fn entry(text: &str) -> Result<(NodeId, Option<usize>), String> {
     const EXPECTED: &str = "expected a server and an index from 1, such as S2:3";
     let (server, index) = match text.split_once(':') {
         Some((server, index)) => (server, Some(index)),
@@ -73,7 +73,7 @@ pub(super) fn entry(text: &str) -> Result<(NodeId, Option<usize>), String> {
 }
 
 /// Parses a bound of the exhaustive search, such as `terms=2`.
-pub(super) fn bound(text: &str) -> Result<(Bound, u8), String> {
+pub(crate) fn bound(text: &str) -> Result<(Bound, u8), String> {
     let (name, count) = text.split_once('=').ok_or("expected KIND=N, such as terms=2")?;
     let bound = Bound::ALL.into_iter().find(|bound| bound.id().eq_ignore_ascii_case(name.trim()));
     let Some(bound) = bound else {
