@@ -11,8 +11,9 @@
 
 mod dispatch;
 mod downloads;
+mod event_loop;
 mod exercises;
-mod front;
+mod first_screen;
 mod page;
 mod panel;
 mod ports;
@@ -21,7 +22,6 @@ mod puzzle;
 mod root;
 mod scene;
 mod screen;
-mod shell;
 mod single_file;
 mod site;
 mod split;

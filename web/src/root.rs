@@ -1,13 +1,13 @@
 //! The choice between the first screen, the lab, a task, the puzzles and the exercises, by the address.
 
 use crate::downloads::{Failure, Request};
-use crate::front::Front;
+use crate::first_screen::FirstScreenRoot;
 use crate::ports::Listener;
 use crate::screen::{DroppedFile, Entry, OpenScreen, Screen};
 use crate::split::split;
 use crate::{
-    downloads, exercises, front, page, ports, puzzle, shell, task, tools, transition, whole_player,
-    workers,
+    downloads, event_loop, exercises, first_screen, page, ports, puzzle, task, tools, transition,
+    whole_player, workers,
 };
 use gloo_timers::callback::Timeout;
 use scenario::has_lessons;
@@ -84,7 +84,7 @@ pub fn run() {
             exercises: Cell::default(),
             puzzles: Cell::default(),
             tasks: Cell::default(),
-            route: Cell::new(shell::route),
+            route: Cell::new(event_loop::route),
             request: RefCell::default(),
             dropped: RefCell::default(),
         });
@@ -150,7 +150,7 @@ impl Root {
             return;
         }
         let entry = match route {
-            Route::Front => return self.show(self.front()),
+            Route::FirstScreen => return self.show(self.show_first_screen()),
             Route::Lab if self.screen.borrow().is_some() && !has_lessons() => None,
             Route::Lab => self.lab.get(),
             Route::Exercise => self.exercises.get(),
@@ -179,7 +179,7 @@ impl Root {
         let is_first_screen = self.screen.borrow().is_none();
         let needs_lessons = match route {
             Route::Lab if is_first_screen => lab_needs_lessons().await?,
-            Route::Front | Route::Lab | Route::Exercise => true,
+            Route::FirstScreen | Route::Lab | Route::Exercise => true,
             Route::Puzzle | Route::Task => false,
         };
         if needs_lessons {
@@ -189,7 +189,7 @@ impl Root {
         }
 
         match route {
-            Route::Front => {}
+            Route::FirstScreen => {}
             Route::Lab => {
                 self.route.set(router().await?);
                 self.lab.set(Some(lab().await?));
@@ -224,7 +224,7 @@ impl Root {
     }
 
     /// The first screen. The lab is prefetched behind it.
-    fn front(self: &Rc<Self>) -> OpenScreen {
+    fn show_first_screen(self: &Rc<Self>) -> OpenScreen {
         ports::save_last_screen(false);
         if !downloads::saves_data() {
             let loader = Rc::clone(self);
@@ -244,18 +244,20 @@ impl Root {
             Timeout::new(0, open).forget();
         });
         Box::new(|element| {
-            let props = front::Props { leave };
-            Box::new(Renderer::<Front>::with_root_and_props(element.clone(), props).render())
+            let props = first_screen::Props { leave };
+            Box::new(
+                Renderer::<FirstScreenRoot>::with_root_and_props(element.clone(), props).render(),
+            )
         })
     }
 }
 
-impl Screen for AppHandle<Front> {
+impl Screen for AppHandle<FirstScreenRoot> {
     fn follow(&self, route: Route) -> bool {
-        if route == Route::Front {
-            self.send_message(front::FrontMsg::Address);
+        if route == Route::FirstScreen {
+            self.send_message(first_screen::FirstScreenMsg::Address);
         }
-        route == Route::Front
+        route == Route::FirstScreen
     }
 
     fn close(self: Box<Self>) {

@@ -54,7 +54,7 @@ pub(crate) fn link(
     class: &'static str,
     language: Language,
 ) -> Html {
-    let href = address(section, language);
+    let href = section_href(section, language);
     html! {
         <a
             class={classes!(class, section.fragment().is_none().then_some("needs-pages"))}
@@ -68,7 +68,7 @@ pub(crate) fn link(
 }
 
 /// The static page of a section, or else its place in the playground.
-pub(crate) fn address(section: Section, language: Language) -> Option<String> {
+pub(crate) fn section_href(section: Section, language: Language) -> Option<String> {
     match section.fragment() {
         Some(fragment)
             if section.page().is_none() || ports::reachable_course(language).is_none() =>
@@ -80,7 +80,7 @@ pub(crate) fn address(section: Section, language: Language) -> Option<String> {
 }
 
 /// A question mark that opens this part of the manual, in a new tab because an imported log would not survive Back.
-pub(crate) fn manual_link(part: &str, language: Language) -> Html {
+pub(crate) fn help_link(part: &str, language: Language) -> Html {
     let Some(manual) = Section::Manual.page().and_then(|page| page_address(page, language)) else {
         return Html::default();
     };

@@ -38,7 +38,7 @@ pub(crate) struct File {
     pub(crate) unread: Vec<u32>,
     /// True if a line states a term.
     pub(crate) has_terms: bool,
-    pub(crate) notes: Vec<SkippedFile>,
+    pub(crate) skipped_files: Vec<SkippedFile>,
     pub(crate) limit: Option<Limit>,
     /// The whole log, if this one is its export.
     pub(crate) original: Option<Original>,
@@ -246,8 +246,10 @@ impl File {
             why,
             FileSkipReason::LongLine | FileSkipReason::CutLine | FileSkipReason::Unreadable
         );
-        if !is_repeated || !self.notes.iter().any(|note| note.reason == why && note.path == path) {
-            self.notes.push(SkippedFile { path: path.into(), reason: why });
+        if !is_repeated
+            || !self.skipped_files.iter().any(|note| note.reason == why && note.path == path)
+        {
+            self.skipped_files.push(SkippedFile { path: path.into(), reason: why });
         }
     }
 }

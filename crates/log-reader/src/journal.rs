@@ -38,15 +38,15 @@ impl Reader {
         mut line: &'a str,
         above: &str,
     ) -> Option<&'a str> {
-        let place = LineNumber { source: self.parts.source(), line: file.count };
-        if self.journal.boot.as_ref().is_some_and(|marker| marker.line.source != place.source) {
+        let place = LineNumber { source: self.sources.source(), line: file.count };
+        if self.processes.boot.as_ref().is_some_and(|marker| marker.line.source != place.source) {
             self.read_final_reboot(file);
         }
         if let Some((id, rest)) = boot_marker(line) {
             // A marker within a line comes from the journal's JSON, whose boot ids have been compared already.
             let previous = if rest.is_empty() { Prefix::of(above) } else { None };
             let previous_host = previous.map(|prefix| prefix.host.into());
-            self.journal.boot = Some(BootMarker { line: place, id: id.into(), previous_host });
+            self.processes.boot = Some(BootMarker { line: place, id: id.into(), previous_host });
             if rest.is_empty() {
                 return None;
             }
@@ -54,19 +54,19 @@ impl Reader {
         }
 
         self.examine_successions(file);
-        if self.journal.is_undecided()
+        if self.processes.is_undecided()
             && let Some(prefix) = Prefix::of(line)
         {
-            self.journal.on_line(prefix, &mut self.reports);
+            self.processes.on_line(prefix, &mut self.reports);
         }
 
-        if let Some(marker) = self.journal.boot.take()
+        if let Some(marker) = self.processes.boot.take()
             && let Some(prefix) = Prefix::of(line)
         {
             let ending = Ending::reboot(marker.line, Date::of_line(line));
-            let stream = self.parts.stream(place.source).index();
+            let stream = self.sources.stream(place.source).index();
             let is_banner = prefix.program == "kernel" && line.contains(": Linux version ");
-            if self.journal.is_reboot(marker, stream, prefix.host) || is_banner {
+            if self.processes.is_reboot(marker, stream, prefix.host) || is_banner {
                 self.end_processes(file, prefix.host, &Target::Host, ending);
             }
         }
@@ -81,20 +81,21 @@ impl Reader {
     /// Examines the new reports if the last one may begin or decide a succession.
     pub(crate) fn examine_successions(&mut self, file: &File) {
         let is_start = self.reports.last().is_some_and(|last| last.symptom == Some(Symptom::Start));
-        if is_start || !self.journal.successions.is_empty() {
+        if is_start || !self.processes.successions.is_empty() {
             self.examine_reports(file);
         }
     }
 
     /// Reads a reboot marker that no line follows. It counts if its file has the servers of only one host.
     pub(crate) fn read_final_reboot(&mut self, file: &File) {
-        let Some(BootMarker { line: marker, previous_host, .. }) = self.journal.boot.take() else {
+        let Some(BootMarker { line: marker, previous_host, .. }) = self.processes.boot.take()
+        else {
             return;
         };
         self.examine_reports(file);
 
-        let stream = self.parts.stream(marker.source).index();
-        let mut processes = self.journal.processes.iter().filter(|it| it.stream == stream);
+        let stream = self.sources.stream(marker.source).index();
+        let mut processes = self.processes.processes.iter().filter(|it| it.stream == stream);
         let Some(host) = processes.next().map(|process| process.host.clone()) else { return };
         let follows_other_host = previous_host.is_some_and(|previous| previous != host);
         if follows_other_host || processes.any(|process| process.host != host) {
@@ -112,13 +113,13 @@ impl Reader {
         if let Some(service) = started_service(prefix) {
             // The earlier lines are not of this service.
             self.examine_reports(file);
-            self.journal.on_service_started(service);
+            self.processes.on_service_started(service);
             return false;
         }
 
         // systemd also reports the kill of a helper, which the kernel has named before.
         let is_doubtful = is_about_any_process(prefix.message);
-        if is_doubtful && self.journal.take_other_kill(prefix.host) {
+        if is_doubtful && self.processes.take_other_kill(prefix.host) {
             return false;
         }
 
@@ -126,11 +127,11 @@ impl Reader {
         let ending = Ending { line: place, stamp: Date::of_line(line), exit, is_doubtful };
         let is_of_server = self.end_processes(file, prefix.host, &target, ending);
         match target {
-            Target::Service(service) => self.journal.on_service_ended(&service),
+            Target::Service(service) => self.processes.on_service_ended(&service),
             Target::Pid(_) => {
-                self.journal.take_other_kill(prefix.host);
+                self.processes.take_other_kill(prefix.host);
                 if !is_of_server {
-                    self.journal.on_other_killed(prefix.host);
+                    self.processes.on_other_killed(prefix.host);
                 }
             }
             Target::Description(_) | Target::Host => {}
@@ -149,8 +150,8 @@ impl Reader {
         let Ending { line: place, stamp, exit, is_doubtful } = ending;
         self.examine_reports(file);
 
-        let stream = self.parts.stream(place.source).index();
-        let mut processes: Vec<&mut Process> = self.journal.processes.iter_mut().collect();
+        let stream = self.sources.stream(place.source).index();
+        let mut processes: Vec<&mut Process> = self.processes.processes.iter_mut().collect();
         processes.retain(|it| it.stream == stream && it.host == host && it.is(target));
 
         // Units such as `etcd@1` and `etcd@2` run the same program.
@@ -196,13 +197,13 @@ impl Reader {
                 });
             }
         }
-        self.journal.count_doubts();
+        self.processes.count_doubts();
         is_of_server
     }
 
     /// Notes the processes that wrote the new reports.
     fn examine_reports(&mut self, file: &File) {
-        for position in self.journal.examined..self.reports.len() {
+        for position in self.processes.examined..self.reports.len() {
             let report = &self.reports[position];
             let is_own_role = report.role.is_some() && report.line_kind != LineKind::Description;
             let is_start_or_stop = matches!(report.symptom, Some(Symptom::Start | Symptom::Stop));
@@ -214,10 +215,10 @@ impl Reader {
             let Some(prefix) = Prefix::of(without_boot_marker(line)) else {
                 continue;
             };
-            let stream = self.parts.stream(report.source).index();
-            self.journal.note(stream, prefix, position, &mut self.reports);
+            let stream = self.sources.stream(report.source).index();
+            self.processes.note(stream, prefix, position, &mut self.reports);
         }
-        self.journal.examined = self.reports.len();
+        self.processes.examined = self.reports.len();
     }
 }
 

@@ -89,7 +89,7 @@ mod text;
 pub use cluster::entries::EntryId;
 pub use cluster::findings::{Finding, Quote};
 pub use cluster::leaders::Leadership;
-pub use cluster::opening::Opening;
+pub use cluster::opening::OutageStart;
 pub use cluster::options::Options;
 pub use cluster::outage::Outage;
 pub use cluster::proof::Assumption;

@@ -116,7 +116,7 @@ impl Log {
         }
 
         log.file().inputs.clone_from(&old.inputs);
-        log.file().notes.clone_from(&old.notes);
+        log.file().skipped_files.clone_from(&old.skipped_files);
         if let Some(original) = old.original {
             log.set_original(original);
             log.reader.aliases.clone_from(&old.aliases);
@@ -127,7 +127,7 @@ impl Log {
     /// Marks the log as the export of a larger one.
     pub(crate) fn set_original(&mut self, original: Original) {
         self.file().original = Some(original);
-        self.reader.parts.has_omitted_files = original.sources > 1;
+        self.reader.sources.has_omitted_files = original.sources > 1;
     }
 
     /// Examines the last report now, as the next line would before anything else.
@@ -250,12 +250,12 @@ impl Log {
             self.reader.examine_successions(file);
             self.reader.read_final_reboot(file);
         }
-        if core::mem::take(&mut self.reader.journal.has_revised) {
+        if core::mem::take(&mut self.reader.processes.has_revised) {
             self.assembly = Assembly::default();
         }
 
         let patterns = &self.options.patterns;
-        file.patterns = [patterns.as_slice(), &self.reader.guessed].concat();
+        file.patterns = [patterns.as_slice(), &self.reader.guessed_patterns].concat();
         file.user_patterns = patterns.len();
         file.aliases.extend_from_slice(&self.reader.aliases[file.aliases.len()..]);
 
@@ -277,7 +277,7 @@ impl Log {
 
     /// Adds a source of this input, and returns its position. `label` is the name of its server.
     fn add_source(&mut self, path: &str, label: String, input: usize) -> usize {
-        self.reader.parts.add(&mut self.reader.names, &label);
+        self.reader.sources.add(&mut self.reader.names, &label);
         let sources = &mut self.file().sources;
         sources.push(Source { path: path.into(), label, input, ..Source::default() });
         sources.len() - 1
@@ -285,8 +285,8 @@ impl Log {
 
     /// Notes that a source was truncated or rotated before its next line.
     pub(crate) fn reset(&mut self, source: usize) {
-        self.reader.parts.select(source);
-        self.reader.parts.current().is_reset = true;
+        self.reader.sources.select(source);
+        self.reader.sources.current().is_reset = true;
         let file = self.file();
         // The next span starts here, or after a heading.
         file.sources[source].resets.extend([file.count, file.count + 1]);
@@ -322,7 +322,7 @@ impl Log {
             file.text.reserve(text.len());
         }
 
-        reader.parts.select(source);
+        reader.sources.select(source);
         let mut above = previous_above.as_str();
         let mut count = 0;
         let reports_before = reader.reports.len();
@@ -374,7 +374,7 @@ fn read_line(
 ) -> bool {
     let heading = heading(line);
     if let Some(heading) = heading {
-        reader.parts.apply_heading(heading, &mut reader.names, reader.reports.len());
+        reader.sources.apply_heading(heading, &mut reader.names, reader.reports.len());
     }
     // Only the heading that begins a test can have output on the same line.
     if matches!(heading, Some(Heading::File(_) | Heading::Resumed(_) | Heading::End(_))) {
@@ -383,8 +383,8 @@ fn read_line(
 
     let reports_before = reader.reports.len();
     let Some(rest) = reader.read_exit(file, line, above) else { return true };
-    let begins = file.next_offset() + line.len() - rest.len();
-    let why = match reader.read(file.count, rest, above, begins) {
+    let offset = file.next_offset() + line.len() - rest.len();
+    let why = match reader.read(file.count, rest, above, offset) {
         // A report refers to its line.
         Ok(()) => return true,
         Err(why) => why,
@@ -409,10 +409,10 @@ fn may_need_pattern(line: &str, why: LineSkipReason) -> bool {
 }
 
 fn exceeded_limit(reader: &Reader, file: &File) -> Option<Limit> {
-    let events = reader.reports.len() + reader.changes + reader.messages.len();
+    let events = reader.reports.len() + reader.state_change_count + reader.messages.len();
     if events.max(reader.names.len()) > Limit::Events.max() {
         Some(Limit::Events)
-    } else if reader.parts.clusters().len() > Limit::Clusters.max() {
+    } else if reader.sources.clusters().len() > Limit::Clusters.max() {
         Some(Limit::Clusters)
     } else if file.text.len() > Limit::Bytes.max() + MAX_ADDED_BYTES {
         Some(Limit::Bytes)

@@ -1,6 +1,6 @@
 //! The options of a playground.
 
-use scenario::{Language, Run, Scenario};
+use scenario::{Language, RunSource, Scenario};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -102,11 +102,11 @@ fn open_link(link: &str) -> Result<InitialRun, String> {
     let opened = opened.map_err(|error| error.text(Language::ENGLISH))?;
 
     match opened.run {
-        Run::Default => Err(format!("expected a link, found \"{link}\"")),
-        Run::Lesson(lesson) => parse_scenario(lesson.text),
-        Run::Fresh(fresh) => Ok(run_of_script(fresh.script)),
-        Run::Link(link) => Ok(InitialRun::Link(link)),
-        Run::Scenario(scenario) => Ok(InitialRun::Scenario(scenario)),
+        RunSource::Default => Err(format!("expected a link, found \"{link}\"")),
+        RunSource::Lesson(lesson) => parse_scenario(lesson.text),
+        RunSource::Fresh(fresh) => Ok(run_of_script(fresh.script)),
+        RunSource::Link(link) => Ok(InitialRun::Link(link)),
+        RunSource::Scenario(scenario) => Ok(InitialRun::Scenario(scenario)),
     }
 }
 

@@ -3,9 +3,9 @@
 use crate::options::{InitialRun, Options};
 use crate::time::{ms, time};
 use json_types::{ClusterState, RunRecord};
-use playback::{Opened, Playback, RunNotice};
+use playback::{OpenResult, Playback, RunNotice};
 use scenario::link::ShareLink;
-use scenario::{Language, Run, Scenario, described};
+use scenario::{Language, RunSource, Scenario, described};
 use serde::Serialize;
 use sim::{ActionError, BranchId, Time, Timeline};
 
@@ -97,7 +97,8 @@ impl Playground {
         let scenario = Scenario { script: link.script.clone(), ..Scenario::default() };
         // The package shows no lessons, so it opens only the run.
         let link = ShareLink { lesson: None, ..link };
-        let Opened { mut playback, notice, .. } = Playback::open(Run::Link(Box::new(link)));
+        let OpenResult { mut playback, notice, .. } =
+            Playback::open(RunSource::Link(Box::new(link)));
 
         // Opening replays only a part of a long run, and the digest is compared at the link's moment.
         let notice = if notice.is_some() { notice } else { playback.finish_seek() };
@@ -124,7 +125,9 @@ impl Playground {
         for action in actions {
             match self.timeline.act(action.clone()) {
                 Ok(()) => any_succeeded = true,
-                Err(ActionError::Refused(why)) => refusal = scenario::why_not(&why, self.language),
+                Err(ActionError::Refused(why)) => {
+                    refusal = scenario::refusal_text(&why, self.language)
+                }
                 Err(ActionError::TooManyBranches) => {
                     refusal = format!("there are {} branches already", Timeline::MAX_BRANCHES);
                 }

@@ -17,7 +17,7 @@ pub enum RunNotice {
     /// The moment is beyond the limit of a run.
     TooFar,
     /// No such event was found.
-    Nowhere,
+    NoSuchEvent,
     /// The servers of the scenario run a program of their own, which only `raft-lab` plays.
     HoldsProgram,
     /// The action was not possible.
@@ -34,7 +34,7 @@ impl RunNotice {
             }
             Self::LessonGone(name) => text!(language, "lesson-gone", name = name),
             Self::TooFar => text!(language, "too-far", max = MAX_RECORDS),
-            Self::Nowhere => String::new(),
+            Self::NoSuchEvent => String::new(),
             Self::HoldsProgram => text!(language, "holds-program").to_owned(),
             Self::ActionFailed(ActionError::Refused(why)) => refusal(why, language),
             Self::ActionFailed(ActionError::TooManyBranches) => {
@@ -47,7 +47,7 @@ impl RunNotice {
 /// The reason of a refusal as a sentence of its own.
 #[must_use]
 pub fn refusal(refusal: &Refusal, language: Language) -> String {
-    capitalized(scenario::why_not(refusal, language))
+    capitalized(scenario::refusal_text(refusal, language))
 }
 
 fn capitalized(mut why: String) -> String {

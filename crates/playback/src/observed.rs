@@ -4,7 +4,7 @@ use crate::playback::Playback;
 use crate::state::log::{OpenLog, record_of};
 use log_reader::{Field, StateAt};
 use raft::{Index, NodeId, NodeSet, Role, Term};
-use sim::quorum::{Count, Group, votes_needed};
+use sim::quorum::{VoterCount, VoterGroup, votes_needed};
 use sim::{History, Property, RoleKind, Server, Time, Violation, World};
 
 /// A cluster at a moment.
@@ -173,7 +173,7 @@ fn of_log(log: &OpenLog) -> ObservedCluster<'_> {
     };
     ObservedCluster {
         servers: moments.iter().map(server).collect(),
-        majority: (Count::majority(servers.len(), Group::Servers).have, servers.len()),
+        majority: (VoterCount::majority(servers.len(), VoterGroup::Servers).count, servers.len()),
         history: log.trace.history(),
         record: log.record,
         now: log.now,

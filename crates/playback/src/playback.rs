@@ -99,7 +99,7 @@ impl Playback {
     #[must_use]
     pub fn forecast_origin(&self) -> Option<Origin> {
         let is_lesson = self.lesson().is_some_and(|lesson| {
-            let teaching = &lesson.scenario.teaching;
+            let teaching = &lesson.scenario.lesson;
             let asks = !teaching.questions.is_empty() || !teaching.goals.is_empty();
             !lesson.is_closed && (lesson.name.is_some() || asks)
         });

@@ -4,7 +4,7 @@ use raft::{Index, Log};
 use scenario::Language;
 use serde_json::{Map, json};
 use sim::World;
-use sim_pseudocode::{Listing, Row, State, Value};
+use sim_pseudocode::{LineState, Listing, Row, Value};
 
 /// The maximum number of unchanged entries that the text shows before a change of the log.
 const MAX_UNCHANGED: u64 = 8;
@@ -40,7 +40,7 @@ fn add_listing(lines: &mut Vec<String>, listing: &Listing) {
     lines.push(format!("  {} on {}{input}", listing.server, listing.handler.id()));
 
     for Row { line, state, formula: text, .. } in &listing.rows {
-        let state = if *state == State::Skipped { "" } else { state.id() };
+        let state = if *state == LineState::Skipped { "" } else { state.id() };
         let code = "  ".repeat(usize::from(line.depth)) + line.text;
         lines.push(format!("  {state:>6} {:12} {code:47} {text}", line.id).trim_end().to_owned());
     }

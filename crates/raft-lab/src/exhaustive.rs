@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 /// The default memory limit in megabytes.
-pub(crate) const DEFAULT_MB: u16 = 1_024;
+pub(crate) const DEFAULT_MEMORY_LIMIT_MB: u16 = 1_024;
 
 /// The result of a search.
 #[derive(Debug, Serialize)]
@@ -21,9 +21,11 @@ pub(crate) struct Summary {
     bounds: Option<BTreeMap<&'static str, u8>>,
     states: Option<usize>,
     /// The bounds that were begun and have no answer.
-    unfinished: Option<BTreeMap<&'static str, u8>>,
+    #[serde(rename = "unfinished")]
+    unfinished_bounds: Option<BTreeMap<&'static str, u8>>,
     /// All bounds that were finished, without those that others include.
-    finished: Vec<BTreeMap<&'static str, u8>>,
+    #[serde(rename = "finished")]
+    finished_bounds: Vec<BTreeMap<&'static str, u8>>,
     /// `exhaustive` or `random`, if a run was found.
     found_by: Option<&'static str>,
     random_runs: u64,
@@ -69,8 +71,8 @@ impl Summary {
             answer,
             bounds: within.map(|(bounds, _)| by_name(bounds)),
             states: within.map(|(_, states)| states),
-            unfinished: if is_unfinished { Some(by_name(result.bounds)) } else { None },
-            finished: result.finished.iter().copied().map(by_name).collect(),
+            unfinished_bounds: if is_unfinished { Some(by_name(result.bounds)) } else { None },
+            finished_bounds: result.finished.iter().copied().map(by_name).collect(),
             found_by: if found { Some(method) } else { None },
             random_runs: result.random_runs,
             assumptions: scenario::text!(Language::ENGLISH, "search-assumes"),

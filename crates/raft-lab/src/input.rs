@@ -1,9 +1,9 @@
 //! Runs from files, folders, the standard input and links.
 
 use crate::{Context, Result};
-use playback::{Opened, Playback};
+use playback::{OpenResult, Playback};
 use scenario::limits::MAX_BYTES;
-use scenario::{Language, OpenError, OpenedRun, Run, Scenario};
+use scenario::{Language, OpenError, OpenedRun, RunSource, Scenario};
 use std::fs;
 use std::io::{Read, stdin};
 use std::path::{Path, PathBuf};
@@ -89,10 +89,12 @@ impl Source {
     pub(crate) fn open(&self) -> Result<OpenedRun> {
         match scenario::open(&self.bytes) {
             // The addresses in a log pass for a link without a run.
-            Ok(OpenedRun { run: Run::Default, .. }) | Err(_) if self.is_log() => Err(format!(
-                "{0}: expected a run, found a log; `raft-lab show {0}` reads it",
-                self.name
-            )),
+            Ok(OpenedRun { run: RunSource::Default, .. }) | Err(_) if self.is_log() => {
+                Err(format!(
+                    "{0}: expected a run, found a log; `raft-lab show {0}` reads it",
+                    self.name
+                ))
+            }
             result => result.map_err(|error| self.describe_error(&error)),
         }
     }
@@ -106,10 +108,14 @@ impl Source {
     pub(crate) fn scenario(&self) -> Result<Scenario> {
         let opened = self.open()?;
         match opened.run {
-            Run::Scenario(scenario) => Ok(*scenario),
-            Run::Lesson(lesson) => scenario::parse(lesson.text).map_err(|why| why.to_string()),
-            Run::Default => Err(format!("{}: expected a run, found an empty text", self.name)),
-            Run::Fresh(_) | Run::Link(_) => Ok(open_at_moment(opened.run)?.scenario()),
+            RunSource::Scenario(scenario) => Ok(*scenario),
+            RunSource::Lesson(lesson) => {
+                scenario::parse(lesson.text).map_err(|why| why.to_string())
+            }
+            RunSource::Default => {
+                Err(format!("{}: expected a run, found an empty text", self.name))
+            }
+            RunSource::Fresh(_) | RunSource::Link(_) => Ok(open_at_moment(opened.run)?.scenario()),
         }
     }
 
@@ -143,8 +149,8 @@ fn resembles_link(argument: &str) -> bool {
 }
 
 /// The run, played to its moment.
-pub(crate) fn open_at_moment(run: Run) -> Result<Playback> {
-    let Opened { mut playback, notice, .. } = Playback::open(run);
+pub(crate) fn open_at_moment(run: RunSource) -> Result<Playback> {
+    let OpenResult { mut playback, notice, .. } = Playback::open(run);
     match notice.or_else(|| playback.finish_seek()) {
         Some(notice) => Err(notice.text(Language::ENGLISH)),
         None => Ok(playback),

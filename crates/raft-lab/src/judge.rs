@@ -68,7 +68,9 @@ fn text_warnings(
 /// The warnings about the actions, a line each. They are no failure.
 fn action_warnings(scenario: &Scenario, language: Language) -> Vec<String> {
     let mut lines = Vec::new();
-    for Warning { position, action, is_idle, why, .. } in scenario::warnings(scenario, language) {
+    for Warning { position, action, is_idle, reason: why, .. } in
+        scenario::warnings(scenario, language)
+    {
         let at = scenario::Moment::new(scenario.script.actions[position].at);
         let effect = if is_idle { "no effect, " } else { "" };
         lines.push(format!("at {at} {}: {effect}{why}", scenario::action_text(&action)));
@@ -210,7 +212,7 @@ impl Examined {
         let replaces_program = is_server_given && !scenario.program.is_empty();
 
         match judgement.outcome {
-            Outcome::Stopped { server: id, fault, .. } => {
+            Outcome::Stopped { server: id, error: fault, .. } => {
                 let text = server.exception_sentence(id, judgement.at.0, &fault);
                 *failures = vec![Failed::stopped(&fault, text)];
             }

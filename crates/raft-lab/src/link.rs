@@ -5,7 +5,7 @@ use crate::input::Source;
 use crate::{Result, browser, built, input, print};
 use playback::Destination;
 use render_picture::Moment;
-use scenario::{Language, Run};
+use scenario::{Language, RunSource};
 use std::process::ExitCode;
 
 const NO_HOST: &str = "hint: this link has no host. Name one with --playground or RAFT_PLAYGROUND_URL, or send the \
@@ -36,9 +36,9 @@ pub(crate) fn link(args: &Link) -> Result<ExitCode> {
 pub(crate) fn fragment(run: &str) -> Result<String> {
     let opened = Source::read_and_warn(run)?.open()?;
     Ok(match &opened.run {
-        Run::Lesson(lesson) => format!("lesson/{}", lesson.name),
-        Run::Default => String::new(),
-        Run::Fresh(_) | Run::Link(_) | Run::Scenario(_) => {
+        RunSource::Lesson(lesson) => format!("lesson/{}", lesson.name),
+        RunSource::Default => String::new(),
+        RunSource::Fresh(_) | RunSource::Link(_) | RunSource::Scenario(_) => {
             let link = input::open_at_moment(opened.run)?.link();
             link.map_err(|error| scenario::explain_link_error(&error, Language::ENGLISH))?
         }
@@ -61,8 +61,8 @@ fn fragment_at(run: &str, moment: Moment) -> Result<String> {
 pub(crate) fn text(args: &Text) -> Result<ExitCode> {
     let source = Source::read_and_warn(&args.run)?;
     let text = match source.open()?.run {
-        Run::Lesson(lesson) => lesson.text.to_owned(),
-        Run::Default | Run::Fresh(_) | Run::Link(_) | Run::Scenario(_) => {
+        RunSource::Lesson(lesson) => lesson.text.to_owned(),
+        RunSource::Default | RunSource::Fresh(_) | RunSource::Link(_) | RunSource::Scenario(_) => {
             scenario::print(&source.scenario()?)
         }
     };

@@ -100,7 +100,7 @@ fn as_text(game: &Game, language: Language) -> String {
 
     let last_record = game.attempt.won_at.map_or(u64::MAX, |(_, record)| record);
     for (turn, told) in game.turns.iter().zip(history(game, last_record, language)) {
-        rows.push(row(turn.played, join(told.events.iter().map(|(_, sentence)| sentence))));
+        rows.push(row(turn.chosen_move, join(told.events.iter().map(|(_, sentence)| sentence))));
     }
 
     if game.is_won() {
@@ -112,7 +112,7 @@ fn as_text(game: &Game, language: Language) -> String {
 }
 
 fn result_rows(game: &Game, language: Language) -> Vec<[String; 2]> {
-    let mut rows = vec![row("won", game.attempt.goal.reason.read(language))];
+    let mut rows = vec![row("won", game.attempt.goal.explanation.read(language))];
     if let Some(sentence) = violation(game, language) {
         rows.push(row("violated", sentence));
     }

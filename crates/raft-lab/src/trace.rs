@@ -130,7 +130,7 @@ fn print_json(scenario: &Scenario, args: &Trace, line: Option<LineId>) -> Result
             exception: world
                 .record()
                 .consequences
-                .fault
+                .program_error
                 .as_ref()
                 .map(|fault| fault.message.as_str()),
             handlers: if args.algorithm {
@@ -163,7 +163,7 @@ fn for_each_record(
         let Some(steps) = steps else { break };
 
         let listings = Listing::of_record(&steps);
-        let is_hit = line.is_none_or(|line| listings.iter().any(|listing| listing.hits(line)));
+        let is_hit = line.is_none_or(|line| listings.iter().any(|listing| listing.executes(line)));
         has_hit |= is_hit;
         visit(run.world(), &listings, is_hit)?;
 

@@ -113,7 +113,7 @@ impl Node {
             self.send(leader, Body::InstallSnapshotResponse { last, offset }, out);
             return;
         }
-        let is_following = self.recognize_leader(leader, out);
+        let is_following = self.try_follow_leader(leader, out);
         if !is_following {
             return;
         }

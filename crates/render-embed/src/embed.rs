@@ -3,7 +3,7 @@
 use crate::error::Error;
 use crate::options::{MOVING, Options, embed_line, escape, percent_encode};
 use crate::task::with_task;
-use render_picture::{AnimationRange, FigureOptions, responsive, responsive_puzzle};
+use render_picture::{AnimationRange, FigureOptions, responsive_puzzle, responsive_svg};
 use scenario::{Severity, graded_warnings};
 use view::choice::Theme;
 use view::embed::EmbedOptions;
@@ -209,7 +209,7 @@ impl Figure {
             animation: animation.as_ref().map(|(run, passage)| (run, *passage)),
         };
 
-        let picture = responsive(store, options).map_err(|why| why.to_string())?;
+        let picture = responsive_svg(store, options).map_err(|why| why.to_string())?;
         Ok(match TaskView::of(store) {
             Some(task) => with_task(&picture, &task, store.language().code()),
             None => picture,

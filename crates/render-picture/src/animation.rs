@@ -18,7 +18,7 @@ use view::choice::{Panel, Tab, Theme};
 use view::drawing::ScreenSpeed;
 use view::geometry::Round;
 use view::msg::Msg;
-use view::panel::{Chrome, Header, Motion, Table};
+use view::panel::{Chrome, Header, LogTable, Motion};
 use view::stage::{StageMark, StageSize, marks};
 use view::store::Store;
 use view::tools::StoryMsg;
@@ -178,7 +178,7 @@ struct Frames {
     /// The panels whose height is always the same come first.
     picture: Picture,
     store: Store,
-    table: Table,
+    table: LogTable,
     speed: ScreenSpeed,
     stage: Option<StageSize>,
     until: Time,
@@ -198,13 +198,14 @@ impl Frames {
     ) -> Self {
         let AnimationRange { from, until, .. } = passage;
         let order = [Panel::Cluster, Panel::Tab(Tab::Roles), Panel::Tab(Tab::Logs)];
-        let is_chosen = |place: &Panel| picture.panels.iter().any(|it| it.place() == *place);
+        let is_chosen =
+            |place: &Panel| picture.panels.iter().any(|it| it.lab_counterpart() == *place);
         let panels = order.into_iter().filter(is_chosen).collect();
         let width = picture.width.clamp(Picture::NARROWEST, Picture::WIDEST);
         let mut store = store.for_picture();
         // The logs keep the columns that they have at the end.
         seek(&mut store, until);
-        let table = Table::of_picture(&store, width - 2.0 * Picture::MARGIN);
+        let table = LogTable::of_picture(&store, width - 2.0 * Picture::MARGIN);
         seek(&mut store, from);
         let slowdown = passage.slowdown * store.slowdown_between(from, until);
         Self {
@@ -233,7 +234,7 @@ impl Frames {
         {
             scene.stage.flights.clear();
             for server in &mut scene.stage.servers {
-                server.waited = None;
+                server.timeout_progress = None;
             }
         }
         self.picture.panels(&Chrome::of(&self.store).header, run, motion, stage.as_ref())
@@ -250,7 +251,7 @@ impl Frames {
                 let radius = TIMER_RADIUS * layout.unit(server.lane);
                 Some(TimerRing { centre: layout.place(server), radius })
             }
-            None => Some(TimerRing { centre: ring.place(id)?, radius: ring.radius }),
+            None => Some(TimerRing { centre: ring.position(id)?, radius: ring.radius }),
         };
         let svg = SvgWriter::new(Palette::of(self.picture.theme), run.language);
         let mut looks = Vec::new();

@@ -22,7 +22,7 @@ pub(crate) fn draw(svg: &mut SvgWriter, run: &RunView, motion: &Motion, width: f
 
 /// Draws the ring at this size.
 pub(crate) fn draw_within(svg: &mut SvgWriter, run: &RunView, motion: &Motion, size: Size) {
-    let ring = run.cluster.ring(size);
+    let ring = run.cluster.layout(size);
     let ClusterDrawing { network, servers } =
         ClusterDrawing::of(&run.cluster, &ring, &motion.timers, run.language);
 
@@ -32,7 +32,7 @@ pub(crate) fn draw_within(svg: &mut SvgWriter, run: &RunView, motion: &Motion, s
     svg.shape(&network);
     for server in servers {
         svg.part(server.id.to_string());
-        svg.shape(&server.shape.at(server.place));
+        svg.shape(&server.shape.at(server.position));
     }
 
     svg.part(TIMERS);
@@ -46,7 +46,7 @@ pub(crate) fn draw_within(svg: &mut SvgWriter, run: &RunView, motion: &Motion, s
 
 /// The places of the servers.
 pub(crate) fn ring(run: &RunView, width: f64) -> Ring {
-    run.cluster.ring(Size { width, height: HEIGHT })
+    run.cluster.layout(Size { width, height: HEIGHT })
 }
 
 fn message(MessageDrawing { kind, term, transform, rotation, is_lost }: MessageDrawing) -> Shape {

@@ -4,7 +4,7 @@ use crate::open::{finish_seek, show};
 use crate::{AnimationRange, Picture, mermaid, palette};
 use clap::{CommandFactory, FromArgMatches, Parser};
 use output_files::{File, Replaces};
-use scenario::{OpenError, OpenedRun, Run};
+use scenario::{OpenError, OpenedRun, RunSource};
 use sim::Time;
 use std::fs;
 use std::io::{Read, Write, stdin, stdout};
@@ -194,8 +194,12 @@ fn render(args: &Arguments) -> Result<Vec<u8>, String> {
     let opened = opened(&args.run, args.lang)?;
     // A scenario's text is its whole run; a link is a moment.
     let whole = match &opened.run {
-        Run::Scenario(scenario) if args.text => Some(scenario.end),
-        Run::Default | Run::Lesson(_) | Run::Fresh(_) | Run::Link(_) | Run::Scenario(_) => None,
+        RunSource::Scenario(scenario) if args.text => Some(scenario.end),
+        RunSource::Default
+        | RunSource::Lesson(_)
+        | RunSource::Fresh(_)
+        | RunSource::Link(_)
+        | RunSource::Scenario(_) => None,
     };
     let to = args.to.map(|moment| moment.time_in(&opened)).transpose()?;
     let end = args.mermaid.map(|(_, end)| end).or(to).or(whole);

@@ -6,9 +6,9 @@ use crate::parts::{Pace, Shown};
 use crate::shape::svg;
 use crate::stage::MessageStyle;
 use raft::{NodeId, Timer};
-use sim::{Duration, Fate, MessageId, MessageKind, RoleKind, Server, Time, World};
+use sim::{Delivery, Duration, MessageId, MessageKind, RoleKind, Server, Time, World};
 use view::drawing::{CROSSED_FROM, icons};
-use view::geometry::{Point, Round, along, path, translate};
+use view::geometry::{Point, Round, path, point_on_link, translate};
 
 /// The messages and timers that have been recorded so far.
 #[derive(Debug)]
@@ -107,7 +107,7 @@ impl Flights {
         now: Time,
     ) {
         let mut flights = Vec::new();
-        for flight in world.messages().filter(|flight| flight.fate != Fate::Held) {
+        for flight in world.messages().filter(|flight| flight.delivery != Delivery::Held) {
             let (Some(from), Some(to)) = (ring(flight.id.from), ring(flight.id.to)) else {
                 continue;
             };
@@ -115,7 +115,7 @@ impl Flights {
                 Some((_, style)) => style.clone(),
                 None => MessageStyle {
                     colour: self.palette.term(flight.message.term).line,
-                    is_lost: flight.fate == Fate::LostHalfway,
+                    is_lost: flight.delivery == Delivery::LostHalfway,
                     label: String::new(),
                     path: String::new(),
                 },
@@ -239,7 +239,7 @@ impl Sprite<'_> {
     /// The element, which moves along its path once for each message, and is hidden between them.
     fn draw(&self, palette: Palette, pace: Pace, radius: f64) -> String {
         let Some(Track { item, .. }) = self.0.first() else { return String::new() };
-        let spot = |fraction| along(item.from, item.to, radius, fraction);
+        let spot = |fraction| point_on_link(item.from, item.to, radius, fraction);
         let first = spot(0.0);
         let last = spot(1.0);
 
@@ -248,7 +248,7 @@ impl Sprite<'_> {
         let mut shown: Vec<Shown> = Vec::new();
         let mut crossed: Vec<Shown> = Vec::new();
         for Track { item, begin, end, is_present } in &self.0 {
-            let travelled = |at| progress(item.sent_at, item.arrives_at, at).fine();
+            let travelled = |at| progress(item.sent_at, item.arrives_at, at).precise();
             key_points.push_str(&format!(";{};{}", travelled(*begin), travelled(*end)));
             key_times.push_str(&format!(";{};{}", pace.place(*begin), pace.place(*end)));
             shown.push((*begin, if *is_present { None } else { Some(*end) }));
@@ -273,7 +273,7 @@ impl Sprite<'_> {
         let line = if way.is_empty() { String::new() } else { shown_during(way, &shown, pace) };
         format!(
             "{line}<g color=\"{colour}\" visibility=\"hidden\"><g transform=\"scale({})\">{}{cross}</g>{label}{}<animateMotion path=\"{}\" keyPoints=\"{key_points};{rest}\" keyTimes=\"{key_times};1\" calcMode=\"linear\" {}/></g>",
-            first.size.fine(),
+            first.size.precise(),
             cluster::message_icon(item.kind, first.heading, palette),
             pace.shows(&shown),
             path(&[first.point, last.point]),

@@ -51,7 +51,7 @@ pub(crate) use png::png;
 #[cfg(feature = "png")]
 pub use png::{Fonts, png_with_fonts};
 pub use puzzle::responsive_puzzle;
-pub use responsive::{FIGURE_CLASS, FigureOptions, responsive};
+pub use responsive::{FIGURE_CLASS, FigureOptions, responsive_svg};
 
 use stage::StageAt;
 use std::fmt;
@@ -62,7 +62,7 @@ use view::choice::{Panel, Tab, Theme};
 use view::drawing::{Font, ListingDrawing, ScreenSpeed, Shape};
 use view::geometry::{Point, Round, text_width};
 use view::msg::Msg;
-use view::panel::{Chrome, Header, Headline, Motion, Table, Why};
+use view::panel::{Chrome, Header, Headline, LogTable, Motion, RecordExplanation};
 use view::stage::StageSize;
 use view::stage::measures::figure;
 use view::store::Store;
@@ -123,7 +123,7 @@ impl Picture {
     pub(crate) fn check(&self) -> Result<(), UnsupportedPanel> {
         let is_drawn = |panel: &Panel| {
             matches!(
-                panel.place(),
+                panel.lab_counterpart(),
                 Panel::Cluster | Panel::Timeline | Panel::Tab(Tab::Why | Tab::Logs | Tab::Roles)
             )
         };
@@ -135,7 +135,7 @@ impl Picture {
 
     /// True if it has Why, or the algorithm in its place.
     fn has_why(&self) -> bool {
-        self.panels.iter().any(|panel| panel.place() == Panel::Tab(Tab::Why))
+        self.panels.iter().any(|panel| panel.lab_counterpart() == Panel::Tab(Tab::Why))
     }
 
     /// The moment that `store` shows, as SVG.
@@ -179,17 +179,17 @@ impl Picture {
             store.dispatch(Msg::Fit);
         }
 
-        let table = Table::of_picture(&store, width - 2.0 * Self::MARGIN);
+        let table = LogTable::of_picture(&store, width - 2.0 * Self::MARGIN);
         let mut run = self.run_view(&store, &table, ScreenSpeed::Paused);
         if let Some(headline) = full_caption(&store) {
             let term = run.cluster.servers.iter().map(|it| it.term).max().unwrap_or_default();
-            run.why.records = Rc::new(vec![Why {
+            run.why.records = Rc::new(vec![RecordExplanation {
                 record: store.timeline().record(),
                 time: String::new(),
                 term,
                 headline,
                 reasons: Vec::new(),
-                detail: String::new(),
+                message_fields: String::new(),
             }]);
         }
 
@@ -200,7 +200,7 @@ impl Picture {
     }
 
     /// The panels at the store's moment, with the columns of this table.
-    fn run_view(&self, store: &Store, table: &Table, speed: ScreenSpeed) -> RunView {
+    fn run_view(&self, store: &Store, table: &LogTable, speed: ScreenSpeed) -> RunView {
         let has_why = self.has_why();
         let algorithm = if has_why { AlgorithmView::of_picture(store) } else { None };
         let highlight = algorithm.as_ref().map(|view| view.highlight.clone()).unwrap_or_default();

@@ -38,7 +38,7 @@ impl Pace {
 
     /// The attributes that every animation has.
     pub(crate) fn timing(self) -> String {
-        format!("dur=\"{}s\" repeatCount=\"indefinite\"", self.length.fine())
+        format!("dur=\"{}s\" repeatCount=\"indefinite\"", self.length.precise())
     }
 
     /// The animation that shows its parent at these times.

@@ -4,14 +4,14 @@ use crate::Picture;
 use crate::svg_writer::{SvgWriter, lines};
 use view::drawing::Font;
 use view::geometry::Round;
-use view::panel::Pinned;
+use view::panel::PinsPanel;
 use view::shapes::CLIENT;
 
 const ROW: f64 = 19.0;
 /// The width of the variables' names.
 const NAMES: f64 = 112.0;
 
-pub(crate) fn draw(svg: &mut SvgWriter, pinned: &Pinned, width: f64) {
+pub(crate) fn draw(svg: &mut SvgWriter, pinned: &PinsPanel, width: f64) {
     let palette = svg.palette();
     let step = (width - 2.0 * Picture::MARGIN - NAMES) / pinned.servers.len().max(1) as f64;
     let text = |svg: &mut SvgWriter, x: f64, look: &str, text: &str| {

@@ -7,7 +7,7 @@ use crate::{Picture, cluster, description, logs};
 use view::RunView;
 use view::drawing::{Font, ScreenSpeed};
 use view::geometry::{Point, Rect, Round, Size};
-use view::panel::{Motion, Table};
+use view::panel::{LogTable, Motion};
 use view::puzzle::{FigureLayout, MoveButton, PuzzleView, Session};
 use view::store::Store;
 use view::tools::Highlight;
@@ -47,7 +47,7 @@ fn layout(store: &Store, view: &PuzzleView, palette: Palette, width: f64) -> Lay
 
     // The logs are drawn first, because the ring gets the height that is left. Long texts make the picture
     // taller than its player.
-    let table = Table::of_picture(store, width - 2.0 * MARGIN);
+    let table = LogTable::of_picture(store, width - 2.0 * MARGIN);
     let run =
         RunView::with_table(store, table.filled(store), ScreenSpeed::Paused, Highlight::default());
     let pinned = run.pinned.as_ref().map_or(&[][..], |pinned| &pinned.variables);

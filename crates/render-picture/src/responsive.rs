@@ -13,7 +13,7 @@ use view::RunView;
 use view::choice::{Panel, Tab, Theme};
 use view::drawing::{Font, ScreenSpeed};
 use view::geometry::Round;
-use view::panel::{Chrome, Header, LessonPanel, Motion, Table};
+use view::panel::{Chrome, Header, LessonPanel, LogTable, Motion};
 use view::stage::StageSize;
 use view::stage::measures::figure;
 use view::store::Store;
@@ -47,7 +47,7 @@ pub(crate) fn drawable(panels: &[Panel], has_stage: bool) -> Vec<Panel> {
         drawn.push(Panel::Cluster);
     }
     let why = Panel::Tab(Tab::Why);
-    if !has_stage && !drawn.iter().any(|panel| panel.place() == why) {
+    if !has_stage && !drawn.iter().any(|panel| panel.lab_counterpart() == why) {
         drawn.insert(1, why);
     }
     drawn
@@ -72,9 +72,9 @@ pub struct FigureOptions<'a> {
 ///
 /// # Errors
 /// The reason why the animation cannot be drawn.
-pub fn responsive(store: &Store, options: FigureOptions) -> Result<String, AnimationError> {
+pub fn responsive_svg(store: &Store, options: FigureOptions) -> Result<String, AnimationError> {
     let chrome = Chrome::of(store);
-    let table = Table::of_picture(store, WIDE);
+    let table = LogTable::of_picture(store, WIDE);
     let run = RunView::with_table(store, table, ScreenSpeed::Paused, Highlight::default());
 
     let wide = layout(store, &chrome, options, WIDE)?;

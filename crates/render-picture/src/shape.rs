@@ -2,7 +2,7 @@
 
 use crate::palette::Palette;
 use crate::svg_writer::{SvgWriter, escaped};
-use view::drawing::{Colour, Form, Shape};
+use view::drawing::{Colour, Shape, ShapeKind};
 use view::geometry::{Point, Round, Size, translate};
 
 pub(crate) const CODE_FONTS: &str = "ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace";
@@ -30,19 +30,19 @@ impl SvgWriter {
 /// The markup of a shape. It has no classes, because the styles of a host page could match them.
 pub(crate) fn svg(shape: &Shape, palette: Palette) -> String {
     let mut attributes = shape.attributes(&|it| colour(it, palette).to_owned());
-    let (tag, mut content) = match &shape.form {
-        Form::Circle(_) => ("circle", String::new()),
-        Form::Rect(..) => ("rect", String::new()),
-        Form::Path(_) => ("path", String::new()),
-        Form::Text(text, _, font) => {
+    let (tag, mut content) = match &shape.kind {
+        ShapeKind::Circle(_) => ("circle", String::new()),
+        ShapeKind::Rect(..) => ("rect", String::new()),
+        ShapeKind::Path(_) => ("path", String::new()),
+        ShapeKind::Text(text, _, font) => {
             if font.is_code {
                 attributes.push(("font-family", CODE_FONTS.to_owned()));
             }
             ("text", escaped(text))
         }
-        Form::Timer { share: 0.0, .. } => return String::new(),
-        Form::Timer { .. } => ("circle", String::new()),
-        Form::Group(shapes) => ("g", shapes.iter().map(|shape| svg(shape, palette)).collect()),
+        ShapeKind::Timer { share: 0.0, .. } => return String::new(),
+        ShapeKind::Timer { .. } => ("circle", String::new()),
+        ShapeKind::Group(shapes) => ("g", shapes.iter().map(|shape| svg(shape, palette)).collect()),
     };
     if let Some(mark) = shape.mark {
         attributes.push(("data-mark", mark.name().to_owned()));

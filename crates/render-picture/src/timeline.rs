@@ -19,8 +19,17 @@ pub(crate) fn draw(svg: &mut SvgWriter, run: &RunView, now: Time, width: f64) {
         width: width - 2.0 * Picture::MARGIN,
         height: (BAND * bands as f64).max(MIN_HEIGHT) + Tracks::MARKS + Tracks::AXIS + 6.0,
     };
-    let TimelineDrawing { scale, axis, runs, veil, playhead, markers, console, steps, .. } =
-        TimelineDrawing::of(&run.timeline, now, size, run.language);
+    let TimelineDrawing {
+        scale,
+        axis,
+        runs,
+        future_overlay: veil,
+        playhead,
+        markers,
+        console,
+        steps,
+        ..
+    } = TimelineDrawing::of(&run.timeline, now, size, run.language);
 
     let mut shapes = vec![axis, runs, veil, playhead.at(Point::new(scale.x(now), 0.0))];
     shapes.extend(markers.into_iter().map(|(_, marker)| marker));

@@ -7,7 +7,7 @@ use sim::{MessageKind, Time};
 use view::Page;
 use view::choice::Theme;
 use view::msg::Msg;
-use view::panel::{LessonPanel, Pinned};
+use view::panel::{LessonPanel, PinsPanel};
 use view::stage::{Flight, Lane, Scene};
 use view::store::Store;
 
@@ -33,7 +33,7 @@ pub(crate) struct Step {
     pub(crate) goal: Option<[String; 2]>,
     /// The picture; none if the lesson does not fit the stage.
     pub(crate) scene: Option<Scene>,
-    pub(crate) pinned: Option<Pinned>,
+    pub(crate) pinned: Option<PinsPanel>,
     /// The ways in which the run has left Raft so far.
     pub(crate) modifications: Option<String>,
 }
@@ -54,7 +54,7 @@ impl Lesson {
 
     pub(crate) fn own(mut scenario: Scenario) -> Self {
         let task = if scenario.is_interactive() { Some(address(&scenario)) } else { None };
-        for goal in &mut scenario.teaching.goals {
+        for goal in &mut scenario.lesson.goals {
             goal.buttons.clear();
             goal.wrong_choices.clear();
             goal.puzzle = None;
@@ -99,7 +99,8 @@ impl Lesson {
             events: events(&store),
             note: view.note.clone(),
             question: Question::of(view, &store),
-            goal: goal.map(|it| [&it.text, &it.reason].map(|text| text.read(language).to_owned())),
+            goal: goal
+                .map(|it| [&it.text, &it.explanation].map(|text| text.read(language).to_owned())),
             scene,
             pinned: page.run.pinned.as_deref().cloned(),
             modifications,

@@ -59,12 +59,12 @@ pub use explain::departure::{Departure, departures, setting};
 pub use explain::difference::explain_difference;
 pub use explain::edit::{edit_label, explain_edit};
 pub use explain::recovery::explain_cost;
-pub use explain::refusals::{bounds, explain_link_error, why_not};
+pub use explain::refusals::{bounds, explain_link_error, refusal_text};
 pub use explain::rejection::rejection_in;
 pub use explain::rules::{RuleExplanation, decision, decision_in, explain, explain_in};
 pub use explain::sentences::{
-    by_weight, explain_named, explain_violation, headline, headline_of_program, links_text, mark,
-    verb,
+    button_label, by_weight, explain_named, explain_violation, headline, headline_of_program,
+    links_text, mark,
 };
 pub use explain::sites::{describe_site_action, site_mark};
 pub use explain::{counts, described};
@@ -106,16 +106,18 @@ pub use model::comparison::{Change, Comparison};
 pub use model::condition::{Condition, server_name};
 pub use model::cost::{Cost, Metric, cost_of_one};
 pub use model::detail::{EntryFact, ServerFact};
-pub use model::expect::{Claim, Expectation, Fact, RequestFate, SourceLine};
+pub use model::expect::{Claim, Expectation, Fact, RequestResult, SourceLine};
 pub use model::highlight::{Highlight, StageDetail};
+pub use model::lesson::{Answer, Choice, Goal, GoalLine, LessonParts, Question};
 pub use model::moment::Moment;
 pub use model::pin::{Pin, Variable};
 pub use model::puzzle::{MAX_MOVES, Move, MoveKind, PuzzleLines};
 pub use model::require::{HANDLERS, Requirement};
 pub use model::scenario::{Note, Scenario};
-pub use model::teaching::{Answer, Choice, Goal, GoalLine, Question, Teaching};
-pub use open::{OpenError, OpenedRun, Run, ends_address, is_task, open, open_built_in, puzzle_in};
-pub use paste::{Doubt, NoTable, Pasted, TableReading, read as read_table};
+pub use open::{
+    OpenError, OpenedRun, RunSource, ends_address, is_task, open, open_built_in, puzzle_in,
+};
+pub use paste::{Doubt, Pasted, TableError, TableReading, read as read_table};
 pub use syntax::encoding::decode;
 pub use syntax::error::{Correction, ParseError, Severity};
 pub use syntax::group::actions;

@@ -25,7 +25,7 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenedRun {
     /// The run.
-    pub run: Run,
+    pub run: RunSource,
     /// The words behind `;`: servers, tabs and tools that a shared link shows.
     pub view_options: Vec<String>,
     /// The text of a scenario, if that was opened.
@@ -34,7 +34,7 @@ pub struct OpenedRun {
 
 /// The kinds of things that can be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Run {
+pub enum RunSource {
     /// The default cluster, if the input names no run.
     Default,
     /// A lesson, from its beginning.
@@ -120,29 +120,29 @@ pub fn open_built_in(bytes: &[u8]) -> Result<OpenedRun, OpenError> {
 
 /// The scenario of a run that is a puzzle, as text or in a share link.
 #[must_use]
-pub fn puzzle_in(run: Run) -> Option<Scenario> {
+pub fn puzzle_in(run: RunSource) -> Option<Scenario> {
     embedded_scenario(run).filter(Scenario::is_puzzle)
 }
 
 /// True if a run is a task with buttons, as text or in a share link that leads no further than its goal.
 #[must_use]
-pub fn is_task(run: Run) -> bool {
-    let time = if let Run::Link(link) = &run { link.moment.time } else { sim::Time::ZERO };
+pub fn is_task(run: RunSource) -> bool {
+    let time = if let RunSource::Link(link) = &run { link.moment.time } else { sim::Time::ZERO };
     let Some(scenario) = embedded_scenario(run) else { return false };
 
-    let is_ahead = scenario.teaching.goals.iter().all(|goal| time <= goal.moment.at);
+    let is_ahead = scenario.lesson.goals.iter().all(|goal| time <= goal.moment.at);
     scenario.is_interactive() && scenario.program.is_empty() && is_ahead
 }
 
 /// The scenario that a run brings with it, as text or in a share link.
-fn embedded_scenario(run: Run) -> Option<Scenario> {
+fn embedded_scenario(run: RunSource) -> Option<Scenario> {
     match run {
-        Run::Scenario(scenario) => Some(*scenario),
-        Run::Link(link) => {
+        RunSource::Scenario(scenario) => Some(*scenario),
+        RunSource::Link(link) => {
             let texts = parse_built_in(&link.lesson?.text).ok()?;
             Some(Scenario { script: link.script, ..texts })
         }
-        Run::Default | Run::Lesson(_) | Run::Fresh(_) => None,
+        RunSource::Default | RunSource::Lesson(_) | RunSource::Fresh(_) => None,
     }
 }
 
@@ -172,7 +172,7 @@ fn open_with(bytes: &[u8], parse: Parser) -> Result<OpenedRun, OpenError> {
 
 fn open_scenario(text: &str, parse: Parser) -> Result<OpenedRun, OpenError> {
     let scenario = parse(text).map_err(|errors| OpenError::Scenario(Box::new(errors)))?;
-    let run = Run::Scenario(Box::new(scenario));
+    let run = RunSource::Scenario(Box::new(scenario));
     Ok(OpenedRun { run, view_options: Vec::new(), text: Some(text.to_owned()) })
 }
 
@@ -287,18 +287,19 @@ fn is_trailing_punctuation(character: char) -> bool {
 const LAB: &str = "lab";
 
 /// Opens a fragment without its options: a lesson's name, parameters or a share link.
-fn run_of_fragment(run: &str) -> Result<Run, OpenError> {
+fn run_of_fragment(run: &str) -> Result<RunSource, OpenError> {
     if run.is_empty() || run == LAB {
-        return Ok(Run::Default);
+        return Ok(RunSource::Default);
     }
     if let Some(lesson) = lessons::find(run.strip_prefix("lesson/").unwrap_or(run)) {
-        return Ok(Run::Lesson(lesson));
+        return Ok(RunSource::Lesson(lesson));
     }
 
     // The address may be followed by markup or by the rest of a sentence.
     if let Some((before, _)) = run.split_once(ends_address)
         && !before.is_empty()
-        && let Ok(run @ (Run::Default | Run::Lesson(_) | Run::Link(_))) = run_of_fragment(before)
+        && let Ok(run @ (RunSource::Default | RunSource::Lesson(_) | RunSource::Link(_))) =
+            run_of_fragment(before)
     {
         return Ok(run);
     }
@@ -310,7 +311,7 @@ fn run_of_fragment(run: &str) -> Result<Run, OpenError> {
         let fresh = parameters(run).or_else(|error| {
             parameters(trim_parameters(run)).map_err(|_| OpenError::Parameter(Box::new(error)))
         })?;
-        return Ok(Run::Fresh(Box::new(fresh)));
+        return Ok(RunSource::Fresh(Box::new(fresh)));
     }
 
     // A mail program may have broken the line.
@@ -319,7 +320,7 @@ fn run_of_fragment(run: &str) -> Result<Run, OpenError> {
         .filter(|character| !character.is_whitespace() && !is_invisible(*character))
         .collect();
     let link = link::decode(&link).or_else(|error| restore_last_character(&link, error));
-    link.map(|link| Run::Link(Box::new(link))).map_err(OpenError::Link)
+    link.map(|link| RunSource::Link(Box::new(link))).map_err(OpenError::Link)
 }
 
 /// Parameters without the sentence that follows them. A rest with a digit or `=` may be a part of them, and stays.

@@ -29,7 +29,7 @@ pub enum ViewOption {
     /// An option of the comparison over many runs.
     Study,
     /// A measured period on the timeline.
-    Span,
+    Period,
     /// A step of a lesson.
     Step,
     /// The picture of a step, as an article plays it.
@@ -64,7 +64,7 @@ const TABLE: [(ViewOption, Value, &str); 16] = [
     (ViewOption::Entry, Value::Required, "entry"),
     (ViewOption::Search, Value::Optional, "search"),
     (ViewOption::Study, Value::Required, "seeds with from until fails plot"),
-    (ViewOption::Span, Value::Required, "span"),
+    (ViewOption::Period, Value::Required, "span"),
     (ViewOption::Step, Value::Required, "step"),
     (ViewOption::Figure, Value::Required, "figure"),
     (ViewOption::SecondRun, Value::None, "second-run"),

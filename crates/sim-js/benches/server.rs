@@ -10,8 +10,8 @@ use std::time::Instant;
 fn main() {
     let all = NodeSet::first(NodeId::MAX);
     let told = |why: sim_js::LoadError| panic!("{why}");
-    let compared = UserServer::load(SERVER).unwrap_or_else(told).on(all);
-    let blind = UserServer::load_blind(SERVER).unwrap_or_else(told).on(all);
+    let compared = UserServer::load(SERVER).unwrap_or_else(told).on_servers(all);
+    let blind = UserServer::load_blind(SERVER).unwrap_or_else(told).on_servers(all);
     let kinds = [("ours", None), ("compared with ours", Some(compared)), ("alone", Some(blind))];
     let mut times = kinds.map(|_| Vec::new());
     // In turn, so that other work on the machine meets all alike.
@@ -57,7 +57,7 @@ fn run(user_servers: Option<UserServers>, commands: u64) -> (f64, u64) {
     for at in (500..end).step_by(100) {
         let command = Command::Put { key: "x".into(), value: at.to_string() };
         let action = ClientAction::from_operation(Target::Leader, command).into();
-        script.actions.push(TimedAction { at: Time::ms(at), after: 0, action });
+        script.actions.push(TimedAction { at: Time::ms(at), events_before: 0, action });
     }
     let mut run = Run::new(&script);
     let start = Instant::now();

@@ -1,6 +1,6 @@
 //! The exercises of the page and of `raft-lab new --server`.
 
-use crate::js::engine::SERVER;
+use crate::engine::loader::SERVER;
 
 /// The starting code of a server, and the scenarios that test it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,11 +1,11 @@
 //! A user's Raft server, written in JavaScript, in the simulated cluster.
 //!
-//! [`UserServer::load`] reads the file, and [`UserServer::on`] makes it the program of some servers. After
+//! [`UserServer::load`] reads the file, and [`UserServer::on_servers`] makes it the program of some servers. After
 //! each event the server's state is mirrored in its [`raft::Node`], and compared with the built-in Raft.
 //!
 //! # Layout
 //!
-//! `runtime` is the JavaScript around the user's file, `js` runs it in QuickJS, `host` implements
+//! `runtime` is the JavaScript around the user's file, `engine` runs it in QuickJS, `host` implements
 //! `sim::Program`, and `judge` turns a run into a verdict. The host mirrors the server's state into
 //! a `Node`, so all checks, panels and expectations apply. To assign blame, `host/compare.rs` and
 //! `host/omissions.rs` list each event's differences from Figure 2, and `judge/evidence.rs` or
@@ -28,21 +28,21 @@
 //! - Both QuickJS builds give the same digest, and user code cannot reach the browser
 //!   (`web/tests/own.test.mjs`).
 
+mod engine;
 mod exercises;
 mod host;
-mod js;
 mod judge;
 mod load_error;
 mod prepared;
 pub mod tokens;
 
+pub use engine::loader::{Definition, SERVER};
+pub use engine::script_error::ScriptError;
+pub use engine::source::normalized;
 pub use exercises::{COURSE, Exercise, standalone_server};
 pub use host::difference::{Difference, Part};
 pub use host::program::UserServer;
 pub use host::session::Session;
-pub use js::engine::{Definition, SERVER};
-pub use js::script_error::ScriptError;
-pub use js::source::normalized;
 pub use judge::blame::{Blame, execution_path};
 pub use judge::evidence::{Ballot, Suspect};
 pub use judge::execution_path::ExecutionPath;

@@ -1,8 +1,8 @@
 //! The prepared runs with which every search for a bug begins: the tests of all exercises.
 
+use crate::engine::script_error::ScriptError;
 use crate::exercises::COURSE;
 use crate::host::session::Session;
-use crate::js::script_error::ScriptError;
 use crate::judge::verdict::{Judgement, Outcome, judge};
 use scenario::Scenario;
 use sim::{Script, Time, Violation};

@@ -12,7 +12,7 @@ pub enum Token {
     /// One character of white space.
     Space,
     /// One other character.
-    Sign,
+    Punctuation,
 }
 
 /// The tokens of a text. Joined, they are the text.
@@ -26,7 +26,7 @@ pub fn tokens(mut text: &str) -> impl Iterator<Item = (Token, &str)> {
         follows_operand = match token {
             Token::Space | Token::Comment => follows_operand,
             Token::Word | Token::Value => !["return", "typeof", "case"].contains(&piece),
-            Token::Sign => ")]}+-".contains(piece),
+            Token::Punctuation => ")]}+-".contains(piece),
         };
         Some((token, piece))
     })
@@ -50,7 +50,7 @@ fn first_token(text: &str, follows_operand: bool) -> Option<(Token, Option<usize
         '0'..='9' => (Token::Value, text.find(|character| !is_letter(character))),
         _ if is_letter(first) => (Token::Word, text.find(|character| !is_letter(character))),
         _ if first.is_whitespace() => (Token::Space, Some(first.len_utf8())),
-        _ => (Token::Sign, Some(first.len_utf8())),
+        _ => (Token::Punctuation, Some(first.len_utf8())),
     })
 }
 

@@ -73,7 +73,7 @@ fn the_search_accuses_no_correct_server() {
             mix: FaultMix::default(),
         };
         let mut search = Search::new(spec, name.len() as u64);
-        assert!(10 < search.advance(records).worlds, "{name}");
+        assert!(10 < search.advance(records).clusters, "{name}");
         assert_eq!(search.shortest(), None, "{name}");
     }
 }
@@ -149,7 +149,7 @@ fn an_exception_has_its_exact_line_and_a_fix() {
         ("return true", "voteGranted: true"),
     ] {
         let code = edited(COURSE[0].template, "\n\n", &format!("\n{line}\n"));
-        let Outcome::Stopped { fault, .. } = judged(&code, &run("")).outcome else {
+        let Outcome::Stopped { error: fault, .. } = judged(&code, &run("")).outcome else {
             panic!("{line}")
         };
         assert!(fault.line == 4 && fault.message.contains(text), "{line}: {fault:?}");

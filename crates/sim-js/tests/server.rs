@@ -7,7 +7,7 @@ use sim::{ProgramError, Run, Script, Settings, Time, UserServers};
 use sim_js::{SERVER, UserServer};
 
 fn own(code: &str) -> UserServers {
-    UserServer::load(code).unwrap().on(NodeSet::first(NodeId::MAX))
+    UserServer::load(code).unwrap().on_servers(NodeSet::first(NodeId::MAX))
 }
 
 /// A busy run with crashes, cuts and writes.
@@ -32,7 +32,7 @@ fn a_correct_server_violates_nothing_and_answers_as_raft_does() {
         let mut run = Run::new(&script);
         while let Some(record) = run.step(&script, Time::ms(4_000)) {
             events += 1;
-            assert_eq!(record.consequences.fault, None, "seed {seed}, {}", record.time);
+            assert_eq!(record.consequences.program_error, None, "seed {seed}, {}", record.time);
             assert_eq!(record.consequences.violations, [], "seed {seed}, {}", record.time);
             assert_eq!(record.consequences.deviation, None, "seed {seed}, {}", record.time);
         }
@@ -56,7 +56,7 @@ fn the_same_script_gives_the_same_records_in_another_thread_and_without_the_comp
             run.world().digest()
         };
         let compared = own(SERVER);
-        let blind = UserServer::load_blind(SERVER).unwrap().on(NodeSet::first(NodeId::MAX));
+        let blind = UserServer::load_blind(SERVER).unwrap().on_servers(NodeSet::first(NodeId::MAX));
         let here = digest(compared);
         let there = std::thread::spawn(move || digest(compared)).join().unwrap();
         assert_eq!((here, here), (there, digest(blind)));
@@ -67,7 +67,7 @@ fn the_same_script_gives_the_same_records_in_another_thread_and_without_the_comp
 fn fault(from: &str, to: &str) -> ProgramError {
     assert!(SERVER.contains(from), "{from}");
     let server = match UserServer::load(&SERVER.replacen(from, to, 1)) {
-        Ok(server) => server.on(NodeSet::first(NodeId::MAX)),
+        Ok(server) => server.on_servers(NodeSet::first(NodeId::MAX)),
         Err(why) => {
             return ProgramError {
                 handler: String::new(),
@@ -80,7 +80,7 @@ fn fault(from: &str, to: &str) -> ProgramError {
     let script = busy(7, server);
     let mut run = Run::new(&script);
     while let Some(record) = run.step(&script, Time::ms(4_000)) {
-        if let Some(fault) = &record.consequences.fault {
+        if let Some(fault) = &record.consequences.program_error {
             return fault.clone();
         }
     }
@@ -145,14 +145,14 @@ fn a_text_that_does_not_parse_is_refused_with_its_line() {
 
 #[test]
 fn one_own_server_works_among_ours() {
-    let server = UserServer::load(SERVER).unwrap().on(NodeSet::first(1));
+    let server = UserServer::load(SERVER).unwrap().on_servers(NodeSet::first(1));
     let settings = Settings { user_servers: Some(server), ..Settings::default() };
     for seed in 0..20 {
         let script = Script { seed, ..busy(seed, server) };
         let script = Script { settings: Settings { servers: 5, ..settings }, ..script };
         let mut run = Run::new(&script);
         while let Some(record) = run.step(&script, Time::ms(3_000)) {
-            assert_eq!(record.consequences.fault, None, "seed {seed}");
+            assert_eq!(record.consequences.program_error, None, "seed {seed}");
             assert_eq!(record.consequences.violations, [], "seed {seed}");
         }
     }

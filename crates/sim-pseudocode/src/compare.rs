@@ -1,6 +1,6 @@
 //! The comparison of a walk with the core's step. Each check returns the name of what differs.
 
-use crate::row::{Row, State};
+use crate::row::{LineState, Row};
 use crate::text::Handler;
 use crate::walk::{Sent, Variables, Walk, messages};
 use raft::simulation::Inspect;
@@ -50,9 +50,9 @@ pub(crate) const FOLLOWING: [Rule; 18] = [
 pub(crate) fn evidence(handler: Handler, row: &Row) -> Option<Rule> {
     let id = row.line.id.trim_end_matches("-off");
     match (handler, id, row.state) {
-        (Handler::InstallSnapshot, "news", State::No) => Some(Rule::HasSnapshot),
-        (_, _, State::No | State::Skipped | State::Disabled) => None,
-        (_, "grant" | "ack", State::Waiting) => Some(Rule::WaitsForDisk),
+        (Handler::InstallSnapshot, "news", LineState::No) => Some(Rule::HasSnapshot),
+        (_, _, LineState::No | LineState::Skipped | LineState::Disabled) => None,
+        (_, "grant" | "ack", LineState::Waiting) => Some(Rule::WaitsForDisk),
         (_, "ack" | "early", _) => Some(Rule::Acknowledges),
         (_, "shorter", _) => Some(Rule::LogNotUpToDate),
         (_, "transfer", _) => Some(Rule::RejectsClient),
@@ -115,7 +115,7 @@ fn compare_disabled_rules(rows: &[Row], real: &StepResult) -> Agreement {
         }
     }
 
-    for row in rows.iter().filter(|row| row.state == State::Disabled) {
+    for row in rows.iter().filter(|row| row.state == LineState::Disabled) {
         decisive = decisive.without(row.line.rule);
     }
     require(decisive.is_empty(), "a disabled rule without a line")
@@ -135,7 +135,7 @@ fn compare_path(rows: &[Row], real: &StepResult) -> Agreement {
     }
 
     // The core skips this test when a reply cannot advance the commit index, so only one direction holds.
-    let withholds = rows.iter().any(|row| row.line.id == "own-term" && row.state == State::No);
+    let withholds = rows.iter().any(|row| row.line.id == "own-term" && row.state == LineState::No);
     require(withholds || !fired.contains(&Rule::OldTermNotCounted), "current-term-only")
 }
 

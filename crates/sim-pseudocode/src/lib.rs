@@ -36,6 +36,6 @@ mod text;
 mod value;
 mod walk;
 pub use listing::{Change, Listing, NoListing};
-pub use row::{Row, State};
+pub use row::{LineState, Row};
 pub use text::{Handler, Line, LineId};
 pub use value::Value;

@@ -126,7 +126,7 @@ impl Listing {
 
     /// True if this line ran, or its condition held.
     #[must_use]
-    pub fn hits(&self, line: LineId) -> bool {
+    pub fn executes(&self, line: LineId) -> bool {
         self.handler == line.handler
             && self.rows.iter().any(|row| row.line.id == line.id && row.state.is_hit())
     }

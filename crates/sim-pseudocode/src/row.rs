@@ -8,7 +8,7 @@ use std::ops::RangeInclusive;
 
 /// The part that a line had in a step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum State {
+pub enum LineState {
     /// Its condition held.
     Yes,
     /// Its condition did not hold.
@@ -24,7 +24,7 @@ pub enum State {
     Disabled,
 }
 
-impl State {
+impl LineState {
     /// The name in text and JSON.
     #[must_use]
     pub const fn id(self) -> &'static str {
@@ -57,7 +57,7 @@ pub struct Row {
     /// The line.
     pub line: Line,
     /// Its part in the step.
-    pub state: State,
+    pub state: LineState,
     /// The variables of its formulas, as it read them.
     pub values: Vec<(&'static str, Value)>,
     /// The formula with those values: `min(5, 4) = 4`. May be empty.
@@ -74,7 +74,7 @@ pub struct Row {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PathLine {
     pub(crate) id: &'static str,
-    pub(crate) state: State,
+    pub(crate) state: LineState,
     pub(crate) values: Vec<(&'static str, Value)>,
     pub(crate) formula: String,
     pub(crate) cells: Vec<(NodeId, RangeInclusive<Index>)>,
@@ -123,7 +123,7 @@ impl Row {
 
             let PathLine { mut state, values, formula: text, cells, transition, .. } = visit;
             if is_struck {
-                state = State::Disabled;
+                state = LineState::Disabled;
             }
             rows.push(Self { line, state, values, formula: text, cells, transition, fired: None });
         }

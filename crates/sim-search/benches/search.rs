@@ -29,7 +29,7 @@ fn main() {
         };
         let (mut search, begin) = (Search::new(spec, seed), Instant::now());
         let progress = search.advance(2_000_000);
-        u128::from(progress.worlds) * 1_000_000 / begin.elapsed().as_micros().max(1)
+        u128::from(progress.clusters) * 1_000_000 / begin.elapsed().as_micros().max(1)
     });
     println!("{rate} clusters per second on one processor, all rules on");
     let operations: Vec<Operation> = (1..=100_000).map(put).collect();

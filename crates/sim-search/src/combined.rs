@@ -5,7 +5,7 @@
 use crate::exhaustive::bounds::Bounds;
 use crate::exhaustive::goal::Goal;
 use crate::exhaustive::replay::Example;
-use crate::exhaustive::search::{Answer, Exhaustive, Plan, Report};
+use crate::exhaustive::search::{Answer, ExhaustiveSearch, Plan, Report};
 use crate::exhaustive::start::{Obstacle, meaningless_question, obstacle};
 use crate::faults::{Fault, FaultMix, Frequency};
 use crate::judge::{MAX_RECORDS, SearchSpec, SearchWork};
@@ -26,9 +26,9 @@ const SHRINK_RECORDS: u64 = 500_000;
 
 /// Both searches as a value. It has no clock: the caller decides when to stop.
 #[derive(Clone, Debug)]
-pub struct Combined {
+pub struct CombinedSearch {
     /// Each is none if it cannot search this moment, or has ended.
-    exhaustive: Option<Exhaustive>,
+    exhaustive: Option<ExhaustiveSearch>,
     random: Option<(Generator, SearchWork)>,
     turns: u32,
     report: Report,
@@ -79,7 +79,7 @@ fn random_search(timeline: &Timeline, goal: Goal) -> Option<(Generator, SearchWo
     Some((generator, played))
 }
 
-impl Combined {
+impl CombinedSearch {
     /// A search from the current moment of a run.
     ///
     /// # Errors
@@ -90,7 +90,7 @@ impl Combined {
         }
 
         let random = random_search(timeline, goal);
-        let exhaustive = Exhaustive::new(timeline, goal, Plan::Rising, max_bytes).ok();
+        let exhaustive = ExhaustiveSearch::new(timeline, goal, Plan::Increasing, max_bytes).ok();
         let search = Self { exhaustive, random, turns: 0, report: Report::default() };
         if search.is_final() { Err(Obstacle::TooLong) } else { Ok(search) }
     }

@@ -39,7 +39,7 @@ pub enum Frequency {
     /// Not at all.
     Never,
     /// A quarter as often as usual.
-    Seldom,
+    Rare,
     /// The default frequency, which depends on the disabled rules.
     #[default]
     Default,
@@ -49,14 +49,14 @@ pub enum Frequency {
 
 impl Frequency {
     /// All of them, from the least to the most.
-    pub const ALL: [Self; 4] = [Self::Never, Self::Seldom, Self::Default, Self::Often];
+    pub const ALL: [Self; 4] = [Self::Never, Self::Rare, Self::Default, Self::Often];
 
     /// The name in commands and messages.
     #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
             Self::Never => "never",
-            Self::Seldom => "seldom",
+            Self::Rare => "seldom",
             Self::Default => "usual",
             Self::Often => "often",
         }
@@ -67,7 +67,7 @@ impl Frequency {
         let usual = usize::from(usual);
         match self {
             Self::Never => 0,
-            Self::Seldom => usual.div_ceil(4),
+            Self::Rare => usual.div_ceil(4),
             Self::Default => usual,
             Self::Often => 3 * usual,
         }

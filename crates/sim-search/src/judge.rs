@@ -179,7 +179,7 @@ impl SearchWork {
             let until = if liveness.is_some() { end } else { Time::NEVER };
             let record = run.step(script, until)?;
             self.records += 1;
-            if let Some(fault) = &record.consequences.fault {
+            if let Some(fault) = &record.consequences.program_error {
                 return if is_limit(fault) { None } else { Some((Failure::Stuck, record.time)) };
             }
 

@@ -76,7 +76,7 @@ pub mod history {
     pub use crate::linearizability::*;
 }
 
-pub use combined::{Combined, refusal};
+pub use combined::{CombinedSearch, refusal};
 pub use exhaustive::bound_schedule::{Requirement, requirement, small_cluster};
 pub use exhaustive::bounds::{Bound, Bounds};
 pub use exhaustive::goal::Goal;
@@ -84,7 +84,7 @@ pub use exhaustive::model::{Model, State, Step};
 pub use exhaustive::pass::{Pass, Status};
 pub use exhaustive::reductions::Reductions;
 pub use exhaustive::replay::Example;
-pub use exhaustive::search::{Answer, Exhaustive, Plan, Report, StopReason};
+pub use exhaustive::search::{Answer, ExhaustiveSearch, Plan, Report, StopReason};
 pub use exhaustive::start::{Obstacle, Start, obstacle};
 pub use faults::{Fault, FaultMix, Frequency};
 pub use judge::{Counterexample, Failure, MAX_RECORDS, SearchSpec, is_limit};
@@ -93,6 +93,6 @@ pub use random::coverage::RuleCoverage;
 pub use random::search::{Phase, Progress, Search, half_shortened, is_at_limit, run_length};
 pub use shrink::effect::{Effect, effects};
 pub use shrink::shrink;
-pub use table::answers::{Fate, Occurrence, Question, is_safely_committed};
+pub use table::answers::{LogQuestions, LossAnswer, Occurrence, is_safely_committed};
 pub use table::support::Unsupported;
 pub use table::witness::{Driver, Origin, Witness};

@@ -111,7 +111,7 @@ impl Target {
 
     /// True if the last record elected this server, with the log that it had at the question.
     fn has_just_won(&self, world: &World, id: NodeId) -> bool {
-        let Some(change) = world.record().consequences.change else { return false };
+        let Some(change) = world.record().consequences.role_change else { return false };
         let Some(server) = world.server(id) else { return false };
         if change.server != id || change.to != RoleKind::Leader {
             return false;

@@ -9,8 +9,8 @@ use sim::{
 };
 use sim_search::Bound::{Commands, Crashes, Duplicates, Heartbeats, Stalls, Terms, Timeouts};
 use sim_search::{
-    Answer, Bound, Bounds, Driver, Example, Exhaustive, Goal, Model, Obstacle, Origin, Pass, Plan,
-    Reductions, Report, Start, Status, StopReason, small_cluster,
+    Answer, Bound, Bounds, Driver, Example, ExhaustiveSearch, Goal, Model, Obstacle, Origin, Pass,
+    Plan, Reductions, Report, Start, Status, StopReason, small_cluster,
 };
 use std::collections::BTreeSet;
 
@@ -50,7 +50,7 @@ fn moment(seed: u64, at: u64) -> Timeline {
 }
 
 fn search(timeline: &Timeline, goal: Goal, plan: Plan) -> Report {
-    let mut search = Exhaustive::new(timeline, goal, plan, 1 << 28).unwrap();
+    let mut search = ExhaustiveSearch::new(timeline, goal, plan, 1 << 28).unwrap();
     while !search.advance(10_000).is_final() {}
     search.report().clone()
 }
@@ -83,7 +83,7 @@ fn each_modelled_rule_has_a_short_counterexample_that_is_harmless_with_the_rule(
         ("current-term-only", 18),
     ] {
         let Example { mut script, violation, .. } =
-            found(search(&new(without(rule)), ANY, Plan::Rising));
+            found(search(&new(without(rule)), ANY, Plan::Increasing));
         assert_eq!(script.actions.len(), steps, "{rule}");
         let first_violation = |script: &Script| {
             let mut run = Run::new(script);
@@ -243,7 +243,7 @@ fn random_step(world: &World, dice: u64) -> Option<(Option<Bound>, Vec<Action>)>
         4 => (Some(Commands), vec![put(world.leader()?).into()]),
         5 => (Some(Duplicates), vec![MessageAction::Duplicate(message()?.id).into()]),
         6 => (Some(Stalls), vec![DiskAction::SetState(server, DiskState::Stalled).into()]),
-        7 => (None, vec![DiskAction::SetState(server, DiskState::Fine).into()]),
+        7 => (None, vec![DiskAction::SetState(server, DiskState::Healthy).into()]),
         _ => (None, vec![MessageAction::Deliver(message()?.id).into()]),
     })
 }
@@ -334,7 +334,7 @@ fn random_walks_from_unusual_moments_stay_within_what_the_search_reaches() {
         let dice = &mut (seed + 1);
         let timeline = unusual_moment(dice);
         let asked = bounds(&[([Terms, Commands, Crashes, Heartbeats][seed as usize % 4], 1)]);
-        let Ok(search) = Exhaustive::new(&timeline, ANY, Plan::Within(asked), 1 << 28) else {
+        let Ok(search) = ExhaustiveSearch::new(&timeline, ANY, Plan::Within(asked), 1 << 28) else {
             continue;
         };
         let within = search.report().bounds;
@@ -399,13 +399,13 @@ fn every_path_from_a_moment_of_a_run_replays() {
 #[test]
 fn a_search_that_runs_out_of_memory_keeps_only_what_it_has_finished() {
     let report = |plan| {
-        let mut search = Exhaustive::new(&new(without("")), ANY, plan, 1 << 20).unwrap();
+        let mut search = ExhaustiveSearch::new(&new(without("")), ANY, plan, 1 << 20).unwrap();
         while !search.advance(100).is_final() {}
         search.report().clone()
     };
     let large = report(Plan::Within(bounds(&[(Terms, 9)])));
     assert_eq!((large.answer, large.stop_reason), (Answer::NotFinished, Some(StopReason::Memory)));
-    let Report { answer: Answer::NoneWithin(finished, _), bounds, .. } = report(Plan::Rising)
+    let Report { answer: Answer::NoneWithin(finished, _), bounds, .. } = report(Plan::Increasing)
     else {
         panic!()
     };
@@ -433,7 +433,10 @@ fn unsupported_features_are_named() {
         ),
         (with_logs(&[&[2, 1], &[], &[]], without("")), ANY, Obstacle::ImpossibleStart),
     ] {
-        assert_eq!(Exhaustive::new(&timeline, goal, Plan::Rising, 1 << 20).err(), Some(expected));
+        assert_eq!(
+            ExhaustiveSearch::new(&timeline, goal, Plan::Increasing, 1 << 20).err(),
+            Some(expected)
+        );
     }
 }
 
@@ -455,7 +458,7 @@ fn a_violation_that_follows_from_unfinished_writes_alone_is_found_without_a_step
     let settings = Settings { servers: 2, manual: false, ..without("commits") };
     let mut without_step = 0;
     for timeline in before_violation(settings, 1) {
-        for plan in [Plan::Within(Bounds::default()), Plan::Rising] {
+        for plan in [Plan::Within(Bounds::default()), Plan::Increasing] {
             let script = found(search(&timeline, ANY, plan)).script;
             let mut run = Run::new(&script);
             while run
@@ -508,7 +511,7 @@ fn writing(mut settings: Settings, faults: &[Action], ms: u64) -> Timeline {
 
 /// The answer for the first bounds that have one.
 fn first_answer(timeline: &Timeline, goal: Goal) -> Report {
-    let mut search = Exhaustive::new(timeline, goal, Plan::Rising, 1 << 28).unwrap();
+    let mut search = ExhaustiveSearch::new(timeline, goal, Plan::Increasing, 1 << 28).unwrap();
     while search.advance(1_000).answer == Answer::NotFinished && !search.report().is_final() {}
     search.report().clone()
 }
@@ -581,7 +584,8 @@ fn the_reductions_keep_what_unfinished_writes_can_lead_to() {
 
 #[test]
 fn one_fault_of_each_kind_is_searched_before_a_second_term() {
-    let mut search = Exhaustive::new(&new(without("")), ANY, Plan::Rising, 1 << 28).unwrap();
+    let mut search =
+        ExhaustiveSearch::new(&new(without("")), ANY, Plan::Increasing, 1 << 28).unwrap();
     while search.advance(1_000).bounds[Terms] < 2 {}
     let expected = [Crashes, Commands, Heartbeats, Duplicates, Stalls]
         .map(|it| bounds(&[(Terms, 1), (it, 1)]));

@@ -130,9 +130,10 @@ fn reader_at(off: RuleSet, (read, after): (Time, u32)) -> Run {
         (800, ClientAction::Put(key(), "2".to_owned(), Target::Leader).into()),
         (900, ClientAction::Read(key(), ReadMethod::ReadIndex, Target::Server(id(5))).into()),
     ];
-    let cue = |(ms, action): (u64, Action)| TimedAction { at: Time::ms(ms), after: 0, action };
+    let cue =
+        |(ms, action): (u64, Action)| TimedAction { at: Time::ms(ms), events_before: 0, action };
     let mut actions = actions.map(cue);
-    (actions[3].at, actions[3].after) = (read, after);
+    (actions[3].at, actions[3].events_before) = (read, after);
     let script = Script { seed: 4, settings, actions: actions.into() };
     let mut run = Run::new(&script);
     while run.step(&script, Time::ms(1_200)).is_some() {}

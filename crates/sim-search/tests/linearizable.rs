@@ -37,7 +37,7 @@ fn request() -> impl Strategy<Value = ClientAction> {
 fn action() -> impl Strategy<Value = Action> {
     prop_oneof![
         8 => request().prop_map(Action::from),
-        4 => request().prop_map(|it| CallerAction::As(ClientId::new(2).unwrap(), it).into()),
+        4 => request().prop_map(|it| CallerAction::AsClient(ClientId::new(2).unwrap(), it).into()),
         2 => (1..10_u64).prop_map(|id| CallerAction::Retry(RequestId(id), Target::Leader).into()),
         1 => server().prop_map(|id| ServerAction::Crash(id).into()),
         2 => server().prop_map(|id| ServerAction::Restart(id).into()),
@@ -60,7 +60,7 @@ fn every_history_of_a_correct_cluster_is_linearizable() {
         let mut at = Time::ms(300);
         for (gap, action) in actions {
             at = at + Duration::ms(gap);
-            script.actions.push(TimedAction { at, after: 0, action });
+            script.actions.push(TimedAction { at, events_before: 0, action });
         }
         let mut run = Run::new(&script);
         while run.step(&script, at + Duration::ms(500)).is_some() {}
@@ -101,10 +101,10 @@ fn reads_that_overlap_writes_need_no_search() {
                 let put =
                     ClientAction::Put("x".into(), (round % values).to_string(), Target::Leader);
                 let read = ClientAction::Read("x".into(), by, Target::Leader);
-                script.actions.push(TimedAction { at, after: 0, action: put.into() });
+                script.actions.push(TimedAction { at, events_before: 0, action: put.into() });
                 script.actions.push(TimedAction {
                     at: at + Duration::ms(2),
-                    after: 0,
+                    events_before: 0,
                     action: read.into(),
                 });
             }

@@ -145,7 +145,7 @@ const UNREACHED: [&str; 9] = [
 fn every_rule_decides_in_some_cluster_of_a_search() {
     let mut search = Search::new(anything(RuleSet::NONE), 7);
     let missing = |search: &Search| -> Vec<&str> {
-        let missing = search.reached().missing().map(Rule::id);
+        let missing = search.coverage().missing().map(Rule::id);
         missing.filter(|id| !UNREACHED.contains(id)).collect()
     };
     while !missing(&search).is_empty() && search.advance(50_000).records < 10_000_000 {}
@@ -156,11 +156,11 @@ fn every_rule_decides_in_some_cluster_of_a_search() {
 #[test]
 fn a_search_goes_on_from_a_moment_of_a_run() {
     let write = ClientAction::Put("x".into(), "1".into(), Target::Leader);
-    let before = TimedAction { at: Time::ms(300), after: 0, action: write.clone().into() };
-    let later = TimedAction { at: Time::ms(900), after: 0, action: write.into() };
+    let before = TimedAction { at: Time::ms(300), events_before: 0, action: write.clone().into() };
+    let later = TimedAction { at: Time::ms(900), events_before: 0, action: write.into() };
     let script = Script { seed: 5, actions: vec![before.clone(), later], ..Script::default() };
     let (spec, at) = (without("up-to-date-log"), Time::ms(500));
-    let mut search = Search::after(spec, script.clone(), at, 7).expect("nothing broke");
+    let mut search = Search::continuing(spec, script.clone(), at, 7).expect("nothing broke");
     while search.shortest().is_none() {
         assert!(search.advance(50_000).records < 5_000_000);
     }
@@ -176,7 +176,7 @@ fn a_search_goes_on_from_a_moment_of_a_run() {
 fn nothing_goes_on_from_a_moment_after_a_violation() {
     let mut script = Script { seed: 1, ..Script::default() };
     script.settings = Settings { servers: 2, ..without("commits").settings };
-    assert!(Search::after(without("commits"), script, Time::ms(900), 1).is_none());
+    assert!(Search::continuing(without("commits"), script, Time::ms(900), 1).is_none());
 }
 
 #[test]

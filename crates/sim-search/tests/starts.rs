@@ -6,7 +6,7 @@ mod common;
 use common::{Dice, act, ask, play, put, report};
 use sim::{Command, InitialLogs, InitialRow, Script, Settings, Target, Time, Timeline};
 use sim_search::history::{Verdict, check_all};
-use sim_search::{Occurrence, Question};
+use sim_search::{LogQuestions, Occurrence};
 
 /// Rows that are prefixes of one or two logs, with commands, commit indexes and perhaps a leader.
 fn rows(dice: &mut Dice) -> Vec<InitialRow> {
@@ -41,7 +41,7 @@ fn servers_converge_and_reads_are_linearizable_from_every_start_that_can_occur()
         let settings = Settings { servers: rows.len() as u8, start, ..Settings::default() };
         let mut script = Script { settings, seed, actions: Vec::new() };
         let timeline = Timeline::new(script.clone());
-        let occurrence = Question::of(&timeline).expect("a table").occurrence();
+        let occurrence = LogQuestions::of(&timeline).expect("a table").occurrence();
         if !matches!(occurrence, Occurrence::Possible(_)) {
             continue;
         }

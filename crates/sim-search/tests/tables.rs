@@ -10,7 +10,7 @@ use sim::{
     Action, DiskAction, InitialLogs, InitialRow, Script, ServerAction, Settings, Time, Timeline,
     World,
 };
-use sim_search::{Fate, Occurrence, Question, Unsupported, Witness};
+use sim_search::{LogQuestions, LossAnswer, Occurrence, Unsupported, Witness};
 use std::collections::BTreeSet;
 
 type Table = Vec<Vec<u64>>;
@@ -135,7 +135,7 @@ fn small_tables_occur_exactly_if_brute_force_reaches_them() {
         let mut counts = [0; 3];
         for table in small_tables(servers, longest, highest) {
             let timeline = starting_with(&table);
-            match Question::of(&timeline).unwrap().occurrence() {
+            match LogQuestions::of(&timeline).unwrap().occurrence() {
                 Occurrence::Possible(witness) => {
                     assert!(reached.contains(&table), "{table:?}");
                     assert_eq!(table_of(&replayed(&witness)), table);
@@ -177,7 +177,7 @@ fn entries_of_small_tables_are_lost_exactly_if_brute_force_loses_them() {
         }) {
             let timeline =
                 stating(&table, |rows| (0..servers).for_each(|it| rows[it].is_down = is_down(it)));
-            let question = Question::of(&timeline).unwrap();
+            let question = LogQuestions::of(&timeline).unwrap();
             if question.unsupported().is_some() {
                 continue;
             }
@@ -192,14 +192,14 @@ fn entries_of_small_tables_are_lost_exactly_if_brute_force_loses_them() {
                 assert_eq!(wins, is_electable.then_some(Some(server(number))), "{table:?}");
                 for (index, term) in (1..).zip(log) {
                     let is_lost = futures.iter().any(|it| !has(&up(it), index, *term));
-                    let fate = question.fate(server(number), index);
+                    let fate = question.can_be_lost(server(number), index);
                     let is_right = match &fate {
-                        Fate::Lost(witness) => {
+                        LossAnswer::Lost(witness) => {
                             is_lost && !has(&up(&table_of(&replayed(witness))), index, *term)
                         }
-                        Fate::OnlyDown => !has(&up(&table), index, *term),
-                        Fate::Safe | Fate::NoQuorum => !is_lost,
-                        Fate::Committed | Fate::Unknown => false,
+                        LossAnswer::OnlyDown => !has(&up(&table), index, *term),
+                        LossAnswer::Safe | LossAnswer::NoQuorum => !is_lost,
+                        LossAnswer::Committed | LossAnswer::Unknown => false,
                     };
                     assert!(is_right, "{table:?}, down {down:b}: S{number} {index} {fate:?}");
                 }
@@ -234,7 +234,7 @@ fn reachable_with_commits(
 
 /// Counts an answer as possible, impossible or unknown, unless brute force disagrees.
 fn count(counts: &mut [u64; 3], timeline: &Timeline, is_reached: bool) {
-    let answer = Question::of(timeline).expect("a table").occurrence();
+    let answer = LogQuestions::of(timeline).expect("a table").occurrence();
     let (place, is_right) = match answer {
         Occurrence::Possible(_) => (0, is_reached),
         Occurrence::Impossible(_) => (1, !is_reached),
@@ -358,7 +358,7 @@ fn random_runs_are_never_impossible_and_keep_what_is_called_safe() {
             let action = do_something(timeline.world(), dice, count);
             timeline.act(action).unwrap();
             let Some(question) =
-                Question::of(&timeline).ok().filter(|it| it.unsupported().is_none())
+                LogQuestions::of(&timeline).ok().filter(|it| it.unsupported().is_none())
             else {
                 break;
             };
@@ -374,7 +374,7 @@ fn random_runs_are_never_impossible_and_keep_what_is_called_safe() {
             }
             let id = server(1 + dice.below(servers.into()) as u8);
             let log = question.logs.of(id);
-            if let Fate::Lost(witness) = question.fate(id, log.len()) {
+            if let LossAnswer::Lost(witness) = question.can_be_lost(id, log.len()) {
                 assert!(
                     !has(&table_of(&replayed(&witness)), log.len(), log[log.len() - 1]),
                     "seed {seed}"
@@ -391,12 +391,12 @@ fn random_runs_are_never_impossible_and_keep_what_is_called_safe() {
 #[test]
 fn nothing_uncommitted_is_called_safe_while_a_leader_may_exist() {
     let mut timeline = starting_with(&vec![vec![1], vec![1], vec![]]);
-    let fate = |timeline: &Timeline| Question::of(timeline).unwrap().fate(server(1), 1);
-    assert_eq!(fate(&timeline), Fate::Safe);
+    let fate = |timeline: &Timeline| LogQuestions::of(timeline).unwrap().can_be_lost(server(1), 1);
+    assert_eq!(fate(&timeline), LossAnswer::Safe);
     timeline.act(ServerAction::ElectionTimeout(server(3))).unwrap();
-    assert_eq!(fate(&timeline), Fate::Unknown);
+    assert_eq!(fate(&timeline), LossAnswer::Unknown);
     timeline.seek(Time::ms(2_000));
-    assert_eq!(fate(&timeline), Fate::Committed);
+    assert_eq!(fate(&timeline), LossAnswer::Committed);
     for damage in [
         Action::from(ServerAction::Wipe(server(2))),
         DiskAction::Corrupt(server(2), Index(1)).into(),
@@ -404,9 +404,12 @@ fn nothing_uncommitted_is_called_safe_while_a_leader_may_exist() {
         let mut damaged = timeline.clone();
         damaged.act(ServerAction::Crash(server(2))).unwrap();
         damaged.act(damage).unwrap();
-        assert_eq!(Question::of(&damaged).unwrap().unsupported(), Some(Unsupported::DamagedDisk));
-        assert!(!Question::of(&damaged).unwrap().knows_votes());
-        assert!(!matches!(fate(&damaged), Fate::Safe | Fate::Committed));
+        assert_eq!(
+            LogQuestions::of(&damaged).unwrap().unsupported(),
+            Some(Unsupported::DamagedDisk)
+        );
+        assert!(!LogQuestions::of(&damaged).unwrap().knows_votes());
+        assert!(!matches!(fate(&damaged), LossAnswer::Safe | LossAnswer::Committed));
     }
 }
 
@@ -429,7 +432,7 @@ fn tables_with_stated_terms_occur_exactly_if_brute_force_reaches_them() {
                     .zip(&limits)
                     .for_each(|(id, it)| _ = settings.start.set_term(server(id), Some(*it as u8)));
                 let timeline = Timeline::new(Script { settings, ..Script::default() });
-                match Question::of(&timeline).unwrap().occurrence() {
+                match LogQuestions::of(&timeline).unwrap().occurrence() {
                     Occurrence::Possible(witness) => {
                         let world = replayed(&witness);
                         let mut terms = world.servers().iter().map(|it| it.node().current_term().0);
@@ -459,7 +462,9 @@ fn a_server_with_a_low_term_may_have_copied_its_log_between_two_terms_with_entri
         (1..)
             .zip([7, 8, low])
             .for_each(|(id, it)| _ = settings.start.set_term(server(id), Some(it)));
-        Question::of(&Timeline::new(Script { settings, ..Script::default() })).unwrap().occurrence()
+        LogQuestions::of(&Timeline::new(Script { settings, ..Script::default() }))
+            .unwrap()
+            .occurrence()
     };
     let Occurrence::Possible(witness) = occurrence(5) else { panic!("{:?}", occurrence(5)) };
     assert_eq!(table_of(&replayed(&witness)), table);

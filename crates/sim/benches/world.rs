@@ -22,7 +22,7 @@ fn script(interval_ms: u64) -> Script {
         let key = "x".into();
         let command = Command::Put { key, value: at.to_string() };
         let action = ClientAction::from_operation(Target::Leader, command).into();
-        script.actions.push(TimedAction { at: Time::ms(at), after: 0, action });
+        script.actions.push(TimedAction { at: Time::ms(at), events_before: 0, action });
         at += interval_ms;
     }
     script

@@ -40,7 +40,7 @@ impl Purpose {
 
 /// The source of all chance in a world.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Draws {
+pub struct Randomness {
     seed: u64,
     /// The seed mixed with each purpose.
     of_purpose: [u64; Purpose::COUNT],
@@ -56,7 +56,7 @@ const fn mix(mut word: u64) -> u64 {
     word ^ (word >> 31)
 }
 
-impl Draws {
+impl Randomness {
     /// The draws of this seed.
     #[must_use]
     pub const fn new(seed: u64) -> Self {
@@ -72,7 +72,7 @@ impl Draws {
 
     /// The `count`-th draw for `purpose` and `who`, uniformly distributed.
     #[must_use]
-    pub const fn word(&self, purpose: Purpose, who: u64, count: u64) -> u64 {
+    pub const fn draw(&self, purpose: Purpose, who: u64, count: u64) -> u64 {
         let word = self.of_purpose[purpose as usize];
         let word = mix(word ^ who.wrapping_add(1).wrapping_mul(STEP));
         mix(word ^ count.wrapping_add(1).wrapping_mul(STEP))
@@ -88,7 +88,7 @@ impl Draws {
         range: DurationRange,
     ) -> Duration {
         let width = range.max.0.saturating_sub(range.min.0).saturating_add(1);
-        Duration(range.min.0 + scale(self.word(purpose, who, count), width))
+        Duration(range.min.0 + scale(self.draw(purpose, who, count), width))
     }
 
     /// True if an event happens that has a probability of `ppm` parts per million.
@@ -97,7 +97,7 @@ impl Draws {
         if ppm == 0 {
             return false;
         }
-        scale(self.word(purpose, who, count), 1_000_000) < ppm as u64
+        scale(self.draw(purpose, who, count), 1_000_000) < ppm as u64
     }
 }
 
@@ -121,9 +121,9 @@ mod tests {
     /// Every link that was ever shared depends on these numbers.
     #[test]
     fn the_draws_are_what_they_always_were() {
-        let draws = Draws::new(7);
+        let random = Randomness::new(7);
         let words = [Purpose::ElectionTimeout, Purpose::Latency, Purpose::Loss, Purpose::DiskSync]
-            .map(|purpose| draws.word(purpose, 3, 12));
+            .map(|purpose| random.draw(purpose, 3, 12));
         assert_eq!(
             words,
             [
@@ -134,15 +134,15 @@ mod tests {
             ]
         );
         assert_eq!(
-            draws.duration_in(Purpose::Latency, 1, 1, DurationRange::ms(10, 20)),
+            random.duration_in(Purpose::Latency, 1, 1, DurationRange::ms(10, 20)),
             Duration(10_558)
         );
     }
 
     #[test]
     fn a_share_is_what_wider_numbers_say() {
-        let draws = Draws::new(3);
-        let word = |count| draws.word(Purpose::Action, 0, count);
+        let random = Randomness::new(3);
+        let word = |count| random.draw(Purpose::Action, 0, count);
         let edges = [0, 1, 0xffff_ffff, 1 << 32, u64::MAX - 1, u64::MAX];
         let drawn = (0..1_000).flat_map(|count| [(word(count), word(count) >> (count % 64))]);
         for (word, whole) in
@@ -158,7 +158,8 @@ mod tests {
         let range = DurationRange { min: Duration(5), max: Duration(8) };
         let mut seen = [0_u32; 4];
         for count in 0..4_000 {
-            let Duration(drawn) = Draws::new(1).duration_in(Purpose::DiskSync, 1, count, range);
+            let Duration(drawn) =
+                Randomness::new(1).duration_in(Purpose::DiskSync, 1, count, range);
             seen[(drawn - 5) as usize] += 1;
         }
         assert!(seen.iter().all(|count| (900..1_100).contains(count)), "{seen:?}");

@@ -100,10 +100,10 @@ pub use cluster::consequences::{Caveat, Consequences, Rerouted, Unsynced};
 pub use cluster::console::Stamped;
 pub use cluster::edit::{Edit, EditTarget, Field, PastEdit};
 pub use cluster::faults::{FaultKinds, RandomFaults};
-pub use cluster::manual::STEP;
+pub use cluster::manual::MANUAL_STEP;
 pub use cluster::recovery::{PastRecovery, Recovery, RecoveryStyle};
 pub use cluster::refusal::{EditRefusal, Refusal};
-pub use draw::{Draws, Purpose};
+pub use draw::{Purpose, Randomness};
 pub use machine::command::{Command, Keys};
 pub use machine::journal::Journal;
 pub use machine::key_values::KeyValues;
@@ -113,7 +113,7 @@ pub use machine::state::{Applied, EntryContent, StateMachine};
 pub use machine::watch::{WatchEvent, WatchState};
 pub use network::fault::LinkFault;
 pub use network::flight::{Flight, MessageKind};
-pub use network::message::{Fate, InFlight, MessageId};
+pub use network::message::{Delivery, InFlight, MessageId};
 pub use play::blame::SkippedRule;
 pub use play::branch::{Branch, BranchId, BranchScript};
 pub use play::causal_step::Step;
@@ -158,13 +158,13 @@ pub mod lanes {
     pub use crate::play::lanes::Lanes;
     pub use crate::play::lanes::commit::Copies;
     pub use crate::play::lanes::mark::{Arriving, LaneMark};
-    pub use crate::records::exchange::{Ballot, Check, CheckResult, Denial};
+    pub use crate::records::exchange::{Ballot, CheckResult, ConsistencyCheck, Denial};
 }
 
 /// Majorities and reachability.
 pub mod quorum {
     pub use crate::play::quorum::{
-        Count, Group, is_running, passes, reached_by, servers_where, votes_needed,
+        VoterCount, VoterGroup, can_send, is_running, reached_by, servers_where, votes_needed,
     };
 }
 
@@ -179,10 +179,10 @@ pub mod story {
     pub use crate::play::observer::entries::holders;
     pub use crate::play::observer::sequel::PendingStory;
     pub use crate::records::story::attempts::Attempts;
-    pub use crate::records::story::defeat::{Defeat, Denials};
+    pub use crate::records::story::defeat::{Denials, ElectionLoss};
     pub use crate::records::story::event::{
-        Content, Entry, Event, EventKind, Loss, Overwrite, Performed, Request, Sender, Step,
-        Subject, Votes,
+        Content, Entry, Event, EventKind, Loss, Overwrite, Performed, Request, Sender, Step, Topic,
+        Votes,
     };
     pub use crate::records::story::index::MAX_EVENTS;
     pub use crate::records::story::rows::{Row, Story};

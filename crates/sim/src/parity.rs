@@ -11,7 +11,7 @@ use crate::action::{
 use crate::client::request::{ClientId, Target};
 use crate::cluster::edit::{Edit, EditTarget, Field};
 use crate::cluster::recovery::{Recovery, RecoveryStyle};
-use crate::draw::{Draws, Purpose};
+use crate::draw::{Purpose, Randomness};
 use crate::network::flight::MessageKind;
 use crate::play::run::{Run, Script, TimedAction};
 use crate::play::world::World;
@@ -92,7 +92,7 @@ fn script(seed: u64) -> Script {
     let mut script = Script { settings, seed, actions: Vec::new() };
     let mut run = Run::new(&script);
     for count in 0..ACTIONS {
-        let draw = |what| Draws::new(seed).word(Purpose::Action, what, count);
+        let draw = |what| Randomness::new(seed).draw(Purpose::Action, what, count);
         let time = Time(END.0 * count / ACTIONS + draw(0) % 10_000);
         while run.step(&script, time).is_some() {}
         if draw(1).is_multiple_of(4) {
@@ -139,7 +139,7 @@ fn script(seed: u64) -> Script {
         let Some(action) = action else { continue };
         if run.world().allows(&action).is_ok() {
             let (at, after) = run.moment();
-            script.actions.push(TimedAction { at, after, action });
+            script.actions.push(TimedAction { at, events_before: after, action });
             run.step(&script, at);
         }
     }
@@ -248,7 +248,7 @@ fn named(
 
 /// Settings of which about every third is not as usual.
 fn any_settings(seed: u64) -> Settings {
-    let draw = |what| Draws::new(seed).word(Purpose::Action, what, ACTIONS);
+    let draw = |what| Randomness::new(seed).draw(Purpose::Action, what, ACTIONS);
     let mut settings = Settings { revision: 0, ..Settings::default() };
     for setting in drawn_settings() {
         let number = u64::from(setting.number);
@@ -373,8 +373,11 @@ fn any_action(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Ac
             }),
             OperandKind::Links => {
                 let to = servers.iter().nth(place(draw(12), servers.len()));
-                let links =
-                    LinkSelector { from: Some(server), to, both: draw(13).is_multiple_of(2) };
+                let links = LinkSelector {
+                    from: Some(server),
+                    to,
+                    is_bidirectional: draw(13).is_multiple_of(2),
+                };
                 OperandValue::Links(if links.is_valid() {
                     links
                 } else {

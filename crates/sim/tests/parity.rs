@@ -36,7 +36,7 @@ fn the_runs_reach_every_action_every_setting_and_both_targets() {
         unusual.extend(rows.map(|row| row.name));
         let mut run = Run::new(&script);
         while let Some(record) = run.step(&script, parity::END) {
-            assert_eq!(record.refused, None, "seed {}: {:?}", script.seed, record.input);
+            assert_eq!(record.refusal, None, "seed {}: {:?}", script.seed, record.input);
             if script.seed <= parity::WRITTEN {
                 assert_eq!(record.consequences.violations, [], "seed {}", script.seed);
             }
@@ -46,7 +46,7 @@ fn the_runs_reach_every_action_every_setting_and_both_targets() {
             }
         }
         assert_eq!(run.actions_done(), script.actions.len());
-        between += script.actions.iter().filter(|action| 0 < action.after).count();
+        between += script.actions.iter().filter(|action| 0 < action.events_before).count();
     }
     assert!(10 < between, "{between} acts between two things at one microsecond");
     let events = ["Deliver", "Hold", "Lose", "Sync", "Timeout", "Trouble", "Patience", "Batch"];

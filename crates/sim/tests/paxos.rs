@@ -63,7 +63,7 @@ impl Storm {
 
     fn act(&mut self, action: impl Into<Action>) -> Judged {
         let (at, after) = self.run.moment();
-        self.script.actions.push(TimedAction { at, after, action: action.into() });
+        self.script.actions.push(TimedAction { at, events_before: after, action: action.into() });
         self.run.step(&self.script, at);
         self.judge()
     }
@@ -127,7 +127,7 @@ impl Storm {
             let actions: [Action; 4] = [
                 ServerAction::Restart(id).into(),
                 ServerAction::Resume(id).into(),
-                DiskAction::SetState(id, DiskState::Fine).into(),
+                DiskAction::SetState(id, DiskState::Healthy).into(),
                 ClockAction::Rate(id, Clock::NORMAL_RATE).into(),
             ];
             for action in actions {

@@ -7,7 +7,7 @@ use crate::share::apply_diff;
 use crate::state::{Effect, ExerciseState, Help, Notice, Phase, SavedExercise, SearchState};
 use crate::trial::printed;
 use scenario::link::LinkError;
-use scenario::{OpenError, OpenedRun, Run, link};
+use scenario::{OpenError, OpenedRun, RunSource, link};
 use sim::Time;
 use view::stage::StageSize;
 
@@ -72,7 +72,7 @@ impl ExerciseState {
     /// Takes over the code of a share link, and starts to play its run.
     fn open_link(&mut self, text: &str, out: &mut Vec<Effect>) -> Result<(), LinkError> {
         let (link, shown) = match scenario::open(text.as_bytes()) {
-            Ok(OpenedRun { run: Run::Link(link), view_options: shown, .. }) => (link, shown),
+            Ok(OpenedRun { run: RunSource::Link(link), view_options: shown, .. }) => (link, shown),
             Err(OpenError::Link(error)) => return Err(error),
             Ok(_) | Err(_) => return Err(LinkError::Typo),
         };

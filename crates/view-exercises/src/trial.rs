@@ -10,7 +10,7 @@ use sim_search::Stall;
 /// The script with this program on all servers.
 pub(crate) fn with_server(script: &Script, server: &'static UserServer) -> Script {
     let mut script = script.clone();
-    script.settings.user_servers = Some(server.on(NodeSet::first(NodeId::MAX)));
+    script.settings.user_servers = Some(server.on_servers(NodeSet::first(NodeId::MAX)));
     script
 }
 
@@ -54,7 +54,7 @@ pub(crate) fn report(run: &Scenario, judgement: Judgement) -> Report {
         Judged::Stalled(Stall::NotCommitted) => Outcome::Stuck("no-progress".into()),
         Judged::TooLong => return Report::error("flood", String::new(), 0),
         Judged::Unsupported(_) => Outcome::Error("unsupported".into(), String::new()),
-        Judged::Stopped { server, fault, correction } => {
+        Judged::Stopped { server, error: fault, correction } => {
             // The page must not play an event that reached a limit. Others show their console output.
             let last_record = if sim_search::is_limit(&fault) { record - 1 } else { record };
 

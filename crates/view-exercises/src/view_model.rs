@@ -147,18 +147,18 @@ fn add_stage_button(
     buttons: &mut Vec<(String, Msg)>,
 ) -> Option<Msg> {
     if state.phase == Phase::Editing {
-        scene.offer(text!(scene.language, "exercise.run").to_owned(), ButtonKind::Repair);
+        scene.add_button(text!(scene.language, "exercise.run").to_owned(), ButtonKind::Repair);
         return Some(Msg::Run);
     }
 
     // The label has no room beside a leader in a middle column.
-    let column = scene.stage.leader()?.place();
+    let column = scene.stage.leader()?.column();
     if column != 0 && column != scene.stage.size.columns - 1 {
         return None;
     }
 
     let (label, msg) = buttons.pop_if(|(_, msg)| *msg == Msg::Search)?;
-    scene.offer(label, ButtonKind::Fault);
+    scene.add_button(label, ButtonKind::Fault);
     Some(msg)
 }
 
@@ -191,7 +191,7 @@ fn mark_blamed_server(scene: &mut Scene, blame: &Blame) {
     let mut servers = scene.stage.servers.iter_mut();
     let Some(server) = servers.find(|server| server.id.number() == blame.server) else { return };
 
-    server.ring = Some(RingKind::Wrong);
+    server.ring = Some(RingKind::Faulty);
     if blame.key == "forgot" {
         server.notes = vec![text!(scene.language, "exercise.crashed-between").to_owned()];
     }
@@ -216,7 +216,7 @@ fn vote_reply(position: usize, report: &Report, scene: &Scene) -> Option<Flight>
     } else {
         key!("exercise.no")
     };
-    Some(Flight { label: scene.language.text(label).to_owned(), is_invalid: is_wrong, ..flight })
+    Some(Flight { label: scene.language.text(label).to_owned(), violates_rule: is_wrong, ..flight })
 }
 
 /// The buttons below the code. `label` is that of the main button after a failure.

@@ -8,7 +8,7 @@
 //!
 //! From the top layer down: `page`, `run`, `host`, `update`, `tools`, `drawing`, `panel`, `state`, `geometry`,
 //! `text`. A layer imports only from lower ones, except that the store in `state` holds the tools' state and
-//! messages. A panel has the same name in each layer. `stage` is the simplified view of a lesson; `start` and
+//! messages. A panel has the same name in each layer. `stage` is the simplified view of a lesson; `first_screen` and
 //! `puzzle` are screens with their own state and messages.
 //!
 //! Other crates change a store only through its methods, nearly always `Store::dispatch`.
@@ -45,6 +45,7 @@
 )]
 
 pub mod drawing;
+pub mod first_screen;
 pub mod geometry;
 mod host;
 mod page;
@@ -55,7 +56,6 @@ mod route;
 mod run;
 mod site;
 pub mod stage;
-pub mod start;
 mod state;
 mod task;
 mod text;
@@ -72,7 +72,7 @@ pub use playback::Visit;
 pub use playback::messages::{RowReason, RowStep};
 pub use route::{Location, Route, puzzle_fragment};
 pub use run::RunView;
-pub use sim_pseudocode::{Handler, State};
+pub use sim_pseudocode::{Handler, LineState};
 pub use site::{PUZZLES, Section};
 pub use state::effect::Effect;
 pub use state::figure::FigureMsg;
@@ -84,7 +84,7 @@ pub use state::{choice, console, course_progress, embed, msg, store, user_code};
 pub use task::TaskPlayer;
 pub use text::decimal::decimal;
 pub use text::{file_name, sources};
-pub use tools::card::state::{CardEdit, CardSection};
+pub use tools::card::state::{CardMsg, CardSection};
 pub use tools::find::{finder, found};
 pub use tools::share::animation;
 pub use update::recent::{RecentRun, RunKeeper};

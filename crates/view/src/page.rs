@@ -3,7 +3,7 @@
 use crate::panel::chrome::Chrome;
 use crate::panel::headline::Headline;
 use crate::panel::lesson::LessonPanel;
-use crate::panel::pending::Pending;
+use crate::panel::pending::PendingPanel;
 use crate::run::RunView;
 use crate::stage::narration::Sources;
 use crate::stage::panel::StagePanel;
@@ -27,7 +27,7 @@ pub struct Page {
     /// The sentence about the cluster; none for an imported log, and during a question of a lesson.
     pub headline: Option<Rc<Headline>>,
     /// The events to choose from, in manual mode.
-    pub pending: Option<Rc<Pending>>,
+    pub pending: Option<Rc<PendingPanel>>,
     /// The open lesson.
     pub lesson: Option<Rc<LessonPanel>>,
     /// The stage, if it is shown in place of the panels.
@@ -88,7 +88,7 @@ impl Page {
         let mut pending = None;
         if store.playback.is_manual() {
             let has_preview = run.algorithm.as_ref().is_some_and(|it| it.is_preview);
-            pending = Some(Rc::new(Pending::of(store, has_preview)));
+            pending = Some(Rc::new(PendingPanel::of(store, has_preview)));
         }
 
         // A playing run has more events than a screen reader can say.

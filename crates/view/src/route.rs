@@ -2,14 +2,14 @@
 
 use crate::site::PUZZLES;
 use crate::state::embed::EmbedOptions;
-use crate::{start, state::user_code};
+use crate::{first_screen, state::user_code};
 use scenario::{is_task, open_built_in, puzzle_in};
 
 /// A screen of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Route {
     /// The first screen.
-    Front,
+    FirstScreen,
     /// The lab, which also shows lessons and embeds.
     Lab,
     /// An exercise.
@@ -49,9 +49,9 @@ impl Route {
         let name = fragment.split(['?', '&', ';']).next().unwrap_or_default();
         let ends_word =
             |rest: &str| !rest.bytes().next().is_some_and(|it| it.is_ascii_alphanumeric());
-        let is_start = name == start::ADDRESS || start::question(name).is_some();
+        let is_start = name == first_screen::ADDRESS || first_screen::question(name).is_some();
         if location.is_alone() && (is_start || name.is_empty() && !has_run) {
-            Self::Front
+            Self::FirstScreen
         } else if fragment.strip_prefix(user_code::ADDRESS).is_some_and(ends_word) {
             Self::Exercise
         } else if fragment.strip_prefix(PUZZLES).is_some_and(ends_word) {
@@ -99,17 +99,17 @@ mod tests {
     fn each_address_has_its_screen() {
         let at = |fragment| Location { fragment, ..Location::default() };
         for (location, route) in [
-            (at(""), Route::Front),
-            (at("start"), Route::Front),
-            (at("start?utm_source=mail"), Route::Front),
-            (at("?fbclid=1"), Route::Front),
-            (Location { has_run: true, ..at("start") }, Route::Front),
+            (at(""), Route::FirstScreen),
+            (at("start"), Route::FirstScreen),
+            (at("start?utm_source=mail"), Route::FirstScreen),
+            (at("?fbclid=1"), Route::FirstScreen),
+            (Location { has_run: true, ..at("start") }, Route::FirstScreen),
             (Location { has_run: true, ..at("") }, Route::Lab),
             (Location { is_framed: true, ..at("") }, Route::Lab),
             (Location { query: "?embed", ..at("start") }, Route::Lab),
             (at("lab;log"), Route::Lab),
             (at("lesson/clean-election"), Route::Lab),
-            (at("start/4"), Route::Front),
+            (at("start/4"), Route::FirstScreen),
             (at("start/5"), Route::Lab),
             (at("started"), Route::Lab),
             (at("owner"), Route::Lab),

@@ -1,13 +1,13 @@
 //! The view model of one run: a value for each of its panels.
 
 use crate::drawing::{LanesDrawing, LogsDrawing, ScreenSpeed};
-use crate::panel::Names;
+use crate::panel::RunNames;
 use crate::panel::client::ClientPanel;
 use crate::panel::cluster::ClusterPanel;
 use crate::panel::headline::Headline;
-use crate::panel::logs::table::Table;
+use crate::panel::logs::table::LogTable;
 use crate::panel::logs::{LogControls, LogsPanel};
-use crate::panel::pins::{Pinned, PinnedVariable};
+use crate::panel::pins::{PinnedVariable, PinsPanel};
 use crate::panel::roles::RolesPanel;
 use crate::panel::timeline::TimelinePanel;
 use crate::panel::why::WhyPanel;
@@ -29,7 +29,7 @@ pub struct RunView {
     /// True for an imported log, on which no action is possible.
     pub is_log: bool,
     /// The names of both runs, if two are compared.
-    pub pair: Option<Rc<Names>>,
+    pub pair: Option<Rc<RunNames>>,
     /// The ring of servers.
     pub cluster: Rc<ClusterPanel>,
     /// The role diagram.
@@ -39,7 +39,7 @@ pub struct RunView {
     /// The lanes below its rows. They are shapes, which `LogsPanel` cannot hold: `drawing` depends on it.
     pub lanes: Rc<LanesDrawing>,
     /// The pinned values.
-    pub pinned: Option<Rc<Pinned>>,
+    pub pinned: Option<Rc<PinsPanel>>,
     /// The timeline.
     pub timeline: Rc<TimelinePanel>,
     /// The explanation.
@@ -58,7 +58,7 @@ pub struct RunView {
 
 /// The inputs that depend on where a run is drawn.
 struct Placement<'a> {
-    table: Table,
+    table: LogTable,
     lanes: LanesDrawing,
     highlight: Highlight,
     controls: LogControls,
@@ -69,7 +69,7 @@ struct Placement<'a> {
 
 impl Placement<'_> {
     /// A run that is only looked at.
-    fn new(table: Table, lanes: LanesDrawing, highlight: Highlight) -> Self {
+    fn new(table: LogTable, lanes: LanesDrawing, highlight: Highlight) -> Self {
         Self {
             table,
             lanes,
@@ -84,7 +84,7 @@ impl Placement<'_> {
 impl RunView {
     /// The run on which the user acts.
     pub(crate) fn of_page(store: &Store, tools: &mut Views, headline: Option<&Headline>) -> Self {
-        let table = Table::of(store);
+        let table = LogTable::of(store);
         let lanes = tools.lanes(store, &table);
         let highlight = tools.algorithm.as_ref().map(|it| it.highlight.clone()).unwrap_or_default();
         let controls = LogControls::of(store);
@@ -101,7 +101,7 @@ impl RunView {
         let viewers =
             viewers.only(&[ToolId::Card, ToolId::Story, ToolId::Algorithm, ToolId::Violation]);
         let mut tools = viewers.views(store);
-        let table = Table::of(store);
+        let table = LogTable::of(store);
         let lanes = tools.lanes(store, &table);
         Self::new(store, &mut tools, Placement::new(table, lanes, Highlight::default()))
     }
@@ -110,7 +110,7 @@ impl RunView {
     #[must_use]
     pub fn with_table(
         store: &Store,
-        table: Table,
+        table: LogTable,
         speed: ScreenSpeed,
         highlight: Highlight,
     ) -> Self {
@@ -128,12 +128,12 @@ impl RunView {
         Self {
             language: store.language,
             is_log: shown.world.is_none(),
-            pair: Names::of(&store.playback, store.language).map(Rc::new),
+            pair: RunNames::of(&store.playback, store.language).map(Rc::new),
             cluster: Rc::new(ClusterPanel::of(store, &shown)),
             roles: Rc::new(RolesPanel::of(store, &shown, highlight.arrow)),
             logs: Rc::new(LogsPanel::of(store, &shown, table, highlight.cells, controls)),
             lanes: Rc::new(lanes),
-            pinned: Pinned::of(store).map(Rc::new),
+            pinned: PinsPanel::of(store).map(Rc::new),
             timeline: Rc::new(timeline),
             why,
             story: tools.story.take(),

@@ -3,7 +3,7 @@
 use crate::drawing::ScreenSpeed;
 use crate::host::task::TaskView;
 use crate::panel::Header;
-use crate::panel::logs::table::Table;
+use crate::panel::logs::table::LogTable;
 use crate::run::RunView;
 use crate::stage::Scene;
 use crate::stage::captions::captioned;
@@ -69,7 +69,7 @@ impl TaskPlayer {
     /// The panels, for a cluster that is too large for the stage.
     #[must_use]
     pub fn run(&self) -> RunView {
-        let table = Table::of(&self.store);
+        let table = LogTable::of(&self.store);
         RunView::with_table(&self.store, table, ScreenSpeed::Paused, Highlight::default())
     }
 

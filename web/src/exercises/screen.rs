@@ -3,9 +3,9 @@
 use super::editor::Contents;
 use super::threads::Engine;
 use super::{draw, storage};
+use crate::event_loop::EventLoop;
 use crate::ports::Listener;
 use crate::preferences::{colours, languages};
-use crate::shell::Shell;
 use crate::{ports, site};
 use gloo_timers::callback::Timeout;
 use playback::Playback;
@@ -55,7 +55,7 @@ pub(crate) struct ExerciseScreen {
     /// The line into which the caret goes once its cell is drawn.
     caret: Option<u32>,
     drawn_at: f64,
-    shell: Shell,
+    event_loop: EventLoop,
     idle_timer: Option<Timeout>,
     stored: storage::Stored,
     _storage: Listener,
@@ -93,7 +93,7 @@ impl Component for ExerciseScreen {
             shown_line: None,
             caret: None,
             drawn_at: 0.0,
-            shell: Shell::new(ctx.link().callback(ExerciseMsg::Frame), on_key.into()),
+            event_loop: EventLoop::new(ctx.link().callback(ExerciseMsg::Frame), on_key.into()),
             idle_timer: None,
             stored: storage::Stored::default(),
             _storage: Listener::new(ports::window().into(), "storage", move |_: Event| {
@@ -122,7 +122,7 @@ impl Component for ExerciseScreen {
             }
             ExerciseMsg::Input(msg) => return self.handle(ctx, msg),
             ExerciseMsg::Frame(now) => {
-                let elapsed = self.shell.elapsed(now);
+                let elapsed = self.event_loop.begin_frame(now);
                 let ms = if ports::prefers_reduced_motion() { 60_000.0 } else { elapsed };
                 return self.handle(ctx, Msg::Tick(ms));
             }
@@ -142,7 +142,7 @@ impl Component for ExerciseScreen {
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
         let Ok((state, engine)) = &self.open else { return };
         self.drawn_at = js_sys::Date::now();
-        self.shell.animate(state.is_moving());
+        self.event_loop.animate(state.is_moving());
         engine.draw(&Contents::of(state, self.language));
         let line = state.blamed_line();
         if line != self.shown_line
@@ -194,7 +194,7 @@ impl Component for ExerciseScreen {
                     <span
                         class="front-spring"
                     />
-                    { site::manual_link("own-raft.html", language) }
+                    { site::help_link("own-raft.html", language) }
                 </header>
                 { main }
             </div>

@@ -20,14 +20,14 @@ const BUSY: &str = "data-busy";
 impl App {
     /// Handles an animation frame. True if the page must be redrawn.
     pub(super) fn on_frame(&mut self, ctx: &Context<Self>, now: f64) -> bool {
-        let elapsed = self.shell.elapsed(now);
+        let elapsed = self.event_loop.begin_frame(now);
         let was_unpainted = core::mem::take(&mut self.deferred.is_unpainted);
 
         let mut redraws = self.deferred.is_stale && self.refresh(ctx);
         if self.store.needs_time() {
             redraws |= self.tick(ctx, elapsed);
         } else {
-            self.shell.animate(false);
+            self.event_loop.animate(false);
         }
 
         self.deferred.is_in_frame = redraws;
@@ -51,7 +51,7 @@ impl App {
     /// Requests a frame, and the deferred work after it.
     pub(super) fn await_paint(&mut self, ctx: &Context<Self>) {
         self.deferred.is_unpainted = true;
-        self.shell.request_frame();
+        self.event_loop.request_frame();
         self.schedule_work(ctx, MAX_WAIT_MS);
     }
 

@@ -71,7 +71,8 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
     };
     let is_course = matches!(dialog, Some(Dialog::Lessons(_)));
     let is_menu = matches!(dialog, Some(Dialog::Menu));
-    let has_fields = matches!(dialog, Some(Dialog::Share(_) | Dialog::Text(_) | Dialog::Branches));
+    let has_fields =
+        matches!(dialog, Some(Dialog::Share(_) | Dialog::CopyFallback(_) | Dialog::Branches));
     let dialog_class = classes!(
         "dialog",
         is_course.then_some("is-course"),
@@ -89,7 +90,7 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
                 <div class={dialog_class}>
                     <header>
                         <h2 key={heading(open, language)}>{ heading(open, language) }</h2>
-                        if matches!(open, Dialog::Share(_)) { { site::manual_link("playground.html#share-a-run", language) } }
+                        if matches!(open, Dialog::Share(_)) { { site::help_link("playground.html#share-a-run", language) } }
                         { sign_button("plain icon", text!(language, "close"), "×", Msg::CloseDialog, dispatch) }
                     </header>
                     { inside(open, props, language) }
@@ -103,7 +104,7 @@ fn heading(dialog: &Dialog, language: Language) -> &'static str {
     match dialog {
         Dialog::Lessons(_) => text!(language, "lessons-title"),
         Dialog::Share(_) => text!(language, "share-title"),
-        Dialog::Text(_) => text!(language, "copy"),
+        Dialog::CopyFallback(_) => text!(language, "copy"),
         Dialog::Help(_) => text!(language, "help-title"),
         Dialog::Branches => text!(language, "branches"),
         Dialog::Menu => text!(language, "menu"),
@@ -117,7 +118,7 @@ fn inside(panel: &Dialog, props: &Props, language: Language) -> Html {
             let slot = Slot::Dialog { panel, engine, has_user_code: props.has_user_code };
             props.tools.view(slot, language, &props.dispatch)
         }
-        Dialog::Text(text) => refused(text, language),
+        Dialog::CopyFallback(text) => refused(text, language),
         Dialog::Help(keys) => help(keys),
         Dialog::Branches => branches(&props.branches, language, &props.dispatch),
         Dialog::Menu => menu(props),
@@ -155,7 +156,7 @@ fn menu(props: &Props) -> Html {
     } else if props.has_user_code {
         view::user_code::TOOLS
     } else {
-        Tool::ALL
+        Tool::IN_BAR
     };
     let mode_item = sim::Action::set_manual(!props.is_manual)
         .map(|action| item(other_mode, None, Msg::Act(action)));
@@ -178,7 +179,7 @@ fn menu(props: &Props) -> Html {
             </ul>
             <ul class="choices">
                 { item(text!(language, "fresh"), None, Msg::Restart(ports::short_seed())) }
-                { item(text!(language, "log-open"), None, Msg::OpenTool(Tool::Log)) }
+                { item(text!(language, "log-open"), None, Msg::OpenTool(Tool::Import)) }
                 if !is_log {
                     { item(text!(language, "branches"), None, Msg::OpenDialog(DialogKind::Branches)) }
                 }

@@ -2,7 +2,7 @@
 
 use super::app::{ADDRESS_RETRY_MS, App, FOCUS_TRIES};
 use super::events::AppMsg;
-use crate::panel::{MENU, client, drawer, lesson};
+use crate::panel::{MENU_FOCUS_NAME, client, drawer, lesson};
 use crate::ports;
 use gloo_timers::callback::Timeout;
 use view::choice::FocusTarget;
@@ -99,7 +99,7 @@ impl App {
 const fn name_of(place: FocusTarget) -> &'static str {
     match place {
         FocusTarget::Console => client::INPUT,
-        FocusTarget::Menu => MENU,
+        FocusTarget::Menu => MENU_FOCUS_NAME,
         FocusTarget::Lesson => lesson::NOTE,
         FocusTarget::Drawer => drawer::HEADING,
         FocusTarget::Tool(tool) => drawer::button_of(tool),

@@ -160,14 +160,14 @@ impl App {
         let StagePanel { narration, .. } = stage;
         let headline = self.page.headline.as_ref();
         let is_outdated =
-            headline.is_some_and(|it| it.is_outdated && it.sentence == narration.large);
+            headline.is_some_and(|it| it.is_outdated && it.sentence == narration.main_text);
         let class = classes!(
             narration.is_long().then_some("is-long"),
             is_outdated.then_some("is-outdated")
         );
         html! {
             <div class="front is-embedded">
-                <h2 {class} aria-live="polite">{ &narration.large }</h2>
+                <h2 {class} aria-live="polite">{ &narration.main_text }</h2>
                 if let Some(row) = &narration.scene.clients {
                     { clients(row, &narration.scene) }
                 }

@@ -12,7 +12,7 @@ use std::rc::Rc;
 use view::geometry::Size;
 use view::msg::Msg;
 use view::stage::Screen;
-use view::tools::Edit;
+use view::tools::TableMsg;
 use view::{Route, ToolGroup};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent, MouseEvent};
@@ -90,7 +90,7 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<K
     let pasted = sender.clone();
     let on_paste = move |event: Event| {
         if let Some(text) = is_for_editor().then(|| clipboard_text(&event)).flatten() {
-            pasted.emit(AppMsg::Store(Msg::EditTable(Edit::Paste(text))));
+            pasted.emit(AppMsg::Store(Msg::Table(TableMsg::Paste(text))));
         }
     };
     let leave = sender.clone();
@@ -149,7 +149,7 @@ fn shortcut(event: &KeyboardEvent) -> Option<Msg> {
         ("z", true) => Some(Msg::Redo),
         // Cmd+Y opens the browser's history.
         ("y", false) if event.ctrl_key() => Some(Msg::Redo),
-        ("enter", false) if is_for_editor() => Some(Msg::EditTable(Edit::Run)),
+        ("enter", false) if is_for_editor() => Some(Msg::Table(TableMsg::Run)),
         _ => None,
     }
 }

@@ -2,12 +2,12 @@
 
 use super::app::{App, FOCUS_TRIES};
 use super::events::AppMsg;
-use crate::panel::{LOG_GRID, cluster, lesson, note};
+use crate::panel::{LOG_EDITOR_NAME, cluster, lesson, note};
 use crate::ports::KeyboardFocus;
 use gloo_timers::callback::Timeout;
 use view::msg::Msg;
 use view::stage::Screen;
-use view::tools::Edit;
+use view::tools::TableMsg;
 use yew::prelude::*;
 
 impl App {
@@ -24,14 +24,14 @@ impl App {
 
     /// Moves the focus into the form that this message opens, if it opens one.
     pub(super) fn focus_opened_form(&mut self, ctx: &Context<Self>, msg: &Msg) {
-        if matches!(msg, Msg::EditTable(Edit::Type(Some(text))) if text.is_empty()) {
+        if matches!(msg, Msg::Table(TableMsg::Type(Some(text))) if text.is_empty()) {
             // The field replaces the table, so it can have the focus only once it is drawn.
             let link = ctx.link().clone();
             self.focus_timer = Some(Timeout::new(0, move || {
-                link.send_message(AppMsg::Focus(LOG_GRID.to_owned(), FOCUS_TRIES))
+                link.send_message(AppMsg::Focus(LOG_EDITOR_NAME.to_owned(), FOCUS_TRIES))
             }));
-        } else if matches!(msg, Msg::EditTable(Edit::Open | Edit::OpenInitial)) {
-            self.focus(ctx, LOG_GRID.to_owned(), FOCUS_TRIES);
+        } else if matches!(msg, Msg::Table(TableMsg::Open | TableMsg::OpenInitial)) {
+            self.focus(ctx, LOG_EDITOR_NAME.to_owned(), FOCUS_TRIES);
         } else if matches!(msg, Msg::Compose(_)) && KeyboardFocus::now().is_some() {
             // On its nearest button, Cancel, Enter would not confirm the selection.
             self.focus(ctx, cluster::COMPOSER.to_owned(), FOCUS_TRIES);

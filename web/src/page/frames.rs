@@ -56,7 +56,7 @@ impl App {
 
         self.animator.show(&Scene {
             motion: &Motion::of(store),
-            ring: &self.page.run.cluster.ring(self.sizes.stage),
+            ring: &self.page.run.cluster.layout(self.sizes.stage),
             scale: Scale::of(timeline.from, timeline.to, self.sizes.tracks.width),
             scrubber: embed.map(|embed| scrubber::scale(embed, self.sizes.scrubber)),
             lanes: OverviewLayout::of(
@@ -69,6 +69,6 @@ impl App {
             language: self.page.chrome.language,
         });
 
-        self.shell.animate(self.store.needs_time());
+        self.event_loop.animate(self.store.needs_time());
     }
 }

@@ -54,10 +54,10 @@ impl Drawing for Header {
             dispatch,
             ..
         } = self;
-        let offered = if *has_user_code { view::user_code::TOOLS } else { Tool::ALL };
+        let offered = if *has_user_code { view::user_code::TOOLS } else { Tool::IN_BAR };
         let send = |msg: Msg| on_click(dispatch, msg);
         let can_redo = self.undo.as_ref().is_some_and(|undo| undo.can_redo);
-        let opens_log = *tool == Some(Tool::Log);
+        let opens_log = *tool == Some(Tool::Import);
         let needs_engine = is_log.then_some(text!(language, "log-needs-engine"));
         let button_class = classes!("plain", "tool", "open-log", opens_log.then_some("is-open"));
         let bar_class = classes!(
@@ -81,7 +81,7 @@ impl Drawing for Header {
                     <button
                         aria-pressed={opens_log.to_string()}
                         class={button_class}
-                        onclick={send(Msg::OpenTool(Tool::Log))}
+                        onclick={send(Msg::OpenTool(Tool::Import))}
                     >
                         { text!(language, "log-open") }
                     </button>
@@ -116,7 +116,7 @@ impl Drawing for Header {
                     { text!(language, "share") }
                 </button>
                 <button
-                    data-name={button_of(Tool::Log)}
+                    data-name={button_of(Tool::Import)}
                     class="plain icon more"
                     aria-label={text!(language, "menu")}
                     title={text!(language, "menu")}
@@ -141,7 +141,7 @@ impl Header {
             Section::Import => {
                 let onclick = self.dispatch.reform(|event: MouseEvent| {
                     event.prevent_default();
-                    Msg::OpenTool(Tool::Log)
+                    Msg::OpenTool(Tool::Import)
                 });
                 html! { <a href={section.fragment()} {onclick}>{ section.label(language) }</a> }
             }

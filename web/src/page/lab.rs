@@ -64,7 +64,7 @@ impl App {
                 <main key={key(1)} class={self.panels_class()}>
                     { self.panel(Panel::Cluster) }
                     { self.recoveries() }
-                    { tabs::tabs(&self.page, self.instead_of_why(), &self.dispatch) }
+                    { tabs::tabs(&self.page, self.why_replacement(), &self.dispatch) }
                     <div class="column story">
                         { self.panel(Panel::Tab(Tab::Logs)) }
                         { self.panel(Panel::Tab(Tab::Roles)) }
@@ -102,7 +102,7 @@ impl App {
 
     /// True if the scenario editor is open.
     fn is_writing(&self) -> bool {
-        self.page.drawer.as_ref().is_some_and(|drawer| drawer.tool == Tool::Text)
+        self.page.drawer.as_ref().is_some_and(|drawer| drawer.tool == Tool::Scenario)
     }
 
     /// The classes that select the grid of the panels.
@@ -143,7 +143,7 @@ impl App {
     }
 
     /// The name of the panel that has the tab of Why, if another one does.
-    fn instead_of_why(&self) -> Option<&'static str> {
+    fn why_replacement(&self) -> Option<&'static str> {
         self.page.pending.as_ref().map(|_| text!(self.page.chrome.language, "pending-tab"))
     }
 }

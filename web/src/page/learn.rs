@@ -18,6 +18,6 @@ pub(super) fn learn_link(class: &'static str, language: Language, dispatch: &Dis
         }
     };
 
-    let href = site::address(Section::Learn, language);
+    let href = site::section_href(Section::Learn, language);
     html! { <a {class} {href} {onclick}>{ Section::Learn.label(language) }</a> }
 }

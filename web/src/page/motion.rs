@@ -132,7 +132,7 @@ impl Animator {
             }
         }
 
-        if let Some(veil) = self.handles.of(timeline::VEIL) {
+        if let Some(veil) = self.handles.of(timeline::FUTURE_OVERLAY) {
             veil.set("x", x.px().to_string());
             veil.set("width", (scene.scale.right() - x).px().to_string());
         }

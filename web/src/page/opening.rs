@@ -1,7 +1,7 @@
 //! The state with which the lab begins.
 
-use crate::{downloads, ports, shell, single_file};
-use scenario::Run;
+use crate::{downloads, event_loop, ports, single_file};
+use scenario::RunSource;
 use view::embed::EmbedOptions;
 use view::msg::Msg;
 use view::store::Store;
@@ -54,7 +54,7 @@ pub(crate) fn route() -> Route {
         ports::replace_fragment(&fragment);
     }
 
-    shell::with_location(|location| Route::of_run(location, has_visit))
+    event_loop::with_location(|location| Route::of_run(location, has_visit))
 }
 
 /// True if a fragment opens on the puzzle screen.
@@ -66,9 +66,9 @@ pub(super) fn names_puzzle(fragment: &str) -> bool {
 pub(super) fn names_lesson(run: &str) -> bool {
     let Ok(opened) = scenario::open_built_in(run.as_bytes()) else { return false };
     match opened.run {
-        Run::Lesson(_) => true,
-        Run::Link(link) => link.lesson.is_some_and(|reading| !reading.name.is_empty()),
-        Run::Default | Run::Fresh(_) | Run::Scenario(_) => false,
+        RunSource::Lesson(_) => true,
+        RunSource::Link(link) => link.lesson.is_some_and(|reading| !reading.name.is_empty()),
+        RunSource::Default | RunSource::Fresh(_) | RunSource::Scenario(_) => false,
     }
 }
 

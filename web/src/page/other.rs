@@ -43,7 +43,7 @@ impl App {
         let timeline = &other.timeline;
         second.show(&Scene {
             motion: &motion,
-            ring: &other.cluster.ring(self.sizes.stage),
+            ring: &other.cluster.layout(self.sizes.stage),
             scale: Scale::of(timeline.from, timeline.to, self.sizes.tracks.width),
             scrubber: None,
             lanes: OverviewLayout::of(1, timeline.overview.to, self.sizes.overview),

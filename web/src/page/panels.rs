@@ -47,7 +47,7 @@ impl App {
             card: run.card.view.clone(),
             next_write,
             tools: self.tools.clone(),
-            ring: Rc::new(run.cluster.ring(self.sizes.stage)),
+            ring: Rc::new(run.cluster.layout(self.sizes.stage)),
             size: self.sizes.stage,
             is_log: run.is_log,
             has_both: self.page.compared.is_some(),

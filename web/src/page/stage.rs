@@ -19,7 +19,7 @@ use view::msg::Msg;
 use view::panel::{AnswerView, LessonPanel, QuestionView};
 use view::sources::further_reading;
 use view::stage::{Screen, StagePanel, unbroken};
-use view::tools::{Edit, ViolationMsg};
+use view::tools::{TableMsg, ViolationMsg};
 use yew::prelude::*;
 
 impl App {
@@ -29,7 +29,7 @@ impl App {
         let lesson = &panel;
         let language = self.page.chrome.language;
         let dispatch = &self.dispatch;
-        let edit_logs = Msg::EditTable(Edit::OpenInitial);
+        let edit_logs = Msg::Table(TableMsg::OpenInitial);
         let presents = self.page.chrome.screen == Screen::Present;
         let go = |screen| on_click(&self.dispatch, Msg::SetScreen(screen));
         let lines = if presents { None } else { stage.note_lines };
@@ -86,13 +86,13 @@ impl App {
                             class="telling-turn"
                         >
                             <button
-                                disabled={lesson.place <= 1 && !lesson.has_diverged}
+                                disabled={lesson.note_number <= 1 && !lesson.has_diverged}
                                 onclick={on_click(dispatch, Msg::PreviousNote)}
                             >
                                 { text!(language, "back") }
                             </button>
                             <span>
-                                { text!(language, "note-of", place = lesson.place, of = lesson.of) }
+                                { text!(language, "note-of", place = lesson.note_number, of = lesson.of) }
                             </span>
                             if !presents { { self.article_link(lesson) } }
                             if lesson.is_last && stage.walkthrough.is_some() {
@@ -153,8 +153,8 @@ impl App {
         };
 
         let mut href = format!("{folder}{name}.html");
-        if lesson.place > 1 {
-            href += &format!("#step-{}", lesson.place);
+        if lesson.note_number > 1 {
+            href += &format!("#step-{}", lesson.note_number);
         }
         html! { <a {href}>{ text!(language, "stage-article") }</a> }
     }
@@ -177,7 +177,7 @@ impl App {
             <footer>
                 if lesson.goal.is_some() {
                     { button("plain", text!(language, "start-again"), Msg::StartAgain, dispatch) }
-                } else if lesson.place > 1 && stage.walkthrough.is_none() {
+                } else if lesson.note_number > 1 && stage.walkthrough.is_none() {
                     <button class="plain" onclick={on_click(&self.dispatch, Msg::ReplayStep)}>
                         { glyph(RESTART) }
                         { text!(language, "stage-replay") }
@@ -195,7 +195,7 @@ impl App {
         let narration = &stage.narration;
         let lesson = &panel;
         let language = self.page.chrome.language;
-        let is_large = |word: &&GlossaryTerm| word.find(&narration.large, language).is_some();
+        let is_large = |word: &&GlossaryTerm| word.find(&narration.main_text, language).is_some();
         let (large, rest): (Vec<GlossaryTerm>, Vec<GlossaryTerm>) =
             panel.words.iter().partition(is_large);
         // A question follows its setup, which scrolls if both do not fit.
@@ -218,11 +218,11 @@ impl App {
                     </p>
                 } else {
                     <p
-                        key={narration.rest.clone()}
+                        key={narration.remaining_text.clone()}
                         class={classes!("telling-rest", setup)}
                         {tabindex}
                     >
-                        { told(&narration.rest, &rest) }
+                        { told(&narration.remaining_text, &rest) }
                     </p>
                 }
             }
@@ -245,13 +245,13 @@ impl App {
                 if is_asking {
                     { note() }
                 }
-                <h2 key={narration.large.clone()} class={narration.is_long().then_some("is-long")}>
-                    { told(&narration.large, &large) }
+                <h2 key={narration.main_text.clone()} class={narration.is_long().then_some("is-long")}>
+                    { told(&narration.main_text, &large) }
                 </h2>
                 if let Some(goal) = &lesson.goal {
                     <div class="goal">
                         { conditions(goal) }
-                        if goal.reached.is_none() {
+                        if goal.explanation.is_none() {
                             <small>{ text!(language, "stage-crash") }</small>
                         }
                     </div>
@@ -268,7 +268,7 @@ impl App {
                 if lesson.has_diverged {
                     <p class="telling-above">{ text!(language, "lesson-left") }</p>
                 }
-                if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) {
+                if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.explanation.is_some()) {
                     <p class="telling-above is-aside">
                         { further_reading(&lesson.section, language) }
                     </p>

@@ -168,9 +168,9 @@ fn request(
                     { button("plain overwritten", text!(language, "story-trace"), Msg::Story(msg), dispatch) }
                 }
             </span>
-            if !request.took.is_empty() {
-                <span key={request.took.clone()} class="took" translate="no">
-                    { &request.took }
+            if !request.latency.is_empty() {
+                <span key={request.latency.clone()} class="took" translate="no">
+                    { &request.latency }
                 </span>
             }
             if let Some(retry) = &request.retry {

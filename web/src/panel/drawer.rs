@@ -21,15 +21,15 @@ pub(crate) const HEADING: &str = "drawer-heading";
 pub(crate) const fn button_of(tool: Tool) -> &'static str {
     match tool {
         Tool::Settings | Tool::Network | Tool::Rules => "tool-settings",
-        Tool::Text => "tool-text",
+        Tool::Scenario => "tool-text",
         Tool::Find | Tool::Compare | Tool::Status => "tool-analyze",
-        Tool::Log => "main-menu",
+        Tool::Import => "main-menu",
     }
 }
 
 /// The tools as buttons of the bar.
 ///
-/// `why_not` is the reason why none can be used.
+/// `refusal_text` is the reason why none can be used.
 pub(crate) fn tools(
     offered: &[Tool],
     open: Option<Tool>,
@@ -66,7 +66,7 @@ pub(crate) fn tools(
 /// The tools that share a button in the header. The drawer has a tab for each.
 const GROUPS: [&[Tool]; 3] = [
     &[Tool::Settings, Tool::Network, Tool::Rules],
-    &[Tool::Text],
+    &[Tool::Scenario],
     &[Tool::Find, Tool::Compare, Tool::Status],
 ];
 
@@ -139,7 +139,7 @@ impl Drawing for Drawer {
                     </h2>
                     { siblings(tool, panel.offered, *language, dispatch) }
                     <span class="filler" />
-                    { site::manual_link(manual_part(tool), *language) }
+                    { site::help_link(manual_part(tool), *language) }
                     <button
                         class="plain icon widen"
                         aria-pressed={is_wide.to_string()}
@@ -163,11 +163,11 @@ const fn manual_part(tool: Tool) -> &'static str {
         Tool::Settings => "scenario-format.html#settings",
         Tool::Network => "playground.html#inject-faults",
         Tool::Rules => "rules.html",
-        Tool::Text => "playground.html#write-a-scenario",
+        Tool::Scenario => "playground.html#write-a-scenario",
         Tool::Compare => "playground.html#compare-two-runs",
         Tool::Status => "playground-reference.html#tools",
         Tool::Find => "exhaustive.html",
-        Tool::Log => "own-log.html",
+        Tool::Import => "own-log.html",
     }
 }
 

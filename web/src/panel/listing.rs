@@ -2,8 +2,8 @@
 
 use super::term_class;
 use scenario::text;
-use view::State;
-use view::panel::{Fact, FactPart, ListingLine};
+use view::LineState;
+use view::panel::{ListingLine, NamedValue, ValuePart};
 use view::words::Language;
 use yew::prelude::*;
 
@@ -21,9 +21,13 @@ pub(crate) fn line_class(line: &ListingLine, ends_path: bool) -> Classes {
 /// The pseudocode of a line, and its values.
 pub(crate) fn line_text(line: &ListingLine, has_values: bool, language: Language) -> Html {
     let spoken_state = match line.state {
-        State::Disabled => text!(language, "algorithm-struck"),
-        State::Skipped if has_values => text!(language, "algorithm-skipped"),
-        State::Skipped | State::Yes | State::No | State::Ran | State::Waiting => "",
+        LineState::Disabled => text!(language, "algorithm-struck"),
+        LineState::Skipped if has_values => text!(language, "algorithm-skipped"),
+        LineState::Skipped
+        | LineState::Yes
+        | LineState::No
+        | LineState::Ran
+        | LineState::Waiting => "",
     };
 
     let [keyword, evaluated, not_run] = line.parts();
@@ -36,14 +40,14 @@ pub(crate) fn line_text(line: &ListingLine, has_values: bool, language: Language
 }
 
 /// The fields of an input, or the variables that changed.
-pub(crate) fn facts(facts: &[Fact]) -> Html {
-    let fact = |fact: &Fact| html! { <span>{ fact.name }{ " " }{ for fact.parts.iter().map(fact_part) }</span> };
+pub(crate) fn facts(facts: &[NamedValue]) -> Html {
+    let fact = |fact: &NamedValue| html! { <span>{ fact.name }{ " " }{ for fact.parts.iter().map(fact_part) }</span> };
     html! { if !facts.is_empty() { <p class="handler-facts" translate="no">{ for facts.iter().map(fact) }</p> } }
 }
 
-fn fact_part(part: &FactPart) -> Html {
+fn fact_part(part: &ValuePart) -> Html {
     match part {
-        FactPart::Text(text) => html! { <b>{ text }</b> },
-        FactPart::Entry(term) => html! { <samp class={term_class(*term)}>{ term.0 }</samp> },
+        ValuePart::Text(text) => html! { <b>{ text }</b> },
+        ValuePart::Entry(term) => html! { <samp class={term_class(*term)}>{ term.0 }</samp> },
     }
 }

@@ -35,9 +35,9 @@ use sim::RoleKind;
 use web_sys::KeyboardEvent;
 
 /// The name of the menu, which takes the focus when it opens.
-pub(crate) const MENU: &str = "menu";
+pub(crate) const MENU_FOCUS_NAME: &str = "menu";
 /// The name of the log editor's table.
-pub(crate) const LOG_GRID: &str = "log-grid";
+pub(crate) const LOG_EDITOR_NAME: &str = "log-grid";
 
 /// The class that gives an element the colour of a term. Ten colours cycle; term 0 has none.
 pub(crate) const fn term_class(term: Term) -> &'static str {

@@ -3,11 +3,11 @@
 use super::button::on_click;
 use crate::dispatch::Dispatch;
 use view::msg::Msg;
-use view::panel::Names;
+use view::panel::RunNames;
 use yew::prelude::*;
 
 /// The switch between two runs.
-pub(super) fn switch(names: &Names, dispatch: &Dispatch) -> Html {
+pub(super) fn switch(names: &RunNames, dispatch: &Dispatch) -> Html {
     html! {
         <span class="which-run" role="group" aria-label={names.subject}>
             <span class="whose">{ names.subject }</span>
@@ -18,10 +18,10 @@ pub(super) fn switch(names: &Names, dispatch: &Dispatch) -> Html {
 }
 
 /// The button of one run: 0 is the original, and 1 the changed one.
-fn run_button(names: &Names, side: usize, dispatch: &Dispatch) -> Html {
+fn run_button(names: &RunNames, side: usize, dispatch: &Dispatch) -> Html {
     let is_on = names.is_changed == (side == 1);
     let turn = if is_on { None } else { Some(on_click(dispatch, Msg::SwapPair)) };
-    let name = names.sides[side].clone();
+    let name = names.runs[side].clone();
     html! {
         <button
             key={name.clone()}
@@ -37,12 +37,12 @@ fn run_button(names: &Names, side: usize, dispatch: &Dispatch) -> Html {
 }
 
 /// The name of a panel, with that of its run if two are compared.
-pub(super) fn label(panel: &'static str, pair: Option<&Names>) -> String {
+pub(super) fn label(panel: &'static str, pair: Option<&RunNames>) -> String {
     pair.map_or_else(|| panel.to_owned(), |names| format!("{panel}, {}", names.shown()))
 }
 
 /// The run whose state a panel shows, if two are compared.
-pub(super) fn run_label(pair: Option<&Names>) -> Html {
+pub(super) fn run_label(pair: Option<&RunNames>) -> Html {
     match pair {
         Some(names) => {
             let name = names.shown();

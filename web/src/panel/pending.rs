@@ -11,7 +11,7 @@ use scenario::{Pin, text};
 use sim::{MessageAction, ServerAction};
 use std::rc::Rc;
 use view::msg::Msg;
-use view::panel::{Pending, PendingMessage};
+use view::panel::{PendingMessage, PendingPanel};
 use view::shapes::shape_id;
 use view::tools::AlgorithmView;
 use view::words::Language;
@@ -39,7 +39,7 @@ pub(crate) fn mode(is_manual: bool, language: Language, dispatch: &Dispatch) -> 
 /// The panel with the pending events.
 #[derive(PartialEq)]
 pub(crate) struct PendingList {
-    pub(crate) pending: Rc<Pending>,
+    pub(crate) pending: Rc<PendingPanel>,
     pub(crate) pins: Vec<Pin>,
     /// The algorithm, where this list has the place of Why.
     pub(crate) algorithm: Option<Rc<AlgorithmView>>,
@@ -76,9 +76,9 @@ impl Drawing for PendingList {
                 >
                     if pending.preview.is_none() { { self.listing() } }
                     <ul>{ for pending.messages.iter().map(|it| self.message(it)) }</ul>
-                    if pending.more > 0 {
-                        <p key={pending.more} class="hint">
-                            { text!(language, "pending-more", count = pending.more) }
+                    if pending.omitted > 0 {
+                        <p key={pending.omitted} class="hint">
+                            { text!(language, "pending-more", count = pending.omitted) }
                         </p>
                     }
                     <p
@@ -108,7 +108,7 @@ impl PendingList {
     }
 
     fn filter(&self) -> Html {
-        let Pending { servers, filter, .. } = *self.pending;
+        let PendingPanel { servers, filter, .. } = *self.pending;
         let onchange = self.dispatch.reform(|event: Event| {
             let number = event.target_unchecked_into::<HtmlSelectElement>().value();
             Msg::FilterPending(number.parse().ok().and_then(NodeId::new))

@@ -5,13 +5,13 @@ use super::client::outcome_class;
 use crate::dispatch::Dispatch;
 use scenario::{Pin, Variable, text};
 use view::msg::Msg;
-use view::panel::{Pinned, PinnedCard, PinnedVariable};
+use view::panel::{PinnedCard, PinnedVariable, PinsPanel};
 use view::shapes::CLIENT;
 use view::words::Language;
 use yew::prelude::*;
 
 /// All pinned values as one block, for places without the log table.
-pub(crate) fn pinned(pinned: &Pinned, language: Language) -> Html {
+pub(crate) fn pinned(pinned: &PinsPanel, language: Language) -> Html {
     let heads = pinned.servers.iter().map(|id| html! { <th scope="col">{ id.to_string() }</th> });
     html! {
         <div class="pinned" tabindex="0" role="group" aria-label={text!(language, "pins")}>
@@ -47,7 +47,7 @@ pub(crate) fn value((now, next): &(String, Option<String>)) -> Html {
 }
 
 /// The pinned messages and requests. With `dispatch`, each has a button that unpins it.
-pub(crate) fn cards(pinned: &Pinned, language: Language, dispatch: Option<&Dispatch>) -> Html {
+pub(crate) fn cards(pinned: &PinsPanel, language: Language, dispatch: Option<&Dispatch>) -> Html {
     html! {
         if !pinned.cards.is_empty() || pinned.footnote.is_some() {
             <ul class="pin-cards">

@@ -2,7 +2,7 @@
 
 use super::drawing::Drawing;
 use raft::{NodeId, Term};
-use view::drawing::{Colour, Form, Shape};
+use view::drawing::{Colour, Shape, ShapeKind};
 use view::shapes::TERM_COLOURS;
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
@@ -25,11 +25,11 @@ pub(crate) fn timer_name(server: NodeId) -> String {
 
 /// The element of a shape, to which the caller can add attributes.
 pub(crate) fn element(shape: &Shape) -> VTag {
-    let mut element = match &shape.form {
-        Form::Circle(_) => VTag::new("circle"),
-        Form::Rect(..) => VTag::new("rect"),
-        Form::Path(_) => VTag::new("path"),
-        Form::Text(text, _, font) => {
+    let mut element = match &shape.kind {
+        ShapeKind::Circle(_) => VTag::new("circle"),
+        ShapeKind::Rect(..) => VTag::new("rect"),
+        ShapeKind::Path(_) => VTag::new("path"),
+        ShapeKind::Text(text, _, font) => {
             let mut element = VTag::new("text");
             if font.is_code {
                 element.add_attribute("font-family", "var(--code)");
@@ -37,12 +37,12 @@ pub(crate) fn element(shape: &Shape) -> VTag {
             element.add_child(text.into());
             element
         }
-        Form::Timer { server, .. } => {
+        ShapeKind::Timer { server, .. } => {
             let mut element = VTag::new("circle");
             element.add_attribute("data-name", timer_name(*server));
             element
         }
-        Form::Group(shapes) => {
+        ShapeKind::Group(shapes) => {
             let mut element = VTag::new("g");
             element.add_children(shapes.iter().map(draw));
             element

@@ -1,6 +1,6 @@
 //! The window and the document: elements, media queries, time and randomness.
 
-use view::start::PAINTED_MS;
+use view::first_screen::PAINTED_MS;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, Window};
 

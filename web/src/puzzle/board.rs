@@ -37,7 +37,7 @@ pub(super) fn board(
 /// The servers and their links, without controls.
 pub(crate) fn ring(run: &RunView, size: Size) -> Html {
     let ClusterDrawing { network, servers } =
-        ClusterDrawing::of(&run.cluster, &run.cluster.ring(size), &[], run.language);
+        ClusterDrawing::of(&run.cluster, &run.cluster.layout(size), &[], run.language);
     let descriptions: Vec<&str> =
         servers.iter().map(|server| server.description.as_str()).collect();
 
@@ -51,7 +51,7 @@ pub(crate) fn ring(run: &RunView, size: Size) -> Html {
                 { drawn("network", network) }
                 <g>
                     for server in &servers {
-                        <g class="server" transform={translate(server.place)}>{ shape::draw(&server.shape) }</g>
+                        <g class="server" transform={translate(server.position)}>{ shape::draw(&server.shape) }</g>
                     }
                 </g>
                 <g data-name={cluster::MESSAGES} aria-hidden="true" />

@@ -4,13 +4,13 @@ use super::board::board;
 use super::progress;
 use super::side::{HEADING, Side, levels};
 use crate::dispatch::Dispatch;
+use crate::event_loop::EventLoop;
 use crate::page::host::{FromHost, Host};
 use crate::page::motion::Animator;
 use crate::page::panes::{Pane, PaneObserver, Sizes};
 use crate::panel::scrubber::EMBED;
 use crate::ports::Listener;
 use crate::preferences::{colours, languages};
-use crate::shell::Shell;
 use crate::{downloads, ports, site};
 use scenario::text;
 use view::choice::Theme;
@@ -63,7 +63,7 @@ pub(crate) struct Puzzle {
     sizes: Sizes,
     pane_observer: Option<PaneObserver>,
     animator: Animator,
-    shell: Shell,
+    event_loop: EventLoop,
     _storage: Listener,
 }
 
@@ -96,7 +96,7 @@ impl Component for Puzzle {
             sizes: Sizes::default(),
             pane_observer: None,
             animator: Animator::new(ctx.props().playground.clone()),
-            shell: Shell::new(link.callback(Msg::Frame), link.batch_callback(shortcut)),
+            event_loop: EventLoop::new(link.callback(Msg::Frame), link.batch_callback(shortcut)),
             _storage: Listener::new(ports::window().into(), "storage", move |event| {
                 on_storage.emit(event)
             }),
@@ -108,7 +108,7 @@ impl Component for Puzzle {
             Msg::Input(input) => self.handle(input),
             Msg::Table(msg) => self.adjust_table(msg),
             Msg::Frame(now) => {
-                let elapsed = self.shell.elapsed(now);
+                let elapsed = self.event_loop.begin_frame(now);
                 self.handle(PuzzleMsg::Tick(elapsed));
             }
             Msg::Measured(pane, size) => self.resize(pane, size),
@@ -142,12 +142,12 @@ impl Component for Puzzle {
         self.animator.redrawn();
         self.animator.place_messages(
             &Motion::of(store),
-            &view.run.cluster.ring(self.sizes.stage),
+            &view.run.cluster.layout(self.sizes.stage),
             None,
             false,
             self.language,
         );
-        self.shell.animate(session.is_busy());
+        self.event_loop.animate(session.is_busy());
 
         // The button that led here is gone, and on a phone the heading may be out of view.
         let is_new_phase = self.drawn_phase.replace(view.phase) != Some(view.phase);
@@ -271,7 +271,7 @@ impl Puzzle {
                 Ok(None)
             }
             (HostCommand::Reset, _) => Ok(None),
-            (HostCommand::Press, _) => Err(text!(self.language, "puzzle-only-moves")),
+            (HostCommand::Click, _) => Err(text!(self.language, "puzzle-only-moves")),
             (_, Err(why)) => Err(why.as_str()),
             (HostCommand::State, Ok((session, _))) => Ok(Some(State::of(session.store()))),
             (HostCommand::Play | HostCommand::Pause, Ok(_)) => Ok(None),
@@ -312,7 +312,7 @@ impl Puzzle {
                 if self.open.is_ok() {
                     <button class="plain" onclick={link.callback(|_| Msg::Share)}>{ text!(language, "share") }</button>
                 }
-                { site::manual_link("puzzles.html", language) }
+                { site::help_link("puzzles.html", language) }
             </header>
         }
     }

@@ -171,12 +171,13 @@ fn members(list: &Members, stage: &Stage) -> Html {
         let label_class = classes!(at(stage.column_of(*id)), has_it.then_some("has-it"));
         html! { <b class={label_class}>{ format!(" {id}") }</b> }
     };
-    html! { <p>{ list.name }<>{ for list.all.iter().map(bar) }</>{ ": " }{ &list.sum }</p> }
+    html! { <p>{ list.name }<>{ for list.all.iter().map(bar) }</>{ ": " }{ &list.count_text }</p> }
 }
 
 /// A link. A path takes no percentages, so it stands in a picture of 100 by 100 that is stretched.
 fn link(link: &LinkLine) -> Html {
-    let point = |(x, y): (f32, f32)| format!("{} {}", f64::from(x).fine(), f64::from(y).fine());
+    let point =
+        |(x, y): (f32, f32)| format!("{} {}", f64::from(x).precise(), f64::from(y).precise());
     let curve = format!("M{}Q{} {}", point(link.ends[0]), point(link.control), point(link.ends[1]));
     let (x, y) = link.middle();
     let class = classes!("front-link", link.fault.as_ref().map(|_| "is-faulty"));
@@ -241,7 +242,7 @@ fn leader_placeholder(view: &Scene, text: &str, is_hint: bool) -> Html {
 
 /// A message. It is the marker at the end of a line, so the browser turns and scales it.
 fn flight(number: usize, flight: &Flight, details: &[FlightMark<'_>]) -> Html {
-    let ([(x1, y1), (x2, y2)], (x, y)) = (flight.ends, flight.place());
+    let ([(x1, y1), (x2, y2)], (x, y)) = (flight.ends, flight.position());
     let id = format!("flight-{number}");
     // A word on a level way stands above it.
     let (dx, dy, anchor) =
@@ -260,7 +261,7 @@ fn flight(number: usize, flight: &Flight, details: &[FlightMark<'_>]) -> Html {
                     </svg>
                 });
             }
-            FlightMark::Wrong => class.push("is-wrong"),
+            FlightMark::ViolatesRule => class.push("is-wrong"),
             FlightMark::Label(label) => more.push(html! {
                 <text x={percent(x)} y={percent(y)} {dx} {dy} text-anchor={anchor}>
                     { label.to_owned() }

@@ -8,5 +8,5 @@ pub(crate) fn at(place: usize) -> String {
 }
 
 pub(crate) fn percent(share: f32) -> String {
-    format!("{}%", f64::from(share).fine())
+    format!("{}%", f64::from(share).precise())
 }

@@ -32,7 +32,7 @@ pub(super) fn column(
                         r="47"
                         pathLength="1"
                         transform="rotate(-90)"
-                        stroke-dasharray={format!("{} 1", f64::from(share).fine())}
+                        stroke-dasharray={format!("{} 1", f64::from(share).precise())}
                     />
                 }
             }
@@ -59,7 +59,7 @@ pub(super) fn column(
             }),
             ServerMark::Ring(RingKind::Clickable) => ring = Some("has-ring"),
             ServerMark::Ring(RingKind::Right) => ring = Some("has-ring is-right"),
-            ServerMark::Ring(RingKind::Wrong) => ring = Some("has-ring is-wrong"),
+            ServerMark::Ring(RingKind::Faulty) => ring = Some("has-ring is-wrong"),
             ServerMark::Note(note) => labels.push(html! {
                 <span class="front-note">{ note.to_owned() }</span>
             }),

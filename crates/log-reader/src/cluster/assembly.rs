@@ -123,7 +123,7 @@ impl Assembly {
             trace.file = Arc::clone(file);
             trace.counts.lines = lines;
             trace.counts.read = read;
-            trace.counts.timeless = self.times.timeless;
+            trace.counts.without_time = self.times.timeless;
             trace.is_timeless = self.times.is_timeless;
         }
     }
@@ -170,7 +170,7 @@ impl Assembly {
         let (times, events) = Times::of(reader, report_indexes, options);
         self.times = times;
 
-        self.targets = alloc::vec![Target::Ignored; reader.parts.clusters().len()];
+        self.targets = alloc::vec![Target::Ignored; reader.sources.clusters().len()];
         let mut spare_entries = MAX_MISSING;
         let is_one_run = context.assumed.contains(&Assumption::OneRun);
         for members in group_by_cluster(reader, events, is_one_run) {
@@ -220,7 +220,7 @@ impl Assembly {
         };
 
         // A writer whose lines yield no event may still be a server, so it is offered to the roster.
-        let silent_servers = match reader.silent.get(&number) {
+        let silent_servers = match reader.silent_writers.get(&number) {
             Some(servers) if self.products.is_empty() && starts.len() == 1 => servers.as_slice(),
             Some(_) | None => &[],
         };

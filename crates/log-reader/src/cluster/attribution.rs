@@ -66,7 +66,7 @@ impl Attribution {
             has_names,
             words_are_names: words_are_names(
                 &combinations,
-                has_names || reader.parts.has_several(),
+                has_names || reader.sources.has_several(),
             ),
             ..Self::default()
         };
@@ -113,7 +113,7 @@ impl Attribution {
                 relation(writer, subjects, is_only_writer, names)
             };
 
-            let is_file = reader.parts.is_file(writer);
+            let is_file = reader.sources.is_file(writer);
             self.writers.insert(writer, (relation, is_file));
 
             if is_file && let Writer::Is(server) = relation {
@@ -151,7 +151,7 @@ impl Attribution {
         let (Some((&only, &(_, is_file))), None) = (writers.next(), writers.next()) else { return };
 
         for writer in self.combinations.iter().filter_map(|(line, ())| line.writer) {
-            let is_same_sort = reader.parts.is_file(writer) == is_file;
+            let is_same_sort = reader.sources.is_file(writer) == is_file;
             let is_similar = is_file || are_alike(reader.names.get(writer), reader.names.get(only));
             if writer != only && is_same_sort && is_similar {
                 self.symptom_writers.push(writer);
@@ -304,7 +304,12 @@ impl Attribution {
         // whose lines are attributed by their writers.
         if !self.writers.is_empty() {
             let similar = silent_writers.iter().filter(|writer| {
-                resembles_any(self.server(writer.name), writer.is_file, &with_events, reader)
+                resembles_any(
+                    self.server(writer.name),
+                    writer.is_named_by_file,
+                    &with_events,
+                    reader,
+                )
             });
             for writer in similar.take(room) {
                 let has_lines = true;

@@ -10,7 +10,7 @@ use crate::cluster::event::Event;
 use crate::cluster::findings::{Quote, Scope, end_failures, end_requests};
 use crate::cluster::leaders::{Current, Leaders};
 use crate::cluster::log::KnownLog;
-use crate::cluster::proof::{Assumption, Proof, Sources};
+use crate::cluster::proof::{Assumption, Proof, ProofSources};
 use crate::cluster::state::{State, StateAt, Update};
 use crate::cluster::story;
 use crate::cluster::trace::{Counts, Trace};
@@ -37,7 +37,7 @@ pub(crate) struct Builder {
     pub(crate) roster: Roster,
     pub(crate) doubts: Doubts,
     /// The sources and the log of each server, by its number.
-    servers: Vec<(Sources, KnownLog)>,
+    servers: Vec<(ProofSources, KnownLog)>,
     checks: Checks,
     leaders: Leaders,
     outages: Outages,
@@ -90,7 +90,7 @@ impl Builder {
         let (now, proof) = self.advance(trace, context, report, event, server, &old);
         let led_term = proof.leads.map(|_| now.state.term);
 
-        self.doubts.note(report, event, context.reader.parts.stream(report.source), naming);
+        self.doubts.note(report, event, context.reader.sources.stream(report.source), naming);
         self.outages.observe(&mut trace.outages, Update { report, peer, old: &old, now: &now });
         self.record_leadership(trace, context, report, &now, led_term);
         story::add_line(trace, context.text, before.as_ref(), &now);

@@ -414,7 +414,7 @@ impl Checks {
         let ours = entry_fact(entries, log, index);
         let leader_fact = if source.record == now.record { ours } else { Fact::Leads };
         let evidence = [(lost.record, Fact::Commits(index)), (now.record, leader_fact)].map(Some);
-        let sources = [(lost.log, Fact::Holds(index, term)), (source, ours)];
+        let sources = [(lost.log, Fact::HasEntry(index, term)), (source, ours)];
         let violation = violation_at(now, Property::LeaderCompleteness, Some(lost.server), index);
         self.report(violation, &evidence, &sources, Some(cause));
     }
@@ -433,7 +433,7 @@ const fn violation_at(
 /// The entry of a log at this index, as a fact.
 fn entry_fact(entries: &Entries, log: EntryId, index: Index) -> Fact {
     match entries.at(log, index) {
-        Some(entry) => Fact::Holds(index, entries.get(entry).term),
-        None => Fact::Lacks(index),
+        Some(entry) => Fact::HasEntry(index, entries.get(entry).term),
+        None => Fact::LacksEntry(index),
     }
 }

@@ -31,7 +31,7 @@ impl Calendar {
         for report in reports {
             match report.stamp {
                 Some(Timestamp::Numeric(_, date)) => {
-                    dates.insert((reader.parts.stream(report.source), date), ());
+                    dates.insert((reader.sources.stream(report.source), date), ());
                 }
                 Some(Timestamp::Seconds(stamp)) if stamp.is_unix() => {
                     other_days.insert(stamp.day(), ());
@@ -72,7 +72,7 @@ impl Calendar {
         }
 
         let doubt = match chosen {
-            Some(chosen) if chosen != *order => Some(DateDoubt::Misfit { chosen, order: *order }),
+            Some(chosen) if chosen != *order => Some(DateDoubt::Mismatch { chosen, order: *order }),
             None if !others.is_empty() => Some(DateDoubt::Guess { order: *order, others }),
             Some(_) | None => None,
         };
@@ -83,7 +83,7 @@ impl Calendar {
     /// was read.
     pub(crate) fn timestamp(&self, reader: &Reader, report: &Report) -> Option<Timestamp> {
         let Timestamp::Numeric(time, date) = report.stamp? else { return report.stamp };
-        let day = self.days.get(&(reader.parts.stream(report.source), date))?;
+        let day = self.days.get(&(reader.sources.stream(report.source), date))?;
         Some(Timestamp::Seconds(time.on(*day)))
     }
 }

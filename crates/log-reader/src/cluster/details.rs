@@ -140,7 +140,7 @@ impl Trace {
 
     /// The files that were skipped, wholly or in part.
     #[must_use]
-    pub fn notes(&self) -> Vec<SkippedFile> {
+    pub fn skipped_files(&self) -> Vec<SkippedFile> {
         let file = &self.file;
         let mut has_events = alloc::vec![file.inputs.len() == 1; file.inputs.len()];
         for source in &file.sources {
@@ -152,6 +152,6 @@ impl Trace {
             path: input.path.clone(),
             reason: FileSkipReason::NoEvents,
         });
-        file.notes.iter().cloned().chain(silent).collect()
+        file.skipped_files.iter().cloned().chain(silent).collect()
     }
 }

@@ -43,7 +43,7 @@ impl Event {
 
     /// The name that all rotations of the event's file share.
     pub(crate) fn stream(&self, reader: &Reader) -> NameId {
-        reader.parts.stream(self.report(&reader.reports).source)
+        reader.sources.stream(self.report(&reader.reports).source)
     }
 }
 

@@ -40,7 +40,7 @@ fn deposed_at(trace: &Trace, status: Status, name: &str, last: &StateAt) -> Opti
         leader.server != name && leader.term.is_none_or(|term| term > last.state.term)
     });
     let elected_at =
-        successor.and_then(|leader| trace.moment(leader.record)).map(|moment| moment.time);
+        successor.and_then(|leader| trace.state_at_record(leader.record)).map(|moment| moment.time);
 
     // Without a successor, it counts as deposed only if the cluster is known to have no leader.
     if elected_at.is_none() && status != Status::NoLeader {
@@ -94,7 +94,7 @@ pub(crate) fn ends_its_log(trace: &Trace, finding: &Finding) -> bool {
     let is_before_end = |moment: &StateAt| match finding.exit {
         None => moment.time <= stop + SHUTDOWN,
         Some(Exit::Reboot) => moment.time < stop || moment.line == finding.last.line,
-        Some(Exit::Presumed | Exit::Clean | Exit::Failed | Exit::Killed | Exit::OutOfMemory) => {
+        Some(Exit::Inferred | Exit::Clean | Exit::Failed | Exit::Killed | Exit::OutOfMemory) => {
             moment.time <= stop
         }
     };

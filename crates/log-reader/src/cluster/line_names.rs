@@ -101,7 +101,7 @@ pub(super) fn resembles_any(
         return false;
     }
     others.iter().any(|&other| {
-        reader.parts.is_file(other) == is_file && are_alike(name, reader.names.get(other))
+        reader.sources.is_file(other) == is_file && are_alike(name, reader.names.get(other))
     })
 }
 

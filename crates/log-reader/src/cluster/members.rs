@@ -31,7 +31,8 @@ impl Products {
         }
 
         self.has_role.resize(reader.names.len(), false);
-        let names = [Some(reader.parts.stream(report.source)), report.server].into_iter().flatten();
+        let names =
+            [Some(reader.sources.stream(report.source)), report.server].into_iter().flatten();
         let mut is_new = false;
         for name in names {
             is_new |= !self.has_role[name.index()];
@@ -47,7 +48,7 @@ impl Products {
         }
 
         let is_known = report.server.is_some_and(|server| self.contains(server));
-        let is_elsewhere = !self.contains(reader.parts.stream(report.source));
+        let is_elsewhere = !self.contains(reader.sources.stream(report.source));
         if report.origin == Origin::Fields {
             return is_known || is_elsewhere || states_role(report);
         }
@@ -101,7 +102,7 @@ pub(crate) fn group_by_cluster(
     events: Vec<Event>,
     is_one_run: bool,
 ) -> Vec<ClusterEvents> {
-    let mut layout = reader.parts.clone();
+    let mut layout = reader.sources.clone();
     let cluster_of = layout.assign(&reader.reports);
     let clusters = layout.clusters();
     let events_by_cluster = distribute(events, &cluster_of, clusters.len());
@@ -228,7 +229,7 @@ fn placements(reader: &Reader, events: &[Event]) -> Vec<(NameId, NameId)> {
         }
 
         let (Some(server), Some(writer)) = (report.server, report.writer) else { continue };
-        let is_container = !reader.parts.is_file(writer) && reader.parts.is_prefix(writer);
+        let is_container = !reader.sources.is_file(writer) && reader.sources.is_prefix(writer);
         if is_container && placements.len() < MAX_PAIRS && !placements.contains(&(server, writer)) {
             placements.push((server, writer));
         }

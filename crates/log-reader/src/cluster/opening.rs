@@ -10,7 +10,7 @@ use sim::RoleKind;
 
 /// The event with which a leaderless period starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Opening {
+pub enum OutageStart {
     /// The leader stepped down.
     SteppedDown,
     /// The leader stopped or restarted.
@@ -23,7 +23,7 @@ pub enum Opening {
     NewTerm,
 }
 
-impl Opening {
+impl OutageStart {
     /// True if a line shows that the leader itself left.
     #[must_use]
     pub const fn is_confirmed(self) -> bool {
@@ -32,7 +32,7 @@ impl Opening {
 }
 
 /// The event with which this line shows that `leader` no longer leads, if any.
-pub(super) fn opening(leader: Option<Current>, update: Update<'_>) -> Option<Opening> {
+pub(super) fn opening(leader: Option<Current>, update: Update<'_>) -> Option<OutageStart> {
     let Update { report, peer, old, now } = update;
     let leads = now.state.role == RoleKind::Leader;
     let is_from_leader = leader.is_some_and(|leader| leader.server == Some(now.server));
@@ -40,7 +40,7 @@ pub(super) fn opening(leader: Option<Current>, update: Update<'_>) -> Option<Ope
 
     let resigns = matches!(report.symptom, Some(Symptom::LostQuorum | Symptom::LostLeadership));
     if resigns && (is_from_leader || leader.is_none()) {
-        return Some(Opening::SteppedDown);
+        return Some(OutageStart::SteppedDown);
     }
 
     if is_from_leader {
@@ -48,20 +48,20 @@ pub(super) fn opening(leader: Option<Current>, update: Update<'_>) -> Option<Ope
             || now.state.role == RoleKind::Down
             || matches!(report.symptom, Some(Symptom::Start | Symptom::Stop));
         if stops {
-            return Some(Opening::Stopped);
+            return Some(OutageStart::Stopped);
         }
 
         let steps_down = !leads && (old.role == RoleKind::Leader || is_in_later_term);
-        return if steps_down { Some(Opening::SteppedDown) } else { None };
+        return if steps_down { Some(OutageStart::SteppedDown) } else { None };
     }
 
     let is_asked_to_vote = leader.is_none() && report.symptom == Some(Symptom::HigherVote);
     if shows_election(leader, report) {
-        Some(Opening::Election)
+        Some(OutageStart::Election)
     } else if shows_timeout(leader, report, peer) {
-        Some(Opening::TimedOut)
+        Some(OutageStart::TimedOut)
     } else if is_asked_to_vote || (is_in_later_term && !leads) {
-        Some(Opening::NewTerm)
+        Some(OutageStart::NewTerm)
     } else {
         None
     }

@@ -10,7 +10,7 @@
 
 use crate::cluster::elections::is_campaigning;
 use crate::cluster::findings::{Finding, Quote};
-use crate::cluster::opening::Opening;
+use crate::cluster::opening::OutageStart;
 use crate::cluster::state::StateAt;
 use crate::format::symptom::Symptom;
 use crate::line::report::Report;
@@ -27,7 +27,7 @@ pub struct Outage {
     /// The first line after the last long silence of the log, during which there may have been a leader.
     pub since: Quote,
     /// The event that shows it best, with its server and its line.
-    pub opening: Opening,
+    pub start_event: OutageStart,
     /// The server of that event.
     pub server: NodeId,
     /// The line of that event.
@@ -90,7 +90,7 @@ impl Outage {
         let has_leader = (report.symptom == Some(Symptom::RejectedLeader)
             && !is_campaigning(now.state.role))
             || report.symptom == Some(Symptom::DeniedLeader);
-        if has_leader && !self.opening.is_confirmed() && !self.has_majority_campaigned {
+        if has_leader && !self.start_event.is_confirmed() && !self.has_majority_campaigned {
             self.leader_seen_at = Some(Time(now.time.0 + 1));
         }
 
@@ -112,7 +112,7 @@ impl Outage {
     }
 
     /// Records the leader's own line that ends its leadership. A period that was only partial starts again here.
-    pub(super) fn confirm(&mut self, opening: Opening, leader: NodeId, quote: Quote) {
+    pub(super) fn confirm(&mut self, opening: OutageStart, leader: NodeId, quote: Quote) {
         if self.is_partial {
             self.start = quote;
             self.since = quote;
@@ -123,13 +123,13 @@ impl Outage {
 
         self.server = leader;
         self.shown_by = quote;
-        self.opening = opening;
+        self.start_event = opening;
     }
 
     /// True if no leader is known to have failed, and the servers have been followers for longer than any timeout.
     pub(super) fn has_settled(&self, now: Time) -> bool {
         self.end.is_none()
-            && matches!(self.opening, Opening::TimedOut | Opening::Election)
+            && matches!(self.start_event, OutageStart::TimedOut | OutageStart::Election)
             && self
                 .followed_at
                 .is_some_and(|time| self.disturbed_at <= time && time.0 + LONGEST_TIMEOUT < now.0)

@@ -4,7 +4,7 @@ use super::outage::{Disconnect, LONGEST_TIMEOUT, Outage, SETTLING_TIME};
 use crate::cluster::elections::{Elections, is_campaigning};
 use crate::cluster::findings::{Finding, Quote, Scope, Statement, end_failures};
 use crate::cluster::leaders::Current;
-use crate::cluster::opening::{Opening, opening};
+use crate::cluster::opening::{OutageStart, opening};
 use crate::cluster::state::{StateAt, Update};
 use crate::format::symptom::Symptom;
 use alloc::vec::Vec;
@@ -139,7 +139,7 @@ impl Outages {
         // A follower that has not noticed anything yet still names the old leader, so only the server that missed
         // it can end the period.
         let had_missed_leader = open.server == reporter
-            && matches!(open.opening, Opening::TimedOut | Opening::Election);
+            && matches!(open.start_event, OutageStart::TimedOut | OutageStart::Election);
         if had_missed_leader && leader.term.is_none_or(|term| term >= self.highest_term) {
             open.is_partial = true;
             self.end(open, leader, quote);
@@ -166,7 +166,7 @@ impl Outages {
         // A timeout after a long time as followers shows that the servers had a leader meanwhile. So the open period
         // is discarded, and a new one starts.
         let is_timeout =
-            matches!(opening, Some(Opening::TimedOut | Opening::Election)) && !now.starts;
+            matches!(opening, Some(OutageStart::TimedOut | OutageStart::Election)) && !now.starts;
         let refuted = outages.pop_if(|outage| is_timeout && outage.has_settled(now.time));
         if let Some(refuted) = refuted {
             self.recent = refuted.findings;
@@ -175,7 +175,7 @@ impl Outages {
         if let Some(open) = open_outage(outages) {
             self.note_silence(open, now, quote);
             open.record_refusal(report, now, is_timeout);
-            if !open.opening.is_confirmed() {
+            if !open.start_event.is_confirmed() {
                 self.update_unconfirmed(open, opening, update);
             }
         } else if let Some(opening) = opening {
@@ -204,7 +204,12 @@ impl Outages {
 
     /// Updates a period whose leader has not been seen to leave: this line may confirm its loss, or show that it
     /// still leads. `opening` is the event with which the line would have started a period.
-    fn update_unconfirmed(&self, open: &mut Outage, opening: Option<Opening>, update: Update<'_>) {
+    fn update_unconfirmed(
+        &self,
+        open: &mut Outage,
+        opening: Option<OutageStart>,
+        update: Update<'_>,
+    ) {
         let Update { report, peer, old, now } = update;
         let Some(leader) = self.leader else { return };
         let quote = update.quote();
@@ -212,7 +217,7 @@ impl Outages {
         if leader.server == Some(now.server) {
             // A leader that steps down into a later term may only be following the winner, which does not explain the
             // period. It does if the period was partial, or if the leader has reported a higher term.
-            let steps_down_after_election = opening == Some(Opening::SteppedDown)
+            let steps_down_after_election = opening == Some(OutageStart::SteppedDown)
                 && now.state.term > leader.term.unwrap_or(old.term)
                 && !open.is_partial
                 && !open.shows_deposal_of(now.server);
@@ -275,7 +280,7 @@ impl Outages {
     /// Creates a period that starts at `quote`, and moves the recent findings that are related to it there.
     fn begin(
         &mut self,
-        opening: Opening,
+        opening: OutageStart,
         now: &StateAt,
         quote: Quote,
         last_end: Option<Time>,
@@ -291,7 +296,7 @@ impl Outages {
             since: quote,
             shown_by: quote,
             server: now.server,
-            opening,
+            start_event: opening,
             previous: self.leader.map(|leader| leader.leadership),
             end: None,
             is_partial: false,

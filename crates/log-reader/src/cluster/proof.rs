@@ -141,7 +141,7 @@ impl CurrentLine<'_> {
 
 /// The sources of one server's values.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Sources {
+pub(crate) struct ProofSources {
     term: Option<Source>,
     /// The last line in which the server led its term.
     led: Option<Source>,
@@ -162,7 +162,7 @@ pub(crate) struct Sources {
 /// The time that a restart takes at least, in microseconds.
 const MIN_RESTART_TIME: i64 = 50_000;
 
-impl Sources {
+impl ProofSources {
     /// Notes the role and the term of a line. Returns the term in which the server leads, if the line says that it
     /// does. Without a term in the line, it is the term in which the server was a candidate just before.
     pub(crate) fn note_role(&mut self, report: &Report, record: u64) -> Option<(Term, Support)> {

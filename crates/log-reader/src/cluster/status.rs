@@ -1,6 +1,6 @@
 //! The state of a cluster at the end of its log, judged from the lines of all servers.
 //!
-//! `Followed`: over two election rounds or more, a server or a majority refuses a candidate because
+//! `HasUnseenLeader`: over two election rounds or more, a server or a majority refuses a candidate because
 //! it has a leader, no other server times out afterwards, and the candidate does not return.
 //!
 //! `NoLeader`: a server is still campaigning, keeps reporting that it has no leader, has no quorum
@@ -13,7 +13,7 @@
 
 use crate::cluster::elections::is_campaigning;
 use crate::cluster::findings::Finding;
-use crate::cluster::opening::Opening;
+use crate::cluster::opening::OutageStart;
 use crate::cluster::outage::{LONGEST_TIMEOUT, Outage};
 use crate::cluster::state::StateAt;
 use crate::cluster::trace::Trace;
@@ -28,7 +28,7 @@ pub enum Status {
     /// The leadership at this position has not ended in the log.
     Leader(usize),
     /// A server keeps refusing a candidate because it has a leader, whose own lines do not show that.
-    Followed,
+    HasUnseenLeader,
     /// The last leaderless period continues.
     NoLeader,
     /// The last leadership has ended or there was none, but the lines do not show what followed.
@@ -44,13 +44,13 @@ impl Trace {
     pub fn status(&self) -> Status {
         let by_roles = self.status_by_roles();
         let Some(refusal) = self.cut_off() else { return by_roles };
-        let Status::Leader(index) = by_roles else { return Status::Followed };
+        let Status::Leader(index) = by_roles else { return Status::HasUnseenLeader };
 
         // The log may have several names for a leader, so only one without lines of its own can be outdated.
         let leader = &self.leaders[index].server;
         let names_other_leader = refusal.leader.as_ref().is_some_and(|named| named != leader);
         let is_outdated = names_other_leader && self.id_of(leader).is_none();
-        if is_outdated { Status::Followed } else { by_roles }
+        if is_outdated { Status::HasUnseenLeader } else { by_roles }
     }
 
     /// The latest refusal which shows that the cluster has a leader, and that the candidate is cut off from it.
@@ -81,7 +81,7 @@ impl Trace {
     fn may_have_lost_leader_after(&self, time: Time) -> bool {
         let is_long_ago = self.end().0 > time.0 + LONGEST_TIMEOUT;
 
-        let last_win = self.leaders.last().and_then(|leader| self.moment(leader.record));
+        let last_win = self.leaders.last().and_then(|leader| self.state_at_record(leader.record));
         let has_new_leader = last_win.is_some_and(|win| win.time > time);
 
         let is_loss_reported = self.symptoms.iter().any(|finding| {
@@ -158,7 +158,8 @@ impl Trace {
     /// True if only the server that opened the period misses the leader. If the leader had failed, the other
     /// followers would have timed out too, unless they have failed as well.
     fn is_lone_timeout(&self, outage: &Outage) -> bool {
-        let is_timeout = matches!(outage.opening, Opening::Election | Opening::TimedOut);
+        let is_timeout =
+            matches!(outage.start_event, OutageStart::Election | OutageStart::TimedOut);
         if outage.previous.is_none() || !is_timeout || lacks_majority(outage, self.names.len()) {
             return false;
         }

@@ -7,7 +7,9 @@ use crate::text::field::Field;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::{Index, NodeSet, Term};
-use sim::story::{Content, Defeat, Entry, Event, EventKind, Overwrite, Performed, Step, Votes};
+use sim::story::{
+    Content, ElectionLoss, Entry, Event, EventKind, Overwrite, Performed, Step, Votes,
+};
 use sim::{Edge, RoleChange, RoleKind, ServerAction, Transition, Trigger, Violation, diagram_role};
 
 /// The maximum number of entries in one line that get an event each.
@@ -95,7 +97,7 @@ impl Line<'_> {
     fn add_role_change(&mut self, from: RoleKind, old_term: Term) {
         let State { role: to, term, .. } = self.now.state;
         if from == RoleKind::Candidate && to != RoleKind::Leader && old_term > Term(0) {
-            let step = Step::LostElection(Defeat::Unknown);
+            let step = Step::LostElection(ElectionLoss::Unknown);
             self.add(EventKind::Server(self.now.server, old_term, step));
         }
         if from == RoleKind::Leader && !matches!(to, RoleKind::Leader | RoleKind::Down) {

@@ -89,7 +89,7 @@ impl Times {
         let calendar = Calendar::of(reader, indexes.iter().map(report), options.date_order);
         let timestamps =
             indexes.iter().filter_map(|index| calendar.timestamp(reader, report(index)));
-        let mut times = Self::guess(timestamps, options.unit.or(reader.unit));
+        let mut times = Self::guess(timestamps, options.unit.or(reader.time_unit));
         times.calendar = calendar;
 
         for file in indexes.chunk_by_mut(|one, next| report(one).source == report(next).source) {
@@ -102,7 +102,7 @@ impl Times {
         // Lines before the first timestamp of a stream get that timestamp.
         times.streams.resize(reader.names.len(), None);
         for report in indexes.iter().map(report) {
-            let stream = reader.parts.stream(report.source).index();
+            let stream = reader.sources.stream(report.source).index();
             if times.streams[stream].is_none() {
                 times.streams[stream] = times.stated_time(reader, report).map(Stream::starting_at);
             }
@@ -250,7 +250,7 @@ impl Times {
 
         self.streams.resize(reader.names.len(), None);
         self.clocks.resize(reader.names.len(), None);
-        let stream_id = reader.parts.stream(report.source);
+        let stream_id = reader.sources.stream(report.source);
         let first_time = written.or(self.anchor).unwrap_or(0);
         let stream =
             *self.streams[stream_id.index()].get_or_insert(Stream::starting_at(first_time));

@@ -19,12 +19,12 @@ impl Trace {
         {
             return Some(time);
         }
-        plain_date(text).or_else(|| self.time_field(line)).or_else(|| leading_time(text))
+        date_outside_fields(text).or_else(|| self.time_field(line)).or_else(|| leading_time(text))
     }
 
     /// True if a line's time counts in seconds, and has no fraction.
     #[must_use]
-    pub fn has_whole_seconds(&self, line: u32) -> bool {
+    pub fn has_second_precision(&self, line: u32) -> bool {
         let Some(written) = self.timestamp(line) else { return false };
         if !written.contains(':') {
             return self.unit() == Some(Unit::Seconds) && !written.contains('.');
@@ -55,7 +55,7 @@ impl Trace {
 }
 
 /// The date among the first words of a line, unless it is a part of a field.
-fn plain_date(line: &str) -> Option<&str> {
+fn date_outside_fields(line: &str) -> Option<&str> {
     let date = line[Date::range(line)].trim_matches(['[', ']', ',', ':', '"']);
     // Old etcd prints `raft2026/01/02`.
     let date = date.strip_prefix("raft").unwrap_or(date);

@@ -90,7 +90,7 @@ pub struct Counts {
     /// Messages whose sending and arrival are both known.
     pub messages: usize,
     /// Lines without a time, which get that of the previous line.
-    pub timeless: usize,
+    pub without_time: usize,
 }
 
 /// An entry of a server's log.
@@ -167,7 +167,7 @@ impl Trace {
 
     /// The state after this record, from 1, of the server that it is about.
     #[must_use]
-    pub fn moment(&self, record: u64) -> Option<&StateAt> {
+    pub fn state_at_record(&self, record: u64) -> Option<&StateAt> {
         let position = usize::try_from(record.checked_sub(1)?).ok()?;
         let (server, index) = *self.order.get(position)?;
         self.states(server).get(index as usize)
@@ -183,7 +183,7 @@ impl Trace {
     /// The time of the last record.
     #[must_use]
     pub fn end(&self) -> Time {
-        self.moment(self.records()).map_or(Time::ZERO, |moment| moment.time)
+        self.state_at_record(self.records()).map_or(Time::ZERO, |moment| moment.time)
     }
 
     /// The servers, with their names in the file.
@@ -265,7 +265,7 @@ impl Trace {
     /// In a cluster without a known leader: the first line that names a role and was not understood, with a
     /// pattern for it. The pattern is empty unless it yields plausible servers and terms on all such lines.
     #[must_use]
-    pub fn nearest(&self) -> Option<(u32, String)> {
+    pub fn closest_pattern(&self) -> Option<(u32, String)> {
         if !self.leaders.is_empty() {
             return None;
         }

@@ -57,9 +57,9 @@ pub enum Fact {
     /// The last applied index.
     Applies(Index),
     /// An entry of this term at this index.
-    Holds(Index, Term),
+    HasEntry(Index, Term),
     /// No entry at this index.
-    Lacks(Index),
+    LacksEntry(Index),
 }
 
 impl Fact {
@@ -74,7 +74,7 @@ impl Fact {
             Self::InTerm(_) => Field::Term,
             Self::Commits(_) => Field::Commit,
             Self::Applies(_) => Field::Applied,
-            Self::Holds(..) | Self::Lacks(_) => Field::Log,
+            Self::HasEntry(..) | Self::LacksEntry(_) => Field::Log,
         }
     }
 }

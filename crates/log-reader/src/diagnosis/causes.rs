@@ -6,7 +6,7 @@
 use super::notable::{RECENT, current_findings, findings};
 use crate::cluster::findings::Finding;
 use crate::cluster::gone::ends_its_log;
-use crate::cluster::opening::Opening;
+use crate::cluster::opening::OutageStart;
 use crate::cluster::outage::Outage;
 use crate::cluster::status::Status;
 use crate::cluster::trace::Trace;
@@ -28,7 +28,7 @@ pub enum Rank {
     /// Any other symptom.
     Symptom = 4,
     /// The cause of the last change of leader, which is over.
-    Past = 5,
+    PastChange = 5,
 }
 
 /// The statement of a cause.
@@ -73,7 +73,7 @@ pub fn causes(trace: &Trace) -> Vec<OutageCause<'_>> {
 
     sim::sort_by_key(&mut causes, |cause| cause.rank);
     causes.dedup_by(|later, earlier| {
-        later.rank == Rank::Past && is_same_cause(later.finding, earlier.finding)
+        later.rank == Rank::PastChange && is_same_cause(later.finding, earlier.finding)
     });
     causes
 }
@@ -117,7 +117,8 @@ fn adds_to_faults(symptom: &OutageCause<'_>, outage: &Outage) -> bool {
     }
 
     // If the leader has stopped and no election has begun, its shutdown explains everything so far.
-    let has_leader_just_stopped = outage.opening == Opening::Stopped && outage.elections == 0;
+    let has_leader_just_stopped =
+        outage.start_event == OutageStart::Stopped && outage.elections == 0;
     let is_repeated = symptom.finding.symptom.is_condition() && symptom.finding.count > 1;
     is_repeated && !has_leader_just_stopped
 }
@@ -292,7 +293,7 @@ fn of_last_change(trace: &Trace) -> Option<OutageCause<'_>> {
 
     let explanations = findings(outage).filter(|finding| explains_change(finding, trace, outage));
     let best = explanations.min_by_key(|finding| finding.symptom.rank());
-    Some(cause_of(Rank::Past, best.or_else(|| lost_leader(outage))?, &[]))
+    Some(cause_of(Rank::PastChange, best.or_else(|| lost_leader(outage))?, &[]))
 }
 
 /// True for a stall of any server, and for a symptom of the previous leader that can end a leadership.
@@ -310,7 +311,7 @@ fn explains_change(finding: &Finding, trace: &Trace, outage: &Outage) -> bool {
 
     // A server that steps down was the leader, even if no earlier line says so.
     let stepped_down =
-        outage.opening == Opening::SteppedDown && finding.server == Some(outage.server);
+        outage.start_event == OutageStart::SteppedDown && finding.server == Some(outage.server);
     let previous = outage.previous.and_then(|index| trace.leaders.get(index));
     let was_leader =
         previous.is_some_and(|leader| finding.reporter.as_ref() == Some(&leader.server));

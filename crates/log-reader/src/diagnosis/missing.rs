@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 
 /// The logs that would say more.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Missing<'a> {
+pub enum MissingLogs<'a> {
     /// That of a leader that does not reach all followers.
     DistantLeader(&'a str),
     /// That of a server that may still lead.
@@ -22,7 +22,7 @@ pub enum Missing<'a> {
 
 /// The logs that would say more, if any.
 #[must_use]
-pub fn missing(trace: &Trace) -> Option<Missing<'_>> {
+pub fn missing(trace: &Trace) -> Option<MissingLogs<'_>> {
     let status = trace.status();
     let open = super::open(trace);
     let all = current_findings(trace);
@@ -44,14 +44,14 @@ pub fn missing(trace: &Trace) -> Option<Missing<'_>> {
     // A leader whose own lines show that it has left is no longer a possible one, whoever still names it.
     let last_named_leader = all.iter().rev().find_map(|finding| finding.leader.as_deref());
     let has_left =
-        open.is_some_and(|outage| outage.opening.is_confirmed()) && status == Status::Unknown;
+        open.is_some_and(|outage| outage.start_event.is_confirmed()) && status == Status::Unknown;
     let leader = if has_left { None } else { last_named_leader.or(unconfirmed_leader) };
     match (status, leader) {
         (Status::Leader(_), _) => None,
-        (Status::Followed, Some(leader)) => Some(Missing::DistantLeader(leader)),
-        (Status::Unknown, Some(leader)) => Some(Missing::PossibleLeader(leader)),
-        _ if !peers.is_empty() => Some(Missing::Peers(peers)),
-        _ if trace.names.len() == 1 => Some(Missing::Others),
+        (Status::HasUnseenLeader, Some(leader)) => Some(MissingLogs::DistantLeader(leader)),
+        (Status::Unknown, Some(leader)) => Some(MissingLogs::PossibleLeader(leader)),
+        _ if !peers.is_empty() => Some(MissingLogs::Peers(peers)),
+        _ if trace.names.len() == 1 => Some(MissingLogs::Others),
         _ => None,
     }
 }

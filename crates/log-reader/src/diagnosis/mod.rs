@@ -8,12 +8,12 @@ mod notable;
 mod servers;
 
 pub use causes::{CauseKind, OutageCause, Rank, causes};
-pub use missing::{Missing, lacks_roles, missing};
+pub use missing::{MissingLogs, lacks_roles, missing};
 pub use notable::{findings, symptoms};
 pub use servers::{ServerRow, member_names, servers};
 
 use crate::cluster::findings::{Finding, Quote};
-use crate::cluster::opening::Opening;
+use crate::cluster::opening::OutageStart;
 use crate::cluster::outage::Outage;
 use crate::cluster::trace::Trace;
 use alloc::vec::Vec;
@@ -28,7 +28,7 @@ pub fn open(trace: &Trace) -> Option<&Outage> {
 /// The leader before a period, if no line shows that it stepped down or stopped.
 #[must_use]
 pub fn silent_leader<'a>(trace: &'a Trace, outage: &Outage) -> Option<&'a str> {
-    if outage.opening.is_confirmed() {
+    if outage.start_event.is_confirmed() {
         return None;
     }
     Some(&trace.leaders.get(outage.previous?)?.server)
@@ -51,14 +51,14 @@ pub fn lost_contact(trace: &Trace, outage: &Outage) -> Option<Quote> {
         return None;
     }
     let leader = trace.leaders.get(outage.previous?)?;
-    let elected_at = trace.moment(leader.record)?.time;
+    let elected_at = trace.state_at_record(leader.record)?.time;
     let id = trace.id_of(&leader.server);
 
     // A leader that restarts at once has been seen again, but has not led since its previous line.
     let states = id.map_or(&[][..], |id| trace.states(id));
     let last_line =
         states[..states.partition_point(|moment| moment.time < outage.start.time)].last();
-    let silent_since = if outage.opening == Opening::Stopped { last_line } else { None };
+    let silent_since = if outage.start_event == OutageStart::Stopped { last_line } else { None };
 
     let mut quotes = Vec::new();
     for disconnect in &outage.disconnects {

@@ -1,7 +1,7 @@
 //! The findings that are more than a part of an ordinary election.
 
 use crate::cluster::findings::Finding;
-use crate::cluster::opening::Opening;
+use crate::cluster::opening::OutageStart;
 use crate::cluster::outage::Outage;
 use crate::cluster::trace::Trace;
 use crate::format::symptom::Symptom;
@@ -26,7 +26,7 @@ fn is_notable_in(outage: &Outage, finding: &Finding) -> bool {
     }
     if matches!(finding.symptom, Symptom::HigherVote | Symptom::HigherTerm) {
         let is_deposed =
-            finding.server == Some(outage.server) && outage.opening == Opening::SteppedDown;
+            finding.server == Some(outage.server) && outage.start_event == OutageStart::SteppedDown;
         return is_deposed || finding.count > 1 || is_open;
     }
 
@@ -148,7 +148,7 @@ pub(super) fn current_findings(trace: &Trace) -> Vec<&Finding> {
         return findings(outage).collect();
     }
 
-    let elected = trace.leaders.last().and_then(|leader| trace.moment(leader.record));
+    let elected = trace.leaders.last().and_then(|leader| trace.state_at_record(leader.record));
     let aftermath = if trace.outages.is_empty() { Duration::ms(0) } else { AFTERMATH };
     let since = elected.map_or(Time::ZERO, |moment| moment.time + aftermath);
 

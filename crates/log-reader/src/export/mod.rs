@@ -207,7 +207,7 @@ fn write_files(text: &mut String, file: &File, sources: &[usize], names: &FileNa
         write_file(text, file, source, names);
     }
 
-    for note in &file.notes {
+    for note in &file.skipped_files {
         // The files of a damaged archive are named after it.
         let is_about = |path: &str| {
             path.strip_prefix(&note.path)

@@ -10,7 +10,7 @@ use crate::format::Formats;
 use crate::format::symptom::{ConnectionError, Exit};
 use crate::journal::is_about_unit_of;
 use crate::line::context::writer;
-use crate::line::parts::LineContext;
+use crate::line::sources::LineContext;
 use crate::line::{Reader, SilentWriter};
 use crate::log::Log;
 use crate::text::date::Date;
@@ -80,13 +80,13 @@ struct ReaderState {
 
 impl ReaderState {
     fn of(reader: &mut Reader, source: usize) -> Self {
-        reader.parts.select(source);
+        reader.sources.select(source);
         Self {
             reports: reader.reports.len(),
             last_error: reader.reports.last().and_then(|report| report.error),
-            undecided: reader.journal.successions.len() + reader.journal.doubts,
+            undecided: reader.processes.successions.len() + reader.processes.doubts,
             modes: [reader.is_paxos, reader.is_simulated],
-            context: reader.parts.current().above,
+            context: reader.sources.current().above,
         }
     }
 
@@ -128,7 +128,11 @@ impl Selection {
         }
 
         let lines = selector.exported_lines();
-        Self { sources: selector.sources(&lines), lines, stated_unit: selector.log.reader.unit }
+        Self {
+            sources: selector.sources(&lines),
+            lines,
+            stated_unit: selector.log.reader.time_unit,
+        }
     }
 }
 
@@ -350,12 +354,12 @@ impl<'a> Selector<'a> {
 
     /// A line of the same silent writer that says nothing else.
     fn silent_line(&self, position: usize) -> String {
-        let Reader { names, parts, .. } = &self.log.reader;
+        let Reader { names, sources: parts, .. } = &self.log.reader;
         let (cluster, writer) =
             self.silent.get(&position).expect("only such a line needs its writer");
 
         let mut line = String::from("…");
-        if !writer.is_file {
+        if !writer.is_named_by_file {
             line = format!("{} | {line}", names.get(writer.name));
         }
         if let Some(group) = parts.clusters()[*cluster as usize].group {
@@ -370,7 +374,7 @@ impl<'a> Selector<'a> {
             self.log.counted_reports().filter_map(|report| Some((report.peer?, ()))).collect();
         let with_lines: SortedMap<usize, ()> = lines.iter().map(|line| (line.source, ())).collect();
 
-        let parts = &self.log.reader.parts;
+        let parts = &self.log.reader.sources;
         let is_needed = |source: &usize| {
             with_lines.get(source).is_some() || peers.get(&parts.stream(*source as u32)).is_some()
         };

@@ -374,7 +374,7 @@ fn fits(capture: Capture, word: &str) -> bool {
         Capture::Field(
             Field::Time
             | Field::Log
-            | Field::From
+            | Field::FirstIndex
             | Field::Start
             | Field::Stop
             | Field::Group

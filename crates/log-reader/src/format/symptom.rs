@@ -229,7 +229,7 @@ impl Symptom {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Exit {
     /// Its program started again on its host. No line shows whether the old process still runs.
-    Presumed,
+    Inferred,
     /// Its host was rebooted.
     Reboot,
     /// The process was stopped, or exited without an error.
@@ -247,7 +247,7 @@ impl Exit {
     #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
-            Self::Presumed => "presumed",
+            Self::Inferred => "presumed",
             Self::Reboot => "reboot",
             Self::Clean => "clean",
             Self::Failed => "failed",

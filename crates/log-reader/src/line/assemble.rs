@@ -3,8 +3,8 @@
 use super::{Line, LineSkipReason, Reader, symptom, timestamp_line_above};
 use crate::line::message::Message;
 use crate::line::names::{NameId, Names};
-use crate::line::parts::LineContext;
 use crate::line::report::{LineKind, Number, Report};
+use crate::line::sources::LineContext;
 use crate::line::values::Values;
 use crate::text::date::Date;
 use crate::text::field::{self, Field};
@@ -35,10 +35,10 @@ impl Reader {
         let is_name_uncertain = certain_name.is_none() && server.is_some();
         let writer = writer.filter(|name| !Names::is_nobody(name) && !values.is_group(name));
 
-        let is_record = line_kind == LineKind::State
+        let is_structured_state = line_kind == LineKind::State
             && values.message_text.is_none()
             && values.symptom.is_none();
-        if is_record && server.is_none() && writer.is_none() {
+        if is_structured_state && server.is_none() && writer.is_none() {
             return Err(LineSkipReason::NoServer);
         }
 
@@ -52,19 +52,19 @@ impl Reader {
         if let Some(writer) = writer
             && line.text.contains(" | ")
         {
-            self.parts.add_prefix(writer);
+            self.sources.add_prefix(writer);
         }
 
         // A state that certainly names its server needs no writer.
         let needs_writer = certain_name.is_none() || line_kind != LineKind::State;
-        let writer = if needs_writer { writer.or(self.parts.writer()) } else { None };
+        let writer = if needs_writer { writer.or(self.sources.writer()) } else { None };
         let context = self.context_of(line, values, server);
 
         let report = Report {
             line: line.number,
-            source: self.parts.source(),
+            source: self.sources.source(),
             stamp: context.stamp,
-            cluster: self.parts.cluster(context.group),
+            cluster: self.sources.cluster(context.group),
             server,
             is_name_uncertain,
             has_unknown_words: values.has_unknown_words,
@@ -75,8 +75,8 @@ impl Reader {
             vote,
             commit: number(values, Field::Commit),
             applied: number(values, Field::Applied),
-            log: log_range(line, values),
-            from: number(values, Field::From),
+            log: log_field_range(line, values),
+            from: number(values, Field::FirstIndex),
             starts: values.get(Field::Start).is_some_and(Value::is_true),
             leader,
             line_kind,
@@ -88,7 +88,7 @@ impl Reader {
             peer,
             follows_reset: false,
         };
-        self.parts.current().above = Some(context);
+        self.sources.current().above = Some(context);
 
         let has_messages = self.add_messages(values, server.or(writer), context.term.term());
         if !has_messages && !report.has_information() && report.symptom.is_none() {
@@ -117,7 +117,7 @@ impl Reader {
         let group = values.group.map(|(_, group)| self.names.intern(group.text()));
 
         let is_continuation = stamp.is_none() && line.text.starts_with([' ', '\t']);
-        let inherited = match self.parts.current().above {
+        let inherited = match self.sources.current().above {
             Some(above) if is_continuation => above,
             _ => LineContext::default(),
         };
@@ -139,12 +139,12 @@ impl Reader {
             let state = (report.role, report.term);
             if self.last_states[name.index()] != state {
                 self.last_states[name.index()] = state;
-                self.changes += 1;
+                self.state_change_count += 1;
             }
         }
 
         self.complete_first_date(&report);
-        let follows_reset = core::mem::take(&mut self.parts.current().is_reset);
+        let follows_reset = core::mem::take(&mut self.sources.current().is_reset);
         self.reports.push(Report { follows_reset, ..report });
     }
 
@@ -212,7 +212,7 @@ fn stated_role(values: &Values<'_>) -> Option<RoleKind> {
 }
 
 /// The bytes of the file that hold a line's list of entries, or their number.
-fn log_range(line: Line<'_>, values: &Values<'_>) -> Option<Range<u32>> {
+fn log_field_range(line: Line<'_>, values: &Values<'_>) -> Option<Range<u32>> {
     let log = values.get(Field::Log)?;
     if !log.0.starts_with('[') && log.number().is_none() {
         return None;

@@ -10,11 +10,11 @@ pub(crate) mod likeness;
 mod merge;
 pub(crate) mod message;
 pub(crate) mod names;
-pub(crate) mod parts;
 pub(crate) mod process;
 pub(crate) mod prose;
 pub(crate) mod report;
 mod sentence;
+pub(crate) mod sources;
 mod symptom;
 pub(crate) mod values;
 
@@ -25,9 +25,9 @@ use crate::format::symptom::ConnectionError;
 use crate::line::context::{read_spans, split_at_object, writer};
 use crate::line::message::Message;
 use crate::line::names::{NameId, Names};
-use crate::line::parts::Parts;
-use crate::line::process::Journal;
+use crate::line::process::ProcessLog;
 use crate::line::report::{LineKind, Number, Origin, Report};
+use crate::line::sources::Sources;
 use crate::line::values::{BEST_RANK, STATE_FIELDS, Values};
 use crate::text::date::Date;
 use crate::text::field::Field;
@@ -47,31 +47,31 @@ pub enum LineSkipReason {
     /// A server is named, and nothing is said about it.
     NoFacts,
     /// More servers than fit into a set. Such a log is refused, so no line has this reason.
-    TooMany,
+    TooManyServers,
 }
 
 /// The reader of lines.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Reader {
     pub(crate) names: Names,
-    pub(crate) parts: Parts,
+    pub(crate) sources: Sources,
     /// The patterns of the user, which come before all others.
     user_formats: Formats,
     /// The patterns that show how the general reader understood free-form lines.
-    pub(crate) guessed: Vec<Pattern>,
+    pub(crate) guessed_patterns: Vec<Pattern>,
     /// The formats of known programs, loaded at the first free-form line.
     pub(crate) formats: Option<Formats>,
     /// The readers for the recent shapes of lines.
-    readings: ReadingCache,
+    reading_cache: ReadingCache,
     /// The unit that a line of the file names.
-    pub(crate) unit: Option<Unit>,
+    pub(crate) time_unit: Option<Unit>,
     pub(crate) reports: Vec<Report>,
     /// The number of reports that change a role or a term. Each needs about twice the memory of another.
-    pub(crate) changes: usize,
+    pub(crate) state_change_count: usize,
     /// The last role and term of each server, indexed by the id of its name.
     last_states: Vec<(Option<RoleKind>, Number)>,
     /// The silent writers of each cluster.
-    pub(crate) silent: SortedMap<u32, Vec<SilentWriter>>,
+    pub(crate) silent_writers: SortedMap<u32, Vec<SilentWriter>>,
     /// The writer that was added to those last, with the number of its cluster.
     pub(crate) last_silent: Option<(u32, SilentWriter)>,
     /// The number of lines that were searched for silent writers.
@@ -81,7 +81,7 @@ pub(crate) struct Reader {
     /// The pairs of names that a line ties to one server. They are only shown.
     pub(crate) aliases: Vec<(String, String)>,
     pub(crate) messages: Vec<Message>,
-    pub(crate) journal: Journal,
+    pub(crate) processes: ProcessLog,
     /// True if the file says that its leaders are elected as in Paxos.
     pub(crate) is_paxos: bool,
     /// True if the file is a trace from `raft-lab`, which is one run and omits no change.
@@ -93,7 +93,7 @@ pub(crate) struct Reader {
 pub(crate) struct SilentWriter {
     pub(crate) name: NameId,
     /// True if only its file names it.
-    pub(crate) is_file: bool,
+    pub(crate) is_named_by_file: bool,
 }
 
 /// The number of first lines that are searched for silent writers.
@@ -117,15 +117,15 @@ impl Reader {
         Self { user_formats: Formats::of(patterns.iter().cloned()), ..Self::default() }
     }
 
-    /// Reads a line that begins at byte `begins` of the text. `above` is the previous line.
+    /// Reads a line that begins at byte `offset` of the text. `above` is the previous line.
     pub(crate) fn read(
         &mut self,
         number: u32,
         text: &str,
         above: &str,
-        begins: usize,
+        offset: usize,
     ) -> Result<(), LineSkipReason> {
-        let mut line = Line { number, text, offset: begins, above };
+        let mut line = Line { number, text, offset, above };
         self.read_java_exception(line);
 
         // A line may have several objects. It counts as read if one of them is.
@@ -193,7 +193,7 @@ impl Reader {
 
         // In a long log, a line is skipped if an earlier one of the same shape said nothing.
         if !self.examines_all_lines()
-            && self.readings.get(shape).is_some_and(|reading| reading.is_uninformative)
+            && self.reading_cache.get(shape).is_some_and(|reading| reading.is_uninformative)
         {
             return Err(LineSkipReason::UnknownText);
         }
@@ -216,7 +216,7 @@ impl Reader {
         let message_text = values.message_text.unwrap_or(rest);
         let result = self.read_fields(line, &values, Some(message_text), is_prose);
         if result == Err(LineSkipReason::UnknownText) && self.user_formats.is_empty() {
-            self.readings.set(shape, Reading { is_uninformative: true, ..Reading::default() });
+            self.reading_cache.set(shape, Reading { is_uninformative: true, ..Reading::default() });
         }
         result
     }
@@ -235,7 +235,7 @@ impl Reader {
         message_text: Option<&'a str>,
         is_prose: bool,
     ) -> Result<(), LineSkipReason> {
-        self.unit = values.unit.or(self.unit);
+        self.time_unit = values.unit.or(self.time_unit);
         self.is_paxos |= values.is_paxos;
         self.is_simulated |= values.is_simulated;
 
@@ -248,8 +248,8 @@ impl Reader {
         // A line of fields alone that states a role needs no sentence.
         let has_message_field = values.message_text.is_some();
         let is_only_fields = !is_prose && !has_message_field;
-        let is_record = is_only_fields && values.has_any(&[Field::Role]);
-        if !is_record
+        let is_structured_state = is_only_fields && values.has_any(&[Field::Role]);
+        if !is_structured_state
             && let Some(message_text) = message_text
             && let Some(result) = self.read_message_text(line, values, message_text)
         {
@@ -312,10 +312,10 @@ impl Reader {
         let group = values.group.map(|(_, group)| self.names.intern(group.text()));
 
         let is_file = name.is_none();
-        let Some(server) = name.or(self.parts.writer()) else { return };
-        let writer = SilentWriter { name: server, is_file };
-        let cluster = self.parts.cluster(group);
-        let silent = self.silent.entry(cluster, Vec::new);
+        let Some(server) = name.or(self.sources.writer()) else { return };
+        let writer = SilentWriter { name: server, is_named_by_file: is_file };
+        let cluster = self.sources.cluster(group);
+        let silent = self.silent_writers.entry(cluster, Vec::new);
         if silent.len() < MAX_SILENT && !silent.contains(&writer) {
             silent.push(writer);
             self.last_silent = Some((cluster, writer));

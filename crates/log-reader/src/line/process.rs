@@ -14,7 +14,7 @@ const MAX_SERVICES: usize = 256;
 
 /// The processes that have written reports.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Journal {
+pub(crate) struct ProcessLog {
     pub(crate) processes: Vec<Process>,
     /// The number of reports that are included. Most logs have no exits, so they are examined only when one comes.
     pub(crate) examined: usize,
@@ -107,7 +107,7 @@ pub(crate) enum Target<'a> {
     Host,
 }
 
-impl Journal {
+impl ProcessLog {
     pub(crate) fn on_service_started(&mut self, service: Service) {
         self.on_service_ended(&service);
         if self.services.len() == MAX_SERVICES {
@@ -230,7 +230,7 @@ impl Journal {
         if is_anonymous_start {
             self.successions[place].starts.push(position);
             reports[position].symptom = Some(Symptom::Stop);
-            reports[position].exit = Some(Exit::Presumed);
+            reports[position].exit = Some(Exit::Inferred);
             self.has_revised = true;
         } else {
             self.decide(place, Some(Symptom::Start), reports);

@@ -126,7 +126,7 @@ impl Reader {
     /// Decides how to read a line. The result is cached by the line's shape.
     pub(super) fn reading(&mut self, line: &str, message_text: &str) -> Reading {
         let shape = Shape::of(line);
-        if let Some(reading) = self.readings.get(shape) {
+        if let Some(reading) = self.reading_cache.get(shape) {
             return reading;
         }
 
@@ -140,16 +140,16 @@ impl Reader {
         if reading.is_event {
             self.add_guess(message_text);
         }
-        self.readings.set(shape, reading);
+        self.reading_cache.set(shape, reading);
         reading
     }
 
     /// Keeps a pattern that shows the user how the general reader understood a line.
     fn add_guess(&mut self, message_text: &str) {
-        if self.guessed.len() < MAX_PATTERNS
-            && !self.guessed.iter().any(|pattern| pattern.captures(message_text).is_some())
+        if self.guessed_patterns.len() < MAX_PATTERNS
+            && !self.guessed_patterns.iter().any(|pattern| pattern.captures(message_text).is_some())
         {
-            self.guessed.extend(Pattern::guess(message_text));
+            self.guessed_patterns.extend(Pattern::guess(message_text));
         }
     }
 
@@ -247,7 +247,7 @@ impl Reader {
         const MAX_SEARCHED: usize = 64;
         let writer = match writer_of(line) {
             Some(name) => self.names.find(name),
-            None => self.parts.writer(),
+            None => self.sources.writer(),
         };
 
         let recent = self.reports.iter().rev().take(MAX_SEARCHED);
@@ -295,7 +295,7 @@ impl Reader {
         context: &Captured<'a>,
         event: Event<'a>,
     ) -> Result<(), LineSkipReason> {
-        let event = event.as_third_party_claim(self.parts.has_several());
+        let event = event.as_third_party_claim(self.sources.has_several());
         let (mut values, line_kind) = merge_event(line.text, fields, context, &event);
 
         if !self.is_informative(&event, &values, line_kind) {
@@ -362,7 +362,7 @@ impl Reader {
 
         let peer = self.names.find(found.peer);
         let is_peer_known =
-            peer.is_some_and(|peer| self.has_reported_role(peer) || self.parts.is_file(peer));
+            peer.is_some_and(|peer| self.has_reported_role(peer) || self.sources.is_file(peer));
         let is_peer_raft_server = is_peer_known || found.is_server;
 
         // Only a Raft server refuses its vote to another one.

@@ -169,7 +169,7 @@ impl<'a> Values<'a> {
                 | Field::Commit
                 | Field::Applied
                 | Field::Log
-                | Field::From
+                | Field::FirstIndex
                 | Field::Start
                 | Field::Stop => self.put(field, rank, value),
             }

@@ -45,7 +45,7 @@ pub enum DateDoubt {
         others: Vec<DateOrder>,
     },
     /// The user has named an order that fits no file.
-    Misfit {
+    Mismatch {
         /// That order.
         chosen: DateOrder,
         /// The order that was used.

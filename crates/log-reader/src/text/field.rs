@@ -22,7 +22,7 @@ pub enum Field {
     /// The entries of the log, or how many there are.
     Log,
     /// The index of the first entry in [`Field::Log`].
-    From,
+    FirstIndex,
     /// True if the server starts, and has lost what was in its memory.
     Start,
     /// True if the server stops.
@@ -109,7 +109,7 @@ const NAMES: &[(&str, Field)] = &[
     ("lastlogindex", Field::Log),
     ("loglength", Field::Log),
     ("loglen", Field::Log),
-    ("from", Field::From),
+    ("from", Field::FirstIndex),
     ("start", Field::Start),
     ("starts", Field::Start),
     ("restart", Field::Start),
@@ -141,7 +141,7 @@ impl Field {
             Self::Commit => "commit",
             Self::Applied => "applied",
             Self::Log => "log",
-            Self::From => "from",
+            Self::FirstIndex => "from",
             Self::Start => "start",
             Self::Stop => "stop",
             Self::Group => "group",

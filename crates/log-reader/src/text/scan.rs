@@ -299,9 +299,9 @@ fn end_of_brackets(bytes: &[u8]) -> Option<usize> {
     }
 }
 
-/// The offset after the quote that closes the string which opens at `begins`; none if it is cut off.
-fn end_of_string(bytes: &[u8], begins: usize, quote: u8) -> Option<usize> {
-    let mut at = begins + 1;
+/// The offset after the quote that closes the string which opens at `offset`; none if it is cut off.
+fn end_of_string(bytes: &[u8], offset: usize, quote: u8) -> Option<usize> {
+    let mut at = offset + 1;
     loop {
         match bytes.get(at)? {
             b'\\' => at += 2,

@@ -17,10 +17,10 @@ pub(crate) fn words(text: &str) -> Vec<Word<'_>> {
     let mut end = 0;
     let mut rest = text;
     while let Some(skipped) = rest.find(|character: char| character.is_alphanumeric()) {
-        let begins = text.len() - rest.len() + skipped;
-        let length = word_length(&text[begins..]);
-        words.push(Word { text: &text[begins..begins + length], gap: &text[end..begins] });
-        end = begins + length;
+        let offset = text.len() - rest.len() + skipped;
+        let length = word_length(&text[offset..]);
+        words.push(Word { text: &text[offset..offset + length], gap: &text[end..offset] });
+        end = offset + length;
         rest = &text[end..];
     }
     words

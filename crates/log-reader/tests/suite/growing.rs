@@ -35,14 +35,14 @@ fn history(steps: &[(usize, bool)]) -> Vec<(usize, String)> {
 
 /// The results that do not depend on the order in which the lines arrived.
 fn summary(trace: &Trace) -> String {
-    let moments = (1..=trace.records()).filter_map(|record| trace.moment(record));
+    let moments = (1..=trace.records()).filter_map(|record| trace.state_at_record(record));
     let moments: Vec<_> = moments
         .map(|it| (it.time, it.server, it.state, trace.origin(it.line), trace.line(it.line)))
         .collect();
     let outages: Vec<_> = trace
         .outages()
         .iter()
-        .map(|it| (it.start.time, it.opening, it.elections, it.findings.len()))
+        .map(|it| (it.start.time, it.start_event, it.elections, it.findings.len()))
         .collect();
     format!(
         "{moments:?} {outages:?} {:?} {:?} {:?}",
@@ -134,8 +134,8 @@ proptest! {
         for trace in Trace::read_all("a.log", text, &patterns, None) {
             let left_out: usize = trace.skipped_lines().iter().map(|it| it.count).sum();
             prop_assert_eq!(trace.counts().read + left_out, trace.counts().lines);
-            let _ = (trace.nearest(), trace.status());
-            for moment in (1..=trace.records()).filter_map(|record| trace.moment(record)) {
+            let _ = (trace.closest_pattern(), trace.status());
+            for moment in (1..=trace.records()).filter_map(|record| trace.state_at_record(record)) {
                 let line = trace.line(moment.line);
                 prop_assert!(trace.timestamp(moment.line).is_none_or(|time| line.contains(time)));
                 prop_assert!(trace.place_of(moment.line, Field::Role).is_none_or(|place| line.get(place).is_some()));

@@ -20,7 +20,7 @@ fn last(trace: &Trace, number: u8) -> State {
 /// The violated properties, each with the lines that show it, from 1.
 fn broken(text: &str) -> Vec<(Property, Vec<u32>)> {
     let trace = read(text);
-    let line = |record| trace.moment(record).expect("a record").line + 1;
+    let line = |record| trace.state_at_record(record).expect("a record").line + 1;
     let lines = |violation: &log_reader::LogViolation| {
         violation.evidence.iter().map(|it| line(it.record)).collect()
     };
@@ -68,7 +68,7 @@ type Told = (Time, NodeId, RoleKind, Term, Option<NodeId>, Index, Index);
 
 /// The state of each server after each record, and the times.
 fn told(trace: &Trace) -> Vec<Told> {
-    let moments = (1..=trace.records()).filter_map(|record| trace.moment(record));
+    let moments = (1..=trace.records()).filter_map(|record| trace.state_at_record(record));
     let told = moments.map(|it| {
         let State { role, term, vote, commit, last, .. } = it.state;
         (it.time, it.server, role, term, vote, commit, last)
@@ -123,7 +123,7 @@ fn a_vote_that_a_crash_made_forget_is_found_with_its_cause() {
     let facts: Vec<Fact> =
         trace.violations()[0].evidence.iter().map(|evidence| evidence.fact).collect();
     assert_eq!(facts, [Fact::VotesFor(server(2)), Fact::Starts, Fact::Campaigns]);
-    let line = trace.moment(1).expect("a record").line;
+    let line = trace.state_at_record(1).expect("a record").line;
     let place = trace.place_of(line, facts[0].field()).expect("the vote");
     assert_eq!(&trace.line(line)[place], "vote\":2");
 }
@@ -203,7 +203,7 @@ fn plain_prints_are_read_by_a_guessed_pattern_or_by_ones_own() {
     let trace = read(text);
     assert_eq!(trace.patterns().len(), 1);
     assert_eq!((trace.records(), last(&trace, 1).role), (2, RoleKind::Leader));
-    assert_eq!(trace.moment(2).expect("a record").time, Time::ms(50));
+    assert_eq!(trace.state_at_record(2).expect("a record").time, Time::ms(50));
     let left_out = &trace.skipped_lines()[0];
     assert_eq!(
         (left_out.reason, left_out.count, left_out.first.clone()),
@@ -331,7 +331,7 @@ fn clocks_that_differ_by_seconds_are_set_right() {
     assert_eq!(*ahead, server(3));
     assert!((1_799_000..=1_802_000).contains(by), "{by}");
     let servers: Vec<u8> =
-        (1..=6).filter_map(|it| trace.moment(it)).map(|it| it.server.number()).collect();
+        (1..=6).filter_map(|it| trace.state_at_record(it)).map(|it| it.server.number()).collect();
     assert_eq!(servers.len(), 6);
     assert!(servers[..3].contains(&3), "{servers:?}");
 }
@@ -427,7 +427,7 @@ fn no_text_makes_it_panic() {
         let left_out: usize = trace.skipped_lines().iter().map(|it| it.count).sum();
         assert_eq!(trace.counts().read + left_out, trace.counts().lines, "{text}");
         for record in 1..=trace.records() {
-            let moment = trace.moment(record).expect("a record");
+            let moment = trace.state_at_record(record).expect("a record");
             let _ = trace.place_of(moment.line, log_reader::Field::Log);
             let _ = trace.entry(moment.state.log, Index(2));
         }

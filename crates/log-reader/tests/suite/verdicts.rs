@@ -1,6 +1,6 @@
 //! A violation needs stated values, certain servers and a single run. Anything weaker is a warning.
 
-use log_reader::{Assumption, Log, Opening, Options, Pattern, Status, Trace};
+use log_reader::{Assumption, Log, Options, OutageStart, Pattern, Status, Trace};
 
 /// Describes each cluster: its violations with their lines, and its warnings with their assumptions.
 fn verdicts(files: &[(&str, &str)], assumed: &[Assumption]) -> Vec<String> {
@@ -8,7 +8,7 @@ fn verdicts(files: &[(&str, &str)], assumed: &[Assumption]) -> Vec<String> {
     let mut log = Log::new(&paths, Options { assumed: assumed.into(), ..Options::default() });
     files.iter().enumerate().for_each(|(input, (_, text))| log.push(input, text));
     let describe = |trace: &Trace| {
-        let line = |record| trace.origin(trace.moment(record).expect("a record").line).1;
+        let line = |record| trace.origin(trace.state_at_record(record).expect("a record").line).1;
         let all = trace.suspects().iter().map(|it| {
             let lines: Vec<u32> = it.violation.evidence.iter().map(|it| line(it.record)).collect();
             let assumes: String =
@@ -245,8 +245,9 @@ fn an_isolated_follower_is_no_outage_of_the_cluster() {
 
 #[test]
 fn a_pattern_is_suggested_only_if_it_yields_servers_and_terms() {
-    let suggested =
-        |text: &str| Trace::read(text.to_owned(), &[], None).nearest().map(|(_, pattern)| pattern);
+    let suggested = |text: &str| {
+        Trace::read(text.to_owned(), &[], None).closest_pattern().map(|(_, pattern)| pattern)
+    };
     let text = "10:00:01 unit 1 crowned LEADER, round 4\n10:00:02 unit 2 crowned LEADER, round 5\n";
     let pattern = suggested(text).expect("a line");
     let trace = Trace::read(text.to_owned(), &[Pattern::read(&pattern).expect("a pattern")], None);
@@ -456,7 +457,7 @@ fn the_start_of_an_outage_does_not_depend_on_the_order_of_the_files() {
         12:00:11 S1 voted for S2 in term 6\n";
     let new = "12:00:10 S2 became candidate in term 6\n12:00:11 S2 became leader in term 6\n";
     for texts in [[old, new], [new, old]] {
-        assert_eq!(merged(&texts).outages()[0].opening, Opening::Election);
+        assert_eq!(merged(&texts).outages()[0].start_event, OutageStart::Election);
     }
 }
 
@@ -551,7 +552,7 @@ fn the_ids_of_a_product_need_not_match_the_numbers_of_its_files() {
 fn a_whole_second_is_a_timestamp_like_any_other() {
     let trace =
         merged(&["[0.50] S1 became candidate in term 1\n[1.00] S1 became leader in term 1\n"]);
-    assert_eq!(trace.counts().timeless, 0);
+    assert_eq!(trace.counts().without_time, 0);
 }
 
 #[test]
@@ -619,7 +620,10 @@ fn a_consul_leader_that_restarts_has_not_stepped_down() {
         "agent.server: shutting down server",
     ] {
         let log = line(10, &node("Leader")) + &line(20, between) + &line(21, &node("Follower"));
-        assert_eq!(merged(&[&log]).outages().last().expect("an outage").opening, Opening::Stopped);
+        assert_eq!(
+            merged(&[&log]).outages().last().expect("an outage").start_event,
+            OutageStart::Stopped
+        );
     }
 }
 
@@ -718,7 +722,7 @@ fn the_time_of_a_json_line_is_its_field_and_no_word_of_its_message() {
             r#"{{"@level":"info","@message":"{message}","@module":"raft","@timestamp":"2031-05-06T08:10:01.768350Z","term":7}}"#
         );
         let trace = merged(&[&log]);
-        let line = trace.moment(1).expect("a record").line;
+        let line = trace.state_at_record(1).expect("a record").line;
         assert_eq!(trace.timestamp(line), Some("2031-05-06T08:10:01.768350Z"), "{message}");
     }
 }

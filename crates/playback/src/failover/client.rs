@@ -149,7 +149,7 @@ impl Client {
         if record.injected_fault.is_some() {
             self.next = Some((world.now(), Trigger::Change));
         }
-        if record.consequences.change.is_some() {
+        if record.consequences.role_change.is_some() {
             self.follow_leader(world);
         }
 

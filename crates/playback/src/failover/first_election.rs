@@ -1,7 +1,7 @@
 //! The time that a healthy first election may take. It is no outage.
 
 use super::outages::CLIENT_TIMEOUT;
-use sim::quorum::{passes, servers_where};
+use sim::quorum::{can_send, servers_where};
 use sim::{Duration, Settings, World};
 
 /// The number of rounds of messages that an undisturbed election takes at most: the pre-vote and the vote.
@@ -27,7 +27,7 @@ fn rounds(world: &World) -> Vec<Duration> {
 
     let mut rounds = Vec::new();
     for from in running.iter() {
-        for to in running.iter().filter(|to| *to != from && passes(world, from, *to)) {
+        for to in running.iter().filter(|to| *to != from && can_send(world, from, *to)) {
             let extra = world.link(from, to).latency.max.0.saturating_sub(usual_latency.0);
             rounds.push(Duration(usual.0 + 2 * extra));
         }

@@ -27,7 +27,7 @@ pub enum Failure {
         found: String,
     },
     /// This member was started or added, and never caught up.
-    Behind(NodeId),
+    NeverCaughtUp(NodeId),
     /// The leader's disk did not take a write, which only its followers stored.
     RejectedByDisk,
     /// An outage or a write took this long.
@@ -91,7 +91,7 @@ impl<'a> Check<'a> {
 
     /// The first line without effect, and the first member that is behind. Both get more time than the trial had.
     fn unfinished(&self, plan: &Plan, position: usize, trial: &Trial) -> Vec<Failure> {
-        if trial.without_effect.is_empty() && trial.behind.is_none() {
+        if trial.without_effect.is_empty() && trial.lagging_member.is_none() {
             return Vec::new();
         }
 
@@ -102,7 +102,8 @@ impl<'a> Check<'a> {
 
         // Without writes, nobody can catch up.
         if trial.outcome == Outcome::Resumed {
-            failures.extend(longer.behind.and_then(NodeId::new).map(Failure::Behind));
+            failures
+                .extend(longer.lagging_member.and_then(NodeId::new).map(Failure::NeverCaughtUp));
         }
         failures
     }

@@ -1,7 +1,7 @@
 //! Changes of leadership at the wrong time: needless elections, which depose a working leader, and late step-downs.
 
 use raft::{NodeId, Role, Rule, Term};
-use sim::quorum::{Count, is_running, passes, reached_by, servers_where};
+use sim::quorum::{VoterCount, can_send, is_running, reached_by, servers_where};
 use sim::{DiskState, RoleKind, Server, Time, WorkingLeader, World};
 
 pub(super) struct NeedlessElections {
@@ -65,7 +65,7 @@ fn could_lead(world: &World, id: NodeId) -> bool {
 
     let syncing = servers_where(world, |other| {
         let peer = other.node().id();
-        is_in_long_sync(other) && passes(world, id, peer) && passes(world, peer, id)
+        is_in_long_sync(other) && can_send(world, id, peer) && can_send(world, peer, id)
     });
     let mut followers = reached_by(world, id).union(syncing);
 
@@ -75,7 +75,7 @@ fn could_lead(world: &World, id: NodeId) -> bool {
     }
     is_healthy(server)
         && configuration.voters.contains(id)
-        && Count::of(world, configuration, followers).is_majority()
+        && VoterCount::of(world, configuration, followers).is_majority()
 }
 
 fn is_leaving(world: &World, id: NodeId) -> bool {
@@ -88,7 +88,7 @@ fn is_leaving(world: &World, id: NodeId) -> bool {
 /// not replace it earlier.
 pub(super) fn is_awaited_step_down(world: &World) -> bool {
     let consequences = &world.record().consequences;
-    let Some(change) = consequences.change else { return false };
+    let Some(change) = consequences.role_change else { return false };
     if !consequences.rules.iter().any(|fired| fired.rule() == Rule::LosesQuorum) {
         return false;
     }
@@ -100,5 +100,5 @@ pub(super) fn is_awaited_step_down(world: &World) -> bool {
             && world.connects(change.server, node.id())
     });
     loyal.insert(change.server);
-    Count::of(world, &world.configuration().0, loyal).is_majority()
+    VoterCount::of(world, &world.configuration().0, loyal).is_majority()
 }

@@ -266,7 +266,7 @@ fn first_winner(script: &Script, deadline: Time) -> Option<NodeId> {
 }
 
 pub(super) const fn timed(at: Time, action: Action) -> TimedAction {
-    TimedAction { at, after: 0, action }
+    TimedAction { at, events_before: 0, action }
 }
 
 /// True if the script starts an election before any timer can.

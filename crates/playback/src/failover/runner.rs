@@ -267,7 +267,7 @@ impl<'a> Runner<'a> {
     /// Adds an action to the script, and plays it. No event may lie before `at`.
     fn perform(&mut self, at: Time, action: Action) {
         let (at, after) = self.run.moment().max((at, 0));
-        self.script.actions.push(TimedAction { at, after, action });
+        self.script.actions.push(TimedAction { at, events_before: after, action });
         self.run.step(&self.script, at);
         debug_assert_eq!(self.run.actions_done(), self.script.actions.len());
     }
@@ -322,7 +322,7 @@ impl<'a> Runner<'a> {
             has_waited_for_step_down: self.has_waited_for_step_down,
             has_bypassed_disk: self.client.has_bypassed_disk,
             has_bypassed_full_disk: self.client.has_bypassed_full_disk,
-            behind: self.catch_ups.behind(self.run.world()).map(|id| id.number()),
+            lagging_member: self.catch_ups.behind(self.run.world()).map(|id| id.number()),
             needless_elections: self.needless.count,
             first_needless_election: self.needless.first.map(|time| time.0),
             violation: self.violation,

@@ -32,7 +32,8 @@ pub struct Trial {
     /// True if that disk was full.
     pub(crate) has_bypassed_full_disk: bool,
     /// The number of a member that was started or added, and has not caught up.
-    pub behind: Option<u8>,
+    #[serde(rename = "behind")]
+    pub lagging_member: Option<u8>,
     /// The number of times that a working leader was deposed.
     pub(crate) needless_elections: u32,
     /// The first of those times.

@@ -1,7 +1,7 @@
 //! The facts that can describe a cluster.
 
 use raft::{NodeId, NodeSet, Term};
-use sim::quorum::Count;
+use sim::quorum::VoterCount;
 use sim::{Duration, Property, Site};
 
 /// One fact about a cluster. A frozen server counts as down.
@@ -11,21 +11,21 @@ pub enum Condition {
     /// A property was violated, first in this record.
     Violated { record: u64, property: Property },
     /// A forced recovery has left several clusters with running servers; these servers lead them.
-    Separate { leaders: NodeSet },
+    SeparateClusters { leaders: NodeSet },
     /// The running servers of each of those clusters.
     Clusters(Vec<NodeSet>),
     /// Two running servers use different members after an edit; each is given with its own.
-    Disagree([(NodeId, NodeSet); 2]),
+    DifferentMembers([(NodeId, NodeSet); 2]),
     /// Too few voters are up.
-    NoQuorum(Count),
+    NoQuorum(VoterCount),
     /// The `stale` servers still act as leaders of earlier terms.
     Deposed { leader: NodeId, term: Term, stale: NodeSet },
     /// The leader reaches too few voters. `write` is its oldest command on too few of them.
-    CutOff { leader: NodeId, reach: Count, write: Option<(String, Count)> },
+    CutOff { leader: NodeId, reach: VoterCount, write: Option<(String, VoterCount)> },
     /// The leader reaches too few voters, although the network connects it to enough. Others are down.
-    NoMajority { leader: NodeId, reach: Count },
+    NoMajority { leader: NodeId, reach: VoterCount },
     /// The leader's messages reach a majority, but those of too few voters reach the leader.
-    NoAcknowledgements { leader: NodeId, heard: Count },
+    NoAcknowledgements { leader: NodeId, heard: VoterCount },
     /// The heartbeats of that leader still reach a majority.
     HeartbeatsArrive,
     /// Nobody leads, and no voter reaches a majority.
@@ -45,11 +45,11 @@ pub enum Condition {
     /// Manual mode, with the number of waiting messages.
     Manual(usize),
     /// Nobody leads, although a majority is up and connected.
-    Leaderless(Count),
+    Leaderless(VoterCount),
     /// These running members cannot exchange messages with the leader, which does not need them.
     Unreachable { leader: NodeId, servers: NodeSet },
     /// A leader reaches a majority.
-    HasLeader { leader: NodeId, term: Term, up: Count },
+    HasLeader { leader: NodeId, term: Term, up: VoterCount },
     /// The voters that are down, those that are frozen, of those the ones that only a sync blocks, and
     /// the sites whose servers are all down.
     Unavailable { down: NodeSet, frozen: NodeSet, blocked: NodeSet, sites: Vec<Site> },
@@ -83,7 +83,7 @@ impl Condition {
     pub(crate) const fn is_obstacle(&self) -> bool {
         match self {
             Self::NoQuorum(_)
-            | Self::Disagree(_)
+            | Self::DifferentMembers(_)
             | Self::CutOff { .. }
             | Self::NoMajority { .. }
             | Self::NoAcknowledgements { .. }
@@ -93,7 +93,7 @@ impl Condition {
             | Self::LostEntries(_)
             | Self::StaleLogs(_) => true,
             Self::Violated { .. }
-            | Self::Separate { .. }
+            | Self::SeparateClusters { .. }
             | Self::Clusters(_)
             | Self::Deposed { .. }
             | Self::HeartbeatsArrive

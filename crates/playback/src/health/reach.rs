@@ -1,6 +1,6 @@
 //! The leaders that are cut off.
 
-use sim::quorum::{Count, is_running, reached_by, servers_where};
+use sim::quorum::{VoterCount, is_running, reached_by, servers_where};
 use sim::{RoleKind, Server, World};
 
 /// True if this server leads, and the network keeps it from a majority.
@@ -15,5 +15,5 @@ pub fn is_cut_off(world: &World, server: &Server) -> bool {
     let running_voters = servers_where(world, is_running)
         .intersection(configuration.voters.union(configuration.outgoing));
     let misses_a_voter = !running_voters.without(reached).is_empty();
-    misses_a_voter && !Count::of(world, configuration, reached).is_majority()
+    misses_a_voter && !VoterCount::of(world, configuration, reached).is_majority()
 }

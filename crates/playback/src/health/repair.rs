@@ -13,9 +13,9 @@ use sim::{
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Repair {
     /// Go to the record of a violation.
-    Show(u64),
+    ShowViolation(u64),
     /// Go to the last record before the latest forced recovery.
-    Rewind(u64),
+    RewindRecovery(u64),
     /// Restart a server.
     Restart(NodeId),
     /// Restart the servers of a site.
@@ -56,10 +56,10 @@ impl Repair {
             }
         };
         let repairs = match condition {
-            Condition::Violated { record, .. } => [Some(Self::Show(*record)), None],
-            Condition::Separate { .. } => {
+            Condition::Violated { record, .. } => [Some(Self::ShowViolation(*record)), None],
+            Condition::SeparateClusters { .. } => {
                 let before = world.recoveries().last().map(|it| it.record.saturating_sub(1));
-                [before.map(Self::Rewind), None]
+                [before.map(Self::RewindRecovery), None]
             }
             Condition::NoQuorum(_) | Condition::Wiped(_) => [revive(), recover()],
             Condition::Deposed { .. }
@@ -77,7 +77,7 @@ impl Repair {
                 [oldest.map(|it| Self::Deliver(it.id)), None]
             }
             Condition::Clusters(_)
-            | Condition::Disagree(_)
+            | Condition::DifferentMembers(_)
             | Condition::Joint { .. }
             | Condition::Leaderless(_)
             | Condition::BackedOff { .. }
@@ -97,9 +97,9 @@ impl Repair {
             Self::RestartSite(site) => ServerVerb::Restart.actions(site.servers()),
             Self::Unfreeze(id) => vec![ServerAction::Resume(id).into()],
             Self::Heal => vec![LinkAction::Heal().into()],
-            Self::Disk(id) => vec![DiskAction::SetState(id, DiskState::Fine).into()],
+            Self::Disk(id) => vec![DiskAction::SetState(id, DiskState::Healthy).into()],
             Self::Deliver(id) => vec![MessageAction::Deliver(id).into()],
-            Self::Show(_) | Self::Rewind(_) | Self::Recover(_) => Vec::new(),
+            Self::ShowViolation(_) | Self::RewindRecovery(_) | Self::Recover(_) => Vec::new(),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The reason why a request is still pending.
 
 use raft::{LogPosition, Node, NodeId, NodeSet, Role, Rule};
-use sim::quorum::{Count, servers_where};
+use sim::quorum::{VoterCount, servers_where};
 use sim::{ClientOperation, ClientRequest, Server, ServerFault, World};
 
 /// The position of a pending request, and what it waits for.
@@ -12,9 +12,9 @@ pub enum Wait {
     /// Its server is blocked by a disk sync.
     Blocked(NodeId),
     /// Its entry is in the logs of too few voters that can store it.
-    Copies(Count),
+    Copies(VoterCount),
     /// Its entry is in the logs of a majority, but not committed.
-    Acknowledgements(Count),
+    Acknowledgements(VoterCount),
     /// Its entry is committed, and its server has not applied it.
     Apply(NodeId),
     /// A later leader has committed without its entry, which therefore never commits.
@@ -64,7 +64,7 @@ impl Wait {
             None
         };
         if let Some(entry) = open_change.or(request.entry) {
-            let count = Count::of(world, configuration, copies(world, entry));
+            let count = VoterCount::of(world, configuration, copies(world, entry));
             return if count.is_majority() {
                 Self::Acknowledgements(count)
             } else {

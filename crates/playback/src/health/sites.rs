@@ -1,7 +1,7 @@
 //! The sites that have failed as a whole, and the one for which writes wait.
 
 use raft::{Configuration, NodeId, NodeSet};
-use sim::quorum::Count;
+use sim::quorum::VoterCount;
 use sim::{Duration, NetworkFault, ServerFault, Site, World};
 
 /// The sites whose servers are all down, or all frozen.
@@ -40,7 +40,7 @@ pub(super) fn awaited_sites(
 
     let round_trip = |site: &Site| sites.round_trip(home.position(), site.position());
     let has_majority = |servers: NodeSet| {
-        Count::of(world, configuration, servers.intersection(able)).is_majority()
+        VoterCount::of(world, configuration, servers.intersection(able)).is_majority()
     };
 
     let mut remote = sites.among(world.all_servers());

@@ -6,7 +6,7 @@ use super::request::{copies, is_stalled};
 use super::sites::awaited_sites;
 use raft::{Configuration, Index, NodeId, NodeSet, Role, Rule};
 use scenario::described;
-use sim::quorum::{Count, is_running, passes, reached_by, servers_where};
+use sim::quorum::{VoterCount, can_send, is_running, reached_by, servers_where};
 use sim::{ClientOperation, Field, RoleKind, Server, World};
 
 /// The servers of a world, sorted by what they can do.
@@ -50,7 +50,7 @@ impl<'a> Survey<'a> {
         let is_configured = |it: &&Server| !it.node().configuration().0.voters.is_empty();
         self.world.servers().iter().filter(is_configured).max_by_key(|it| {
             let configuration = it.node().configuration().0;
-            let votes = Count::of(self.world, configuration, self.supporters(it));
+            let votes = VoterCount::of(self.world, configuration, self.supporters(it));
             let can_win = configuration.is_voter(it.node().id()) && votes.is_majority();
             (is_running(it), can_win, it.node().log().last_position())
         })
@@ -77,7 +77,7 @@ impl<'a> Survey<'a> {
         self.world.servers().iter().filter(|server| is_running(server)).any(|server| {
             let configuration = server.node().configuration().0;
             !configuration.voters.is_empty()
-                && Count::of(self.world, configuration, self.running).is_majority()
+                && VoterCount::of(self.world, configuration, self.running).is_majority()
         })
     }
 
@@ -95,7 +95,7 @@ impl<'a> Survey<'a> {
                 continue;
             }
             if let Some((_, first, its)) = seen.iter().find(|it| it.0 == index && it.2 != members) {
-                return Some(Condition::Disagree([(*first, *its), (id, members)]));
+                return Some(Condition::DifferentMembers([(*first, *its), (id, members)]));
             }
             seen.push((index, id, members));
         }
@@ -115,7 +115,7 @@ impl<'a> Survey<'a> {
                 leader.map(|it| it.node().id())
             };
             let leaders = clusters.iter().filter_map(newest_leader).collect();
-            return vec![Condition::Separate { leaders }, Condition::Clusters(clusters)];
+            return vec![Condition::SeparateClusters { leaders }, Condition::Clusters(clusters)];
         }
 
         let up = self.count(self.running);
@@ -147,7 +147,7 @@ impl<'a> Survey<'a> {
         let reached = self.reached_by(leader);
         let reach = self.count(reached);
         if !reach.is_majority() {
-            let hears = |id: &NodeId| passes(self.world, leader, *id);
+            let hears = |id: &NodeId| can_send(self.world, leader, *id);
             if self.count(self.running.iter().filter(hears).collect()).is_majority() {
                 conditions.push(Condition::NoAcknowledgements { leader, heard: reach });
                 conditions.push(Condition::HeartbeatsArrive);
@@ -156,7 +156,7 @@ impl<'a> Survey<'a> {
 
             let connected = servers_where(self.world, |other| {
                 let id = other.node().id();
-                passes(self.world, leader, id) && passes(self.world, id, leader)
+                can_send(self.world, leader, id) && can_send(self.world, id, leader)
             });
             if self.count(connected).is_majority() {
                 conditions.push(Condition::NoMajority { leader, reach });
@@ -267,7 +267,7 @@ impl<'a> Survey<'a> {
     }
 
     /// The leader's oldest pending command that is on no majority, with its copies.
-    fn stuck_write(&self, leader: NodeId) -> Option<(String, Count)> {
+    fn stuck_write(&self, leader: NodeId) -> Option<(String, VoterCount)> {
         self.world.pending().find_map(|request| {
             let is_command = matches!(request.operation, ClientOperation::Command(_));
             if request.server != leader || !is_command {
@@ -329,8 +329,9 @@ impl<'a> Survey<'a> {
         self.running.iter().any(|id| {
             let reached = self.reached_by(id);
             let mut servers = reached.iter().filter_map(|id| self.world.server(id));
-            servers
-                .any(|it| Count::of(self.world, it.node().configuration().0, reached).is_majority())
+            servers.any(|it| {
+                VoterCount::of(self.world, it.node().configuration().0, reached).is_majority()
+            })
         })
     }
 
@@ -346,8 +347,8 @@ impl<'a> Survey<'a> {
         servers.without(self.stalled).without(self.wiped)
     }
 
-    fn count(&self, servers: NodeSet) -> Count {
-        Count::of(self.world, &self.configuration, servers)
+    fn count(&self, servers: NodeSet) -> VoterCount {
+        VoterCount::of(self.world, &self.configuration, servers)
     }
 
     /// True if the servers follow every rule now, so that their next steps can be predicted.

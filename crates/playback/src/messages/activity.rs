@@ -4,7 +4,7 @@ use super::health::{absent, list};
 use crate::health::removed_servers;
 use raft::{Log, NodeSet};
 use scenario::{Language, text};
-use sim::quorum::{is_running, passes, servers_where};
+use sim::quorum::{can_send, is_running, servers_where};
 use sim::{RoleKind, Server, World};
 
 /// The logs that the leader is repairing, or else the servers that are down; may be empty. Only our own Raft is known to repair a
@@ -41,7 +41,7 @@ fn under_repair(world: &World, leader: &Server) -> NodeSet {
     for server in world.servers().iter().filter(|server| is_running(leader) && is_running(server)) {
         let follower = server.node();
         let id = follower.id();
-        let is_connected = passes(world, node.id(), id) && passes(world, id, node.id());
+        let is_connected = can_send(world, node.id(), id) && can_send(world, id, node.id());
         let accepts =
             configuration.members().contains(id) && follower.current_term() <= node.current_term();
         if is_connected && accepts && conflicts(follower.log(), node.log()) {

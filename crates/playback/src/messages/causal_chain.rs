@@ -219,7 +219,7 @@ pub fn violation_mark(playback: &Playback, server: NodeId) -> Option<ViolationMa
 #[must_use]
 pub fn selected_step(playback: &Playback, server: NodeId) -> Option<ViolationMark> {
     let actor = match playback.log() {
-        Some(log) if log.causal_chain().is_some() => log.trace.moment(log.record)?.server,
+        Some(log) if log.causal_chain().is_some() => log.trace.state_at_record(log.record)?.server,
         None if playback.causal_chain().is_some() => {
             let record = playback.timeline().world().record();
             let of_action =

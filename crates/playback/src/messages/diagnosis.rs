@@ -5,7 +5,7 @@ use super::quote::{Nouns, Quoted, range, when};
 use super::status::{missing, status};
 use crate::clock::duration_text;
 use log_reader::diagnosis::{findings, lost_contact, symptoms};
-use log_reader::{Exit, Finding, Opening, Outage, Status, Symptom, Trace};
+use log_reader::{Exit, Finding, Outage, OutageStart, Status, Symptom, Trace};
 use scenario::typography::{comma, parenthesized};
 use scenario::{Language, lessons, text};
 use sim::Duration;
@@ -122,7 +122,7 @@ fn length(outage: &Outage) -> Option<Duration> {
 
 /// True if a period shows the elections, but nothing of the wait that came before them.
 fn is_only_election(trace: &Trace, outage: &Outage) -> bool {
-    let is_timeout = matches!(outage.opening, Opening::TimedOut | Opening::Election)
+    let is_timeout = matches!(outage.start_event, OutageStart::TimedOut | OutageStart::Election)
         || is_confirmed_late(outage);
     is_timeout
         && had_leader(outage)
@@ -176,7 +176,7 @@ impl Period {
             findings.insert(place, Quoted::of(trace, text, outage.shown_by, language));
         }
         if is_only_election(trace, outage) {
-            let is_failover = outage.end.is_some() && !outage.opening.is_confirmed();
+            let is_failover = outage.end.is_some() && !outage.start_event.is_confirmed();
             let note = if is_failover {
                 text!(language, "outage-only-election")
             } else {
@@ -235,12 +235,12 @@ fn title(trace: &Trace, outage: &Outage, nouns: &Nouns<'_>) -> String {
 
     let end = outage.end.map_or(trace.end(), |(end, _)| end.time);
     let has_times = !trace.is_unit_guessed() && !trace.is_timeless() && !starts_with_reboot(outage);
-    let is_end_rough = outage.end.is_some_and(|(end, _)| trace.has_whole_seconds(end.line));
-    let is_rough = |start: u32| is_end_rough || trace.has_whole_seconds(start);
+    let is_end_rough = outage.end.is_some_and(|(end, _)| trace.has_second_precision(end.line));
+    let is_rough = |start: u32| is_end_rough || trace.has_second_precision(start);
     if has_times && outage.start.time < end {
         // A follower notices a silent leader only after its election timeout.
         let began_earlier =
-            had_leader(outage) && (!outage.opening.is_confirmed() || is_confirmed_late(outage));
+            had_leader(outage) && (!outage.start_event.is_confirmed() || is_confirmed_late(outage));
         let length = end.since(outage.start.time);
         let is_rough = is_rough(outage.start.line);
         if !began_earlier {
@@ -305,7 +305,7 @@ pub fn lesson(trace: &Trace, outage: &Outage) -> Option<&'static str> {
     let first = silent.next();
     let lacks_majority =
         silent.any(|it| Some(it) != first) && is_open && trace.status() == Status::NoLeader;
-    let disrupts = outage.opening == Opening::SteppedDown
+    let disrupts = outage.start_event == OutageStart::SteppedDown
         && has(Symptom::HigherVote)
         && has(Symptom::RejectedLog);
     let old = outage.previous.and_then(|place| trace.leaders().get(place));
@@ -315,8 +315,9 @@ pub fn lesson(trace: &Trace, outage: &Outage) -> Option<&'static str> {
         it.symptom == Symptom::Stop && it.quote == outage.shown_by && is_orderly
     };
     let has_crashed = !findings(outage).any(is_shutdown)
-        && (outage.opening == Opening::Stopped || old.is_some() && findings(outage).any(is_old));
-    let is_deposed = outage.opening == Opening::SteppedDown
+        && (outage.start_event == OutageStart::Stopped
+            || old.is_some() && findings(outage).any(is_old));
+    let is_deposed = outage.start_event == OutageStart::SteppedDown
         && (has(Symptom::HigherVote)
             || has(Symptom::HigherTerm)
             || !is_open && findings(outage).next().is_none());

@@ -70,8 +70,8 @@ pub fn network_labels(world: &World, server: Option<NodeId>, language: Language)
             if is_between(world, links, &sites) {
                 continue;
             }
-            let is_open_ended = links.from.is_none() || links.to.is_none();
-            if server.is_none() || is_open_ended || [links.from, links.to].contains(&server) {
+            let has_wildcard_end = links.from.is_none() || links.to.is_none();
+            if server.is_none() || has_wildcard_end || [links.from, links.to].contains(&server) {
                 labels.push(format!("{} {label}", scenario::links_text(links, language)));
             }
         }
@@ -113,7 +113,7 @@ fn is_between(world: &World, links: LinkSelector, sites: &[(Site, Site)]) -> boo
 }
 
 /// Faults in a sentence: `the partition, S1 is down`.
-pub(super) fn phrases(faults: &[Fault], world: &World, language: Language) -> String {
+pub(super) fn fault_list(faults: &[Fault], world: &World, language: Language) -> String {
     let mut faults = faults.to_vec();
     let mut names = Vec::new();
 

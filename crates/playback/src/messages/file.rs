@@ -78,7 +78,7 @@ fn file(log: &OpenLog, language: Language) -> LogFile {
         unit: log.trace.unit(),
         date_order: match log.trace.date_doubt() {
             Some(DateDoubt::Guess { order, .. }) => Some(*order),
-            Some(DateDoubt::Misfit { .. }) | None => log.date_order,
+            Some(DateDoubt::Mismatch { .. }) | None => log.date_order,
         },
         notes: notes(log, language),
         skipped_lines: log
@@ -113,7 +113,7 @@ fn notes(log: &OpenLog, language: Language) -> Vec<String> {
     }
     notes.extend(guesses(trace, language));
     notes.extend(file_notes(trace, 20, language));
-    match trace.counts().timeless {
+    match trace.counts().without_time {
         0 => {}
         1 => notes.push(text!(language, "log-timeless.one").to_owned()),
         count => notes.push(text!(language, "log-timeless", count = count)),
@@ -126,7 +126,7 @@ fn skipped_lines(log: &OpenLog, it: &SkippedLines, language: Language) -> Skippe
         LineSkipReason::UnknownText => "print",
         LineSkipReason::NoServer => "no-server",
         LineSkipReason::NoFacts => "nothing",
-        LineSkipReason::TooMany => "too-many",
+        LineSkipReason::TooManyServers => "too-many",
     };
     let first = it.first.first().copied().unwrap_or_default();
     SkippedLinesView {

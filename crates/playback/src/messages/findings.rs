@@ -1,7 +1,7 @@
 //! The symptoms in an imported log, in sentences.
 
 use super::quote::{Nouns, Quoted, range};
-use log_reader::{Exit, Finding, Opening, Outage, Symptom, Trace};
+use log_reader::{Exit, Finding, Outage, OutageStart, Symptom, Trace};
 use scenario::typography::{comma, join};
 use scenario::{Language, key, text};
 
@@ -16,12 +16,12 @@ pub(super) fn reporter(finding: &Finding, nouns: &Nouns<'_>) -> String {
 pub(super) fn opening(trace: &Trace, outage: &Outage, nouns: &Nouns<'_>) -> String {
     let language = nouns.language;
     let server = nouns.server(trace, outage.server);
-    match outage.opening {
-        Opening::SteppedDown => text!(language, "opening-stepped-down", server = server),
-        Opening::Stopped => text!(language, "opening-stopped", server = server),
-        Opening::Election => text!(language, "opening-election", server = server),
-        Opening::TimedOut => text!(language, "opening-timed-out", server = server),
-        Opening::NewTerm => text!(language, "opening-new-term", server = server),
+    match outage.start_event {
+        OutageStart::SteppedDown => text!(language, "opening-stepped-down", server = server),
+        OutageStart::Stopped => text!(language, "opening-stopped", server = server),
+        OutageStart::Election => text!(language, "opening-election", server = server),
+        OutageStart::TimedOut => text!(language, "opening-timed-out", server = server),
+        OutageStart::NewTerm => text!(language, "opening-new-term", server = server),
     }
 }
 
@@ -55,7 +55,7 @@ pub(super) fn sentence_for(finding: &Finding, peer: Option<String>, nouns: &Noun
     }
     if let Some(exit) = finding.exit {
         let line = match exit {
-            Exit::Presumed => key!("finding-perhaps-replaced"),
+            Exit::Inferred => key!("finding-perhaps-replaced"),
             Exit::Reboot => key!("finding-rebooted"),
             Exit::Clean => key!("finding.stop"),
             Exit::Failed => key!("finding-failed"),

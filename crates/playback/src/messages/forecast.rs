@@ -1,6 +1,6 @@
 //! A forecast in words, which follow the facts: the future of writes, its causes, its numbers and the tested remedies.
 
-use super::fault::{phrases, remedy_label};
+use super::fault::{fault_list, remedy_label};
 use super::health::list;
 use super::report::{FACTS, MAX_BUTTONS, StateReport};
 use crate::health::forecast::{Fate, Fault, Forecast, Outcome, PROBES, Premises};
@@ -22,7 +22,7 @@ impl Forecast {
         let wording = Wording { forecast: self, world, health, language };
 
         // Probes reach only one of several clusters.
-        if health.conditions.iter().any(|it| matches!(it, Condition::Separate { .. })) {
+        if health.conditions.iter().any(|it| matches!(it, Condition::SeparateClusters { .. })) {
             report.causes = wording.present_faults();
             return report;
         }
@@ -38,7 +38,7 @@ impl Forecast {
 
         if let Some((record, violation)) = world.violations().first() {
             // The cause of a stall, or its remedy, would pass for that of the violation.
-            let origin = Departures::of(world, *record).origin(violation, language);
+            let origin = Departures::of(world, *record).summary(violation, language);
             let deposed =
                 health.conditions.iter().find(|it| matches!(it, Condition::Deposed { .. }));
             let deposed = deposed.map(|it| wording.added(it)).unwrap_or_default();
@@ -268,7 +268,7 @@ impl Wording<'_> {
             }
         }
 
-        let faults = phrases(&causes, self.world, language);
+        let faults = fault_list(&causes, self.world, language);
         let sentence = match (repair.faults.len(), causes.len() - repair.faults.len()) {
             (_, 0) => text!(language, "forecast-cause", faults = faults),
             (1, 1) => text!(language, "forecast-either-cause", faults = faults),
@@ -344,7 +344,7 @@ impl Wording<'_> {
         if faults.is_empty() {
             return None;
         }
-        Some(phrases(&faults, self.world, self.language))
+        Some(fault_list(&faults, self.world, self.language))
     }
 
     fn obstacle(&self) -> Option<&Condition> {

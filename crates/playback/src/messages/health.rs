@@ -6,14 +6,14 @@ use scenario::counts::{count_of, group};
 use scenario::typography::{comma, join};
 use scenario::{Language, key, text};
 use sim::Site;
-use sim::quorum::{Count, Group};
+use sim::quorum::{VoterCount, VoterGroup};
 
 impl Condition {
     /// The condition in one sentence.
     #[must_use]
     pub fn sentence(&self, language: Language) -> String {
         let list = |servers: &NodeSet| list(*servers, language);
-        let shortfall = |line, leader: &NodeId, count: &Count| {
+        let shortfall = |line, leader: &NodeId, count: &VoterCount| {
             let share = count_of(*count, language);
             language
                 .format(line, &[("leader", leader), ("count", &share), ("needed", &count.needed())])
@@ -24,10 +24,10 @@ impl Condition {
                 let property = language.part("property", property.id(), 0);
                 text!(language, "health-violated", property = property)
             }
-            Self::Separate { leaders } if 1 < leaders.len() => {
+            Self::SeparateClusters { leaders } if 1 < leaders.len() => {
                 text!(language, "health-separate-leaders", servers = list(leaders))
             }
-            Self::Separate { .. } => text!(language, "health-separate").to_owned(),
+            Self::SeparateClusters { .. } => text!(language, "health-separate").to_owned(),
             Self::Clusters(clusters) => {
                 let clusters: Vec<String> = clusters.iter().map(ToString::to_string).collect();
                 text!(language, "health-clusters", clusters = clusters.join(" | "))
@@ -62,7 +62,7 @@ impl Condition {
             }
             Self::Wiped(servers) => text!(language, "health-wiped", servers = list(servers)),
             Self::StaleLogs(servers) => text!(language, "health-outdated", servers = list(servers)),
-            Self::Disagree([(one, first), (other, second)]) => {
+            Self::DifferentMembers([(one, first), (other, second)]) => {
                 text!(
                     language,
                     "health-disagree",
@@ -73,8 +73,8 @@ impl Condition {
                 )
             }
             Self::Joint { old, new } => {
-                let old = count_of(Count::majority(*old, Group::Old), language);
-                let new = count_of(Count::majority(*new, Group::New), language);
+                let old = count_of(VoterCount::majority(*old, VoterGroup::Old), language);
+                let new = count_of(VoterCount::majority(*new, VoterGroup::New), language);
                 text!(language, "health-joint", old = old, new = new)
             }
             Self::Manual(0) => text!(language, "health-manual-none").to_owned(),
@@ -89,7 +89,7 @@ impl Condition {
             Self::Unreachable { leader, servers } => {
                 text!(language, "health-apart", servers = list(servers), leader = leader)
             }
-            Self::HasLeader { leader, term, up } if up.of == 1 => {
+            Self::HasLeader { leader, term, up } if up.total == 1 => {
                 text!(language, "stage-leads", server = leader, term = term)
             }
             Self::HasLeader { leader, term, up } => {
@@ -130,8 +130,8 @@ impl Repair {
     #[must_use]
     pub fn label(self, language: Language) -> String {
         match self {
-            Self::Show(_) => text!(language, "repair-show").to_owned(),
-            Self::Rewind(_) => text!(language, "repair-rewind").to_owned(),
+            Self::ShowViolation(_) => text!(language, "repair-show").to_owned(),
+            Self::RewindRecovery(_) => text!(language, "repair-rewind").to_owned(),
             Self::Restart(id) => text!(language, "repair-restart", server = id),
             Self::RestartSite(site) => text!(language, "repair-restart", server = site),
             Self::Unfreeze(id) => text!(language, "repair-unfreeze", server = id),
@@ -168,9 +168,9 @@ impl Wait {
     }
 }
 
-fn no_quorum(up: Count, language: Language) -> String {
+fn no_quorum(up: VoterCount, language: Language) -> String {
     let count = count_of(up, language);
-    match up.have {
+    match up.count {
         0 => text!(language, "health-no-quorum-none", group = group(up.group, language)),
         1 => text!(language, "health-no-quorum-one", count = count, needed = up.needed()),
         _ => text!(language, "health-no-quorum", count = count, needed = up.needed()),

@@ -36,7 +36,7 @@ impl LeaderRow {
             None => text!(language, "log-led", server = server),
         };
 
-        let line = trace.moment(*record).map_or(0, |moment| moment.line);
+        let line = trace.state_at_record(*record).map_or(0, |moment| moment.line);
         Self::Leader { time: when(trace, line, language), sentence, record: *record }
     }
 

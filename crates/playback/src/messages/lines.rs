@@ -17,7 +17,7 @@ pub(crate) fn causal_chain(log: &OpenLog, language: Language) -> Option<Violatio
     let broken = log.causal_chain()?;
     let id = broken.violation.property.id();
     let name = language.part("property", id, 0);
-    let when = broken.evidence.last().and_then(|last| log.trace.moment(last.record));
+    let when = broken.evidence.last().and_then(|last| log.trace.state_at_record(last.record));
     let time = format!("{} s", when.map(|moment| clock::brief(moment.time)).unwrap_or_default());
     let steps = (1..).zip(&broken.evidence);
     let next = log.explained.map(|place| place + 1);
@@ -38,7 +38,7 @@ pub(crate) fn causal_chain(log: &OpenLog, language: Language) -> Option<Violatio
 }
 
 fn step(log: &OpenLog, number: usize, it: &Evidence, language: Language) -> Option<StepView> {
-    let moment = log.trace.moment(it.record)?;
+    let moment = log.trace.state_at_record(it.record)?;
     Some(StepView {
         number,
         record: it.record,
@@ -67,15 +67,15 @@ fn kind(log: &OpenLog, it: &Evidence) -> StepKind {
         | Fact::InTerm(_)
         | Fact::Commits(_)
         | Fact::Applies(_)
-        | Fact::Holds(..)
-        | Fact::Lacks(_) => StepKind::Rule,
+        | Fact::HasEntry(..)
+        | Fact::LacksEntry(_) => StepKind::Rule,
     }
 }
 
 /// The last line about this server that shows how the property was violated.
 pub(super) fn violation_mark(log: &OpenLog, id: NodeId) -> Option<ViolationMark> {
     let evidence = &log.causal_chain()?.evidence;
-    let moment = |it: &Evidence| log.trace.moment(it.record).filter(|it| it.server == id);
+    let moment = |it: &Evidence| log.trace.state_at_record(it.record).filter(|it| it.server == id);
     let place = evidence.iter().rposition(|it| moment(it).is_some())?;
     let term = moment(&evidence[place])?.state.term;
     Some(ViolationMark { number: place + 1, kind: kind(log, &evidence[place]), term })
@@ -135,7 +135,7 @@ pub fn notable_fact(log: &OpenLog, now: &StateAt, language: Language) -> String 
     } else if let Some(entry) = log.trace.entry(new.log, new.last)
         && !was(&|old| old.log == new.log)
     {
-        Fact::Holds(new.last, entry.term)
+        Fact::HasEntry(new.last, entry.term)
     } else {
         role()
     };

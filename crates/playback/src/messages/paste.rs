@@ -1,6 +1,6 @@
 //! The readings and the errors of a pasted table, in words.
 
-use scenario::{Doubt, Language, NoTable, TableReading, text};
+use scenario::{Doubt, Language, TableError, TableReading, text};
 use sim::{InitialLogs, InitialRow};
 
 /// A table with one line for each server.
@@ -45,19 +45,21 @@ pub fn doubts(reading: &TableReading, language: Language) -> Vec<String> {
 
 /// The reason why a text is no table, and the fix.
 #[must_use]
-pub fn error(error: &NoTable, language: Language) -> String {
+pub fn error(error: &TableError, language: Language) -> String {
     match error {
-        NoTable::Empty => text!(language, "table-paste-empty").to_owned(),
-        NoTable::Word(line, word) if word.is_empty() => {
+        TableError::Empty => text!(language, "table-paste-empty").to_owned(),
+        TableError::Word(line, word) if word.is_empty() => {
             text!(language, "table-paste-gap", line = line)
         }
-        NoTable::Word(line, word) => text!(language, "table-paste-word", line = line, word = word),
-        NoTable::Start(line) => text!(language, "table-paste-start", line = line),
-        NoTable::Row(line) => text!(language, "table-paste-row", line = line),
-        NoTable::Cells(line) => text!(language, "table-paste-cells", line = line),
-        NoTable::Commit(line) => text!(language, "table-paste-commit", line = line),
-        NoTable::Leaders(line) => text!(language, "table-paste-leaders", line = line),
-        NoTable::TooLarge => text!(
+        TableError::Word(line, word) => {
+            text!(language, "table-paste-word", line = line, word = word)
+        }
+        TableError::Start(line) => text!(language, "table-paste-start", line = line),
+        TableError::Row(line) => text!(language, "table-paste-row", line = line),
+        TableError::Cells(line) => text!(language, "table-paste-cells", line = line),
+        TableError::Commit(line) => text!(language, "table-paste-commit", line = line),
+        TableError::Leaders(line) => text!(language, "table-paste-leaders", line = line),
+        TableError::TooLarge => text!(
             language,
             "table-paste-large",
             servers = InitialLogs::MAX_SERVERS,

@@ -135,9 +135,9 @@ pub(super) fn sentence(
         Fact::InTerm(term) => text!(language, "tells.in-term", server = server, term = term),
         Fact::Commits(index) => text!(language, "tells.commits", server = server, index = index),
         Fact::Applies(index) => text!(language, "tells.applies", server = server, index = index),
-        Fact::Holds(index, term) => {
+        Fact::HasEntry(index, term) => {
             text!(language, "tells.holds", server = server, term = term, index = index)
         }
-        Fact::Lacks(index) => text!(language, "tells.lacks", server = server, index = index),
+        Fact::LacksEntry(index) => text!(language, "tells.lacks", server = server, index = index),
     }
 }

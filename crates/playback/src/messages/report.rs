@@ -19,7 +19,7 @@ pub struct StateReport {
     /// The most important fact.
     pub sentence: String,
     /// The second one. May be empty.
-    pub other: String,
+    pub second_fact: String,
     /// The future of writes. Empty without a forecast.
     pub outlook: &'static str,
     /// Its causes, and other faults. May be empty.
@@ -43,7 +43,7 @@ impl StateReport {
         let mut sentences = health.conditions.iter().map(|it| it.sentence(language));
         Self {
             sentence: sentences.next().unwrap_or_default(),
-            other: sentences.next().unwrap_or_default(),
+            second_fact: sentences.next().unwrap_or_default(),
             outlook: "",
             causes: String::new(),
             numbers: String::new(),
@@ -57,13 +57,13 @@ impl StateReport {
     /// The text below the main sentence.
     #[must_use]
     pub fn second_line(&self) -> String {
-        join([&self.other, self.outlook, &self.causes, &self.numbers])
+        join([&self.second_fact, self.outlook, &self.causes, &self.numbers])
     }
 
     /// The whole text, apart from the numbers of the forecast.
     #[must_use]
     pub fn without_numbers(&self) -> String {
-        join([&self.sentence, &self.other, self.outlook, &self.causes])
+        join([&self.sentence, &self.second_fact, self.outlook, &self.causes])
     }
 
     /// The reason why a request is pending, and its fate if that is known.

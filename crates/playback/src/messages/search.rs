@@ -66,7 +66,11 @@ pub fn also_finished<T>(report: &Report<T>, language: Language) -> Vec<String> {
 
 /// The bounds that have no answer, and why.
 #[must_use]
-pub fn rest<T>(report: &Report<T>, is_running: bool, language: Language) -> Option<String> {
+pub fn unfinished_bounds<T>(
+    report: &Report<T>,
+    is_running: bool,
+    language: Language,
+) -> Option<String> {
     let line = match (&report.answer, report.stop_reason) {
         _ if report.bounds == Bounds::default() => return None,
         (Answer::Found(_), _) | (_, Some(StopReason::Complete)) => return None,

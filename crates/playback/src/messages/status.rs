@@ -2,7 +2,7 @@
 
 use super::findings::{opening, reporter, sentence, sentence_for, with_errors};
 use super::quote::{Nouns, when};
-use log_reader::diagnosis::{CauseKind, Missing, OutageCause, Rank, open, refusals};
+use log_reader::diagnosis::{CauseKind, MissingLogs, OutageCause, Rank, open, refusals};
 use log_reader::{Finding, Outage, Status, Symptom, Trace, diagnosis};
 use scenario::text;
 use scenario::typography::join;
@@ -91,7 +91,7 @@ pub fn cause(cause: &OutageCause<'_>, nouns: &Nouns<'_>) -> String {
         }
     };
     let text = with_errors(text, &cause.failures, language);
-    if cause.rank == Rank::Past {
+    if cause.rank == Rank::PastChange {
         text!(language, "log-status-before", sentence = text)
     } else {
         text
@@ -104,7 +104,8 @@ fn headline(trace: &Trace, nouns: &Nouns<'_>) -> String {
         (Status::Leader(place), ..) => {
             let leader = &trace.leaders()[place];
             let server = nouns.noun(&leader.server);
-            let time = when(trace, trace.moment(leader.record).map_or(0, |it| it.line), language);
+            let time =
+                when(trace, trace.state_at_record(leader.record).map_or(0, |it| it.line), language);
             match leader.term {
                 Some(term) => {
                     text!(language, "log-status-leader", server = server, term = term, time = time)
@@ -112,12 +113,12 @@ fn headline(trace: &Trace, nouns: &Nouns<'_>) -> String {
                 None => text!(language, "log-status-leader-no-term", server = server, time = time),
             }
         }
-        (Status::Followed, _, Some(refusal))
+        (Status::HasUnseenLeader, _, Some(refusal))
             if refusal.symptom == Symptom::DeniedLeader && refusal.peer.is_none() =>
         {
             text!(language, "log-status-majority").to_owned()
         }
-        (Status::Followed, _, Some(refusal)) => {
+        (Status::HasUnseenLeader, _, Some(refusal)) => {
             let mut witnesses = refusals(trace, refusal).filter_map(Finding::voter);
             let witnesses = nouns.list(&mut witnesses);
             match refusal.leader.as_deref().map(|it| nouns.noun(it)) {
@@ -148,16 +149,16 @@ fn headline(trace: &Trace, nouns: &Nouns<'_>) -> String {
 pub(super) fn missing(trace: &Trace, nouns: &Nouns<'_>) -> Option<String> {
     let language = nouns.language;
     let logs = diagnosis::missing(trace).map(|missing| match missing {
-        Missing::DistantLeader(it) => {
+        MissingLogs::DistantLeader(it) => {
             text!(language, "log-missing-why", server = nouns.noun(it))
         }
-        Missing::PossibleLeader(it) => {
+        MissingLogs::PossibleLeader(it) => {
             text!(language, "log-missing-leader", server = nouns.noun(it))
         }
-        Missing::Peers(peers) => {
+        MissingLogs::Peers(peers) => {
             text!(language, "log-missing-peers", servers = nouns.list(&mut peers.into_iter()))
         }
-        Missing::Others => text!(language, "log-missing-others").to_owned(),
+        MissingLogs::Others => text!(language, "log-missing-others").to_owned(),
     });
     let mut sentences = Vec::from_iter(logs);
     if diagnosis::lacks_roles(trace) {

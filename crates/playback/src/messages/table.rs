@@ -4,16 +4,16 @@ use super::voters;
 use raft::{LogPosition, NodeId, NodeSet};
 use scenario::typography::{comma, join};
 use scenario::{Language, Moment, Scenario, Text, key, text};
-use sim::table::{Flaw, Leadership, Logs, Vote, row};
+use sim::table::{Impossibility, Leadership, Logs, Vote, row};
 use sim::{RoleKind, Run, Script, Settings, Time, World};
-use sim_search::{Fate, Occurrence, Question, Unsupported, Witness};
+use sim_search::{LogQuestions, LossAnswer, Occurrence, Unsupported, Witness};
 
 /// The reason why a table cannot occur.
 #[must_use]
-pub fn flaw(logs: &Logs, flaw: Flaw, language: Language) -> String {
+pub fn flaw(logs: &Logs, flaw: Impossibility, language: Language) -> String {
     let term = |id: NodeId, index: usize| logs.of(id).get(index - 1).copied().unwrap_or_default();
     match flaw {
-        Flaw::Decreases(server, index) => {
+        Impossibility::Decreases(server, index) => {
             let before = term(server, index - 1);
             let term = term(server, index);
             text!(
@@ -25,7 +25,7 @@ pub fn flaw(logs: &Logs, flaw: Flaw, language: Language) -> String {
                 index = index
             )
         }
-        Flaw::Mismatch([server, other], index, earlier) => {
+        Impossibility::Mismatch([server, other], index, earlier) => {
             let term = term(server, index);
             text!(
                 language,
@@ -37,7 +37,7 @@ pub fn flaw(logs: &Logs, flaw: Flaw, language: Language) -> String {
                 earlier = earlier
             )
         }
-        Flaw::StartsTwice(term, [(server, index), (other, later)]) => {
+        Impossibility::StartsTwice(term, [(server, index), (other, later)]) => {
             text!(
                 language,
                 "flaw-starts-twice",
@@ -48,21 +48,21 @@ pub fn flaw(logs: &Logs, flaw: Flaw, language: Language) -> String {
                 later = later
             )
         }
-        Flaw::NoWinner(term) => text!(language, "flaw-no-winner", term = term),
-        Flaw::TermsTooLow(term) => text!(language, "flaw-terms-too-low", term = term),
-        Flaw::TermBelowLog(server) => text!(language, "flaw-term-below", server = server),
-        Flaw::NoMajority(term) => text!(language, "flaw-no-majority", term = term),
-        Flaw::NeedsLaterTerm(term) => text!(language, "flaw-later-term", term = term),
-        Flaw::Commands([server, other], index) => {
+        Impossibility::NoWinner(term) => text!(language, "flaw-no-winner", term = term),
+        Impossibility::TermsTooLow(term) => text!(language, "flaw-terms-too-low", term = term),
+        Impossibility::TermBelowLog(server) => text!(language, "flaw-term-below", server = server),
+        Impossibility::NoMajority(term) => text!(language, "flaw-no-majority", term = term),
+        Impossibility::NeedsLaterTerm(term) => text!(language, "flaw-later-term", term = term),
+        Impossibility::Commands([server, other], index) => {
             text!(language, "flaw-commands", server = server, other = other, index = index)
         }
-        Flaw::LeaderLacks([server, other], index) => {
+        Impossibility::LeaderLacks([server, other], index) => {
             text!(language, "flaw-leader-lacks", server = server, other = other, index = index)
         }
-        Flaw::NotElected(server, term) => {
+        Impossibility::NotElected(server, term) => {
             text!(language, "flaw-not-elected", server = server, term = term)
         }
-        Flaw::NotCommitted(server, index) => {
+        Impossibility::NotCommitted(server, index) => {
             text!(language, "flaw-not-committed", server = server, index = index)
         }
     }
@@ -70,7 +70,7 @@ pub fn flaw(logs: &Logs, flaw: Flaw, language: Language) -> String {
 
 /// The answer to whether a table can occur.
 #[must_use]
-pub fn occurrence(question: &Question<'_>, answer: &Occurrence, language: Language) -> String {
+pub fn occurrence(question: &LogQuestions<'_>, answer: &Occurrence, language: Language) -> String {
     let logs = &question.table().logs;
     match answer {
         // The present logs may be possible, as after a repair.
@@ -113,7 +113,11 @@ fn names(servers: NodeSet) -> String {
 
 /// The followers whose logs can occur beside the leader's, and those whose logs cannot, if the whole table cannot.
 #[must_use]
-pub fn followers(question: &Question<'_>, answer: &Occurrence, language: Language) -> Vec<String> {
+pub fn followers(
+    question: &LogQuestions<'_>,
+    answer: &Occurrence,
+    language: Language,
+) -> Vec<String> {
     let all =
         if matches!(answer, Occurrence::Impossible(_)) { question.followers() } else { Vec::new() };
     let line = |(server, answer): &(NodeId, Occurrence)| match answer {
@@ -132,7 +136,7 @@ pub fn followers(question: &Question<'_>, answer: &Occurrence, language: Languag
 
 /// The facts that the answers about a table take for granted.
 #[must_use]
-pub fn assumptions(question: &Question<'_>, answer: &Occurrence, language: Language) -> String {
+pub fn assumptions(question: &LogQuestions<'_>, answer: &Occurrence, language: Language) -> String {
     let table = question.table();
     let all = question.logs.servers();
     let leads =
@@ -174,7 +178,7 @@ pub struct FailedElection {
 /// The election that shows why a table cannot occur, if there is one.
 #[must_use]
 pub fn failed_election(
-    question: &Question<'_>,
+    question: &LogQuestions<'_>,
     answer: &Occurrence,
     language: Language,
 ) -> Option<FailedElection> {
@@ -225,8 +229,8 @@ pub fn unsupported(reason: Unsupported, language: Language) -> &'static str {
 
 /// The answer to whether a server can be elected.
 #[must_use]
-pub fn election(question: &Question<'_>, server: NodeId, language: Language) -> String {
-    let Question { logs, up, .. } = question;
+pub fn election(question: &LogQuestions<'_>, server: NodeId, language: Language) -> String {
+    let LogQuestions { logs, up, .. } = question;
     if !up.contains(server) {
         return text!(language, "elect-stays-down", server = server);
     }
@@ -241,13 +245,13 @@ pub fn election(question: &Question<'_>, server: NodeId, language: Language) -> 
         None => text!(language, "elect-empty").to_owned(),
     };
     let answer = language.format(line, &[("server", &server), ("count", &count), ("all", &all)]);
-    if question.unknown().contains(server) { answer } else { join([answer, last]) }
+    if question.unknown_logs().contains(server) { answer } else { join([answer, last]) }
 }
 
 /// The other servers' votes for a candidate, by reason: true if granted, the servers, and the reason.
 #[must_use]
 pub fn votes(
-    Question { logs, up, .. }: &Question<'_>,
+    LogQuestions { logs, up, .. }: &LogQuestions<'_>,
     candidate: NodeId,
     language: Language,
 ) -> Vec<(bool, String, &'static str)> {
@@ -295,19 +299,19 @@ pub fn committed(
 /// The answer to whether an entry can still be lost.
 #[must_use]
 pub fn fate(
-    question: &Question<'_>,
+    question: &LogQuestions<'_>,
     (server, index): (NodeId, usize),
-    answer: &Fate,
+    answer: &LossAnswer,
     language: Language,
 ) -> String {
     let term = question.logs.of(server).get(index - 1).copied().unwrap_or_default();
     let entry = text!(language, "fate-entry", server = server, index = index, term = term);
     let (first, more) = match answer {
-        Fate::Committed => (text!(language, "fate-committed", entry = entry), None),
-        Fate::Safe => (text!(language, "fate-safe", entry = entry), None),
-        Fate::NoQuorum => (text!(language, "fate-no-quorum", entry = entry), None),
-        Fate::OnlyDown => (text!(language, "fate-only-down", entry = entry), None),
-        Fate::Lost(witness) => {
+        LossAnswer::Committed => (text!(language, "fate-committed", entry = entry), None),
+        LossAnswer::Safe => (text!(language, "fate-safe", entry = entry), None),
+        LossAnswer::NoQuorum => (text!(language, "fate-no-quorum", entry = entry), None),
+        LossAnswer::OnlyDown => (text!(language, "fate-only-down", entry = entry), None),
+        LossAnswer::Lost(witness) => {
             let leader =
                 witness.leaderships.last().map(|(_, it)| it.leader.to_string()).unwrap_or_default();
             let first = match witness.leaderships.len() - 1 {
@@ -328,15 +332,16 @@ pub fn fate(
                     }
                 }
             };
-            let has_unknown = !question.unknown().intersection(question.up).is_empty();
+            let has_unknown = !question.unknown_logs().intersection(question.up).is_empty();
             let first =
                 if has_unknown { join([&first, text!(language, "fate-if-empty")]) } else { first };
             (first, witness.skips_noop.then(|| text!(language, "fate-no-noop")))
         }
-        Fate::Unknown => {
+        LossAnswer::Unknown => {
             let busy = (!question.is_at_rest()).then(|| text!(language, "fate-not-at-rest"));
             let busy = busy
-                .or((!question.unknown().is_empty()).then(|| text!(language, "fate-unknown-logs")));
+                .or((!question.unknown_logs().is_empty())
+                    .then(|| text!(language, "fate-unknown-logs")));
             (
                 text!(language, "fate-unknown", entry = entry),
                 question.unsupported().map(|it| unsupported(it, language)).or(busy),
@@ -348,7 +353,7 @@ pub fn fate(
 
 /// The work of one leader.
 #[must_use]
-pub fn reign(leadership: &Leadership, language: Language) -> String {
+pub fn leadership_text(leadership: &Leadership, language: Language) -> String {
     reign_with_votes(leadership, "", language)
 }
 
@@ -384,7 +389,7 @@ pub fn scenario(witness: Witness, texts: &[String; 3], language: Language) -> Sc
     for (at, leadership) in &witness.leaderships {
         let mut votes = String::new();
         while let Some(record) = run.step(&witness.script, *at) {
-            let has_won = record.consequences.change.is_some_and(|change| {
+            let has_won = record.consequences.role_change.is_some_and(|change| {
                 change.to == RoleKind::Leader && change.term.0 == leadership.term
             });
             if has_won {
@@ -394,12 +399,12 @@ pub fn scenario(witness: Witness, texts: &[String; 3], language: Language) -> Sc
         notes.push((*at, reign_with_votes(leadership, &votes, language)));
     }
     let end = notes.last().map_or(witness.start, |it| it.0);
-    narrated(witness.script, (witness.start, &notes, end), texts, language)
+    with_narration(witness.script, (witness.start, &notes, end), texts, language)
 }
 
 /// A script with a title, a first note, these notes and a last sentence.
 #[must_use]
-pub fn narrated(
+pub fn with_narration(
     script: Script,
     (begin, notes, end): (Time, &[(Time, String)], Time),
     [title, first, last]: &[String; 3],

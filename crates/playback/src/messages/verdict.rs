@@ -45,10 +45,10 @@ impl Claim {
         let name = |server| named(trace, server, language);
         let nouns = Nouns::of(trace, language);
         let property = language.part("property", broken.violation.property.id(), 0);
-        let last = broken.evidence.last().and_then(|it| trace.moment(it.record));
+        let last = broken.evidence.last().and_then(|it| trace.state_at_record(it.record));
         let time = when(trace, last.map_or(0, |it| it.line), language);
         let line = |it: &log_reader::Evidence| {
-            let moment = trace.moment(it.record)?;
+            let moment = trace.state_at_record(it.record)?;
             let quote = Quote { line: moment.line, time: moment.time };
             Some(Quoted::of(
                 trace,
@@ -96,9 +96,10 @@ pub fn violation(
     let sim::Violation { property, server, other, term, index } = violation.violation;
     let this = name(server);
     let that = other.map(name);
-    let last = violation.evidence.last().and_then(|it| Some((trace.moment(it.record)?, it.fact)));
+    let last =
+        violation.evidence.last().and_then(|it| Some((trace.state_at_record(it.record)?, it.fact)));
     match (property, last, &that) {
-        (Property::LogMatching, Some((now, Fact::Holds(differs, _))), Some(other))
+        (Property::LogMatching, Some((now, Fact::HasEntry(differs, _))), Some(other))
             if differs != index =>
         {
             let term = trace.entry(now.state.log, index).map_or(term, |entry| entry.term);
@@ -163,7 +164,7 @@ pub fn checked(trace: &Trace, language: Language) -> String {
 #[must_use]
 pub fn guesses(trace: &Trace, language: Language) -> Vec<String> {
     let mut notes = Vec::new();
-    if let Some((run, first)) = trace.run().filter(|run| 1 < *run).zip(trace.moment(1)) {
+    if let Some((run, first)) = trace.run().filter(|run| 1 < *run).zip(trace.state_at_record(1)) {
         let place = super::quote::location(trace, first.line, language);
         notes.push(text!(language, "log-new-run", run = run, place = place));
     }
@@ -201,7 +202,7 @@ pub fn file_notes(trace: &Trace, max: usize, language: Language) -> Vec<String> 
     if trace.is_exported() {
         notes.push(text!(language, "log-exported").to_owned());
     }
-    notes.extend(skipped_files(trace.notes(), max, language));
+    notes.extend(skipped_files(trace.skipped_files(), max, language));
     notes
 }
 
@@ -248,7 +249,7 @@ fn date_doubt(doubt: &DateDoubt, language: Language) -> String {
             let others = with_or(flags.collect(), language);
             text!(language, "log-order-guessed", order = name(order), others = others)
         }
-        DateDoubt::Misfit { chosen, order } => {
+        DateDoubt::Mismatch { chosen, order } => {
             text!(language, "log-order-misfit", chosen = name(chosen), order = name(order))
         }
     }

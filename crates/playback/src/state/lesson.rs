@@ -92,13 +92,13 @@ impl Lesson {
     /// The question at this note.
     #[must_use]
     pub fn question_at(&self, place: usize) -> Option<&Question> {
-        self.scenario.teaching.question_at(self.scenario.notes.get(place)?.moment)
+        self.scenario.lesson.question_at(self.scenario.notes.get(place)?.moment)
     }
 
     /// True if this note is about the second run. None if the lesson leaves the choice to its reader.
     #[must_use]
     pub fn is_second_run_at(&self, place: usize) -> Option<bool> {
-        self.scenario.teaching.is_second_run_at(self.scenario.notes.get(place)?.moment)
+        self.scenario.lesson.is_second_run_at(self.scenario.notes.get(place)?.moment)
     }
 
     /// The number of the first note that is about the second run.
@@ -110,7 +110,7 @@ impl Lesson {
     /// The task of the current note.
     #[must_use]
     pub fn goal(&self) -> Option<&Goal> {
-        self.scenario.teaching.goal_at(self.scenario.notes.get(self.note_index)?.moment)
+        self.scenario.lesson.goal_at(self.scenario.notes.get(self.note_index)?.moment)
     }
 
     /// The lesson of this name at its note `place`, or at its last; nothing if there is none.
@@ -138,7 +138,7 @@ impl Lesson {
         let has_text = !scenario.title.is_empty()
             || !scenario.notes.is_empty()
             || !scenario.expectations.is_empty()
-            || !scenario.teaching.is_empty()
+            || !scenario.lesson.is_empty()
             || scenario.end != scenario.default_end();
         has_text.then(|| Self::at(None, scenario, place))
     }
@@ -163,15 +163,15 @@ impl Lesson {
         };
 
         // The reader of a goal is meant to act differently.
-        if self.scenario.teaching.goals.iter().any(|goal| is_shared(goal.moment)) {
+        if self.scenario.lesson.goals.iter().any(|goal| is_shared(goal.moment)) {
             return Some(self.clone());
         }
 
         let mut scenario = Scenario { script: script.clone(), ..self.scenario.clone() };
         scenario.notes.retain(|note| is_shared(note.moment));
-        scenario.teaching.questions.retain(|question| is_shared(question.moment));
-        scenario.teaching.marks.retain(|(moment, _)| is_shared(*moment));
-        scenario.teaching.goals.clear();
+        scenario.lesson.questions.retain(|question| is_shared(question.moment));
+        scenario.lesson.marks.retain(|(moment, _)| is_shared(*moment));
+        scenario.lesson.goals.clear();
         scenario.end = if self.scenario.end == self.scenario.default_end() {
             scenario.default_end()
         } else {

@@ -133,7 +133,7 @@ impl OpenLog {
     /// Goes to this record, and explains the property that was violated there.
     pub(crate) fn seek_record(&mut self, record: u64) {
         self.record = record.min(self.trace.records());
-        self.now = self.trace.moment(self.record).map_or(Time::ZERO, |moment| moment.time);
+        self.now = self.trace.state_at_record(self.record).map_or(Time::ZERO, |moment| moment.time);
         self.explained = self.trace.violations().iter().position(|it| record_of(it) == self.record);
     }
 
@@ -159,7 +159,7 @@ impl OpenLog {
 
 /// The user's place in a log and their choices, which are kept while the log grows.
 #[derive(Clone, Debug)]
-pub struct Position {
+pub struct LogPosition {
     cluster: Option<usize>,
     /// The time; none at the latest moment.
     now: Option<Time>,
@@ -169,7 +169,7 @@ pub struct Position {
     typed: (String, Option<PatternError>),
 }
 
-impl Position {
+impl LogPosition {
     /// Returns the place in this log.
     #[must_use]
     pub fn of(log: &OpenLog) -> Self {

@@ -10,7 +10,7 @@ pub struct Pair {
     /// The difference.
     pub comparison: Comparison,
     /// The counts at the moment from which they differ.
-    pub since: Baseline,
+    pub baseline: Baseline,
     /// True if the run with the difference is shown.
     pub is_changed: bool,
     /// The search for the first difference.

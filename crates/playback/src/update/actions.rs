@@ -9,7 +9,7 @@ pub struct ActionResult {
     /// The number of actions that were possible.
     pub count: usize,
     /// The last reason why one was not.
-    pub refused: Option<ActionError>,
+    pub refusal: Option<ActionError>,
 }
 
 impl Playback {
@@ -46,7 +46,7 @@ impl Playback {
         if count > 0 {
             self.undo_stack.push(performed);
         }
-        ActionResult { count, refused }
+        ActionResult { count, refusal: refused }
     }
 
     /// The actions that [`Playback::undo_actions`] would undo.

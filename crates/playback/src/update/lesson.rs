@@ -3,7 +3,7 @@
 use crate::notice::RunNotice;
 use crate::playback::Playback;
 use crate::state::lesson::{GivenAnswer, Passage};
-use crate::update::open::Opening;
+use crate::update::open::OpenRequest;
 use scenario::{Choice, Goal, Language, Moment, Question, progress};
 use sim::{Action, MarkKind, Time};
 
@@ -40,7 +40,7 @@ impl Playback {
     pub fn show_run_of(&mut self, place: usize) -> Option<RunNotice> {
         let lesson = self.lesson.as_ref()?;
         let is_second = lesson.is_second_run_at(place)?;
-        let comparison = lesson.scenario.teaching.comparison?;
+        let comparison = lesson.scenario.lesson.comparison?;
         let is_compared = self.pair.as_ref().is_some_and(|pair| pair.comparison == comparison);
         if is_second && !is_compared {
             // The reader has ended the lesson's comparison, or replaced it.
@@ -199,14 +199,14 @@ impl Playback {
 
         let mut scenario = self.scenario();
         scenario.notes.first()?;
-        if scenario.teaching.goals.is_empty() {
+        if scenario.lesson.goals.is_empty() {
             scenario.end = scenario.end.max(scenario.last_named());
         } else {
             // A goal begins without the reader's attempt at it.
             scenario.script = lesson.scenario.script.clone();
         }
 
-        let fragment = Self::open(Opening::scenario(scenario)).playback.fragment();
+        let fragment = Self::open(OpenRequest::scenario(scenario)).playback.fragment();
         if fragment.is_empty() { None } else { Some(fragment) }
     }
 
@@ -279,7 +279,7 @@ impl Playback {
 
     /// The run at the moment of the goal, without the actions that came after it.
     #[must_use]
-    pub fn before_goal(&self) -> Option<Opening> {
+    pub fn before_goal(&self) -> Option<OpenRequest> {
         let mut lesson = self.lesson.clone()?;
         let moment = lesson.goal()?.moment;
         let place = lesson.note_index;
@@ -289,7 +289,7 @@ impl Playback {
             script.actions.retain(|timed| Moment::from(timed) <= moment);
         }
         lesson.goal_faults = None;
-        Some(Opening::of_lesson(lesson, place))
+        Some(OpenRequest::of_lesson(lesson, place))
     }
 }
 

@@ -10,7 +10,7 @@ impl Playback {
     /// The pins of the scenario's last `pin` line, with its moment.
     fn written_pins(&self) -> Option<(Moment, Vec<Pin>)> {
         let now = Moment { at: self.timeline.now(), after: u32::MAX };
-        self.lesson().filter(|it| !it.is_closed)?.scenario.teaching.pins_at(now)
+        self.lesson().filter(|it| !it.is_closed)?.scenario.lesson.pins_at(now)
     }
 
     /// The pins that the user chose, if they still hold: they do until another `pin` line applies.
@@ -96,7 +96,7 @@ impl Playback {
         for (time, text, marks) in notes {
             let moment = Moment::new(time);
             scenario.add_note(moment, language, text);
-            let all = &mut scenario.teaching.marks;
+            let all = &mut scenario.lesson.marks;
             let place = all.partition_point(|(at, _)| *at <= moment);
             all.splice(place..place, marks.into_iter().map(|mark| (moment, mark)));
         }
@@ -118,7 +118,7 @@ impl Playback {
         if MAX_TEXT_BYTES < note.text.read(language).len() || MAX_NOTES < scenario.notes.len() {
             return false;
         }
-        let Scenario { notes, teaching, .. } = &mut scenario;
+        let Scenario { notes, lesson: teaching, .. } = &mut scenario;
         let is_needed =
             teaching.question_at(moment).is_some() || teaching.goal_at(moment).is_some();
         if notes[place].text.is_empty() && !is_needed {

@@ -4,15 +4,15 @@ use crate::notice::RunNotice;
 use crate::playback::Playback;
 use crate::state::lesson::Lesson;
 use scenario::link::ShareLink;
-use scenario::{Run, Scenario};
+use scenario::{RunSource, Scenario};
 use sim::{Script, Time, Timeline};
 
 /// The seed of the default cluster: S1 wins its first election, in term 1.
-pub const GREETING_SEED: u64 = 7;
+pub const DEFAULT_SEED: u64 = 7;
 
 /// A run that is about to be shown.
 #[derive(Debug)]
-pub struct Opening {
+pub struct OpenRequest {
     timeline: Timeline,
     lesson: Option<Lesson>,
     start: StartAt,
@@ -34,7 +34,7 @@ enum StartAt {
 
 /// An opened run.
 #[derive(Debug)]
-pub struct Opened {
+pub struct OpenResult {
     /// The run at its moment.
     pub playback: Playback,
     /// True if it is meant to play from there.
@@ -43,26 +43,26 @@ pub struct Opened {
     pub notice: Option<RunNotice>,
 }
 
-impl From<Run> for Opening {
-    fn from(run: Run) -> Self {
+impl From<RunSource> for OpenRequest {
+    fn from(run: RunSource) -> Self {
         match run {
-            Run::Default => Self::greeting(GREETING_SEED),
-            Run::Lesson(lesson) => {
-                Self::lesson(lesson.name, 0).unwrap_or_else(|| Self::greeting(GREETING_SEED))
+            RunSource::Default => Self::default_cluster(DEFAULT_SEED),
+            RunSource::Lesson(lesson) => {
+                Self::lesson(lesson.name, 0).unwrap_or_else(|| Self::default_cluster(DEFAULT_SEED))
             }
-            Run::Fresh(fresh) => {
+            RunSource::Fresh(fresh) => {
                 Self::starting_at(Timeline::new(fresh.script), StartAt::At(fresh.at))
             }
-            Run::Link(link) => Self::link(*link),
-            Run::Scenario(scenario) => Self::scenario(*scenario),
+            RunSource::Link(link) => Self::link(*link),
+            RunSource::Scenario(scenario) => Self::scenario(*scenario),
         }
     }
 }
 
-impl Opening {
+impl OpenRequest {
     /// A fresh cluster of five, at the moment when the first candidate asks for votes.
     #[must_use]
-    pub fn greeting(seed: u64) -> Self {
+    pub fn default_cluster(seed: u64) -> Self {
         let mut timeline = Timeline::new(Script { seed, ..Script::default() });
         while timeline.world().messages().next().is_none() && timeline.record() < 1_000 {
             timeline.step_forward();
@@ -92,7 +92,10 @@ impl Opening {
     #[must_use]
     pub fn scenario_at(scenario: Scenario, note: usize) -> Self {
         if !scenario.program.is_empty() {
-            return Self { notice: Some(RunNotice::HoldsProgram), ..Self::greeting(GREETING_SEED) };
+            return Self {
+                notice: Some(RunNotice::HoldsProgram),
+                ..Self::default_cluster(DEFAULT_SEED)
+            };
         }
 
         let timeline = Timeline::new(scenario.script.clone());
@@ -128,8 +131,8 @@ impl Opening {
 impl Playback {
     /// Opens a run at its moment.
     #[must_use]
-    pub fn open(opening: impl Into<Opening>) -> Opened {
-        let Opening { timeline, lesson, start, notice } = opening.into();
+    pub fn open(opening: impl Into<OpenRequest>) -> OpenResult {
+        let OpenRequest { timeline, lesson, start, notice } = opening.into();
         let mut playback = Self { lesson, ..Self::of(timeline) };
         let comparison_remark = playback.begin_comparison();
         let plays = matches!(start, StartAt::Plays);
@@ -142,7 +145,7 @@ impl Playback {
         };
 
         playback.sync_pair();
-        Opened {
+        OpenResult {
             playback,
             should_play: plays,
             notice: notice.or(seek_remark).or(comparison_remark),

@@ -66,7 +66,13 @@ impl Playback {
     fn pair_of(&self, comparison: Comparison, since: Baseline) -> Option<Pair> {
         let (compared, _) = self.timeline.compared()?;
         let parting = DivergenceSearch::new(&self.timeline, [self.timeline.current(), compared])?;
-        Some(Pair { comparison, since, is_changed: false, divergence: parting, is_behind: true })
+        Some(Pair {
+            comparison,
+            baseline: since,
+            is_changed: false,
+            divergence: parting,
+            is_behind: true,
+        })
     }
 
     /// Compares no more. Both runs stay as branches.
@@ -182,7 +188,7 @@ impl Playback {
 
     /// The comparison with which a lesson begins.
     pub(crate) fn begin_comparison(&mut self) -> Option<RunNotice> {
-        let comparison = self.lesson.as_ref()?.scenario.teaching.comparison?;
+        let comparison = self.lesson.as_ref()?.scenario.lesson.comparison?;
         self.begin_pair(comparison).err().map(RunNotice::ActionFailed)
     }
 }

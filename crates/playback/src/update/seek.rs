@@ -53,7 +53,7 @@ impl Playback {
                 let found = if is_forward { self.next(kind, here) } else { self.last(kind, here) };
                 match found {
                     Some(record) => self.timeline.seek_record(record),
-                    None => return Some(RunNotice::Nowhere),
+                    None => return Some(RunNotice::NoSuchEvent),
                 }
             }
         }
@@ -195,7 +195,7 @@ impl Playback {
                 let place = if is_forward { Some(before) } else { before.checked_sub(1) };
                 match place.and_then(|place| history.mark_of(kind, place)) {
                     Some(marker) => marker.record,
-                    None => return Some(RunNotice::Nowhere),
+                    None => return Some(RunNotice::NoSuchEvent),
                 }
             }
         };

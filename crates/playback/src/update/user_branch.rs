@@ -2,7 +2,7 @@
 
 use crate::playback::Playback;
 use crate::state::lesson::Lesson;
-use scenario::{Scenario, Teaching};
+use scenario::{LessonParts, Scenario};
 use sim::{Branch, BranchId, World};
 use std::borrow::Cow;
 
@@ -41,7 +41,7 @@ impl Playback {
     fn compared_lesson(&self) -> Option<Cow<'_, Lesson>> {
         let comparison = self.pair.as_ref().map(|pair| pair.comparison);
         let is_its = |lesson: &&Lesson| {
-            comparison.is_none() || lesson.scenario.teaching.comparison == comparison
+            comparison.is_none() || lesson.scenario.lesson.comparison == comparison
         };
         if let Some(lesson) = self.lesson.as_ref().filter(is_its) {
             return Some(Cow::Borrowed(lesson));
@@ -49,13 +49,13 @@ impl Playback {
         let mut lesson = match &self.lesson {
             Some(lesson) => Lesson { name: None, ..lesson.clone() },
             None => {
-                let teaching = Teaching { comparison, ..Teaching::default() };
-                let mut scenario = Scenario { teaching, ..Scenario::default() };
+                let teaching = LessonParts { comparison, ..LessonParts::default() };
+                let mut scenario = Scenario { lesson: teaching, ..Scenario::default() };
                 scenario.end = scenario.default_end();
                 Lesson::of(scenario, 0)?
             }
         };
-        lesson.scenario.teaching.comparison = comparison;
+        lesson.scenario.lesson.comparison = comparison;
         Some(Cow::Owned(lesson))
     }
 }

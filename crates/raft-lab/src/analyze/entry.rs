@@ -1,14 +1,14 @@
 //! `analyze --entry` and `--violation`: the page's answers, with both searches where the logs do not decide.
 
 use crate::Result;
-use crate::exhaustive::{DEFAULT_MB, Summary, advance_until_stopped};
-use playback::{Opening, Playback};
+use crate::exhaustive::{DEFAULT_MEMORY_LIMIT_MB, Summary, advance_until_stopped};
+use playback::{OpenRequest, Playback};
 use raft::NodeId;
 use scenario::Language;
 use serde::Serialize;
 use sim::Timeline;
 use sim::table::row;
-use sim_search::{Combined, Goal};
+use sim_search::{CombinedSearch, Goal};
 use view::tools::{Answers, SearchView};
 
 /// The answers about one entry and its server.
@@ -77,10 +77,11 @@ impl EntryReport {
             ));
         }
 
-        sentences
-            .extend(answers.fate.into_iter().chain(answers.election).map(|(sentence, _)| sentence));
+        sentences.extend(
+            answers.loss_answer.into_iter().chain(answers.election).map(|(sentence, _)| sentence),
+        );
         sentences.extend(answers.votes.iter().map(vote_line));
-        sentences.extend(answers.unsupported.map(str::to_owned));
+        sentences.extend(answers.caveat.map(str::to_owned));
         sentences.extend(answers.assumptions);
 
         Ok(Self { server: id.to_string(), index, sentences, goals, searches: Vec::new() })
@@ -116,8 +117,8 @@ impl Search {
         seconds: u64,
         language: Language,
     ) -> Result<Self> {
-        let max_bytes = usize::from(DEFAULT_MB) * 1024 * 1024;
-        let mut search = Combined::new(timeline, goal, max_bytes).map_err(|obstacle| {
+        let max_bytes = usize::from(DEFAULT_MEMORY_LIMIT_MB) * 1024 * 1024;
+        let mut search = CombinedSearch::new(timeline, goal, max_bytes).map_err(|obstacle| {
             let (reason, _) = playback::messages::search::obstacle(obstacle, language);
             reason
         })?;
@@ -140,7 +141,7 @@ impl Search {
         sentences.extend(view.details);
 
         // A run that does not fit in a link is still told by its steps.
-        let playback = run.map(|run| Playback::open(Opening::scenario(run)).playback);
+        let playback = run.map(|run| Playback::open(OpenRequest::scenario(run)).playback);
         let link = playback.and_then(|playback| playback.link().ok());
 
         Ok(Self {

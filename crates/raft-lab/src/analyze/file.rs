@@ -4,7 +4,7 @@ use crate::Result;
 use crate::input::Source;
 use log_reader::Trace;
 use playback::messages::paste;
-use scenario::{Language, NoTable, Pasted, TableReading, read_table};
+use scenario::{Language, Pasted, TableError, TableReading, read_table};
 use sim::{InitialLogs, Script, Settings, Time};
 
 /// The run that starts from the table in a source; none if that holds no table. `reading` counts from 1.
@@ -31,7 +31,7 @@ pub(super) fn read(
     let rows = match table {
         Pasted::Certain(rows) => rows,
         // Without a separator of cells, it is more likely a damaged link or a scenario.
-        Pasted::Refused(NoTable::Empty) if !text.contains([',', '\t', '|']) => return Ok(None),
+        Pasted::Refused(TableError::Empty) if !text.contains([',', '\t', '|']) => return Ok(None),
         Pasted::Refused(why) => return Err(format!("{name}: {}", paste::error(&why, language))),
         Pasted::Uncertain(readings) => {
             let Some(chosen) = reading.and_then(|number| readings.get(number.checked_sub(1)?))

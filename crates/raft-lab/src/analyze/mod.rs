@@ -12,10 +12,10 @@ use playback::messages::table;
 use playback::{Destination, Playback};
 use raft::{NodeId, NodeSet};
 use scenario::typography::join;
-use scenario::{Language, Run};
+use scenario::{Language, RunSource};
 use serde::Serialize;
 use sim::{Time, Timeline, World};
-use sim_search::{Fate, Goal, Occurrence, Question, Unsupported, refusal};
+use sim_search::{Goal, LogQuestions, LossAnswer, Occurrence, Unsupported, refusal};
 use std::process::ExitCode;
 
 /// The answers. A missing one is not known.
@@ -64,7 +64,7 @@ struct Server {
 pub(crate) fn analyze(args: &Analyze) -> Result<ExitCode> {
     let playback = open(args)?;
     let language = args.language.value;
-    let mut analysis = match Question::of(playback.timeline()) {
+    let mut analysis = match LogQuestions::of(playback.timeline()) {
         Ok(question) => Analysis::of(&question, language),
         Err(why) => {
             Analysis { unsupported: Some(table::unsupported(why, language)), ..Analysis::default() }
@@ -144,7 +144,7 @@ fn open(args: &Analyze) -> Result<Playback> {
 
     // Without `--at`, links and parameters open at their own moment, and other runs at their last action.
     let mut at = args.at;
-    if at.is_none() && !matches!(run, Run::Link(_) | Run::Fresh(_)) {
+    if at.is_none() && !matches!(run, RunSource::Link(_) | RunSource::Fresh(_)) {
         at = Some(scenario.script.actions.last().map_or(Time::ZERO, |timed| timed.at));
     }
 
@@ -159,7 +159,7 @@ fn open(args: &Analyze) -> Result<Playback> {
 }
 
 impl Analysis {
-    fn of(question: &Question<'_>, language: Language) -> Self {
+    fn of(question: &LogQuestions<'_>, language: Language) -> Self {
         let logs = &question.logs;
         let occurrence = question.occurrence();
         let doubt = question.unsupported();
@@ -168,7 +168,7 @@ impl Analysis {
                 let leaderships = history
                     .leaderships
                     .iter()
-                    .map(|(_, leadership)| table::reign(leadership, language));
+                    .map(|(_, leadership)| table::leadership_text(leadership, language));
                 (Some(true), leaderships.collect())
             }
             Occurrence::Impossible(_) => (Some(false), Vec::new()),
@@ -268,7 +268,7 @@ impl Server {
     }
 
     fn of(
-        question: &Question<'_>,
+        question: &LogQuestions<'_>,
         id: NodeId,
         label: String,
         safe_through: Option<usize>,
@@ -292,9 +292,9 @@ impl Server {
         let next = safe_through.map(|index| index + 1).filter(|index| *index <= logs.of(id).len());
         let mut can_lose_next = None;
         for index in last_safe.into_iter().chain(next) {
-            let fate = question.fate(id, index);
+            let fate = question.can_be_lost(id, index);
             sentences.push(table::fate(question, (id, index), &fate, language));
-            if matches!(fate, Fate::Lost(_)) {
+            if matches!(fate, LossAnswer::Lost(_)) {
                 can_lose_next = Some(true);
             }
         }
@@ -303,7 +303,7 @@ impl Server {
             id: id.to_string(),
             label,
             log: logs.of(id).to_vec(),
-            is_unknown: question.unknown().contains(id),
+            is_unknown: question.unknown_logs().contains(id),
             voters,
             safe_through,
             can_lose_next,

@@ -50,7 +50,7 @@ pub(crate) struct Find {
     #[arg(long, value_name = "KIND=N", value_delimiter = ',', requires = "exhaustive", value_parser = bound)]
     pub(crate) bounds: Vec<(Bound, u8)>,
     /// Memory limit of --exhaustive in megabytes, up to 4095.
-    #[arg(long, value_name = "MB", requires = "exhaustive", default_value_t = crate::exhaustive::DEFAULT_MB)]
+    #[arg(long, value_name = "MB", requires = "exhaustive", default_value_t = crate::exhaustive::DEFAULT_MEMORY_LIMIT_MB)]
     #[arg(value_parser = clap::value_parser!(u16).range(1..4096))]
     pub(crate) memory: u16,
     /// Print JSON Lines: each failing run, then a summary.

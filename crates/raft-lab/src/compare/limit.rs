@@ -68,7 +68,7 @@ fn fragment(failure: &Failure, series: &Series, position: usize) -> Option<Strin
         match failure {
             Failure::Unmet { at, .. } => Check::link_to_expectation(&series.plan, position, *at),
             Failure::NoEffect(..)
-            | Failure::Behind(_)
+            | Failure::NeverCaughtUp(_)
             | Failure::RejectedByDisk
             | Failure::Violated => series.plan.link_to_end(position),
             Failure::Skipped | Failure::TooLong(_) | Failure::Stuck => {
@@ -87,7 +87,7 @@ fn describe(failure: &Failure, trial: &Trial, series: &Series) -> String {
         }
         Failure::NoEffect(time, line) => format!("“{line}” at {time} had no effect"),
         Failure::Unmet { expected, found, .. } => format!("expected {expected}, found {found}"),
-        Failure::Behind(id) => format!("{id} never catches up"),
+        Failure::NeverCaughtUp(id) => format!("{id} never catches up"),
         Failure::RejectedByDisk => {
             "the leader's disk is full or stalled, and only its followers store the writes"
                 .to_owned()

@@ -10,7 +10,9 @@ use crate::arguments::Compare;
 use crate::input::Source;
 use crate::{Result, print, user_server};
 use playback::failover::Options;
-use scenario::{Change, Comparison, Language, OpenedRun, Profile, Run, Scenario, UnrealProfile};
+use scenario::{
+    Change, Comparison, Language, OpenedRun, Profile, RunSource, Scenario, UnrealProfile,
+};
 use sim::Settings;
 use std::process::ExitCode;
 
@@ -70,7 +72,7 @@ fn options(args: &Compare, source: &Source, scenario: &Scenario) -> Result<Optio
     if !args.with.is_empty() {
         options.changes = args.with.iter().map(|text| read_change(text)).collect::<Result<_>>()?;
         options.from = args.from;
-    } else if let Some(comparison) = scenario.teaching.comparison
+    } else if let Some(comparison) = scenario.lesson.comparison
         && options.changes.is_empty()
     {
         options.changes = vec![comparison.change];
@@ -114,7 +116,7 @@ fn require_real_profiles(
     let settings = &scenario.script.settings;
     let is_new_text = text.is_some() && settings.revision == Settings::REVISION;
     let exact = if is_new_text { None } else { Profile::of(settings) };
-    if (is_check || matches!(run, Run::Fresh(_)))
+    if (is_check || matches!(run, RunSource::Fresh(_)))
         && let Some(real) = Profile::scaled_in(settings).or(exact).and_then(|it| it.successor)
     {
         return Err(format!(

@@ -6,7 +6,7 @@ use crate::table::aligned;
 use crate::{Result, print};
 use scenario::{
     Change, Comparison, Language, Scenario, action_text, described, edit_label, explain_difference,
-    why_not,
+    refusal_text,
 };
 use serde_json::{Value, json};
 use sim::{
@@ -58,7 +58,7 @@ impl RunResult {
     fn json(&self, name: &str, language: Language) -> Value {
         let mut left_out = Vec::new();
         for SkippedAction { time, action, refusal, .. } in &self.skipped_actions {
-            let why = why_not(refusal, language);
+            let why = refusal_text(refusal, language);
             left_out.push(
                 json!({ "act": action_text(action), "time": described::ms(*time), "why": why }),
             );
@@ -185,7 +185,7 @@ impl Pair {
                 text.push_str(&format!("modified Raft with {name}: edited {edits}\n"));
             }
             for SkippedAction { time, action, refusal, .. } in &run.skipped_actions {
-                let why = why_not(refusal, language);
+                let why = refusal_text(refusal, language);
                 let action = action_text(action);
                 text.push_str(&format!("skipped with {name}: {action} at {time}: {why}\n"));
             }

@@ -125,9 +125,9 @@ impl Campaign {
             }
 
             let progress = search.advance(RECORDS_PER_SLICE.min(self.records - records));
-            shared.worlds.fetch_add(progress.worlds - worlds, Ordering::Relaxed);
+            shared.worlds.fetch_add(progress.clusters - worlds, Ordering::Relaxed);
             shared.records.fetch_add(progress.records - records, Ordering::Relaxed);
-            worlds = progress.worlds;
+            worlds = progress.clusters;
             records = progress.records;
             if progress.is_shorter
                 && let Some(found) = search.shortest()
@@ -142,13 +142,13 @@ impl Campaign {
             drop(finds.send(found.clone()));
         }
         let mut reached = shared.coverage.lock().unwrap_or_else(PoisonError::into_inner);
-        *reached = reached.or(search.reached());
+        *reached = reached.union(search.coverage());
     }
 
     /// A search with this seed; none if the run cannot be continued from its moment.
     pub(crate) fn search(&self, seed: u64) -> Option<Search> {
         match &self.continues_from {
-            Some((script, at)) => Search::after(self.spec, script.clone(), *at, seed),
+            Some((script, at)) => Search::continuing(self.spec, script.clone(), *at, seed),
             None => Some(Search::new(self.spec, seed)),
         }
     }

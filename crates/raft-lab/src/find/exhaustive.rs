@@ -9,7 +9,7 @@ use playback::messages::search as sentences;
 use scenario::Language;
 use sim::{Action, Script, SettingValue, Settings, Timeline, World, set};
 use sim_search::{
-    Answer, Bound, Bounds, Counterexample, Exhaustive, Failure, Goal, Obstacle, Plan, Report,
+    Answer, Bound, Bounds, Counterexample, ExhaustiveSearch, Failure, Goal, Obstacle, Plan, Report,
     SearchSpec, StopReason, small_cluster,
 };
 use std::process::ExitCode;
@@ -38,11 +38,11 @@ pub(super) fn find(
     for (bound, count) in &args.bounds {
         bounds = bounds.with(*bound, *count);
     }
-    let plan = if args.bounds.is_empty() { Plan::Rising } else { Plan::Within(bounds) };
+    let plan = if args.bounds.is_empty() { Plan::Increasing } else { Plan::Within(bounds) };
 
     let goal = Goal::Violation(spec.property);
     let bytes = usize::from(args.memory) << 20;
-    let mut search = Exhaustive::new(&timeline, goal, plan, bytes).map_err(refusal)?;
+    let mut search = ExhaustiveSearch::new(&timeline, goal, plan, bytes).map_err(refusal)?;
     let took = advance_until_stopped(|| search.advance(STATES_PER_SLICE).is_final(), args.seconds)?;
 
     let result = search.report();
@@ -150,7 +150,7 @@ fn answer_text(result: &Report, world: &World) -> String {
         Some(_) => "",
         None => " Raise --seconds to search further.",
     };
-    if let Some(unfinished) = sentences::rest(result, false, ENGLISH) {
+    if let Some(unfinished) = sentences::unfinished_bounds(result, false, ENGLISH) {
         lines.push(unfinished + fix);
     }
     lines.join("\n")

@@ -80,7 +80,7 @@ impl Finding {
                 return Ok(Self { blame, ..Self::without_blame(found) });
             }
             Outcome::Stalled(stall) => ("no progress", blame::stall_sentence(stall).to_owned()),
-            Outcome::Stopped { server: id, fault, .. } => (
+            Outcome::Stopped { server: id, error: fault, .. } => (
                 if is_limit(&fault) { "no verdict" } else { "exception" },
                 server.exception_sentence(id, at, &fault),
             ),

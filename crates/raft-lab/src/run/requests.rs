@@ -195,7 +195,7 @@ fn result(
 ) -> Option<NotableResult> {
     let status = Status::of(request, world);
     let attempts = narrator.story.attempts(request.id);
-    let effects = attempts.effects().count();
+    let effects = attempts.applied_commits().count();
     let decisive = attempts.decisive().filter(|write| write.state() != WriteState::Appended);
 
     if kind == Kind::Write && decisive.is_some() && status != Status::FailedRetry {
@@ -227,7 +227,7 @@ fn result(
         reply(outcome)
     );
     let earlier_effect = attempts
-        .effects()
+        .applied_commits()
         .find(|commit| commit.entry().map(|it| it.index) != request.entry.map(|it| it.index));
     if status == Status::Stale {
         sentence += ", which was stale";

@@ -103,7 +103,7 @@ impl Reported {
         // A file that has no events yet may get some.
         let skipped = log
             .trace
-            .notes()
+            .skipped_files()
             .into_iter()
             .filter(|note| note.reason != FileSkipReason::NoEvents)
             .collect();
@@ -158,7 +158,7 @@ impl Reported {
         // The key identifies a cluster by its name, or a later run of a test by its first line.
         let is_later_run = trace.run().is_some_and(|run| run > 1);
         let first_of_run =
-            if is_later_run { trace.moment(1).map(|moment| moment.line) } else { None };
+            if is_later_run { trace.state_at_record(1).map(|moment| moment.line) } else { None };
         let name = if trace.run().is_none() { trace.name() } else { None };
 
         for (position, leader) in all.iter().enumerate().skip(first) {
@@ -183,7 +183,7 @@ impl Reported {
                 .violation
                 .evidence
                 .last()
-                .and_then(|evidence| trace.moment(evidence.record));
+                .and_then(|evidence| trace.state_at_record(evidence.record));
             let key = (
                 suspect.violation.violation.property,
                 last.map(|moment| moment.line),
@@ -219,5 +219,5 @@ impl Reported {
 /// The line that names the leader with this number, counted from 1.
 fn leader_line(trace: &Trace, number: usize) -> Option<u32> {
     let leader = trace.leaders().get(number.checked_sub(1)?)?;
-    Some(trace.moment(leader.record)?.line)
+    Some(trace.state_at_record(leader.record)?.line)
 }

@@ -2,7 +2,7 @@
 
 use crate::Result;
 use log_reader::diagnosis::{CauseKind, OutageCause, ServerRow, findings, symptoms};
-use log_reader::{Opening, Quote, Status, Trace, diagnosis};
+use log_reader::{OutageStart, Quote, Status, Trace, diagnosis};
 use playback::OpenLog;
 use playback::messages::{
     Diagnosis, Nouns, PROPERTIES, file_notes, guesses, lesson, named, sentence, skipped_id,
@@ -176,7 +176,7 @@ pub(super) fn report(log: &OpenLog, language: Language) -> Result<String> {
 
     let skipped = log
         .trace
-        .notes()
+        .skipped_files()
         .into_iter()
         .map(|note| Skipped { file: note.path, reason: skipped_id(note.reason) });
 
@@ -209,7 +209,8 @@ fn line(trace: &Trace, Quote { line, time }: Quote) -> Line<'_> {
 }
 
 fn line_of(trace: &Trace, record: u64) -> Line<'_> {
-    let moment = trace.moment(record).map(|moment| Quote { line: moment.line, time: moment.time });
+    let moment =
+        trace.state_at_record(record).map(|moment| Quote { line: moment.line, time: moment.time });
     line(trace, moment.unwrap_or(Quote { line: 0, time: Time::ZERO }))
 }
 
@@ -272,11 +273,11 @@ fn summary(trace: &Trace, language: Language) -> Summary<'_> {
         (Status::Leader(position), _) => {
             ("leader", trace.leaders().get(position).map(|leadership| leader(trace, leadership)))
         }
-        (Status::Followed, Some((server, Line { time, timestamp, .. }))) => {
+        (Status::HasUnseenLeader, Some((server, Line { time, timestamp, .. }))) => {
             ("leader", Some(Leader { term: None, server, time, timestamp }))
         }
         (Status::NoLeader, _) => ("no-leader", None),
-        (Status::Followed | Status::Unknown, _) => ("unknown", None),
+        (Status::HasUnseenLeader | Status::Unknown, _) => ("unknown", None),
     };
 
     let outages = trace.outages().iter().map(|outage| {
@@ -289,12 +290,12 @@ fn summary(trace: &Trace, language: Language) -> Summary<'_> {
             uncertain: outage.has_gap,
             elections: outage.elections,
             opening: Trigger {
-                event: match outage.opening {
-                    Opening::SteppedDown => "stepped-down",
-                    Opening::Stopped => "stopped",
-                    Opening::TimedOut => "timed-out",
-                    Opening::Election => "election",
-                    Opening::NewTerm => "new-term",
+                event: match outage.start_event {
+                    OutageStart::SteppedDown => "stepped-down",
+                    OutageStart::Stopped => "stopped",
+                    OutageStart::TimedOut => "timed-out",
+                    OutageStart::Election => "election",
+                    OutageStart::NewTerm => "new-term",
                 },
                 server: trace.server_name(outage.server),
                 line: line(trace, outage.shown_by),

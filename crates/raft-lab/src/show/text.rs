@@ -113,7 +113,7 @@ pub(super) fn no_events_error(log: &OpenLog, args: &Show) -> String {
 
 /// The closest line that was not understood, and the command that reads it.
 fn hint(trace: &Trace, args: &Show) -> Vec<String> {
-    let Some((line, pattern)) = trace.nearest() else { return Vec::new() };
+    let Some((line, pattern)) = trace.closest_pattern() else { return Vec::new() };
     let language = args.language.value;
     let text: String = trace.line(line).trim().chars().take(260).collect();
     let mut lines =

@@ -65,7 +65,7 @@ fn the_suggested_lines_have_the_other_reading() {
     assert_eq!(suggestion("at 1s pause S1 follower, Follower"), "at 1s pause S1 S2 S3");
 
     let separate = MERGED.replace("button Write", &suggestion(MERGED));
-    assert_eq!(scenario::parse(&text(&separate)).unwrap().teaching.buttons().count(), 2);
+    assert_eq!(scenario::parse(&text(&separate)).unwrap().lesson.buttons().count(), 2);
 }
 
 #[test]

@@ -3,7 +3,8 @@
 use crate::failover::{assert_replays, json, list, micros};
 use serde_json::Value;
 use sim::{
-    ClientAction, Draws, Outcome, Purpose, RequestStatus, Run, Script, Target, Time, TimedAction,
+    ClientAction, Outcome, Purpose, Randomness, RequestStatus, Run, Script, Target, Time,
+    TimedAction,
 };
 
 const TIMEOUT: u64 = 500_000;
@@ -40,7 +41,7 @@ fn chance(seed: u64) -> impl FnMut(usize) -> usize {
     let mut count = 0;
     move |choices| {
         count += 1;
-        (Draws::new(seed).word(Purpose::Action, 0, count) % choices as u64) as usize
+        (Randomness::new(seed).draw(Purpose::Action, 0, count) % choices as u64) as usize
     }
 }
 
@@ -87,7 +88,7 @@ fn successes(script: &Script, end: u64) -> Vec<(u64, u64)> {
 fn own_write_succeeds(script: &Script, time: u64) -> bool {
     let mut script = script.clone();
     let action = ClientAction::Put("oracle".into(), "1".into(), Target::Leader).into();
-    script.insert(TimedAction { at: Time(time), after: 0, action });
+    script.insert(TimedAction { at: Time(time), events_before: 0, action });
     successes(&script, time + TIMEOUT).iter().any(|(sent, _)| *sent == time)
 }
 

@@ -49,7 +49,7 @@ fn check(output: Option<Output>) {
         (3, &[][..], &[][..]),
         "{log}"
     );
-    let leader = trace.moment(3).unwrap().state;
+    let leader = trace.state_at_record(3).unwrap().state;
     assert_eq!((leader.term.0, leader.last.0, leader.role), (2, 1, sim::RoleKind::Leader), "{log}");
 }
 

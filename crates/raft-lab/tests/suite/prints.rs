@@ -129,7 +129,7 @@ const TOLD: [Property; 3] =
 fn printed(log: &Trace, print: Print) -> String {
     let mut text = String::new();
     for record in 1..=log.records() {
-        let now = log.moment(record).unwrap();
+        let now = log.state_at_record(record).unwrap();
         let before = log.state(now.server, record - 1).map(|before| before.state);
         let is_new = before.is_none_or(|it| (it.role, it.term) != (now.state.role, now.state.term));
         let vote = now.state.vote.filter(|vote| *vote != now.server);
@@ -173,7 +173,8 @@ fn a_run_is_judged_alike_in_the_words_of_any_program() {
         };
         let own = told(&log);
         // A crash may forget a term that was not on the disk. Without a word of the crash it looks like a fault.
-        let forgets = (1..=log.records()).any(|it| log.moment(it).is_some_and(|it| it.starts));
+        let forgets =
+            (1..=log.records()).any(|it| log.state_at_record(it).is_some_and(|it| it.starts));
         broken += usize::from(!own.is_empty());
         leaders += log.leaders().len();
         for (name, print) in PRINTS {

@@ -82,7 +82,7 @@ fn buttons_have_everyday_spellings_and_survive_printing() {
         "button ko 재시작\ndo restart S2 S3\ndo add S4\npin store\nmark index",
     );
     let scenario = parse(&rich);
-    assert_eq!(scenario.teaching.buttons().map(|it| it.actions.len()).collect::<Vec<_>>(), [1, 3]);
+    assert_eq!(scenario.lesson.buttons().map(|it| it.actions.len()).collect::<Vec<_>>(), [1, 3]);
     assert_eq!(scenario::parse(&scenario::print(&scenario)).unwrap(), scenario);
 }
 

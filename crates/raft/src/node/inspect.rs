@@ -49,7 +49,7 @@ impl<'a> Inspect<'a> {
 
     /// True if its leader counts responses, for reads or for check-quorum.
     #[must_use]
-    pub const fn is_leader_counting(self) -> bool {
+    pub const fn leader_counts_responses(self) -> bool {
         self.0.config.check_quorum || !self.0.round().is_none()
     }
 
@@ -63,14 +63,14 @@ impl<'a> Inspect<'a> {
 
     /// The time since a majority had last responded to this leader, as of its last quorum check.
     #[must_use]
-    pub fn quorum_age(self) -> LocalSpan {
+    pub fn time_since_quorum_contact(self) -> LocalSpan {
         let Role::Leader(leader) = &self.0.role else { return LocalSpan(0) };
         LocalSpan(leader.quorum_seen_at.map_or(0, |at| self.0.now.0.saturating_sub(at.0)))
     }
 
     /// True if it started within the minimum election timeout, and so may have forgotten a lease.
     #[must_use]
-    pub fn has_just_started(self) -> bool {
+    pub fn is_in_startup_vote_delay(self) -> bool {
         let node = self.0;
         let started = node.started_at.unwrap_or(node.now);
         !node.config.variants.early_vote

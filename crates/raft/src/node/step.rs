@@ -210,7 +210,7 @@ impl Node {
 
             let pending = core::mem::take(&mut self.pending);
             match self.role {
-                Role::Follower(_) => self.send_acknowledgement(pending, out),
+                Role::Follower(_) => self.maybe_send_acknowledgement(pending, out),
                 Role::PreCandidate(_) | Role::Candidate(_) => {}
                 Role::Leader(_) => self.flush_leader(pending, appended, out),
             }

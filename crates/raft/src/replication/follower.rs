@@ -21,7 +21,7 @@ impl Node {
             out.fired(Fired::StaleRequest { ours: self.current_term(), theirs: term });
             return self.reject_entries(leader, previous, out);
         }
-        let is_following = self.recognize_leader(leader, out);
+        let is_following = self.try_follow_leader(leader, out);
         if !is_following {
             return;
         }
@@ -47,7 +47,7 @@ impl Node {
         if self.config.paxos {
             // Paxos replaces entries in place, instead of steps 3 and 4.
             self.overwrite_entries(previous.index, entries, out);
-        } else if let Some(first) = self.first_missing_entry(previous.index, &entries, out) {
+        } else if let Some(first) = self.find_conflict(previous.index, &entries, out) {
             // 3. "If an existing entry conflicts with a new one (same index but different terms), delete the
             //    existing entry and all that follow it" (§5.3).
             let is_resolved = self.resolve_conflict(first, out);
@@ -70,7 +70,7 @@ impl Node {
             out.fired(Fired::LearnsCommit { index });
         }
 
-        // `send_acknowledgement` replies once the entries are on disk. The match index is `last_new`, unless that
+        // `maybe_send_acknowledgement` replies once the entries are on disk. The match index is `last_new`, unless that
         // rule is disabled.
         let match_index = self.claimed_match_index(last_new, out);
         if let Role::Follower(Follower { following: Some(following), .. }) = &mut self.role {
@@ -83,7 +83,7 @@ impl Node {
 
     /// Follows the sender of a request in the current term, and resets the election timer (§5.2). False if this
     /// server is itself the leader of that term, which only a disabled rule or a damaged disk can cause.
-    pub(crate) fn recognize_leader(&mut self, leader: NodeId, out: &mut impl Out) -> bool {
+    pub(crate) fn try_follow_leader(&mut self, leader: NodeId, out: &mut impl Out) -> bool {
         let term = self.current_term();
         match &mut self.role {
             Role::Leader(_) => return false,
@@ -107,7 +107,7 @@ impl Node {
     }
 
     /// The position of the first of these entries that the log lacks, or has with another term.
-    fn first_missing_entry(
+    fn find_conflict(
         &self,
         previous: Index,
         entries: &Entries,
@@ -189,7 +189,7 @@ impl Node {
     /// or for check-quorum (thesis §6.2), the follower replies at once with the index that is on disk. It sends
     /// nothing before the term is on disk.
     #[inline]
-    pub(crate) fn send_acknowledgement(&mut self, pending: Pending, out: &mut impl Out) {
+    pub(crate) fn maybe_send_acknowledgement(&mut self, pending: Pending, out: &mut impl Out) {
         let term = self.current_term();
         let is_term_durable = self.term_is_durable();
         let leader_counts_responses = self.config.check_quorum || !self.round().is_none();

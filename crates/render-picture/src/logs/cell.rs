@@ -78,7 +78,7 @@ pub(super) fn draw(cell: &CellDrawing, rect: Rect, is_pale: bool) -> Shape {
                 shapes.push(Shape::text(&term, middle, FONT.bold(), ink).marked(Mark::OnlyTerm));
                 is_whole = false;
             }
-            CellMark::Pointer(Pointer { shape, place }) => {
+            CellMark::Pointer(Pointer { shape, position: place }) => {
                 shapes
                     .push(shape.clone().at(Point::new(x + place.x * width, y + place.y * height)));
             }

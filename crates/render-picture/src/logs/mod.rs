@@ -86,7 +86,9 @@ pub(crate) fn draw(svg: &mut SvgWriter, drawing: &LogsDrawing, width: f64) {
 }
 
 fn draw_shared_lane(svg: &mut SvgWriter, drawing: &LogsDrawing, y: f64) {
-    let Some(lane) = drawing.lanes.shared.and_then(|id| drawing.lanes.lane(id)) else { return };
+    let Some(lane) = drawing.lanes.shared_lane_server.and_then(|id| drawing.lanes.lane(id)) else {
+        return;
+    };
     let font = SMALL.anchored(Anchor::Start);
     svg.part("shared lane");
     svg.shape(&Shape::text(

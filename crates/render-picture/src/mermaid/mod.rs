@@ -173,7 +173,7 @@ fn replies(store: &Store, from: Time, until: Time) -> Vec<Line> {
             )
             && event.time >= from
         {
-            let sentence = narrator.sentence(&narrator.story.single(position));
+            let sentence = narrator.sentence(&narrator.story.row_at(position));
             let text = format!("Note over {server}: {}", plain(&sentence));
             lines.push(Line { record: event.record, phase: Phase::Reply, text });
         }

@@ -100,7 +100,7 @@ impl MessageStyle {
         for detail in details {
             match detail {
                 FlightMark::Lost => is_lost = true,
-                FlightMark::Wrong => colour = palette.danger,
+                FlightMark::ViolatesRule => colour = palette.danger,
                 FlightMark::Label(text) => {
                     let at = Point::new(em(1.0), 0.0);
                     Label::new("currentColor", em(0.9)).bold().write(&mut label, at, text);
@@ -123,7 +123,7 @@ pub(super) fn message(
     layout: StageLayout,
 ) {
     let [from, to] = flight.ends.map(|end| layout.on_path(end));
-    let place = translate(layout.on_path(flight.place()));
+    let place = translate(layout.on_path(flight.position()));
     let shape =
         message_icon(flight.kind, (to.y - from.y).atan2(to.x - from.x).to_degrees(), svg.palette());
     let MessageStyle { colour, is_lost, label, path: way } =

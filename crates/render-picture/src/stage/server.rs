@@ -83,7 +83,7 @@ pub(super) fn column(
     svg.raw(&format!(
         "<g transform=\"{} scale({})\" text-anchor=\"middle\">{}{timer}</g>{}",
         translate(centre),
-        layout.unit(server.lane).fine(),
+        layout.unit(server.lane).precise(),
         face.into_text(),
         labels.into_text()
     ));
@@ -176,7 +176,7 @@ fn ring(svg: &mut SvgWriter, ring: RingKind) {
     let colour = match ring {
         RingKind::Clickable => svg.palette().accent,
         RingKind::Right => svg.palette().ok,
-        RingKind::Wrong => svg.palette().danger,
+        RingKind::Faulty => svg.palette().danger,
     };
     let look = format!("fill=\"none\" stroke=\"{colour}\" stroke-width=\"5\"");
     svg.raw(&format!("<circle r=\"58\" {look}/>"));

@@ -42,7 +42,7 @@ type Change = (&'static str, fn(&mut Scene));
 const CHANGES: &[Change] = &[
     ("nothing", |_| {}),
     ("lost", |it| it.stage.flights[0].will_be_lost = true),
-    ("wrong", |it| it.stage.flights[0].is_invalid = true),
+    ("wrong", |it| it.stage.flights[0].violates_rule = true),
     ("label", |it| it.stage.flights[0].label = "no".into()),
     ("cut", |it| it.stage.cuts = vec![1]),
     ("planned cut", |it| {
@@ -56,16 +56,18 @@ const CHANGES: &[Change] = &[
     ("indexes", |it| it.stage.first = Some(Index(1))),
     ("answer", |it| (it.stage.first, it.answers) = (Some(Index(1)), vec![(Index(2), 0)])),
     ("hint", |it| it.hint = "choose".into()),
-    ("members", |it| it.members = vec![Members { name: "Old", all: Vec::new(), sum: "1".into() }]),
+    ("members", |it| {
+        it.members = vec![Members { name: "Old", all: Vec::new(), count_text: "1".into() }]
+    }),
     ("former place", |it| it.stage.servers[0].lane = Lane::Follower),
-    ("timer", |it| it.stage.servers[2].waited = Some(0.77)),
+    ("timer", |it| it.stage.servers[2].timeout_progress = Some(0.77)),
     ("learner", |it| it.stage.servers[2].role = RoleKind::Learner),
     ("pre-candidate", |it| it.stage.servers[1].role = RoleKind::PreCandidate),
     ("down", |it| it.stage.servers[2].lane = Lane::Down),
     ("votes", |it| it.stage.servers[1].votes = 1),
     ("asked", |it| it.stage.servers[2].ring = Some(RingKind::Clickable)),
     ("right", |it| it.stage.servers[2].ring = Some(RingKind::Right)),
-    ("mistaken", |it| it.stage.servers[2].ring = Some(RingKind::Wrong)),
+    ("mistaken", |it| it.stage.servers[2].ring = Some(RingKind::Faulty)),
     ("note", |it| it.stage.servers[2].notes = vec!["cut off".into()]),
     ("nextIndex", |it| it.stage.servers[2].next_row = Some(1)),
     ("only a term", |it| it.stage.servers[2].log[0].text.clear()),

@@ -252,7 +252,7 @@ fn every_kind_of_picture_describes_the_state_and_not_the_last_record() {
     for svg in [
         picture.draw(&store).unwrap(),
         picture.play(&store, passage).unwrap(),
-        render_picture::responsive(&store, options).unwrap(),
+        render_picture::responsive_svg(&store, options).unwrap(),
     ] {
         let document = roxmltree::Document::parse(&svg).unwrap();
         let description = document.descendants().find(|node| node.tag_name().name() == "desc");

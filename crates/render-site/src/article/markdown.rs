@@ -8,7 +8,7 @@ use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, T
 use std::path::Path;
 
 /// The signs that end the name of a directive.
-const COLONS: [char; 2] = [':', '：'];
+const DIRECTIVE_SEPARATORS: [char; 2] = [':', '：'];
 
 impl Article {
     /// Reads a file. Its title is empty if it has none.
@@ -37,10 +37,10 @@ impl Article {
         let braced = source.strip_prefix("{{").and_then(|rest| rest.strip_suffix("}}"));
         if let Some(directive) = braced.filter(|it| is_paragraph && !it.contains("{{")) {
             return self
-                .add_directive(directive, inner(text), line)
+                .add_directive(directive, without_outer_tags(text), line)
                 .map_err(|why| self.error(line, why));
         }
-        if let Some(options) = run_options(&first) {
+        if let Some(options) = raft_block_options(&first) {
             let kind = Kind::Run { options, scenario: text.plain(), caption: Text::default() };
             self.blocks.push(Block { line, kind });
             return Ok(());
@@ -48,7 +48,7 @@ impl Article {
         self.check_prose(&text)?;
 
         if let Event::Start(Tag::Heading { level, .. }) = first {
-            let mut text = inner(text);
+            let mut text = without_outer_tags(text);
             let id = take_id(&mut text);
             if level == HeadingLevel::H1 && is_at_top && self.title.is_empty() {
                 self.title = text.plain();
@@ -58,7 +58,7 @@ impl Article {
             let kind = Kind::Heading(heading.map_err(|why| self.error(line, why))?);
             self.blocks.push(Block { line, kind });
         } else if is_paragraph && is_at_top {
-            self.opening = inner(text);
+            self.opening = without_outer_tags(text);
         } else {
             self.blocks.push(Block { line, kind: Kind::Prose(text) });
         }
@@ -66,7 +66,7 @@ impl Article {
     }
 
     fn add_directive(&mut self, source: &str, text: Text, line: usize) -> Outcome {
-        let (head, text) = match source.split_once(COLONS) {
+        let (head, text) = match source.split_once(DIRECTIVE_SEPARATORS) {
             Some((head, _)) => (head, after_colon(text)),
             None => (source, Text::default()),
         };
@@ -112,7 +112,7 @@ impl Article {
     fn check_prose(&self, text: &Text) -> Outcome {
         let mut is_in_code = false;
         for (event, line) in &text.0 {
-            if run_options(event).is_some() {
+            if raft_block_options(event).is_some() {
                 return Err(self.error(*line, "expected a raft block outside lists and quotations"));
             }
             if matches!(event, Event::Start(Tag::CodeBlock(_)) | Event::End(TagEnd::CodeBlock)) {
@@ -173,8 +173,11 @@ fn title_in(front_matter: &str) -> Option<String> {
 /// The caption or the label of a directive: its text between the colon and the closing braces.
 fn after_colon(mut text: Text) -> Text {
     if let Some((Event::Text(first), _)) = text.0.first_mut() {
-        *first =
-            first.split_once(COLONS).map_or("", |(_, rest)| rest.trim_start()).to_owned().into();
+        *first = first
+            .split_once(DIRECTIVE_SEPARATORS)
+            .map_or("", |(_, rest)| rest.trim_start())
+            .to_owned()
+            .into();
     }
     if let Some((Event::Text(last), _)) = text.0.last_mut() {
         *last = last.strip_suffix("}}").unwrap_or(last).trim_end().to_owned().into();
@@ -208,14 +211,14 @@ fn take_id(heading: &mut Text) -> Option<String> {
 }
 
 /// A paragraph or a heading without its own tags.
-fn inner(mut text: Text) -> Text {
+fn without_outer_tags(mut text: Text) -> Text {
     text.0.pop();
     text.0.remove(0);
     text
 }
 
 /// The options of a `raft` block, if the event starts one.
-fn run_options(event: &Event<'_>) -> Option<String> {
+fn raft_block_options(event: &Event<'_>) -> Option<String> {
     let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) = event else { return None };
     let (language, options) = info.split_once(char::is_whitespace).unwrap_or((info, ""));
     if language.eq_ignore_ascii_case("raft") { Some(options.to_owned()) } else { None }

@@ -22,7 +22,7 @@ impl Article {
                 kinds.push(step);
             }
 
-            is_answer = scenario.teaching.questions.iter().any(|it| it.moment == note.moment);
+            is_answer = scenario.lesson.questions.iter().any(|it| it.moment == note.moment);
             if is_answer {
                 kinds.push(Kind::Question(number));
             }
@@ -31,7 +31,7 @@ impl Article {
         Self {
             file: None,
             title: scenario.title.read(texts.language).to_owned(),
-            opening: Text::literal(scenario.teaching.about.read(texts.language)),
+            opening: Text::literal(scenario.lesson.about.read(texts.language)),
             blocks: kinds.into_iter().map(|kind| Block { line: 0, kind }).collect(),
         }
     }

@@ -236,7 +236,7 @@ mod tests {
                 let is_asked = kinds
                     .take_while(|it| !matches!(it, Kind::Step { lesson: None, number, .. } if *number > step))
                     .any(|it| matches!(it, Kind::Question(number) if *number == step));
-                let has_question = lesson.scenario.teaching.question_at(note.moment).is_some();
+                let has_question = lesson.scenario.lesson.question_at(note.moment).is_some();
                 let place = (entry.name, step);
                 assert_eq!(is_asked, has_question && !GIVEN_AWAY.contains(&place), "{place:?}");
             }

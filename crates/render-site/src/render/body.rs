@@ -45,7 +45,7 @@ pub(crate) fn body(context: Context<'_>, kicker: &Markup) -> Outcome<Markup> {
         header.title {
             @if !opens_with_figure { (kicker) }
             h1 { (article.title) }
-            p.opening { (opening) }
+            p.start_event { (opening) }
         }
         @if !opens_with_figure { (glossary) }
         div.steps data-lesson=[lesson.and_then(Lesson::name)] { (PreEscaped(blocks)) }
@@ -178,6 +178,6 @@ fn ending(lesson: &Lesson, context: Context<'_>) -> Markup {
                 }
             }
         }
-        @if context.article.file.is_none() { (sources::list(&lesson.scenario.teaching.section, texts)) }
+        @if context.article.file.is_none() { (sources::list(&lesson.scenario.lesson.further_reading, texts)) }
     }
 }

@@ -13,7 +13,7 @@ use scenario::text;
 use scenario::typography::colon;
 use sim::Time;
 use std::ops::Range;
-use view::panel::Pinned;
+use view::panel::PinsPanel;
 use view::stage::measures::figure::{NARROW, WIDE};
 use view::stage::{RunTab, Scene};
 
@@ -150,7 +150,7 @@ fn run_name(run: &RunTab) -> Markup {
     }
 }
 
-fn pins(pinned: &Pinned) -> Markup {
+fn pins(pinned: &PinsPanel) -> Markup {
     html! {
         @if !pinned.variables.is_empty() {
             table {

@@ -69,7 +69,7 @@ fn study(scenario: Scenario, seeds: u32) -> Outcome<Arc<Study>> {
     }
 
     let mut options = Options { seeds, ..Options::default() };
-    if let Some(comparison) = scenario.teaching.comparison {
+    if let Some(comparison) = scenario.lesson.comparison {
         options.changes.push(comparison.change);
         options.from = comparison.from;
     }

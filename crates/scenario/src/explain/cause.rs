@@ -95,7 +95,7 @@ impl Departures {
 
     /// One sentence about a violation: the run's departures from Raft, or else the violation itself.
     #[must_use]
-    pub fn origin(&self, violation: &Violation, language: Language) -> String {
+    pub fn summary(&self, violation: &Violation, language: Language) -> String {
         if let Some(cause) = self.cause(violation.property, language) {
             return cause;
         }

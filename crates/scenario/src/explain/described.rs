@@ -14,7 +14,7 @@ use json_types::{
 };
 use raft::{Fired, Index, Log, NodeId, Payload};
 use sim::{
-    ClientOperation, ClientRequest, EntryContent, Event, Fate, Flight, InFlight, MessageId,
+    ClientOperation, ClientRequest, Delivery, EntryContent, Event, Flight, InFlight, MessageId,
     MessageKind, Outcome, Record, RequestStatus, Response, Running, Server, Time, Violation, World,
     WorldInput,
 };
@@ -214,10 +214,10 @@ fn message(flight: &InFlight) -> MessageState {
         term: flight.message.term.0,
         sent_at: ms(flight.sent_at),
         arrives_at: ms(flight.arrives_at),
-        fate: match flight.fate {
-            Fate::Arrives => "arrives",
-            Fate::LostHalfway => "lost",
-            Fate::Held => "waits",
+        fate: match flight.delivery {
+            Delivery::Arrives => "arrives",
+            Delivery::LostHalfway => "lost",
+            Delivery::Held => "waits",
         },
     }
 }
@@ -279,7 +279,7 @@ const fn kind_name(event: &Event) -> &'static str {
         Event::Hold(_) => "hold",
         Event::Sync(_) => "sync",
         Event::Timeout(..) => "timeout",
-        Event::Batch(_) => "batch",
+        Event::BatchTimeout(_) => "batch",
         Event::ClientTimeout(_) => "patience",
         Event::RandomFault => "trouble",
     }
@@ -291,7 +291,7 @@ const fn carried(event: &Event) -> Option<MessageId> {
         Event::Deliver(id) | Event::Lose(id) | Event::Hold(id) => Some(*id),
         Event::Sync(_)
         | Event::Timeout(..)
-        | Event::Batch(_)
+        | Event::BatchTimeout(_)
         | Event::ClientTimeout(_)
         | Event::RandomFault => None,
     }

@@ -34,7 +34,7 @@ pub fn explain_edit(past: &PastEdit, language: Language) -> String {
 }
 
 /// The reason why an edit is refused, with its remedy.
-pub(super) fn why_not_edit(edit: Edit, refusal: EditRefusal, language: Language) -> String {
+pub(super) fn edit_refusal_text(edit: Edit, refusal: EditRefusal, language: Language) -> String {
     let mut subject = target(edit);
     let mut limit = 0;
     let line = match refusal {

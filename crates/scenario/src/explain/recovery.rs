@@ -1,6 +1,6 @@
 //! Sentences about forced recoveries.
 
-use super::refusals::why_not;
+use super::refusals::refusal_text;
 use crate::language::Language;
 use crate::language::typography::{comma, join};
 use crate::text;
@@ -19,7 +19,11 @@ pub fn explain_cost(
     let cost = match cost {
         Ok(cost) => cost,
         Err(CostError::Refused(refusal)) => {
-            return text!(language, "recovery-impossible", reason = why_not(refusal, language));
+            return text!(
+                language,
+                "recovery-impossible",
+                reason = refusal_text(refusal, language)
+            );
         }
         Err(CostError::Diverged(property)) => {
             let property = language.part("property", property.id(), 0);

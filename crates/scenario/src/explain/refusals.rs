@@ -1,6 +1,6 @@
 //! Refusals and link errors in words.
 
-use super::edit::why_not_edit;
+use super::edit::edit_refusal_text;
 use super::values::Values;
 use crate::language::Language;
 use crate::link::{LINK_VERSION, LinkError};
@@ -10,21 +10,21 @@ use sim::{Bounds, Record, Refusal, WorldInput};
 
 /// The reason why the action of a record was refused, if it was.
 pub(crate) fn refusal_in(record: &Record, language: Language) -> Option<String> {
-    let refusal = record.refused.as_ref()?;
+    let refusal = record.refusal.as_ref()?;
     Some(match (&record.input, refusal) {
         (WorldInput::Action(_), Refusal::NothingToSync(server)) => {
             crate::text!(language, "torn-idle", server = server)
         }
-        (_, _) => why_not(refusal, language),
+        (_, _) => refusal_text(refusal, language),
     })
 }
 
 /// The reason of a refusal, without a full stop.
 #[must_use]
-pub fn why_not(refusal: &Refusal, language: Language) -> String {
+pub fn refusal_text(refusal: &Refusal, language: Language) -> String {
     let mut values = Values::default();
     match refusal {
-        Refusal::Edit(edit, why) => return why_not_edit(*edit, *why, language),
+        Refusal::Edit(edit, why) => return edit_refusal_text(*edit, *why, language),
         Refusal::UserServer => return crate::text!(language, "recovery-user-server").into(),
         Refusal::Blocked(server) => {
             return crate::text!(language, "fault-blocked", server = server);

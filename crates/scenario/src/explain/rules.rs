@@ -44,7 +44,7 @@ fn explain_with(record: Option<&Record>, fired: &Fired, language: Language) -> R
 #[must_use]
 pub fn explain_in(record: &Record, fired: &Fired, language: Language) -> RuleExplanation {
     let rule = fired.rule();
-    let counted = record.consequences.counted.iter().find(|(of, _)| *of == rule);
+    let counted = record.consequences.quorum_counts.iter().find(|(of, _)| *of == rule);
     let Some((_, counts)) = counted else { return explain_with(Some(record), fired, language) };
     let JointCount { old, new } = *counts;
     let explained = explain_with(Some(record), &with_count(*fired, new.votes), language);
@@ -138,7 +138,7 @@ fn template(record: Option<&Record>, fired: &Fired, language: Language) -> (&'st
 /// The same rule with the term that the server entered. In Paxos that is its next reserved term, while the rule,
 /// which digests hash, has the next term.
 fn with_real_term(fired: Fired, record: &Record) -> Fired {
-    match (fired, record.consequences.change) {
+    match (fired, record.consequences.role_change) {
         (Fired::TimesOutNow { leader, term }, Some(change)) => {
             Fired::TimesOutNow { leader, term: term.max(change.term) }
         }
@@ -199,13 +199,13 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
         return Some(crate::text!(language, "no-lease"));
     }
     if let Fired::SkipsDisabledRule { rule } = fired
-        && !record.consequences.decisive.contains(*rule)
+        && !record.consequences.decisive_rules.contains(*rule)
     {
         return Some(crate::text!(language, "skipped-without-effect"));
     }
     record
         .consequences
-        .decisive
+        .decisive_rules
         .iter()
         .find_map(|off| language.find("without", off.id(), rule.id()))
 }

@@ -66,7 +66,7 @@ pub fn headline(record: &Record, language: Language) -> String {
             record.injected_fault.as_ref().map(|action| done(action, message.as_ref(), language))
         }
         WorldInput::Event(
-            Event::Deliver(_) | Event::Sync(_) | Event::Batch(_) | Event::Timeout(..),
+            Event::Deliver(_) | Event::Sync(_) | Event::BatchTimeout(_) | Event::Timeout(..),
         ) => None,
     };
     let sentence = text.filter(|text| !text.is_empty()).unwrap_or_else(|| {
@@ -127,7 +127,7 @@ pub fn headline_of_program(record: &Record, language: Language) -> String {
         || headline(record, language),
         |(id, server)| Values::default().with("server", server).fill(language.part("event", id, 0)),
     );
-    match &record.consequences.fault {
+    match &record.consequences.program_error {
         Some(fault) => join([text.as_str(), &fault.message]),
         None => text,
     }
@@ -207,7 +207,7 @@ fn message_name(message: &Message, language: Language) -> &'static str {
 
 /// The text of a button that performs this action.
 #[must_use]
-pub fn verb(action: &Action, language: Language) -> String {
+pub fn button_label(action: &Action, language: Language) -> String {
     describe_action(action, language, 0, None)
 }
 
@@ -318,7 +318,7 @@ pub fn links_text(links: LinkSelector, language: Language) -> String {
         return all.into();
     }
     let end = |end: Option<NodeId>| end.map_or(all.to_string(), |server| server.to_string());
-    let arrow = if links.both { "↔" } else { "→" };
+    let arrow = if links.is_bidirectional { "↔" } else { "→" };
     format!("{} {arrow} {}", end(links.from), end(links.to))
 }
 

@@ -32,5 +32,5 @@ pub fn describe_site_action(action: &SiteAction, part: usize, language: Language
 /// `home ↔ remote`, `home → all`.
 fn links_text(links: &SiteLinks, language: Language) -> String {
     let to = links.to.as_ref().map_or(language.part("selector", "links", 0), Site::name);
-    format!("{} {} {to}", links.from, if links.both { "↔" } else { "→" })
+    format!("{} {} {to}", links.from, if links.is_bidirectional { "↔" } else { "→" })
 }

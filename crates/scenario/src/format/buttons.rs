@@ -95,7 +95,7 @@ impl ButtonReader {
     pub(crate) fn finish(self, scenario: &mut Scenario) -> Vec<ParseError> {
         let mut errors = Vec::new();
         let Some(first) = self.drafts.first() else { return errors };
-        if scenario.teaching.goals.is_empty() {
+        if scenario.lesson.goals.is_empty() {
             return errors;
         }
 
@@ -107,7 +107,7 @@ impl ButtonReader {
             }
             buttons.push(button);
         }
-        if let Some(goal) = scenario.teaching.goals.last_mut() {
+        if let Some(goal) = scenario.lesson.goals.last_mut() {
             goal.buttons = buttons;
         }
         errors

@@ -17,8 +17,8 @@ pub fn default_end(scenario: &Scenario) -> Time {
     let end = scenario.default_end();
 
     // The end of a task is that of each turn.
-    let teaching = &scenario.teaching;
-    if teaching.buttons().next().is_some() || teaching.puzzle().is_some() {
+    let parts = &scenario.lesson;
+    if parts.buttons().next().is_some() || parts.puzzle().is_some() {
         return end;
     }
 

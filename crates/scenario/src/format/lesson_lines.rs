@@ -9,9 +9,9 @@ use crate::model::comparison::Comparison;
 use crate::model::condition;
 use crate::model::expect::SourceLine;
 use crate::model::highlight::Highlight;
+use crate::model::lesson::{Answer, Choice, Goal, GoalLine, LessonParts, Question};
 use crate::model::moment::Moment;
 use crate::model::pin::Pin;
-use crate::model::teaching::{Answer, Choice, Goal, GoalLine, Question, Teaching};
 use crate::syntax::error::ParseError;
 use crate::syntax::limits::{MAX_ANSWERS, MAX_MINUTES};
 use crate::syntax::words::Words;
@@ -25,34 +25,34 @@ use sim::roles;
 pub(crate) enum LessonLine {
     About,
     Minutes,
-    See,
+    FurtherReading,
     Compare,
     Ask,
     /// An answer; true if it is right.
     Answer(bool),
     Goal,
     When,
-    Then,
+    GoalExplanation,
     Mark,
     Pin,
 }
 
 /// The keywords of the lines that describe a lesson. They come before the first timed line.
-pub(crate) const DESCRIPTION: [(&str, LessonLine); 4] = [
+pub(crate) const DESCRIPTION_KEYWORDS: [(&str, LessonLine); 4] = [
     ("about", LessonLine::About),
     ("minutes", LessonLine::Minutes),
-    ("see", LessonLine::See),
+    ("see", LessonLine::FurtherReading),
     ("compare", LessonLine::Compare),
 ];
 
 /// The keywords of the lines that belong to a moment.
-pub(crate) const TIMED: [(&str, LessonLine); 8] = [
+pub(crate) const TIMED_KEYWORDS: [(&str, LessonLine); 8] = [
     ("ask", LessonLine::Ask),
     ("right", LessonLine::Answer(true)),
     ("wrong", LessonLine::Answer(false)),
     ("goal", LessonLine::Goal),
     ("when", LessonLine::When),
-    ("then", LessonLine::Then),
+    ("then", LessonLine::GoalExplanation),
     ("mark", LessonLine::Mark),
     ("pin", LessonLine::Pin),
 ];
@@ -65,14 +65,14 @@ impl LessonLine {
 
     /// True if this line describes the lesson.
     pub(crate) const fn is_description(self) -> bool {
-        matches!(self, Self::About | Self::Minutes | Self::See | Self::Compare)
+        matches!(self, Self::About | Self::Minutes | Self::FurtherReading | Self::Compare)
     }
 }
 
 /// The lines that were read so far.
 #[derive(Default)]
 pub(crate) struct LessonReader {
-    teaching: Teaching,
+    parts: LessonParts,
     /// For each question, the error that an answer is missing; none if one has a mistake.
     missing_answer_errors: Vec<Option<ParseError>>,
     /// For each goal, the error that its facts are missing; none if one has a mistake.
@@ -96,11 +96,11 @@ impl LessonReader {
             LessonLine::When => self.missing_when_errors.last_mut(),
             LessonLine::About
             | LessonLine::Minutes
-            | LessonLine::See
+            | LessonLine::FurtherReading
             | LessonLine::Compare
             | LessonLine::Ask
             | LessonLine::Goal
-            | LessonLine::Then
+            | LessonLine::GoalExplanation
             | LessonLine::Mark
             | LessonLine::Pin => None,
         };
@@ -122,23 +122,23 @@ impl LessonReader {
         match kind {
             LessonLine::About => {
                 let language = read_language(&mut words);
-                add_text(&mut self.teaching.about, language, &words)
+                add_text(&mut self.parts.about, language, &words)
             }
             LessonLine::Minutes => self.read_minutes(words),
-            LessonLine::See => {
-                if !self.teaching.section.is_empty() {
+            LessonLine::FurtherReading => {
+                if !self.parts.further_reading.is_empty() {
                     return Err(duplicate_error(&words, "see"));
                 }
                 let mut section = Text::default();
                 add_text(&mut section, crate::Language::ENGLISH, &words)?;
-                self.teaching.section = section.read(crate::Language::ENGLISH).into();
+                self.parts.further_reading = section.read(crate::Language::ENGLISH).into();
                 Ok(())
             }
             LessonLine::Compare => {
-                if self.teaching.comparison.is_some() {
+                if self.parts.comparison.is_some() {
                     return Err(duplicate_error(&words, "compare"));
                 }
-                self.teaching.comparison = Some(Comparison::parse(&mut words)?);
+                self.parts.comparison = Some(Comparison::parse(&mut words)?);
                 Ok(())
             }
             LessonLine::Ask => self.read_question(words, moment),
@@ -146,7 +146,7 @@ impl LessonReader {
             LessonLine::Goal => self.read_goal(words, moment),
             LessonLine::Mark | LessonLine::Pin => self.read_marks(kind, words, moment, servers),
             LessonLine::When => {
-                let goal = current_goal(self.teaching.goals.last_mut(), moment, &words)?;
+                let goal = current_goal(self.parts.goals.last_mut(), moment, &words)?;
                 if goal.lines.len() == MAX_ANSWERS {
                     return Err(too_many_error(
                         &words,
@@ -157,10 +157,10 @@ impl LessonReader {
                 goal.lines.push(GoalLine { line: SourceLine(words.line()), condition });
                 words.end()
             }
-            LessonLine::Then => {
-                let goal = current_goal(self.teaching.goals.last_mut(), moment, &words)?;
+            LessonLine::GoalExplanation => {
+                let goal = current_goal(self.parts.goals.last_mut(), moment, &words)?;
                 let language = read_language(&mut words);
-                add_text(&mut goal.reason, language, &words)
+                add_text(&mut goal.explanation, language, &words)
             }
         }
     }
@@ -173,7 +173,7 @@ impl LessonReader {
         moment: Moment,
         servers: NodeSet,
     ) -> Result<(), ParseError> {
-        let marks = &mut self.teaching.marks;
+        let marks = &mut self.parts.marks;
         loop {
             if kind == LessonLine::Pin {
                 marks.push((moment, Highlight::Pin(Pin::parse(&mut words, servers)?)));
@@ -199,17 +199,17 @@ impl LessonReader {
         words: &Words<'_>,
         moment: Moment,
     ) -> Result<(), ParseError> {
-        current_goal(self.teaching.goals.last_mut(), moment, words)?;
+        current_goal(self.parts.goals.last_mut(), moment, words)?;
         Ok(())
     }
 
     fn read_minutes(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
-        if self.teaching.minutes > 0 {
+        if self.parts.minutes > 0 {
             return Err(duplicate_error(&words, "minutes"));
         }
 
         let expected = phrase!("wants-number-within", min = 1, max = MAX_MINUTES);
-        self.teaching.minutes = words.value(&expected, |word| {
+        self.parts.minutes = words.value(&expected, |word| {
             value::number(word).filter(|minutes| (1..=MAX_MINUTES).contains(minutes))
         })?;
         words.end()
@@ -219,7 +219,7 @@ impl LessonReader {
     fn read_question(&mut self, mut words: Words<'_>, moment: Moment) -> Result<(), ParseError> {
         let error = words.error(words.beginning().peek(), phrase!("wants-answers"));
         let language = read_language(&mut words);
-        let questions = &mut self.teaching.questions;
+        let questions = &mut self.parts.questions;
 
         if questions.last().is_none_or(|last| last.moment != moment) {
             questions.push(Question { moment, text: Text::default(), answers: Vec::new() });
@@ -234,7 +234,7 @@ impl LessonReader {
     fn read_goal(&mut self, mut words: Words<'_>, moment: Moment) -> Result<(), ParseError> {
         let error = words.error(words.beginning().peek(), phrase!("wants-when"));
         let language = read_language(&mut words);
-        let goals = &mut self.teaching.goals;
+        let goals = &mut self.parts.goals;
 
         if goals.last().is_none_or(|last| last.moment != moment) {
             goals.push(Goal::at(moment));
@@ -253,7 +253,7 @@ impl LessonReader {
         is_right: bool,
         servers: NodeSet,
     ) -> Result<(), ParseError> {
-        let question = self.teaching.questions.last_mut().filter(|last| last.moment == moment);
+        let question = self.parts.questions.last_mut().filter(|last| last.moment == moment);
         let Some(question) = question else {
             return Err(words.error(words.beginning().peek(), phrase!("wants-ask")));
         };
@@ -282,9 +282,9 @@ impl LessonReader {
 
     /// Returns the lesson, and adds a mistake for each question that lacks a right or a wrong answer, and for each
     /// goal without a `when` line.
-    pub(crate) fn finish(self, mistakes: &mut Vec<ParseError>) -> Teaching {
-        let Self { teaching, missing_answer_errors, missing_when_errors } = self;
-        for (question, error) in teaching.questions.iter().zip(missing_answer_errors) {
+    pub(crate) fn finish(self, mistakes: &mut Vec<ParseError>) -> LessonParts {
+        let Self { parts, missing_answer_errors, missing_when_errors } = self;
+        for (question, error) in parts.questions.iter().zip(missing_answer_errors) {
             let has_right = question.answers.iter().any(|answer| answer.is_right);
             let has_wrong = question.answers.iter().any(|answer| !answer.is_right);
             if !(has_right && has_wrong)
@@ -294,14 +294,14 @@ impl LessonReader {
             }
         }
 
-        for (goal, error) in teaching.goals.iter().zip(missing_when_errors) {
+        for (goal, error) in parts.goals.iter().zip(missing_when_errors) {
             if goal.lines.is_empty()
                 && let Some(error) = error
             {
                 insert_by_line(mistakes, error);
             }
         }
-        teaching
+        parts
     }
 }
 

@@ -251,7 +251,9 @@ fn keyword_table() -> Vec<(&'static str, LineKind)> {
         ("require", LineKind::Require),
     ]);
 
-    for (word, line) in lesson_lines::DESCRIPTION.into_iter().chain(lesson_lines::TIMED) {
+    for (word, line) in
+        lesson_lines::DESCRIPTION_KEYWORDS.into_iter().chain(lesson_lines::TIMED_KEYWORDS)
+    {
         keywords.push((word, LineKind::Lesson(line)));
     }
     keywords.extend_from_slice(&[
@@ -417,10 +419,10 @@ impl Reader {
             }
         }
 
-        self.scenario.teaching = self.lesson.finish(&mut self.errors);
+        self.scenario.lesson = self.lesson.finish(&mut self.errors);
         let mut errors = self.buttons.finish(&mut self.scenario);
         errors.extend(self.puzzle.finish(&mut self.scenario));
-        errors.extend(self.wrong_choices.finish(&mut self.scenario.teaching));
+        errors.extend(self.wrong_choices.finish(&mut self.scenario.lesson));
         for error in errors {
             insert_by_line(&mut self.errors, error);
         }

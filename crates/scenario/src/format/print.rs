@@ -6,10 +6,10 @@ use crate::language::Language;
 use crate::language::text::Text;
 use crate::language::typography::breakable;
 use crate::model::highlight::Highlight;
+use crate::model::lesson::{Choice, Goal, LessonParts, Question};
 use crate::model::moment::Moment;
 use crate::model::puzzle::Move;
 use crate::model::scenario::Scenario;
-use crate::model::teaching::{Choice, Goal, Question, Teaching};
 use crate::syntax::setting::ValueText;
 use crate::syntax::value;
 use crate::syntax::verb::ActionText;
@@ -17,7 +17,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
-use sim::{Action, STEP, Setting, Sites, site_folds};
+use sim::{Action, MANUAL_STEP, Setting, Sites, site_folds};
 
 /// The canonical text of a scenario: [`crate::parse`] undoes it.
 #[must_use]
@@ -49,7 +49,7 @@ impl fmt::Display for Scenario {
             }
         }
 
-        write_description(&self.teaching, f)?;
+        write_description(&self.lesson, f)?;
         write_settings(self, f)?;
         write_actions_and_notes(self, f)?;
 
@@ -71,13 +71,13 @@ impl fmt::Display for Scenario {
 }
 
 /// The lines that a list of lessons shows.
-fn write_description(teaching: &Teaching, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-    write_wrapped(f, "about", &teaching.about)?;
-    if teaching.minutes > 0 {
-        writeln!(f, "minutes {}", teaching.minutes)?;
+fn write_description(parts: &LessonParts, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    write_wrapped(f, "about", &parts.about)?;
+    if parts.minutes > 0 {
+        writeln!(f, "minutes {}", parts.minutes)?;
     }
-    if !teaching.section.is_empty() {
-        write_line(f, "see", Language::ENGLISH, &teaching.section)?;
+    if !parts.further_reading.is_empty() {
+        write_line(f, "see", Language::ENGLISH, &parts.further_reading)?;
     }
     Ok(())
 }
@@ -96,7 +96,7 @@ fn write_settings(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Resul
 
     crate::format::sites::print(&settings.sites, f)?;
     crate::format::initial::print(settings, f)?;
-    if let Some(comparison) = scenario.teaching.comparison {
+    if let Some(comparison) = scenario.lesson.comparison {
         writeln!(f, "compare {comparison}")?;
     }
     Ok(())
@@ -120,7 +120,8 @@ fn write_actions_and_notes(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> f
         let next_action =
             actions.next_if(|(_, timed)| next_note.is_none_or(|note| Moment::from(*timed) <= note));
         if let Some((position, timed)) = next_action {
-            let is_step = is_manual && Moment::from(timed) == Moment::new(last_moment.at + STEP);
+            let is_step =
+                is_manual && Moment::from(timed) == Moment::new(last_moment.at + MANUAL_STEP);
             last_moment = Moment::from(timed);
             is_manual = timed.action.switches_manual().unwrap_or(is_manual);
 
@@ -164,7 +165,7 @@ fn write_lesson_lines(
 ) -> fmt::Result {
     let mut marks = Vec::new();
     let mut pins = Vec::new();
-    for mark in scenario.teaching.marks_at(moment) {
+    for mark in scenario.lesson.marks_at(moment) {
         if matches!(mark, Highlight::Pin(_)) {
             pins.push(mark.to_string());
         } else {
@@ -178,17 +179,17 @@ fn write_lesson_lines(
         }
     }
 
-    if let Some(question) = scenario.teaching.question_at(moment) {
+    if let Some(question) = scenario.lesson.question_at(moment) {
         write_question(f, question)?;
     }
-    if let Some(goal) = scenario.teaching.goal_at(moment) {
+    if let Some(goal) = scenario.lesson.goal_at(moment) {
         write_wrapped(f, "goal", &goal.text)?;
         write_buttons(f, goal, scenario)?;
         for condition in goal.conditions() {
             writeln!(f, "when {condition}")?;
         }
         write_puzzle(f, goal, scenario)?;
-        write_wrapped(f, "then", &goal.reason)?;
+        write_wrapped(f, "then", &goal.explanation)?;
         write_wrong_choices(f, goal, scenario)?;
     }
     Ok(())

@@ -120,7 +120,7 @@ impl PuzzleReader {
             return Some(error.with_expected(phrase!("wants-solution")));
         }
 
-        if let Some(goal) = scenario.teaching.goals.last_mut() {
+        if let Some(goal) = scenario.lesson.goals.last_mut() {
             goal.puzzle = Some(self.lines);
         }
         turn_error(scenario, error)

@@ -22,7 +22,7 @@ pub(crate) fn duplicate_error(words: &Words<'_>, name: &str) -> ParseError {
 
 /// The error, at the place of the given one, of a scenario that cannot be played in turns.
 pub(crate) fn turn_error(scenario: &Scenario, place: ParseError) -> Option<ParseError> {
-    let (expected, found) = match &scenario.teaching.goals[..] {
+    let (expected, found) = match &scenario.lesson.goals[..] {
         [_, _, ..] => (phrase!("wants-one-goal"), phrase!("found-second")),
         [goal] if scenario.end == goal.moment.at => (phrase!("wants-turn"), phrase!("found-none")),
         [] | [_] => return None,

@@ -36,7 +36,7 @@ impl UnrealProfile {
             });
         }
 
-        let mut comparison = scenario.teaching.comparison?;
+        let mut comparison = scenario.lesson.comparison?;
         let Change::Profile(profile) = comparison.change else { return None };
         profile.successor?;
         comparison.change = Change::Profile(profile.real());

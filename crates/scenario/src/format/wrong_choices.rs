@@ -6,7 +6,7 @@ use crate::language::text::Text;
 use crate::model::button::WrongChoice;
 use crate::model::condition::Condition;
 use crate::model::expect::SourceLine;
-use crate::model::teaching::Teaching;
+use crate::model::lesson::LessonParts;
 use crate::syntax::error::ParseError;
 use crate::syntax::limits::MAX_ANSWERS;
 use crate::syntax::words::Words;
@@ -55,8 +55,8 @@ impl WrongChoiceReader {
     }
 
     /// Gives the choices to the goal. Returns the error of one without a sentence.
-    pub(crate) fn finish(self, teaching: &mut Teaching) -> Option<ParseError> {
-        if let Some(goal) = teaching.goals.last_mut() {
+    pub(crate) fn finish(self, parts: &mut LessonParts) -> Option<ParseError> {
+        if let Some(goal) = parts.goals.last_mut() {
             goal.wrong_choices = self.choices;
         }
         self.missing_sentence

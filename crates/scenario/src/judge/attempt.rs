@@ -17,8 +17,8 @@
 use crate::judge::progress::progress;
 use crate::language::Language;
 use crate::model::button::WrongChoice;
+use crate::model::lesson::Goal;
 use crate::model::scenario::Scenario;
-use crate::model::teaching::Goal;
 use crate::syntax::limits::MAX_RECORDS;
 use alloc::vec::Vec;
 use sim::{Action, Duration, Refusal, Run, Script, Time, TimedAction, World};
@@ -53,7 +53,7 @@ pub struct Attempt {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Obstacle {
     /// Its request was sent already.
-    Used,
+    AlreadyUsed,
     /// All its actions are impossible. This is why the first is.
     Refused(Refusal),
 }
@@ -67,7 +67,7 @@ impl Attempt {
 
     /// The run at the scenario's first goal.
     pub(crate) fn at_goal(scenario: &Scenario) -> Option<Self> {
-        let goal = scenario.teaching.goals.first()?.clone();
+        let goal = scenario.lesson.goals.first()?.clone();
         let script = scenario.script.clone();
 
         let mut run = Run::new(&script);
@@ -116,7 +116,7 @@ impl Attempt {
         let actions = &self.goal.buttons.get(position)?.actions;
         // Repeated writes would scroll the logs.
         if self.clicks.contains(&position) && actions.iter().any(|action| action.is_request()) {
-            return Some(Obstacle::Used);
+            return Some(Obstacle::AlreadyUsed);
         }
         if actions.iter().any(|action| self.world().allows(action).is_ok()) {
             return None;
@@ -143,7 +143,11 @@ impl Attempt {
         for action in actions {
             if self.world().allows(&action).is_ok() {
                 let (at, after) = self.run.moment();
-                self.script.actions.push(TimedAction { at, after, action: action.clone() });
+                self.script.actions.push(TimedAction {
+                    at,
+                    events_before: after,
+                    action: action.clone(),
+                });
                 self.step(at);
                 performed.push(action);
             }

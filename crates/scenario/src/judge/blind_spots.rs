@@ -69,6 +69,6 @@ pub fn has_expectation_for(scenario: &Scenario, property: Property) -> bool {
     scenario.expectations.iter().any(|expect| match expect.claim {
         Claim::Violates(_, named) => named == property,
         Claim::Always(named) => named.is_none_or(|named| named == property),
-        Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) => false,
+        Claim::At(..) | Claim::Finally(_) | Claim::CostRatio(_) => false,
     })
 }

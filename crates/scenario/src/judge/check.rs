@@ -192,7 +192,7 @@ fn judge(
 ) -> Option<String> {
     match claim {
         Claim::At(_, fact) | Claim::Finally(fact) => check_fact(fact, world).err(),
-        Claim::Costs(cost) => cost.check(&scenario.script, scenario.end, world),
+        Claim::CostRatio(cost) => cost.check(&scenario.script, scenario.end, world),
         Claim::Always(property) => first_violation(*property, world),
         Claim::Violates(time, property) => check_violated_at(record, *time, *property),
     }
@@ -225,7 +225,7 @@ fn first_violation(property: Option<Property>, world: &World) -> Option<String> 
 /// What is wrong with the text; it is line 1.
 pub fn holds(text: &str, world: &World) -> Result<bool, ParseError> {
     let mut words = Words::new(1, text);
-    let fact = crate::model::expect::fact_or_detail(&mut words, world.all_servers())?;
+    let fact = crate::model::expect::parse_any_fact(&mut words, world.all_servers())?;
     words.end()?;
     Ok(check_fact(&fact, world).is_ok())
 }

@@ -1,7 +1,7 @@
 //! Compares a fact, of an expectation or a goal, with the state of a cluster.
 
 use super::detail;
-use crate::model::expect::{Fact, RequestFate, role_name};
+use crate::model::expect::{Fact, RequestResult, role_name};
 use alloc::format;
 use alloc::string::{String, ToString};
 use raft::{Entry, Index, Payload};
@@ -27,7 +27,7 @@ pub(super) fn check_fact(fact: &Fact, world: &World) -> Result<(), String> {
             let server = found.node().id();
             if is { Ok(()) } else { Err(format!("{server} is {text} in term {current}")) }
         }
-        Fact::Has { server, key, value } => {
+        Fact::HasValue { server, key, value } => {
             let found = stored(known(*server)?, key)?;
             let is = found == Some(value);
             if is { Ok(()) } else { Err(has(world.named(*server), key, found)) }
@@ -36,7 +36,7 @@ pub(super) fn check_fact(fact: &Fact, world: &World) -> Result<(), String> {
             let found = stored(known(*server)?, key)?;
             if found.is_none() { Ok(()) } else { Err(has(world.named(*server), key, found)) }
         }
-        Fact::Commit { server, index } => {
+        Fact::CommitIndex { server, index } => {
             let found = known(*server)?.node().commit_index();
             let server = world.named(*server);
             if found == *index { Ok(()) } else { Err(format!("commit of {server} is {found}")) }
@@ -46,19 +46,19 @@ pub(super) fn check_fact(fact: &Fact, world: &World) -> Result<(), String> {
             None => Ok(()),
             Some(leader) => Err(format!("{leader} leads")),
         },
-        Fact::Request { number, fate } => {
+        Fact::Request { number, result: fate } => {
             let ended = world.completed_from(0).chain(world.pending());
             let request = ended.into_iter().find(|request| request.id.0 == *number);
-            let found = request.map(fate_of).ok_or(format!("no request {number}"))?;
+            let found = request.map(result_of).ok_or(format!("no request {number}"))?;
             if found == *fate { Ok(()) } else { Err(format!("request {number} {found}")) }
         }
-        Fact::State { server, is } => {
+        Fact::State { server, fact: is } => {
             let found = known(*server)?.node();
             let actual = detail::state(is, found, world)?;
             if actual == *is {
                 Ok(())
             } else {
-                Err(Fact::State { server: found.id(), is: actual }.to_string())
+                Err(Fact::State { server: found.id(), fact: actual }.to_string())
             }
         }
         Fact::Returns { request, value } => {
@@ -92,22 +92,22 @@ fn has(server: raft::NodeId, key: &str, value: Option<&str>) -> String {
     }
 }
 
-fn fate_of(request: &ClientRequest) -> RequestFate {
+fn result_of(request: &ClientRequest) -> RequestResult {
     match &request.status {
-        RequestStatus::Pending => RequestFate::Pending,
+        RequestStatus::Pending => RequestResult::Pending,
         RequestStatus::Completed {
             outcome: Outcome::Acknowledged { response: Response::NoSession | Response::TooLong, .. },
             ..
-        } => RequestFate::Failed,
+        } => RequestResult::Failed,
         RequestStatus::Watching(_)
         | RequestStatus::Completed {
             outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. } | Outcome::Closed(_),
             ..
-        } => RequestFate::Acknowledged,
+        } => RequestResult::Acknowledged,
         RequestStatus::Completed { outcome: Outcome::Failed { .. } | Outcome::Refused, .. } => {
-            RequestFate::Failed
+            RequestResult::Failed
         }
-        RequestStatus::Completed { outcome: Outcome::Unknown, .. } => RequestFate::Unknown,
+        RequestStatus::Completed { outcome: Outcome::Unknown, .. } => RequestResult::Unknown,
     }
 }
 

@@ -8,7 +8,7 @@ use crate::model::condition::Condition;
 use crate::text;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use sim::quorum::{Count, Group, servers_where};
+use sim::quorum::{VoterCount, VoterGroup, servers_where};
 use sim::{RoleKind, Server, World};
 
 /// The state of one condition.
@@ -52,14 +52,14 @@ fn copies(key: &str, value: &str, world: &World, language: Language) -> Progress
         let begin = node.commit_index().max(node.log().compacted().index).next();
         node.log().iter_from(begin).any(|(_, entry)| is_put(&entry.payload, key, value))
     });
-    let count = Count::of(world, &world.configuration().0, holders);
+    let count = VoterCount::of(world, &world.configuration().0, holders);
     let needed = count.needed();
     let stands = match count.group {
         _ if holders.is_empty() => String::new(),
-        Group::Servers | Group::Voters => {
-            text!(language, "condition-copies", on = count.have, of = count.of, needed = needed)
+        VoterGroup::Servers | VoterGroup::Voters => {
+            text!(language, "condition-copies", on = count.count, of = count.total, needed = needed)
         }
-        Group::Old | Group::New => {
+        VoterGroup::Old | VoterGroup::New => {
             text!(language, "wait-copies", count = count_of(count, language), needed = needed)
         }
     };

@@ -31,7 +31,7 @@ pub fn graded_warnings(text: &str, language: Language) -> Vec<(LineWarning, Seve
     let mut all = graded_line_warnings(text, language);
 
     let lines = outline(text).actions;
-    for Warning { position, is_idle, why, .. } in warnings(&scenario, language) {
+    for Warning { position, is_idle, reason: why, .. } in warnings(&scenario, language) {
         let Some(&line) = lines.get(position) else { continue };
         let why = if is_idle { text!(language, "editor-no-effect", why = why) } else { why };
         all.push(((line, why), Severity::Strict));
@@ -111,8 +111,8 @@ fn about_timeouts(text: &str, scenario: &Scenario, language: Language) -> Option
 
 /// The doubt about `mark second-run` in a lesson without a comparison.
 fn about_second_run(text: &str, scenario: &Scenario, language: Language) -> Option<LineWarning> {
-    let teaching = &scenario.teaching;
-    if teaching.comparison.is_some() || !teaching.has_mark(&Highlight::SecondRun) {
+    let parts = &scenario.lesson;
+    if parts.comparison.is_some() || !parts.has_mark(&Highlight::SecondRun) {
         return None;
     }
     let is_mark = |line: &str| {
@@ -169,10 +169,10 @@ fn about_expectations(scenario: &Scenario, language: Language) -> Vec<LineWarnin
     for expect in &scenario.expectations {
         let (Claim::At(_, fact) | Claim::Finally(fact)) = &expect.claim else { continue };
         let (key, value) = match fact {
-            Fact::Has { key, value, .. } => (key, value.as_str()),
+            Fact::HasValue { key, value, .. } => (key, value.as_str()),
             Fact::LacksKey { key, .. } => (key, ""),
             Fact::HasRole { .. }
-            | Fact::Commit { .. }
+            | Fact::CommitIndex { .. }
             | Fact::LogsEqual
             | Fact::NoLeader
             | Fact::Request { .. }
@@ -194,7 +194,7 @@ fn written_keys(scenario: &Scenario) -> BTreeSet<String> {
     let mut commands: Vec<Command> =
         scenario.script.settings.initial_commands().into_iter().map(|it| it.1).collect();
     let scripted = scenario.script.actions.iter().map(|timed| &timed.action);
-    for action in scripted.chain(scenario.teaching.buttons().flat_map(|button| &button.actions)) {
+    for action in scripted.chain(scenario.lesson.buttons().flat_map(|button| &button.actions)) {
         if let Some(ClientOperation::Command(command)) =
             action.client_request().map(|it| it.1.operation())
         {

@@ -70,7 +70,7 @@ pub fn trace(scenario: &Scenario) -> String {
                 let _ =
                     writeln!(text, "{} {}console: {}", clock(time), who(line.server), line.value);
             }
-            if let Some(fault) = &record.consequences.fault {
+            if let Some(fault) = &record.consequences.program_error {
                 let _ = writeln!(
                     text,
                     "{:REASONS$}STOPPED in {}: {}",
@@ -107,7 +107,7 @@ fn write_skipped(text: &mut String, quiet: &mut u64) {
 
 /// True if the record says nothing new. A refused action is always printed, because the user wrote it.
 fn is_quiet(record: &Record) -> bool {
-    record.refused.is_none() && !record.is_notable()
+    record.refusal.is_none() && !record.is_notable()
 }
 
 /// True if the record delivers one of the `released` messages. Updates that list.
@@ -139,7 +139,7 @@ fn write_record(f: &mut String, world: &World) -> fmt::Result {
     let record = world.record();
     write!(f, "{} ", clock(record.time))?;
     write_action(f, world)?;
-    if record.refused.is_some() {
+    if record.refusal.is_some() {
         let text = crate::headline(record, Language::ENGLISH);
         writeln!(f, "{:REASONS$} {text}", "")?;
     }
@@ -203,7 +203,7 @@ fn write_action(f: &mut String, world: &World) -> fmt::Result {
                 Some(action) => writeln!(f, "{:4}random fault: {}", "", ActionText(action)),
                 None => writeln!(f, "{:4}random fault skipped", ""),
             },
-            (Event::Batch(server), _) => {
+            (Event::BatchTimeout(server), _) => {
                 writeln!(f, "{}handles a batch of client requests", who(*server))
             }
             (Event::ClientTimeout(request), _) => {
@@ -245,7 +245,7 @@ fn write_action(f: &mut String, world: &World) -> fmt::Result {
                 _,
             ) => writeln!(f, "{:4}{}", "", ActionText(action)),
             (Action::Client(asks), _) => write_request(f, None, asks, &record.consequences),
-            (Action::Caller(CallerAction::As(client, asks)), _) => {
+            (Action::Caller(CallerAction::AsClient(client, asks)), _) => {
                 write_request(f, Some(*client), asks, &record.consequences)
             }
             (Action::Caller(CallerAction::Retry(request, _)), _) => {

@@ -28,7 +28,7 @@ pub struct Warning {
     /// True if the action did nothing.
     pub is_idle: bool,
     /// The reason, without a full stop.
-    pub why: String,
+    pub reason: String,
 }
 
 /// The warnings about a scenario's actions, in their order.
@@ -54,7 +54,7 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
             .or_else(|| stays_silent(&action, play.world(), language));
         let is_idle = idle.is_some();
         let why = idle.or(rejection).or_else(|| ambiguity(&action, play.world(), language));
-        all.extend(why.map(|why| Warning { position, action, is_idle, why }));
+        all.extend(why.map(|why| Warning { position, action, is_idle, reason: why }));
     }
 
     // An action on a site has an effect if any of its parts has one. Otherwise its first part stands for all.
@@ -205,7 +205,7 @@ mod tests {
         let actions: Vec<String> =
             idle.iter().map(|idle| crate::action_text(&idle.action)).collect();
         assert_eq!(actions, ["wipe S1", "restart S2", "add S3"]);
-        assert!(idle.iter().all(|idle| !idle.why.is_empty()));
-        assert!(idle[2].why.contains("add S4"), "{}", idle[2].why);
+        assert!(idle.iter().all(|idle| !idle.reason.is_empty()));
+        assert!(idle[2].reason.contains("add S4"), "{}", idle[2].reason);
     }
 }

@@ -43,11 +43,11 @@ mod tests {
             raft::Rule::ALL.iter().filter_map(|it| corpus::parse(corpus::run_without(*it)?));
         let mut count = 0;
         for scenario in lessons::ALL.iter().map(|it| it.scenario()).chain(examples) {
-            let teaching = &scenario.teaching;
-            let mut texts = alloc::vec![&scenario.title, &teaching.about];
+            let parts = &scenario.lesson;
+            let mut texts = alloc::vec![&scenario.title, &parts.about];
             texts.extend(scenario.notes.iter().map(|it| &it.text));
-            texts.extend(teaching.goals.iter().flat_map(|it| [&it.text, &it.reason]));
-            for question in &teaching.questions {
+            texts.extend(parts.goals.iter().flat_map(|it| [&it.text, &it.explanation]));
+            for question in &parts.questions {
                 texts.push(&question.text);
                 for answer in &question.answers {
                     if let Choice::Phrase(text) = &answer.choice {

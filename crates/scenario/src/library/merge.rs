@@ -10,9 +10,10 @@ use alloc::string::String;
 pub(crate) fn merge<'a>(text: &str, code: &str, translations: &'a str) -> Result<String, &'a str> {
     let is_translated = |line: &str| anchor::is_translated(line, code);
     let title = text.lines().find(|line| line.starts_with("title "));
-    let is_ours =
+    let is_in_scenario =
         |line: &&str| Some(*line) == title || is_translated(line) || !line.starts_with("title ");
-    let own = translations.lines().skip_while(|line| Some(*line) != title).take_while(is_ours);
+    let own =
+        translations.lines().skip_while(|line| Some(*line) != title).take_while(is_in_scenario);
     let mut merged = String::new();
     let mut rest = text.split_inclusive('\n');
     for line in own.filter(|line| !line.is_empty() && !line.starts_with('#')) {

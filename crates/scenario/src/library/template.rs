@@ -65,7 +65,7 @@ mod tests {
             let text = template(*language);
             let scenario = crate::parse(&text).expect("a scenario");
             assert!(scenario.title.get(*language).is_some());
-            assert_eq!((scenario.notes.len(), scenario.teaching.questions.len()), (3, 1));
+            assert_eq!((scenario.notes.len(), scenario.lesson.questions.len()), (3, 1));
             assert_eq!(crate::check(&scenario), []);
         }
     }

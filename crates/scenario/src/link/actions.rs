@@ -125,16 +125,17 @@ impl<'a> ActionCoder<'a> {
             return Err(bad("a time later than a day"));
         }
 
-        let after = self.after.code(self.coder, known.map_or(0, |timed| u64::from(timed.after)))?;
+        let after =
+            self.after.code(self.coder, known.map_or(0, |timed| u64::from(timed.events_before)))?;
         let after = u32::try_from(after).map_err(|_| bad("too many events at the same time"))?;
 
-        let given = known.map_or((at, after), |timed| (timed.at, timed.after));
+        let given = known.map_or((at, after), |timed| (timed.at, timed.events_before));
         if given.min((at, after)) < last {
             return Err(bad("actions that are out of order"));
         }
 
         let action = self.verb_and_values(known.map(|timed| &timed.action))?;
-        Ok(TimedAction { at, after, action })
+        Ok(TimedAction { at, events_before: after, action })
     }
 
     /// The number of the verb and its operands: first the target, which came before the key in the
@@ -373,5 +374,5 @@ const fn bits_for(count: u64) -> u32 {
 
 /// A key or a value, which must be one word of a scenario.
 fn word_value(text: String) -> Result<OperandValue, LinkError> {
-    if Command::fits(&text) { Ok(OperandValue::Text(text)) } else { Err(bad(NO_WORD)) }
+    if Command::is_valid_text(&text) { Ok(OperandValue::Text(text)) } else { Err(bad(NO_WORD)) }
 }

@@ -380,7 +380,8 @@ fn code_actions(
     let mut action_coder = ActionCoder::new(coder, 10_u64.pow(exponent), servers);
     let mut actions: Vec<TimedAction> = Vec::new();
     for position in 0..count {
-        let last = actions.last().map_or((Time::ZERO, 0), |action| (action.at, action.after));
+        let last =
+            actions.last().map_or((Time::ZERO, 0), |action| (action.at, action.events_before));
         let action = action_coder.action(last, known.and_then(|actions| actions.get(position)));
         actions.push(action.map_err(|error| error.in_action(position + 1))?);
     }

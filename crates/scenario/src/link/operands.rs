@@ -121,9 +121,9 @@ impl<'a> ActionCoder<'a> {
         let known = known.unwrap_or(LinkSelector::ALL);
         let from = self.link_end(known.from)?;
         let to = self.link_end(known.to)?;
-        let both = self.coder.even_bit(known.both)?;
+        let both = self.coder.even_bit(known.is_bidirectional)?;
 
-        let selector = LinkSelector { from, to, both };
+        let selector = LinkSelector { from, to, is_bidirectional: both };
         if selector.is_valid() { Ok(selector) } else { Err(bad("an empty set of links")) }
     }
 

@@ -57,7 +57,7 @@ impl Change {
         let all = match self {
             Self::Setting(setting, value) => [(*setting, *value)].into(),
             Self::Profile(profile) => {
-                profile.resolve_for(settings).replacing(settings).collect::<Vec<_>>()
+                profile.resolve_for(settings).changes_from(settings).collect::<Vec<_>>()
             }
         };
         if !self.is_possible(settings) {
@@ -78,7 +78,9 @@ impl Change {
         settings.raft.variants.back_off |= script.settings_at(Time::NEVER).raft.variants.back_off;
         match self {
             Self::Setting(setting, value) => [(*setting, *value)].into(),
-            Self::Profile(profile) => profile.resolve_for(&settings).replacing(&settings).collect(),
+            Self::Profile(profile) => {
+                profile.resolve_for(&settings).changes_from(&settings).collect()
+            }
         }
     }
 

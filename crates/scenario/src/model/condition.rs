@@ -53,7 +53,7 @@ pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Condition
         return Ok(Condition::Committed { key, value });
     }
 
-    match expect::fact(words, servers) {
+    match expect::parse_goal_fact(words, servers) {
         Err(error) if value::server(first.text).is_none() => {
             Err(error.with_expected(phrase!("wants-condition")))
         }
@@ -108,18 +108,18 @@ fn fact_text(fact: &Fact, language: Language) -> String {
                 None => text,
             }
         }
-        Fact::Has { server, key, value } => {
+        Fact::HasValue { server, key, value } => {
             text!(language, "condition-has", server = name(server), key = key, value = value)
         }
         Fact::LacksKey { server, key } => {
             text!(language, "condition-has-no", server = name(server), key = key)
         }
-        Fact::Commit { server, index } => {
+        Fact::CommitIndex { server, index } => {
             text!(language, "condition-commit", server = name(server), index = index)
         }
         Fact::LogsEqual => text!(language, "condition-logs-equal").to_owned(),
         Fact::NoLeader => text!(language, "condition-no-leader").to_owned(),
-        Fact::Request { number, fate } => {
+        Fact::Request { number, result: fate } => {
             text!(language, "condition-request", number = number, fate = fate)
         }
         // Only expectations have these, and they are shown as written.

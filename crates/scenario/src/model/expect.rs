@@ -47,7 +47,7 @@ pub enum Claim {
     /// At this time, and not before, this property is violated. `Time::NEVER` stands for any time up to the end.
     Violates(Time, Property),
     /// At the end, beside a run with another setting.
-    Costs(Cost),
+    CostRatio(Cost),
     /// After every single record; nothing names a property, and means all of them.
     Always(Option<Property>),
 }
@@ -65,7 +65,7 @@ pub enum Fact {
         term: Option<Term>,
     },
     /// `S2 has x = 1`: in its store, not only in its log.
-    Has {
+    HasValue {
         /// The server.
         server: NodeId,
         /// The key.
@@ -81,7 +81,7 @@ pub enum Fact {
         key: String,
     },
     /// `commit of S1 is 4`.
-    Commit {
+    CommitIndex {
         /// The server.
         server: NodeId,
         /// The commit index.
@@ -96,14 +96,14 @@ pub enum Fact {
         /// The number, from 1.
         number: u64,
         /// The state.
-        fate: RequestFate,
+        result: RequestResult,
     },
     /// `log of S2 is 1 1`, and the like.
     State {
         /// The server.
         server: NodeId,
         /// The part of its state, with its value.
-        is: ServerFact,
+        fact: ServerFact,
     },
     /// `request 2 returns 5`.
     Returns {
@@ -133,12 +133,12 @@ impl Fact {
             [
                 Self::HasRole { server, role, term: None },
                 Self::HasRole { server, role, term: Some(Term(1)) },
-                Self::Has { server, key: key.clone(), value },
+                Self::HasValue { server, key: key.clone(), value },
                 Self::LacksKey { server, key },
-                Self::Commit { server, index: Index(4) },
+                Self::CommitIndex { server, index: Index(4) },
                 Self::LogsEqual,
                 Self::NoLeader,
-                Self::Request { number: 1, fate: RequestFate::Acknowledged },
+                Self::Request { number: 1, result: RequestResult::Acknowledged },
             ]
         };
         server.flat_map(of).collect()
@@ -149,9 +149,9 @@ impl Fact {
     pub const fn id(&self) -> &'static str {
         match self {
             Self::HasRole { .. } => "role",
-            Self::Has { .. } => "has",
+            Self::HasValue { .. } => "has",
             Self::LacksKey { .. } => "has-no",
-            Self::Commit { .. } => "commit",
+            Self::CommitIndex { .. } => "commit",
             Self::LogsEqual => "logs-equal",
             Self::NoLeader => "no-leader",
             Self::Request { .. } => "request",
@@ -164,7 +164,7 @@ impl Fact {
 
 /// The state of a client's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RequestFate {
+pub enum RequestResult {
     /// The client is waiting.
     Pending,
     /// The command was committed and applied.
@@ -182,7 +182,7 @@ impl Claim {
         match self {
             Self::Violates(Time::NEVER, _) => None,
             Self::At(time, _) | Self::Violates(time, _) => Some(*time),
-            Self::Finally(_) | Self::Costs(_) | Self::Always(_) => None,
+            Self::Finally(_) | Self::CostRatio(_) | Self::Always(_) => None,
         }
     }
 }
@@ -204,23 +204,23 @@ const ROLES: [(&str, RoleKind); 6] = [
 ];
 
 /// The first name of each state is the canonical one.
-const FATES: [(&str, RequestFate); 6] = [
-    ("pending", RequestFate::Pending),
-    ("acknowledged", RequestFate::Acknowledged),
-    ("failed", RequestFate::Failed),
-    ("unknown", RequestFate::Unknown),
-    ("rejected", RequestFate::Failed),
-    ("refused", RequestFate::Failed),
+const RESULTS: [(&str, RequestResult); 6] = [
+    ("pending", RequestResult::Pending),
+    ("acknowledged", RequestResult::Acknowledged),
+    ("failed", RequestResult::Failed),
+    ("unknown", RequestResult::Unknown),
+    ("rejected", RequestResult::Failed),
+    ("refused", RequestResult::Failed),
 ];
 
 /// Reads the rest of an `expect` line.
 pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Claim, ParseError> {
     let choices = [("at", When::At), ("finally", When::Finally), ("always", When::Always)];
     let claim = match words.choice(&choices, None)? {
-        When::At => at(read_time(words)?, words, servers)?,
+        When::At => parse_claim_at(read_time(words)?, words, servers)?,
         When::Finally => match Cost::parse(words) {
-            Some(cost) => Claim::Costs(cost?),
-            None => at(Time::NEVER, words, servers)?,
+            Some(cost) => Claim::CostRatio(cost?),
+            None => parse_claim_at(Time::NEVER, words, servers)?,
         },
         When::Always if words.take("all") => Claim::Always(None),
         When::Always => Claim::Always(match property(words) {
@@ -252,7 +252,11 @@ fn property(words: &mut Words<'_>) -> Option<Property> {
 }
 
 /// A claim about this time: a fact, or that a property is violated.
-fn at(time: Time, words: &mut Words<'_>, servers: NodeSet) -> Result<Claim, ParseError> {
+fn parse_claim_at(
+    time: Time,
+    words: &mut Words<'_>,
+    servers: NodeSet,
+) -> Result<Claim, ParseError> {
     match property(words) {
         Some(property) => {
             if !words.take("broken") && !words.take("violated") {
@@ -260,13 +264,13 @@ fn at(time: Time, words: &mut Words<'_>, servers: NodeSet) -> Result<Claim, Pars
             }
             Ok(Claim::Violates(time, property))
         }
-        None if time == Time::NEVER => Ok(Claim::Finally(fact_or_detail(words, servers)?)),
-        None => Ok(Claim::At(time, fact_or_detail(words, servers)?)),
+        None if time == Time::NEVER => Ok(Claim::Finally(parse_any_fact(words, servers)?)),
+        None => Ok(Claim::At(time, parse_any_fact(words, servers)?)),
     }
 }
 
 /// Any fact that an expectation can state. A lesson's goal takes no details, because it has no sentences for them.
-pub(crate) fn fact_or_detail(words: &mut Words<'_>, servers: NodeSet) -> Result<Fact, ParseError> {
+pub(crate) fn parse_any_fact(words: &mut Words<'_>, servers: NodeSet) -> Result<Fact, ParseError> {
     if let Some((request, value)) = detail::returns(words)? {
         return Ok(Fact::Returns { request, value });
     }
@@ -277,12 +281,12 @@ pub(crate) fn fact_or_detail(words: &mut Words<'_>, servers: NodeSet) -> Result<
     }
 
     match detail::of_server(words, servers)? {
-        Some((server, is)) => Ok(Fact::State { server, is }),
-        None => fact(words, servers),
+        Some((server, is)) => Ok(Fact::State { server, fact: is }),
+        None => parse_goal_fact(words, servers),
     }
 }
 
-pub(crate) fn fact(words: &mut Words<'_>, servers: NodeSet) -> Result<Fact, ParseError> {
+pub(crate) fn parse_goal_fact(words: &mut Words<'_>, servers: NodeSet) -> Result<Fact, ParseError> {
     let Some(first) = words.peek() else {
         return Err(words.error(None, phrase!("wants-fact")));
     };
@@ -296,7 +300,7 @@ pub(crate) fn fact(words: &mut Words<'_>, servers: NodeSet) -> Result<Fact, Pars
             let server = verb::server(words, servers)?;
             words.choice(&[("is", ())], None)?;
             let index = words.value(&phrase!("wants-number"), value::number)?;
-            Ok(Fact::Commit { server, index: Index(index) })
+            Ok(Fact::CommitIndex { server, index: Index(index) })
         }
         "all" => {
             words.next();
@@ -313,7 +317,7 @@ pub(crate) fn fact(words: &mut Words<'_>, servers: NodeSet) -> Result<Fact, Pars
             words.next();
             let from_one = |word: &str| value::number(word).filter(|number| 0 < *number);
             let number = words.value(&phrase!("wants-request"), from_one)?;
-            Ok(Fact::Request { number, fate: words.choice(&FATES, None)? })
+            Ok(Fact::Request { number, result: words.choice(&RESULTS, None)? })
         }
         _ => Err(words.error(Some(first), phrase!("wants-fact"))),
     }
@@ -339,7 +343,7 @@ fn about_server(words: &mut Words<'_>, servers: NodeSet) -> Result<Fact, ParseEr
     }
     let key = verb::text(words, &verb::a_key())?;
     words.value(&phrase!("wants-equals"), |word| if word == "=" { Some(()) } else { None })?;
-    Ok(Fact::Has { server, key, value: verb::text(words, &verb::a_value())? })
+    Ok(Fact::HasValue { server, key, value: verb::text(words, &verb::a_value())? })
 }
 
 fn name<T: Copy + PartialEq>(names: &[(&'static str, T)], value: T) -> &'static str {
@@ -352,9 +356,9 @@ pub(crate) fn role_name(role: RoleKind) -> &'static str {
 }
 
 /// `pending`, `acknowledged`, `failed`, `unknown`.
-impl fmt::Display for RequestFate {
+impl fmt::Display for RequestResult {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(name(&FATES, *self))
+        f.write_str(name(&RESULTS, *self))
     }
 }
 
@@ -366,7 +370,7 @@ impl fmt::Display for Claim {
             Self::Violates(Time::NEVER, property) => write!(f, "finally {} breaks", property.id()),
             Self::Violates(time, property) => write!(f, "at {time} {} breaks", property.id()),
             Self::Finally(fact) => write!(f, "finally {fact}"),
-            Self::Costs(cost) => write!(f, "finally {cost}"),
+            Self::CostRatio(cost) => write!(f, "finally {cost}"),
             Self::Always(property) => {
                 write!(f, "always {}", property.map_or("all", Property::id))
             }
@@ -382,13 +386,17 @@ impl fmt::Display for Fact {
                 write!(f, "{} is {}", name(server), role_name(*role))?;
                 term.map_or(Ok(()), |term| write!(f, " in term {term}"))
             }
-            Self::Has { server, key, value } => write!(f, "{} has {key} = {value}", name(server)),
+            Self::HasValue { server, key, value } => {
+                write!(f, "{} has {key} = {value}", name(server))
+            }
             Self::LacksKey { server, key } => write!(f, "{} has no {key}", name(server)),
-            Self::Commit { server, index } => write!(f, "commit of {} is {index}", name(server)),
+            Self::CommitIndex { server, index } => {
+                write!(f, "commit of {} is {index}", name(server))
+            }
             Self::LogsEqual => f.write_str("all logs equal"),
             Self::NoLeader => f.write_str("no leader"),
-            Self::Request { number, fate } => write!(f, "request {number} {fate}"),
-            Self::State { server, is } => is.write(f, &name(server)),
+            Self::Request { number, result: fate } => write!(f, "request {number} {fate}"),
+            Self::State { server, fact: is } => is.write(f, &name(server)),
             Self::Returns { request, value } => {
                 // Two words, so that no real value equals it.
                 write!(f, "request {request} returns {}", value.as_deref().unwrap_or("no value"))

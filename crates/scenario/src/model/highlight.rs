@@ -18,7 +18,7 @@ pub enum Highlight {
     /// Every entry that puts this value under this key: `x = 9`.
     Put(String, String),
     /// The place in this server's log from which the leader sends: `next S1`.
-    Next(NodeId),
+    NextIndex(NodeId),
     /// Indexes, terms and empty entries, in the whole lesson: `index`.
     Indexes,
     /// Nothing: `none`.
@@ -103,7 +103,7 @@ impl Highlight {
         }
         *words = ahead;
         match name.as_str() {
-            "next" => server(words).map(Self::Next),
+            "next" => server(words).map(Self::NextIndex),
             "index" => Ok(Self::Indexes),
             "client" => Ok(Self::Client),
             "second-run" => Ok(Self::SecondRun),
@@ -139,7 +139,7 @@ impl fmt::Display for Highlight {
         match self {
             Self::Entry(id, index) => write!(f, "{id} {}", index.0),
             Self::Put(key, value) => write!(f, "{key} = {value}"),
-            Self::Next(id) => write!(f, "next {id}"),
+            Self::NextIndex(id) => write!(f, "next {id}"),
             Self::Indexes => f.write_str("index"),
             Self::Client => f.write_str("client"),
             Self::SecondRun => f.write_str("second-run"),

@@ -4,7 +4,7 @@ use core::fmt;
 use sim::{Time, TimedAction};
 
 /// A point in a run that the user can act at: a time, and after how many of the things that happen
-/// by themselves at that very microsecond (see [`TimedAction::after`]).
+/// by themselves at that very microsecond (see [`TimedAction::events_before`]).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Moment {
     /// The time.
@@ -23,7 +23,7 @@ impl Moment {
 
 impl From<&TimedAction> for Moment {
     fn from(timed: &TimedAction) -> Self {
-        Self { at: timed.at, after: timed.after }
+        Self { at: timed.at, after: timed.events_before }
     }
 }
 

@@ -3,8 +3,8 @@
 use crate::language::Language;
 use crate::language::text::Text;
 use crate::model::expect::Expectation;
+use crate::model::lesson::LessonParts;
 use crate::model::moment::Moment;
-use crate::model::teaching::Teaching;
 use alloc::string::String;
 use alloc::vec::Vec;
 use sim::{Duration, Script, Time};
@@ -23,7 +23,7 @@ pub struct Scenario {
     /// Until when it runs.
     pub end: Time,
     /// The parts that a lesson has beside its notes.
-    pub teaching: Teaching,
+    pub lesson: LessonParts,
     /// The program that its servers run, if it is not ours: `raft-lab` plays it. No link holds it.
     pub program: String,
 }
@@ -59,20 +59,20 @@ impl Scenario {
     /// True if it has buttons, and leaves everything after its goal to them. A run that was continued in the lab does not.
     #[must_use]
     pub fn is_interactive(&self) -> bool {
-        self.teaching.buttons().next().is_some()
-            && self.teaching.puzzle().is_none()
+        self.lesson.buttons().next().is_some()
+            && self.lesson.puzzle().is_none()
             && self.waits_at_goal()
     }
 
     /// True if it has moves, and leaves everything after its goal to them.
     #[must_use]
     pub fn is_puzzle(&self) -> bool {
-        self.teaching.puzzle().is_some() && self.waits_at_goal()
+        self.lesson.puzzle().is_some() && self.waits_at_goal()
     }
 
     /// True if it has one goal, after which the clock runs and no action is written.
     pub(crate) fn waits_at_goal(&self) -> bool {
-        let [goal] = &self.teaching.goals[..] else { return false };
+        let [goal] = &self.lesson.goals[..] else { return false };
         let actions = &self.script.actions;
         let last_switch = actions.iter().rev().find_map(|timed| timed.action.switches_manual());
 

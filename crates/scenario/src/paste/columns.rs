@@ -1,7 +1,7 @@
 //! Pasted tables whose header names their columns, such as `Server | currentTerm | Log`.
 
 use super::line::{BLANKS, Line, Reading, counts_from};
-use super::outcome::{Doubt, NoTable};
+use super::outcome::{Doubt, TableError};
 use super::spacing::is_misaligned;
 use super::token::{COMMITS, NEXTS, is_among, tokens};
 use alloc::string::String;
@@ -100,14 +100,14 @@ fn row<'a>(
     columns: &[Column],
     (number, text): (usize, &'a str),
     separator: char,
-) -> Result<Line<'a>, NoTable> {
+) -> Result<Line<'a>, TableError> {
     // Further cells continue a log in the last column: `S1,3,1,1,2` under `server,term,log`.
     let cells = cells(text, separator);
     let last = columns.last().filter(|it| **it == Column::Log);
     let is_list = |it: &Column| [Column::Log, Column::Entry].contains(it);
     let is_short = cells.len() < columns.iter().rposition(|it| !is_list(it)).map_or(0, |it| it + 1);
     if is_short || last.is_none() && cells.iter().skip(columns.len()).any(|it| !it.is_empty()) {
-        return Err(NoTable::Cells(number));
+        return Err(TableError::Cells(number));
     }
     let mut line = Line { number, text, separator: "|", ..Line::default() };
     let mut lists = Vec::new();
@@ -132,7 +132,7 @@ fn row<'a>(
         let count = line.cells.len();
         line.read_list(list, &tokens(list));
         if 1 < lists.len() && count + 1 < line.cells.len() {
-            return Err(NoTable::Cells(number));
+            return Err(TableError::Cells(number));
         }
         line.cells.extend(list.is_empty().then_some(""));
     }
@@ -141,7 +141,7 @@ fn row<'a>(
 }
 
 /// The reading of a table whose first line names its columns; none without such a header.
-pub(super) fn read<'a>(lines: &[(usize, &'a str)]) -> Option<Result<Reading<'a>, NoTable>> {
+pub(super) fn read<'a>(lines: &[(usize, &'a str)]) -> Option<Result<Reading<'a>, TableError>> {
     let ((number, first), others) = lines.split_first()?;
     let separator = ['|', '\t', ';', ',', ' '].into_iter().find(|it| first.contains(*it))?;
     let headings = cells(first, separator);

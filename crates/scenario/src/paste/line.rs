@@ -1,7 +1,7 @@
 //! One line of a pasted table: its label, its entries and its remarks.
 
 use super::facts::{Facts, Name};
-use super::outcome::{Doubt, NoTable};
+use super::outcome::{Doubt, TableError};
 use super::spacing::Spacing;
 use super::token::{Kind, Token, is_among, tokens};
 use alloc::string::String;
@@ -185,16 +185,16 @@ impl<'a> Line<'a> {
     ///
     /// # Errors
     /// An empty cell between two entries, or pairs such as `(1,1) (2,1)`.
-    pub(super) fn is_regular(&self) -> Result<bool, NoTable> {
+    pub(super) fn is_regular(&self) -> Result<bool, TableError> {
         let gaps = self.inner_gaps();
         let Some(first) = gaps.first() else { return Ok(true) };
         if gaps.iter().any(|gap| SEPARATORS.split(' ').any(|it| 1 < gap.matches(it).count())) {
-            return Err(NoTable::Word(self.number, String::new()));
+            return Err(TableError::Word(self.number, String::new()));
         }
         let is_uniform = gaps.iter().all(|it| it == first);
         if !is_uniform && gaps.iter().any(|it| it.contains(OPENING) && it.contains(CLOSING)) {
             let pair = self.text.split_inclusive(CLOSING).nth(1).unwrap_or_default();
-            return Err(NoTable::Word(self.number, pair.trim_matches([' ', ',']).into()));
+            return Err(TableError::Word(self.number, pair.trim_matches([' ', ',']).into()));
         }
         let starts_late = is_among(first, SEPARATORS) && self.gaps[0].contains(first.as_str());
         Ok(is_uniform && first.contains(OPENING) == first.contains(CLOSING) && !starts_late)

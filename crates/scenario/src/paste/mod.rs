@@ -17,7 +17,7 @@ mod spacing;
 mod tests;
 mod token;
 
-pub use outcome::{Doubt, NoTable, Pasted, TableReading};
+pub use outcome::{Doubt, Pasted, TableError, TableReading};
 
 use crate::format::initial::HEADS;
 use crate::syntax::words::{Words, half_width};
@@ -35,7 +35,7 @@ const MAX_BYTES: usize = 20_000;
 /// Reads a text as a table.
 pub fn read(text: &str) -> Pasted {
     if MAX_BYTES < text.len() {
-        return Pasted::Refused(NoTable::TooLarge);
+        return Pasted::Refused(TableError::TooLarge);
     }
     if let Some(rows) = of_scenario(text) {
         let doubts = unused_lines(text);
@@ -76,7 +76,7 @@ fn choose<'a>(readings: impl Iterator<Item = Reading<'a>>) -> Pasted {
         }
     }
     match &all[..] {
-        [] => Pasted::Refused(error.unwrap_or(NoTable::Empty)),
+        [] => Pasted::Refused(error.unwrap_or(TableError::Empty)),
         [only] if only.doubts.is_empty() => Pasted::Certain(all.remove(0).rows),
         _ => Pasted::Uncertain(all),
     }

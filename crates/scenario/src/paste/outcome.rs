@@ -12,7 +12,7 @@ pub enum Pasted {
     /// The readings from which the user chooses, perhaps only one.
     Uncertain(Vec<TableReading>),
     /// The reason why the text is no table.
-    Refused(NoTable),
+    Refused(TableError),
 }
 
 /// One way to read a text.
@@ -39,7 +39,7 @@ pub enum Doubt {
 
 /// The reason why a text is no table.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum NoTable {
+pub enum TableError {
     /// No log has an entry.
     Empty,
     /// A word that is no term, with its line. An empty word is a gap in a log.

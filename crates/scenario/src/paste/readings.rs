@@ -3,7 +3,7 @@
 use super::columns::is_variable;
 use super::facts::Name;
 use super::line::{Line, Reading, counts_from};
-use super::outcome::{Doubt, NoTable};
+use super::outcome::{Doubt, TableError};
 use super::spacing::first_gap;
 use super::token::{Kind, tokens};
 use alloc::string::String;
@@ -18,15 +18,15 @@ const MAX_NAMED: usize = 100;
 pub(super) fn unnamed<'a>(
     texts: &[(usize, &'a str)],
     skipped: &[(usize, &str)],
-) -> Result<Vec<Reading<'a>>, NoTable> {
+) -> Result<Vec<Reading<'a>>, TableError> {
     let lines: Vec<Line<'_>> = texts.iter().map(|(number, text)| Line::of(*number, text)).collect();
     let named: usize = lines.iter().map(|it| it.facts.names.len()).sum();
     if MAX_LINES < lines.len() || MAX_NAMED < named {
-        return Err(NoTable::TooLarge);
+        return Err(TableError::TooLarge);
     }
     let heading = lines.first().filter(|it| is_heading(it));
     if let Some(line) = heading.or(lines.iter().find(|it| is_variable(it.label))) {
-        return Err(NoTable::Row(line.number));
+        return Err(TableError::Row(line.number));
     }
     let lines = with_statements(lines.into_iter().flat_map(Line::ungrouped).collect())?;
     let (prose, rows): (Vec<_>, Vec<_>) = lines.iter().cloned().partition(|it| {
@@ -62,13 +62,13 @@ pub(super) fn unnamed<'a>(
 }
 
 /// The lines without those such as `leader: S1`, whose facts go to the rows that they name.
-fn with_statements(lines: Vec<Line<'_>>) -> Result<Vec<Line<'_>>, NoTable> {
+fn with_statements(lines: Vec<Line<'_>>) -> Result<Vec<Line<'_>>, TableError> {
     let (statements, mut rows): (Vec<_>, Vec<_>) =
         lines.into_iter().partition(|it| it.statement().is_some());
     for (number, facts) in statements.iter().filter_map(|it| Some((it.number, it.statement()?))) {
         for (wanted, _) in &facts.names {
             let row = rows.iter_mut().find(|it| name(it) == Some(*wanted));
-            let row = &mut row.ok_or(NoTable::Row(number))?.facts;
+            let row = &mut row.ok_or(TableError::Row(number))?.facts;
             row.is_leader = row.is_leader || facts.is_leader;
             row.is_down = row.is_down || facts.is_down;
             row.term = facts.term.or(row.term);
@@ -142,8 +142,8 @@ impl Reading<'_> {
     }
 
     /// The reading without its index header; both ways if the first line may also be a log.
-    fn without_header(self) -> Result<Vec<Self>, NoTable> {
-        let (first, others) = self.lines.split_first().ok_or(NoTable::Empty)?;
+    fn without_header(self) -> Result<Vec<Self>, TableError> {
+        let (first, others) = self.lines.split_first().ok_or(TableError::Empty)?;
         let start = counts_from(first.cells.iter().copied());
         let are_labelled = !others.iter().any(is_unlabelled);
         // A header counts up, and is about as long as the logs: one entry may stick out.
@@ -158,7 +158,7 @@ impl Reading<'_> {
         if !is_header && !may_be_header {
             return Ok(vec![self]);
         }
-        let Some(first_index) = start else { return Err(NoTable::Start(first.number)) };
+        let Some(first_index) = start else { return Err(TableError::Start(first.number)) };
         let longer = others.iter().find(|it| are_labelled && first.cells.len() < it.cells.len());
         let without = Self { lines: others.to_vec(), first_index, doubts: self.doubts.clone() };
         let without = without.with_doubt(longer.map(|it| it.number));

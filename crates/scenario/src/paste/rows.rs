@@ -1,7 +1,7 @@
 //! The conversion of a reading into the rows of an initial state.
 
 use super::line::{BLANKS, Line, Reading, UNKNOWN};
-use super::outcome::{Doubt, NoTable, TableReading};
+use super::outcome::{Doubt, TableError, TableReading};
 use super::readings::label;
 use super::token::is_among;
 use alloc::string::String;
@@ -43,9 +43,9 @@ impl Numbering {
     }
 
     /// Converts an index of the text. One that is too large becomes `u8::MAX`, which no log reaches.
-    fn parse_index(self, line: &Line<'_>, word: &str) -> Result<u8, NoTable> {
+    fn parse_index(self, line: &Line<'_>, word: &str) -> Result<u8, TableError> {
         let Ok(written) = word.parse::<usize>() else {
-            return Err(NoTable::Word(line.number, word.into()));
+            return Err(TableError::Word(line.number, word.into()));
         };
         let index = written.saturating_add(self.padding + 1).saturating_sub(self.first_index);
         Ok(u8::try_from(index).unwrap_or(u8::MAX))
@@ -53,10 +53,10 @@ impl Numbering {
 }
 
 /// The rows of a reading, with all its doubts.
-pub(super) fn table(reading: Reading<'_>) -> Result<TableReading, NoTable> {
+pub(super) fn table(reading: Reading<'_>) -> Result<TableReading, TableError> {
     let Reading { lines, first_index, mut doubts } = reading;
     if let Some(second) = lines.iter().filter(|line| line.facts.is_leader).nth(1) {
-        return Err(NoTable::Leaders(second.number));
+        return Err(TableError::Leaders(second.number));
     }
 
     let numbering = Numbering::new(&lines, first_index);
@@ -84,12 +84,12 @@ pub(super) fn table(reading: Reading<'_>) -> Result<TableReading, NoTable> {
 }
 
 /// The rows, if they have an entry and are within the limits.
-pub(super) fn within_limits(rows: Vec<InitialRow>) -> Result<Vec<InitialRow>, NoTable> {
+pub(super) fn within_limits(rows: Vec<InitialRow>) -> Result<Vec<InitialRow>, TableError> {
     if rows.iter().all(|row| row.entries.is_empty()) {
-        return Err(NoTable::Empty);
+        return Err(TableError::Empty);
     }
     if InitialLogs::from_rows(&rows).is_none() {
-        return Err(NoTable::TooLarge);
+        return Err(TableError::TooLarge);
     }
     Ok(rows)
 }
@@ -99,7 +99,7 @@ fn parse_row(
     line: &Line<'_>,
     numbering: Numbering,
     doubts: &mut Vec<Doubt>,
-) -> Result<InitialRow, NoTable> {
+) -> Result<InitialRow, TableError> {
     let facts = &line.facts;
     let is_regular = line.is_regular()?;
 
@@ -135,7 +135,7 @@ fn parse_row(
     };
     let next_index = facts.next_index.map(|word| numbering.parse_index(line, word)).transpose()?;
     if usize::from(commit_index) > entries.len() {
-        return Err(NoTable::Commit(line.number));
+        return Err(TableError::Commit(line.number));
     }
 
     Ok(InitialRow {
@@ -151,7 +151,7 @@ fn parse_row(
 }
 
 /// The term and the command of each cell, up to the last one that is not blank.
-fn parse_entries(line: &Line<'_>) -> Result<Vec<(u8, String)>, NoTable> {
+fn parse_entries(line: &Line<'_>) -> Result<Vec<(u8, String)>, TableError> {
     let last = line.cells.iter().rposition(|cell| !is_among(cell, BLANKS));
     let count = last.map_or(0, |last| last + 1);
 
@@ -159,7 +159,7 @@ fn parse_entries(line: &Line<'_>) -> Result<Vec<(u8, String)>, NoTable> {
     for &cell in &line.cells[..count] {
         let (term, command) = cell.split_once(':').unwrap_or((cell, ""));
         if !command.is_empty() && !InitialRow::is_command(command) {
-            return Err(NoTable::Word(line.number, cell.into()));
+            return Err(TableError::Word(line.number, cell.into()));
         }
         entries.push((parse_term(line, term, 1)?, command.into()));
     }
@@ -167,10 +167,10 @@ fn parse_entries(line: &Line<'_>) -> Result<Vec<(u8, String)>, NoTable> {
 }
 
 /// Parses `3` or `T3`.
-fn parse_term(line: &Line<'_>, word: &str, min: u8) -> Result<u8, NoTable> {
+fn parse_term(line: &Line<'_>, word: &str, min: u8) -> Result<u8, TableError> {
     match word.trim_start_matches(['T', 't']).parse() {
         Ok(term) if term >= min => Ok(term),
-        Ok(_) | Err(_) => Err(NoTable::Word(line.number, word.into())),
+        Ok(_) | Err(_) => Err(TableError::Word(line.number, word.into())),
     }
 }
 

@@ -1,6 +1,6 @@
 //! Pasted tables that are read, confirmed or refused.
 
-use super::{Doubt, InitialRow, NoTable, String, Vec, format, vec, within_limits};
+use super::{Doubt, InitialRow, String, TableError, Vec, format, vec, within_limits};
 
 type Rows = Vec<(Vec<u8>, Option<u8>)>;
 
@@ -9,7 +9,7 @@ type Rows = Vec<(Vec<u8>, Option<u8>)>;
 enum Pasted {
     Certain(Rows),
     Uncertain(Vec<Rows>, Option<usize>),
-    Refused(NoTable),
+    Refused(TableError),
 }
 
 fn read(text: &str) -> Pasted {
@@ -108,10 +108,10 @@ fn a_reading_lists_what_it_leaves_out_or_adds() {
         assert_eq!(first(text), (lines.into(), vec![doubt]), "{text}");
     }
     assert_eq!(uncertain("S1: 1:1 2:1 3:2\nS2: 1:1")[1], table(&[&[1, 1, 2], &[1]]));
-    assert_eq!(read("S1: 1 (commit 2)"), Pasted::Refused(NoTable::Commit(1)));
-    assert_eq!(read("S1: 1\nS2: S1"), Pasted::Refused(NoTable::Word(2, "S1".into())));
-    assert_eq!(read("S1: 1\nS2: 1\nleader: S3"), Pasted::Refused(NoTable::Row(3)));
-    assert_eq!(read("leader: 1\nleader: 2"), Pasted::Refused(NoTable::Leaders(2)));
+    assert_eq!(read("S1: 1 (commit 2)"), Pasted::Refused(TableError::Commit(1)));
+    assert_eq!(read("S1: 1\nS2: S1"), Pasted::Refused(TableError::Word(2, "S1".into())));
+    assert_eq!(read("S1: 1\nS2: 1\nleader: S3"), Pasted::Refused(TableError::Row(3)));
+    assert_eq!(read("leader: 1\nleader: 2"), Pasted::Refused(TableError::Leaders(2)));
 }
 
 fn table(logs: &[&[u8]]) -> Rows {
@@ -192,7 +192,7 @@ fn a_line_that_is_about_no_server_is_not_taken_for_one() {
         ("| S1 | S2 |\n|---|---|\n| 1 | 1 |", 1),
         ("server,colour,log\nS1,red,1 1", 1),
     ] {
-        assert_eq!(read(text), Pasted::Refused(NoTable::Row(line)), "{text}");
+        assert_eq!(read(text), Pasted::Refused(TableError::Row(line)), "{text}");
     }
     uncertain("S1 | 2 | 2 2\nS2 | 2 | 2");
 }
@@ -206,15 +206,15 @@ fn an_ambiguous_table_has_several_read() {
 
 #[test]
 fn other_texts_are_errors_with_their_line() {
-    assert_eq!(read(" \n"), Pasted::Refused(NoTable::Empty));
-    assert_eq!(read("hello world"), Pasted::Refused(NoTable::Empty));
-    assert_eq!(read("1 1\n\n1 x 2"), Pasted::Refused(NoTable::Word(3, "x".into())));
-    assert_eq!(read("1 1\n1 - 2"), Pasted::Refused(NoTable::Word(2, "-".into())));
-    assert_eq!(read("S1,1,,2\nS2,1"), Pasted::Refused(NoTable::Word(1, String::new())));
-    assert_eq!(read("S1: (5,1) (2,1)"), Pasted::Refused(NoTable::Word(1, "(2,1)".into())));
-    assert_eq!(read("1 300"), Pasted::Refused(NoTable::Word(1, "300".into())));
-    assert_eq!(read(&"1 1\n".repeat(10)), Pasted::Refused(NoTable::TooLarge));
-    assert_eq!(read(&"1 ".repeat(33)), Pasted::Refused(NoTable::TooLarge));
+    assert_eq!(read(" \n"), Pasted::Refused(TableError::Empty));
+    assert_eq!(read("hello world"), Pasted::Refused(TableError::Empty));
+    assert_eq!(read("1 1\n\n1 x 2"), Pasted::Refused(TableError::Word(3, "x".into())));
+    assert_eq!(read("1 1\n1 - 2"), Pasted::Refused(TableError::Word(2, "-".into())));
+    assert_eq!(read("S1,1,,2\nS2,1"), Pasted::Refused(TableError::Word(1, String::new())));
+    assert_eq!(read("S1: (5,1) (2,1)"), Pasted::Refused(TableError::Word(1, "(2,1)".into())));
+    assert_eq!(read("1 300"), Pasted::Refused(TableError::Word(1, "300".into())));
+    assert_eq!(read(&"1 1\n".repeat(10)), Pasted::Refused(TableError::TooLarge));
+    assert_eq!(read(&"1 ".repeat(33)), Pasted::Refused(TableError::TooLarge));
 }
 
 fn uncertain(text: &str) -> Vec<Rows> {
@@ -240,7 +240,7 @@ fn only_a_whole_heading_names_the_log() {
     for text in
         ["entry,term\n1,1\n2,1\n3,2", "server,log bytes,log\nS1,30,1 1", "server,log,log\nS1,1,1"]
     {
-        assert_eq!(read(text), Pasted::Refused(NoTable::Row(1)), "{text}");
+        assert_eq!(read(text), Pasted::Refused(TableError::Row(1)), "{text}");
     }
 }
 
@@ -252,16 +252,16 @@ fn a_row_must_match_its_header() {
         "server,term,1,2\nS1,3,1,1,2",
         "server,term,1,2\nS1,3,1 1,2",
     ] {
-        assert_eq!(read(text), Pasted::Refused(NoTable::Cells(2)), "{text}");
+        assert_eq!(read(text), Pasted::Refused(TableError::Cells(2)), "{text}");
     }
     for (text, word) in [
         ("server,term,log\nS1,1 1 2", "1 1 2"),
         ("server,term,1,2\nS1,3,,2", ""),
         ("S2: 1\nS1 (term 300): 1 1", "300"),
     ] {
-        assert_eq!(read(text), Pasted::Refused(NoTable::Word(2, word.into())), "{text}");
+        assert_eq!(read(text), Pasted::Refused(TableError::Word(2, word.into())), "{text}");
     }
-    assert_eq!(read("index 1 2 5\nS1 1 1 2"), Pasted::Refused(NoTable::Start(1)));
+    assert_eq!(read("index 1 2 5\nS1 1 1 2"), Pasted::Refused(TableError::Start(1)));
 }
 
 #[test]
@@ -421,9 +421,9 @@ fn servers_can_share_a_row() {
         assert_eq!(uncertain(text)[0], table(&[&[1, 2], &[1], &[1]]), "{text}");
     }
     uncertain("Leader, A, B: 1 1\nC: 1");
-    assert_eq!(read("S1-S200: 1"), Pasted::Refused(NoTable::TooLarge));
+    assert_eq!(read("S1-S200: 1"), Pasted::Refused(TableError::TooLarge));
     assert_eq!(uncertain("S1: 1\nS2, S3 (down)")[0], table(&[&[1], &[], &[]]));
-    assert_eq!(read("S1 S2 S3\n1 1 1\n2 2"), Pasted::Refused(NoTable::Row(1)));
+    assert_eq!(read("S1 S2 S3\n1 1 1\n2 2"), Pasted::Refused(TableError::Row(1)));
 }
 
 #[test]

@@ -42,7 +42,7 @@ impl Names<'_> {
             Err(error) => error,
         };
 
-        match self.message_selector(words.clone()) {
+        match self.actions(words.clone()) {
             Some(Ok(actions)) => Ok(actions),
             Some(Err(error)) if !self.sites.is_empty() || words.clone().take("isolate") => {
                 Err(error)
@@ -52,7 +52,7 @@ impl Names<'_> {
     }
 
     /// The actions of a line; none if its verb takes no groups.
-    fn message_selector(self, mut words: Words<'_>) -> Option<Result<Vec<Action>, ParseError>> {
+    fn actions(self, mut words: Words<'_>) -> Option<Result<Vec<Action>, ParseError>> {
         if let Some(verb) = ServerVerb::ALL.into_iter().find(|verb| words.take(verb.name())) {
             return Some(self.list(&mut words).map(|servers| verb.actions(servers)));
         }

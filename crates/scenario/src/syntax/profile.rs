@@ -165,7 +165,7 @@ impl Profile {
 
     /// The settings that turn a cluster into one of this profile. If it has hashicorp/raft's back-off, it loses
     /// that library's `raft parallel-disk` too.
-    pub fn replacing(
+    pub fn changes_from(
         &self,
         settings: &Settings,
     ) -> impl Iterator<Item = (&'static Setting, SettingValue)> + use<> {

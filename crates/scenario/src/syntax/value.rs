@@ -162,7 +162,7 @@ pub(crate) fn links(word: &str) -> Option<LinkSelector> {
     let (from, to) = (end(from)?, end(to)?);
     // In both directions `all<->S1` is `S1<->all`.
     let (from, to) = if both && from.is_none() { (to, from) } else { (from, to) };
-    let links = LinkSelector { from, to, both };
+    let links = LinkSelector { from, to, is_bidirectional: both };
     (links.is_valid() && links != LinkSelector::ALL).then_some(links)
 }
 

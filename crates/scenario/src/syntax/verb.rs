@@ -235,7 +235,7 @@ pub(crate) fn a_value() -> Phrase {
 
 /// A key or a value.
 pub(crate) fn text(words: &mut Words<'_>, expected: &Phrase) -> Result<String, ParseError> {
-    words.value(expected, |word| Command::fits(word).then(|| word.to_string()))
+    words.value(expected, |word| Command::is_valid_text(word).then(|| word.to_string()))
 }
 
 /// `S1->S3`.

@@ -5,7 +5,8 @@
 use raft::{Index, NodeId, NodeSet, RequestId, Rule, Term};
 use scenario::{
     Answer, Change, Choice, Claim, Comparison, Condition, Cost, Expectation, Fact, Goal, GoalLine,
-    Language, Metric, Moment, Profile, Question, RequestFate, Scenario, SourceLine, Teaching, Text,
+    Language, LessonParts, Metric, Moment, Profile, Question, RequestResult, Scenario, SourceLine,
+    Text,
 };
 use sim::{
     Action, Bounds, ClientAction, ClientId, Duration, DurationRange, LikelyServer, LinkAction,
@@ -188,7 +189,11 @@ pub(crate) fn act(chance: &mut Chance, servers: u8) -> Action {
             let end = |chance: &mut Chance| {
                 if chance.one_in(3) { None } else { Some(chance.server(servers)) }
             };
-            let links = LinkSelector { from: end(chance), to: end(chance), both: chance.one_in(2) };
+            let links = LinkSelector {
+                from: end(chance),
+                to: end(chance),
+                is_bidirectional: chance.one_in(2),
+            };
             OperandValue::Links(if links.is_valid() { links } else { LinkSelector::ALL })
         }
         OperandKind::Duration => OperandValue::Duration(Duration(chance.within(1, 9_999_999))),
@@ -231,17 +236,17 @@ fn fact(chance: &mut Chance, servers: u8) -> Fact {
             ]),
             term: chance.of(&[None, Some(Term(0)), Some(Term(7))]),
         },
-        1 => Fact::Has { server, key: word(chance), value: word(chance) },
+        1 => Fact::HasValue { server, key: word(chance), value: word(chance) },
         2 => Fact::LacksKey { server, key: word(chance) },
-        3 => Fact::Commit { server, index: Index(chance.below(99)) },
+        3 => Fact::CommitIndex { server, index: Index(chance.below(99)) },
         4 => chance.of(&[Fact::LogsEqual, Fact::NoLeader]),
         _ => Fact::Request {
             number: chance.within(1, 99),
-            fate: chance.of(&[
-                RequestFate::Pending,
-                RequestFate::Acknowledged,
-                RequestFate::Failed,
-                RequestFate::Unknown,
+            result: chance.of(&[
+                RequestResult::Pending,
+                RequestResult::Acknowledged,
+                RequestResult::Failed,
+                RequestResult::Unknown,
             ]),
         },
     }
@@ -278,7 +283,7 @@ pub(crate) fn scenario(seed: u64) -> Scenario {
                     u8::from(action.joining_server().is_some_and(|it| servers < it.number()));
                 scenario.script.actions.push(TimedAction {
                     at: moment.at,
-                    after: moment.after,
+                    events_before: moment.after,
                     action,
                 });
             }
@@ -300,7 +305,7 @@ pub(crate) fn scenario(seed: u64) -> Scenario {
                 let tenths = chance.within(11, 999) as u32;
                 let (metric, value) =
                     (chance.of(&Metric::ALL), amount(&mut chance, setting.bounds));
-                Claim::Costs(Cost { tenths, metric, setting, value })
+                Claim::CostRatio(Cost { tenths, metric, setting, value })
             }
             3 => {
                 let time = Time(chance.below(9_000_000));
@@ -314,20 +319,20 @@ pub(crate) fn scenario(seed: u64) -> Scenario {
     if chance.one_in(3) {
         scenario.end = Time(scenario.last_named().0 + chance.below(5_000_000));
     }
-    scenario.teaching = teaching(&mut chance, &scenario);
+    scenario.lesson = teaching(&mut chance, &scenario);
     scenario
 }
 
 /// Questions and goals at some of the notes, and a description.
-fn teaching(chance: &mut Chance, scenario: &Scenario) -> Teaching {
+fn teaching(chance: &mut Chance, scenario: &Scenario) -> LessonParts {
     let servers = scenario.script.settings.servers;
-    let mut teaching = Teaching::default();
+    let mut parts = LessonParts::default();
     if chance.one_in(3) {
-        teaching.about = title(&text(chance));
-        teaching.minutes = chance.within(1, 9) as u32;
-        teaching.section = "§5.4.1, and thesis §3.6".into();
+        parts.about = title(&text(chance));
+        parts.minutes = chance.within(1, 9) as u32;
+        parts.further_reading = "§5.4.1, and thesis §3.6".into();
     }
-    teaching.comparison = comparison(chance);
+    parts.comparison = comparison(chance);
     for moment in scenario.notes.iter().map(|note| note.moment) {
         if chance.one_in(3) {
             let phrase = format!("It is {}", text(chance));
@@ -336,7 +341,7 @@ fn teaching(chance: &mut Chance, scenario: &Scenario) -> Teaching {
             let choices = [server, Choice::Number(3), Choice::Yes, Choice::Phrase(phrase)];
             let answers = choices.into_iter().zip([true, false, false, chance.one_in(2)]);
             let answers = answers.map(|(choice, is_right)| Answer { choice, is_right }).collect();
-            teaching.questions.push(Question { moment, text: title(&text(chance)), answers });
+            parts.questions.push(Question { moment, text: title(&text(chance)), answers });
         }
         if chance.one_in(3) {
             let property = chance.of(Property::ALL);
@@ -346,15 +351,15 @@ fn teaching(chance: &mut Chance, scenario: &Scenario) -> Teaching {
             let conditions =
                 aims.map(|condition| GoalLine { line: SourceLine(0), condition }).into();
             let reason = title(&text(chance));
-            teaching.goals.push(Goal {
+            parts.goals.push(Goal {
                 text: title(&text(chance)),
                 lines: conditions,
-                reason,
+                explanation: reason,
                 ..Goal::at(moment)
             });
         }
     }
-    teaching
+    parts
 }
 
 /// A run beside this one, in one of three scenarios.
@@ -418,7 +423,7 @@ pub(crate) fn session(seed: u64, count: usize, grain: u64) -> Script {
                 MessageAction::Drop(MessageId { from, to, number }).into()
             }
         };
-        script.actions.push(TimedAction { at: Time(at / grain * grain), after: 0, action });
+        script.actions.push(TimedAction { at: Time(at / grain * grain), events_before: 0, action });
     }
     script
 }

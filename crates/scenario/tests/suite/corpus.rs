@@ -23,7 +23,7 @@ fn without_the_rule_what_the_run_expects_is_so() {
         assert_eq!(check(&scenario), [], "{}", rule.id());
         let mut run = Run::new(&scenario.script);
         while let Some(record) = run.step(&scenario.script, scenario.end) {
-            assert_eq!(record.refused, None, "{}: {record:?}", rule.id());
+            assert_eq!(record.refusal, None, "{}: {record:?}", rule.id());
         }
         // The file has the name of what the rule keeps, in every language.
         for language in Language::ALL.iter().copied() {
@@ -42,7 +42,7 @@ fn it_is_what_the_rule_is_there_for() {
         let last = scenario.expectations.last().expect("it expects something");
         let broken = match &last.claim {
             Claim::Violates(_, property) => Some(*property),
-            Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) | Claim::Always(_) => None,
+            Claim::At(..) | Claim::Finally(_) | Claim::CostRatio(_) | Claim::Always(_) => None,
         };
         // A rule that protects no property has a run with its wrong step.
         let fits = match rule.property().unwrap_or(raft::Guarantee::Liveness) {

@@ -2,7 +2,7 @@
 
 use scenario::{
     Language, Scenario, check, explain_violation_in, link, modifications, parse, play, print,
-    why_not,
+    refusal_text,
 };
 use sim::Action;
 
@@ -52,8 +52,8 @@ fn a_refused_edit_names_its_remedy_and_changes_nothing() {
         let unedited = state(&world);
 
         let action = scenario::parse_action(&format!("edit {edit}"), world.all_servers()).unwrap();
-        let refusal = world.step(action.clone()).refused.expect(edit);
-        let reason = why_not(&refusal, Language::ENGLISH);
+        let refusal = world.step(action.clone()).refusal.expect(edit);
+        let reason = refusal_text(&refusal, Language::ENGLISH);
         assert!(reason.contains(remedy), "{edit}: {reason}");
         assert_eq!(state(&world), unedited, "{edit}");
     }

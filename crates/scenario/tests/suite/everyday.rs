@@ -106,7 +106,7 @@ fn a_valid_line_that_is_easy_to_misread_gets_a_warning() {
         ("at 1s clock S1 10%", "110%"),
         ("at 1s put x \"a\"", "quotation marks"),
     ] {
-        assert!(matches!(&of(lines)[..], [it] if it.why.contains(why)), "{lines}");
+        assert!(matches!(&of(lines)[..], [it] if it.reason.contains(why)), "{lines}");
     }
     assert_eq!(of("at 1s partition S1 S2 | S3 S4 S5\nat 1s clock S1 90%\nat 2s partition S1"), []);
 }

@@ -15,13 +15,13 @@ fn each_run_costs_as_much_more_otherwise_as_it_says() {
         assert_eq!(scenario::check(&scenario), [], "{name}");
         let mut run = Run::new(&scenario.script);
         while let Some(record) = run.step(&scenario.script, scenario.end) {
-            assert_eq!(record.refused, None, "{name}: {record:?}");
+            assert_eq!(record.refusal, None, "{name}: {record:?}");
             assert!(record.consequences.violations.is_empty(), "{name}: {record:?}");
         }
         // The run is about the setting that gives it its name, and makes no such difference by
         // itself.
         let [expect] = scenario.expectations.as_slice() else { panic!("{name}: one expectation") };
-        let Claim::Costs(cost) = &expect.claim else { panic!("{name}: {expect:?}") };
+        let Claim::CostRatio(cost) = &expect.claim else { panic!("{name}: {expect:?}") };
         assert!(cost.setting.id().ends_with(name), "{name}: {}", cost.setting.name);
         cost.setting.set(&mut scenario.script.settings, cost.value);
         assert_ne!(scenario::check(&scenario), [], "{name}: a run costs no more than itself");
@@ -34,7 +34,9 @@ fn every_metric_has_a_run() {
     let costs: Vec<_> = corpus::FLOW
         .iter()
         .flat_map(|(_, text)| parse(text).expect("a scenario").expectations)
-        .filter_map(|expect| if let Claim::Costs(cost) = expect.claim { Some(cost) } else { None })
+        .filter_map(
+            |expect| if let Claim::CostRatio(cost) = expect.claim { Some(cost) } else { None },
+        )
         .collect();
     for metric in Metric::ALL {
         let is_used = costs.iter().any(|cost| cost.metric == metric);

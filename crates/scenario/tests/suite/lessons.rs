@@ -58,20 +58,21 @@ fn every_lesson_has_a_few_notes_each_in_every_language() {
             assert_eq!(lesson.title(language), scenario.title.read(language));
             let silent = scenario.notes.iter().find(|note| note.text.get(language).is_none());
             assert_eq!(silent, None, "{}", lesson.name);
-            assert!(scenario.teaching.about.get(language).is_some(), "{}", lesson.name);
-            let asked = scenario.teaching.questions.iter().flat_map(|question| {
+            assert!(scenario.lesson.about.get(language).is_some(), "{}", lesson.name);
+            let asked = scenario.lesson.questions.iter().flat_map(|question| {
                 let phrases = question.answers.iter().filter_map(|answer| match &answer.choice {
                     Choice::Phrase(text) => Some(text),
                     Choice::Server(_) | Choice::Number(_) | Choice::Yes | Choice::No => None,
                 });
                 phrases.chain([&question.text])
             });
-            let tasks = scenario.teaching.goals.iter().flat_map(|goal| [&goal.text, &goal.reason]);
+            let tasks =
+                scenario.lesson.goals.iter().flat_map(|goal| [&goal.text, &goal.explanation]);
             let silent = asked.chain(tasks).find(|text| text.get(language).is_none());
             assert_eq!(silent, None, "{}", lesson.name);
         }
-        assert!((1..=5).contains(&scenario.teaching.minutes), "{}", lesson.name);
-        assert!(!scenario.teaching.section.is_empty(), "{}", lesson.name);
+        assert!((1..=5).contains(&scenario.lesson.minutes), "{}", lesson.name);
+        assert!(!scenario.lesson.further_reading.is_empty(), "{}", lesson.name);
         assert!(scenario.notes.iter().is_sorted_by(|a, b| a.moment.at < b.moment.at));
     }
 }
@@ -89,11 +90,11 @@ fn every_question_is_answered_by_a_later_note() {
     for lesson in lessons::ALL {
         let scenario = parse(lesson.text).unwrap();
         let last = scenario.notes.last().map(|note| note.moment);
-        for question in &scenario.teaching.questions {
+        for question in &scenario.lesson.questions {
             questions += 1;
             // The note after a question shows who was right, so it has no question of its own.
             let next = scenario.notes.iter().find(|note| question.moment < note.moment);
-            let next = next.and_then(|note| scenario.teaching.question_at(note.moment));
+            let next = next.and_then(|note| scenario.lesson.question_at(note.moment));
             assert_eq!(next, None, "{}", lesson.name);
             assert!(Some(question.moment) < last, "{}", lesson.name);
         }
@@ -111,7 +112,7 @@ fn the_glossary_does_not_define_committed_by_a_majority_alone() {
 
 #[test]
 fn guessing_yes_or_no_is_right_about_half_of_the_time() {
-    let questions = lessons::ALL.iter().flat_map(|lesson| lesson.scenario().teaching.questions);
+    let questions = lessons::ALL.iter().flat_map(|lesson| lesson.scenario().lesson.questions);
     let right: Vec<_> = questions.flat_map(|it| it.answers).filter(|it| it.is_right).collect();
     let [yes, no] = [Choice::Yes, Choice::No]
         .map(|choice| right.iter().filter(|it| it.choice == choice).count());

@@ -237,7 +237,8 @@ fn hostile_texts_give_links_or_errors() {
 
 #[test]
 fn the_largest_link_is_read_and_a_larger_one_is_not_made() {
-    let action = |at| TimedAction { at: Time(at), after: 0, action: LinkAction::Heal().into() };
+    let action =
+        |at| TimedAction { at: Time(at), events_before: 0, action: LinkAction::Heal().into() };
     let max = (0..limits::MAX_ACTIONS as u64).map(action).collect();
     let mut link = link_of(Script { actions: max, ..Script::default() });
     assert_eq!(link::decode(&link::encode(&link).unwrap()).as_ref(), Ok(&link));
@@ -251,7 +252,7 @@ fn the_largest_link_is_read_and_a_larger_one_is_not_made() {
 #[test]
 fn what_no_link_can_hold_is_not_made_into_one() {
     let server = |number| raft::NodeId::new(number).unwrap();
-    let at = |at, action: Action| TimedAction { at: Time(at), after: 0, action };
+    let at = |at, action: Action| TimedAction { at: Time(at), events_before: 0, action };
     let actions = |actions| Script { actions, ..Script::default() };
     let set = |setting: &str, value| {
         let setting = Setting::ALL.iter().find(|row| row.name == setting).unwrap();

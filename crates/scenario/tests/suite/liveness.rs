@@ -26,8 +26,8 @@ fn play(name: &str, pre_vote: bool, check_quorum: bool) -> Seen {
     let mut run = Run::new(&scenario.script);
     let mut won = 0;
     while let Some(record) = run.step(&scenario.script, scenario.end) {
-        assert_eq!(record.refused, None, "{name}: {record:?}");
-        let elected = record.consequences.change.is_some_and(|it| it.to == RoleKind::Leader);
+        assert_eq!(record.refusal, None, "{name}: {record:?}");
+        let elected = record.consequences.role_change.is_some_and(|it| it.to == RoleKind::Leader);
         won += u32::from(elected && Time::ms(1_250) < record.time);
     }
     let world = run.world();

@@ -2,15 +2,15 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use scenario::link::{self, LinkError, ShareLink};
-use scenario::{OpenError, OpenedRun, Run, open, parse};
+use scenario::{OpenError, OpenedRun, RunSource, open, parse};
 use sim::{Script, Time};
 
-fn run(text: &str) -> Run {
+fn run(text: &str) -> RunSource {
     open(text.as_bytes()).unwrap_or_else(|error| panic!("{text}: {error:?}")).run
 }
 
-fn lesson(name: &str) -> Run {
-    Run::Lesson(scenario::lessons::find(name).unwrap())
+fn lesson(name: &str) -> RunSource {
+    RunSource::Lesson(scenario::lessons::find(name).unwrap())
 }
 
 #[test]
@@ -37,10 +37,10 @@ fn an_address_opens_the_same_run_with_its_signs_encoded() {
     ] {
         assert_eq!(run(text), fresh, "{text}");
     }
-    assert_eq!(run(""), Run::Default);
-    assert_eq!(run("#lab"), Run::Default);
-    assert_eq!(run("https://a.example/#lab?utm_source=mail"), Run::Default);
-    assert_eq!(run("https://a.example/raft/"), Run::Default);
+    assert_eq!(run(""), RunSource::Default);
+    assert_eq!(run("#lab"), RunSource::Default);
+    assert_eq!(run("https://a.example/#lab?utm_source=mail"), RunSource::Default);
+    assert_eq!(run("https://a.example/raft/"), RunSource::Default);
 }
 
 #[test]
@@ -53,7 +53,7 @@ fn what_is_shown_besides_is_distinguished() {
 #[test]
 fn a_text_opens_from_a_file_and_from_an_address() {
     const TEXT: &str = "raft-scenario 1\nnetwork loss 5%\nat 1s crash S1\nnote 100% sure.\n";
-    let scenario = Run::Scenario(Box::new(parse(TEXT).unwrap()));
+    let scenario = RunSource::Scenario(Box::new(parse(TEXT).unwrap()));
     let encoded: String = TEXT
         .bytes()
         .map(|byte| {
@@ -97,7 +97,7 @@ fn a_link_is_restored_where_a_program_cut_its_last_sign_or_broke_its_line() {
     for seed in 0..2_000 {
         // The seed's length decides whether a link can end with such a sign.
         let (text, link) = linked(seed << (seed % 24));
-        let link = Run::Link(Box::new(link));
+        let link = RunSource::Link(Box::new(link));
         if let Some(short) = text.strip_suffix(['_', '-']) {
             assert_eq!(run(short), link, "{text}");
             cut += 1;

@@ -178,7 +178,7 @@ fn kind(record: &Record) -> String {
     let action = action.split(['(', ' ', ')']).nth(depth).unwrap().to_owned();
     let message =
         record.consequences.message.as_ref().map(|sent| sim::MessageKind::from(&sent.body));
-    match (&record.refused, rules.is_empty()) {
+    match (&record.refusal, rules.is_empty()) {
         (Some(refusal), _) => format!("{:?}", refusal).split('(').next().unwrap().to_owned(),
         (None, true) => format!("{action} {message:?} {}", record.consequences.server.is_some()),
         (None, false) => String::new(),
@@ -207,7 +207,7 @@ fn the_sentences_are_those_that_were_read() {
         let mut only = first();
         only.consequences.rules = vec![*fired];
         if let Fired::SkipsDisabledRule { rule } = fired {
-            only.consequences.decisive = raft::RuleSet::NONE.with(*rule);
+            only.consequences.decisive_rules = raft::RuleSet::NONE.with(*rule);
         }
         rules.entry(fired.rule()).or_insert_with(|| told(&only, Some(fired)));
     }

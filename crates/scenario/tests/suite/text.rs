@@ -4,7 +4,8 @@
 use crate::common::Chance;
 use raft::{Index, NodeId, Term};
 use scenario::{
-    Choice, Claim, Fact, Language, Moment, RequestFate, Scenario, Teaching, limits, parse, print,
+    Choice, Claim, Fact, Language, LessonParts, Moment, RequestResult, Scenario, limits, parse,
+    print,
 };
 use sim::{
     Action, Duration, MessageSelector, OperandValue, Property, Setting, Settings, Target, Time,
@@ -30,9 +31,12 @@ fn used(scenario: &Scenario) -> Vec<String> {
             OperandValue::Messages(MessageSelector::Link(..)) => {
                 Some("all messages of a kind on a link".into())
             }
-            OperandValue::Links(links) => {
-                Some(format!("ways {} {} {}", links.from.is_some(), links.to.is_some(), links.both))
-            }
+            OperandValue::Links(links) => Some(format!(
+                "ways {} {} {}",
+                links.from.is_some(),
+                links.to.is_some(),
+                links.is_bidirectional
+            )),
             OperandValue::Server(_)
             | OperandValue::Text(_)
             | OperandValue::Setting(_)
@@ -50,23 +54,23 @@ fn used(scenario: &Scenario) -> Vec<String> {
         used.push(match &expect.claim {
             Claim::At(_, fact) | Claim::Finally(fact) => match fact {
                 Fact::HasRole { role, term, .. } => format!("{role:?} {}", term.is_some()),
-                Fact::Has { .. } => "has".into(),
+                Fact::HasValue { .. } => "has".into(),
                 Fact::LacksKey { .. } => "has no".into(),
-                Fact::Commit { .. } => "commit".into(),
+                Fact::CommitIndex { .. } => "commit".into(),
                 Fact::LogsEqual => "logs equal".into(),
                 Fact::NoLeader => "no leader".into(),
-                Fact::Request { fate, .. } => format!("request {fate}"),
+                Fact::Request { result: fate, .. } => format!("request {fate}"),
                 Fact::State { .. } | Fact::Returns { .. } | Fact::Committed { .. } => {
                     fact.id().into()
                 }
             },
-            Claim::Costs(cost) => format!("costs {}", cost.metric.id()),
+            Claim::CostRatio(cost) => format!("costs {}", cost.metric.id()),
             Claim::Always(property) => format!("always {property:?}"),
             Claim::Violates(_, property) => format!("breaks {property:?}"),
         });
         used.push(match &expect.claim {
             Claim::At(..) => "at".into(),
-            Claim::Finally(_) | Claim::Costs(_) => "finally".into(),
+            Claim::Finally(_) | Claim::CostRatio(_) => "finally".into(),
             Claim::Always(_) => "always".into(),
             Claim::Violates(..) => "breaks".into(),
         });
@@ -146,7 +150,7 @@ expect     finally all logs equal
 #[test]
 fn a_scenario_names_its_compared_run() {
     let read = |line: &str| parse(&format!("raft-scenario 1\n{line}\nat 400ms put x 1\n"));
-    let kept = |line: &str| read(line).unwrap().teaching.comparison.unwrap().to_string();
+    let kept = |line: &str| read(line).unwrap().lesson.comparison.unwrap().to_string();
     assert_eq!(kept("compare raft pre-vote on"), "raft pre-vote on");
     assert_eq!(kept("Compare from 0.3s  Profile etcd # as one"), "from 300ms profile etcd");
     assert_eq!(kept("compare servers 3"), "servers 3");
@@ -185,7 +189,7 @@ when leader is leader
 then Three are a majority.
 ";
     let scenario = parse(text).unwrap();
-    let Teaching { minutes, section, questions, goals, .. } = &scenario.teaching;
+    let LessonParts { minutes, further_reading: section, questions, goals, .. } = &scenario.lesson;
     assert_eq!((*minutes, &**section), (3, "§5.4.1"));
     let server = |number| Choice::Server(NodeId::new(number).unwrap());
     let answers: Vec<_> =
@@ -479,7 +483,7 @@ fn no_text_makes_the_parser_panic() {
 
 #[test]
 fn a_fate_and_a_moment_are_written_as_they_are_read() {
-    assert_eq!(RequestFate::Unknown.to_string(), "unknown");
+    assert_eq!(RequestResult::Unknown.to_string(), "unknown");
     assert_eq!(Moment { at: Time::ZERO + Duration::ms(2), after: 3 }.to_string(), "2ms after 3");
     assert_eq!(NodeId::new(3).unwrap().to_string(), "S3");
 }

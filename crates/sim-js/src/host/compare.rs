@@ -5,8 +5,8 @@
 
 use super::difference::{Difference, Part};
 use super::received::Received;
-use crate::js::engine::OnDisk;
-use crate::js::report::{self, Report};
+use crate::engine::loader::OnDisk;
+use crate::engine::report::{self, Report};
 use raft::{
     Body, Effect, Fired, Index, Input, LocalTime, Message, Node, Output, Role, Rule, Timer,
 };

@@ -4,9 +4,9 @@ use super::disk::ExtraFields;
 use super::event::{Event, IncomingRequest, REQUEST_SEPARATOR};
 use super::received::Received;
 use super::wire::{Commands, quoted};
-use crate::js::engine::OnDisk;
-use crate::js::process::{Process, Step};
-use crate::js::report::{self, NewEntry, Report};
+use crate::engine::loader::OnDisk;
+use crate::engine::process::{Process, Step};
+use crate::engine::report::{self, NewEntry, Report};
 use raft::{
     Answer, AppendResult, Body, Conflict, Effect, Entries, Entry, ExternalRole, ExternalState,
     Index, Input, Message, Node, NodeId, Payload, RequestId, Role, Round, Term, Timer, Write,

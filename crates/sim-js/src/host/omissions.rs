@@ -5,7 +5,7 @@
 
 use super::compare::Comparison;
 use super::difference::{Difference, Part};
-use crate::js::report::{Append, Request, Role};
+use crate::engine::report::{Append, Request, Role};
 use raft::{NodeId, Rule};
 
 impl Comparison<'_> {

@@ -5,10 +5,10 @@ use super::difference::Difference;
 use super::event::Event;
 use super::memory::Memory;
 use super::wire::Commands;
-use crate::js::engine::Definition;
-use crate::js::process::{Machine, Process};
-use crate::js::script_error::ScriptError;
-use crate::js::source::{line_with, normalized};
+use crate::engine::loader::Definition;
+use crate::engine::process::{Machine, Process};
+use crate::engine::script_error::ScriptError;
+use crate::engine::source::{line_with, normalized};
 use crate::load_error::LoadError;
 use raft::{Answer, Effect, Input, Node, NodeSet, Request, Role, Timer};
 use sim::{Deviation, Program, ProgramError, ProgramOut, UserServers};
@@ -85,7 +85,7 @@ impl UserServer {
 
     /// Returns the setting that makes these servers run the program.
     #[must_use]
-    pub const fn on(&'static self, servers: NodeSet) -> UserServers {
+    pub const fn on_servers(&'static self, servers: NodeSet) -> UserServers {
         UserServers { program: self, servers }
     }
 

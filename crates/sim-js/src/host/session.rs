@@ -1,8 +1,8 @@
 //! A fresh engine for one play or one search.
 
 use super::program::{Mode, UserServer};
-use crate::js::engine::Definition;
-use crate::js::script_error::ScriptError;
+use crate::engine::loader::Definition;
+use crate::engine::script_error::ScriptError;
 use raft::{NodeId, NodeSet};
 use sim::{Script, UserServers};
 
@@ -28,7 +28,7 @@ impl Session {
     /// The setting that makes all servers run the file. It is valid while the session lasts.
     #[must_use]
     pub fn program(&self) -> UserServers {
-        self.0.on(NodeSet::first(NodeId::MAX))
+        self.0.on_servers(NodeSet::first(NodeId::MAX))
     }
 
     /// The script with that setting.

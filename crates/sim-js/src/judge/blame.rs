@@ -2,10 +2,10 @@
 
 use super::evidence::Suspect;
 use super::execution_path::ExecutionPath;
+use crate::engine::script_error::ScriptError;
+use crate::engine::source::line_with;
 use crate::host::difference::{Difference, Part};
 use crate::host::session::Session;
-use crate::js::script_error::ScriptError;
-use crate::js::source::line_with;
 use crate::tokens::{Token, tokens};
 use raft::{Fired, Rule};
 use sim::Script;
@@ -182,7 +182,7 @@ fn assigns(line: &str, field: &str) -> bool {
 fn without_comments(code: &str) -> String {
     let pieces = tokens(code).map(|(token, piece)| match token {
         Token::Comment => piece.matches('\n').collect(),
-        Token::Word | Token::Value | Token::Space | Token::Sign => piece.to_owned(),
+        Token::Word | Token::Value | Token::Space | Token::Punctuation => piece.to_owned(),
     });
     pieces.collect()
 }

@@ -54,7 +54,7 @@ impl Evidence {
         if let WorldInput::Event(Event::Timeout(server, timer)) = record.input {
             self.timeouts.push((record.number, server, timer));
         }
-        if let Some(change) = record.consequences.change
+        if let Some(change) = record.consequences.role_change
             && change.to == RoleKind::Down
         {
             self.crashes.push((record.number, change.server));

@@ -1,8 +1,8 @@
 //! The lines that ran in one event, and the values that they could have used.
 
 use super::marks::marked;
+use crate::engine::source::normalized;
 use crate::host::session::Session;
-use crate::js::source::normalized;
 use sim::{Run, Script, Time};
 
 /// The path of one event through the user's file.
@@ -44,7 +44,8 @@ impl ExecutionPath {
                 marked_run.step(&marked_script, Time::NEVER)?,
                 plain_run.step(script, Time::NEVER)?,
             ];
-            if let [Some(fault), Some(_)] = records.map(|record| record.consequences.fault.as_ref())
+            if let [Some(fault), Some(_)] =
+                records.map(|record| record.consequences.program_error.as_ref())
             {
                 thrown_at = fault.line;
             } else if marked_run.world().digest() != plain_run.world().digest() {

@@ -112,7 +112,7 @@ impl<'a> Syntax<'a> {
             ";" => Place::Statement,
             // `++` and `--` can end a statement.
             "+" | "-" if previous == piece => Place::Statement,
-            _ if token == Token::Sign || INCOMPLETE.contains(&piece) => Place::Inside,
+            _ if token == Token::Punctuation || INCOMPLETE.contains(&piece) => Place::Inside,
             _ => Place::Statement,
         };
     }

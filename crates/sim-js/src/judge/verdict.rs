@@ -3,10 +3,10 @@
 use super::blame::{Blame, exception_line};
 use super::evidence::{Ballot, Evidence, Suspect};
 use super::features::unsupported;
+use crate::engine::script_error::ScriptError;
+use crate::engine::source::normalized;
 use crate::host::program::{Mode, UserServer};
 use crate::host::session::Session;
-use crate::js::script_error::ScriptError;
-use crate::js::source::normalized;
 use raft::NodeId;
 use sim::{Action, Duration, ProgramError, Property, Run, Script, ServerAction, Time, Violation};
 use sim_search::{Liveness, LivenessWatch, Stall, is_limit};
@@ -28,7 +28,7 @@ pub enum Outcome {
         /// The server.
         server: NodeId,
         /// The exception, with its exact line.
-        fault: ProgramError,
+        error: ProgramError,
         /// A misspelt word and the intended one.
         correction: Option<(String, String)>,
     },
@@ -90,7 +90,7 @@ pub fn judge(
     let (stop_time, stop_record) = at;
 
     // An action that user servers cannot follow leaves no verdict, unless the engine's own limit ended the run.
-    let is_at_limit = matches!(&outcome, Outcome::Stopped { fault, .. } if is_limit(fault));
+    let is_at_limit = matches!(&outcome, Outcome::Stopped { error: fault, .. } if is_limit(fault));
     let mut performed = script.actions.iter().filter(|timed| timed.at <= stop_time);
     if !is_at_limit
         && performed.any(|timed| invalidates(&timed.action, &outcome))
@@ -100,7 +100,7 @@ pub fn judge(
     }
 
     // An exception gets its exact line and its correction.
-    if let Outcome::Stopped { fault, correction, .. } = &mut outcome
+    if let Outcome::Stopped { error: fault, correction, .. } = &mut outcome
         && !is_at_limit
         && let Some(mistake) = trial.error.take()
     {
@@ -243,8 +243,8 @@ impl Trial<'_> {
     /// The exception or the safety violation in the last record.
     fn failure(&self) -> Option<Outcome> {
         let consequences = &self.run.world().record().consequences;
-        if let Some((server, fault)) = consequences.server.zip(consequences.fault.clone()) {
-            return Some(Outcome::Stopped { server, fault, correction: None });
+        if let Some((server, fault)) = consequences.server.zip(consequences.program_error.clone()) {
+            return Some(Outcome::Stopped { server, error: fault, correction: None });
         }
 
         consequences

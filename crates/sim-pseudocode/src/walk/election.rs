@@ -100,7 +100,7 @@ impl Walk<'_> {
     fn protect_leader(&mut self, term: Term, may_disrupt: bool, denial: (NodeId, Sent)) -> Flow {
         let challenges = term >= self.server.current_term && !may_disrupt;
         if self.before.config().lease_reads {
-            let has_just_started = Inspect(&self.real.node).has_just_started();
+            let has_just_started = Inspect(&self.real.node).is_in_startup_vote_delay();
             if has_just_started && !challenges {
                 self.add_text("the request is exempt");
             }

@@ -163,7 +163,7 @@ impl Walk<'_> {
         } else {
             "read round"
         });
-        if self.test("early", disk.is_leader_counting()) {
+        if self.test("early", disk.leader_counts_responses()) {
             self.then(|walk| walk.send_acknowledgement(leader, on_disk));
         }
     }

@@ -3,7 +3,7 @@
 //! A line first reads its values, and then ends with `test`, `guard`, `assign`, `ran` or `waits`.
 
 use super::variables::Variables;
-use crate::row::{PathLine, State};
+use crate::row::{LineState, PathLine};
 use crate::value::Value;
 use raft::simulation::Inspect;
 use raft::{Index, LocalTime, Node, NodeId, NodeSet, Rule};
@@ -164,7 +164,7 @@ impl<'a> Walk<'a> {
         #[cfg(test)]
         let holds = holds != (PLANTED.get() == id);
 
-        self.end_line(id, if holds { State::Yes } else { State::No });
+        self.end_line(id, if holds { LineState::Yes } else { LineState::No });
         holds
     }
 
@@ -205,14 +205,14 @@ impl<'a> Walk<'a> {
     }
 
     pub(super) fn ran(&mut self, id: &'static str) {
-        self.end_line(id, State::Ran);
+        self.end_line(id, LineState::Ran);
     }
 
     pub(super) fn waits(&mut self, id: &'static str) {
-        self.end_line(id, State::Waiting);
+        self.end_line(id, LineState::Waiting);
     }
 
-    fn end_line(&mut self, id: &'static str, state: State) {
+    fn end_line(&mut self, id: &'static str, state: LineState) {
         self.path.push(PathLine { id, state, ..std::mem::take(&mut self.line) });
     }
 }

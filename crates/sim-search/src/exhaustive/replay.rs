@@ -119,7 +119,7 @@ fn perform_step(driver: &mut Driver, model: &Model, step: Step) -> Option<()> {
         Event::Stall => driver.step(DiskAction::SetState(id, DiskState::Stalled)),
         // The stall at the start may have been left out.
         Event::Sync if !is_disk_blocked(driver.world.server(id)?) => Some(()),
-        Event::Sync => driver.step(DiskAction::SetState(id, DiskState::Fine)),
+        Event::Sync => driver.step(DiskAction::SetState(id, DiskState::Healthy)),
         Event::Command(number) => {
             driver.step(ClientAction::from_operation(Target::Server(id), command(number)))
         }

@@ -16,7 +16,7 @@ use sim::Timeline;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Plan {
     /// Ever larger ones, from the smallest on.
-    Rising,
+    Increasing,
     /// Only these.
     Within(Bounds),
 }
@@ -126,7 +126,7 @@ impl<T> Report<T> {
 
 /// An exhaustive search as a value. It has no clock: the caller decides when to stop.
 #[derive(Clone, Debug)]
-pub struct Exhaustive {
+pub struct ExhaustiveSearch {
     start: Start,
     goal: Goal,
     /// None if the bounds are fixed.
@@ -139,7 +139,7 @@ pub struct Exhaustive {
 /// The highest memory limit. The store addresses its bytes with 32 bits.
 const MAX_BYTES: usize = 4_095 << 20;
 
-impl Exhaustive {
+impl ExhaustiveSearch {
     /// A search from the current moment of a run.
     ///
     /// # Errors
@@ -156,7 +156,7 @@ impl Exhaustive {
 
         let mut start = Start::of(timeline)?;
         let (schedule, bounds) = match plan {
-            Plan::Rising => {
+            Plan::Increasing => {
                 let mut schedule = BoundSchedule::new();
                 let first = schedule.next(&[], &start.settings);
                 (Some(schedule), first.unwrap_or_default())

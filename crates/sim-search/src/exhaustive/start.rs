@@ -3,7 +3,7 @@
 use crate::exhaustive::bound_schedule::is_modelled;
 use crate::exhaustive::goal::Goal;
 use crate::exhaustive::model::replica::Replica;
-use crate::table::answers::Question;
+use crate::table::answers::LogQuestions;
 use crate::table::support::Unsupported;
 use crate::table::witness::Origin;
 use alloc::vec::Vec;
@@ -138,7 +138,7 @@ fn busy_disks(origin: &Origin) -> Option<NodeSet> {
     driver.recover_except(all);
 
     let faulty =
-        origin.world.servers().iter().filter(|server| server.disk().state() != DiskState::Fine);
+        origin.world.servers().iter().filter(|server| server.disk().state() != DiskState::Healthy);
     let writing = driver.world.servers().iter().filter(|server| server.disk().waiting() > 0);
     let busy: NodeSet = faulty.chain(writing).map(|server| server.node().id()).collect();
     Some(busy.without(origin.world.stay_down()))
@@ -182,7 +182,7 @@ pub(crate) fn meaningless_question(timeline: &Timeline, goal: Goal) -> Option<Ob
 /// The first feature of the run that the search's model lacks.
 fn missing_feature(timeline: &Timeline) -> Option<Obstacle> {
     let world = timeline.world();
-    let unsupported = Question::of(timeline).err();
+    let unsupported = LogQuestions::of(timeline).err();
     let Settings {
         raft,
         clients,

@@ -63,7 +63,7 @@ impl ActionKind {
             Self::Restart => ServerAction::Restart(rng.choose(&down)?).into(),
             Self::Disk => match rng.choose(&DiskState::ALL) {
                 // The last write may be there in part.
-                None | Some(DiskState::Fine) => ServerAction::CrashTorn(rng.choose(&up)?).into(),
+                None | Some(DiskState::Healthy) => ServerAction::CrashTorn(rng.choose(&up)?).into(),
                 Some(state) => DiskAction::SetState(rng.choose(&up)?, state).into(),
             },
             Self::Wipe => ServerAction::Wipe(rng.choose(&down)?).into(),
@@ -85,7 +85,7 @@ impl ActionKind {
                 // Two clients share the appends. The first one needs no name in the action.
                 match ClientId::new(1 + rng.below(2) as u8) {
                     Some(client) if client != ClientId::FIRST => {
-                        CallerAction::As(client, append).into()
+                        CallerAction::AsClient(client, append).into()
                     }
                     Some(_) | None => append.into(),
                 }

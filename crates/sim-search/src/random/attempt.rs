@@ -128,7 +128,7 @@ impl Attempt {
         };
         let violation = record.consequences.violations.iter().find(is_wanted).copied();
         self.violation = violation.map(|violation| (violation, record.time));
-        self.failed_at = record.consequences.fault.as_ref().map(|_| record.time);
+        self.failed_at = record.consequences.program_error.as_ref().map(|_| record.time);
 
         // With a target, only reaching it counts as a failure.
         if let Some(target) = &self.target {
@@ -155,7 +155,7 @@ impl Attempt {
         }
 
         let (at, after) = self.run.moment();
-        self.script.actions.push(TimedAction { at, after, action });
+        self.script.actions.push(TimedAction { at, events_before: after, action });
         self.step(at).is_some()
     }
 
@@ -179,7 +179,7 @@ impl Attempt {
 
     /// True if a user server reached a limit of records, steps, time or memory.
     pub(crate) fn is_at_limit(&self) -> bool {
-        let fault = self.run.world().record().consequences.fault.as_ref();
+        let fault = self.run.world().record().consequences.program_error.as_ref();
         self.violation.is_none()
             && (self.records >= self.max_records || fault.is_some_and(is_limit))
     }

@@ -23,19 +23,19 @@ impl RuleCoverage {
 
     /// The union of two sets.
     #[must_use]
-    pub const fn or(self, other: Self) -> Self {
+    pub const fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
     /// True if this rule fired.
     #[must_use]
-    pub const fn has(self, rule: Rule) -> bool {
+    pub const fn contains(self, rule: Rule) -> bool {
         self.0 & Self::bit(rule) != 0
     }
 
     /// The rules that can fire but never did.
     pub fn missing(self) -> impl Iterator<Item = Rule> {
         let all = Fired::EXAMPLES.iter().map(Fired::rule);
-        all.filter(move |rule| *rule != Rule::SkipsDisabledRule && !self.has(*rule))
+        all.filter(move |rule| *rule != Rule::SkipsDisabledRule && !self.contains(*rule))
     }
 }

@@ -29,7 +29,7 @@ pub(crate) struct Generator {
     moments: Vec<(Attempt, Theme)>,
     /// The place of the moment that the next one replaces.
     oldest: usize,
-    pub(crate) reached: RuleCoverage,
+    pub(crate) coverage: RuleCoverage,
     /// The last script for a user server, and its highest term while faults lasted.
     pub(crate) last: Option<(Script, Term)>,
     /// True if a user server reached a limit in the last run.
@@ -54,7 +54,7 @@ impl Generator {
             rng,
             moments: Vec::new(),
             oldest: 0,
-            reached,
+            coverage: reached,
             last: None,
             is_at_limit: false,
         }
@@ -93,7 +93,7 @@ impl Generator {
             Recipe { attempt: &mut attempt, mix, rng }.follow(theme, awaits_agreement);
         }
         self.inject_faults(&mut attempt, theme);
-        self.reached = self.reached.or(RuleCoverage::in_world(attempt.run.world()));
+        self.coverage = self.coverage.union(RuleCoverage::in_world(attempt.run.world()));
 
         if awaits_agreement {
             heal(&mut attempt);

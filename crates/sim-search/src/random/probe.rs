@@ -16,7 +16,7 @@ pub(crate) fn probe(attempt: &mut Attempt, running: NodeSet, is_thorough: bool) 
     attempt.max_records += MAX_WAITING;
     attempt.perform(LinkAction::Heal());
     for id in attempt.run.world().all_servers().iter() {
-        attempt.perform(DiskAction::SetState(id, DiskState::Fine));
+        attempt.perform(DiskAction::SetState(id, DiskState::Healthy));
         let action =
             if running.contains(id) { ServerAction::Restart(id) } else { ServerAction::Crash(id) };
         attempt.perform(action);

@@ -56,7 +56,7 @@ impl Recipe<'_> {
         }
 
         // The old leader receives no messages, and perhaps its own are lost too.
-        let incoming = LinkSelector { from: None, to: Some(leader), both: false };
+        let incoming = LinkSelector { from: None, to: Some(leader), is_bidirectional: false };
         let cut_off = if self.rng.once_in(2) { LinkSelector::around(leader) } else { incoming };
         self.attempt.perform(LinkAction::Cut(cut_off));
         if self.attempt.run.world().settings().raft.variants.early_vote
@@ -124,7 +124,7 @@ impl Recipe<'_> {
         let late = self.rng.choose(&others)?;
 
         // The leader gets an entry that nobody else has, and restarts as a follower.
-        let outgoing = LinkSelector { from: Some(early), to: None, both: false };
+        let outgoing = LinkSelector { from: Some(early), to: None, is_bidirectional: false };
         self.attempt.perform(LinkAction::Cut(outgoing));
         self.write(Target::Leader);
         self.wait(60);
@@ -133,7 +133,8 @@ impl Recipe<'_> {
         self.attempt.perform(ServerAction::Restart(early));
 
         // The candidate does not learn that the election is over.
-        let to_candidate = LinkSelector { from: Some(early), to: Some(late), both: false };
+        let to_candidate =
+            LinkSelector { from: Some(early), to: Some(late), is_bidirectional: false };
         self.attempt.perform(LinkAction::Cut(to_candidate));
         self.attempt.perform(ServerAction::ElectionTimeout(late));
         self.play_until(Duration::ms(5), |world| has_role(world, late, RoleKind::Candidate));

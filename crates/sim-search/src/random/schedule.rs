@@ -179,7 +179,7 @@ impl<'a> Schedule<'a> {
                 others.iter().position(|id| self.leaders.contains(id) == prefers_former_leaders);
             let to = others.swap_remove(preferred.unwrap_or(0));
 
-            let link = LinkSelector { from: Some(from), to: Some(to), both: false };
+            let link = LinkSelector { from: Some(from), to: Some(to), is_bidirectional: false };
             self.attempt.perform(LinkAction::Cut(link));
         }
     }

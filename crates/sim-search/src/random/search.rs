@@ -20,7 +20,7 @@ pub struct Search {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
     /// The number of clusters played so far.
-    pub worlds: u64,
+    pub clusters: u64,
     /// The number of records played so far.
     pub records: u64,
     /// The present work.
@@ -57,7 +57,7 @@ impl Search {
     /// The rules that `spec` disables are off from then on; the other settings are the run's. Returns `None` if
     /// the run has already violated a property, or has too many records.
     #[must_use]
-    pub fn after(spec: SearchSpec, script: Script, at: Time, seed: u64) -> Option<Self> {
+    pub fn continuing(spec: SearchSpec, script: Script, at: Time, seed: u64) -> Option<Self> {
         let begin = Attempt::after(script, at, spec.settings.raft.off, spec.property)?;
         let mut search = Self::new(spec, seed);
         search.played.max_records = begin.max_records;
@@ -91,7 +91,7 @@ impl Search {
             None => Phase::Searching,
             Some(shrinker) => Phase::Shrinking { actions: shrinker.best.script.actions.len() },
         };
-        Progress { worlds: self.played.worlds, records: self.played.records, phase, is_shorter }
+        Progress { clusters: self.played.worlds, records: self.played.records, phase, is_shorter }
     }
 
     /// The shortest run found so far.
@@ -107,8 +107,8 @@ impl Search {
 
     /// The rules that have fired so far.
     #[must_use]
-    pub const fn reached(&self) -> RuleCoverage {
-        self.generator.reached
+    pub const fn coverage(&self) -> RuleCoverage {
+        self.generator.coverage
     }
 
     /// Plays a random cluster. True if it is the first that fails, which is reported before it is shortened.

@@ -123,7 +123,7 @@ mod tests {
     fn an_election_comes_from_its_own_action_and_reaches_others_with_its_messages() {
         let [one, three] = [1, 3].map(|number| NodeId::new(number).expect("a server"));
         let elect = |id| TimedAction {
-            after: 0,
+            events_before: 0,
             at: Time::ms(10),
             action: ServerAction::ElectionTimeout(id).into(),
         };

@@ -160,13 +160,13 @@ impl Shrinker {
         let mut odd = script.actions.iter_mut().skip(self.fixed_actions()).filter(|timed| {
             let time = rounded(timed.at, unit);
             let stays_after_past = self.prefix.is_none_or(|past| time > past.end);
-            stays_after_past && (timed.at != time || timed.after > 0)
+            stays_after_past && (timed.at != time || timed.events_before > 0)
         });
         let timed = odd.nth(self.rejected)?;
         timed.at = rounded(timed.at, unit);
-        timed.after = 0;
+        timed.events_before = 0;
 
-        sim::sort_by_key(&mut script.actions, |timed| (timed.at, timed.after));
+        sim::sort_by_key(&mut script.actions, |timed| (timed.at, timed.events_before));
         Some(script)
     }
 

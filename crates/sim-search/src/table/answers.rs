@@ -7,7 +7,7 @@ use alloc::boxed::Box;
 use alloc::vec::Vec;
 use core::cell::OnceCell;
 use raft::{Index, LogPosition, NodeId, NodeSet};
-use sim::table::{Flaw, History, Leadership, Logs, Table, common, row};
+use sim::table::{History, Impossibility, Leadership, Logs, Table, common, row};
 use sim::{
     MessageAction, MessageSelector, PastDeparture, RoleKind, Server, Settings, Timeline, World,
 };
@@ -21,14 +21,14 @@ pub enum Occurrence {
     /// Yes: this run ends with them.
     Possible(Box<Witness>),
     /// No.
-    Impossible(Flaw),
+    Impossible(Impossibility),
     /// The search or its replay could not decide.
     Unknown,
 }
 
 /// The answer to "can this entry still be lost?".
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum LossAnswer {
     /// No: it is committed.
     Committed,
     /// No: every server that can ever be elected has it.
@@ -45,7 +45,7 @@ pub enum Fate {
 
 /// A moment of a run about which the questions are asked.
 #[derive(Clone, Debug)]
-pub struct Question<'a> {
+pub struct LogQuestions<'a> {
     timeline: &'a Timeline,
     /// The logs.
     pub logs: Logs,
@@ -62,7 +62,7 @@ fn logs_of(world: &World) -> Logs {
     Logs(world.servers().iter().map(terms).collect())
 }
 
-impl<'a> Question<'a> {
+impl<'a> LogQuestions<'a> {
     /// Takes the logs of the current moment, to answer questions about them.
     ///
     /// # Errors
@@ -116,10 +116,10 @@ impl<'a> Question<'a> {
         let votes = world.servers().iter().filter_map(vote).collect();
 
         if world.record().number == 0 {
-            return Table { votes, ..initial }.with_unknown(self.unknown());
+            return Table { votes, ..initial }.with_unknown(self.unknown_logs());
         }
         if self.judges_start() {
-            return initial.with_unknown(self.unknown());
+            return initial.with_unknown(self.unknown_logs());
         }
         Table {
             logs: self.logs.clone(),
@@ -133,7 +133,7 @@ impl<'a> Question<'a> {
 
     /// The servers whose initial logs are not known.
     #[must_use]
-    pub fn unknown(&self) -> NodeSet {
+    pub fn unknown_logs(&self) -> NodeSet {
         self.timeline.world().settings().start.unknown().intersection(self.logs.servers())
     }
 
@@ -141,7 +141,7 @@ impl<'a> Question<'a> {
     #[must_use]
     pub fn can_be_elected(&self, id: NodeId) -> Option<bool> {
         let majority = self.logs.servers().majority();
-        let unknown = self.unknown().intersection(self.up);
+        let unknown = self.unknown_logs().intersection(self.up);
         let voters = if unknown.contains(id) { self.up } else { self.logs.voters(id, self.up) };
 
         if !self.up.contains(id) || voters.len() < majority {
@@ -244,7 +244,7 @@ impl<'a> Question<'a> {
 
     /// True if the log of every server that does not stay down is known.
     fn are_all_logs_known(&self) -> bool {
-        self.unknown().intersection(self.up).is_empty()
+        self.unknown_logs().intersection(self.up).is_empty()
     }
 
     /// True if a majority is up, or may restart.
@@ -325,37 +325,37 @@ impl<'a> Question<'a> {
 
     /// Answers whether the entry at this index of a server's log can disappear from all logs.
     #[must_use]
-    pub fn fate(&self, id: NodeId, index: usize) -> Fate {
+    pub fn can_be_lost(&self, id: NodeId, index: usize) -> LossAnswer {
         if index == 0 {
-            return Fate::Unknown;
+            return LossAnswer::Unknown;
         }
         let Some(prefix) = self.logs.of(id).get(..index) else {
-            return Fate::Unknown;
+            return LossAnswer::Unknown;
         };
 
         if !self.is_stored(&self.logs, prefix) && self.is_at_rest() && self.are_all_logs_known() {
-            return Fate::OnlyDown;
+            return LossAnswer::OnlyDown;
         }
 
         if self.safe_lengths().is_some_and(|lengths| index <= lengths[row(id)]) {
             if index <= committed(self.timeline.world(), prefix) {
-                return Fate::Committed;
+                return LossAnswer::Committed;
             }
-            return if self.has_quorum() { Fate::Safe } else { Fate::NoQuorum };
+            return if self.has_quorum() { LossAnswer::Safe } else { LossAnswer::NoQuorum };
         }
 
         // A run would treat the unknown logs as empty, which they cannot be here, so it would prove nothing.
         if self.unsupported() == Some(Unsupported::UnknownLogs) {
-            return Fate::Unknown;
+            return LossAnswer::Unknown;
         }
 
         // A new leader's no-op can make its log too up to date for the plan, so the second try goes without it.
         for skips_noop in [false, true] {
             if let Some(witness) = self.play_loss(prefix, skips_noop) {
-                return Fate::Lost(Box::new(witness));
+                return LossAnswer::Lost(Box::new(witness));
             }
         }
-        Fate::Unknown
+        LossAnswer::Unknown
     }
 
     /// True if a server that does not stay down has the last entry of `prefix`.
@@ -389,7 +389,7 @@ fn unsupported(timeline: &Timeline) -> Option<Unsupported> {
     })
 }
 
-/// True if an entry is committed, and Raft's guarantees hold. Unlike a [`Question`], this applies to any cluster.
+/// True if an entry is committed, and Raft's guarantees hold. Unlike a [`LogQuestions`], this applies to any cluster.
 #[must_use]
 pub fn is_safely_committed(timeline: &Timeline, entry: LogPosition) -> bool {
     timeline.world().is_committed(entry)

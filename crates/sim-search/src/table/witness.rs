@@ -5,9 +5,9 @@ use alloc::vec::Vec;
 use raft::{Index, Log, NodeId, NodeSet};
 use sim::table::Leadership;
 use sim::{
-    Action, ClientAction, DiskAction, DiskState, LinkAction, MessageAction, MessageId,
-    MessageSelector, RoleKind, STEP, Script, Server, ServerAction, ServerFault, SettingValue,
-    Settings, Target, Time, TimedAction, Timeline, World, set,
+    Action, ClientAction, DiskAction, DiskState, LinkAction, MANUAL_STEP, MessageAction, MessageId,
+    MessageSelector, RoleKind, Script, Server, ServerAction, ServerFault, SettingValue, Settings,
+    Target, Time, TimedAction, Timeline, World, set,
 };
 
 /// A run on the real core that shows a claim.
@@ -108,11 +108,11 @@ impl Origin {
         for id in stalled.iter() {
             // A disk that is stalled already refuses the action.
             let action = DiskAction::SetState(id, DiskState::Stalled).into();
-            driver.perform(TimedAction { at: begins, after, action });
+            driver.perform(TimedAction { at: begins, events_before: after, action });
         }
         if !is_manual {
             let action = set("manual", SettingValue::Switch(true))?;
-            driver.perform(TimedAction { at: begins, after, action })?;
+            driver.perform(TimedAction { at: begins, events_before: after, action })?;
         }
 
         driver.settle();
@@ -143,14 +143,18 @@ impl Driver {
 
         self.world.wait_until(timed.at);
         let record = self.world.step(timed.action.clone());
-        debug_assert_eq!(record.refused, None, "{:?} was allowed", timed.action);
+        debug_assert_eq!(record.refusal, None, "{:?} was allowed", timed.action);
         self.witness.script.actions.push(timed);
         Some(())
     }
 
     /// Takes a step; none, without a change, if it is not possible.
     pub fn step(&mut self, action: impl Into<Action>) -> Option<()> {
-        self.perform(TimedAction { at: self.world.now() + STEP, after: 0, action: action.into() })?;
+        self.perform(TimedAction {
+            at: self.world.now() + MANUAL_STEP,
+            events_before: 0,
+            action: action.into(),
+        })?;
         self.settle();
         Some(())
     }
@@ -185,7 +189,7 @@ impl Driver {
             self.step(ServerAction::Restart(id));
             self.step(ServerAction::Resume(id));
             if !stalled.contains(id) && self.world.server(id).is_some_and(is_disk_blocked) {
-                self.step(DiskAction::SetState(id, DiskState::Fine));
+                self.step(DiskAction::SetState(id, DiskState::Healthy));
             }
         }
     }

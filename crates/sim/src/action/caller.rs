@@ -14,7 +14,7 @@ verbs! {
     /// The client that sends a request, and retries.
     CallerAction {
         /// Sends a request from a client other than the first.
-        As(client: ClientId as OperandKind::Client, asks: ClientAction as OperandKind::Operation)
+        AsClient(client: ClientId as OperandKind::Client, request: ClientAction as OperandKind::Operation)
             = 44 "as", Prior::LATER;
         /// Retries a request that has no answer.
         Retry(request: RequestId as OperandKind::Request, target: Target as OperandKind::Target)
@@ -28,7 +28,7 @@ verbs! {
 impl CallerAction {
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
         match self {
-            Self::As(_, asks) => asks.allows(cluster),
+            Self::AsClient(_, request) => request.allows(cluster),
             Self::Retry(id, target) => {
                 running(cluster, resolve_target(cluster, *target)?)?;
                 may_retry(cluster, *id)
@@ -47,7 +47,7 @@ impl CallerAction {
         consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         match self {
-            Self::As(client, asks) => asks.perform_as(*client, cluster, consequences),
+            Self::AsClient(client, request) => request.perform_as(*client, cluster, consequences),
             Self::Retry(id, target) => {
                 let server = resolve_target(cluster, *target)?;
                 cluster.retry(*id, *target, server, consequences);

@@ -138,7 +138,7 @@ impl ClientAction {
     }
 
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
-        if let Some(refusal) = self.command().objection() {
+        if let Some(refusal) = self.command().refusal() {
             return Err(refusal);
         }
         let server = resolve_target(cluster, self.target())?;

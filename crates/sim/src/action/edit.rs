@@ -72,7 +72,7 @@ impl Edit {
             vec![
                 target,
                 OperandValue::Text(name.into()),
-                OperandValue::Text(self.field.show(self.value)),
+                OperandValue::Text(self.field.format(self.value)),
             ],
         )
     }

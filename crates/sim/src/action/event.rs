@@ -22,7 +22,7 @@ pub enum Event {
     /// A server's timer runs out.
     Timeout(NodeId, Timer),
     /// A server has waited for more that clients ask for, and takes it in.
-    Batch(NodeId),
+    BatchTimeout(NodeId),
     /// The client of this request has waited long enough.
     ClientTimeout(RequestId),
     /// A random fault happens, or one is repaired.
@@ -42,7 +42,7 @@ impl Event {
             Self::Hold(id) => cluster.hold(id, consequences),
             Self::Lose(id) => cluster.lose(id, consequences),
             Self::Sync(id) => cluster.complete_sync(id, consequences),
-            Self::Batch(id) => {
+            Self::BatchTimeout(id) => {
                 // A server that is down has no batch.
                 if server(cluster, id)?.running().is_some() {
                     cluster.propose_batch(id, consequences);
@@ -76,7 +76,7 @@ impl StableHash for Event {
             Self::Lose(id) => (1_u8, *id).words(sink),
             Self::Sync(server) => (2_u8, *server).words(sink),
             Self::RandomFault => 14_u8.words(sink),
-            Self::Batch(server) => (16_u8, *server).words(sink),
+            Self::BatchTimeout(server) => (16_u8, *server).words(sink),
             Self::ClientTimeout(request) => (15_u8, *request).words(sink),
             Self::Timeout(server, timer) => (3_u8, (*server, *timer)).words(sink),
         }

@@ -19,9 +19,9 @@ impl WorldInput {
     pub fn server(&self) -> Option<NodeId> {
         match self {
             Self::Event(Event::Deliver(id) | Event::Hold(id)) => Some(id.to),
-            Self::Event(Event::Sync(server) | Event::Batch(server) | Event::Timeout(server, _)) => {
-                Some(*server)
-            }
+            Self::Event(
+                Event::Sync(server) | Event::BatchTimeout(server) | Event::Timeout(server, _),
+            ) => Some(*server),
             Self::Event(Event::Lose(_) | Event::RandomFault | Event::ClientTimeout(_)) => None,
             Self::Action(action) => action.server(),
         }

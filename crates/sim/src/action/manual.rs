@@ -3,7 +3,7 @@
 use super::event::Event;
 use crate::cluster::queue::Alarm;
 use crate::cluster::state::Cluster;
-use crate::network::message::Fate;
+use crate::network::message::Delivery;
 use crate::server::state::Server;
 
 impl Cluster {
@@ -12,12 +12,12 @@ impl Cluster {
     pub(crate) fn next_in_manual(&self) -> Option<Event> {
         let local = self.all_servers().iter().find_map(|id| {
             let sync = self.queue.is_set(id, Alarm::Sync).then_some(Event::Sync(id));
-            sync.or(self.queue.is_set(id, Alarm::Batch).then_some(Event::Batch(id)))
+            sync.or(self.queue.is_set(id, Alarm::Batch).then_some(Event::BatchTimeout(id)))
         });
-        let lost = || self.queue.messages().find(|it| it.fate == Fate::LostHalfway);
+        let lost = || self.queue.messages().find(|it| it.delivery == Delivery::LostHalfway);
         let released = || {
             let mut all = self.manual.released.iter().filter_map(|id| self.queue.find(*id));
-            let id = all.find(|it| it.fate == Fate::Arrives)?.id;
+            let id = all.find(|it| it.delivery == Delivery::Arrives)?.id;
             let is_frozen = self.server(id.to).is_some_and(Server::is_frozen);
             Some(if is_frozen { Event::Hold(id) } else { Event::Deliver(id) })
         };

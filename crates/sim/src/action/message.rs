@@ -6,7 +6,7 @@ use super::verb::{
 use crate::cluster::consequences::{Consequences, Rerouted};
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::{Cluster, can_reach};
-use crate::network::message::{Fate, InFlight, MessageId};
+use crate::network::message::{Delivery, InFlight, MessageId};
 use crate::server::state::Server;
 use crate::time::Duration;
 use alloc::vec::Vec;
@@ -48,7 +48,7 @@ pub(super) fn check_delay(duration: Duration) -> Result<(), Refusal> {
 impl MessageAction {
     /// The same action on the oldest message of its link, if it names none by number. Only manual mode has this.
     pub(crate) fn on_oldest(&self, cluster: &Cluster) -> Option<Self> {
-        let oldest = |id: &MessageId| cluster.oldest(*id, &|_| true);
+        let oldest = |id: &MessageId| cluster.oldest_matching(*id, &|_| true);
         match self {
             Self::Drop(id) => oldest(id).map(Self::Drop),
             Self::Duplicate(id) => oldest(id).map(Self::Duplicate),
@@ -152,7 +152,7 @@ impl MessageAction {
                     let id = flight.id;
                     consequences.rerouted.push(Rerouted { id, ends_at: now, arrives: true });
                     manual.released.extend(settings.manual.then_some(id));
-                    queue.send(InFlight { arrives_at: now, fate: Fate::Arrives, ..flight });
+                    queue.send(InFlight { arrives_at: now, delivery: Delivery::Arrives, ..flight });
                 }
             }
         }
@@ -162,9 +162,9 @@ impl MessageAction {
 
 /// An error if the message has left the network, because it waits for a frozen server.
 fn require_in_flight(flight: &InFlight) -> Result<(), Refusal> {
-    match flight.fate {
-        Fate::Arrives | Fate::LostHalfway => Ok(()),
-        Fate::Held => Err(Refusal::MessageHeld(flight.id)),
+    match flight.delivery {
+        Delivery::Arrives | Delivery::LostHalfway => Ok(()),
+        Delivery::Held => Err(Refusal::MessageHeld(flight.id)),
     }
 }
 
@@ -188,7 +188,7 @@ fn delay(
     // A message that will be lost halfway is not halfway yet, because it now takes longer.
     let id = flight.id;
     let ends_at = flight.ends_at();
-    let arrives = flight.fate != Fate::LostHalfway;
+    let arrives = flight.delivery != Delivery::LostHalfway;
     consequences.rerouted.push(Rerouted { id, ends_at, arrives });
     cluster.queue.send(flight);
 }

@@ -170,8 +170,8 @@ impl Action {
     #[must_use]
     pub const fn client_request(&self) -> Option<(ClientId, &ClientAction)> {
         match self {
-            Self::Client(asks) => Some((ClientId::FIRST, asks)),
-            Self::Caller(CallerAction::As(client, asks)) => Some((*client, asks)),
+            Self::Client(request) => Some((ClientId::FIRST, request)),
+            Self::Caller(CallerAction::AsClient(client, request)) => Some((*client, request)),
             Self::Caller(CallerAction::Retry(..) | CallerAction::Unwatch(_))
             | Self::Member(_)
             | Self::Server(_)

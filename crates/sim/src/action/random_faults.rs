@@ -44,7 +44,7 @@ impl RandomFaultsAction {
         match self {
             Self::Start(every, faults) => {
                 check_delay(*every)?;
-                let operation = RandomFaults { every: *every, faults: *faults };
+                let operation = RandomFaults { interval: *every, kinds: *faults };
                 let is_new = cluster.random_faults != Some(operation) && faults.is_valid();
                 if is_new { Ok(()) } else { Err(Refusal::SameRandomFaults) }
             }
@@ -58,7 +58,7 @@ impl RandomFaultsAction {
         _followed: &mut Consequences,
     ) -> Result<(), Refusal> {
         cluster.random_faults = match self {
-            Self::Start(every, faults) => Some(RandomFaults { every: *every, faults: *faults }),
+            Self::Start(every, faults) => Some(RandomFaults { interval: *every, kinds: *faults }),
             Self::Stop() => None,
         };
         schedule_next(cluster);
@@ -68,12 +68,12 @@ impl RandomFaultsAction {
 
 /// Some time later there is more of it.
 fn schedule_next(cluster: &mut Cluster) {
-    let Some(RandomFaults { every: Duration(every), .. }) = cluster.random_faults else {
+    let Some(RandomFaults { interval: Duration(every), .. }) = cluster.random_faults else {
         return cluster.queue.cancel_random_fault();
     };
     let range = DurationRange { min: Duration(every / 2), max: Duration(every + every / 2) };
     let Duration(wait) =
-        cluster.draws.duration_in(Purpose::RandomFaultWait, 0, cluster.random_fault_count, range);
+        cluster.random.duration_in(Purpose::RandomFaultWait, 0, cluster.random_fault_count, range);
     cluster.queue.set_random_fault(cluster.now + Duration(wait.max(1)));
 }
 
@@ -103,14 +103,14 @@ impl Picker<'_> {
     /// A candidate for the next random action. A fault and its repair are equally likely.
     fn action(&self, attempt: u64) -> Option<Action> {
         let draw = |what: u64| {
-            self.cluster.draws.word(
+            self.cluster.random.draw(
                 Purpose::RandomFault,
                 attempt << 8 | what,
                 self.cluster.random_fault_count,
             )
         };
         let kinds = (0..FaultKinds::IDS.len())
-            .filter(|position| self.random_faults.faults.contains(*position));
+            .filter(|position| self.random_faults.kinds.contains(*position));
         let kind = nth(kinds, draw(0))?;
         let servers = self.cluster.all_servers();
         let id = nth(servers.iter(), draw(1))?;
@@ -139,7 +139,7 @@ impl Picker<'_> {
                 let states = [DiskState::Slow, DiskState::Stalled, DiskState::Full];
                 DiskAction::SetState(id, *nth(states.iter(), draw(4))?).into()
             }
-            4 => DiskAction::SetState(id, DiskState::Fine).into(),
+            4 => DiskAction::SetState(id, DiskState::Healthy).into(),
             _ if breaks && draw(4).is_multiple_of(2) => ClockAction::Jump(id, time).into(),
             _ if breaks => {
                 ClockAction::Rate(id, *nth([500_000, 2_000_000].iter(), draw(5))?).into()

@@ -8,7 +8,7 @@ use crate::cluster::consequences::{Consequences, Unsynced};
 use crate::cluster::queue::Alarm;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
-use crate::network::message::Fate;
+use crate::network::message::Delivery;
 use crate::server::cached::CachedMachine;
 use crate::server::state::{Running, Server, Status};
 use alloc::vec::Vec;
@@ -198,7 +198,7 @@ fn crash(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
 
     // Messages that waited for a frozen server are lost with its process.
     consequences.dropped =
-        cluster.queue.drop_all(&|flight| flight.fate == Fate::Held && flight.id.to == id);
+        cluster.queue.drop_all(&|flight| flight.delivery == Delivery::Held && flight.id.to == id);
     cluster.queue.stop(id, Alarm::Sync);
     cluster.queue.stop(id, Alarm::Batch);
     cluster.abort_requests_at(id, consequences);

@@ -38,7 +38,7 @@ impl SettingAction {
         let was_manual = cluster.settings.manual;
         setting.set(&mut cluster.settings, *value);
         if cluster.settings.manual != was_manual {
-            cluster.switch_manual();
+            cluster.on_manual_changed();
         }
         let after = cluster.settings.config();
         for server in &mut cluster.servers {

@@ -56,7 +56,7 @@ pub fn crossing_links(from: NodeSet, to: NodeSet, both: bool) -> Vec<LinkSelecto
     let mut links = Vec::new();
     for one in from.iter() {
         for other in to.without(from).iter() {
-            links.push(LinkSelector { both, ..LinkSelector::one(one, other) });
+            links.push(LinkSelector { is_bidirectional: both, ..LinkSelector::one(one, other) });
         }
     }
     links
@@ -70,7 +70,7 @@ pub struct SiteLinks {
     /// The other one; none for all.
     pub to: Option<Site>,
     /// True if the links in the opposite direction are included.
-    pub both: bool,
+    pub is_bidirectional: bool,
 }
 
 /// An action on whole sites.
@@ -103,7 +103,7 @@ impl SiteAction {
     pub fn actions(&self, sites: &[Site]) -> Vec<Action> {
         let selectors = |links: &SiteLinks| {
             let to = links.to.map_or(servers_of(sites), |site| site.servers());
-            crossing_links(links.from.servers(), to, links.both).into_iter()
+            crossing_links(links.from.servers(), to, links.is_bidirectional).into_iter()
         };
         match self {
             Self::Servers(verb, site) => verb.actions(site.servers()),
@@ -157,7 +157,8 @@ impl SiteAction {
             Action::Link(LinkAction::Cut(links) | LinkAction::Restore(links)) => {
                 if let Some(from) = site_of(links.from) {
                     for to in [None, site_of(links.to).filter(|to| *to != from)] {
-                        let links = SiteLinks { from, to, both: links.both };
+                        let links =
+                            SiteLinks { from, to, is_bidirectional: links.is_bidirectional };
                         candidates.extend([Self::Cut(links), Self::Restore(links)]);
                     }
                 }
@@ -198,7 +199,9 @@ impl fmt::Display for SiteAction {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Servers(verb, site) => write!(f, "{} {site}", verb.name()),
-            Self::Cut(SiteLinks { from, to: None, both: true }) => write!(f, "isolate {from}"),
+            Self::Cut(SiteLinks { from, to: None, is_bidirectional: true }) => {
+                write!(f, "isolate {from}")
+            }
             Self::Cut(links) => write!(f, "cut {links}"),
             Self::Restore(links) => write!(f, "mend {links}"),
             Self::Partition(groups) => {
@@ -216,7 +219,7 @@ impl fmt::Display for SiteAction {
 /// `home<->remote`, `home->all`.
 impl fmt::Display for SiteLinks {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let arrow = if self.both { "<->" } else { "->" };
+        let arrow = if self.is_bidirectional { "<->" } else { "->" };
         write!(f, "{}{arrow}{}", self.from, self.to.as_ref().map_or("all", Site::name))
     }
 }

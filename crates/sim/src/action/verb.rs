@@ -201,7 +201,9 @@ impl StableHash for OperandValue {
             Self::Messages(MessageSelector::Link(from, to, kind)) => {
                 ((3_u8, *kind as u64), (*from, *to)).words(sink);
             }
-            Self::Links(LinkSelector { from, to, both }) => (*both, (*from, *to)).words(sink),
+            Self::Links(LinkSelector { from, to, is_bidirectional: both }) => {
+                (*both, (*from, *to)).words(sink)
+            }
             Self::Duration(duration) => duration.0.words(sink),
             Self::Fraction(ppm) => ppm.words(sink),
             Self::Index(index) => index.words(sink),

@@ -16,11 +16,11 @@ use raft::Index;
 /// The index of an acknowledged write that this request has missed, or 0 if it only contradicts an earlier read. None
 /// unless it is a stale read.
 #[inline(never)]
-pub(crate) fn missed_write(requests: &Requests, read: &ClientRequest) -> Option<Index> {
-    let (_, response) = reply(read)?;
+pub(crate) fn stale_read_witness(requests: &Requests, read: &ClientRequest) -> Option<Index> {
+    let (_, response) = successful_reply(read)?;
     let history = History { requests, read_start: first_attempt_record(requests, read) };
     if let Some(Command::Query { first, last }) = command(read) {
-        return history.missed_line(*first, *last, response);
+        return history.missed_push(*first, *last, response);
     }
 
     let mut keys = Vec::new();
@@ -53,20 +53,22 @@ impl<'a> History<'a> {
 
     /// The requests that ended before the read began, the latest first.
     fn before_read(&self) -> impl Iterator<Item = &'a ClientRequest> {
-        self.completed().filter(|request| end_record(request) < self.read_start)
+        self.completed().filter(|request| completion_record(request) < self.read_start)
     }
 
-    /// The result of [`missed_write`] for one key, for which the read returned `value`.
+    /// The result of [`stale_read_witness`] for one key, for which the read returned `value`.
     fn missed_change(&self, key: &str, value: Option<&str>) -> Option<Index> {
         // The source is the latest acknowledged write that can have given this value.
-        let source = self
-            .completed()
-            .find(|request| reply(request).is_some() && self.may_have_written(request, key, value));
-        let source_end = source.map_or(0, end_record);
+        let source = self.completed().find(|request| {
+            successful_reply(request).is_some() && self.may_have_written(request, key, value)
+        });
+        let source_end = source.map_or(0, completion_record);
 
         // The read has missed any contradicting request that lies wholly between the source and the read.
         let mut missed = None;
-        for request in self.before_read().take_while(|request| end_record(request) > source_end) {
+        for request in
+            self.before_read().take_while(|request| completion_record(request) > source_end)
+        {
             if let Some(index) = contradicting_index(request, key, value)
                 && first_attempt_record(self.requests, request) > source_end
             {
@@ -110,11 +112,11 @@ impl<'a> History<'a> {
     }
 
     /// The index of an acknowledged `push` whose line is missing from the reply to a query.
-    fn missed_line(&self, first: Index, last: Index, response: &Response) -> Option<Index> {
+    fn missed_push(&self, first: Index, last: Index, response: &Response) -> Option<Index> {
         let Response::Found { pairs, more } = response else { return None };
         for request in self.before_read() {
             let Some(Command::Push { line }) = command(request) else { continue };
-            let Some((index, Response::Line(number))) = reply(request) else { continue };
+            let Some((index, Response::Line(number))) = successful_reply(request) else { continue };
             if *number < first || *number > last {
                 continue;
             }
@@ -136,7 +138,7 @@ impl<'a> History<'a> {
 /// The index of a successful request after which `key` cannot have `value`, unless it is set again. A read has
 /// index 0.
 fn contradicting_index(request: &ClientRequest, key: &str, value: Option<&str>) -> Option<Index> {
-    let (index, _) = reply(request)?;
+    let (index, _) = successful_reply(request)?;
     if let Some(seen) = value_read(request, key) {
         let may_have_grown = value.unwrap_or_default().starts_with(seen.unwrap_or_default());
         return if may_have_grown { None } else { Some(Index::ZERO) };
@@ -162,7 +164,7 @@ fn first_attempt_record(requests: &Requests, request: &ClientRequest) -> u64 {
 }
 
 /// The record in which a request ended.
-const fn end_record(request: &ClientRequest) -> u64 {
+const fn completion_record(request: &ClientRequest) -> u64 {
     request.records.1
 }
 
@@ -183,7 +185,7 @@ fn key_written(command: &Command) -> Option<&str> {
 }
 
 /// The index and the response of a request that has succeeded.
-const fn reply(request: &ClientRequest) -> Option<(Index, &Response)> {
+const fn successful_reply(request: &ClientRequest) -> Option<(Index, &Response)> {
     if let RequestStatus::Completed { outcome, .. } = &request.status
         && let Outcome::Acknowledged { index, response }
         | Outcome::Read { as_of: index, response, .. } = outcome
@@ -215,7 +217,7 @@ fn value_read<'a>(request: &'a ClientRequest, key: &str) -> Option<Option<&'a st
         return None;
     }
 
-    let (_, response) = reply(request)?;
+    let (_, response) = successful_reply(request)?;
     if let Response::Value(value) = response {
         return Some(value.as_deref());
     }

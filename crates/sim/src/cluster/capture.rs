@@ -72,8 +72,8 @@ impl ServerStep {
 
         // Most steps are those of correct Raft, which one comparison shows for all rules.
         if self.differs_with(RuleSet::NONE, &actual) {
-            consequences.decisive =
-                consequences.decisive.union(off.iter().filter(matters).collect());
+            consequences.decisive_rules =
+                consequences.decisive_rules.union(off.iter().filter(matters).collect());
         } else {
             let skipped = skipped_among(&actual.rules).union(actual.skipped);
             if !skipped.is_empty() {

@@ -1,7 +1,7 @@
 //! The points at which the cluster runs the checks of durability, of liveness and of clients' replies.
 
 use crate::check::liveness::ClusterView;
-use crate::check::reads::missed_write;
+use crate::check::reads::stale_read_witness;
 use crate::check::violation::{Property, Violation};
 use crate::client::request::{ClientOperation, ClientRequest, Outcome, RequestStatus};
 use crate::cluster::consequences::Consequences;
@@ -101,7 +101,8 @@ impl Cluster {
                 && let Some(entry) = node.log().entry(index)
             {
                 self.durability.on_write_done(index, entry.clone());
-            } else if checks_values && let Some(index) = missed_write(&self.requests, request) {
+            } else if checks_values && let Some(index) = stale_read_witness(&self.requests, request)
+            {
                 let violation = Violation {
                     property: Property::LinearizableReads,
                     server: node.id(),

@@ -75,7 +75,7 @@ pub struct Consequences {
     /// True if the delivered message is not as its sender wrote it.
     pub is_edited: bool,
     /// The disabled rules that mattered: with one of them on, the same input gives the same state another result.
-    pub decisive: RuleSet,
+    pub decisive_rules: RuleSet,
     /// The disabled rules that would matter alone, but cancel each other: the step is that of correct Raft.
     pub cancelled: RuleSet,
     /// The sent messages, with their fates if nobody interferes.
@@ -97,13 +97,13 @@ pub struct Consequences {
     /// The changes reported to watching clients.
     pub watch_events: Vec<(RequestId, WatchEvent)>,
     /// The change of a server's role.
-    pub change: Option<RoleChange>,
+    pub role_change: Option<RoleChange>,
     /// The violations that it caused.
     pub violations: Vec<Violation>,
     /// The sums behind some of the rules, if the rule's own numbers do not explain it.
-    pub counted: Vec<(Rule, JointCount)>,
+    pub quorum_counts: Vec<(Rule, JointCount)>,
     /// The error that stopped a user server.
-    pub fault: Option<ProgramError>,
+    pub program_error: Option<ProgramError>,
     /// The first deviation of a user server from the built-in Raft.
     pub deviation: Option<Deviation>,
 }
@@ -116,7 +116,7 @@ impl Consequences {
         self.rules.clear();
         self.caveats.clear();
         self.is_edited = false;
-        self.decisive = RuleSet::NONE;
+        self.decisive_rules = RuleSet::NONE;
         self.cancelled = RuleSet::NONE;
         self.sent.clear();
         self.dropped.clear();
@@ -127,10 +127,10 @@ impl Consequences {
         self.session = None;
         self.completed.clear();
         self.watch_events.clear();
-        self.change = None;
+        self.role_change = None;
         self.violations.clear();
-        self.counted.clear();
-        self.fault = None;
+        self.quorum_counts.clear();
+        self.program_error = None;
         self.deviation = None;
     }
 }

@@ -5,7 +5,7 @@ use crate::cluster::refusal::Refusal;
 use crate::cluster::results::StepResults;
 use crate::cluster::state::{Cluster, can_reach};
 use crate::network::flight::MessageKind;
-use crate::network::message::{Fate, InFlight, MessageId};
+use crate::network::message::{Delivery, InFlight, MessageId};
 use raft::Input;
 
 impl Cluster {
@@ -43,7 +43,7 @@ impl Cluster {
     ) -> Result<(), Refusal> {
         let flight = self.queue.take(id).ok_or(Refusal::NoSuchMessage(id))?;
         consequences.message = Some(flight.message.clone());
-        self.queue.send(InFlight { fate: Fate::Held, ..flight });
+        self.queue.send(InFlight { delivery: Delivery::Held, ..flight });
         Ok(())
     }
 
@@ -52,7 +52,8 @@ impl Cluster {
     pub(crate) fn drop_disconnected_messages(&mut self, consequences: &mut Consequences) {
         let Self { partition, links, queue, .. } = self;
         consequences.dropped = queue.drop_all(&|flight| {
-            flight.fate != Fate::Held && !can_reach(partition, links, flight.id.from, flight.id.to)
+            flight.delivery != Delivery::Held
+                && !can_reach(partition, links, flight.id.from, flight.id.to)
         });
     }
 

@@ -58,17 +58,18 @@ impl Cluster {
     /// Draws the duration of the current sync, and queues its end.
     fn schedule_sync(&mut self, id: NodeId) {
         let slot = self.slot(id);
-        let Self { settings, draws, servers, .. } = self;
+        let Self { settings, random, servers, .. } = self;
         let server = &mut servers[slot];
         let server_key = u64::from(id.number());
         let count = server.disk.syncs();
 
         let Duration(mut duration) =
-            draws.duration_in(Purpose::DiskSync, server_key, count, settings.disk_sync);
+            random.duration_in(Purpose::DiskSync, server_key, count, settings.disk_sync);
         if server.disk.state() == DiskState::Slow {
             duration *= DiskState::SLOWER;
         }
-        if draws.happens(Purpose::DiskSync, TAIL_KEYS + server_key, count, settings.disk_tail_ppm) {
+        if random.happens(Purpose::DiskSync, TAIL_KEYS + server_key, count, settings.disk_tail_ppm)
+        {
             duration += settings.disk_tail.0;
         }
         server.is_sync_long = duration > settings.heartbeat.0;

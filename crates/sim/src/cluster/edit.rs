@@ -150,7 +150,7 @@ impl Field {
 
     /// A value as a scenario writes it.
     #[must_use]
-    pub fn show(self, value: u64) -> String {
+    pub fn format(self, value: u64) -> String {
         match (self, value) {
             (Self::VoteGranted, _) => (value == 1).to_string(),
             (Self::Data, 0) => "empty".into(),
@@ -241,7 +241,7 @@ impl PastEdit {
     #[must_use]
     pub fn change(&self) -> String {
         let Edit { field, value, .. } = self.edit;
-        format!("{}: {} → {}", field.name(), field.show(self.old), field.show(value))
+        format!("{}: {} → {}", field.name(), field.format(self.old), field.format(value))
     }
 }
 

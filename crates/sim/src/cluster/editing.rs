@@ -18,7 +18,7 @@ impl Cluster {
     pub(crate) fn edit_of_oldest(&self, edit: Edit) -> Option<Edit> {
         let EditTarget::Message(link) = edit.target else { return None };
         let oldest =
-            self.oldest(link, &|flight| edit.field.of_message(&flight.message).is_some())?;
+            self.oldest_matching(link, &|flight| edit.field.of_message(&flight.message).is_some())?;
         Some(Edit { target: EditTarget::Message(oldest), ..edit })
     }
 

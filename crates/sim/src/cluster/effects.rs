@@ -76,7 +76,8 @@ impl Cluster {
 
                 server.node.step(now, input, output);
                 if !off.is_empty() && !self.verifies_skips {
-                    consequences.decisive = consequences.decisive.union(output.skipped_rules());
+                    consequences.decisive_rules =
+                        consequences.decisive_rules.union(output.skipped_rules());
                 }
                 consequences
                     .caveats
@@ -128,7 +129,7 @@ impl Cluster {
         consequences.server = Some(id);
         consequences.rules.append(&mut output.rules);
         output.skipped = RuleSet::NONE;
-        consequences.counted.append(&mut output.counted);
+        consequences.quorum_counts.append(&mut output.quorum_counts);
         if self.settings.user_servers.is_some() {
             self.collect_program_output(id, &mut output, consequences);
         }
@@ -164,12 +165,12 @@ impl Cluster {
     ) {
         let record = self.record_number;
         let time = self.now;
-        if !output.printed.is_empty() || output.fault.is_some() {
+        if !output.printed.is_empty() || output.program_error.is_some() {
             let console = Arc::make_mut(self.console.get_or_insert_default());
             for value in output.printed.drain(..) {
                 console.print(Stamped { record, time, server, value });
             }
-            if let Some(value) = output.fault.clone() {
+            if let Some(value) = output.program_error.clone() {
                 console.faults.push(Stamped { record, time, server, value });
                 if let Some(running) = self.running_mut(server) {
                     running.is_stopped = true;
@@ -177,7 +178,8 @@ impl Cluster {
             }
         }
 
-        consequences.fault = output.fault.take().or(consequences.fault.take());
+        consequences.program_error =
+            output.program_error.take().or(consequences.program_error.take());
         consequences.deviation = output.deviation.take().or(consequences.deviation.take());
         for (message, note) in core::mem::take(&mut output.annotated_messages) {
             self.send(message, Some(note), consequences);
@@ -225,7 +227,7 @@ impl Cluster {
             self.leader_watch.restart(self.now);
         }
 
-        consequences.change = Some(RoleChange {
+        consequences.role_change = Some(RoleChange {
             record: self.record_number,
             time: self.now,
             server: server.node.id(),
@@ -272,7 +274,7 @@ impl Cluster {
 
                 let rule = Rule::SnapshotHoldsSessions;
                 if off.contains(rule) && machine.encode(off.without(rule)) != state {
-                    consequences.decisive = consequences.decisive.with(rule);
+                    consequences.decisive_rules = consequences.decisive_rules.with(rule);
                 }
                 results.snapshots.push((index, state));
             }

@@ -21,7 +21,7 @@ impl FaultKinds {
 
     /// The set with this fault added, or removed if it was in it.
     #[must_use]
-    pub const fn switched(self, position: usize) -> Self {
+    pub const fn toggled(self, position: usize) -> Self {
         Self(self.0 ^ (1 << position))
     }
 
@@ -35,7 +35,7 @@ impl FaultKinds {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RandomFaults {
     /// The average time between two faults.
-    pub every: Duration,
+    pub interval: Duration,
     /// The kinds.
-    pub faults: FaultKinds,
+    pub kinds: FaultKinds,
 }

@@ -4,19 +4,19 @@
 //! ends, every message and timer gets back the time that it had left.
 
 use crate::cluster::state::{Cluster, Manual};
-use crate::network::message::{Fate, InFlight, MessageId};
+use crate::network::message::{Delivery, InFlight, MessageId};
 use crate::server::state::Countdown;
 use crate::time::{Duration, Time};
 use alloc::vec::Vec;
 use raft::Timer;
 
 /// The time between two steps. Steps have distinct times, so that notes and links can address them.
-pub const STEP: Duration = Duration::ms(1);
+pub const MANUAL_STEP: Duration = Duration::ms(1);
 
 impl Cluster {
     /// Resolves an `id` without a number to the oldest eligible message on its link, for manual mode and for edits.
     /// None if it has a number, or if there is no such message.
-    pub(crate) fn oldest(
+    pub(crate) fn oldest_matching(
         &self,
         id: MessageId,
         is_eligible: &dyn Fn(&InFlight) -> bool,
@@ -33,7 +33,7 @@ impl Cluster {
     }
 
     /// Handles a change of the setting `manual`. When the mode ends, messages and timers get their time back.
-    pub(crate) fn switch_manual(&mut self) {
+    pub(crate) fn on_manual_changed(&mut self) {
         let since = self.manual.since;
         self.manual = Manual { since: self.now, released: Vec::new() };
         if !self.settings.manual {
@@ -44,7 +44,7 @@ impl Cluster {
 
     /// Delays each message in flight by the time that it has spent in manual mode.
     fn postpone_messages(&mut self, manual_since: Time) {
-        let mut flights = self.queue.take_all(&|flight| flight.fate != Fate::Held);
+        let mut flights = self.queue.take_all(&|flight| flight.delivery != Delivery::Held);
         crate::sorted::sort_by_key(&mut flights, |flight| (flight.sent_at, flight.id.number));
 
         for flight in flights {

@@ -10,11 +10,11 @@ pub(crate) struct StepOutput {
     pub(crate) effects: Vec<Effect>,
     pub(crate) rules: Vec<Fired>,
     pub(crate) skipped: RuleSet,
-    pub(crate) counted: Vec<(Rule, JointCount)>,
+    pub(crate) quorum_counts: Vec<(Rule, JointCount)>,
     /// The messages of a user server, with their notes.
     pub(crate) annotated_messages: Vec<(Message, Annotation)>,
     pub(crate) printed: Vec<Annotation>,
-    pub(crate) fault: Option<ProgramError>,
+    pub(crate) program_error: Option<ProgramError>,
     pub(crate) deviation: Option<Deviation>,
 }
 
@@ -50,7 +50,7 @@ impl Out for StepOutput {
     }
 
     fn counted(&mut self, rule: Rule, counts: JointCount) {
-        self.counted.push((rule, counts));
+        self.quorum_counts.push((rule, counts));
     }
 }
 
@@ -64,7 +64,7 @@ impl ProgramOut for StepOutput {
     }
 
     fn fail(&mut self, fault: ProgramError) {
-        self.fault = Some(fault);
+        self.program_error = Some(fault);
     }
 
     fn deviate(&mut self, deviation: Deviation) {

@@ -4,7 +4,7 @@
 //! each alarm, and every heartbeat resets an election timer. So alarms have fixed positions in a list, and
 //! the queue remembers the soonest.
 
-use crate::network::message::{Fate, InFlight, MessageId};
+use crate::network::message::{Delivery, InFlight, MessageId};
 use crate::time::Time;
 use alloc::collections::BinaryHeap;
 use alloc::vec;
@@ -130,7 +130,9 @@ impl Queue {
     /// `likely` usually has it, so that a burst of messages needs no search for each.
     pub(crate) fn last_arrival(&self, id: MessageId, latest: Time, likely: usize) -> Time {
         let is_ahead = |flight: &InFlight| {
-            flight.id.from == id.from && flight.id.to == id.to && flight.fate == Fate::Arrives
+            flight.id.from == id.from
+                && flight.id.to == id.to
+                && flight.delivery == Delivery::Arrives
         };
         if let Some(Some(flight)) = self.flights.get(likely)
             && is_ahead(flight)
@@ -289,8 +291,10 @@ impl Queue {
 
     /// Delivers the messages that wait for this server now, in the order of their arrival.
     pub(crate) fn release(&mut self, server: NodeId, now: Time) {
-        for flight in self.take_all(&|flight| flight.fate == Fate::Held && flight.id.to == server) {
-            self.send(InFlight { arrives_at: now, fate: Fate::Arrives, ..flight });
+        for flight in
+            self.take_all(&|flight| flight.delivery == Delivery::Held && flight.id.to == server)
+        {
+            self.send(InFlight { arrives_at: now, delivery: Delivery::Arrives, ..flight });
         }
     }
 

@@ -204,9 +204,9 @@ impl Refusal {
 impl Command {
     /// The reason why a client cannot ask for this command, if there is one.
     #[must_use]
-    pub fn objection(&self) -> Option<Refusal> {
+    pub fn refusal(&self) -> Option<Refusal> {
         let (_, arguments) = self.parts();
-        let has_valid_arguments = arguments.into_iter().flatten().all(Self::fits);
+        let has_valid_arguments = arguments.into_iter().flatten().all(Self::is_valid_text);
         if !has_valid_arguments {
             return Some(Refusal::BadCommand);
         }

@@ -4,7 +4,7 @@ use crate::cluster::consequences::Consequences;
 use crate::cluster::state::Cluster;
 use crate::draw::Purpose;
 use crate::network::flight::{Flight, MessageKind, bytes_of};
-use crate::network::message::{Fate, InFlight, MessageId};
+use crate::network::message::{Delivery, InFlight, MessageId};
 use crate::program::Annotation;
 use crate::settings::link::Link;
 use crate::time::{Duration, Time};
@@ -34,8 +34,8 @@ impl Cluster {
         let is_lost =
             self.happens_by_chance(Purpose::Loss, id, link.loss_ppm) || !self.connects(from, to);
         let arrives_at = self.arrival_time(id, (row, column), &link, bytes);
-        let fate = if is_lost { Fate::LostHalfway } else { Fate::Arrives };
-        let flight = InFlight { id, message, sent_at: self.now, arrives_at, fate };
+        let fate = if is_lost { Delivery::LostHalfway } else { Delivery::Arrives };
+        let flight = InFlight { id, message, sent_at: self.now, arrives_at, delivery: fate };
 
         self.servers[row].stats.count_sent(MessageKind::from(&flight.message.body), bytes);
         if self.happens_by_chance(Purpose::Duplication, id, link.duplicate_ppm) {
@@ -49,7 +49,7 @@ impl Cluster {
     /// True if an event of this probability, in parts per million, happens to the message.
     #[inline]
     fn happens_by_chance(&self, purpose: Purpose, id: MessageId, ppm: u32) -> bool {
-        self.draws.happens(purpose, link_key(id), u64::from(id.number), ppm)
+        self.random.happens(purpose, link_key(id), u64::from(id.number), ppm)
     }
 
     /// The arrival time of a message sent now: it waits until the link is free, takes its latency
@@ -64,7 +64,7 @@ impl Cluster {
     ) -> Time {
         let key = link_key(id);
         let count = u64::from(id.number);
-        let mut latency = self.draws.duration_in(Purpose::Latency, key, count, link.latency);
+        let mut latency = self.random.duration_in(Purpose::Latency, key, count, link.latency);
         if !self.settings.sites.is_empty() {
             latency = Duration(latency.0 + self.settings.sites.distance(id.from, id.to).0);
         }
@@ -83,9 +83,9 @@ impl Cluster {
         }
 
         // A reordered message is delayed, and later ones do not wait for it.
-        if self.draws.happens(Purpose::Reordering, key, count, link.reorder_ppm) {
+        if self.random.happens(Purpose::Reordering, key, count, link.reorder_ppm) {
             return earliest
-                + self.draws.duration_in(Purpose::ReorderDelay, key, count, link.reorder_delay());
+                + self.random.duration_in(Purpose::ReorderDelay, key, count, link.reorder_delay());
         }
 
         // From revision 1 on, a message that is no longer in flight does not hold this one up.
@@ -113,10 +113,10 @@ impl Cluster {
 
         let count = u64::from(traffic.copies);
         let range = self.links.of(from, to, &self.settings).latency;
-        let Duration(delay) = self.draws.duration_in(Purpose::Copy, link_key(id), count, range);
-        let arrives_at = match flight.fate {
-            Fate::Arrives | Fate::LostHalfway => flight.arrives_at + Duration(delay.max(1)),
-            Fate::Held => flight.arrives_at,
+        let Duration(delay) = self.random.duration_in(Purpose::Copy, link_key(id), count, range);
+        let arrives_at = match flight.delivery {
+            Delivery::Arrives | Delivery::LostHalfway => flight.arrives_at + Duration(delay.max(1)),
+            Delivery::Held => flight.arrives_at,
         };
 
         self.edits.on_duplicate(flight.id, id);
@@ -144,7 +144,7 @@ impl Cluster {
             sent_at: flight.sent_at,
             arrives_at: flight.arrives_at,
             ended_at: flight.ends_at(),
-            arrived: flight.fate != Fate::LostHalfway,
+            arrived: flight.delivery != Delivery::LostHalfway,
             bytes,
         });
         self.queue.send(flight);

@@ -15,7 +15,7 @@ use crate::cluster::output::StepOutput;
 use crate::cluster::queue::Queue;
 use crate::cluster::recovery::PastRecovery;
 use crate::cluster::refusal::Refusal;
-use crate::draw::Draws;
+use crate::draw::Randomness;
 use crate::network::annotations::Annotations;
 use crate::network::links::Links;
 use crate::network::message::{InFlight, MessageId, Partition};
@@ -33,7 +33,7 @@ use raft::{Config, NodeId, NodeSet, Persistent};
 #[derive(Clone, Debug)]
 pub(crate) struct Cluster {
     pub(crate) settings: Settings,
-    pub(crate) draws: Draws,
+    pub(crate) random: Randomness,
     pub(crate) now: Time,
     /// The number of the record that is being written.
     pub(crate) record_number: u64,
@@ -88,7 +88,7 @@ impl Cluster {
             .collect();
         let mut cluster = Cluster {
             settings,
-            draws: Draws::new(seed),
+            random: Randomness::new(seed),
             now: Time::ZERO,
             record_number: 0,
             blocking_changed_in: None,

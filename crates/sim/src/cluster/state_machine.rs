@@ -95,7 +95,7 @@ impl Cluster {
 
         // A state machine reports a skipped rule only if it executes a command that the rule forbids.
         let skipped = skipped_among(&consequences.rules[known_rules..]);
-        consequences.decisive = consequences.decisive.union(skipped);
+        consequences.decisive_rules = consequences.decisive_rules.union(skipped);
 
         if is_watched {
             let id = node.id();

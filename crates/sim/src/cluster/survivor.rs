@@ -53,7 +53,7 @@ impl Cluster {
         for rule in off.iter() {
             let with_rule = off.without(rule);
             if replay(&disk, last, with_rule, &mut |_, _, _| {}).encode(with_rule) != state {
-                consequences.decisive = consequences.decisive.with(rule);
+                consequences.decisive_rules = consequences.decisive_rules.with(rule);
             }
         }
 

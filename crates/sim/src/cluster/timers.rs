@@ -5,7 +5,7 @@
 use crate::cluster::consequences::Consequences;
 use crate::cluster::queue::Alarm;
 use crate::cluster::state::Cluster;
-use crate::draw::{Draws, Purpose};
+use crate::draw::{Purpose, Randomness};
 use crate::server::state::{Countdown, Status};
 use crate::settings::values::Settings;
 use crate::time::{Duration, DurationRange, Time};
@@ -27,7 +27,7 @@ impl Cluster {
         }
 
         let range = self.settings.election_timeout;
-        let timeout = self.draws.duration_in(
+        let timeout = self.random.duration_in(
             Purpose::SlowStart,
             id.number().into(),
             server.elections_drawn,
@@ -46,7 +46,7 @@ impl Cluster {
             Timer::Heartbeat => self.settings.heartbeat,
             Timer::Election => {
                 server.elections_drawn += 1;
-                election_timeout(&server.node, server.elections_drawn, &self.settings, &self.draws)
+                election_timeout(&server.node, server.elections_drawn, &self.settings, &self.random)
             }
         };
 
@@ -68,7 +68,7 @@ impl Cluster {
                 let count = server.elections_drawn;
                 let range = self.settings.election_timeout;
                 let poll =
-                    self.draws.duration_in(Purpose::SlowStart, id.number().into(), count, range);
+                    self.random.duration_in(Purpose::SlowStart, id.number().into(), count, range);
                 ends_at = slow_until + server.clock.time_until(poll);
             }
         }
@@ -108,22 +108,22 @@ impl Cluster {
 }
 
 /// The duration of a server's election timer, which is reset for the `count`th time.
-fn election_timeout(node: &Node, count: u64, settings: &Settings, draws: &Draws) -> Duration {
+fn election_timeout(node: &Node, count: u64, settings: &Settings, random: &Randomness) -> Duration {
     let server_key = u64::from(node.id().number());
     let range = settings.election_timeout;
 
     if let Some(timeout) = settings.step_down_timeout()
         && matches!(node.role(), Role::Leader(_))
     {
-        return Duration(timeout.0.saturating_sub(Inspect(node).quorum_age().0));
+        return Duration(timeout.0.saturating_sub(Inspect(node).time_since_quorum_contact().0));
     }
     if settings.raft.variants.polling
         && matches!(node.role(), Role::Follower(it) if it.leader().is_some())
     {
-        let own_draws = Draws::new(draws.word(Purpose::ElectionTimeout, server_key, count));
+        let own_draws = Randomness::new(random.draw(Purpose::ElectionTimeout, server_key, count));
         return Duration(range.min.0 + time_to_next_poll(range, &own_draws).0);
     }
-    draws.duration_in(Purpose::ElectionTimeout, server_key, count, range)
+    random.duration_in(Purpose::ElectionTimeout, server_key, count, range)
 }
 
 /// The rest of a polling interval that is already running. A follower notices silence at its first poll after the
@@ -131,12 +131,12 @@ fn election_timeout(node: &Node, count: u64, settings: &Settings, draws: &Draws)
 ///
 /// That moment falls more often into a long interval than into a short one, which rejection sampling reproduces.
 /// At least half of the attempts succeed.
-fn time_to_next_poll(intervals: DurationRange, draws: &Draws) -> Duration {
+fn time_to_next_poll(intervals: DurationRange, random: &Randomness) -> Duration {
     let any_rest = DurationRange { min: Duration::ZERO, ..intervals };
     let mut attempt = 0;
     loop {
-        let rest = draws.duration_in(Purpose::ElectionTimeout, 0, attempt, any_rest);
-        if rest <= draws.duration_in(Purpose::ElectionTimeout, 1, attempt, intervals) {
+        let rest = random.duration_in(Purpose::ElectionTimeout, 0, attempt, any_rest);
+        if rest <= random.duration_in(Purpose::ElectionTimeout, 1, attempt, intervals) {
             return rest;
         }
         attempt += 1;

@@ -93,7 +93,7 @@ impl Command {
     /// True if `text` can be a key, a value or a line: it is not empty, not longer than
     /// [`Command::MAX_BYTES`], and has no character that a scenario's line cannot hold.
     #[must_use]
-    pub fn fits(text: &str) -> bool {
+    pub fn is_valid_text(text: &str) -> bool {
         text.len() <= Self::MAX_BYTES
             && !text.is_empty()
             && !text.chars().any(|c| c.is_whitespace() || c.is_control() || c == '#')

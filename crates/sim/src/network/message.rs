@@ -76,12 +76,12 @@ pub struct InFlight {
     /// The arrival time, also of a lost message.
     pub arrives_at: Time,
     /// The fate, if nobody interferes.
-    pub fate: Fate,
+    pub delivery: Delivery,
 }
 
 /// The fate of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum Delivery {
     /// The message arrives.
     Arrives,
     /// The message is lost halfway, by chance or because its link is cut.
@@ -93,9 +93,9 @@ pub enum Fate {
 impl InFlight {
     /// The time of its next event; never while it waits for a frozen server.
     pub(crate) const fn happens_at(&self) -> Time {
-        match self.fate {
-            Fate::Held => Time::NEVER,
-            Fate::Arrives | Fate::LostHalfway => self.ends_at(),
+        match self.delivery {
+            Delivery::Held => Time::NEVER,
+            Delivery::Arrives | Delivery::LostHalfway => self.ends_at(),
         }
     }
 
@@ -103,9 +103,11 @@ impl InFlight {
     /// it.
     #[must_use]
     pub(crate) const fn ends_at(&self) -> Time {
-        match self.fate {
-            Fate::Arrives | Fate::Held => self.arrives_at,
-            Fate::LostHalfway => Time(self.sent_at.0 + self.arrives_at.since(self.sent_at).0 / 2),
+        match self.delivery {
+            Delivery::Arrives | Delivery::Held => self.arrives_at,
+            Delivery::LostHalfway => {
+                Time(self.sent_at.0 + self.arrives_at.since(self.sent_at).0 / 2)
+            }
         }
     }
 }

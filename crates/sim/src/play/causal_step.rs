@@ -38,7 +38,7 @@ impl Step {
     /// True if the step passed on a vote or an entry that correct Raft would have kept back.
     #[must_use]
     pub const fn passes_on_wrongly(&self) -> bool {
-        self.passes_on() && !self.record.consequences.decisive.is_empty()
+        self.passes_on() && !self.record.consequences.decisive_rules.is_empty()
     }
 
     /// True for a correct step that only passes on a vote or an entry.

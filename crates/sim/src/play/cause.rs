@@ -190,7 +190,7 @@ impl Search {
             }
         }
 
-        let decisive = record.consequences.decisive;
+        let decisive = record.consequences.decisive_rules;
         if !decisive.is_empty() {
             self.skips.push((record.number, decisive));
             for (id, rule) in
@@ -305,16 +305,16 @@ impl Timeline {
     /// The causes of the first property that was violated in this record, which lies before the current
     /// moment. None if it has no violation. Replays the run from a keyframe on.
     #[must_use]
-    pub fn causal_chain(&self, broke: u64) -> Option<CausalChain> {
+    pub fn causal_chain(&self, record_number: u64) -> Option<CausalChain> {
         let mut violations = self.world().violations().iter();
-        let (_, violation) = violations.find(|(record, _)| *record == broke)?;
-        self.causal_chain_of(broke, *violation)
+        let (_, violation) = violations.find(|(record, _)| *record == record_number)?;
+        self.causal_chain_of(record_number, *violation)
     }
 
     /// The causes of this property, which was violated in this record.
     #[must_use]
-    pub fn causal_chain_of(&self, broke: u64, violation: Violation) -> Option<CausalChain> {
-        let mut run = self.run_before(broke.saturating_sub(CausalChain::MAX_RECORDS));
+    pub fn causal_chain_of(&self, record_number: u64, violation: Violation) -> Option<CausalChain> {
+        let mut run = self.run_before(record_number.saturating_sub(CausalChain::MAX_RECORDS));
         let mut search = Search {
             scope: Scope::of(violation),
             found: SortedMap::new(),
@@ -323,7 +323,7 @@ impl Timeline {
             skips: Vec::new(),
             last_skips: SortedMap::new(),
         };
-        while run.world().record().number < broke {
+        while run.world().record().number < record_number {
             run.step(self.branch().script(), Time::NEVER)?;
             search.add_record(run.world());
         }
@@ -348,7 +348,7 @@ impl Timeline {
         steps.extend(search.faults_among(&steps));
         steps.extend(search.reads_answered_in(world.record()));
         condense(&mut steps);
-        Some(CausalChain { violation, record: broke, steps })
+        Some(CausalChain { violation, record: record_number, steps })
     }
 
     fn essential_step(&self, record: u64) -> Option<Step> {

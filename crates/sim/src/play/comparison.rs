@@ -129,7 +129,7 @@ impl Timeline {
     }
 
     fn repeat(&mut self, timed: TimedAction, keeps_future: bool) -> Result<(), ActionError> {
-        self.rewind_to((timed.at, timed.after));
+        self.rewind_to((timed.at, timed.events_before));
         let future = if keeps_future { self.future_actions().to_vec() } else { Vec::new() };
 
         // In manual mode, only an action advances the time.

@@ -158,8 +158,8 @@ impl Difference {
             return None;
         }
 
-        let own = self.records[side].as_ref()?.consequences.decisive;
-        let other = self.records[1 - side].as_ref()?.consequences.decisive;
+        let own = self.records[side].as_ref()?.consequences.decisive_rules;
+        let other = self.records[1 - side].as_ref()?.consequences.decisive_rules;
         own.iter().find(|rule| !other.contains(*rule))
     }
 }
@@ -181,7 +181,7 @@ fn have_same_result([one, other]: [&World; 2]) -> bool {
     if have_same_rules && here.decisions().ne(there.decisions()) {
         return false;
     }
-    here.consequences.decisive == there.consequences.decisive
+    here.consequences.decisive_rules == there.consequences.decisive_rules
         && here.consequences.completed == there.consequences.completed
         && messages(here).eq(messages(there))
 }

@@ -23,7 +23,7 @@ impl ServerFault {
             Self::Down => Some(ServerAction::Restart(server).into()),
             Self::Frozen => Some(ServerAction::Resume(server).into()),
             Self::SlowDisk | Self::StalledDisk | Self::FullDisk => {
-                Some(DiskAction::SetState(server, DiskState::Fine).into())
+                Some(DiskAction::SetState(server, DiskState::Healthy).into())
             }
             Self::ClockRate(_) => Some(ClockAction::Rate(server, Clock::NORMAL_RATE).into()),
             Self::Blocked

@@ -10,7 +10,7 @@ use raft::{Configuration, NodeId, NodeSet};
 
 /// The servers of which a majority is needed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Group {
+pub enum VoterGroup {
     /// All servers, because all of them vote.
     Servers,
     /// The voters.
@@ -23,16 +23,16 @@ pub enum Group {
 
 /// So many of a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Count {
+pub struct VoterCount {
     /// The number that counts.
-    pub have: usize,
+    pub count: usize,
     /// The size of the group.
-    pub of: usize,
+    pub total: usize,
     /// The group.
-    pub group: Group,
+    pub group: VoterGroup,
 }
 
-impl Count {
+impl VoterCount {
     /// Counts the voters among `servers`. Of a joint configuration it counts a half that lacks its
     /// majority, if one does.
     #[must_use]
@@ -42,7 +42,7 @@ impl Count {
         }
 
         let all_vote = configuration.voters == world.all_servers();
-        let group = if all_vote { Group::Servers } else { Group::Voters };
+        let group = if all_vote { VoterGroup::Servers } else { VoterGroup::Voters };
         Self::among(configuration.voters, group, servers)
     }
 
@@ -53,31 +53,31 @@ impl Count {
             return None;
         }
         Some([
-            Self::among(configuration.outgoing, Group::Old, servers),
-            Self::among(configuration.voters, Group::New, servers),
+            Self::among(configuration.outgoing, VoterGroup::Old, servers),
+            Self::among(configuration.voters, VoterGroup::New, servers),
         ])
     }
 
-    const fn among(voters: NodeSet, group: Group, servers: NodeSet) -> Self {
-        Self { have: voters.intersection(servers).len(), of: voters.len(), group }
+    const fn among(voters: NodeSet, group: VoterGroup, servers: NodeSet) -> Self {
+        Self { count: voters.intersection(servers).len(), total: voters.len(), group }
     }
 
     /// The smallest majority of a group of this size.
     #[must_use]
-    pub const fn majority(of: usize, group: Group) -> Self {
-        Self { have: of / 2 + 1, of, group }
+    pub const fn majority(of: usize, group: VoterGroup) -> Self {
+        Self { count: of / 2 + 1, total: of, group }
     }
 
     /// The size of a majority.
     #[must_use]
     pub const fn needed(self) -> usize {
-        Self::majority(self.of, self.group).have
+        Self::majority(self.total, self.group).count
     }
 
     /// The number that it lacks for a majority.
     #[must_use]
     pub(crate) const fn missing(self) -> usize {
-        self.needed().saturating_sub(self.have)
+        self.needed().saturating_sub(self.count)
     }
 
     /// True if it is a majority.
@@ -91,8 +91,9 @@ impl Count {
 /// that many, also in joint consensus and if its own vote does not count.
 #[must_use]
 pub fn votes_needed(configuration: &Configuration, votes: NodeSet) -> usize {
-    let Some([old, new]) = Count::of_joint(configuration, votes) else {
-        return votes.len() + Count::among(configuration.voters, Group::Voters, votes).missing();
+    let Some([old, new]) = VoterCount::of_joint(configuration, votes) else {
+        return votes.len()
+            + VoterCount::among(configuration.voters, VoterGroup::Voters, votes).missing();
     };
 
     // The vote of a server in both configurations counts for both (thesis §4.3).
@@ -118,13 +119,14 @@ pub fn is_running(server: &Server) -> bool {
 pub fn reached_by(world: &World, server: NodeId) -> NodeSet {
     servers_where(world, |other| {
         let id = other.node().id();
-        id == server || is_running(other) && passes(world, server, id) && passes(world, id, server)
+        id == server
+            || is_running(other) && can_send(world, server, id) && can_send(world, id, server)
     })
 }
 
 /// True if a message can get from one server to another, or the two are the same.
 #[must_use]
-pub fn passes(world: &World, from: NodeId, to: NodeId) -> bool {
+pub fn can_send(world: &World, from: NodeId, to: NodeId) -> bool {
     from == to || world.connects(from, to) && world.link(from, to).loss_ppm < ALL_LOST_PPM
 }
 

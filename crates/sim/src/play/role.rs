@@ -183,7 +183,7 @@ mod tests {
         assert_eq!(world.digest(), other.digest());
         // Nobody leads now: that is refused, and changes nothing.
         assert!(world.allows(&ServerAction::Crash(LEADER).into()).is_err());
-        assert!(world.step(ServerAction::Crash(LEADER)).refused.is_some());
+        assert!(world.step(ServerAction::Crash(LEADER)).refusal.is_some());
     }
 
     #[test]

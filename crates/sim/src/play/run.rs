@@ -34,7 +34,7 @@ pub struct TimedAction {
     pub at: Time,
     /// The number of events at exactly that microsecond that come first; usually 0. The user who
     /// steps through them can act between two.
-    pub after: u32,
+    pub events_before: u32,
     /// The action.
     pub action: Action,
 }
@@ -42,9 +42,9 @@ pub struct TimedAction {
 impl Script {
     /// Adds `cue` where its moment puts it, after those of the same moment.
     pub fn insert(&mut self, timed: TimedAction) {
-        let position = self
-            .actions
-            .partition_point(|other| (other.at, other.after) <= (timed.at, timed.after));
+        let position = self.actions.partition_point(|other| {
+            (other.at, other.events_before) <= (timed.at, timed.events_before)
+        });
         self.actions.insert(position, timed);
     }
 }
@@ -77,9 +77,11 @@ impl Run {
     /// Does the next thing, the script's or the world's own, unless it is later than `until`.
     /// Then the clock shows `until`, and there is no record.
     pub fn step(&mut self, script: &Script, until: Time) -> Option<&Record> {
-        let own = self.world.next_at();
+        let next_event = self.world.next_at();
         let timed = script.actions.get(self.actions_done);
-        match timed.filter(|timed| own.is_none_or(|own| self.is_before(timed, own))) {
+        match timed
+            .filter(|timed| next_event.is_none_or(|next_event| self.is_before(timed, next_event)))
+        {
             Some(timed) => {
                 let at = timed.at.max(self.world.now());
                 if until < at {
@@ -102,15 +104,15 @@ impl Run {
 
     /// Moves the clock to `time`, at most to the next event or action.
     pub(crate) fn wait(&mut self, script: &Script, time: Time) {
-        let own = self.world.next_at().unwrap_or(Time::NEVER);
+        let next_event = self.world.next_at().unwrap_or(Time::NEVER);
         let action = script.actions.get(self.actions_done).map_or(Time::NEVER, |timed| timed.at);
-        self.wait_until(time.min(own).min(action));
+        self.wait_until(time.min(next_event).min(action));
     }
 
-    /// True if `cue` comes before the world's next event at `own`.
-    fn is_before(&self, timed: &TimedAction, own: Time) -> bool {
-        let ties = if self.world.now() == own { self.ties } else { 0 };
-        timed.at < own || timed.at == own && timed.after <= ties
+    /// True if `cue` comes before the world's next event at `next_event`.
+    fn is_before(&self, timed: &TimedAction, next_event: Time) -> bool {
+        let ties = if self.world.now() == next_event { self.ties } else { 0 };
+        timed.at < next_event || timed.at == next_event && timed.events_before <= ties
     }
 
     /// Moves the clock without a record.

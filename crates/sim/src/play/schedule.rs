@@ -105,7 +105,7 @@ impl Script {
             setting.set(&mut settings, new);
             if let Some(at) = from {
                 let action = SettingAction::Set((setting, new)).into();
-                script.actions.push(TimedAction { at, after: 0, action });
+                script.actions.push(TimedAction { at, events_before: 0, action });
             } else {
                 setting.set(&mut script.settings, new);
             }

@@ -29,7 +29,7 @@ pub fn site_folds(script: &Script, positions: Range<usize>) -> Vec<(usize, SiteF
         const MAX_PARTS: usize = 160;
         let moment = actions[position..]
             .iter()
-            .take_while(|it| (it.at, it.after) == (timed.at, timed.after));
+            .take_while(|it| (it.at, it.events_before) == (timed.at, timed.events_before));
         let moment: Vec<&Action> = moment.take(MAX_PARTS).map(|it| &it.action).collect();
         if let Some(fold) = SiteAction::fold(&moment, &script.settings.sites.among(servers)) {
             next = position + fold.count;

@@ -4,7 +4,7 @@ use crate::client::request::{ClientOperation, Outcome, RequestStatus};
 use crate::play::branch::Branch;
 use crate::play::world::World;
 use crate::records::history::History;
-use crate::records::story::event::{Step, Subject};
+use crate::records::story::event::{Step, Topic};
 use crate::server::role_kind::RoleKind;
 use crate::time::{Duration, Time};
 use alloc::vec::Vec;
@@ -162,7 +162,7 @@ impl Disruptions {
             let mut candidates = NodeSet::EMPTY;
             let mut has_winner = false;
             let story = branch.history().story(event.record);
-            for (_, earlier) in story.about(Subject::Election(event.term())) {
+            for (_, earlier) in story.events_about(Topic::Election(event.term())) {
                 has_winner |= matches!(earlier.step(), Some(Step::Won(_)));
                 if let (Some(server), Some(Step::Campaigned)) = (earlier.server(), earlier.step()) {
                     candidates.insert(server);

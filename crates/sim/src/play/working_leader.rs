@@ -1,6 +1,6 @@
 //! The leader that can serve clients. "Without a leader" means without such a one, wherever it is shown.
 
-use super::quorum::{Count, is_running, reached_by, servers_where};
+use super::quorum::{VoterCount, is_running, reached_by, servers_where};
 use super::world::World;
 use crate::action::input::WorldInput;
 use crate::server::role_kind::RoleKind;
@@ -41,8 +41,8 @@ impl WorkingLeader {
         // Most records are heartbeats, which change nothing of this.
         let is_action =
             matches!(record.input, WorldInput::Action(_)) || record.injected_fault.is_some();
-        let changes_server = record.consequences.change.is_some()
-            || record.consequences.fault.is_some()
+        let changes_server = record.consequences.role_change.is_some()
+            || record.consequences.program_error.is_some()
             || world.cluster.blocking_changed_in == Some(record.number);
         if is_action || changes_server || self.configuration != old_configuration {
             self.current = find(world);
@@ -65,5 +65,5 @@ fn is_working_leader(world: &World, server: &Server) -> bool {
     let node = server.node();
     let ahead = servers_where(world, |other| other.node().current_term() > node.current_term());
     let followers = reached_by(world, node.id()).without(ahead);
-    Count::of(world, node.configuration().0, followers).is_majority()
+    VoterCount::of(world, node.configuration().0, followers).is_majority()
 }

@@ -12,7 +12,7 @@ use crate::cluster::faults::RandomFaults;
 use crate::cluster::queue::{Alarm, Next};
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
-use crate::network::message::{Fate, InFlight};
+use crate::network::message::{Delivery, InFlight};
 use crate::play::departures::Reversible;
 use crate::records::digest::Digest;
 use crate::records::record::Record;
@@ -96,13 +96,15 @@ impl World {
         };
 
         self.record.begin(self.cluster.now, input);
-        let Record { number, input, refused, injected_fault: did, consequences, .. } =
+        let Record { number, input, refusal: refused, injected_fault, consequences, .. } =
             &mut self.record;
         self.cluster.record_number = *number;
         self.cluster.checks.unhashed = 0;
 
         let result = match input {
-            WorldInput::Event(event) => event.perform(&mut self.cluster, did, consequences),
+            WorldInput::Event(event) => {
+                event.perform(&mut self.cluster, injected_fault, consequences)
+            }
             WorldInput::Action(action) => {
                 // Only an action ends a departure, so each is seen here or is still present.
                 self.departures = self.departures.with_present(&self.cluster);
@@ -157,7 +159,7 @@ impl World {
     /// Counts the rules of the current record.
     fn count_rules(&mut self) {
         let Record { number, time, consequences, .. } = &self.record;
-        let Consequences { server, rules, decisive, cancelled, .. } = consequences;
+        let Consequences { server, rules, decisive_rules: decisive, cancelled, .. } = consequences;
         let last = (*number, *time, *server);
 
         for fired in rules {
@@ -216,17 +218,17 @@ impl World {
 
         let (at, next) = self.cluster.queue.first()?;
         let event = match next {
-            Next::Message(flight) => match flight.fate {
-                Fate::Arrives if self.server(flight.id.to).is_some_and(Server::is_frozen) => {
+            Next::Message(flight) => match flight.delivery {
+                Delivery::Arrives if self.server(flight.id.to).is_some_and(Server::is_frozen) => {
                     Event::Hold(flight.id)
                 }
                 // A message that waited for a paused server is queued again when that resumes.
-                Fate::Arrives | Fate::Held => Event::Deliver(flight.id),
-                Fate::LostHalfway => Event::Lose(flight.id),
+                Delivery::Arrives | Delivery::Held => Event::Deliver(flight.id),
+                Delivery::LostHalfway => Event::Lose(flight.id),
             },
             Next::Alarm(server, Alarm::Timer(timer)) => Event::Timeout(server, timer),
             Next::Alarm(server, Alarm::Sync) => Event::Sync(server),
-            Next::Alarm(server, Alarm::Batch) => Event::Batch(server),
+            Next::Alarm(server, Alarm::Batch) => Event::BatchTimeout(server),
             Next::RandomFault => Event::RandomFault,
             Next::ClientTimeout => Event::ClientTimeout(self.cluster.sessions.next_timeout()?.1),
         };

@@ -31,7 +31,7 @@ impl Digest {
     pub(crate) fn record(&mut self, record: &Record, unhashed: usize) {
         let mut sink = |word| self.word(word);
         let consequences = &record.consequences;
-        let refused = u64::from(record.refused.is_some());
+        let refused = u64::from(record.refusal.is_some());
         sink(record.time.0 << 1 | refused);
         let violations = consequences.violations.iter().filter(|it| it.property.is_hashed());
         let counts = [
@@ -65,7 +65,7 @@ impl Digest {
             event.words(&mut sink);
         }
         // The text of the mistake is that of an engine, and may change with it.
-        if let Some(fault) = &consequences.fault {
+        if let Some(fault) = &consequences.program_error {
             sink(u64::from(fault.line));
             for byte in fault.handler.bytes().chain(fault.kind.bytes()) {
                 sink(u64::from(byte));

@@ -8,7 +8,7 @@ use raft::{Body, Fired, Index, LogPosition, NodeId, Rule, Term};
 
 /// The consistency check of AppendEntries (§5.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Check {
+pub struct ConsistencyCheck {
     /// `prevLogIndex` and `prevLogTerm`.
     pub previous: LogPosition,
     /// The result.
@@ -35,7 +35,7 @@ impl CheckResult {
     }
 }
 
-impl Check {
+impl ConsistencyCheck {
     /// The check that a follower made in this record. A request of an older term does not get that far.
     pub(crate) fn of(record: &Record) -> Option<Self> {
         let message = record.consequences.message.as_ref()?;
@@ -59,7 +59,7 @@ impl Check {
 
 /// A leader's search for the last index at which a follower's log matches its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Repair {
+pub(crate) struct LogRepair {
     /// The leader and its term.
     pub(crate) leader: (NodeId, Term),
     pub(crate) stage: RepairStage,
@@ -69,7 +69,7 @@ pub(crate) struct Repair {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RepairStage {
     /// The follower has rejected a request, or accepted a retry.
-    Answered(Check),
+    Answered(ConsistencyCheck),
     /// The leader has changed `nextIndex`, and sent a retry.
     Backtracked { from: Index, to: Index },
 }
@@ -112,12 +112,12 @@ pub enum Denial {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Exchanges {
     /// For each follower, the records that began, changed or ended its repair.
-    repairs: SortedMap<NodeId, Vec<(u64, Option<Repair>)>>,
+    repairs: SortedMap<NodeId, Vec<(u64, Option<LogRepair>)>>,
     pub(crate) ballots: Vec<Ballot>,
 }
 
 impl Exchanges {
-    pub(crate) fn set_repair(&mut self, follower: NodeId, record: u64, repair: Option<Repair>) {
+    pub(crate) fn set_repair(&mut self, follower: NodeId, record: u64, repair: Option<LogRepair>) {
         self.repairs.entry(follower, Vec::new).push((record, repair));
     }
 

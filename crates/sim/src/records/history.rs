@@ -7,7 +7,7 @@ use crate::cluster::consequences::Rerouted;
 use crate::cluster::edit::PastEdit;
 use crate::cluster::refusal::Refusal;
 use crate::network::flight::Flight;
-use crate::network::message::{Fate, InFlight};
+use crate::network::message::{Delivery, InFlight};
 use crate::records::exchange::Exchanges;
 use crate::records::mark::{Mark, MarkKind, Marker, is_routine};
 use crate::records::record::Record;
@@ -128,7 +128,7 @@ impl History {
             return;
         }
         self.last_record = record.number;
-        if let Some(change) = record.consequences.change
+        if let Some(change) = record.consequences.role_change
             && self.changes.len() < Self::MAX_CHANGES
         {
             self.add(change);
@@ -198,13 +198,13 @@ impl History {
             // An edit can have changed these, in this branch or after the moment at which it forks.
             flight.kind = (&planned.message.body).into();
             flight.term = planned.message.term;
-            if is_manual && planned.fate != Fate::Held {
+            if is_manual && planned.delivery != Delivery::Held {
                 flight.arrives_at = flight.sent_at;
                 flight.ended_at = flight.sent_at;
                 flight.arrived = false;
             } else if !is_manual || flight.is_held() {
                 flight.ended_at = planned.ends_at();
-                flight.arrived = planned.fate != Fate::LostHalfway;
+                flight.arrived = planned.delivery != Delivery::LostHalfway;
             }
             self.longest_flight = self.longest_flight.max(flight.length());
         }
@@ -269,7 +269,7 @@ impl History {
     }
 
     fn note_refusal(&mut self, record: &Record) {
-        if let (WorldInput::Action(action), Some(refusal)) = (&record.input, record.refused)
+        if let (WorldInput::Action(action), Some(refusal)) = (&record.input, record.refusal)
             && self.skipped_actions.len() < Self::MAX_CHANGES
         {
             let number = record.number;

@@ -21,7 +21,7 @@ pub struct Record {
     /// The action.
     pub input: WorldInput,
     /// The reason why the action could not be done, if it could not.
-    pub refused: Option<Refusal>,
+    pub refusal: Option<Refusal>,
     /// The random fault that happened in this record.
     pub injected_fault: Option<Action>,
     /// The consequences.
@@ -34,7 +34,7 @@ impl Record {
             number: 0,
             time: Time::ZERO,
             input: LinkAction::Heal().into(),
-            refused: None,
+            refusal: None,
             injected_fault: None,
             consequences: Consequences::default(),
         }
@@ -45,7 +45,7 @@ impl Record {
         self.number += 1;
         self.time = time;
         self.input = input;
-        self.refused = None;
+        self.refusal = None;
         self.injected_fault = None;
         self.consequences.clear();
     }
@@ -53,7 +53,7 @@ impl Record {
     /// The action of the user, if it could be done.
     #[must_use]
     pub const fn action(&self) -> Option<&Action> {
-        match (&self.input, &self.refused) {
+        match (&self.input, &self.refusal) {
             (WorldInput::Action(action), None) => Some(action),
             (WorldInput::Action(_), Some(_)) | (WorldInput::Event(_), _) => None,
         }
@@ -91,7 +91,7 @@ impl Record {
                     | Fired::DoesNotCampaign { .. }
             )
         };
-        if self.refused.is_some() {
+        if self.refusal.is_some() {
             return false;
         }
         let Consequences { server, rules, completed, watch_events: changes, violations, .. } =
@@ -99,7 +99,7 @@ impl Record {
         if !completed.is_empty()
             || !changes.is_empty()
             || !violations.is_empty()
-            || self.consequences.fault.is_some()
+            || self.consequences.program_error.is_some()
             || rules.iter().any(|fired| is_reported(fired) || self.is_about_lost_entries(fired))
         {
             return true;
@@ -114,7 +114,7 @@ impl Record {
                 !rules.iter().any(|rule| matches!(rule, Fired::DoesNotCampaign { .. }))
             }
             WorldInput::Event(
-                Event::Sync(_) | Event::Batch(_) | Event::Timeout(_, Timer::Heartbeat),
+                Event::Sync(_) | Event::BatchTimeout(_) | Event::Timeout(_, Timer::Heartbeat),
             ) => false,
             WorldInput::Action(action) => {
                 !matches!(action, Action::Server(ServerAction::HeartbeatTimeout(_)))

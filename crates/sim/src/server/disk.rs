@@ -33,7 +33,7 @@ pub(crate) struct DiskFaults {
 pub enum DiskState {
     /// As it should.
     #[default]
-    Fine,
+    Healthy,
     /// A sync takes twenty times as long.
     Slow,
     /// The disk stalls: the current sync stops, and none begins.
@@ -44,7 +44,7 @@ pub enum DiskState {
 
 impl DiskState {
     /// All of them.
-    pub const ALL: [Self; 4] = [Self::Fine, Self::Slow, Self::Stalled, Self::Full];
+    pub const ALL: [Self; 4] = [Self::Healthy, Self::Slow, Self::Stalled, Self::Full];
     /// The names, in the same order.
     pub(crate) const IDS: &'static [&'static str] = &["fine", "slow", "stalled", "full"];
     /// The factor by which a slow disk takes longer.
@@ -146,7 +146,7 @@ impl Disk {
     /// Begins a sync of the waiting writes, and of those that arrive until `batch_deadline`. True if it
     /// began: no other is in progress, a write waits, and the disk accepts writes.
     pub(crate) fn begin_sync(&mut self, gathers_until: Time) -> bool {
-        let begins = matches!(self.faults.state, DiskState::Fine | DiskState::Slow);
+        let begins = matches!(self.faults.state, DiskState::Healthy | DiskState::Slow);
         if !begins || self.is_syncing() || self.waiting.is_empty() {
             return false;
         }

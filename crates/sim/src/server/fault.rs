@@ -52,7 +52,7 @@ impl ServerFault {
             faults.push(Self::CorruptDisk(index));
         }
         match state {
-            DiskState::Fine => {}
+            DiskState::Healthy => {}
             DiskState::Slow => faults.push(Self::SlowDisk),
             DiskState::Stalled => faults.push(Self::StalledDisk),
             DiskState::Full => faults.push(Self::FullDisk),

@@ -78,7 +78,7 @@ pub struct Running {
 }
 
 /// A stopped process that still exists. Messages wait on the network
-/// ([`Fate::Held`](crate::Fate::Waits)), and timers expire when it resumes.
+/// ([`LossAnswer::Held`](crate::Fate::Waits)), and timers expire when it resumes.
 #[derive(Clone, Debug)]
 pub struct Frozen {
     /// Since when.

@@ -15,7 +15,7 @@ pub struct ServerStats {
     bytes: u64,
     received: [u32; MessageKind::COUNT],
     /// The number of times it took each edge of the role diagram.
-    taken: [u32; Edge::COUNT],
+    edge_count: [u32; Edge::COUNT],
     /// The total time in flight of its messages, and their number.
     outbound_latency: (u64, u32),
     /// The same for received messages.
@@ -31,7 +31,7 @@ impl ServerStats {
     const LAST_ENTRIES: usize = 10;
 
     pub(crate) fn count_edge(&mut self, edge: Edge) {
-        self.taken[edge as usize] += 1;
+        self.edge_count[edge as usize] += 1;
     }
 
     pub(crate) fn count_sent(&mut self, kind: MessageKind, bytes: u32) {
@@ -76,8 +76,8 @@ impl ServerStats {
 
     /// The number of times it took this edge of the role diagram.
     #[must_use]
-    pub const fn taken(&self, edge: Edge) -> u32 {
-        self.taken[edge as usize]
+    pub const fn edge_count(&self, edge: Edge) -> u32 {
+        self.edge_count[edge as usize]
     }
 
     /// The numbers of sent and received messages of this kind.

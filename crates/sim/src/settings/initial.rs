@@ -72,7 +72,7 @@ impl InitialRow {
     /// True if a text can be an entry's command: one short word that a scenario's list can hold.
     #[must_use]
     pub fn is_command(text: &str) -> bool {
-        text.len() <= TEXT_BYTES && Command::fits(text) && !text.contains([',', '|'])
+        text.len() <= TEXT_BYTES && Command::is_valid_text(text) && !text.contains([',', '|'])
     }
 
     /// True if a text can be a label.

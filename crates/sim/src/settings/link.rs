@@ -66,29 +66,29 @@ pub struct LinkSelector {
     /// To this server, or to any.
     pub to: Option<NodeId>,
     /// True if the links in the opposite direction are included.
-    pub both: bool,
+    pub is_bidirectional: bool,
 }
 
 impl LinkSelector {
     /// All links.
-    pub const ALL: Self = Self { from: None, to: None, both: false };
+    pub const ALL: Self = Self { from: None, to: None, is_bidirectional: false };
 
     /// The link from one server to another.
     #[must_use]
     pub const fn one(from: NodeId, to: NodeId) -> Self {
-        Self { from: Some(from), to: Some(to), both: false }
+        Self { from: Some(from), to: Some(to), is_bidirectional: false }
     }
 
     /// All links to and from a server.
     #[must_use]
     pub const fn around(server: NodeId) -> Self {
-        Self { from: Some(server), to: None, both: true }
+        Self { from: Some(server), to: None, is_bidirectional: true }
     }
 
     /// Both links between two servers.
     #[must_use]
     pub const fn between(one: NodeId, other: NodeId) -> Self {
-        Self { from: Some(one), to: Some(other), both: true }
+        Self { from: Some(one), to: Some(other), is_bidirectional: true }
     }
 
     /// True if the links are written in their shortest form, and none leads from a server to
@@ -96,7 +96,7 @@ impl LinkSelector {
     #[must_use]
     pub fn is_valid(&self) -> bool {
         let is_to_itself = self.from.is_some() && self.from == self.to;
-        !is_to_itself && (self.from.is_some() || !self.both)
+        !is_to_itself && (self.from.is_some() || !self.is_bidirectional)
     }
 
     /// True if the link from one server to the other is among them.
@@ -104,7 +104,7 @@ impl LinkSelector {
     pub fn covers(&self, from: NodeId, to: NodeId) -> bool {
         let ahead =
             |from, to| self.from.is_none_or(|it| it == from) && self.to.is_none_or(|it| it == to);
-        ahead(from, to) || self.both && ahead(to, from)
+        ahead(from, to) || self.is_bidirectional && ahead(to, from)
     }
 
     /// The links among these servers.
@@ -125,7 +125,7 @@ impl fmt::Display for LinkSelector {
             None => f.write_str("all"),
         };
         end(f, self.from)?;
-        f.write_str(if self.both { "<->" } else { "->" })?;
+        f.write_str(if self.is_bidirectional { "<->" } else { "->" })?;
         end(f, self.to)
     }
 }

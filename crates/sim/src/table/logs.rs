@@ -49,7 +49,7 @@ impl Vote {
 
 /// The reason why a table cannot occur. Indexes count from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Flaw {
+pub enum Impossibility {
     /// The term at this index is lower than the one before.
     Decreases(NodeId, usize),
     /// Two logs have the same term at the first index, but differ at the second, earlier one.
@@ -58,7 +58,7 @@ pub enum Flaw {
     StartsTwice(u64, [(NodeId, usize); 2]),
     /// No server can have won this term and written its entries.
     NoWinner(u64),
-    /// The same as [`Flaw::NoWinner`], but only because some servers have not reached later terms.
+    /// The same as [`Impossibility::NoWinner`], but only because some servers have not reached later terms.
     TermsTooLow(u64),
     /// The server's `currentTerm` is lower than its last entry's term.
     TermBelowLog(NodeId),
@@ -76,7 +76,7 @@ pub enum Flaw {
     NotCommitted(NodeId, usize),
 }
 
-impl Flaw {
+impl Impossibility {
     /// True if it is a missing majority, which a larger cluster may have.
     #[must_use]
     pub const fn depends_on_size(self) -> bool {
@@ -184,10 +184,13 @@ impl Logs {
     }
 
     /// A flaw that shows in one log or in two.
-    pub(super) fn flaw(&self) -> Option<Flaw> {
+    pub(super) fn impossibility(&self) -> Option<Impossibility> {
         let servers = self.servers();
         let decreases = servers.iter().find_map(|id| {
-            Some(Flaw::Decreases(id, self.of(id).windows(2).position(|it| it[1] < it[0])? + 2))
+            Some(Impossibility::Decreases(
+                id,
+                self.of(id).windows(2).position(|it| it[1] < it[0])? + 2,
+            ))
         });
         // Each pair with the entries after its common prefix.
         let forks = || {
@@ -202,7 +205,7 @@ impl Logs {
         let mismatch = || {
             forks().find_map(|(pair, same, one, other)| {
                 let position = one.iter().zip(other).position(|(a, b)| a == b)?;
-                Some(Flaw::Mismatch(pair, same + position + 1, same + 1))
+                Some(Impossibility::Mismatch(pair, same + position + 1, same + 1))
             })
         };
         let starts_twice = || {
@@ -210,7 +213,10 @@ impl Logs {
                 let (first, term) =
                     one.iter().enumerate().find(|(_, term)| other.binary_search(term).is_ok())?;
                 let second = other.partition_point(|it| it < term);
-                Some(Flaw::StartsTwice(*term, [(a, same + first + 1), (b, same + second + 1)]))
+                Some(Impossibility::StartsTwice(
+                    *term,
+                    [(a, same + first + 1), (b, same + second + 1)],
+                ))
             })
         };
         decreases.or_else(mismatch).or_else(starts_twice)
@@ -218,28 +224,30 @@ impl Logs {
 
     /// The cells that show a flaw, as server and index. Index 0 is the server's `currentTerm`.
     #[must_use]
-    pub fn cells(&self, flaw: Flaw) -> Vec<(NodeId, usize)> {
+    pub fn cells(&self, impossibility: Impossibility) -> Vec<(NodeId, usize)> {
         let of_term = |term: u64| {
             let all =
                 self.servers().iter().flat_map(|id| (1..).zip(self.of(id)).map(move |it| (id, it)));
             all.filter(|(_, (_, it))| **it == term).map(|(id, (index, _))| (id, index)).collect()
         };
-        match flaw {
-            Flaw::Decreases(id, index) => [(id, index - 1), (id, index)].into(),
-            Flaw::Mismatch([a, b], same, other) => {
+        match impossibility {
+            Impossibility::Decreases(id, index) => [(id, index - 1), (id, index)].into(),
+            Impossibility::Mismatch([a, b], same, other) => {
                 [(a, same), (b, same), (a, other), (b, other)].into()
             }
-            Flaw::StartsTwice(_, cells) => cells.into(),
-            Flaw::NoWinner(term) | Flaw::NoMajority(term) => of_term(term),
-            Flaw::NeedsLaterTerm(_) | Flaw::TermsTooLow(_) => {
+            Impossibility::StartsTwice(_, cells) => cells.into(),
+            Impossibility::NoWinner(term) | Impossibility::NoMajority(term) => of_term(term),
+            Impossibility::NeedsLaterTerm(_) | Impossibility::TermsTooLow(_) => {
                 self.servers().iter().map(|id| (id, 0)).collect()
             }
-            Flaw::TermBelowLog(id) | Flaw::NotElected(id, _) => {
+            Impossibility::TermBelowLog(id) | Impossibility::NotElected(id, _) => {
                 [(id, 0), (id, self.of(id).len())].into()
             }
-            Flaw::Commands([a, b], index) => [(a, index), (b, index)].into(),
-            Flaw::LeaderLacks([leader, other], index) => [(leader, 0), (other, index)].into(),
-            Flaw::NotCommitted(id, index) => [(id, index)].into(),
+            Impossibility::Commands([a, b], index) => [(a, index), (b, index)].into(),
+            Impossibility::LeaderLacks([leader, other], index) => {
+                [(leader, 0), (other, index)].into()
+            }
+            Impossibility::NotCommitted(id, index) => [(id, index)].into(),
         }
     }
 }

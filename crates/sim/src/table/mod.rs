@@ -6,6 +6,6 @@ pub(crate) mod logs;
 pub(crate) mod past;
 pub(crate) mod start;
 
-pub use logs::{Flaw, Logs, Vote, common, key, row};
+pub use logs::{Impossibility, Logs, Vote, common, key, row};
 pub use past::Leadership;
 pub use start::{History, Table, impossible_start, needs_unknown_logs};

@@ -4,7 +4,7 @@
 //! So undoing a term empties such logs, removes the leader's entries, and requires that the leader can then win.
 //! A term without entries is undone in the same way, and may have had any leader.
 
-use super::logs::{Flaw, Logs, key, row};
+use super::logs::{Impossibility, Logs, key, row};
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet};
 
@@ -69,7 +69,7 @@ impl Logs {
         &self,
         term: u64,
         given: Constraints<'_>,
-    ) -> Result<Option<Vec<Leadership>>, Flaw> {
+    ) -> Result<Option<Vec<Leadership>>, Impossibility> {
         let terms = self.0.iter().map(|log| log.chunk_by(|a, b| a == b).count()).max();
         if MAX_TERMS < terms.unwrap_or(0) {
             return Ok(None);
@@ -106,20 +106,28 @@ impl Logs {
         };
         let of_leader: Vec<u64> = given.leader.into_iter().flat_map(limit).collect();
         let no_winner = |term| match given.leader {
-            Some((its_term, leader)) if its_term == term => Flaw::NotElected(leader, term),
-            Some(_) | None => Flaw::NoWinner(term),
+            Some((its_term, leader)) if its_term == term => Impossibility::NotElected(leader, term),
+            Some(_) | None => Impossibility::NoWinner(term),
         };
         // A server with an unknown log may have led in the place of one whose term is too low.
-        let too_low =
-            || if given.has_unknown { None } else { refuted(given.limits).map(Flaw::TermsTooLow) };
+        let too_low = || {
+            if given.has_unknown {
+                None
+            } else {
+                refuted(given.limits).map(Impossibility::TermsTooLow)
+            }
+        };
         refuted(&of_leader).map(no_winner).or_else(too_low).map_or(Ok(None), Err)
     }
 
     /// The election of the highest term, if this flaw is that nobody wins it: a server with the most entries from
     /// that term, and the logs before it. Every log that can be a copy of its own is empty there.
     #[must_use]
-    pub fn failed_election(&self, flaw: Flaw) -> Option<(NodeId, Self)> {
-        let (Flaw::NoWinner(term) | Flaw::NeedsLaterTerm(term)) = flaw else { return None };
+    pub fn failed_election(&self, impossibility: Impossibility) -> Option<(NodeId, Self)> {
+        let (Impossibility::NoWinner(term) | Impossibility::NeedsLaterTerm(term)) = impossibility
+        else {
+            return None;
+        };
         if term != self.highest() {
             return None;
         }

@@ -1,6 +1,6 @@
 //! The history of a table that has more than logs: terms, votes, a leader, commit indexes and unknown rows.
 
-use super::logs::{Flaw, Logs, row};
+use super::logs::{Impossibility, Logs, row};
 use super::past::{Constraints, Leadership};
 use crate::settings::values::Settings;
 use alloc::vec::Vec;
@@ -104,9 +104,9 @@ impl Table {
     ///
     /// # Errors
     /// The reason why there is none.
-    pub fn history(&self) -> Result<Option<History>, Flaw> {
-        let conflict = self.conflict.map(|(pair, index)| Flaw::Commands(pair, index));
-        self.logs.flaw().or(conflict).map_or(Ok(()), Err)?;
+    pub fn history(&self) -> Result<Option<History>, Impossibility> {
+        let conflict = self.conflict.map(|(pair, index)| Impossibility::Commands(pair, index));
+        self.logs.impossibility().or(conflict).map_or(Ok(()), Err)?;
         let leaderships = self.leaderships(&self.logs, &[])?;
         let commits = self
             .logs
@@ -119,7 +119,11 @@ impl Table {
         {
             // A majority of unknown logs may hold the entry that committed it.
             let may_be_hidden = self.logs.servers().majority() <= self.unknown.len();
-            return if may_be_hidden { Ok(None) } else { Err(Flaw::NotCommitted(id, index)) };
+            return if may_be_hidden {
+                Ok(None)
+            } else {
+                Err(Impossibility::NotCommitted(id, index))
+            };
         }
         Ok(match commits.max_by_key(|it| it.1) {
             Some(highest) => self.commit_points(highest).find_map(|it| self.committing(it)),
@@ -127,7 +131,11 @@ impl Table {
         })
     }
 
-    fn leaderships(&self, logs: &Logs, committed: &[u64]) -> Result<Option<Vec<Leadership>>, Flaw> {
+    fn leaderships(
+        &self,
+        logs: &Logs,
+        committed: &[u64],
+    ) -> Result<Option<Vec<Leadership>>, Impossibility> {
         let given = Constraints {
             votes: &self.votes,
             committed,
@@ -140,22 +148,27 @@ impl Table {
         if let Some(id) =
             servers.iter().find(|id| logs.of(*id).last().is_some_and(|last| self.term(*id) < *last))
         {
-            return Err(Flaw::TermBelowLog(id));
+            return Err(Impossibility::TermBelowLog(id));
         }
         let has_majority = |min: &u64| {
             servers.majority() <= servers.iter().filter(|id| *min <= self.term(*id)).count()
         };
         let reached = self.terms.iter().copied().filter(has_majority).max().unwrap_or(0);
         if reached < highest {
-            return Err(Flaw::NoMajority(highest));
+            return Err(Impossibility::NoMajority(highest));
         }
         let leader = self.leader.map(|id| (self.term(id), id));
-        leader.and_then(|it| leader_flaw(logs, it)).map_or(Ok(()), Err)?;
+        leader.and_then(|it| impossible_leader(logs, it)).map_or(Ok(()), Err)?;
         if self.are_terms_stated
             || self.are_terms_real && history.iter().flatten().any(|it| reached < it.term)
         {
-            let explain =
-                |it| if let Flaw::NoWinner(_) = it { Flaw::NeedsLaterTerm(reached) } else { it };
+            let explain = |it| {
+                if let Impossibility::NoWinner(_) = it {
+                    Impossibility::NeedsLaterTerm(reached)
+                } else {
+                    it
+                }
+            };
             return logs
                 .history_until(reached, Constraints { limits: self.limits(), leader, ..given })
                 .map_err(explain);
@@ -213,45 +226,48 @@ impl Table {
 }
 
 /// The flaw of a leader of term 0, or of one that lacks an entry of its term.
-fn leader_flaw(logs: &Logs, (term, leader): (u64, NodeId)) -> Option<Flaw> {
+fn impossible_leader(logs: &Logs, (term, leader): (u64, NodeId)) -> Option<Impossibility> {
     let lacks = |other: NodeId| {
         let position = logs.of(other).iter().rposition(|it| *it == term)?;
         (logs.of(leader).get(position) != Some(&term))
-            .then_some(Flaw::LeaderLacks([leader, other], position + 1))
+            .then_some(Impossibility::LeaderLacks([leader, other], position + 1))
     };
-    logs.servers().iter().find_map(lacks).or((term == 0).then_some(Flaw::NotElected(leader, 0)))
+    logs.servers()
+        .iter()
+        .find_map(lacks)
+        .or((term == 0).then_some(Impossibility::NotElected(leader, 0)))
 }
 
 /// The initial logs of a run and their flaw, if they cannot occur, whatever the unknown logs are.
 #[must_use]
 #[inline(never)]
-pub fn impossible_start(settings: &Settings) -> Option<(Logs, Flaw)> {
+pub fn impossible_start(settings: &Settings) -> Option<(Logs, Impossibility)> {
     if settings.start.is_empty() {
         return None;
     }
     let table = Table::initial(settings)
         .with_unknown(settings.start.unknown().intersection(settings.all_servers()));
-    let flaw = flaw(&table, settings)?;
-    Some((table.logs, flaw))
+    let impossibility = impossibility(&table, settings)?;
+    Some((table.logs, impossibility))
 }
 
 /// True if the initial state can occur only if an unknown log is not empty. A run starts it empty.
 #[must_use]
 pub fn needs_unknown_logs(settings: &Settings) -> bool {
     !settings.start.unknown().is_empty()
-        && flaw(&Table::initial(settings), settings).is_some()
+        && impossibility(&Table::initial(settings), settings).is_some()
         && impossible_start(settings).is_none()
 }
 
-fn flaw(table: &Table, settings: &Settings) -> Option<Flaw> {
-    if settings.raft.paxos { paxos_flaw(table, settings) } else { table.history().err() }
+fn impossibility(table: &Table, settings: &Settings) -> Option<Impossibility> {
+    if settings.raft.paxos { impossible_in_paxos(table, settings) } else { table.history().err() }
 }
 
 /// The flaws that hold in Paxos too, whose logs need no common prefixes and whose entries change their terms:
 /// one leader writes one operation at an index, and a committed operation stays on a majority.
-fn paxos_flaw(table: &Table, settings: &Settings) -> Option<Flaw> {
+fn impossible_in_paxos(table: &Table, settings: &Settings) -> Option<Impossibility> {
     if let Some((pair, index)) = table.conflict {
-        return Some(Flaw::Commands(pair, index));
+        return Some(Impossibility::Commands(pair, index));
     }
     let all = settings.all_servers();
     let logs: Vec<Log> = all.iter().map(|id| settings.start.disk(id, all).log).collect();
@@ -260,7 +276,7 @@ fn paxos_flaw(table: &Table, settings: &Settings) -> Option<Flaw> {
             let has_operation =
                 |log: &&Log| log.entry(index).is_some_and(|it| it.payload == entry.payload);
             if logs.iter().filter(has_operation).count() + table.unknown.len() < all.majority() {
-                return Some(Flaw::NotCommitted(id, commit_index));
+                return Some(Impossibility::NotCommitted(id, commit_index));
             }
         }
     }

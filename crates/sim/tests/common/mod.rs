@@ -75,7 +75,7 @@ pub(crate) fn both(timeline: &Timeline) -> (NodeId, NodeId) {
 }
 
 pub(crate) fn act(ms: u64, action: impl Into<Action>) -> TimedAction {
-    TimedAction { at: Time::ms(ms), after: 0, action: action.into() }
+    TimedAction { at: Time::ms(ms), events_before: 0, action: action.into() }
 }
 
 /// Settings in which nothing is left to chance and much happens at the same microsecond.
@@ -299,7 +299,7 @@ pub(crate) fn view(world: &World) -> String {
 /// The seed, settings and actions that reproduce a failure.
 pub(crate) fn report(script: &Script) -> String {
     let mut text = format!("seed {}, {:?}", script.seed, script.settings);
-    for TimedAction { at, after, action } in &script.actions {
+    for TimedAction { at, events_before: after, action } in &script.actions {
         write!(text, "\n  [{at} +{after}] {action:?}").expect("a string takes all");
     }
     text

@@ -3,8 +3,8 @@
 use crate::common::{Dice, act, ask, message, play, put, server, set, try_something, view};
 use raft::{Fired, Index, NodeId, NodeSet, Rule, Timer};
 use sim::{
-    Action, Command, Edge, Event, Fate, LinkAction, MessageAction, MessageId, MessageKind, Outcome,
-    Property, Record, RequestStatus, Setting, SettingAction, SettingValue, WorldInput,
+    Action, Command, Delivery, Edge, Event, LinkAction, MessageAction, MessageId, MessageKind,
+    Outcome, Property, Record, RequestStatus, Setting, SettingAction, SettingValue, WorldInput,
 };
 use sim::{Duration, DurationRange, RoleKind, Settings, Target, Time, World};
 use sim::{Refusal, Run, Script, ServerAction};
@@ -64,7 +64,7 @@ fn a_server_can_be_crashed_while_it_is_up_and_restarted_while_it_is_down() {
         assert!(server.running().is_none(), "neither timers nor a state machine");
         assert_eq!(crashed.allows(&ServerAction::Crash(up).into()), Err(Refusal::Down(up)));
         assert_eq!(
-            crashed.record().consequences.change.map(|change| change.to),
+            crashed.record().consequences.role_change.map(|change| change.to),
             Some(RoleKind::Down)
         );
     }
@@ -186,7 +186,7 @@ fn a_partition_loses_what_crosses_it_and_nothing_else() {
     let beating = tried(&cut, ServerAction::HeartbeatTimeout(leader));
     for flight in beating.messages().filter(|flight| !kept.contains(&flight.id)) {
         let halfway = crosses(&flight.id);
-        assert_eq!(flight.fate == Fate::LostHalfway, halfway, "{}", flight.id);
+        assert_eq!(flight.delivery == Delivery::LostHalfway, halfway, "{}", flight.id);
     }
 }
 
@@ -225,10 +225,10 @@ fn there_are_no_other_servers_than_those_of_the_cluster() {
         ask(Target::Server(six), put("x", 1)),
     ] {
         assert_eq!(world.allows(&action), Err(Refusal::NoSuchServer(six)), "{action:?}");
-        assert!(tried(&world, action).record().refused.is_some());
+        assert!(tried(&world, action).record().refusal.is_some());
     }
     for event in [Event::Sync(six), Event::Deliver(message(1, 6, 1))] {
-        assert!(tried(&world, event).record().refused.is_some());
+        assert!(tried(&world, event).record().refusal.is_some());
     }
 }
 
@@ -297,7 +297,7 @@ fn an_action_is_refused_where_the_world_does_not_allow_it_and_then_changes_nothi
             };
             let (number, digest) = (world.record().number, world.digest());
             let after = tried(&world, input.clone());
-            let refused = after.record().refused;
+            let refused = after.record().refusal;
             if let Some(allowed) = allowed {
                 assert_eq!(refused, allowed.err(), "{input:?}");
             }
@@ -418,7 +418,7 @@ fn a_link_keeps_the_order_of_its_messages_and_every_message_ends_once() {
                     Event::Hold(_)
                     | Event::Sync(_)
                     | Event::Timeout(..)
-                    | Event::Batch(_)
+                    | Event::BatchTimeout(_)
                     | Event::ClientTimeout(_)
                     | Event::RandomFault,
                 )
@@ -457,7 +457,7 @@ fn no_write_is_durable_before_its_sync_is_over() {
     let mut elected = None;
     while run.world().committed_through() == Index::ZERO {
         let record = run.step(&script, Time::ms(1_000)).expect("a lone server elects itself");
-        if record.consequences.change.is_some_and(|change| change.to == RoleKind::Leader) {
+        if record.consequences.role_change.is_some_and(|change| change.to == RoleKind::Leader) {
             elected = Some(record.time);
         }
     }
@@ -540,7 +540,7 @@ fn a_server_that_wakes_reads_what_waits_before_its_timers_run_out() {
             usize::from(matches!(&record.input, WorldInput::Event(Event::Hold(id)) if hold(id)));
     }
     assert_eq!(node(&run, frozen), before);
-    let waits = |flight: &&sim::InFlight| flight.fate == Fate::Held;
+    let waits = |flight: &&sim::InFlight| flight.delivery == Delivery::Held;
     assert_eq!(run.world().messages().filter(waits).count(), held);
     let mut read = 0;
     while let Some(record) = run.step(&script, Time::ms(1_500)) {
@@ -590,7 +590,8 @@ fn a_frozen_server_that_crashes_loses_what_waits_and_keeps_what_its_disk_wrote()
         act(710, ServerAction::Restart(frozen)),
     ];
     let before = play(&script, Time::ms(699));
-    let waits = |flight: &&sim::InFlight| flight.id.to == frozen && flight.fate == Fate::Held;
+    let waits =
+        |flight: &&sim::InFlight| flight.id.to == frozen && flight.delivery == Delivery::Held;
     let held: Vec<_> = before.world().messages().filter(waits).map(|flight| flight.id).collect();
     assert!(!held.is_empty());
     let mut run = play(&script, Time::ms(699));
@@ -638,7 +639,8 @@ fn a_tally_is_the_sum_of_the_records() {
         for rule in &record.consequences.rules {
             *fired.entry(rule.rule()).or_insert(0) += 1;
         }
-        let change = record.consequences.change.filter(|it| it.edge == Some(Edge::WinsElection));
+        let change =
+            record.consequences.role_change.filter(|it| it.edge == Some(Edge::WinsElection));
         if let Some(change) = change {
             *won.entry(change.server).or_default() += 1;
         }
@@ -657,7 +659,7 @@ fn a_tally_is_the_sum_of_the_records() {
         for other in run.world().settings().all_servers().iter() {
             assert_eq!(tally.last_contact(other), heard.get(&(id, other)).copied());
         }
-        assert_eq!(tally.taken(Edge::WinsElection), won.get(&id).copied().unwrap_or(0));
+        assert_eq!(tally.edge_count(Edge::WinsElection), won.get(&id).copied().unwrap_or(0));
         let indexes: Vec<_> = tally.appended().map(|(index, _)| index).collect();
         assert!(indexes.is_sorted() && indexes.len() <= 10);
         let last = server.node().log().last_index();
@@ -681,7 +683,7 @@ fn messages_overtake_each_other_only_where_no_order_is_kept() {
         };
         let mut script =
             crate::common::lived(settings, 5, Time::ms(4_000), 60).branch().script().clone();
-        script.actions.retain(|cue| !matches!(cue.action, Action::Setting(_)));
+        script.actions.retain(|timed| !matches!(timed.action, Action::Setting(_)));
         let mut run = Run::new(&script);
         let (mut last, mut overtaken): (BTreeMap<(NodeId, NodeId), u32>, u32) = Default::default();
         while let Some(record) = run.step(&script, Time::ms(4_000)) {
@@ -767,9 +769,9 @@ fn an_event_of_a_server_that_does_not_exist_is_refused() {
     let world = World::new(Settings { servers: 3, ..Settings::default() }, 1);
     let absent = server(4);
     for event in
-        [Event::Sync(absent), Event::Batch(absent), Event::Timeout(absent, Timer::Election)]
+        [Event::Sync(absent), Event::BatchTimeout(absent), Event::Timeout(absent, Timer::Election)]
     {
-        assert_eq!(tried(&world, event).record().refused, Some(Refusal::NoSuchServer(absent)));
+        assert_eq!(tried(&world, event).record().refusal, Some(Refusal::NoSuchServer(absent)));
     }
 }
 
@@ -780,7 +782,7 @@ fn an_event_of_a_server_that_is_down_changes_nothing() {
     world.step(Action::from(ServerAction::Crash(down)));
 
     let timeouts = [Timer::Election, Timer::Heartbeat].map(|timer| Event::Timeout(down, timer));
-    for event in timeouts.into_iter().chain([Event::Sync(down), Event::Batch(down)]) {
+    for event in timeouts.into_iter().chain([Event::Sync(down), Event::BatchTimeout(down)]) {
         let after = tried(&world, event);
         assert_eq!(after.servers()[0].node(), world.servers()[0].node(), "{event:?}");
     }

@@ -79,16 +79,16 @@ fn a_command_is_the_same_in_bytes_and_back() {
         query(1, 300),
     ];
     for command in &commands {
-        assert_eq!(command.objection(), None);
+        assert_eq!(command.refusal(), None);
         let bytes = command.encode();
         assert_eq!(Command::decode(&bytes).as_ref(), Some(command));
     }
     assert_eq!(Command::decode(&cas("x", "12", "3").encode()[..4]), None, "cut within a part");
-    assert_eq!(cas("x", "", "1").objection(), Some(Refusal::BadCommand));
-    assert_eq!(cas("x", "1", "two words").objection(), Some(Refusal::BadCommand));
-    assert_eq!(put("user/*", "1").objection(), Some(Refusal::MultipleKeys));
-    assert_eq!(query(0, 3).objection(), Some(Refusal::InvalidRange));
-    assert_eq!(query(4, 3).objection(), Some(Refusal::InvalidRange));
+    assert_eq!(cas("x", "", "1").refusal(), Some(Refusal::BadCommand));
+    assert_eq!(cas("x", "1", "two words").refusal(), Some(Refusal::BadCommand));
+    assert_eq!(put("user/*", "1").refusal(), Some(Refusal::MultipleKeys));
+    assert_eq!(query(0, 3).refusal(), Some(Refusal::InvalidRange));
+    assert_eq!(query(4, 3).refusal(), Some(Refusal::InvalidRange));
     // As it always was: old links depend on it.
     assert_eq!(&*put("ab", "cd").encode(), b"p\x02abcd");
 }

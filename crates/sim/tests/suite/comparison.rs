@@ -20,7 +20,7 @@ fn script() -> Script {
         [LinkSelector::one(id(from), id(to)), LinkSelector::one(id(to), id(from))]
     };
     let all = || (1..5).flat_map(move |other| links(5, other));
-    let at = |ms: u64, action: Action| TimedAction { at: Time::ms(ms), after: 0, action };
+    let at = |ms: u64, action: Action| TimedAction { at: Time::ms(ms), events_before: 0, action };
     let mut actions: Vec<TimedAction> =
         all().map(|links| at(600, LinkAction::Cut(links).into())).collect();
     actions.extend(all().map(|links| at(1_000, LinkAction::Restore(links).into())));

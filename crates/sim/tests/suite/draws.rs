@@ -6,7 +6,7 @@
 use crate::common::{Dice, act, ask, do_something, lived, put, report, server};
 use raft::{NodeId, Timer};
 use sim::{
-    Action, Draws, Duration, Flight, LinkAction, MessageId, Purpose, Record, Run, Script,
+    Action, Duration, Flight, LinkAction, MessageId, Purpose, Randomness, Record, Run, Script,
     ServerAction, Settings, TimedAction,
 };
 use sim::{DurationRange, RoleKind, Target, Time};
@@ -48,7 +48,7 @@ fn an_added_action_changes_nothing_before_it() {
             let (at, after) = run.moment();
             let action = do_something(run.world(), dice, value);
             let mut edited = script.clone();
-            edited.insert(TimedAction { at, after, action });
+            edited.insert(TimedAction { at, events_before: after, action });
             let same = run.world().record().number as usize;
             let after = records(&edited);
             assert_eq!(before[..same], after[..same], "at {at}: {}", report(&edited));
@@ -114,7 +114,7 @@ fn crosses(id: MessageId, alone: NodeId) -> bool {
 
 #[test]
 fn draws_for_one_purpose_or_server_say_nothing_of_another() {
-    let draws = Draws::new(3);
+    let random = Randomness::new(3);
     let purposes = [
         Purpose::ElectionTimeout,
         Purpose::Latency,
@@ -126,7 +126,7 @@ fn draws_for_one_purpose_or_server_say_nothing_of_another() {
     for purpose in purposes {
         for who in 0..40 {
             for count in 0..50 {
-                seen.insert(draws.word(purpose, who, count));
+                seen.insert(random.draw(purpose, who, count));
             }
         }
     }

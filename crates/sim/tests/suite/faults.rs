@@ -3,8 +3,8 @@
 use crate::common::{does, message, on, server};
 use raft::{Index, NodeId};
 use sim::{
-    Action, ActionError, ClientAction, Clock, ClockAction, Command, DiskAction, DiskState,
-    Duration, DurationRange, Edge, Fate, FaultKinds, Flight, InFlight, Link, LinkAction,
+    Action, ActionError, ClientAction, Clock, ClockAction, Command, Delivery, DiskAction,
+    DiskState, Duration, DurationRange, Edge, FaultKinds, Flight, InFlight, Link, LinkAction,
     LinkSelector, Mark, MessageAction, MessageId, MessageKind, MessageSelector, OperandKind,
     OperandValue, Property, RandomFaultsAction, RoleKind, Script, ServerAction, Setting,
     SettingValue, Settings, Status, Target, Time, Timeline, Verb,
@@ -161,7 +161,7 @@ fn each_action_has_one_effect_in_every_state_of_its_target() {
 fn a_copy_arrives_after_its_original_and_shifts_no_other_message() {
     let mut timeline = timeline(Settings::default(), 1_000);
     put(&mut timeline, 1);
-    let original = on_its_way(&timeline, |flight| flight.fate == Fate::Arrives);
+    let original = on_its_way(&timeline, |flight| flight.delivery == Delivery::Arrives);
     let mut plain = timeline.clone();
     does(&mut timeline, MessageAction::Duplicate(original.id));
     let MessageId { from, to, .. } = original.id;
@@ -208,7 +208,7 @@ fn a_message_that_is_delayed_is_overtaken_by_what_was_sent_after_it() {
 fn a_message_is_delivered_now_even_if_chance_would_have_lost_it() {
     let lossy = with(Link { loss_ppm: 300_000, ..Link::default() });
     let mut timeline = timeline(lossy, 1_500);
-    let lost = |flight: &InFlight| flight.fate == Fate::LostHalfway;
+    let lost = |flight: &InFlight| flight.delivery == Delivery::LostHalfway;
     while !timeline.world().messages().any(lost) {
         timeline.step_forward();
     }
@@ -227,7 +227,7 @@ fn what_is_delivered_to_a_frozen_server_waits_and_cannot_be_moved_any_more() {
     does(&mut timeline, ServerAction::Pause(follower));
     let id = on_its_way(&timeline, |flight| flight.id.to == follower).id;
     does(&mut timeline, MessageAction::Deliver(id));
-    assert_eq!(on_its_way(&timeline, |flight| flight.id == id).fate, Fate::Held);
+    assert_eq!(on_its_way(&timeline, |flight| flight.id == id).delivery, Delivery::Held);
     assert_eq!(refused(&timeline, MessageAction::Deliver(id)), "waits");
     assert_eq!(refused(&timeline, MessageAction::Delay(id, Duration::ms(1))), "waits");
     does(&mut timeline, MessageAction::Drop(id));
@@ -315,7 +315,7 @@ fn a_link_setting_changes_some_links_and_stays_when_all_are_set() {
     let (loss, latency) = (Setting::by_number(5), Setting::by_number(4));
     let (loss, latency) = (loss.expect("loss"), latency.expect("latency"));
     let all = SettingValue::Fraction(1_000_000);
-    let way = LinkSelector { from: Some(server(1)), to: None, both: false };
+    let way = LinkSelector { from: Some(server(1)), to: None, is_bidirectional: false };
     does(&mut timeline, LinkAction::Configure(way, (loss, all)));
     assert_eq!(refused(&timeline, LinkAction::Configure(way, (loss, all))), "same-dial");
     let servers = (Setting::by_number(1).expect("servers"), SettingValue::Number(3));
@@ -398,7 +398,7 @@ fn a_disk_is_slow_stalls_or_is_full_and_recovers() {
     let syncs = |state| {
         let mut timeline = timeline(Settings::default(), 1_000);
         let (follower, _) = both(&timeline);
-        if state != DiskState::Fine {
+        if state != DiskState::Healthy {
             does(&mut timeline, DiskAction::SetState(follower, state));
             assert_eq!(refused(&timeline, DiskAction::SetState(follower, state)), "same-disk");
         }
@@ -409,14 +409,14 @@ fn a_disk_is_slow_stalls_or_is_full_and_recovers() {
             (server.disk().durable().log.last_index(), server.disk().waiting())
         };
         let before = there(&timeline);
-        if state != DiskState::Fine {
-            does(&mut timeline, DiskAction::SetState(follower, DiskState::Fine));
+        if state != DiskState::Healthy {
+            does(&mut timeline, DiskAction::SetState(follower, DiskState::Healthy));
         }
         on(&mut timeline, 100);
         (before, there(&timeline))
     };
     let written = (Index(2), 0);
-    assert_eq!(syncs(DiskState::Fine), (written, written));
+    assert_eq!(syncs(DiskState::Healthy), (written, written));
     assert_eq!(syncs(DiskState::Slow), (written, written), "slow is not never");
     assert_eq!(syncs(DiskState::Stalled), ((Index(1), 1), written));
     assert_eq!(syncs(DiskState::Full), ((Index(1), 1), written));
@@ -761,7 +761,10 @@ fn no_leader_is_promised_to_servers_that_are_not_up_awake_in_order_and_connected
         |id| DiskAction::SetState(id, DiskState::Stalled).into(),
         |id| ClockAction::Rate(id, 1_000_001).into(),
         |id| LinkAction::Cut(LinkSelector::around(id)).into(),
-        |id| LinkAction::Cut(LinkSelector { from: Some(id), to: None, both: false }).into(),
+        |id| {
+            LinkAction::Cut(LinkSelector { from: Some(id), to: None, is_bidirectional: false })
+                .into()
+        },
     ];
     for (at, hinders) in hindered.into_iter().enumerate() {
         let mut timeline = timeline(Settings::default(), 1_000);

@@ -4,7 +4,9 @@ use crate::story::random_run_with;
 use raft::{
     AppendResult, Body, Index, LogPosition, Message, Node, NodeId, NodeSet, Progress, Role,
 };
-use sim::lanes::{Arriving, Ballot, Check, CheckResult, Copies, Denial, LaneMark, Lanes};
+use sim::lanes::{
+    Arriving, Ballot, CheckResult, ConsistencyCheck, Copies, Denial, LaneMark, Lanes,
+};
 use sim::{Time, Timeline, World};
 use std::collections::BTreeMap;
 
@@ -86,7 +88,7 @@ impl Oracle<'_> {
             LaneMark::Arriving(Arriving { last, .. }) => self.flying(self.leader().id(), id).any(|it| {
                 matches!(&it.body, Body::InstallSnapshotRequest { about, .. } if about.last.index == *last)
             }),
-            LaneMark::NextIndex { index, was } => {
+            LaneMark::NextIndex { index, previous: was } => {
                 let next = |leader| progress(leader, id).map(|it| it.next_index);
                 let mut steps = self.delivered_to(self.leader().id());
                 next(self.leader()) == Some(*index)
@@ -102,7 +104,11 @@ impl Oracle<'_> {
         }
     }
 
-    fn is_true_check(&self, id: NodeId, Check { previous, result }: Check) -> bool {
+    fn is_true_check(
+        &self,
+        id: NodeId,
+        ConsistencyCheck { previous, result }: ConsistencyCheck,
+    ) -> bool {
         let log = self.node(id).log();
         let term = log.term_at(previous.index);
         let mut answered = self.delivered_to(id).filter(|it| checks(&it.message, previous));
@@ -230,7 +236,7 @@ fn falsified(mark: &LaneMark) -> (String, LaneMark) {
         LaneMark::Ballot(it) => (format!("{:?}", it.denial), &mut it.ours.index),
         LaneMark::Check(it) => (format!("{:?}", it.result), &mut it.previous.index),
         LaneMark::Arriving(it) => (format!("entries {}", it.entry.is_some()), &mut it.last),
-        LaneMark::NextIndex { index, was } => (format!("was {}", was.is_some()), index),
+        LaneMark::NextIndex { index, previous: was } => (format!("was {}", was.is_some()), index),
         LaneMark::Copies(it) => (format!("old term {}", it.waits_for_own_term), &mut it.index),
         LaneMark::Writing(index) => ("writing".into(), index),
         LaneMark::Replying(index) => ("replying".into(), index),

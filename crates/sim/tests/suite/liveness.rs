@@ -39,7 +39,7 @@ impl Trial {
 
     fn act_after(&mut self, ms: u64, action: impl Into<Action>) {
         let at = self.world().now() + Duration::ms(ms);
-        self.script.actions.push(TimedAction { at, after: 0, action: action.into() });
+        self.script.actions.push(TimedAction { at, events_before: 0, action: action.into() });
         while self.run.step(&self.script, at).is_some() {}
     }
 
@@ -79,7 +79,7 @@ impl Trial {
             set::<Action>("raft fast-step-down", SettingValue::Switch(false)).expect("a setting"),
         );
         for id in self.world().all_servers().iter() {
-            self.act_after(1, DiskAction::SetState(id, DiskState::Fine));
+            self.act_after(1, DiskAction::SetState(id, DiskState::Healthy));
             self.act_after(1, ServerAction::Resume(id));
             self.act_after(1, ServerAction::Restart(id));
         }
@@ -126,7 +126,7 @@ fn lasts(stall: &Violation, world: &World) -> bool {
     if stall.property == Property::ReplicationLiveness {
         return world.server(stall.server).expect("a server").node().commit_index() < stall.index;
     }
-    !world.record().consequences.change.iter().any(|change| change.to == RoleKind::Leader)
+    !world.record().consequences.role_change.iter().any(|change| change.to == RoleKind::Leader)
 }
 
 /// True if all servers run at the usual pace, and each counts all of them as voters.

@@ -143,10 +143,10 @@ fn who_is_down_or_frozen_reads_nothing() {
     let mut timeline = timeline(Settings::default());
     let (_, id) = both(&timeline);
     does(&mut timeline, ServerAction::Pause(id));
-    let asks = |by| ClientAction::Read("x".into(), by, Target::Server(id));
-    let refused = timeline.act(asks(ReadMethod::Local));
+    let request = |by| ClientAction::Read("x".into(), by, Target::Server(id));
+    let refused = timeline.act(request(ReadMethod::Local));
     assert_eq!(refused, Err(ActionError::Refused(Refusal::Frozen(id))));
     does(&mut timeline, ServerAction::Crash(id));
-    let refused = timeline.act(asks(ReadMethod::ReadIndex));
+    let refused = timeline.act(request(ReadMethod::ReadIndex));
     assert_eq!(refused, Err(ActionError::Refused(Refusal::Down(id))));
 }

@@ -46,7 +46,7 @@ fn random_run(seed: u64) -> Timeline {
     for id in servers {
         timeline.act(ServerAction::Restart(id)).ok();
         timeline.act(ServerAction::Resume(id)).ok();
-        timeline.act(DiskAction::SetState(id, DiskState::Fine)).ok();
+        timeline.act(DiskAction::SetState(id, DiskState::Healthy)).ok();
     }
     timeline.seek(timeline.now() + Duration::ms(3_000));
     timeline
@@ -61,7 +61,7 @@ fn rare_fault(leader: NodeId, any: NodeId, dice: &mut Dice) -> Action {
         4 | 5 => MemberAction::Add(any).into(),
         6 => ServerAction::Transfer(any).into(),
         7 => ServerAction::CrashTorn(leader).into(),
-        _ => DiskAction::SetState(any, DiskState::Fine).into(),
+        _ => DiskAction::SetState(any, DiskState::Healthy).into(),
     }
 }
 
@@ -85,7 +85,7 @@ fn a_write_has_as_many_effects_as_the_state_machine_shows() {
             let letters =
                 store.iter().find(|(it, _)| it == key).map_or(0, |(_, value)| value.len());
             let attempts = story.attempts(request.id);
-            assert_eq!(attempts.effects().count(), letters, "seed {seed}: {key}");
+            assert_eq!(attempts.applied_commits().count(), letters, "seed {seed}: {key}");
 
             let has_reply = world.completed_from(0).filter(|it| it.operation == request.operation).any(|it| {
                 matches!(&it.status, RequestStatus::Completed { outcome: Outcome::Acknowledged { response, .. }, .. }

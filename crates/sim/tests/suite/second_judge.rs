@@ -157,7 +157,7 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
                 _ => action(run.world(), dice, value, has_recoveries),
             }
         };
-        script.actions.push(TimedAction { at: now, after: 0, action: act });
+        script.actions.push(TimedAction { at: now, events_before: 0, action: act });
         while run.step(&script, now).is_some() {
             let world = run.world();
             oracle.observe(world);
@@ -178,7 +178,7 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
                 |it: &sim::InFlight| sim::Field::Data.of_message(&it.message).is_some();
             let has_room = at < now && run.actions_done() + 1 == script.actions.len();
             if has_edits && has_room && world.messages().any(is_snapshot) && dice.below(4) == 0 {
-                let edit = TimedAction { at, after: 0, action: any_edit(world, dice) };
+                let edit = TimedAction { at, events_before: 0, action: any_edit(world, dice) };
                 script.actions.insert(run.actions_done(), edit);
             }
         }

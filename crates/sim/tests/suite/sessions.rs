@@ -26,8 +26,8 @@ fn append(value: &str) -> ClientAction {
     ClientAction::Append("x".into(), value.into(), Target::Leader)
 }
 
-fn as_client(number: u8, asks: ClientAction) -> CallerAction {
-    CallerAction::As(ClientId::new(number).expect("a client"), asks)
+fn as_client(number: u8, request: ClientAction) -> CallerAction {
+    CallerAction::AsClient(ClientId::new(number).expect("a client"), request)
 }
 
 fn retry(request: RequestId) -> CallerAction {

@@ -233,9 +233,9 @@ impl Storm {
             self.tally.tails_lost += u64::from(0 < disk.waiting());
         }
         let (at, after) = self.run.moment();
-        self.script.actions.push(TimedAction { at, after, action });
+        self.script.actions.push(TimedAction { at, events_before: after, action });
         let record = self.run.step(&self.script, at).expect("the act is due");
-        assert_eq!(record.refused, None, "{}", report(&self.script));
+        assert_eq!(record.refusal, None, "{}", report(&self.script));
         self.judge_record();
     }
 
@@ -292,7 +292,7 @@ impl Storm {
             let actions: [Action; 4] = [
                 ServerAction::Restart(id).into(),
                 ServerAction::Resume(id).into(),
-                DiskAction::SetState(id, DiskState::Fine).into(),
+                DiskAction::SetState(id, DiskState::Healthy).into(),
                 ClockAction::Rate(id, Clock::NORMAL_RATE).into(),
             ];
             for action in actions {
@@ -441,7 +441,7 @@ impl Storm {
 impl Tally {
     fn record(&mut self, record: &Record) {
         let elected =
-            record.consequences.change.is_some_and(|change| change.to == RoleKind::Leader);
+            record.consequences.role_change.is_some_and(|change| change.to == RoleKind::Leader);
         self.leaders += u64::from(elected);
         for rule in &record.consequences.rules {
             self.rules.insert(rule.rule());

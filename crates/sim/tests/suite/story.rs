@@ -324,7 +324,7 @@ fn every_win_write_and_overwrite_is_in_one_row_and_rows_count_their_events() {
         let rows = story.rows(usize::MAX);
         assert!(rows.is_sorted_by(|a, b| a.position > b.position), "seed {seed}");
         for row in &rows {
-            assert_eq!(story.members(row, usize::MAX).len(), row.count, "seed {seed}");
+            assert_eq!(story.events_of_row(row, usize::MAX).len(), row.count, "seed {seed}");
         }
 
         for (position, event) in events(&timeline).enumerate() {

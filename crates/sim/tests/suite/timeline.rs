@@ -209,8 +209,9 @@ fn a_branch_is_what_its_script_says() {
         let mut actions_between = 0;
         for (branch, seen) in timeline.branches().iter().zip(&seen) {
             let script = branch.script();
-            actions_between += script.actions.iter().filter(|action| 0 < action.after).count();
-            assert!(script.actions.is_sorted_by_key(|action| (action.at, action.after)));
+            actions_between +=
+                script.actions.iter().filter(|action| 0 < action.events_before).count();
+            assert!(script.actions.is_sorted_by_key(|action| (action.at, action.events_before)));
             let mut run = Run::new(script);
             for (number, digest) in seen {
                 while run.world().record().number < *number {
@@ -448,7 +449,7 @@ fn a_flight_ends_where_its_message_did() {
             WorldInput::Event(
                 Event::Sync(_)
                 | Event::Timeout(..)
-                | Event::Batch(_)
+                | Event::BatchTimeout(_)
                 | Event::ClientTimeout(_)
                 | Event::RandomFault,
             )

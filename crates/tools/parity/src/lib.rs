@@ -37,7 +37,7 @@ impl Work {
         if self == Self::Stormy {
             let all = FaultKinds((1 << FaultKinds::IDS.len()) - 1);
             let action = RandomFaultsAction::Start(Duration::ms(50), all).into();
-            script.insert(TimedAction { at: Time::ms(500), after: 0, action });
+            script.insert(TimedAction { at: Time::ms(500), events_before: 0, action });
         } else {
             script.settings.link.loss_ppm = 10_000;
         }
@@ -45,7 +45,7 @@ impl Work {
             let at = Time::ms(500 + step * 10);
             let command = Command::Put { key: "x".into(), value: step.to_string() };
             let action = ClientAction::from_operation(Target::Leader, command).into();
-            script.insert(TimedAction { at, after: 0, action });
+            script.insert(TimedAction { at, events_before: 0, action });
             let server = raft::NodeId::new((step / 100 % 5) as u8 + 1);
             let server = if self == Self::Busy { server } else { None };
             let fault = server.and_then(|server| match step % 100 {
@@ -54,7 +54,7 @@ impl Work {
                 _ => None,
             });
             if let Some(action) = fault {
-                script.insert(TimedAction { at, after: 0, action: action.into() });
+                script.insert(TimedAction { at, events_before: 0, action: action.into() });
             }
         }
         script

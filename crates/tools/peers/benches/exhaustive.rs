@@ -9,7 +9,9 @@ mod common;
 
 use ours::{Rule, RuleSet};
 use sim::{Script, Settings, Timeline};
-use sim_search::{Answer, Bound, Bounds, Combined, Exhaustive, Goal, Pass, Plan, small_cluster};
+use sim_search::{
+    Answer, Bound, Bounds, CombinedSearch, ExhaustiveSearch, Goal, Pass, Plan, small_cluster,
+};
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::Relaxed;
@@ -67,7 +69,7 @@ fn counterexample(rule: Rule) -> Option<usize> {
     let settings = small_cluster(RuleSet::NONE.with(rule));
     let timeline = Timeline::new(Script { settings, ..Script::default() });
     let mut search =
-        Exhaustive::new(&timeline, Goal::Violation(None), Plan::Rising, 1 << 30).ok()?;
+        ExhaustiveSearch::new(&timeline, Goal::Violation(None), Plan::Increasing, 1 << 30).ok()?;
     while !search.advance(10_000).is_final() {}
     let Answer::Found(example) = &search.report().answer else { panic!("none for {}", rule.id()) };
     Some(example.script.actions.len())
@@ -79,7 +81,7 @@ fn combined(rule: Rule) -> String {
     let (timeline, begin) =
         (Timeline::new(Script { settings, ..Script::default() }), Instant::now());
     let mut search =
-        Combined::new(&timeline, Goal::Violation(None), 1 << 30).expect("it can start");
+        CombinedSearch::new(&timeline, Goal::Violation(None), 1 << 30).expect("it can start");
     while !search.is_final() && begin.elapsed() < Duration::from_secs(5) {
         search.advance();
     }

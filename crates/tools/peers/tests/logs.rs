@@ -138,7 +138,7 @@ fn a_lost_vote_is_found_at_its_line() {
     let lines: Vec<&str> = violation
         .evidence
         .iter()
-        .filter_map(|it| trace.moment(it.record))
+        .filter_map(|it| trace.state_at_record(it.record))
         .map(|it| trace.line(it.line))
         .collect();
     assert!(lines[0].contains("\"node\":3") && lines[0].contains("\"vote\":1"), "{lines:?}");

@@ -4,7 +4,7 @@ use super::mark::Mark;
 use super::paint::Colour;
 use super::shape::Shape;
 use crate::geometry::shapes::CROWN;
-use crate::panel::Mark as Fault;
+use crate::panel::FaultMark as Fault;
 use raft::Term;
 use sim::{MessageKind, RoleKind};
 

@@ -3,9 +3,9 @@
 use super::paint::{Colour, Font};
 use super::shape::Shape;
 use crate::geometry::{Anchor, Point, Rect, path};
-use crate::panel::listing::{Fact, FactPart, ListingLine, ListingView};
+use crate::panel::listing::{ListingLine, ListingView, NamedValue, ValuePart};
 use scenario::typography::breakable;
-use sim_pseudocode::State;
+use sim_pseudocode::LineState;
 
 const PADDING: f64 = 10.0;
 const LINE_HEIGHT: f64 = 18.0;
@@ -115,12 +115,16 @@ impl ListingDrawing {
 
         let left = TEXT_X + INDENT * f64::from(line.line.depth);
         let colour = match line.state {
-            State::Disabled => Colour::Danger,
-            State::Skipped if has_values => Colour::Muted,
-            State::Yes | State::No | State::Ran | State::Waiting | State::Skipped => Colour::Ink,
+            LineState::Disabled => Colour::Danger,
+            LineState::Skipped if has_values => Colour::Muted,
+            LineState::Yes
+            | LineState::No
+            | LineState::Ran
+            | LineState::Waiting
+            | LineState::Skipped => Colour::Ink,
         };
         let rows = self.add_text(line.line.text, [left, left + INDENT], TEXT, colour);
-        if line.state == State::Disabled {
+        if line.state == LineState::Disabled {
             for (row, [start, end]) in rows.iter().enumerate() {
                 self.add_rule(
                     *start,
@@ -136,7 +140,7 @@ impl ListingDrawing {
 
         let area =
             Shape::rect(Rect { x: 0.0, y: top, width: self.width, height: self.height - top }, 0.0);
-        if line.state == State::Disabled || line.line.is_replacement {
+        if line.state == LineState::Disabled || line.line.is_replacement {
             self.shapes.insert(first_shape, area.fill(Colour::DangerTint));
         } else if line.is_highlighted {
             self.shapes.insert(first_shape, area.fill(Colour::Accent).opacity(0.1));
@@ -164,20 +168,23 @@ impl ListingDrawing {
         self.shapes.push(Shape::text(values, at, SMALL.anchored(Anchor::End), colour));
     }
 
-    fn add_path(&mut self, stops: &[(Point, State)]) {
+    fn add_path(&mut self, stops: &[(Point, LineState)]) {
         if let [(first, _), .., (last, _)] = stops {
             self.shapes.push(Shape::path(path(&[*first, *last])).stroke(Colour::Strong, 1.0));
         }
         for (at, state) in stops {
             let colour = state_colour(*state);
-            let fill =
-                if matches!(state, State::Yes | State::Ran) { colour } else { Colour::Panel };
+            let fill = if matches!(state, LineState::Yes | LineState::Ran) {
+                colour
+            } else {
+                Colour::Panel
+            };
             self.shapes.push(Shape::circle(3.0).fill(fill).stroke(colour, 1.2).at(*at));
         }
     }
 
     /// Writes facts side by side. One that does not fit starts a new row.
-    fn add_facts(&mut self, facts: &[Fact]) {
+    fn add_facts(&mut self, facts: &[NamedValue]) {
         let right = self.width - PADDING;
         let mut x = right;
         for fact in facts {
@@ -204,16 +211,16 @@ impl ListingDrawing {
 }
 
 /// A part of a value at the origin, and the width that it takes.
-fn fact_part(part: &FactPart) -> (Shape, f64) {
+fn fact_part(part: &ValuePart) -> (Shape, f64) {
     match part {
-        FactPart::Text(text) => {
+        ValuePart::Text(text) => {
             let font = SMALL.bold();
             (
                 Shape::text(text, Point::new(0.0, BASELINE), font, Colour::Ink),
                 font.width(text) + 3.0,
             )
         }
-        FactPart::Entry(term) => {
+        ValuePart::Entry(term) => {
             let font = Font::new(11.0).code();
             let width = font.width(&term.to_string()) + 9.0;
             let frame = Shape::rect(Rect { x: 0.0, y: 1.0, width, height: 16.0 }, 3.0);
@@ -226,10 +233,10 @@ fn fact_part(part: &FactPart) -> (Shape, f64) {
     }
 }
 
-const fn state_colour(state: State) -> Colour {
+const fn state_colour(state: LineState) -> Colour {
     match state {
-        State::Yes | State::Ran => Colour::Accent,
-        State::Waiting => Colour::Warning,
-        State::No | State::Skipped | State::Disabled => Colour::Muted,
+        LineState::Yes | LineState::Ran => Colour::Accent,
+        LineState::Waiting => Colour::Warning,
+        LineState::No | LineState::Skipped | LineState::Disabled => Colour::Muted,
     }
 }

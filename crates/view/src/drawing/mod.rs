@@ -42,5 +42,5 @@ pub use logs::{LogsDrawing, RowDrawing, SideValue};
 pub use mark::Mark;
 pub use paint::{Colour, Font, Paint};
 pub use roles::{ArrowDrawing, RoleBox, RolesDrawing};
-pub use shape::{Form, Shape, Transform, timer_offset};
+pub use shape::{Shape, ShapeKind, Transform, timer_offset};
 pub use timeline::TimelineDrawing;

@@ -8,7 +8,7 @@ use std::f64::consts::TAU;
 
 /// The geometry of a shape.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Form {
+pub enum ShapeKind {
     /// A circle of this radius around the origin.
     Circle(f64),
     /// A rectangle, and the radius of its corners.
@@ -53,7 +53,7 @@ impl Transform {
             text += &format!(" rotate({})", self.rotation.px());
         }
         if self.scale != 1.0 {
-            text += &format!(" scale({})", self.scale.fine());
+            text += &format!(" scale({})", self.scale.precise());
         }
         text
     }
@@ -64,7 +64,7 @@ impl Transform {
 #[must_use]
 pub struct Shape {
     /// The geometry.
-    pub form: Form,
+    pub kind: ShapeKind,
     /// The fill and the outline. A group has only an opacity.
     pub paint: Paint,
     /// The place.
@@ -77,9 +77,9 @@ pub struct Shape {
 
 impl Shape {
     /// A shape without paint.
-    pub(crate) fn new(form: Form) -> Self {
+    pub(crate) fn new(form: ShapeKind) -> Self {
         Self {
-            form,
+            kind: form,
             paint: Paint::default(),
             transform: Transform::NONE,
             mark: None,
@@ -89,12 +89,12 @@ impl Shape {
 
     /// A circle around the origin.
     pub fn circle(radius: f64) -> Self {
-        Self::new(Form::Circle(radius))
+        Self::new(ShapeKind::Circle(radius))
     }
 
     /// A rectangle with corners of this radius.
     pub fn rect(rect: Rect, corner: f64) -> Self {
-        Self::new(Form::Rect(rect, corner))
+        Self::new(ShapeKind::Rect(rect, corner))
     }
 
     /// The same around the origin.
@@ -104,17 +104,17 @@ impl Shape {
 
     /// A path with this SVG data.
     pub fn path(data: impl Into<String>) -> Self {
-        Self::new(Form::Path(data.into()))
+        Self::new(ShapeKind::Path(data.into()))
     }
 
     /// A text whose baseline passes through this point.
     pub fn text(text: impl Into<String>, at: Point, font: Font, colour: Colour) -> Self {
-        Self::new(Form::Text(text.into(), at, font)).fill(colour)
+        Self::new(ShapeKind::Text(text.into(), at, font)).fill(colour)
     }
 
     /// Several shapes, from the back to the front.
     pub fn group(shapes: Vec<Self>) -> Self {
-        Self::new(Form::Group(shapes))
+        Self::new(ShapeKind::Group(shapes))
     }
 
     /// Sets the fill.
@@ -180,19 +180,19 @@ impl Shape {
     /// The SVG attributes of the geometry, the place and the paint. `colour` is the renderer's palette.
     #[must_use]
     pub fn attributes(&self, colour: &dyn Fn(Colour) -> String) -> Vec<(&'static str, String)> {
-        let mut all = self.form.attributes();
+        let mut all = self.kind.attributes();
         if self.transform != Transform::NONE {
             all.push(("transform", self.transform.svg()));
         }
 
         let Paint { fill, stroke, dashes, is_round, opacity } = self.paint;
-        if !matches!(self.form, Form::Group(_)) {
+        if !matches!(self.kind, ShapeKind::Group(_)) {
             all.push(("fill", fill.map_or_else(|| "none".to_owned(), colour)));
         }
         if let Some((stroke, width)) = stroke {
             all.push(("stroke", colour(stroke)));
             all.push(length("stroke-width", width));
-            if matches!(self.form, Form::Text(..)) {
+            if matches!(self.kind, ShapeKind::Text(..)) {
                 all.push(("paint-order", "stroke".to_owned()));
             }
         }
@@ -204,13 +204,13 @@ impl Shape {
             all.push(("stroke-linejoin", "round".to_owned()));
         }
         if let Some(opacity) = opacity {
-            all.push(("opacity", opacity.fine().to_string()));
+            all.push(("opacity", opacity.precise().to_string()));
         }
         all
     }
 }
 
-impl Form {
+impl ShapeKind {
     fn attributes(&self) -> Vec<(&'static str, String)> {
         match self {
             Self::Circle(radius) => vec![length("r", *radius)],

@@ -12,7 +12,7 @@ pub mod shapes;
 pub(crate) mod timeline;
 
 pub(crate) use cluster::Border;
-pub use cluster::{PathPoint, Ring, along};
+pub use cluster::{PathPoint, Ring, point_on_link};
 pub use roles::ExtraRoles;
 pub(crate) use roles::{LINE, RoleArea};
 pub use rounded::{Round, Rounded};

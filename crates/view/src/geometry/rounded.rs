@@ -16,7 +16,7 @@ pub trait Round {
     /// As a length on the screen: to a tenth of a pixel.
     fn px(self) -> Rounded;
     /// As a share or a scale: to a thousandth.
-    fn fine(self) -> Rounded;
+    fn precise(self) -> Rounded;
 }
 
 impl Round for f64 {
@@ -24,7 +24,7 @@ impl Round for f64 {
         Rounded { scaled: (self * 10.0).round() as i64, digits: 1 }
     }
 
-    fn fine(self) -> Rounded {
+    fn precise(self) -> Rounded {
         Rounded { scaled: (self * 1_000.0).round() as i64, digits: 3 }
     }
 }
@@ -69,8 +69,8 @@ mod tests {
         assert_eq!(px(-0.26), "-0.3");
         assert_eq!(px(-0.01), "0");
         assert_eq!(px(f64::MIN), "-922337203685477580.8");
-        assert_eq!(10.5_f64.fine().to_string(), "10.500");
-        assert_eq!(0.0625_f64.fine().to_string(), "0.063");
-        assert_eq!(0.001_f64.fine().to_string(), "0.001");
+        assert_eq!(10.5_f64.precise().to_string(), "10.500");
+        assert_eq!(0.0625_f64.precise().to_string(), "0.063");
+        assert_eq!(0.001_f64.precise().to_string(), "0.001");
     }
 }

@@ -47,7 +47,8 @@ pub enum HostCommand {
     /// Return the state of the cluster.
     State,
     /// Click the button of a task at this position, from 0.
-    Press,
+    #[serde(rename = "press")]
+    Click,
     /// Start a task again.
     Reset,
 }
@@ -80,7 +81,7 @@ impl HostRequest {
     pub fn msg(&self, store: &Store) -> Result<Option<Msg>, String> {
         let needs_run = !matches!(
             self.command,
-            HostCommand::Open | HostCommand::Set | HostCommand::Press | HostCommand::Reset
+            HostCommand::Open | HostCommand::Set | HostCommand::Click | HostCommand::Reset
         );
         if needs_run && let Some(error) = store.embed_error() {
             return Err(error.text(store.language));
@@ -93,7 +94,7 @@ impl HostRequest {
             HostCommand::Open => Some(self.open(store)?),
             HostCommand::Set => Some(self.option(store)?),
             HostCommand::State => None,
-            HostCommand::Press => Some(Msg::Figure(task::click(store, &self.argument)?)),
+            HostCommand::Click => Some(Msg::Figure(task::click(store, &self.argument)?)),
             HostCommand::Reset => Some(Msg::Figure(FigureMsg::StartAgain)),
         };
         let embed = store.embedded.as_ref().map(|embedded| &embedded.embed);

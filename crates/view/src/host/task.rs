@@ -20,7 +20,7 @@ pub(super) fn click(store: &Store, position: &str) -> Result<FigureMsg, String> 
         None => Ok(FigureMsg::Click(position)),
         // At a dead end, one button's own reason does not help.
         Some(_) if task.stuck => Err(task.status),
-        Some(Obstacle::Used) => Err(text!(store.language, "task-used").to_owned()),
+        Some(Obstacle::AlreadyUsed) => Err(text!(store.language, "task-used").to_owned()),
         Some(Obstacle::Refused(why)) => Err(playback::refusal(&why, store.language)),
     }
 }
@@ -72,7 +72,7 @@ impl TaskView {
         let attempt = store.attempt()?;
         let language = store.language;
         let goal = attempt.goal.text.read(language);
-        let conclusion = attempt.goal.reason.read(language);
+        let conclusion = attempt.goal.explanation.read(language);
 
         let clicks = attempt.clicks.len();
         let playing = clicks > 0 && store.playback.now() < attempt.world().now();

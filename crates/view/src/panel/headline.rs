@@ -96,7 +96,7 @@ impl Headline {
             repairs.push((label.clone(), Msg::ActAll(actions.clone())));
         }
         for repair in &report.repairs {
-            if *repair != Repair::Show(store.timeline().record())
+            if *repair != Repair::ShowViolation(store.timeline().record())
                 && let Some(msg) = msg(*repair)
             {
                 repairs.push((repair.label(language), msg));
@@ -123,7 +123,7 @@ impl Headline {
         let condition =
             if is_unstable { None } else { health.conditions.first().map(discriminant) };
         let mut other = report.second_line();
-        if report.other.is_empty() {
+        if report.second_fact.is_empty() {
             other = join([activity(world, store.code().is_some(), language), other]);
         }
         Self {
@@ -162,7 +162,9 @@ fn only_needs_time(store: &Store, report: &StateReport) -> bool {
 
 fn msg(repair: Repair) -> Option<Msg> {
     match repair {
-        Repair::Show(record) | Repair::Rewind(record) => Some(Msg::SeekRecord(record)),
+        Repair::ShowViolation(record) | Repair::RewindRecovery(record) => {
+            Some(Msg::SeekRecord(record))
+        }
         Repair::Recover(id) => Some(Msg::OpenRecoveries(id)),
         // The list of pending messages has that button.
         Repair::Deliver(_) => None,

@@ -2,7 +2,7 @@
 
 use super::why::records::Reason;
 use raft::Term;
-use sim_pseudocode::{Handler, Line, LineId, State};
+use sim_pseudocode::{Handler, Line, LineId, LineState};
 
 /// A handler, with the values of one step or without any.
 #[derive(Clone, Debug, PartialEq)]
@@ -16,25 +16,25 @@ pub struct ListingView {
     /// False if no event is shown.
     pub has_values: bool,
     /// The fields of the input.
-    pub input: Vec<Fact>,
+    pub input: Vec<NamedValue>,
     /// The lines.
     pub lines: Vec<ListingLine>,
     /// The variables that changed.
-    pub changes: Vec<Fact>,
+    pub changes: Vec<NamedValue>,
 }
 
 /// A name with its value, or with the old and the new one.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Fact {
+pub struct NamedValue {
     /// The name.
     pub name: &'static str,
     /// The value.
-    pub parts: Vec<FactPart>,
+    pub parts: Vec<ValuePart>,
 }
 
 /// A part of a value.
 #[derive(Clone, Debug, PartialEq)]
-pub enum FactPart {
+pub enum ValuePart {
     /// A text.
     Text(String),
     /// A log entry, by its term.
@@ -49,7 +49,7 @@ pub struct ListingLine {
     /// The pseudocode.
     pub line: Line,
     /// Its part in the step.
-    pub state: State,
+    pub state: LineState,
     /// `yes`, `no` or `waits` in the reader's language, with a comma if values follow; may be empty.
     pub verdict: String,
     /// The values; may be empty.
@@ -69,7 +69,9 @@ impl ListingLine {
         let text = self.line.text;
         let Some(rest) = text.strip_prefix("if") else { return ["", text, ""] };
         match rest.find(": ") {
-            Some(colon) if self.state == State::No => ["if", &rest[..=colon], &rest[colon + 1..]],
+            Some(colon) if self.state == LineState::No => {
+                ["if", &rest[..=colon], &rest[colon + 1..]]
+            }
             Some(_) | None => ["if", rest, ""],
         }
     }

@@ -6,7 +6,7 @@ use crate::state::store::Store;
 use playback::OpenLog;
 use raft::{NodeId, Term, Timer};
 use scenario::text;
-use sim::{Duration, Fate, InFlight, MessageId, MessageKind, Time, World};
+use sim::{Delivery, Duration, InFlight, MessageId, MessageKind, Time, World};
 
 /// The part that moves between two records: a component sets it by hand, without a redraw.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -58,13 +58,13 @@ impl Motion {
             return of_manual(world, since);
         }
         // Messages that wait for a frozen server move no more; the server says how many they are.
-        let on_their_way = world.messages().filter(|flight| flight.fate != Fate::Held);
+        let on_their_way = world.messages().filter(|flight| flight.delivery != Delivery::Held);
         let messages = on_their_way.map(|flight| MovingMessage {
             id: flight.id,
             kind: MessageKind::from(&flight.message.body),
             term: flight.message.term,
             progress: share(flight.sent_at, flight.arrives_at, now),
-            will_be_lost: flight.fate == Fate::LostHalfway,
+            will_be_lost: flight.delivery == Delivery::LostHalfway,
         });
         let timers = world.servers().iter().filter_map(|server| {
             let running = server.running()?;
@@ -80,7 +80,7 @@ impl Motion {
 /// they were when the mode began.
 fn of_manual(world: &World, since: Time) -> Motion {
     let mut all = oldest_first(world);
-    all.retain(|it| it.fate != Fate::Held);
+    all.retain(|it| it.delivery != Delivery::Held);
     let messages = all.iter().enumerate().map(|(place, flight)| {
         let is_on_link = |it: &&&InFlight| (it.id.from, it.id.to) == (flight.id.from, flight.id.to);
         let ahead = all[..place].iter().filter(is_on_link).count();

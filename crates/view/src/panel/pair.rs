@@ -9,20 +9,20 @@ use sim::{Branch, Refusal, SkippedAction, World};
 
 /// The names of two runs.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Names {
+pub struct RunNames {
     /// The subject of the difference: `Pre-vote`; empty for a profile.
     pub subject: &'static str,
     /// The runs without and with the difference: `off`, `on`.
-    pub sides: [String; 2],
+    pub runs: [String; 2],
     /// True if the second one is shown.
     pub is_changed: bool,
 }
 
-impl Names {
+impl RunNames {
     /// `Pre-vote off`.
     #[must_use]
     pub fn full(&self, side: usize) -> String {
-        format!("{} {}", self.subject, self.sides[side]).trim().to_owned()
+        format!("{} {}", self.subject, self.runs[side]).trim().to_owned()
     }
 
     /// The name of the run that is shown.
@@ -35,7 +35,7 @@ impl Names {
         let pair = playback.pair()?;
         let scripts = runs(playback)?.map(|(branch, _)| branch.script());
         let (subject, sides) = run_names(&pair.comparison, scripts, language);
-        Some(Self { subject, sides, is_changed: pair.is_changed })
+        Some(Self { subject, runs: sides, is_changed: pair.is_changed })
     }
 }
 
@@ -72,7 +72,7 @@ pub(crate) fn renumbered(playback: &Playback, language: Language) -> impl Iterat
 
 /// The warning that the two runs have had different actions, so that their difference has more than one cause.
 pub(crate) fn warning(playback: &Playback, language: Language) -> Option<String> {
-    let names = Names::of(playback, language)?;
+    let names = RunNames::of(playback, language)?;
     let runs = runs(playback)?;
     // A setting that one run has already, and an action that neither can take, leave the comparison fair.
     let is_unfair = |(side, it): &(usize, &SkippedAction)| {
@@ -89,7 +89,7 @@ pub(crate) fn warning(playback: &Playback, language: Language) -> Option<String>
 }
 pub(crate) fn skipped_action(name: &str, left_out: &SkippedAction, language: Language) -> String {
     let SkippedAction { time, action, refusal, .. } = left_out;
-    let why = scenario::why_not(refusal, language);
+    let why = scenario::refusal_text(refusal, language);
     let action = action_text(action);
     text!(
         language,

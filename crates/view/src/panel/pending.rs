@@ -6,17 +6,17 @@ use crate::state::store::Store;
 use crate::text::fields::message_field_list;
 use raft::{NodeId, NodeSet, Term, Timer};
 use sim::{
-    Action, EditTarget, Fate, InFlight, MessageAction, MessageId, MessageKind, MessageSelector,
+    Action, Delivery, EditTarget, InFlight, MessageAction, MessageId, MessageKind, MessageSelector,
     Record, ServerAction, World,
 };
 
 /// The list of pending events.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Pending {
+pub struct PendingPanel {
     /// The newest messages that pass the filter, the oldest first.
     pub messages: Vec<PendingMessage>,
     /// The number of older ones, which are not listed.
-    pub more: usize,
+    pub omitted: usize,
     /// The servers, to filter by.
     pub servers: NodeSet,
     /// The server whose messages are listed; none for all.
@@ -108,7 +108,7 @@ fn with_edits(mut fields: String, world: &World, id: MessageId) -> String {
     fields
 }
 
-impl Pending {
+impl PendingPanel {
     /// `has_listing` is true if the algorithm explains the previewed message.
     pub(crate) fn of(store: &Store, has_listing: bool) -> Self {
         let world = store.timeline().world();
@@ -120,7 +120,7 @@ impl Pending {
             term: it.message.term,
             fields: with_edits(fields(&it.message), world, it.id),
             entries: carried(world, &it.message),
-            is_deliverable: it.fate != Fate::Held,
+            is_deliverable: it.delivery != Delivery::Held,
         };
 
         let timers = world
@@ -151,7 +151,7 @@ impl Pending {
         let more = all.len().saturating_sub(MAX);
         Self {
             messages: all[more..].iter().map(message).collect(),
-            more,
+            omitted: more,
             servers: world.all_servers(),
             filter,
             deliver_all: for_all(MessageAction::Deliver, MessageAction::DeliverAll),

@@ -10,7 +10,7 @@ use sim::{MessageId, Server, World};
 
 /// The pinned values at one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Pinned {
+pub struct PinsPanel {
     /// The pins, in the order in which they were chosen.
     pub pins: Vec<Pin>,
     /// The servers.
@@ -49,13 +49,13 @@ pub struct PinnedCard {
 
 const NONE: &str = "–";
 
-impl Pinned {
+impl PinsPanel {
     /// The pinned values; none without pins.
     #[must_use]
     pub(crate) fn of(store: &Store) -> Option<Self> {
         let pins = match store.figure_note() {
             Some((lesson, note)) => {
-                lesson.scenario.teaching.pins_at(note.moment).unwrap_or_default().1
+                lesson.scenario.lesson.pins_at(note.moment).unwrap_or_default().1
             }
             None => store.playback.pins(),
         };

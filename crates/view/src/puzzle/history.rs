@@ -5,7 +5,7 @@ use playback::messages::Narrator;
 use raft::Fired;
 use scenario::typography::colon;
 use scenario::{Condition, Game, Language, Move, Turn, explain_violation_in, text};
-use sim::story::{EventKind, Row, Step, Subject};
+use sim::story::{EventKind, Row, Step, Topic};
 use sim::{Property, Timeline};
 
 /// The maximum number of sentences about one turn.
@@ -36,7 +36,7 @@ pub fn history(game: &Game, last: u64, language: Language) -> Vec<MoveRow> {
         if turn.is_skipped {
             events.insert(0, (before, text!(language, "puzzle-skipped").to_owned()));
         }
-        rows.push(MoveRow { name: buttons::name(turn.played, game, language), events });
+        rows.push(MoveRow { name: buttons::name(turn.chosen_move, game, language), events });
     }
     rows
 }
@@ -54,7 +54,7 @@ fn sentences_of(
     rows.retain(|row| row.event.record > record);
 
     // The move's name tells its action. That is repeated only if nothing else has happened, or a button has several.
-    let has_several_actions = match turn.played {
+    let has_several_actions = match turn.chosen_move {
         Move::On(..) => false,
         Move::Button(position) => game.attempt.goal.buttons[position].actions.len() > 1,
     };
@@ -66,7 +66,7 @@ fn sentences_of(
     for mut row in rows.into_iter().rev() {
         // A folded row would repeat earlier turns.
         if row.count > 1 && story.event(row.first).is_some_and(|first| first.record <= record) {
-            row = story.single(row.position);
+            row = story.row_at(row.position);
         }
 
         if let Some(sentence) = sentence(&row, narrator, game, language)
@@ -87,9 +87,9 @@ fn denials(row: &Row<'_>, narrator: &Narrator<'_>) -> Vec<(u64, String)> {
     };
 
     let mut sentences = Vec::new();
-    for (position, event) in narrator.story.about(Subject::Election(term)) {
+    for (position, event) in narrator.story.events_about(Topic::Election(term)) {
         if matches!(event.step(), Some(Step::Denied(denied, ..)) if *denied == candidate) {
-            sentences.push((event.record, narrator.sentence(&narrator.story.single(position))));
+            sentences.push((event.record, narrator.sentence(&narrator.story.row_at(position))));
         }
     }
     sentences

@@ -4,20 +4,20 @@
 //! The picture therefore cannot differ from the run that was judged, at any rate of clicks.
 
 mod address;
-mod advice;
 mod buttons;
 mod decisive_step;
 mod figure;
 mod hidden;
+mod hints;
 mod history;
 mod session;
 mod view;
 
 pub use address::Address;
-pub use advice::Advice;
 pub use buttons::MoveButton;
 pub use decisive_step::DecisiveStep;
 pub use figure::FigureLayout;
+pub use hints::Hint;
 pub use history::{MoveRow, history, violation};
 pub(crate) use scenario::BuiltIn;
 pub use scenario::LEVELS;

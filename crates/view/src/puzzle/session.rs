@@ -1,15 +1,15 @@
 //! The state of the puzzle screen.
 
 use super::address::Address;
-use super::advice::{Advice, Adviser};
 use super::decisive_step::DecisiveStep;
+use super::hints::{Hint, HintSearch};
 use super::history::{MoveRow, history};
 use crate::state::choice::Theme;
 use crate::state::embed::{EmbedOptions, EmbedState};
 use crate::state::msg::Msg;
 use crate::state::player::Speed;
 use crate::state::store::{Store, Toolbox};
-use playback::{Opening, Playback};
+use playback::{OpenRequest, Playback};
 use scenario::{BadMove, Game, Language, Move};
 use sim::Time;
 use std::rc::Rc;
@@ -50,7 +50,7 @@ pub struct Session {
     pub(super) abandoned: Vec<Move>,
     /// The number of hints that the reader has asked for in this position.
     pub(super) hints_shown: usize,
-    adviser: Adviser,
+    hint_search: HintSearch,
     /// The move at which the address had to be cut.
     pub(super) bad_move: Option<BadMove>,
     /// The replay on correct Raft, while it is shown.
@@ -82,7 +82,7 @@ impl Session {
 
         let mut session = Self {
             level: address.level.clone(),
-            adviser: Adviser::new(&game.level),
+            hint_search: HintSearch::new(&game.level),
             game,
             abandoned: Vec::new(),
             hints_shown: 0,
@@ -118,13 +118,13 @@ impl Session {
     /// True while the screen needs `Tick`: a turn plays, or a hint is being searched for.
     #[must_use]
     pub fn is_busy(&self) -> bool {
-        self.store.is_moving() || self.adviser.is_searching()
+        self.store.is_moving() || self.hint_search.is_searching()
     }
 
     /// The way on from this position, once a search has ended.
     #[must_use]
-    pub fn advice(&self) -> Option<Advice> {
-        self.adviser.advice(&self.game)
+    pub fn hint(&self) -> Option<Hint> {
+        self.hint_search.hint(&self.game)
     }
 
     /// Handles an input. One that does not apply now is ignored.
@@ -180,18 +180,19 @@ impl Session {
     fn ask_for_hint(&mut self) {
         if !self.game.is_won() {
             self.hints_shown += 1;
-            self.adviser.consider(&self.game);
+            self.hint_search.consider(&self.game);
         }
     }
 
     fn enter_position(&mut self) {
         self.hints_shown = 0;
-        self.adviser.forget_position();
+        self.hint_search.forget_position();
 
         // A button works once, and no `if` line can tell that it was used too early.
-        let has_used_button = self.game.turns.iter().any(|it| matches!(it.played, Move::Button(_)));
+        let has_used_button =
+            self.game.turns.iter().any(|it| matches!(it.chosen_move, Move::Button(_)));
         if has_used_button && !self.game.is_won() {
-            self.adviser.consider(&self.game);
+            self.hint_search.consider(&self.game);
         }
         self.show();
     }
@@ -270,7 +271,7 @@ impl Session {
 
     fn tick(&mut self, ms: f64) {
         if !self.store.is_moving() {
-            return self.adviser.work();
+            return self.hint_search.work();
         }
 
         self.store.tick(ms * SPEED_FACTOR);
@@ -296,8 +297,8 @@ impl Session {
 }
 
 fn store_of(game: &Game, language: Language, theme: Theme) -> Box<Store> {
-    let mut playback = Playback::open(Opening::scenario(game.scenario())).playback;
-    if let Some((_, pins)) = game.level.scenario.teaching.pins_at(game.attempt.goal.moment) {
+    let mut playback = Playback::open(OpenRequest::scenario(game.scenario())).playback;
+    if let Some((_, pins)) = game.level.scenario.lesson.pins_at(game.attempt.goal.moment) {
         playback.set_pins(pins);
     }
     Box::new(Store::with_playback(playback, String::new(), language, theme, Toolbox::default()))

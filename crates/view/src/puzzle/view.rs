@@ -1,22 +1,22 @@
 //! The view model of the puzzle screen.
 
-use super::advice::Advice;
 use super::buttons::MoveButton;
 use super::decisive_step::DecisiveStep;
 use super::hidden::hidden_state;
+use super::hints::Hint;
 use super::history::violation;
 use super::session::Session;
 use super::{LEVELS, buttons};
 use crate::drawing::ScreenSpeed;
 use crate::panel::chrome::Chrome;
 use crate::panel::listing::ListingView;
-use crate::panel::logs::table::Table;
+use crate::panel::logs::table::LogTable;
 use crate::run::RunView;
 use crate::tools::algorithm::view::{Highlight, with_values, without_values};
 use raft::NodeId;
 use scenario::typography::join;
 use scenario::{Game, Language, MAX_MOVES, Obstacle, Text, text};
-use sim_pseudocode::{Handler, Row, State};
+use sim_pseudocode::{Handler, LineState, Row};
 
 /// The part of a visit that is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -116,7 +116,7 @@ impl PuzzleView {
             chrome: Chrome::of(store),
             run: RunView::with_table(
                 store,
-                Table::of(store),
+                LogTable::of(store),
                 ScreenSpeed::of(store),
                 session.pointed(),
             ),
@@ -152,7 +152,7 @@ impl Session {
             Phase::Playing => note.map_or(String::new(), |note| {
                 text!(language, "puzzle-start", note = note.text.read(language))
             }),
-            Phase::Won => goal.reason.read(language).to_owned(),
+            Phase::Won => goal.explanation.read(language).to_owned(),
             Phase::Replay => return self.replay_heading(),
         };
         [goal.text.read(language).to_owned(), text]
@@ -214,7 +214,9 @@ impl Session {
 
         let settings = self.game.world().settings();
         let handler = Handler::ALL.into_iter().find(|handler| {
-            Row::without_values(*handler, settings).iter().any(|row| row.state == State::Disabled)
+            Row::without_values(*handler, settings)
+                .iter()
+                .any(|row| row.state == LineState::Disabled)
         })?;
         let title = text!(language, "puzzle-handler", handler = handler.id());
         Some(ListingView { title, ..without_values(handler, None, &self.store) })
@@ -256,11 +258,11 @@ impl Session {
         let mut hints: Vec<String> = own.map(|hint| hint.read(language).to_owned()).collect();
 
         let is_asked = self.hints_shown > hints.len();
-        match self.advice() {
-            Some(Advice::Undo(count)) if is_asked || self.notice().is_none() => {
+        match self.hint() {
+            Some(Hint::Undo(count)) if is_asked || self.notice().is_none() => {
                 hints.push(text!(language, "puzzle-undo", count = count));
             }
-            Some(Advice::Next(next)) if is_asked => {
+            Some(Hint::Next(next)) if is_asked => {
                 let name = buttons::name(next, &self.game, language);
                 hints.push(text!(language, "puzzle-next-move", name = name));
             }

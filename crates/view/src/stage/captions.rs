@@ -166,7 +166,7 @@ pub(super) fn last_reply(
     language: Language,
 ) -> Option<String> {
     let has_card = playback.pins().iter().any(|pin| matches!(pin, Pin::Reply(_)))
-        || lesson.scenario.teaching.has_mark(&Highlight::Client);
+        || lesson.scenario.lesson.has_mark(&Highlight::Client);
     if has_card || !has_request(lesson) {
         return None;
     }

@@ -23,7 +23,7 @@ pub struct Stage {
     /// The borders of a cut network, each by the number of columns left of it.
     pub cuts: Vec<usize>,
     /// The change of a role that was just made.
-    pub taken: Option<Edge>,
+    pub last_transition: Option<Edge>,
     /// The number of votes that a leader needs.
     pub needed: usize,
     /// The number of voters.
@@ -44,7 +44,7 @@ pub struct StageServer {
     /// The term.
     pub term: Term,
     /// The share of its election timeout that has passed.
-    pub waited: Option<f32>,
+    pub timeout_progress: Option<f32>,
     /// The number of votes of a candidate.
     pub votes: usize,
     /// The last entries, the oldest first.
@@ -65,7 +65,7 @@ pub enum RingKind {
     /// The server is a right answer.
     Right,
     /// The server made the mistake.
-    Wrong,
+    Faulty,
 }
 
 impl Stage {
@@ -95,7 +95,7 @@ impl Stage {
                 role: seen.role,
                 lane: Lane::of(seen.role),
                 term: seen.term,
-                waited: if !matches!(seen.role, RoleKind::Leader | RoleKind::Learner) {
+                timeout_progress: if !matches!(seen.role, RoleKind::Leader | RoleKind::Learner) {
                     timer.map(|(_, over)| *over)
                 } else {
                     None
@@ -116,7 +116,7 @@ impl Stage {
             servers: servers.map(server).collect(),
             flights: Vec::new(),
             cuts,
-            taken: taken(playback),
+            last_transition: taken(playback),
             needed,
             voters,
             first,
@@ -190,7 +190,7 @@ impl StageServer {
 
     /// The number of its column, from 0, in the order of the servers' numbers.
     #[must_use]
-    pub fn place(&self) -> usize {
+    pub fn column(&self) -> usize {
         usize::from(self.id.number()) - 1
     }
 }

@@ -7,7 +7,7 @@ use sim::World;
 /// The order of the columns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Order {
-    /// By the servers' numbers, as `StageServer::place` promises. Only a partition of neighbours has borders.
+    /// By the servers' numbers, as `StageServer::column` promises. Only a partition of neighbours has borders.
     ByNumber,
     /// The groups of a partition side by side.
     ByGroup,

@@ -19,7 +19,7 @@ impl Scene {
             store.figure_note().is_some() && !store.stage.has_candidate_lane;
 
         if let Some(lesson) = store.playback.lesson()
-            && lesson.scenario.teaching.has_mark(&Highlight::Client)
+            && lesson.scenario.lesson.has_mark(&Highlight::Client)
         {
             let step = match store.attempt() {
                 Some(attempt) => Step::since(attempt.goal.moment.at),
@@ -55,7 +55,7 @@ impl Scene {
         self.hides_candidate_lane = !store.stage.has_candidate_lane;
         self.involved = focus::current(store).map(|focus| focus.servers).unwrap_or_default();
         self.runs = runs::tabs(playback, lesson, step, language);
-        if lesson.scenario.teaching.has_mark(&Highlight::Client) {
+        if lesson.scenario.lesson.has_mark(&Highlight::Client) {
             self.clients = Some(Clients::of(store, &self.stage, step, violation));
         }
         if let Some(violation) = violation {

@@ -66,7 +66,7 @@ pub enum FlightMark<'a> {
     /// A cross where the message is lost.
     Lost,
     /// The colour of a reply that violates a rule.
-    Wrong,
+    ViolatesRule,
     /// A word beside the message.
     Label(&'a str),
 }
@@ -157,7 +157,7 @@ pub fn marks(scene: &Scene) -> Vec<StageMark<'_>> {
             all.push(StageMark::Arrow(
                 arrow,
                 text(line),
-                stage.taken.is_some_and(|it| arrow.is(it)),
+                stage.last_transition.is_some_and(|it| arrow.is(it)),
             ));
         }
     }
@@ -248,8 +248,8 @@ fn flight(flight: &Flight) -> Vec<FlightMark<'_>> {
     if flight.will_be_lost {
         all.push(FlightMark::Lost);
     }
-    if flight.is_invalid {
-        all.push(FlightMark::Wrong);
+    if flight.violates_rule {
+        all.push(FlightMark::ViolatesRule);
     }
     if !flight.label.is_empty() {
         all.push(FlightMark::Label(&flight.label));
@@ -266,7 +266,7 @@ fn server<'a>(scene: &'a Scene, server: &'a StageServer) -> Vec<ServerMark<'a>> 
     if server.lane != Lane::Leader && stage.flights.iter().any(is_from_leader) {
         all.push(ServerMark::FormerPlace);
     }
-    if let Some(share) = server.waited {
+    if let Some(share) = server.timeout_progress {
         all.push(ServerMark::Timer(share));
     }
     all.push(ServerMark::Body(server.role));
@@ -312,7 +312,7 @@ fn server<'a>(scene: &'a Scene, server: &'a StageServer) -> Vec<ServerMark<'a>> 
         all.push(ServerMark::Note(note));
     }
 
-    let commit_index = scene.commit_indexes.get(server.place());
+    let commit_index = scene.commit_indexes.get(server.column());
     for it in &server.log {
         // A deleted entry stands in the row of its successor, which may be committed.
         let is_deleted = it.conflicts && scene.involved.contains(server.id);

@@ -23,7 +23,7 @@ pub struct Flight {
     /// A word beside it; may be empty.
     pub label: String,
     /// True if it is the answer that violated a rule.
-    pub is_invalid: bool,
+    pub violates_rule: bool,
 }
 
 impl Flight {
@@ -37,8 +37,8 @@ impl Flight {
     ) -> Self {
         let MovingMessage { id, kind, term, progress, will_be_lost } = *moving;
         // A message keeps the way on which it was sent, also when its sender falls.
-        let of_leader = [MessageKind::Heartbeat, MessageKind::Entries, MessageKind::Snapshot];
-        let begins = if of_leader.contains(&kind) {
+        let leader_kinds = [MessageKind::Heartbeat, MessageKind::Entries, MessageKind::Snapshot];
+        let begins = if leader_kinds.contains(&kind) {
             Lane::Leader
         } else if kind == MessageKind::VoteRequest {
             Lane::Candidate
@@ -63,13 +63,13 @@ impl Flight {
             progress: progress.min(1.0),
             will_be_lost,
             label: String::new(),
-            is_invalid: false,
+            violates_rule: false,
         }
     }
 
     /// The place where it is now.
     #[must_use]
-    pub fn place(&self) -> (f32, f32) {
+    pub fn position(&self) -> (f32, f32) {
         let [(x1, y1), (x2, y2)] = self.ends;
         // Between neighbours in one lane, the servers cover most of the way.
         let margin = if (y2 - y1).abs() < 1.0 && (x2 - x1).abs() < 35.0 { 0.33 } else { 0.16 };

@@ -26,7 +26,7 @@ pub(super) fn apply(focus: &StepFocus, stage: &mut Stage, world: &World, languag
     scroll_to(focus, stage, world);
 
     // The words of a lit arrow could stand above another server than the one that took it.
-    stage.taken = None;
+    stage.last_transition = None;
 
     for actor in &mut stage.servers {
         // A line through an entry means here that this step deletes it.

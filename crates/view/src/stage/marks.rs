@@ -60,11 +60,14 @@ pub(super) fn light(stage: &mut Stage, sentence: &str, language: Language) {
 
 /// Carries out the `mark` lines of a note, which replace what its sentence names.
 pub(super) fn mark(stage: &mut Stage, lesson: &Lesson, note: &Note, world: &World) {
-    let marks = lesson.scenario.teaching.marks_at(note.moment);
+    let marks = lesson.scenario.lesson.marks_at(note.moment);
     let is_of_entries = |mark: &&Highlight| {
         matches!(
             mark,
-            Highlight::Entry(..) | Highlight::Put(..) | Highlight::Next(_) | Highlight::Nothing
+            Highlight::Entry(..)
+                | Highlight::Put(..)
+                | Highlight::NextIndex(_)
+                | Highlight::Nothing
         )
     };
     let marks: Vec<&Highlight> = marks.filter(is_of_entries).collect();
@@ -79,7 +82,7 @@ pub(super) fn mark(stage: &mut Stage, lesson: &Lesson, note: &Note, world: &Worl
                     marks.contains(&&Highlight::Put(key.clone(), value.clone()));
             }
         }
-        let next = if marks.contains(&&Highlight::Next(server.id)) {
+        let next = if marks.contains(&&Highlight::NextIndex(server.id)) {
             next_index(world, server.id)
         } else {
             None

@@ -31,9 +31,9 @@ pub struct Narration {
     /// The small line above: the question that was answered, or "Your turn". May be empty.
     pub above: String,
     /// The open question; else the goal; else the first sentence of the note.
-    pub large: String,
+    pub main_text: String,
     /// The rest of the note.
-    pub rest: String,
+    pub remaining_text: String,
     /// The word that is explained in the place of the rest.
     pub word: Option<GlossaryTerm>,
     /// The last action while a step plays, and the state of the cluster between notes; else the last request of a
@@ -68,7 +68,15 @@ impl Narration {
         };
         let scene = Scene { is_free: store.click_injects_fault(), ..scene };
         let [above, rest, status] = Default::default();
-        let mut narration = Self { scene, number: None, above, large, rest, word: None, status };
+        let mut narration = Self {
+            scene,
+            number: None,
+            above,
+            main_text: large,
+            remaining_text: rest,
+            word: None,
+            status,
+        };
         if sources.is_embedded {
             narration.add_details_of_figure(store);
             return Some(narration);
@@ -93,8 +101,8 @@ impl Narration {
         // While a step plays, the last note no longer describes the picture. A walkthrough tells the past,
         // which stays true.
         if lesson.passage.is_some() && view.question.is_none() && store.story.pace.is_none() {
-            (narration.above, narration.rest) = Default::default();
-            narration.large = leadership(&narration.scene.stage, language);
+            (narration.above, narration.remaining_text) = Default::default();
+            narration.main_text = leadership(&narration.scene.stage, language);
         }
 
         if lesson.passage.is_some() {
@@ -114,7 +122,7 @@ impl Narration {
     /// True if the large sentence is so long that it is set smaller.
     #[must_use]
     pub fn is_long(&self) -> bool {
-        super::measures::is_long(&self.large)
+        super::measures::is_long(&self.main_text)
     }
 
     /// Gives the player of a step's picture the details of that picture.
@@ -160,16 +168,16 @@ impl Narration {
         }
 
         if let Some(question) = question {
-            self.large = question.text.clone();
-            self.rest = view.note.clone();
+            self.main_text = question.text.clone();
+            self.remaining_text = view.note.clone();
         } else if let Some(goal) = &view.goal {
             // The note may begin with the answer to the last question.
             self.set_goal(goal, &join([asked, &view.note]), playback);
         } else {
             self.above = asked.to_owned();
             let (large, rest) = first_sentence(&view.note);
-            self.large = large.to_owned();
-            self.rest = rest.to_owned();
+            self.main_text = large.to_owned();
+            self.remaining_text = rest.to_owned();
             if let Some(focus) = focus::current(store) {
                 focus::apply(focus, &mut self.scene.stage, playback.timeline().world(), language);
             } else if playback.is_at_note() {
@@ -191,18 +199,20 @@ impl Narration {
 
     fn set_goal(&mut self, goal: &GoalView, note: &str, playback: &Playback) {
         let language = self.scene.language;
-        if let Some(reason) = &goal.reached {
+        if let Some(reason) = &goal.explanation {
             self.above = goal.text.clone();
-            self.rest = reason.clone();
-            self.large = text!(language, "stage-done").to_owned();
+            self.remaining_text = reason.clone();
+            self.main_text = text!(language, "stage-done").to_owned();
             return;
         }
         self.above = text!(language, "stage-your-turn").to_owned();
-        self.large = goal.text.clone();
-        self.rest = note.to_owned();
+        self.main_text = goal.text.clone();
+        self.remaining_text = note.to_owned();
         if let Some((key, value)) = wanted_write(playback) {
-            self.scene
-                .offer(text!(language, "stage-send", key = key, value = value), ButtonKind::Repair);
+            self.scene.add_button(
+                text!(language, "stage-send", key = key, value = value),
+                ButtonKind::Repair,
+            );
         } else if playback.timeline().world().leader().is_none() {
             self.status = text!(language, "stage-no-leader").to_owned();
         }
@@ -229,7 +239,7 @@ impl Narration {
             } else if answer.is_right {
                 server.ring = Some(RingKind::Right);
             } else if answer.is_yours && is_decided {
-                server.ring = Some(RingKind::Wrong);
+                server.ring = Some(RingKind::Faulty);
             }
             if answer.is_yours {
                 server.notes = vec![text!(language, "stage-yours").to_owned()];

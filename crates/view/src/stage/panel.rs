@@ -61,7 +61,7 @@ fn note_lines(store: &Store) -> Option<usize> {
     if is_answer || lesson.question_at(lesson.note_index).is_some() || lesson.goal().is_some() {
         return None;
     }
-    if is_walkthrough || !scenario.teaching.is_empty() {
+    if is_walkthrough || !scenario.lesson.is_empty() {
         return Some(DEFAULT_LINES);
     }
 

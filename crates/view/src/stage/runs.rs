@@ -2,7 +2,7 @@
 
 use super::step::Step;
 use crate::panel::clock::duration_text;
-use crate::panel::{Names, pair};
+use crate::panel::{RunNames, pair};
 use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::Term;
@@ -33,7 +33,7 @@ pub(super) fn tabs(
     step: Step,
     language: Language,
 ) -> Option<[RunTab; 2]> {
-    let names = Names::of(playback, language)?;
+    let names = RunNames::of(playback, language)?;
     let runs = pair::runs(playback)?;
     let first_shown_at = lesson.first_note_of_second_run().unwrap_or(0);
 

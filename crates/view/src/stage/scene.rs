@@ -20,7 +20,7 @@ use playback::{Playback, ServerState, removed_servers};
 use raft::{Index, NodeId, NodeSet};
 use scenario::typography::colon;
 use scenario::{key, text};
-use sim::quorum::passes;
+use sim::quorum::can_send;
 use sim::{Command, EditTarget, RoleKind, ServerFault, World};
 
 /// Everything that the component of the stage draws.
@@ -161,7 +161,7 @@ impl Scene {
             notes.extend(lease(world, server, language));
             notes.extend(
                 initial_rows
-                    .get(server.place())
+                    .get(server.column())
                     .map(|row| row.label.clone())
                     .filter(|label| !label.is_empty()),
             );
@@ -187,7 +187,7 @@ impl Scene {
     }
 
     /// Adds the one button, beside the leader or in its empty place.
-    pub fn offer(&mut self, text: String, kind: ButtonKind) {
+    pub fn add_button(&mut self, text: String, kind: ButtonKind) {
         let place = self
             .stage
             .leader()
@@ -322,7 +322,7 @@ fn server_note(
 ) -> Option<&'static str> {
     let id = server.id;
     let state = ServerState::of(world, world.server(id)?);
-    let is_alone = !world.all_servers().iter().any(|to| to != id && passes(world, id, to));
+    let is_alone = !world.all_servers().iter().any(|to| to != id && can_send(world, id, to));
 
     if server.lane == Lane::Down {
         None

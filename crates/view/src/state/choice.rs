@@ -36,7 +36,7 @@ impl Panel {
     /// The two that never leave, then the tabs, those of figures, and the tools.
     pub(crate) fn all() -> impl Iterator<Item = Self> {
         let tabs = Tab::ALL.iter().copied().map(Self::Tab);
-        let tools = Tool::ALL.iter().copied().map(Self::Tool);
+        let tools = Tool::IN_BAR.iter().copied().map(Self::Tool);
         [Self::Cluster, Self::Timeline]
             .into_iter()
             .chain(tabs)
@@ -52,7 +52,7 @@ impl Panel {
 
     /// The panel of the lab whose place this one takes. That is shown instead if the run does not fit this one.
     #[must_use]
-    pub const fn place(self) -> Self {
+    pub const fn lab_counterpart(self) -> Self {
         match self {
             Self::Stage => Self::Cluster,
             Self::Algorithm => Self::Tab(Tab::Why),
@@ -155,7 +155,7 @@ pub enum MenuTarget {
     /// Nothing.
     Nothing,
     /// The current selection.
-    Shown,
+    Selection,
     /// A server, which is selected with it.
     Server(NodeId),
     /// The links between two servers, which are selected with it.
@@ -172,7 +172,7 @@ pub enum DialogKind {
     /// The link.
     Share,
     /// A text that the browser refused to copy.
-    Text,
+    CopyFallback,
     /// The keys.
     Help,
     /// The branches.
@@ -202,7 +202,7 @@ pub enum Tool {
     /// The sentences of the paper and the thesis.
     Rules,
     /// The run as text, to be read, changed and run.
-    Text,
+    Scenario,
     /// The reachability of servers.
     Network,
     /// All that there is to know of a server.
@@ -212,17 +212,17 @@ pub enum Tool {
     /// The same run with one difference, beside this one.
     Compare,
     /// The log of another cluster. Its button stands beside the one for a new cluster.
-    Log,
+    Import,
 }
 
 impl Tool {
     /// The tools that are about the run, in the order of the bar.
-    pub const ALL: &'static [Self] = &[
+    pub const IN_BAR: &'static [Self] = &[
         Self::Settings,
         Self::Network,
         Self::Rules,
         Self::Compare,
-        Self::Text,
+        Self::Scenario,
         Self::Status,
         Self::Find,
     ];
@@ -233,12 +233,12 @@ impl Tool {
         match self {
             Self::Settings => "settings",
             Self::Rules => "rules",
-            Self::Text => "text",
+            Self::Scenario => "text",
             Self::Network => "network",
             Self::Status => "status",
             Self::Find => "find",
             Self::Compare => "compare",
-            Self::Log => "log",
+            Self::Import => "log",
         }
     }
 }
@@ -269,7 +269,7 @@ mod tests {
     #[test]
     fn every_panel_has_a_name_of_its_own_in_every_language() {
         for language in Language::ALL {
-            let places = || Panel::all().filter(|panel| panel.place() == *panel);
+            let places = || Panel::all().filter(|panel| panel.lab_counterpart() == *panel);
             let name = |panel: Panel| language.part("panel", panel.id(), 0);
             let names: std::collections::BTreeSet<_> = places().map(name).collect();
             assert_eq!(names.len(), places().count(), "{names:?}");

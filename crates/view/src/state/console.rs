@@ -78,7 +78,7 @@ pub(crate) fn parse(
         }
         _ => action,
     };
-    let objection = action.client_request().and_then(|(_, asks)| asks.command().objection());
+    let objection = action.client_request().and_then(|(_, asks)| asks.command().refusal());
     objection.map_or(Ok(action), |refusal| Err(ConsoleError::Refused(refusal)))
 }
 
@@ -223,7 +223,7 @@ mod tests {
         assert_eq!(parse("put x 3 4"), wrong("put KEY VALUE"));
         assert_eq!(parse("cas x 3"), wrong("cas KEY EXPECTED VALUE"));
         let second = ClientId::new(2).expect("a client");
-        assert_eq!(parse("as C2 put x 3"), Ok(CallerAction::As(second, put).into()));
+        assert_eq!(parse("as C2 put x 3"), Ok(CallerAction::AsClient(second, put).into()));
         assert_eq!(parse("as C2 put x"), wrong("put KEY VALUE"));
         assert_eq!(parse("as C17 put x 3"), wrong("as C2 …"));
         assert_eq!(parse("as C2 retry 3"), wrong("as C2 …"));

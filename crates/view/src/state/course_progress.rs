@@ -109,7 +109,7 @@ impl CourseProgress {
     pub(crate) fn titles(&self, language: Language) -> Vec<(String, u32)> {
         let describe = |text: &String| {
             let scenario = scenario::parse(text).unwrap_or_default();
-            (scenario.title.read(language).to_owned(), scenario.teaching.minutes)
+            (scenario.title.read(language).to_owned(), scenario.lesson.minutes)
         };
         self.user_lessons.iter().map(describe).collect()
     }

@@ -25,14 +25,14 @@ impl NoteDetails {
     /// The details of a lesson's note at this position. `is_asking` is true while its question is shown.
     pub(crate) fn of(lesson: &Lesson, place: usize, is_asking: bool, language: Language) -> Self {
         let Some(note) = lesson.scenario.notes.get(place) else { return Self::default() };
-        let marked = |detail| choice(lesson.scenario.teaching.marks_at(note.moment), detail);
+        let marked = |detail| choice(lesson.scenario.lesson.marks_at(note.moment), detail);
 
         // A timeout also "applies" to a server, so the note must name something that is applied.
         let text = note.text.read(language);
         let names_entry = text.contains('=')
             || text.contains("lastApplied")
             || uses(text, &["entry", "committed", "store", "index"], language);
-        let is_statement = !is_asking && lesson.scenario.teaching.goal_at(note.moment).is_none();
+        let is_statement = !is_asking && lesson.scenario.lesson.goal_at(note.moment).is_none();
         let is_about_applying = is_statement && names_entry && uses(text, &["applied"], language);
         let is_about_client = text.to_ascii_lowercase().contains(text!(language, "stage-client"));
 
@@ -58,7 +58,7 @@ impl NoteDetails {
 
 /// True if the logs have indexes, terms and no-ops.
 pub(crate) fn has_indexes(lesson: &Scenario) -> bool {
-    let mut marks = lesson.teaching.marks.iter().map(|(_, mark)| mark);
+    let mut marks = lesson.lesson.marks.iter().map(|(_, mark)| mark);
     if let Some(is_shown) = choice(marks.clone(), StageDetail::Indexes) {
         return is_shown;
     }
@@ -68,7 +68,7 @@ pub(crate) fn has_indexes(lesson: &Scenario) -> bool {
 
     // A configuration entry is hidden with the no-ops, and a pinned index counts both.
     let scripted = lesson.script.actions.iter().map(|timed| &timed.action);
-    let mut actions = scripted.chain(lesson.teaching.buttons().flat_map(|button| &button.actions));
+    let mut actions = scripted.chain(lesson.lesson.buttons().flat_map(|button| &button.actions));
     let changes_members = actions.any(|action| matches!(action, Action::Member(_)));
     let pins_index = marks.clone().any(is_pinned_index);
 
@@ -81,7 +81,7 @@ pub(crate) fn has_indexes(lesson: &Scenario) -> bool {
                 it,
                 Highlight::Indexes
                     | Highlight::Entry(..)
-                    | Highlight::Next(_)
+                    | Highlight::NextIndex(_)
                     | Highlight::Show(StageDetail::IndexAnswers)
             )
         })
@@ -103,7 +103,7 @@ const fn is_pinned_index(mark: &Highlight) -> bool {
 
 /// True if candidates get a lane, even if no note stops on one.
 pub(crate) fn has_candidate_lane(lesson: &Scenario) -> bool {
-    let marks = lesson.teaching.marks.iter().map(|(_, mark)| mark);
+    let marks = lesson.lesson.marks.iter().map(|(_, mark)| mark);
     choice(marks, StageDetail::Candidates)
         .unwrap_or_else(|| lesson.notes.iter().any(|it| mentions(&it.text, &["vote", "candidate"])))
 }

@@ -23,6 +23,6 @@ impl Dialogs {
 
     pub(crate) fn show_refused(&mut self, text: String) {
         self.refused = text;
-        self.open = Some(DialogKind::Text);
+        self.open = Some(DialogKind::CopyFallback);
     }
 }

@@ -6,7 +6,7 @@ use crate::state::course_progress::CourseProgress;
 use crate::state::undo_history::HistoryStep;
 use crate::text::words::Language;
 use crate::tools::compare::trials::worker::TrialTask;
-use crate::tools::find::finder::Task;
+use crate::tools::find::finder::FindTask;
 use crate::tools::find::question::worker::SearchTask;
 
 /// Something that the browser must do after a message.
@@ -33,7 +33,7 @@ pub enum Effect {
     /// Starts or stops reading the log's files as they grow.
     FollowLog(bool),
     /// Runs this search for a counterexample in the place of an earlier one, or none.
-    Find(Option<Task>),
+    Find(Option<FindTask>),
     /// Runs this search about a moment in the place of an earlier one, or none.
     Search(Option<Box<SearchTask>>),
     /// Plays these trials in the place of earlier ones, or none.

@@ -326,7 +326,7 @@ fn panels(value: &str) -> Result<Vec<Panel>, String> {
     let mut panels: Vec<Panel> = Vec::new();
     for name in value.split([',', ' ']).filter(|name| !name.is_empty()) {
         let panel = Panel::named(name).ok_or_else(names)?;
-        if panels.iter().any(|other| other.place() == panel.place()) {
+        if panels.iter().any(|other| other.lab_counterpart() == panel.lab_counterpart()) {
             return Err(names());
         }
         let is_tool = |panel: &Panel| matches!(panel, Panel::Tool(_));

@@ -3,7 +3,7 @@
 use super::store::Store;
 use crate::text::words::Language;
 use crate::tools::table::state::Editor;
-use playback::{Opening, Playback};
+use playback::{OpenRequest, Playback};
 use scenario::link::LinkError;
 use scenario::{Moment, Scenario};
 use sim::{Script, Settings, Sites};
@@ -60,6 +60,6 @@ impl Store {
             Language::ENGLISH,
             &note.split_whitespace().collect::<Vec<_>>().join(" "),
         );
-        Some(Playback::open(Opening::scenario(scenario)).playback)
+        Some(Playback::open(OpenRequest::scenario(scenario)).playback)
     }
 }

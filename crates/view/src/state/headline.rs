@@ -75,7 +75,7 @@ impl DisplayedHealth {
             && health.violated() == self.health.violated();
         if stays_unstable && self.age < reading_time(self.report.outlook) {
             self.report.sentence = report.sentence;
-            self.report.other = report.other;
+            self.report.second_fact = report.second_fact;
             self.report.fates = report.fates;
             self.unreviewed = 0.0;
             return;

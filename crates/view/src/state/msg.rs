@@ -8,7 +8,7 @@ use crate::geometry::roles::RolePair;
 use crate::state::choice::{ComposeKind, DialogKind, JumpTarget, MenuTarget, Tab, Theme, Tool};
 use crate::text::words::Language;
 use crate::tools::algorithm::state::AlgorithmMsg;
-use crate::tools::card::state::{CardEdit, CardSection};
+use crate::tools::card::state::{CardMsg, CardSection};
 use crate::tools::compare::state::CompareMsg;
 use crate::tools::compare::trials::state::TrialsMsg;
 use crate::tools::course::state::CourseMsg;
@@ -19,7 +19,7 @@ use crate::tools::scenario::state::ScenarioMsg;
 use crate::tools::settings::state::{SettingsMsg, SitesMsg};
 use crate::tools::share::state::ShareMsg;
 use crate::tools::story::state::StoryMsg;
-use crate::tools::table::state::Edit;
+use crate::tools::table::state::TableMsg;
 use crate::tools::violation::state::ViolationMsg;
 use playback::Visit;
 use raft::{NodeId, RequestId};
@@ -241,13 +241,13 @@ pub enum Msg {
     /// A message about the algorithm.
     Algorithm(AlgorithmMsg),
     /// A step of an edit in the card.
-    CardEdit(CardEdit),
+    CardMsg(CardMsg),
     /// A message to the Compare tab.
     Compare(CompareMsg),
     /// A message to the list of lessons.
     Course(CourseMsg),
     /// Edit the logs, or ask about an entry.
-    EditTable(Edit),
+    Table(TableMsg),
     /// A reader operates an embedded figure.
     Figure(FigureMsg),
     /// A message to the search for a counterexample.
@@ -339,7 +339,7 @@ impl Msg {
             Self::ShowPanel(Tab::Why | Tab::Logs | Tab::Roles)
             | Self::ExpandTimeline(_)
             | Self::OpenDialog(DialogKind::Menu | DialogKind::Lessons | DialogKind::Help)
-            | Self::OpenTool(Tool::Log)
+            | Self::OpenTool(Tool::Import)
             | Self::CloseDrawer
             | Self::WidenDrawer(_) => VIEW.lab_only(),
             Self::SelectMessage(_)
@@ -372,7 +372,9 @@ impl Msg {
             Self::TogglePin(_) | Self::TogglePinOfSelected | Self::TypeNote(_) => RUN.draft(),
             Self::TypeRequest(_) => RUN.prepares().draft(),
             Self::ShowPanel(Tab::Client | Tab::Lesson)
-            | Self::OpenDialog(DialogKind::Share | DialogKind::Text | DialogKind::Branches)
+            | Self::OpenDialog(
+                DialogKind::Share | DialogKind::CopyFallback | DialogKind::Branches,
+            )
             | Self::OpenTool(_)
             | Self::BeginNote
             | Self::Sites(_) => RUN.lab_only(),
@@ -386,8 +388,8 @@ impl Msg {
             | Self::StartAgain
             | Self::ClickStage(_)
             | Self::SaveNote
-            | Self::CardEdit(CardEdit::Apply) => CHANGES,
-            Self::Compose(_) | Self::Drag(..) | Self::CardEdit(_) | Self::OpenRecoveries(_) => {
+            | Self::CardMsg(CardMsg::Apply) => CHANGES,
+            Self::Compose(_) | Self::Drag(..) | Self::CardMsg(_) | Self::OpenRecoveries(_) => {
                 RUN.prepares()
             }
             Self::RenameBranch(..) => CHANGES.lab_only(),
@@ -404,7 +406,7 @@ impl Msg {
             Self::Settings(msg) => msg.class(),
             Self::Story(msg) => msg.class(),
             Self::Violation(msg) => msg.class(),
-            Self::EditTable(edit) => edit.class().draft().lab_only(),
+            Self::Table(edit) => edit.class().draft().lab_only(),
             Self::Trials(msg) => msg.class().lab_only(),
         }
     }

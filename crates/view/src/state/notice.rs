@@ -68,7 +68,7 @@ impl Notices {
 
     /// Shows what there is to say about the run, if anything.
     pub(crate) fn show_notice(&mut self, notice: Option<RunNotice>) {
-        if let Some(notice) = notice.filter(|notice| *notice != RunNotice::Nowhere) {
+        if let Some(notice) = notice.filter(|notice| *notice != RunNotice::NoSuchEvent) {
             self.show(Notice::Run(notice));
         }
     }

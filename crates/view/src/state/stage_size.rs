@@ -59,7 +59,7 @@ pub(crate) struct StageNeeds {
 impl StageNeeds {
     /// The needs of a lesson and its second run; none if it is about something that only the lab shows.
     pub(crate) fn of_lesson(lesson: &Scenario) -> Option<Self> {
-        let teaching = &lesson.teaching;
+        let teaching = &lesson.lesson;
         let mut conditions = teaching.goals.iter().flat_map(scenario::Goal::conditions);
         let has_tools = conditions
             .all(|condition| matches!(condition, Condition::Down(_) | Condition::Committed { .. }));

@@ -362,7 +362,7 @@ impl Store {
             self.notices.show(Notice::Refused(why));
             return false;
         }
-        let ActionResult { count, refused } = self.playback.act(actions);
+        let ActionResult { count, refusal: refused } = self.playback.act(actions);
         self.name_pair();
         if 0 < count {
             self.action_count += 1;

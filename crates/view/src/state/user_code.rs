@@ -11,7 +11,7 @@ use sim::{
 pub const ADDRESS: &str = "own";
 
 /// The tools that work without our algorithm.
-pub const TOOLS: &[Tool] = &[Tool::Settings, Tool::Network, Tool::Text, Tool::Status];
+pub const TOOLS: &[Tool] = &[Tool::Settings, Tool::Network, Tool::Scenario, Tool::Status];
 
 /// The lessons after which the exercises come, in the order of those.
 pub const LESSONS: [&str; 3] = ["up-to-date-log", "conflicting-logs", "old-entry"];

@@ -13,7 +13,7 @@ impl Window {
     /// The initial length.
     pub(crate) const DEFAULT_LENGTH: Duration = Duration::ms(2_400);
     /// The initial length in manual mode.
-    pub(crate) const STEPS: Duration = Duration(16 * sim::STEP.0);
+    pub(crate) const STEPS: Duration = Duration(16 * sim::MANUAL_STEP.0);
     /// A microsecond is the world's smallest time.
     pub(crate) const MIN_LENGTH: Duration = Duration(1);
     /// An hour. Only a fit to a longer run or log exceeds it.

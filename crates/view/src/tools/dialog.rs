@@ -15,7 +15,7 @@ pub enum Dialog {
     /// The link to this moment.
     Share(Rc<ShareView>),
     /// A text that the browser refused to copy.
-    Text(String),
+    CopyFallback(String),
     /// The keys with their effects.
     Help(Vec<(&'static str, String)>),
     /// The branches.
@@ -29,7 +29,7 @@ impl Dialog {
     pub(crate) fn of(store: &Store) -> Option<Self> {
         Some(match store.dialogs.open? {
             DialogKind::Lessons | DialogKind::Share => return None,
-            DialogKind::Text => Self::Text(store.dialogs.refused.clone()),
+            DialogKind::CopyFallback => Self::CopyFallback(store.dialogs.refused.clone()),
             DialogKind::Help => Self::Help(keys::help(store.language)),
             DialogKind::Branches => Self::Branches,
             DialogKind::Menu => Self::Menu,

@@ -5,7 +5,7 @@ use super::compare::view::CompareView;
 use super::find::question::model::Answers;
 use super::find::view::FindView;
 use super::import::view::ImportView;
-use super::scenario::view::TextView;
+use super::scenario::view::ScenarioView;
 use super::settings::network::NetworkView;
 use super::settings::rules::RulesView;
 use super::settings::sites::SitesView;
@@ -39,7 +39,7 @@ impl DrawerPanel {
         } else if store.code().is_some() {
             user_code::TOOLS
         } else {
-            Tool::ALL
+            Tool::IN_BAR
         };
 
         Some(Self {
@@ -61,14 +61,14 @@ pub enum Content {
     Network(Box<NetworkView>),
     /// See [`Tool::Rules`].
     Rules(RulesView),
-    /// See [`Tool::Text`].
-    Text(TextView),
+    /// See [`Tool::Scenario`].
+    Scenario(ScenarioView),
     /// See [`Tool::Status`]; there is no cluster without a server.
     Status(Option<StatusView>),
     /// See [`Tool::Find`], with the questions about this moment.
     Find(FindView, Answers),
     /// See [`Tool::Compare`], with the comparison over many runs, which an embed lacks.
     Compare(CompareView, Option<Box<TrialsView>>),
-    /// See [`Tool::Log`].
-    Log(Box<ImportView>),
+    /// See [`Tool::Import`].
+    Import(Box<ImportView>),
 }

@@ -10,7 +10,7 @@ use super::story::view::StoryView;
 use super::table::view::EditorView;
 use super::violation::view::ViolationView;
 use crate::drawing::{LanesDrawing, ScreenSpeed};
-use crate::panel::logs::table::Table;
+use crate::panel::logs::table::LogTable;
 use crate::panel::menu::MenuView;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
@@ -31,12 +31,12 @@ pub(crate) struct Views {
     pub(crate) dialog: Option<Dialog>,
     pub(crate) editor: Option<Rc<EditorView>>,
     /// The function that draws the lanes of the log table. It is part of the card's download.
-    pub(crate) draw_lanes: Option<fn(&Store, &Table, ScreenSpeed) -> LanesDrawing>,
+    pub(crate) draw_lanes: Option<fn(&Store, &LogTable, ScreenSpeed) -> LanesDrawing>,
 }
 
 impl Views {
     /// The lanes of a table; empty until their code has arrived.
-    pub(crate) fn lanes(&self, store: &Store, table: &Table) -> LanesDrawing {
+    pub(crate) fn lanes(&self, store: &Store, table: &LogTable) -> LanesDrawing {
         self.draw_lanes.map(|draw| draw(store, table, ScreenSpeed::of(store))).unwrap_or_default()
     }
 }

@@ -9,7 +9,7 @@ use crate::state::stage::Screen;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use crate::tools::algorithm::state::{AlgorithmMsg, Purpose};
-use crate::tools::table::state::Edit;
+use crate::tools::table::state::TableMsg;
 use playback::failover::Bracket;
 use raft::NodeId;
 use scenario::link::LinkError;
@@ -80,7 +80,7 @@ impl Store {
             && self
                 .playback
                 .lesson()
-                .is_some_and(|lesson| !lesson.scenario.teaching.goals.is_empty());
+                .is_some_and(|lesson| !lesson.scenario.lesson.goals.is_empty());
         let is_shown = self.playback.is_at_first_note() && !is_second_run && !has_attempt;
         self.share.is_from_start.unwrap_or(is_untried_task || is_shown)
     }
@@ -98,7 +98,7 @@ impl Store {
         }
 
         // An author shares the lesson, not the editor.
-        let is_author = self.drawer.tool == Some(Tool::Text);
+        let is_author = self.drawer.tool == Some(Tool::Scenario);
         let chosen = if self.dialogs.open.is_some() { self.share.in_lab } else { None };
         !self.fits_stage() || chosen.unwrap_or(self.screen() == Screen::Lab && !is_author)
     }
@@ -144,7 +144,8 @@ impl Store {
             && !(self.playback.is_manual() && self.playback.is_at_note()))
         .then(|| self.tab().id().to_owned());
         // The text of a lesson has its answers.
-        let shows_lesson = |tool: &Tool| *tool == Tool::Text && self.playback.lesson().is_some();
+        let shows_lesson =
+            |tool: &Tool| *tool == Tool::Scenario && self.playback.lesson().is_some();
         // The words of a question open its tool.
         let tool = self
             .drawer
@@ -218,7 +219,7 @@ impl Store {
                 self.show_panel(Tab::ALL.iter().copied().find(|tab| tab.id() == word)?);
             }
             ViewOption::Tool => {
-                let mut tools = Tool::ALL.iter().copied().chain([Tool::Log]);
+                let mut tools = Tool::IN_BAR.iter().copied().chain([Tool::Import]);
                 self.drawer.tool = Some(tools.find(|tool| tool.id() == word)?);
             }
             ViewOption::Algorithm => self.show_in_algorithm(value, AlgorithmMsg::Validate),
@@ -231,15 +232,15 @@ impl Store {
                 let pin = Pin::of_option(value, servers)?;
                 pins.get_or_insert_default().push(pin);
             }
-            ViewOption::Edit if value.is_empty() => self.edit_table(Edit::Open),
+            ViewOption::Edit if value.is_empty() => self.edit_table(TableMsg::Open),
             ViewOption::Edit => {
                 let select = self.cell_named(value)?;
-                self.edit_table(Edit::Open);
+                self.edit_table(TableMsg::Open);
                 self.edit_table(select);
             }
             ViewOption::Entry => self.edit_table(self.cell_named(value)?),
             ViewOption::Search => self.resume_search(word, true),
-            ViewOption::Span => self.show_bracket(Bracket::from_word(word)?),
+            ViewOption::Period => self.show_bracket(Bracket::from_word(word)?),
             ViewOption::Step => self.show_step(self.note_named(value)?),
             ViewOption::Figure => {
                 let place = self.note_named(value)?;
@@ -272,14 +273,14 @@ impl Store {
     }
 
     /// The selection of the cell that `S2.9` names.
-    fn cell_named(&self, cell: &str) -> Option<Edit> {
+    fn cell_named(&self, cell: &str) -> Option<TableMsg> {
         let (server, index) = cell.split_once('.')?;
         let Selection::Server(id) = self.named(server)? else { return None };
-        Some(Edit::Select(id, index.parse().ok()?))
+        Some(TableMsg::Select(id, index.parse().ok()?))
     }
 
-    fn edit_table(&mut self, edit: Edit) {
-        self.delegate(ToolId::Table, Msg::EditTable(edit));
+    fn edit_table(&mut self, edit: TableMsg) {
+        self.delegate(ToolId::Table, Msg::Table(edit));
     }
 
     /// The server `S2`, the links between `S1-S2`, or the first site `site.1`, if they exist.
@@ -338,7 +339,7 @@ mod tests {
     fn the_link_of_a_lesson_never_opens_its_text() {
         for (run, opens) in [("lesson/cut-off-leader", false), ("servers=3", true)] {
             let mut store = open(run);
-            store.dispatch(Msg::OpenTool(Tool::Text));
+            store.dispatch(Msg::OpenTool(Tool::Scenario));
             assert_eq!(store.shared_link().unwrap().ends_with(";text"), opens, "{run}");
         }
     }

@@ -32,7 +32,7 @@ impl Store {
         self.run_table();
         // Invalid text in one tool means nothing in another.
         self.settings.invalid = None;
-        self.compare.choosing = None;
+        self.compare.draft = None;
         let closes = self.drawer.tool == Some(tool) && self.missing_tools().is_none();
         self.drawer.tool = (!closes).then_some(tool);
     }

@@ -44,7 +44,7 @@ impl Store {
             Msg::ReplaceLastMove(id) => self.replace_last_move(id),
             Msg::Drag(id, to) => self.drag(id, to),
             Msg::CancelComposing => self.end_composing(),
-            Msg::Restart(seed) => self.open_run(playback::Opening::greeting(seed)),
+            Msg::Restart(seed) => self.open_run(playback::OpenRequest::default_cluster(seed)),
             Msg::Undo => self.undo(),
             Msg::Redo => self.redo(),
             Msg::Select(id) => self.selected.select(Selection::Server(id)),
@@ -124,7 +124,7 @@ impl Store {
             }
             Msg::Algorithm(msg) => self.send_to_algorithm(msg),
             Msg::Figure(msg) => self.handle_figure_msg(msg),
-            Msg::CardEdit(_) => effects.extend(self.delegate(ToolId::Card, msg)),
+            Msg::CardMsg(_) => effects.extend(self.delegate(ToolId::Card, msg)),
             Msg::Compare(_) | Msg::Trials(_) => effects.extend(self.delegate(ToolId::Compare, msg)),
             Msg::Course(_) => effects.extend(self.delegate(ToolId::Course, msg)),
             Msg::Find(_) | Msg::Search(_) => effects.extend(self.delegate(ToolId::Find, msg)),
@@ -136,7 +136,7 @@ impl Store {
             Msg::Share(_) => effects.extend(self.delegate(ToolId::Share, msg)),
             Msg::CopyStatus => effects.extend(self.delegate(ToolId::Status, msg)),
             Msg::Story(_) => effects.extend(self.delegate(ToolId::Story, msg)),
-            Msg::EditTable(_) => effects.extend(self.delegate(ToolId::Table, msg)),
+            Msg::Table(_) => effects.extend(self.delegate(ToolId::Table, msg)),
             Msg::Violation(_) => effects.extend(self.delegate(ToolId::Violation, msg)),
             // `admit` has replaced these, unless an imported log is open, for which they mean nothing.
             Msg::ClickStage(_) | Msg::ClickLink(..) | Msg::Advance => {}

@@ -375,7 +375,7 @@ impl Store {
             let is_outdated = !is_applied && (parsed.is_ok() || !script.actions.is_empty());
             self.scenario.draft =
                 Some(Draft { is_applied, is_outdated, ..Draft::new(text.clone()) });
-            self.drawer.tool = Some(Tool::Text);
+            self.drawer.tool = Some(Tool::Scenario);
         }
         self.selected.selection = visit.selected.and_then(NodeId::new).map(Selection::Server);
         self.restore_views(visit);
@@ -426,7 +426,7 @@ impl Store {
         let of_question = asks.then_some(Tool::Find);
         self.drawer.tool = of_question.or(self.drawer.tool);
         let Some(view) = &visit.view else { return };
-        let mut tools = Tool::ALL.iter().copied().chain([Tool::Log]);
+        let mut tools = Tool::IN_BAR.iter().copied().chain([Tool::Import]);
         self.drawer.tool = of_question.or(tools.find(|it| Some(it.id()) == view.tool()));
         self.drawer.is_wide = view.is_wide;
         self.resume_trials(view.trials.clone());

@@ -2,11 +2,11 @@
 
 use crate::state::choice::Tab;
 use crate::state::store::Store;
-use playback::{Next, Opening};
+use playback::{Next, OpenRequest};
 
 impl Store {
     pub(crate) fn open_lesson(&mut self, name: &str) {
-        if let Some(lesson) = Opening::lesson(name, 0) {
+        if let Some(lesson) = OpenRequest::lesson(name, 0) {
             self.open_chosen(lesson);
         }
     }

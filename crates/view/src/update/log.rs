@@ -23,7 +23,7 @@ impl Store {
             self.import.reading = None;
             self.playback.close_log();
             self.leave_run();
-            self.drawer.tool = self.drawer.tool.filter(|tool| *tool != Tool::Log);
+            self.drawer.tool = self.drawer.tool.filter(|tool| *tool != Tool::Import);
             self.window_shows_now();
         }
     }

@@ -1,6 +1,6 @@
 //! The columns of the log table, which stay in place while the run plays or steps.
 
-use crate::panel::logs::table::Table;
+use crate::panel::logs::table::LogTable;
 use crate::state::store::Store;
 
 impl Store {
@@ -13,8 +13,8 @@ impl Store {
         }
         self.log_columns_record = record;
 
-        let shown = Table::columns_to_keep(self);
-        let compared = self.with_other_run(Table::columns_to_keep).flatten();
+        let shown = LogTable::columns_to_keep(self);
+        let compared = self.with_other_run(LogTable::columns_to_keep).flatten();
         self.log_columns = shown.into_iter().chain(compared).collect();
     }
 }

@@ -18,7 +18,7 @@ impl Store {
 
     pub(crate) fn open_menu(&mut self, of: MenuTarget) {
         match of {
-            MenuTarget::Nothing | MenuTarget::Shown => {}
+            MenuTarget::Nothing | MenuTarget::Selection => {}
             MenuTarget::Server(id) => self.selected.select(Selection::Server(id)),
             MenuTarget::Link(one, other) => {
                 self.selected.select(Selection::Link(one.min(other), one.max(other)));
@@ -35,7 +35,7 @@ impl Store {
         let menu = match (self.selected.selection, self.timeline().world().leader()) {
             _ if was_open => MenuTarget::Nothing,
             (None, Some(leader)) => MenuTarget::Server(leader),
-            (Some(_), _) | (None, None) => MenuTarget::Shown,
+            (Some(_), _) | (None, None) => MenuTarget::Selection,
         };
         self.open_menu(menu);
         self.selected.section = section;

@@ -1,6 +1,6 @@
 //! Playing a second run beside the one that is shown.
 
-use crate::panel::Names;
+use crate::panel::RunNames;
 use crate::state::choice::Tool;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
@@ -36,7 +36,7 @@ impl Store {
     /// The branch with the difference is named after it, until the user names it.
     pub(crate) fn name_pair(&mut self) {
         if let Some(id) = self.playback.take_unnamed()
-            && let Some(names) = Names::of(&self.playback, self.language)
+            && let Some(names) = RunNames::of(&self.playback, self.language)
         {
             self.playback.rename(id, names.full(1));
         }

@@ -109,7 +109,8 @@ impl Store {
 
     pub(crate) fn jump(&mut self, jump: JumpTarget, forward: bool) {
         self.player.pause();
-        if self.playback.seek(Destination::Event(jump.kind(), forward)) == Some(RunNotice::Nowhere)
+        if self.playback.seek(Destination::Event(jump.kind(), forward))
+            == Some(RunNotice::NoSuchEvent)
         {
             self.notices.show(Notice::NothingFound(jump, forward));
         }
@@ -231,7 +232,7 @@ mod tests {
         wrong.digest ^= 1;
         for (link, differs) in [(scenario::link::decode(&link).unwrap(), false), (wrong, true)] {
             let mut store = open("");
-            store.open_run(scenario::Run::Link(Box::new(link)));
+            store.open_run(scenario::RunSource::Link(Box::new(link)));
             assert!(store.is_moving());
             assert!(store.notices.shown.is_none());
             while store.is_moving() {

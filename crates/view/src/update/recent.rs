@@ -182,7 +182,8 @@ impl RunKeeper {
             return false;
         }
         let (Some(old), Some(new)) = (version.scenario(), visit.scenario()) else { return false };
-        let is_edited = store.drawer.tool == Some(Tool::Text) || store.scenario.user_text.is_some();
+        let is_edited =
+            store.drawer.tool == Some(Tool::Scenario) || store.scenario.user_text.is_some();
         let has_same_title = !old.title.is_empty() && old.title == new.title;
         let [old_text, new_text] =
             [version, visit].map(|visit| visit.text.as_deref().unwrap_or_default());

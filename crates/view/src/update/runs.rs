@@ -7,8 +7,8 @@ use crate::state::store::{Store, Toolbox};
 use crate::state::undo_history::{ChangeLabel, UndoHistory};
 use crate::text::words::Language;
 use crate::tools::list::ToolSet;
-use playback::{GREETING_SEED, Opened, Opening, Playback};
-use scenario::{OpenedRun, Run, Scenario, UnrealProfile};
+use playback::{DEFAULT_SEED, OpenRequest, OpenResult, Playback};
+use scenario::{OpenedRun, RunSource, Scenario, UnrealProfile};
 use sim::{BranchId, Script};
 
 impl Store {
@@ -32,7 +32,7 @@ impl Store {
             Ok(opened) => Self::from_opened_with(address, opened, language, theme, tools),
             Err(error) => {
                 let greeting =
-                    OpenedRun { run: Run::Default, view_options: Vec::new(), text: None };
+                    OpenedRun { run: RunSource::Default, view_options: Vec::new(), text: None };
                 let mut store = Self::from_opened_with(address, greeting, language, theme, tools);
                 store.notices.show(Notice::NotOpened(error));
                 store
@@ -53,7 +53,8 @@ impl Store {
         theme: Theme,
         tools: Toolbox,
     ) -> Self {
-        let playback::Opened { playback, should_play: plays, notice } = Playback::open(opened.run);
+        let playback::OpenResult { playback, should_play: plays, notice } =
+            Playback::open(opened.run);
         let mut store = Self::with_playback(playback, address.to_owned(), language, theme, tools);
         store.player.pause();
         store.begin_run(plays);
@@ -71,8 +72,8 @@ impl Store {
     }
 
     /// Shows another run in the place of this one.
-    pub(crate) fn open_run(&mut self, opening: impl Into<Opening>) {
-        let Opened { playback, should_play: plays, notice } = Playback::open(opening);
+    pub(crate) fn open_run(&mut self, opening: impl Into<OpenRequest>) {
+        let OpenResult { playback, should_play: plays, notice } = Playback::open(opening);
         self.replace(playback);
         self.begin_run(plays);
         self.notices.show_notice(notice);
@@ -81,7 +82,7 @@ impl Store {
     /// Shows a scenario that continues this moment on a new branch; as a new run if no branch can be added.
     pub(crate) fn open_branch(&mut self, scenario: Scenario) {
         if !self.playback.branch_to(&scenario) {
-            return self.open_run(Opening::scenario(scenario));
+            return self.open_run(OpenRequest::scenario(scenario));
         }
         self.drawer.tool.take_if(|it| *it == Tool::Find);
         self.undo_history.label = ChangeLabel::Answer;
@@ -98,7 +99,7 @@ impl Store {
     }
 
     /// Shows a lesson that the reader chose.
-    pub(crate) fn open_chosen(&mut self, lesson: Opening) {
+    pub(crate) fn open_chosen(&mut self, lesson: OpenRequest) {
         let screen = self.next_screen();
         self.open_run(lesson);
         self.enter(screen);
@@ -131,7 +132,7 @@ impl Store {
                 self.show_words(&shown);
             }
             Err(error) => {
-                self.open_run(Opening::greeting(GREETING_SEED));
+                self.open_run(OpenRequest::default_cluster(DEFAULT_SEED));
                 self.notices.show(Notice::NotOpened(error));
             }
         }

@@ -67,7 +67,7 @@ impl Store {
     /// True if the stage can show the open lesson as it is now.
     pub(crate) fn fits_stage(&self) -> bool {
         let Some(lesson) = self.playback.lesson() else { return false };
-        let own_comparison = lesson.scenario.teaching.comparison;
+        let own_comparison = lesson.scenario.lesson.comparison;
         let has_other_comparison =
             self.playback.pair().is_some_and(|pair| Some(pair.comparison) != own_comparison);
         // Next plays the lesson's own manual steps. Others are chosen in the lab.
@@ -116,7 +116,7 @@ impl Store {
         if core::mem::take(&mut self.stage.presents_draft) && screen != Screen::Present {
             self.stage.presents_lab = false;
             self.enter(Screen::Lab);
-            self.drawer.tool = Some(Tool::Text);
+            self.drawer.tool = Some(Tool::Scenario);
             return vec![Effect::UpdateAddress, Effect::Focus(FocusTarget::Drawer)];
         }
         self.enter(screen);

@@ -122,7 +122,7 @@ impl Store {
 
     /// The tool in the drawer. Beside an imported log, only the import has a meaning.
     pub(crate) fn shown_tool(&self) -> Option<Tool> {
-        self.drawer.tool.filter(|tool| self.playback.log().is_none() || *tool == Tool::Log)
+        self.drawer.tool.filter(|tool| self.playback.log().is_none() || *tool == Tool::Import)
     }
 
     pub(crate) fn notify_tools(&mut self) -> Vec<Effect> {
@@ -149,10 +149,10 @@ impl Store {
 const fn owner(tool: Tool) -> ToolId {
     match tool {
         Tool::Settings | Tool::Network | Tool::Rules => ToolId::Settings,
-        Tool::Text => ToolId::Scenario,
+        Tool::Scenario => ToolId::Scenario,
         Tool::Compare => ToolId::Compare,
         Tool::Status => ToolId::Status,
         Tool::Find => ToolId::Find,
-        Tool::Log => ToolId::Import,
+        Tool::Import => ToolId::Import,
     }
 }

@@ -82,7 +82,7 @@ impl Store {
         // A bare refusal would lose the remedy of an edit.
         if matches!(action, Action::Edit(_)) {
             let refusal = self.timeline().world().allows(action).err()?;
-            return Some(scenario::why_not(&refusal, self.language));
+            return Some(scenario::refusal_text(&refusal, self.language));
         }
         scenario::stays_silent(action, self.timeline().world(), self.language)
     }

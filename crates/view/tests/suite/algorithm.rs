@@ -10,7 +10,7 @@ use view::panel::ListingLine;
 use view::store::Store;
 use view::tools::{AlgorithmMsg, AlgorithmView, Purpose, ShareMsg, StoryMsg};
 use view::words::Language;
-use view::{Handler, Page, State};
+use view::{Handler, LineState, Page};
 
 /// S1 has two entries that S2 replaces, two at a time.
 const REPAIR: &str = "servers 3; seed 7; raft batch 2; at 10ms timeout S1; at 300ms put x 1; at 400ms isolate S1; \
@@ -64,7 +64,10 @@ fn run_to_a_line_shows_its_values_and_marks_its_cells() {
     let store = &mut at_truncation();
     assert_eq!(shown(store).listings[0].title, "S1 receives AppendEntries from S2");
     assert_eq!(line(store, "limit").values, "min(5, 4) = 4");
-    assert_eq!((line(store, "newer").state, &*line(store, "newer").values), (State::No, "2 = 2"));
+    assert_eq!(
+        (line(store, "newer").state, &*line(store, "newer").values),
+        (LineState::No, "2 = 2")
+    );
     assert_eq!(
         Page::of(store, false).run.logs.highlighted_cells,
         [(server(1), Index(3)..=Index(4))]
@@ -108,7 +111,7 @@ fn a_struck_line_handles_the_same_message_again_until_restore_or_undo() {
 
         send(store, AlgorithmMsg::Switch(rule));
         assert_eq!(shown(store).listings[0].input, original.input);
-        assert_eq!(line(store, id).state, State::Disabled);
+        assert_eq!(line(store, id).state, LineState::Disabled);
         assert!(line(store, &format!("{id}-off")).state.is_reached());
         assert_eq!(shown(&mut open(&store.shared_link().unwrap())), shown(store));
 
@@ -116,7 +119,7 @@ fn a_struck_line_handles_the_same_message_again_until_restore_or_undo() {
         assert_eq!(shown(store).listings[0].lines, original.lines);
 
         store.dispatch(Msg::Undo);
-        assert_eq!(line(store, id).state, State::Disabled);
+        assert_eq!(line(store, id).state, LineState::Disabled);
         store.dispatch(Msg::Undo);
         assert_eq!(store.timeline().world().digest(), digest);
         assert_eq!(shown(store).listings[0], original);

@@ -9,7 +9,7 @@ use sim::{ServerAction, Time};
 use view::Page;
 use view::msg::Msg;
 use view::store::Store;
-use view::tools::{Answers, Edit, EditorRow, EditorView};
+use view::tools::{Answers, EditorRow, EditorView, TableMsg};
 
 const HEALTHY: &str = "at 0s timeout S1; end 1s";
 const WORKS: &str = "Writes can commit.";
@@ -90,8 +90,9 @@ fn a_forecast_adds_to_the_facts_and_replaces_none() {
         let shown = headline(&mut store);
         if shown.definition.is_none() {
             assert_eq!(shown.sentence, facts.sentence, "{lines}");
-            assert!(shown.detail.starts_with(&facts.other), "{lines}: {shown:?}");
-            added += usize::from(shown.has_forecast() && shown.detail.len() > facts.other.len());
+            assert!(shown.detail.starts_with(&facts.second_fact), "{lines}: {shown:?}");
+            added +=
+                usize::from(shown.has_forecast() && shown.detail.len() > facts.second_fact.len());
         }
     }
     assert!(added > 40, "{added}");
@@ -151,8 +152,8 @@ fn editor(store: &mut Store) -> EditorView {
 /// Opens the editor with five logs of this length.
 fn edit_logs(store: &mut Store, length: usize) {
     let rows: Vec<String> = (1..=5).map(|id| format!("S{id}:{}", " 1".repeat(length))).collect();
-    store.dispatch(Msg::EditTable(Edit::Open));
-    store.dispatch(Msg::EditTable(Edit::Paste(rows.join("\n"))));
+    store.dispatch(Msg::Table(TableMsg::Open));
+    store.dispatch(Msg::Table(TableMsg::Paste(rows.join("\n"))));
     settle(store);
 }
 
@@ -166,8 +167,8 @@ fn a_key_in_a_large_table_shows_before_its_answers_and_without_outdated_ones() {
     edit_logs(&mut deferred, 30);
 
     for key in KEYS {
-        immediate.dispatch(Msg::EditTable(Edit::Key(key.to_owned())));
-        deferred.dispatch(Msg::EditTable(Edit::Key(key.to_owned())));
+        immediate.dispatch(Msg::Table(TableMsg::Key(key.to_owned())));
+        deferred.dispatch(Msg::Table(TableMsg::Key(key.to_owned())));
 
         let expected = editor(&mut immediate);
         let first = editor(&mut deferred);
@@ -195,8 +196,8 @@ fn a_small_table_has_its_answers_at_once() {
     edit_logs(&mut deferred, 8);
 
     for key in KEYS {
-        immediate.dispatch(Msg::EditTable(Edit::Key(key.to_owned())));
-        deferred.dispatch(Msg::EditTable(Edit::Key(key.to_owned())));
+        immediate.dispatch(Msg::Table(TableMsg::Key(key.to_owned())));
+        deferred.dispatch(Msg::Table(TableMsg::Key(key.to_owned())));
         assert_eq!(editor(&mut deferred), editor(&mut immediate), "{key}");
     }
 }
@@ -221,7 +222,7 @@ fn no_fix_is_offered_while_no_earlier_forecast_has_been_shown() {
 #[test]
 fn computing_a_page_changes_nothing() {
     let mut store = deferring("at 0s timeout S1; at 500ms put x 1; end 1s");
-    let keys = KEYS.map(|key| Msg::EditTable(Edit::Key(key.to_owned())));
+    let keys = KEYS.map(|key| Msg::Table(TableMsg::Key(key.to_owned())));
     let msgs =
         [crash(2), Msg::Seek(Time::ms(700)), Msg::PlayOrPause, Msg::Tick(16.0), Msg::PlayOrPause];
 
@@ -244,6 +245,6 @@ fn a_message_requests_the_deferred_work_without_a_page() {
     assert!(store.has_deferred_work());
 
     edit_logs(&mut store, 30);
-    store.dispatch(Msg::EditTable(Edit::Key("7".to_owned())));
+    store.dispatch(Msg::Table(TableMsg::Key("7".to_owned())));
     assert!(store.has_deferred_work());
 }

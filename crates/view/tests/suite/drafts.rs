@@ -13,7 +13,7 @@ fn write(store: &mut Store, text: &str) {
 
 fn has_old_draft(store: &mut Store) -> bool {
     if Page::of(store, false).drawer.and_then(crate::support::draft).is_none() {
-        store.dispatch(Msg::OpenTool(Tool::Text));
+        store.dispatch(Msg::OpenTool(Tool::Scenario));
     }
     Page::of(store, false).drawer.and_then(crate::support::draft).is_some_and(|it| it.has_old_draft)
 }

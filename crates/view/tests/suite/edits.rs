@@ -5,14 +5,14 @@ use playback::messages::Narrator;
 use raft::{Index, LogPosition, NodeId, Term};
 use scenario::Language;
 use sim::{Field, MessageAction, MessageKind, Time};
-use sim_search::{Goal, Obstacle, Question, Unsupported, is_safely_committed, obstacle};
+use sim_search::{Goal, LogQuestions, Obstacle, Unsupported, is_safely_committed, obstacle};
 use view::events::HostReporter;
 use view::tools::ViolationMsg;
 
 use view::msg::Msg;
 use view::store::Store;
 use view::tools::{Editing, StoryView};
-use view::{CardEdit, Page};
+use view::{CardMsg, Page};
 
 const DENIED: &str = "manual on; step timeout S1; step timeout S3; step deliver S1->S2; step deliver S2->S1; \
     step deliver S3->S2";
@@ -23,8 +23,8 @@ fn at(lines: &str, ms: u64) -> Store {
     store
 }
 
-fn step(store: &mut Store, step: CardEdit) -> Option<Editing> {
-    store.dispatch(Msg::CardEdit(step));
+fn step(store: &mut Store, step: CardMsg) -> Option<Editing> {
+    store.dispatch(Msg::CardMsg(step));
     Page::of(store, true).run.card.view?.editing.clone()
 }
 
@@ -45,11 +45,11 @@ fn a_forged_vote_is_previewed_shown_everywhere_and_can_be_replayed_without() {
         store.timeline().world().messages().find(|it| it.id.from.number() == 2).unwrap().id;
     store.dispatch(Msg::SelectMessage(denial));
     let digest = store.timeline().world().digest();
-    let preview = step(&mut store, CardEdit::Begin(Field::VoteGranted)).unwrap().preview.unwrap();
+    let preview = step(&mut store, CardMsg::Begin(Field::VoteGranted)).unwrap().preview.unwrap();
     assert!(preview.contains("S3") && preview.contains('✗'), "{preview}");
     assert_eq!((store.timeline().world().digest(), denials_on_timeline(&store)), (digest, 1));
 
-    assert_eq!(step(&mut store, CardEdit::Apply), None);
+    assert_eq!(step(&mut store, CardMsg::Apply), None);
     assert_eq!(denials_on_timeline(&store), 0);
     let page = Page::of(&mut store, true);
     assert!(page.chrome.header.raft.contains("1 edit") && !page.chrome.header.is_standard);
@@ -88,17 +88,17 @@ fn a_forged_vote_is_previewed_shown_everywhere_and_can_be_replayed_without() {
 fn an_impossible_value_is_refused_beside_its_field_and_the_story_has_a_possible_one() {
     let mut store = at("at 0us timeout S1", 300);
     store.dispatch(Msg::Select(NodeId::new(2).unwrap()));
-    step(&mut store, CardEdit::Begin(Field::CurrentTerm));
+    step(&mut store, CardMsg::Begin(Field::CurrentTerm));
     for (value, reason) in [("many", "a number"), ("0", "at least"), ("", "a number")] {
-        step(&mut store, CardEdit::Type(value.to_owned()));
+        step(&mut store, CardMsg::Type(value.to_owned()));
         assert!(
-            step(&mut store, CardEdit::Apply).unwrap().preview.unwrap_err().contains(reason),
+            step(&mut store, CardMsg::Apply).unwrap().preview.unwrap_err().contains(reason),
             "{value}"
         );
     }
 
-    step(&mut store, CardEdit::Type(" 7".to_owned()));
-    step(&mut store, CardEdit::Apply);
+    step(&mut store, CardMsg::Type(" 7".to_owned()));
+    step(&mut store, CardMsg::Apply);
     assert!(format!("{:?}", StoryView::of(&store)).contains("currentTerm: 1 → 7"));
 }
 
@@ -110,7 +110,7 @@ fn nothing_is_called_safe_after_an_edit_and_the_exhaustive_search_refuses() {
 
     let store = at(lines, 301);
     assert!(!is_safely_committed(store.timeline(), entry));
-    assert_eq!(Question::of(store.timeline()).err(), Some(Unsupported::Edited));
+    assert_eq!(LogQuestions::of(store.timeline()).err(), Some(Unsupported::Edited));
     assert_eq!(obstacle(store.timeline(), Goal::Violation(None)), Some(Obstacle::Edited));
 }
 

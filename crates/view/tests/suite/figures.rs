@@ -21,7 +21,7 @@ fn embed(options: &str, run: &str) -> Store {
 }
 
 fn press(store: &mut Store, button: usize) -> Result<(), String> {
-    let request = HostRequest { id: 1, command: HostCommand::Press, argument: button.to_string() };
+    let request = HostRequest { id: 1, command: HostCommand::Click, argument: button.to_string() };
     store.dispatch(request.msg(store)?.expect("a message"));
     Ok(())
 }
@@ -41,7 +41,7 @@ fn task(store: &Store) -> TaskView {
 }
 
 fn caption(store: &mut Store) -> String {
-    Page::of(store, false).stage.expect("a stage").narration.large
+    Page::of(store, false).stage.expect("a stage").narration.main_text
 }
 
 /// The winning sequences of up to four clicks, as letters.

@@ -5,7 +5,7 @@ use crate::support::open_any;
 use raft::Rule;
 use sim::{Property, Time};
 use view::choice::Tool;
-use view::finder::{Fault, FaultMix, Finder, Frequency, SearchOptions, Task, WorkerProgress};
+use view::finder::{Fault, FaultMix, FindTask, Finder, Frequency, SearchOptions, WorkerProgress};
 use view::msg::Msg;
 use view::store::Store;
 use view::tools::Content;
@@ -23,15 +23,15 @@ fn view(store: &Store) -> FindView {
         Content::Settings(..)
         | Content::Network(_)
         | Content::Rules(_)
-        | Content::Text(_)
+        | Content::Scenario(_)
         | Content::Status(_)
         | Content::Compare(..)
-        | Content::Log(_) => panic!("another tool"),
+        | Content::Import(_) => panic!("another tool"),
     }
 }
 
 /// The task that the threads of a search get.
-fn asked(effects: Vec<Effect>) -> Option<Option<Task>> {
+fn asked(effects: Vec<Effect>) -> Option<Option<FindTask>> {
     effects.into_iter().find_map(|effect| {
         let Effect::Find(task) = effect else { return None };
         Some(task)
@@ -39,8 +39,8 @@ fn asked(effects: Vec<Effect>) -> Option<Option<Task>> {
 }
 
 /// Searches as a thread does, until there is a run.
-fn search(store: &mut Store, task: Task) -> FoundView {
-    let mut finder = Finder::new(&Task { seed: 1, ..task }).expect("it can be read");
+fn search(store: &mut Store, task: FindTask) -> FoundView {
+    let mut finder = Finder::new(&FindTask { seed: 1, ..task }).expect("it can be read");
     for _ in 0..200 {
         store.dispatch(Msg::Find(FindMsg::Progress(finder.advance(), 100.0)));
         if let Some(found) = view(store).found {
@@ -58,7 +58,7 @@ fn a_rule_that_is_off_is_searched_for_and_the_run_opens_at_the_violation() {
     assert_eq!(view(&store).off.len(), 1);
     let found = search(&mut store, task);
     assert!(found.violation.ends_with("is violated") && found.after.ends_with('s'), "{found:?}");
-    let reached = view(&store).reached;
+    let reached = view(&store).coverage;
     let rules = reached.split(' ').find_map(|word| word.parse::<u32>().ok());
     assert!(rules.is_some_and(|rules| 20 < rules), "{reached}");
     let stops = asked(store.dispatch(Msg::Find(FindMsg::OpenFound)));
@@ -81,7 +81,7 @@ fn a_found_run_is_read_as_it_was_written_and_its_notes_name_each_action() {
         let rule = Rule::ALL.iter().copied().find(|it| it.id() == rule);
         let task =
             asked(store.dispatch(Msg::Find(FindMsg::Start(rule)))).flatten().expect("a task");
-        let mut finder = Finder::new(&Task { seed: 1, ..task }).expect("it can be read");
+        let mut finder = Finder::new(&FindTask { seed: 1, ..task }).expect("it can be read");
         let mut progress = (0..200).map(|_| finder.advance());
         let text = progress.find_map(|progress| progress.found).expect("a run breaks");
         let found = scenario::parse(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
@@ -105,10 +105,10 @@ fn a_search_ends_and_progress_of_an_old_one_changes_nothing() {
     store.dispatch(Msg::Find(FindMsg::Start(rule)));
     let run = "raft-scenario 1\nrules off commits\nat 1s crash S1\n".to_owned();
     let of_another =
-        WorkerProgress { search: 7, worlds: 5, found: Some(run), ..WorkerProgress::default() };
+        WorkerProgress { search: 7, clusters: 5, found: Some(run), ..WorkerProgress::default() };
     store.dispatch(Msg::Find(FindMsg::Progress(of_another, 10.0)));
     assert_eq!(view(&store).found, None);
-    let late = WorkerProgress { search: 1, worlds: 5, ..WorkerProgress::default() };
+    let late = WorkerProgress { search: 1, clusters: 5, ..WorkerProgress::default() };
     let stops = asked(store.dispatch(Msg::Find(FindMsg::Progress(late.clone(), 31_000.0))));
     assert_eq!((stops, view(&store).is_running), (Some(None), false), "after half a minute");
     let before = view(&store);

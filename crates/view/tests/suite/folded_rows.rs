@@ -187,7 +187,7 @@ fn every_folded_row_is_true_of_each_of_its_servers() {
         for row in narrator.rows(usize::MAX) {
             let text = narrator.sentence(&row);
             println!("seed {seed}: {text}");
-            let members = narrator.story.members(&row, usize::MAX).into_iter();
+            let members = narrator.story.events_of_row(&row, usize::MAX).into_iter();
             let events: Vec<_> = members.filter_map(|it| narrator.story.event(it)).collect();
             shared_rows += usize::from(row.count > 1 && row.servers.len() > 1);
 
@@ -201,7 +201,7 @@ fn every_folded_row_is_true_of_each_of_its_servers() {
                 }
             } else if row.count > 1 && row.servers.len() > 1 && !text.starts_with("Together") {
                 // Any other row tells its newest event, and counts the rest.
-                let newest = narrator.sentence(&narrator.story.single(row.position));
+                let newest = narrator.sentence(&narrator.story.row_at(row.position));
                 assert_eq!(text, format!("{newest} ({} more like it)", events.len() - 1));
             }
         }

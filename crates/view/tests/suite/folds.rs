@@ -4,7 +4,7 @@ use crate::support::{at_end, seek};
 use view::Page;
 use view::geometry::LogColumn;
 use view::msg::Msg;
-use view::panel::Table;
+use view::panel::LogTable;
 use view::store::Store;
 
 /// S1 and S2 have `old` entries from index 42 on, where the others have a no-op and `new` entries.
@@ -17,7 +17,7 @@ fn diverged(old: usize, new: usize) -> Store {
     ))
 }
 
-fn table(store: &mut Store) -> Table {
+fn table(store: &mut Store) -> LogTable {
     Page::of(store, false).run.logs.table.clone()
 }
 

@@ -40,7 +40,7 @@ fn random_action(world: &World, rng: &mut TestRng) -> Option<Action> {
         17 => LinkAction::Cut(LinkSelector::around(one)).into(),
         18 => LinkAction::Restore(LinkSelector::around(one)).into(),
         19 => DiskAction::SetState(one, DiskState::Stalled).into(),
-        20 => DiskAction::SetState(one, DiskState::Fine).into(),
+        20 => DiskAction::SetState(one, DiskState::Healthy).into(),
         21 => ServerAction::Wipe(one).into(),
         22 => MemberAction::Remove(one).into(),
         23 => MemberAction::Add(world.next_server()?).into(),
@@ -399,7 +399,7 @@ fn a_leader_is_labelled_as_cut_off_only_if_the_network_is_the_cause() {
 }
 
 /// The recent records, which Why lists where it has no algorithm to show.
-fn records(store: &mut Store) -> Vec<view::panel::Why> {
+fn records(store: &mut Store) -> Vec<view::panel::RecordExplanation> {
     store.dispatch(view::msg::Msg::Story(view::tools::StoryMsg::ShowRecords(true)));
     Page::with_viewers(store, &view::tools::Viewers::default(), false).run.why.records.to_vec()
 }

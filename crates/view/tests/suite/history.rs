@@ -8,7 +8,7 @@ use sim::{LinkAction, Script, ServerAction, Time};
 use view::choice::{DialogKind, Tool};
 use view::msg::Msg;
 use view::store::Store;
-use view::tools::{AlgorithmMsg, CompareMsg, Edit, ScenarioMsg, SearchMsg};
+use view::tools::{AlgorithmMsg, CompareMsg, ScenarioMsg, SearchMsg, TableMsg};
 use view::{Effect, HistoryStep, Page, Visit};
 
 /// A browser's tab: the page and its history.
@@ -81,10 +81,10 @@ fn gestures() -> Vec<Vec<Msg>> {
         Msg::OpenDialog(DialogKind::Branches),
         Msg::CloseDrawer,
         Msg::TogglePin(Pin::Variable(Variable::ALL[0])),
-        Msg::EditTable(Edit::Open),
+        Msg::Table(TableMsg::Open),
         Msg::Search(SearchMsg::Open),
     ];
-    let tools = Tool::ALL.iter().map(|it| Msg::OpenTool(*it));
+    let tools = Tool::IN_BAR.iter().map(|it| Msg::OpenTool(*it));
     let several = [
         vec![Msg::TypeRequest("put x 1".into()), Msg::SendRequest],
         vec![Msg::BeginNote, Msg::TypeNote(Some("Look".into())), Msg::SaveNote],
@@ -101,8 +101,8 @@ fn gestures() -> Vec<Vec<Msg>> {
 fn possible(tab: &mut Tab, chosen: Vec<Msg>) -> Vec<Msg> {
     match tab.views() {
         [true, ..] => vec![Msg::CloseDialog],
-        [_, _, true] if chosen.len() == 1 => vec![Msg::EditTable(Edit::Close)],
-        [_, _, true] => vec![Msg::EditTable(Edit::Run)],
+        [_, _, true] if chosen.len() == 1 => vec![Msg::Table(TableMsg::Close)],
+        [_, _, true] => vec![Msg::Table(TableMsg::Run)],
         _ => chosen,
     }
 }
@@ -141,7 +141,7 @@ proptest! {
                     assert_eq!((after.run(), after.moment()), (before.run(), before.moment()), "Undo after {msg:?}");
                     after.send(Msg::Redo);
                     assert_eq!((after.run(), after.moment()), (tab.run(), tab.moment()), "Redo after {msg:?}");
-                } else if opened.is_some() && matches!(msg, Msg::OpenDialog(_) | Msg::OpenTool(_) | Msg::EditTable(Edit::Open) | Msg::Search(_)) {
+                } else if opened.is_some() && matches!(msg, Msg::OpenDialog(_) | Msg::OpenTool(_) | Msg::Table(TableMsg::Open) | Msg::Search(_)) {
                     after.back();
                     assert_eq!((after.run(), after.moment()), (tab.run(), tab.moment()), "Back after {msg:?}");
                     // A view that the new one has replaced may stay closed.

@@ -8,7 +8,7 @@ use raft::Body;
 use scenario::Language;
 use sim::Time;
 use view::Page;
-use view::drawing::{Form, LanesDrawing, ScreenSpeed, Shape};
+use view::drawing::{LanesDrawing, ScreenSpeed, Shape, ShapeKind};
 use view::geometry::Anchor;
 use view::msg::Msg;
 use view::store::Store;
@@ -169,12 +169,12 @@ fn fast_play_keeps_only_deletions_and_the_committed_range() {
 /// Adds the left and the right edge of each text.
 fn add_texts(shape: &Shape, offset: f64, edges: &mut Vec<(f64, f64)>) {
     let offset = offset + shape.transform.origin.x;
-    if let Form::Group(shapes) = &shape.form {
+    if let ShapeKind::Group(shapes) = &shape.kind {
         for shape in shapes {
             add_texts(shape, offset, edges);
         }
     }
-    if let Form::Text(text, at, font) = &shape.form {
+    if let ShapeKind::Text(text, at, font) = &shape.kind {
         let width = font.width(text);
         let before = match font.anchor {
             Anchor::Start => 0.0,

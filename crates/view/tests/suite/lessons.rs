@@ -72,7 +72,7 @@ fn the_run_shows_who_was_right_whatever_the_answer() {
                 store.dispatch(Msg::Answer(place));
                 play(&mut store);
                 let after = lesson(&store);
-                assert_eq!(after.place, lesson(&here).place + 1, "{name}");
+                assert_eq!(after.note_number, lesson(&here).note_number + 1, "{name}");
                 // The note after it may ask again; then its own question has the place.
                 store.dispatch(Msg::PreviousNote);
                 let shown = lesson(&store).question.expect("the question");
@@ -104,7 +104,7 @@ fn a_question_is_answered_by_key_by_server_and_not_at_all() {
     let mut passed = at_question();
     next(&mut passed);
     assert_eq!(lesson(&passed).question, None, "who passes is not judged");
-    assert_eq!(lesson(&passed).place, 3);
+    assert_eq!(lesson(&passed).note_number, 3);
     let phrases = open_any("lesson/why-consensus");
     let mut phrases = phrases;
     next(&mut phrases);
@@ -121,7 +121,7 @@ fn a_goal_is_reached_by_the_readers_actions_and_can_be_begun_again() {
     }
     let goal = lesson(&store).goal.expect("a goal");
     assert!(
-        goal.reached.is_none() && goal.conditions.iter().all(|condition| !condition.is_reached)
+        goal.explanation.is_none() && goal.conditions.iter().all(|condition| !condition.is_reached)
     );
     let crash = |store: &mut Store, number: u8| {
         store.dispatch(Msg::Act(ServerAction::Crash(NodeId::new(number).unwrap()).into()));
@@ -137,21 +137,24 @@ fn a_goal_is_reached_by_the_readers_actions_and_can_be_begun_again() {
     play(&mut store);
     let goal = lesson(&store).goal.unwrap();
     assert_eq!(goal.faults, 2);
-    assert!(goal.reached.is_some_and(|reason| reason.starts_with("Three of five")));
+    assert!(goal.explanation.is_some_and(|reason| reason.starts_with("Three of five")));
     store.dispatch(Msg::StartAgain);
     let again = lesson(&store);
-    assert_eq!((again.place, again.goal.unwrap().faults), (last, 0));
+    assert_eq!((again.note_number, again.goal.unwrap().faults), (last, 0));
     assert_eq!(Page::of_one_run(&store).run.timeline.branches.len(), 1);
     store.dispatch(Msg::PlayOrPause);
     (0..60).for_each(|_| drop(store.dispatch(Msg::Tick(16.0))));
-    assert!(lesson(&store).goal.unwrap().reached.is_none(), "no act of the first attempt is left");
+    assert!(
+        lesson(&store).goal.unwrap().explanation.is_none(),
+        "no act of the first attempt is left"
+    );
 }
 
 #[test]
 fn the_course_knows_what_was_read_and_goes_on_there() {
     let mut store = open_any("");
     let begin = course(&mut store);
-    assert!(begin.next.is_some_and(|next| next.place == 0 && next.row.number == 1));
+    assert!(begin.next.is_some_and(|next| next.note_number == 0 && next.row.number == 1));
     assert_eq!(
         begin.chapters.iter().map(|it| it.lessons.len()).sum::<usize>(),
         scenario::lessons::ALL.len()
@@ -159,11 +162,11 @@ fn the_course_knows_what_was_read_and_goes_on_there() {
     store.dispatch(Msg::OpenLesson("three-roles"));
     next(&mut store);
     let next_lesson = course(&mut store).next.unwrap();
-    assert_eq!((next_lesson.row.name, next_lesson.place), ("three-roles", 2));
+    assert_eq!((next_lesson.row.name, next_lesson.note_number), ("three-roles", 2));
     store.dispatch(Msg::Restart(7));
     store.dispatch(Msg::Course(CourseMsg::Resume("three-roles")));
-    assert_eq!(lesson(&store).place, 2);
-    while lesson(&store).place < lesson(&store).of {
+    assert_eq!(lesson(&store).note_number, 2);
+    while lesson(&store).note_number < lesson(&store).of {
         next(&mut store);
     }
     let after = course(&mut store);
@@ -196,13 +199,13 @@ fn a_lesson_that_the_reader_wrote_stays_in_the_list() {
     else {
         panic!("no dialog")
     };
-    assert_eq!((course.user_lessons.len(), course.dropped.as_deref()), (0, Some("Mine")));
+    assert_eq!((course.user_lessons.len(), course.removed.as_deref()), (0, Some("Mine")));
     later.dispatch(Msg::Course(CourseMsg::RestoreUserLesson));
     let Some(Dialog::Lessons(course)) = Page::of_one_run(&later).dialog.map(Rc::unwrap_or_clone)
     else {
         panic!("no dialog")
     };
-    assert_eq!((course.user_lessons.len(), course.dropped), (1, None));
+    assert_eq!((course.user_lessons.len(), course.removed), (1, None));
 }
 
 #[test]

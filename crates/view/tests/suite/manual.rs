@@ -5,11 +5,11 @@ use proptest::prelude::*;
 use sim::{Duration, MessageAction, MessageSelector, ServerAction, Time};
 use view::Page;
 use view::msg::Msg;
-use view::panel::{Motion, Pending};
+use view::panel::{Motion, PendingPanel};
 use view::store::Store;
 use view::words::Language;
 
-fn pending(store: &mut Store) -> Pending {
+fn pending(store: &mut Store) -> PendingPanel {
     (*Page::of(store, false).pending.expect("manual mode")).clone()
 }
 

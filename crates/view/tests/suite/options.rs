@@ -25,7 +25,7 @@ fn the_manual_the_table_and_the_page_have_the_same_options() {
         assert!(ViewOption::of(example).is_some(), "{example}");
     }
     assert!(Tab::ALL.iter().all(|tab| ViewOption::Tab.matches(tab.id())));
-    assert!(Tool::ALL.iter().all(|tool| ViewOption::Tool.matches(tool.id())));
+    assert!(Tool::IN_BAR.iter().all(|tool| ViewOption::Tool.matches(tool.id())));
 }
 
 #[test]

@@ -4,8 +4,8 @@
 use raft::{NodeId, Timer};
 use sim::{Duration, MessageKind, RoleKind, Time, Timeline};
 use view::choice::Theme;
+use view::first_screen::{FirstScreen, PAINTED_MS};
 use view::shapes::shape_id;
-use view::start::{PAINTED_MS, Start};
 use view::words::Language;
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../index.html");
@@ -59,7 +59,7 @@ fn watch(mut timeline: Timeline) -> (NodeId, Vec<(NodeId, Waits)>) {
 
 #[test]
 fn the_first_paint_moves_as_the_first_screen_does() {
-    let start = Start::new(Language::ENGLISH, Theme::Light);
+    let start = FirstScreen::new(Language::ENGLISH, Theme::Light);
     let timeline = start.playback().timeline().clone();
     let from = timeline.now();
     let (leader, followers) = watch(timeline);

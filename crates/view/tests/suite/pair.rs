@@ -46,10 +46,10 @@ fn view(store: &Store) -> CompareView {
         Content::Settings(..)
         | Content::Network(_)
         | Content::Rules(_)
-        | Content::Text(_)
+        | Content::Scenario(_)
         | Content::Status(_)
         | Content::Find(..)
-        | Content::Log(_) => panic!("another tool"),
+        | Content::Import(_) => panic!("another tool"),
     }
 }
 
@@ -181,9 +181,9 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
     };
     let (setting_of_rules, off) = row(&store).switch.unwrap();
     tell(&mut store, [Msg::Compare(CompareMsg::Choose(Change::Setting(setting_of_rules, off)))]);
-    assert_eq!(row(&store).choosing.unwrap().title, "Compare with up-to-date-log off");
+    assert_eq!(row(&store).draft.unwrap().title, "Compare with up-to-date-log off");
     tell(&mut store, [Msg::Compare(CompareMsg::Start)]);
-    assert_eq!(pair(&store).names.sides, ["on", "off"]);
+    assert_eq!(pair(&store).names.runs, ["on", "off"]);
 
     tell(&mut store, [Msg::EndComparison, Msg::OpenTool(Tool::Settings)]);
     tell(&mut store, [Msg::OpenTool(Tool::Compare)]);
@@ -197,7 +197,7 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
             Msg::Compare(CompareMsg::TypeValue("3".into())),
         ],
     );
-    let open = view(&store).choosing.unwrap();
+    let open = view(&store).draft.unwrap();
     assert_eq!(
         (open.title.as_str(), open.from, open.is_possible),
         ("Compare with Servers 3", None, true)
@@ -216,13 +216,13 @@ fn a_value_that_cannot_be_is_reported_and_the_same_value_is_no_difference() {
     tell(&mut store, [Msg::OpenTool(Tool::Compare)]);
     let own = heartbeat.get(store.timeline().world().settings());
     tell(&mut store, [Msg::Compare(CompareMsg::Choose(Change::Setting(heartbeat, own)))]);
-    assert!(!view(&store).choosing.unwrap().is_possible);
+    assert!(!view(&store).draft.unwrap().is_possible);
     tell(&mut store, [Msg::Compare(CompareMsg::TypeValue("soon".into()))]);
-    let open = view(&store).choosing.unwrap();
+    let open = view(&store).draft.unwrap();
     assert!(open.is_invalid && !open.is_possible);
     assert_eq!(open.value.unwrap().1, "soon");
     tell(&mut store, [Msg::Compare(CompareMsg::TypeValue("80".into()))]);
-    assert!(view(&store).choosing.unwrap().is_possible);
+    assert!(view(&store).draft.unwrap().is_possible);
 }
 
 #[test]
@@ -283,9 +283,9 @@ fn choosing_another_rule_keeps_the_form_open() {
     };
     let mut store = open_paused("servers=3&at=1s;compare");
     tell(&mut store, [without(raft::Rule::KeepsVote), without(raft::Rule::LogNotUpToDate)]);
-    assert!(view(&store).choosing.is_some_and(|it| it.title.contains("up-to-date-log")));
+    assert!(view(&store).draft.is_some_and(|it| it.title.contains("up-to-date-log")));
     tell(&mut store, [without(raft::Rule::LogNotUpToDate)]);
-    assert_eq!(view(&store).choosing, None);
+    assert_eq!(view(&store).draft, None);
 }
 
 #[test]
@@ -338,7 +338,7 @@ fn a_setting_that_the_run_changes_differs_throughout_and_the_names_say_so() {
     let off = Change::Setting(setting("raft pre-vote"), SettingValue::Switch(false));
     let store = compared_from_start(lines, |_| off);
 
-    assert_eq!(pair(&store).names.sides, ["off → on", "off"]);
+    assert_eq!(pair(&store).names.runs, ["off → on", "off"]);
     assert!(!other_script(&store).settings_at(Time::NEVER).raft.pre_vote);
     assert_eq!(
         pair(&store).first_difference.unwrap().actions,
@@ -359,7 +359,7 @@ fn comparing_one_struck_rule_leaves_the_times_of_the_others() {
     });
 
     assert_eq!(pair(&store).names.subject, "commits");
-    assert_eq!(pair(&store).names.sides, ["on → off", "on"]);
+    assert_eq!(pair(&store).names.runs, ["on → off", "on"]);
     let off_at = |ms| other_script(&store).settings_at(Time::ms(ms)).raft.off.iter().collect();
     let off: [Vec<Rule>; 3] = [100, 400, 600].map(off_at);
     assert_eq!(off, [vec![], vec![Rule::KeepsVote], vec![Rule::KeepsVote]]);

@@ -137,7 +137,8 @@ fn drafts_survive_a_reload() {
     let mut other = reloaded(&store);
     let page = Page::of(&mut other, false);
     assert!(
-        sharing(&other).has_draft && page.drawer.as_ref().is_some_and(|it| it.tool == Tool::Text)
+        sharing(&other).has_draft
+            && page.drawer.as_ref().is_some_and(|it| it.tool == Tool::Scenario)
     );
     assert_eq!(
         (other.visit().draft, page.chrome.note.map(|it| it.0)),

@@ -5,8 +5,8 @@ use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use scenario::{Language, MAX_MOVES, SolvedLevel};
 use view::choice::Theme;
-use view::puzzle::{Address, Advice, DecisiveStep, LEVELS, Phase, PuzzleMsg, PuzzleView, Session};
-use view::{Page, State, puzzle_fragment};
+use view::puzzle::{Address, DecisiveStep, Hint, LEVELS, Phase, PuzzleMsg, PuzzleView, Session};
+use view::{LineState, Page, puzzle_fragment};
 
 /// A link to each level's solution, its struck line, and the digest of its run. Links promise these for good.
 const SOLVED: [(&str, &str, &str); 10] = [
@@ -72,7 +72,7 @@ fn each_link_wins_with_its_digest_and_its_struck_line_saves_correct_raft() {
         let lines = won.listing.unwrap().lines;
         assert!(won.phase == Phase::Won && won.violation.is_some(), "{path}");
         assert_eq!(
-            lines.iter().find(|it| it.state == State::Disabled).unwrap().id.to_string(),
+            lines.iter().find(|it| it.state == LineState::Disabled).unwrap().id.to_string(),
             line
         );
 
@@ -101,7 +101,7 @@ fn each_level_is_translated_has_a_lesson_and_survives_printing() {
             &scenario.title,
             &scenario.notes[0].text,
             &game.attempt.goal.text,
-            &game.attempt.goal.reason,
+            &game.attempt.goal.explanation,
         ];
         texts.extend(&game.level.lines.hints);
         texts.extend(game.attempt.goal.buttons.iter().map(|button| &button.label));
@@ -294,10 +294,10 @@ fn unsynced_state_and_changed_members_are_reported_while_they_last() {
     }
 }
 
-fn ask(session: &mut Session) -> Advice {
+fn ask(session: &mut Session) -> Hint {
     session.update(PuzzleMsg::Hint);
     rest(session);
-    session.advice().expect("advice")
+    session.hint().expect("advice")
 }
 
 #[test]
@@ -321,11 +321,11 @@ fn following_the_hints_wins_from_any_position() {
             }
             assert!(hints < 15, "{start}");
             match ask(&mut session) {
-                Advice::Next(next) => {
+                Hint::Next(next) => {
                     assert!(session.game().offered().contains(&next), "{start}");
                     session.update(PuzzleMsg::Play(next));
                 }
-                Advice::Undo(count) => {
+                Hint::Undo(count) => {
                     assert_eq!(hints, 0, "a known win is kept: {start}");
                     (0..count).for_each(|_| session.update(PuzzleMsg::Undo));
                     undone += 1;

@@ -9,7 +9,7 @@ use sim_search::Goal;
 use view::choice::Theme;
 use view::msg::Msg;
 use view::store::Store;
-use view::tools::{Edit, Offer, SearchMsg, SearchTask, SearchView, ToolSet};
+use view::tools::{SearchButton, SearchMsg, SearchTask, SearchView, TableMsg, ToolSet};
 use view::{Effect, Page, Toolbox};
 
 const ANY: Goal = Goal::Violation(None);
@@ -51,7 +51,7 @@ fn a_counterexample_plays_and_its_link_shows_the_same_violation() {
     store.dispatch(Msg::Seek(Time::ms(400)));
     search(&mut store, SearchMsg::Start(ANY), 1.0);
     let view = safety(&mut store);
-    assert_eq!((word(&view), view.offer), ("Yes.", Some(Offer::Play)));
+    assert_eq!((word(&view), view.button), ("Yes.", Some(SearchButton::Play)));
     assert!(view.verdict.is_some_and(|it| it.1.contains("” can be violated.")));
     assert!(view.steps.iter().any(|it| it.contains("has-entries")) && view.steps.len() <= 6);
     store.dispatch(Msg::Search(SearchMsg::Play(ANY)));
@@ -78,7 +78,7 @@ fn no_comes_with_its_bounds_and_holds_for_one_moment() {
     );
     assert!(
         first.details.iter().any(|it| it.contains("1 disk stall"))
-            && first.offer == Some(Offer::Continue)
+            && first.button == Some(SearchButton::Continue)
     );
     assert!(store.shared_link().expect("a link").ends_with(";search"));
     search(&mut store, SearchMsg::Start(ANY), 2_500.0);
@@ -122,7 +122,7 @@ fn a_random_run_answers_each_question_and_is_not_called_the_shortest() {
     for (entry, place) in [((1, 2), 0), ((3, 1), 1), ((1, 2), 1)] {
         let mut store = open(&format!("raft-scenario 1\n{lines}"));
         store.dispatch(Msg::Seek(Time::ms(280)));
-        store.dispatch(Msg::EditTable(Edit::Select(server(entry.0), entry.1)));
+        store.dispatch(Msg::Table(TableMsg::Select(server(entry.0), entry.1)));
         let goal = views(&mut store)
             .into_iter()
             .map(|it| it.goal)
@@ -161,7 +161,7 @@ fn no_search_restarts_a_server_that_stays_down() {
             let lines =
                 "servers 3\nmanual on\nrules off up-to-date-log\nlog S1 2\nlog S2 2\nlog S3 1";
             let mut store = open(&format!("raft-scenario 1\n{setting}\n{lines}\n{down}"));
-            store.dispatch(Msg::EditTable(Edit::Select(server(3), 1)));
+            store.dispatch(Msg::Table(TableMsg::Select(server(3), 1)));
             search(&mut store, SearchMsg::Start(Goal::Election(server(3))), 200.0);
             views(&mut store).iter().any(|it| word(it) == "Yes.")
         };
@@ -177,11 +177,11 @@ fn the_editor_hands_an_open_question_to_the_searches() {
     let mut store = open(
         "raft-scenario 1\nservers 3\nrules off up-to-date-log\nlog S1 5 6 7\nlog S2 5 8\nlog S3 5 8\n",
     );
-    [Edit::OpenInitial, Edit::Select(server(2), 2)]
+    [TableMsg::OpenInitial, TableMsg::Select(server(2), 2)]
         .into_iter()
-        .for_each(|it| _ = store.dispatch(Msg::EditTable(it)));
-    assert!(Page::of(&mut store, false).editor.expect("the editor").answers.is_open);
-    assert!(task(store.dispatch(Msg::EditTable(Edit::Search))).flatten().is_some());
+        .for_each(|it| _ = store.dispatch(Msg::Table(it)));
+    assert!(Page::of(&mut store, false).editor.expect("the editor").answers.is_undecided);
+    assert!(task(store.dispatch(Msg::Table(TableMsg::Search))).flatten().is_some());
     assert!(store.shared_link().expect("a link").ends_with(";entry.S2.2;search.loss"));
 }
 
@@ -202,10 +202,10 @@ fn every_note_of_every_lesson_gets_answers() {
                     view::tools::Answers::in_run(&timeline, entry, Language::ENGLISH);
                 let is_asked = |goal: &Goal| {
                     let view = SearchView::unanswered(&timeline, *goal, Language::ENGLISH);
-                    view.verdict.is_some() || view.offer == Some(Offer::Start)
+                    view.verdict.is_some() || view.button == Some(SearchButton::Start)
                 };
                 let has_fate = entry.1 == 0
-                    || answers.fate.is_some()
+                    || answers.loss_answer.is_some()
                     || matches!(goals[..], [Goal::Loss(_), ..]);
                 let has_election =
                     answers.election.is_some() || goals.contains(&Goal::Election(entry.0));
@@ -225,7 +225,7 @@ fn the_search_answers_what_the_logs_leave_open() {
     let mut store = open(
         "raft-scenario 1\nservers 3\nmanual on\nrules off up-to-date-log\nlog S1 1 3\nlog S2 1 3\nlog S3 1 2\n",
     );
-    store.dispatch(Msg::EditTable(Edit::Select(server(3), 1)));
+    store.dispatch(Msg::Table(TableMsg::Select(server(3), 1)));
     let [loss, election, _] = views(&mut store).try_into().expect("three questions");
     search(&mut store, SearchMsg::Start(election.goal), 1.0);
     search(&mut store, SearchMsg::Start(loss.goal), 2_500.0);
@@ -243,7 +243,7 @@ fn figure_8_can_lose_its_entry_at_c_but_not_at_e() {
         .drawer
         .and_then(crate::support::answers)
         .expect("the panel")
-        .fate
+        .loss_answer
         .clone();
     assert!(fate.is_some_and(|(text, has_run)| has_run && text.contains("can still be lost")));
     let mut store = lesson();
@@ -269,7 +269,7 @@ fn a_vote_in_flight_can_elect_a_server_that_the_logs_would_not() {
         "raft-scenario 1\nservers 3\nmanual on\nlog S1 1\nlog S2 1\nlog S3 1\n{steps}"
     ));
     store.dispatch(Msg::Seek(Time::ms(7)));
-    store.dispatch(Msg::EditTable(Edit::Select(server(1), 1)));
+    store.dispatch(Msg::Table(TableMsg::Select(server(1), 1)));
     let answers =
         Page::of(&mut store, false).drawer.and_then(crate::support::answers).expect("the panel");
     assert!(
@@ -282,8 +282,8 @@ fn a_vote_in_flight_can_elect_a_server_that_the_logs_would_not() {
     assert!(answers.searches.iter().any(|it| it.goal == goal));
     search(&mut store, SearchMsg::Start(goal), 1.0);
     assert_eq!(
-        views(&mut store).into_iter().find(|it| it.goal == goal).and_then(|it| it.offer),
-        Some(Offer::Play)
+        views(&mut store).into_iter().find(|it| it.goal == goal).and_then(|it| it.button),
+        Some(SearchButton::Play)
     );
 }
 

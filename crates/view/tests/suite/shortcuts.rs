@@ -17,7 +17,7 @@ fn a_key_in_a_menu_has_no_other_meaning_outside_it() {
     let mut items: Vec<Item> = Vec::new();
     store.dispatch(Msg::SelectMessage(message));
     for of in [
-        MenuTarget::Shown,
+        MenuTarget::Selection,
         MenuTarget::Server(server(1)),
         MenuTarget::Server(server(3)),
         MenuTarget::Link(server(1), server(2)),
@@ -43,7 +43,7 @@ fn a_key_in_a_menu_has_no_other_meaning_outside_it() {
         ("a", "Members"),
         ("h", "Restore"),
     ];
-    let shown: Vec<&str> = TABLE.iter().flat_map(|row| row.shown.split([' ', ','])).collect();
+    let shown: Vec<&str> = TABLE.iter().flat_map(|row| row.label.split([' ', ','])).collect();
     let is_global = |key: &str| shown.contains(&key) || "0123456789=_<>-,".contains(key);
     assert!(30 < items.iter().filter(|it| !it.key.is_empty()).count());
     for Item { key, label, .. } in items.iter().filter(|it| !it.key.is_empty() && is_global(it.key))

@@ -43,7 +43,7 @@ fn every_lesson_keeps_one_stage_to_its_end() {
         assert_eq!(store.screen(), Screen::Stage, "{}", lesson.name);
         let plan = told(&store).scene.stage.size;
         for note in &lesson.scenario().notes {
-            let Narration { scene, large, rest, .. } = told(&store);
+            let Narration { scene, main_text: large, remaining_text: rest, .. } = told(&store);
             assert!(
                 format!("{large} {rest}").contains(note.text.read(Language::ENGLISH)),
                 "{large}"
@@ -61,13 +61,13 @@ fn a_click_on_a_server_answers_and_the_right_ones_get_a_ring() {
     let rings = |store: &Store| {
         told(store).scene.stage.servers.iter().map(|it| it.ring).collect::<Vec<_>>()
     };
-    assert_eq!(told(&store).large, "Who can win the next election?");
+    assert_eq!(told(&store).main_text, "Who can win the next election?");
     assert_eq!(rings(&store)[..2], [None, Some(RingKind::Clickable)]);
     press(&mut store, 4);
     play(&mut store);
     assert_eq!(
         rings(&store),
-        [None, Some(RingKind::Right), Some(RingKind::Right), Some(RingKind::Wrong), None]
+        [None, Some(RingKind::Right), Some(RingKind::Right), Some(RingKind::Faulty), None]
     );
     assert_eq!(told(&store).scene.stage.servers[3].note(), "your answer");
 }
@@ -95,7 +95,7 @@ fn a_goal_is_reached_with_three_clicks_in_the_picture() {
     assert_eq!(told(&store).scene.button.unwrap().text, "Send x = 2");
     store.dispatch(Msg::ClickStage(StageClick::Button));
     play(&mut store);
-    assert_eq!(told(&store).large, "✓ Done.");
+    assert_eq!(told(&store).main_text, "✓ Done.");
 }
 
 #[test]
@@ -136,10 +136,10 @@ fn an_embedded_stage_says_what_holds_now_and_takes_no_fault_if_it_is_readonly() 
         Store::embedded("https://a.example/", run, options, Language::ENGLISH)
     };
     let mut store = embed("lesson/leader-crashes");
-    assert_eq!(told(&store).large, "S1 crashed right after it sent put x 2.");
+    assert_eq!(told(&store).main_text, "S1 crashed right after it sent put x 2.");
     store.dispatch(Msg::Seek(Time::ms(1_200)));
     press(&mut store, 4);
-    assert_eq!(told(&store).large, "S4 leads term 2, and 4 of 5 servers are up.");
+    assert_eq!(told(&store).main_text, "S4 leads term 2, and 4 of 5 servers are up.");
     assert_eq!(told(&store).scene.stage.servers[3].lane, Lane::Leader);
     let crowd = embed("servers=12");
     assert!(Page::of_one_run(&crowd).stage.is_none(), "it falls back to the cluster");
@@ -171,7 +171,7 @@ fn an_index_answers_and_the_marks_of_the_next_note_show_what_was_compared() {
     let (index, place) = told(&store).scene.answers[1];
     store.dispatch(Msg::ClickStage(StageClick::Answer(place)));
     play(&mut store);
-    let Narration { scene, large, .. } = told(&store);
+    let Narration { scene, main_text: large, .. } = told(&store);
     assert_eq!(large, format!("Up to index {}.", index.0));
     let shown = |it: &view::stage::StageServer| {
         (it.log.iter().position(|it| it.is_highlighted), it.next_row)
@@ -188,10 +188,13 @@ fn every_mark_of_a_lesson_points_at_something() {
         let scenario = lesson.scenario();
         for (step, note) in scenario.notes.iter().enumerate() {
             let marks = scenario
-                .teaching
+                .lesson
                 .marks_at(note.moment)
                 .filter(|it| {
-                    matches!(it, Highlight::Entry(..) | Highlight::Put(..) | Highlight::Next(_))
+                    matches!(
+                        it,
+                        Highlight::Entry(..) | Highlight::Put(..) | Highlight::NextIndex(_)
+                    )
                 })
                 .count();
             if 0 < marks {
@@ -228,7 +231,7 @@ fn the_picture_does_not_tell_the_majority_while_a_question_asks_for_a_number() {
 #[test]
 fn an_arrow_stays_lit_while_the_voters_enter_the_new_term() {
     assert_eq!(
-        told(&after("clean-election", 3)).scene.stage.taken,
+        told(&after("clean-election", 3)).scene.stage.last_transition,
         Some(sim::Edge::StartsElection)
     );
 }
@@ -250,7 +253,7 @@ fn an_embedded_stage_shows_a_whole_sentence_and_outlines_its_entries() {
     let run = format!(
         "raft-scenario 1\nservers 3\nseed 7\nat 400ms put x 1\nat 600ms\nnote {sentence} More."
     );
-    let Narration { large, scene, .. } = embed("600ms", &run);
+    let Narration { main_text: large, scene, .. } = embed("600ms", &run);
     assert_eq!((large, scene.button), (sentence, None));
     let highlighted = |scene: &view::stage::Scene| {
         scene.stage.servers.iter().flat_map(|it| &it.log).filter(|it| it.is_highlighted).count()

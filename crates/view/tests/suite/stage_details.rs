@@ -9,7 +9,7 @@ use view::choice::Tool;
 use view::msg::Msg;
 use view::stage::{Screen, StageMark, marks};
 use view::store::Store;
-use view::tools::{Claim, Edit, ScenarioMsg};
+use view::tools::{Claim, ScenarioMsg, TableMsg};
 
 fn play(store: &mut Store) {
     for _ in 0..300 {
@@ -94,7 +94,7 @@ fn earlier_replies_are_shown_for_both_runs_and_only_in_the_step_that_changes_the
 
 #[test]
 fn playing_and_jumping_to_a_note_show_the_same_run() {
-    for lesson in lessons::ALL.iter().filter(|it| it.scenario().teaching.comparison.is_some()) {
+    for lesson in lessons::ALL.iter().filter(|it| it.scenario().lesson.comparison.is_some()) {
         let mut played = open_any(lesson.name);
         let mut jumped = open_any(lesson.name);
         let mut was_second = false;
@@ -187,8 +187,8 @@ fn a_card_merges_only_requests_that_overlap() {
 #[test]
 fn a_history_plays_in_the_lesson_view_and_names_the_voters_and_undo_returns() {
     let mut store = open_any("raft-scenario 1\nservers 3\nlog S1 1 1\nlog S2 1 2\nlog S3 1");
-    store.dispatch(Msg::EditTable(Edit::OpenInitial));
-    store.dispatch(Msg::EditTable(Edit::Show(Claim::ExtraRoles)));
+    store.dispatch(Msg::Table(TableMsg::OpenInitial));
+    store.dispatch(Msg::Table(TableMsg::Show(Claim::ExtraRoles)));
     assert!(store.screen() == Screen::Stage && store.is_moving());
     let notes = &store.playback().lesson().unwrap().scenario.notes;
     let note = notes[2].text.read(Language::ENGLISH);
@@ -285,7 +285,7 @@ fn arrows_and_space_turn_the_steps_also_in_manual_mode() {
 #[test]
 fn the_end_of_a_presentation_returns_to_the_editor_if_it_began_there() {
     let mut store = open_any("raft-scenario 1\nservers 3\nat 50ms\nnote Look.");
-    store.dispatch(Msg::OpenTool(Tool::Text));
+    store.dispatch(Msg::OpenTool(Tool::Scenario));
     store.dispatch(Msg::Scenario(ScenarioMsg::Present));
     assert_eq!(store.screen(), Screen::Present);
     press(&mut store, "Escape");
@@ -459,7 +459,10 @@ fn a_file_from_the_list_of_lessons_opens_as_a_lesson_unless_it_has_a_mistake() {
         store.dispatch(Msg::OpenDialog(view::choice::DialogKind::Lessons));
         let file = format!("raft-scenario 1\nservers {servers}\nat 1s\nnote Mine.");
         store.dispatch(Msg::Scenario(ScenarioMsg::File(file.into_bytes())));
-        assert_eq!(Page::of(&mut store, false).stage.map(|it| it.narration.large).as_deref(), note);
+        assert_eq!(
+            Page::of(&mut store, false).stage.map(|it| it.narration.main_text).as_deref(),
+            note
+        );
     }
 }
 

@@ -213,7 +213,7 @@ fn a_link_shows_the_note_of_its_moment_and_the_state_after_it() {
         "at 400ms crash S1\nnote First.\nat 700ms crash S2\nnote Second.\nat 800ms crash S3\n";
     let mut reader = open(&played(lines, 900).link().expect("a link"));
     let stage = Page::of(&mut reader, false).stage.expect("the lesson view").narration;
-    assert_eq!(stage.large, "Second.");
+    assert_eq!(stage.main_text, "Second.");
     assert!(stage.status.starts_with("No quorum"), "{}", stage.status);
 
     reader.dispatch(Msg::SetScreen(Screen::Lab));

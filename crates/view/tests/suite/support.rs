@@ -9,7 +9,7 @@ use view::choice::{DialogKind, Theme};
 use view::msg::Msg;
 use view::panel::{Headline, Keystroke};
 use view::store::Store;
-use view::tools::{Answers, ShareView, SitesView, TextView, TrialsView};
+use view::tools::{Answers, ScenarioView, ShareView, SitesView, TrialsView};
 use view::tools::{Content, Dialog, DrawerPanel};
 use view::words::Language;
 use view::{Effect, Page, RunView};
@@ -123,7 +123,7 @@ pub(crate) fn answers(drawer: Rc<DrawerPanel>) -> Option<Answers> {
 }
 
 /// The scenario editor.
-pub(crate) fn draft(drawer: Rc<DrawerPanel>) -> Option<TextView> {
-    let Content::Text(view) = &drawer.content else { return None };
-    Some(TextView::clone(view))
+pub(crate) fn draft(drawer: Rc<DrawerPanel>) -> Option<ScenarioView> {
+    let Content::Scenario(view) = &drawer.content else { return None };
+    Some(ScenarioView::clone(view))
 }

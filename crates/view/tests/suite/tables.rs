@@ -6,10 +6,10 @@ use sim::Time;
 use view::Page;
 use view::msg::Msg;
 use view::store::Store;
-use view::tools::{Claim, Edit, EditorView, PRESETS, RowEdit};
+use view::tools::{Claim, EditorView, PRESETS, RowEdit, TableMsg};
 
-fn edit(store: &mut Store, edit: Edit) {
-    store.dispatch(Msg::EditTable(edit));
+fn edit(store: &mut Store, edit: TableMsg) {
+    store.dispatch(Msg::Table(edit));
 }
 
 fn editor(store: &mut Store) -> EditorView {
@@ -49,7 +49,7 @@ fn typing_changes_the_answers_and_undo_restores_them() {
 #[test]
 fn figure_7_has_the_papers_answers_and_a_short_link() {
     let mut store = open("servers=3;edit");
-    edit(&mut store, Edit::Preset(1));
+    edit(&mut store, TableMsg::Preset(1));
     let rows = editor(&mut store).rows;
     assert_eq!(
         rows.iter().map(|it| it.voters.unwrap().len()).collect::<Vec<_>>(),
@@ -68,12 +68,12 @@ fn figure_7_has_the_papers_answers_and_a_short_link() {
 fn every_preset_can_occur_and_its_history_ends_in_it() {
     for place in 0..PRESETS.len() {
         let mut store = open("servers=3;edit");
-        edit(&mut store, Edit::Preset(place));
+        edit(&mut store, TableMsg::Preset(place));
         let table = logs(&mut store);
-        edit(&mut store, Edit::Show(Claim::ExtraRoles));
+        edit(&mut store, TableMsg::Show(Claim::ExtraRoles));
         let mut store = open(&store.link().unwrap());
         store.dispatch(Msg::ToEnd);
-        edit(&mut store, Edit::Open);
+        edit(&mut store, TableMsg::Open);
         assert_eq!(logs(&mut store), table);
     }
 }
@@ -81,7 +81,7 @@ fn every_preset_can_occur_and_its_history_ends_in_it() {
 #[test]
 fn an_unfinished_table_survives_a_reload() {
     let mut store = open("servers=3;edit");
-    edit(&mut store, Edit::Paste("1 2 2\n1 3\n1 2 2".into()));
+    edit(&mut store, TableMsg::Paste("1 2 2\n1 3\n1 2 2".into()));
     let (table, visit) = (logs(&mut store), store.visit());
     let mut reloaded = open(&visit.fragment);
     reloaded.dispatch(Msg::Reload(visit.into()));
@@ -100,12 +100,12 @@ fn a_violation_after_an_impossible_start_is_attributed_to_it() {
 fn no_entry_is_called_safe_while_a_rule_is_off() {
     let answer = |rules: &str| {
         let mut store = open(&format!("raft-scenario 1\nservers 3\n{rules}log S1 1\nlog S2 1\n"));
-        edit(&mut store, Edit::Select(server(1), 1));
+        edit(&mut store, TableMsg::Select(server(1), 1));
         Page::of(&mut store, false)
             .drawer
             .and_then(crate::support::answers)
             .unwrap()
-            .fate
+            .loss_answer
             .clone()
             .unwrap_or_default()
             .0
@@ -134,7 +134,7 @@ fn initial_logs_beyond_the_limits_are_errors_with_their_place() {
 #[test]
 fn escape_keeps_a_table_that_a_reload_has_restored() {
     let mut store = open("servers=3;edit");
-    edit(&mut store, Edit::Key("2".to_owned()));
+    edit(&mut store, TableMsg::Key("2".to_owned()));
     let mut reloaded = open("servers=3");
     reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
     crate::support::press(&mut reloaded, "Escape");
@@ -156,9 +156,9 @@ fn a_loss_that_takes_several_elections_names_its_batch_size() {
         [("a 1 1 3\nb 1 4\nc 1 4\nd\ne 2", 1, true), ("a 1 2\nb 1\nc 1 3", 2, false)]
     {
         let mut store = open("servers=3;edit");
-        edit(&mut store, Edit::Paste(logs.to_owned()));
-        edit(&mut store, Edit::Select(server(1), entry));
-        let (fate, is_lost) = editor(&mut store).answers.fate.expect("an answer");
+        edit(&mut store, TableMsg::Paste(logs.to_owned()));
+        edit(&mut store, TableMsg::Select(server(1), entry));
+        let (fate, is_lost) = editor(&mut store).answers.loss_answer.expect("an answer");
         assert_eq!((is_lost, fate.contains("one entry per message")), (true, is_named), "{fate}");
     }
 }
@@ -167,7 +167,7 @@ fn a_loss_that_takes_several_elections_names_its_batch_size() {
 fn the_ring_shows_the_election_that_makes_a_table_impossible() {
     let shown = |logs: &str| {
         let mut store = open("servers=3;edit");
-        edit(&mut store, Edit::Paste(logs.to_owned()));
+        edit(&mut store, TableMsg::Paste(logs.to_owned()));
         let view = editor(&mut store);
         assert_eq!(view.is_possible, Some(false), "{logs}");
         let voters = |it: raft::NodeSet| it.iter().map(|id| id.number()).collect::<Vec<_>>();
@@ -190,17 +190,17 @@ fn the_ring_shows_the_election_that_makes_a_table_impossible() {
 #[test]
 fn cancel_in_the_field_for_pasting_returns_to_the_table() {
     let mut store = open("servers=3;edit");
-    for it in [Edit::Key("4".into()), Edit::Type(Some("S1".into())), Edit::Close] {
+    for it in [TableMsg::Key("4".into()), TableMsg::Type(Some("S1".into())), TableMsg::Close] {
         edit(&mut store, it);
     }
     assert_eq!((editor(&mut store).text, logs(&mut store)), (None, vec![vec![4], vec![], vec![]]));
-    edit(&mut store, Edit::Close);
+    edit(&mut store, TableMsg::Close);
     assert!(Page::of(&mut store, false).editor.is_none());
 }
 
 fn pasted(table: &str) -> Store {
     let mut store = open("servers=3;edit");
-    edit(&mut store, Edit::Paste(table.to_owned()));
+    edit(&mut store, TableMsg::Paste(table.to_owned()));
     store
 }
 
@@ -209,12 +209,12 @@ fn a_link_and_a_reload_keep_the_fields_and_the_note_of_a_table() {
     let mut store = pasted("A: 1 1\nB: 1 1\nC: 1");
     let of_first =
         [RowEdit::Leader(true), RowEdit::CommitIndex("9".into()), RowEdit::Command("x = 3".into())];
-    of_first.into_iter().for_each(|it| edit(&mut store, Edit::Row(it)));
-    edit(&mut store, Edit::Select(server(3), 1));
+    of_first.into_iter().for_each(|it| edit(&mut store, TableMsg::Row(it)));
+    edit(&mut store, TableMsg::Select(server(3), 1));
     [RowEdit::NextIndex("1".into()), RowEdit::Down(true), RowEdit::Label("(c)".into())]
         .into_iter()
-        .for_each(|it| edit(&mut store, Edit::Row(it)));
-    edit(&mut store, Edit::Note("Who can win?".into()));
+        .for_each(|it| edit(&mut store, TableMsg::Row(it)));
+    edit(&mut store, TableMsg::Note("Who can win?".into()));
     let (view, text) = (editor(&mut store), scenario::print(&store.scenario()));
     let lines = [
         "log S1 1:x=3 1",
@@ -239,7 +239,7 @@ fn a_link_and_a_reload_keep_the_fields_and_the_note_of_a_table() {
         (editor(&mut reloaded).rows, editor(&mut reloaded).note),
         (view.rows.clone(), view.note)
     );
-    edit(&mut store, Edit::Row(RowEdit::Label("a label that is too long".into())));
+    edit(&mut store, TableMsg::Row(RowEdit::Label("a label that is too long".into())));
     assert!(
         editor(&mut store).rows == view.rows && Page::of_one_run(&store).chrome.notice.is_some()
     );
@@ -258,7 +258,7 @@ fn each_follower_is_judged_beside_the_leader() {
 
 #[test]
 fn a_server_that_stays_down_has_no_vote() {
-    let fate = |table| editor(&mut pasted(table)).answers.fate.unwrap().0;
+    let fate = |table| editor(&mut pasted(table)).answers.loss_answer.unwrap().0;
     assert!(fate("1\n1\n-\n-\n-").contains("can still be lost"));
     assert!(
         fate("S1: 1\nS2 (down): 1\nS3: -\nS4: -\nS5 (down): -")
@@ -272,14 +272,19 @@ fn a_server_that_stays_down_has_no_vote() {
 fn an_unknown_log_makes_no_entry_safe_and_its_run_says_that_it_is_empty() {
     let mut store = pasted("S1: 1\nS2: 1\nS3: ?");
     assert!(
-        editor(&mut store).answers.fate.unwrap().0.ends_with("It depends on the unknown logs.")
+        editor(&mut store)
+            .answers
+            .loss_answer
+            .unwrap()
+            .0
+            .ends_with("It depends on the unknown logs.")
     );
     let electable = |store: &mut Store| {
         editor(store).rows.iter().map(|it| it.can_be_elected).collect::<Vec<_>>()
     };
     assert_eq!(electable(&mut store), [Some(true), Some(true), None]);
     assert_eq!(electable(&mut pasted("S1: 1 1\nS2: 1\nS3: ?")), [Some(true), None, None]);
-    edit(&mut store, Edit::Run);
+    edit(&mut store, TableMsg::Run);
     assert!(
         Page::of_one_run(&store).chrome.header.raft.starts_with("unknown logs start empty: S3")
     );

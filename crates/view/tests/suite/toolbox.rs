@@ -3,7 +3,7 @@
 use view::choice::{DialogKind, Theme, Tool};
 use view::msg::Msg;
 use view::store::Store;
-use view::tools::{Edit, ImportMsg, ScenarioMsg, SearchMsg, ToolSet, Viewers};
+use view::tools::{ImportMsg, ScenarioMsg, SearchMsg, TableMsg, ToolSet, Viewers};
 use view::words::Language;
 use view::{Page, ToolGroup, Toolbox};
 
@@ -41,10 +41,10 @@ fn a_tool_that_arrives_late_shows_the_same_page() {
         ("", Some(Msg::Scenario(ScenarioMsg::NewLesson)), ToolGroup::Tools),
         ("", Some(Msg::OpenDialog(DialogKind::Share)), ToolGroup::Tools),
         ("", Some(Msg::OpenDialog(DialogKind::Lessons)), ToolGroup::Tools),
-        ("", Some(Msg::EditTable(Edit::Open)), ToolGroup::Tools),
+        ("", Some(Msg::Table(TableMsg::Open)), ToolGroup::Tools),
         ("", Some(Msg::Search(SearchMsg::Open)), ToolGroup::Tools),
     ];
-    cases.extend(Tool::ALL.iter().map(|it| ("", Some(Msg::OpenTool(*it)), ToolGroup::Tools)));
+    cases.extend(Tool::IN_BAR.iter().map(|it| ("", Some(Msg::OpenTool(*it)), ToolGroup::Tools)));
     for (words, msg, group) in cases {
         let run = format!("servers=3&at=1s{words}");
         let [mut late, mut whole] =
@@ -68,7 +68,7 @@ fn a_tool_that_arrives_late_shows_the_same_page() {
 fn a_visit_keeps_the_work_of_a_tool_that_never_arrives() {
     let draft = Msg::Scenario(ScenarioMsg::Edit("half a".into()));
     for (words, msg) in
-        [("", draft), (";edit", Msg::EditTable(Edit::Key("1".into()))), (";search", Msg::Fit)]
+        [("", draft), (";edit", Msg::Table(TableMsg::Key("1".into()))), (";search", Msg::Fit)]
     {
         let mut whole = open_with_tools(&format!("servers=3&at=1s{words}"), ToolSet::all().toolbox);
         whole.dispatch(msg);
@@ -86,7 +86,7 @@ fn a_visit_keeps_the_work_of_a_tool_that_never_arrives() {
 fn a_message_about_a_replaced_run_or_a_cancelled_one_is_dropped() {
     for cancel in [|it: &mut Store| _ = it.dispatch(Msg::Restart(1)), Store::cancel_missing_tools] {
         let mut store = open_with_tools("servers=3", Toolbox::default());
-        store.dispatch(Msg::EditTable(Edit::Open));
+        store.dispatch(Msg::Table(TableMsg::Open));
         cancel(&mut store);
         assert_eq!(
             (store.missing_tools(), store.install(ToolSet::all().toolbox)),
@@ -98,12 +98,12 @@ fn a_message_about_a_replaced_run_or_a_cancelled_one_is_dropped() {
 #[test]
 fn cancelling_the_download_keeps_an_edited_table_until_it_is_asked_for() {
     let mut whole = open_with_tools("servers=3&at=1s;edit", ToolSet::all().toolbox);
-    whole.dispatch(Msg::EditTable(Edit::Key("1".into())));
+    whole.dispatch(Msg::Table(TableMsg::Key("1".into())));
     let mut bare = open_with_tools("", Toolbox::default());
     bare.dispatch(Msg::Reload(Box::new(whole.visit())));
     bare.cancel_missing_tools();
     assert_eq!((bare.missing_tools(), bare.visit()), (None, whole.visit()));
-    bare.dispatch(Msg::EditTable(Edit::Open));
+    bare.dispatch(Msg::Table(TableMsg::Open));
     assert_eq!(bare.missing_tools(), Some(ToolGroup::Tools));
     for msg in bare.install(ToolSet::all().toolbox) {
         bare.dispatch(msg);

@@ -231,7 +231,7 @@ fn a_story_of_log_matching_has_both_entries_at_which_the_logs_differ() {
 fn a_win_by_a_repeated_vote_is_no_removal() {
     let (_, _, store) = examples().into_iter().find(|it| it.0 == Rule::CountsVote).unwrap();
     for record in store.timeline().records(Time::ZERO, Time::NEVER, usize::MAX) {
-        assert_eq!(record.consequences.counted, [], "{record:?}");
+        assert_eq!(record.consequences.quorum_counts, [], "{record:?}");
     }
 }
 

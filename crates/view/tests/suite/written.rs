@@ -8,12 +8,12 @@ use view::choice::{DialogKind, Tool};
 use view::msg::Msg;
 use view::store::Store;
 use view::tools::{Content, Dialog};
-use view::tools::{Edit, ScenarioMsg, SettingsMsg};
+use view::tools::{ScenarioMsg, SettingsMsg, TableMsg};
 
 /// The text in the editor.
 fn text(store: &Store) -> String {
     let drawer = Page::of_one_run(store).drawer.expect("a drawer");
-    let Content::Text(view) = drawer.content.clone() else { panic!("another tool") };
+    let Content::Scenario(view) = drawer.content.clone() else { panic!("another tool") };
     view.text
 }
 
@@ -21,7 +21,7 @@ fn text(store: &Store) -> String {
 fn comments_survive_an_action_undo_a_reload_and_share() {
     let own = "raft-scenario 1\n# Why three?\nservers 3\nseed 7\nat 900ms crash S1 # the leader\n";
     let mut store = open_any("");
-    store.dispatch(Msg::OpenTool(Tool::Text));
+    store.dispatch(Msg::OpenTool(Tool::Scenario));
     store.dispatch(Msg::Scenario(ScenarioMsg::Edit(own.to_owned())));
     store.dispatch(Msg::Scenario(ScenarioMsg::Run));
     assert_eq!(text(&store), own);
@@ -92,7 +92,7 @@ fn digits_in_the_log_editor_are_a_term_or_a_log_or_get_a_message() {
     let typed = |keys: &str| {
         let mut store = open_any("servers=3&at=0s;edit");
         for key in keys.chars() {
-            store.dispatch(Msg::EditTable(Edit::Key(key.to_string())));
+            store.dispatch(Msg::Table(TableMsg::Key(key.to_string())));
         }
         let log = store.scenario().script.settings.start.log(server(1)).to_vec();
         (log, Page::of_one_run(&store).chrome.notice.map(|notice| notice.text))

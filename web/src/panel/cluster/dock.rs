@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::tools::tool::{Slot, Tools};
 use raft::NodeId;
 use scenario::text;
-use sim::quorum::{Count, Group};
+use sim::quorum::{VoterCount, VoterGroup};
 use std::rc::Rc;
 use view::panel::{ClusterPanel, Joint};
 use view::tools::{CardView, Subject};
@@ -59,7 +59,7 @@ fn joint_quorums(joint: &Joint, language: Language) -> Html {
 /// The row of one quorum. Each server is paired with true if it has the entry.
 fn quorum_row(name: &'static str, quorum: &[(NodeId, bool)], language: Language) -> Html {
     let has = quorum.iter().filter(|(_, has)| *has).count();
-    let count = Count { have: has, of: quorum.len(), group: Group::Voters };
+    let count = VoterCount { count: has, total: quorum.len(), group: VoterGroup::Voters };
     let is_agreed = count.is_majority();
     let description = if is_agreed {
         text!(language, "quorum-agreed", has = has, of = quorum.len())

@@ -105,10 +105,10 @@ fn hint(drag: &Drag) -> Option<Element> {
 fn drop_target(drag: &Drag, event: &PointerEvent, ring: &Ring) -> Option<(Point, Option<NodeId>)> {
     let (x, y) = offset(drag, event);
     let scale = scale(&drag.element);
-    let origin = ring.place(drag.id)?;
+    let origin = ring.position(drag.id)?;
     let place = Point::new(origin.x + x / scale, origin.y + y / scale);
 
-    let mut others = ring.places().iter().filter(|(id, _)| *id != drag.id);
+    let mut others = ring.positions().iter().filter(|(id, _)| *id != drag.id);
     let target = others.find(|(_, centre)| centre.distance(place) < 1.6 * ring.radius);
     Some((place, target.map(|(id, _)| *id)))
 }

@@ -5,7 +5,7 @@ use crate::panel::shape;
 use scenario::text;
 use sim::MessageKind;
 use view::drawing::icons;
-use view::panel::{ClusterPanel, Mark};
+use view::panel::{ClusterPanel, FaultMark};
 use view::shapes::shape_id;
 use view::words::Language;
 use yew::prelude::*;
@@ -49,7 +49,7 @@ fn swatch(class: &'static str) -> Html {
 }
 
 /// The meaning of each shape.
-fn shapes(marks: &[Mark], has_snapshots: bool, language: Language) -> Html {
+fn shapes(marks: &[FaultMark], has_snapshots: bool, language: Language) -> Html {
     const KINDS: [MessageKind; 7] = [
         MessageKind::VoteRequest,
         MessageKind::Vote,
@@ -80,7 +80,7 @@ fn message_item(kind: MessageKind, language: Language) -> Html {
     }
 }
 
-fn mark_item(mark: Mark, language: Language) -> Html {
+fn mark_item(mark: FaultMark, language: Language) -> Html {
     html! {
         <li key={mark.id()}>
             <svg viewBox="-17 -12 34 24" aria-hidden="true">

@@ -46,7 +46,7 @@ pub(crate) const MESSAGES: &str = "messages";
 #[derive(PartialEq)]
 pub(crate) struct Cluster {
     pub(crate) panel: Rc<ClusterPanel>,
-    pub(crate) pair: Option<Rc<view::panel::Names>>,
+    pub(crate) pair: Option<Rc<view::panel::RunNames>>,
     /// The card below the ring.
     pub(crate) card: Option<Rc<CardView>>,
     pub(crate) tools: Tools,
@@ -254,7 +254,7 @@ struct LinkTargets {
 
 impl Drawing for LinkTargets {
     fn draw(&self) -> Html {
-        let places = self.ring.places();
+        let places = self.ring.positions();
         let mut bands = Vec::new();
         for (position, &(one, from)) in places.iter().enumerate() {
             for &(other, to) in &places[position + 1..] {

@@ -36,7 +36,7 @@ pub(crate) struct Server {
 impl Drawing for Server {
     fn draw(&self) -> Html {
         let Self { server, drawing, radius, dispatch } = self;
-        let &ServerDrawing { id, place, ref description, composed, ref shape } = drawing;
+        let &ServerDrawing { id, position: place, ref description, composed, ref shape } = drawing;
 
         // A first click or key opens the card. A second one, or a right click, opens its other actions.
         let menu = Msg::OpenMenu(MenuTarget::Server(id));

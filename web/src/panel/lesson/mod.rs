@@ -11,10 +11,10 @@ use question::{goal, question};
 use scenario::text;
 use std::rc::Rc;
 use view::msg::Msg;
-use view::panel::{LessonPanel, Pinned};
+use view::panel::{LessonPanel, PinsPanel};
 use view::sources::further_reading;
 use view::stage::Screen;
-use view::tools::{Edit, SearchMsg, figure_8_title};
+use view::tools::{SearchMsg, TableMsg, figure_8_title};
 use view::words::Language;
 use yew::prelude::*;
 
@@ -26,7 +26,7 @@ pub(crate) const NOTE: &str = "lesson-note";
 pub(crate) struct Lesson {
     pub(crate) panel: Option<Rc<LessonPanel>>,
     /// The pinned values, for screens on which the log table is another tab.
-    pub(crate) pinned: Option<Rc<Pinned>>,
+    pub(crate) pinned: Option<Rc<PinsPanel>>,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
 }
@@ -48,19 +48,19 @@ impl Drawing for Lesson {
         let sign = if screen == Screen::Lab { "⤡" } else { "⤢" };
         let screen_class =
             if screen == Screen::Present { "plain icon small present" } else { "plain icon small" };
-        let edit_logs = Msg::EditTable(Edit::OpenInitial);
+        let edit_logs = Msg::Table(TableMsg::OpenInitial);
 
         html! {
             <section class="panel lesson" aria-label={text!(language, "panel.lesson")}>
                 <div class="panel-head">
                     <h2>{ text!(language, "panel.lesson") }</h2>
                     <span key={lesson.title.clone()} class="name">{ &lesson.title }</span>
-                    <span key={lesson.place} class="place">
-                        { text!(language, "note-of", place = lesson.place, of = lesson.of) }
+                    <span key={lesson.note_number} class="place">
+                        { text!(language, "note-of", place = lesson.note_number, of = lesson.of) }
                     </span>
                     <span class="turn">
                         <button
-                            disabled={lesson.place <= 1 && !lesson.has_diverged}
+                            disabled={lesson.note_number <= 1 && !lesson.has_diverged}
                             onclick={on_click(dispatch, Msg::PreviousNote)}
                         >
                             { text!(language, "back") }
@@ -87,7 +87,7 @@ impl Drawing for Lesson {
                         { question(asked, *language, dispatch) }
                     }
                     if let Some(task) = &lesson.goal { { goal(task, *language, dispatch) } }
-                    if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) {
+                    if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.explanation.is_some()) {
                         <p key={lesson.section.clone()} class="section">
                             { further_reading(&lesson.section, *language) }
                         </p>
@@ -125,7 +125,7 @@ pub(crate) fn exercise_link(
 /// The progress as a line.
 pub(crate) fn steps(lesson: &LessonPanel) -> Html {
     let dots = (1..=lesson.of).map(|place| {
-        let class = match place.cmp(&lesson.place) {
+        let class = match place.cmp(&lesson.note_number) {
             std::cmp::Ordering::Less => "is-done",
             std::cmp::Ordering::Equal => "is-here",
             std::cmp::Ordering::Greater => "",
@@ -147,7 +147,7 @@ pub(crate) fn next_link(lesson: &LessonPanel, language: Language, dispatch: &Dis
 
     // While something is to be answered or done, going on is not the first thing to do.
     let is_open = lesson.question.as_ref().is_some_and(|question| question.is_open)
-        || lesson.goal.as_ref().is_some_and(|goal| goal.reached.is_none());
+        || lesson.goal.as_ref().is_some_and(|goal| goal.explanation.is_none());
     let class = (!is_open).then_some("primary");
 
     let dispatch = dispatch.clone();

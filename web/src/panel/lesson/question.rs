@@ -71,7 +71,7 @@ pub(crate) fn verdict(
 
 /// A task: the facts that must hold, and the number of faults that it took.
 pub(crate) fn goal(goal: &GoalView, language: Language, dispatch: &Dispatch) -> Html {
-    let faults = match goal.reached {
+    let faults = match goal.explanation {
         None => text!(language, "faults-so-far", faults = goal.faults),
         Some(_) => text!(language, "goal-reached", faults = goal.faults),
     };
@@ -87,13 +87,13 @@ pub(crate) fn goal(goal: &GoalView, language: Language, dispatch: &Dispatch) -> 
                 <span
                     key={faults.clone()}
                     role="status"
-                    class={goal.reached.as_ref().map(|_| "holds")}
+                    class={goal.explanation.as_ref().map(|_| "holds")}
                 >
                     { faults }
                 </span>
                 { button("small", text!(language, "start-again"), Msg::StartAgain, dispatch) }
             </div>
-            if let Some(reason) = goal.reached.as_ref().filter(|reason| !reason.is_empty()) {
+            if let Some(reason) = goal.explanation.as_ref().filter(|reason| !reason.is_empty()) {
                 <p key={reason.clone()}>{ reason }</p>
             }
         </div>

@@ -15,8 +15,8 @@ use std::rc::Rc;
 use table::Selection;
 use view::drawing::{LanesDrawing, LogsDrawing, RowSize};
 use view::msg::Msg;
-use view::panel::{LogsPanel, Pinned, Table};
-use view::tools::{Edit, StoryMsg};
+use view::panel::{LogTable, LogsPanel, PinsPanel};
+use view::tools::{StoryMsg, TableMsg};
 use view::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
@@ -33,8 +33,8 @@ const PIN_CARD_HEIGHT: f64 = 32.0;
 pub(crate) struct Logs {
     pub(crate) panel: Rc<LogsPanel>,
     pub(crate) lanes: Rc<LanesDrawing>,
-    pub(crate) pinned: Option<Rc<Pinned>>,
-    pub(crate) pair: Option<Rc<view::panel::Names>>,
+    pub(crate) pinned: Option<Rc<PinsPanel>>,
+    pub(crate) pair: Option<Rc<view::panel::RunNames>>,
     /// The height that the table has; none if it takes its height from its rows.
     pub(crate) height: Option<f64>,
     /// True if Write is in this panel.
@@ -117,7 +117,7 @@ impl Logs {
         let items = html! {
             <>
                 if panel.controls.can_select {
-                    { command(text!(language, "table-edit"), Msg::EditTable(Edit::Open), dispatch) }
+                    { command(text!(language, "table-edit"), Msg::Table(TableMsg::Open), dispatch) }
                 }
                 { pins::choices(pinned.as_ref().map_or(&[], |it| &it.pins), *language, dispatch) }
             </>
@@ -129,7 +129,7 @@ impl Logs {
 /// A handler that opens a stack, explains an overwrite, asks about an entry, or else selects the row's server. One
 /// for the whole table keeps its cells cheap to draw.
 pub(crate) fn on_table_click(
-    table: &Table,
+    table: &LogTable,
     can_ask: bool,
     dispatch: &Dispatch,
 ) -> Callback<MouseEvent> {
@@ -146,7 +146,7 @@ pub(crate) fn on_table_click(
         let Some(number) = data_number(&event, "data-server") else { return };
         let Some(id) = NodeId::new(number as u8) else { return };
         match data_number(&event, "data-index") {
-            Some(index) if can_ask => dispatch.emit(Msg::EditTable(Edit::Select(id, index))),
+            Some(index) if can_ask => dispatch.emit(Msg::Table(TableMsg::Select(id, index))),
             Some(_) => {}
             None => dispatch.emit(Msg::Select(id)),
         }

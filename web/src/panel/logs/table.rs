@@ -62,7 +62,7 @@ pub(crate) fn draw(
             </thead>
             <tbody>{ for drawing.rows().into_iter().map(|it| row(it, drawing, size, selection)) }</tbody>
             if !size.has_lane_per_row() {
-                <tfoot>{ lane_row(lanes.shared.and_then(|id| lanes.lane(id)), true, drawing) }</tfoot>
+                <tfoot>{ lane_row(lanes.shared_lane_server.and_then(|id| lanes.lane(id)), true, drawing) }</tfoot>
             }
         </table>
     }
@@ -70,7 +70,7 @@ pub(crate) fn draw(
 
 const fn size_class(size: RowSize) -> &'static str {
     match size {
-        RowSize::Roomy => "has-large-rows is-roomy",
+        RowSize::ExtraLarge => "has-large-rows is-roomy",
         RowSize::Large => "has-large-rows",
         RowSize::Medium => "has-medium-rows",
         RowSize::Small => "has-small-rows",
@@ -112,7 +112,7 @@ fn lane_row(lane: Option<&LaneDrawing>, is_shared: bool, drawing: &LogsDrawing) 
 }
 
 fn percent(share: f64) -> String {
-    format!("{}%", (100.0 * share).fine())
+    format!("{}%", (100.0 * share).precise())
 }
 
 /// The heading of a stack is the button that opens it.
@@ -235,7 +235,7 @@ fn cell(cell: CellDrawing, drawing: &LogsDrawing, has_command: bool, is_asked: b
                 class.push(Mark::OnlyTerm.name());
                 contents.push(text("of-term", term.0.to_string()));
             }
-            CellMark::Pointer(Pointer { shape, place }) => contents.push(html! {
+            CellMark::Pointer(Pointer { shape, position: place }) => contents.push(html! {
                 <svg class="pointer" role="img" aria-label={shape.title.clone()}>
                     <svg x={percent(place.x)} y={percent(place.y)}>{ shape::draw(&shape) }</svg>
                 </svg>

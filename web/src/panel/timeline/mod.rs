@@ -11,10 +11,10 @@ use crate::panel::button::{on_click, sign_button};
 use crate::panel::pending::mode;
 pub(crate) use overview::{NOW, OVERVIEW};
 use std::rc::Rc;
-pub(crate) use tracks::{PLAYHEAD, VEIL, kind_class};
+pub(crate) use tracks::{FUTURE_OVERLAY, PLAYHEAD, kind_class};
 pub(crate) use transport::{BACK, CLOCK, FORWARD, PAUSE, TO_START, icon, icon_button};
 use view::drawing::TimelineDrawing;
-use view::panel::{Pending, TimelinePanel};
+use view::panel::{PendingPanel, TimelinePanel};
 
 use super::note;
 use super::overflow::{command, overflow_menu};
@@ -28,7 +28,7 @@ use view::choice::DialogKind;
 use view::geometry::{Round, Size};
 use view::keys::ZOOM;
 use view::msg::Msg;
-use view::panel::Names;
+use view::panel::RunNames;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -47,7 +47,7 @@ pub(crate) struct Props {
     pub(crate) is_log: bool,
     pub(crate) undo: Option<Undo>,
     /// The pending events, in manual mode.
-    pub(crate) pending: Option<Rc<Pending>>,
+    pub(crate) pending: Option<Rc<PendingPanel>>,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
 }
@@ -158,7 +158,7 @@ fn run_controls(Props { panel, is_log, undo, pending, language, dispatch, .. }: 
 }
 
 /// The names of two runs, each beside its bands. The other one is shown by a click.
-fn names(names: &Names, dispatch: &Dispatch) -> Html {
+fn names(names: &RunNames, dispatch: &Dispatch) -> Html {
     html! {
         <div class="runs-beside">
             { run_name(names, 0, dispatch) }
@@ -167,7 +167,7 @@ fn names(names: &Names, dispatch: &Dispatch) -> Html {
     }
 }
 
-fn run_name(names: &Names, side: usize, dispatch: &Dispatch) -> Html {
+fn run_name(names: &RunNames, side: usize, dispatch: &Dispatch) -> Html {
     let is_on = names.is_changed == (side == 1);
     let class = classes!("run", is_on.then_some("is-on"));
     let turn = if is_on { None } else { Some(on_click(dispatch, Msg::SwapPair)) };
@@ -181,7 +181,7 @@ fn run_name(names: &Names, side: usize, dispatch: &Dispatch) -> Html {
         >
             <span>{ names.subject }</span>
             { " " }
-            <b>{ names.sides[side].clone() }</b>
+            <b>{ names.runs[side].clone() }</b>
         </button>
     }
 }

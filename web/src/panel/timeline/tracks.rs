@@ -15,7 +15,7 @@ use yew::prelude::*;
 /// The place of the playhead, its line and its handle.
 pub(crate) const PLAYHEAD: &str = "playhead";
 /// The cover of everything after the current moment.
-pub(crate) const VEIL: &str = "veil";
+pub(crate) const FUTURE_OVERLAY: &str = "veil";
 
 pub(super) fn draw(
     drawing: TimelineDrawing,
@@ -29,14 +29,14 @@ pub(super) fn draw(
         axis,
         leaders,
         runs,
-        veil,
+        future_overlay: veil,
         playhead,
         markers,
         console,
         steps,
     } = drawing;
     let mut veil = shape::element(&veil);
-    veil.add_attribute("data-name", VEIL);
+    veil.add_attribute("data-name", FUTURE_OVERLAY);
 
     let markers = markers.into_iter().map(|(place, shape)| {
         let marker = &timeline.markers[place];
@@ -59,7 +59,7 @@ pub(super) fn draw(
             <rect
                 class="axis-hit"
                 x={scale.left.px().to_string()}
-                y={tracks.below().px().to_string()}
+                y={tracks.plot_bottom().px().to_string()}
                 width={scale.width.px().to_string()}
                 height={Tracks::AXIS.px().to_string()}
             />
@@ -76,7 +76,7 @@ pub(super) fn draw(
                 aria-valuemin="0"
                 aria-valuemax={(timeline.end.0 / 1_000).to_string()}
             >
-                <circle class="hit" cy={tracks.below().px().to_string()} r="12" />
+                <circle class="hit" cy={tracks.plot_bottom().px().to_string()} r="12" />
                 { drawn("playhead", playhead) }
             </g>
             <g class="markers">{ for markers }</g>

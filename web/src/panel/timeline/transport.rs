@@ -5,7 +5,7 @@ use crate::panel::button::on_click;
 use scenario::text;
 use view::choice::JumpTarget;
 use view::msg::Msg;
-use view::panel::{Pending, TimelinePanel};
+use view::panel::{PendingPanel, TimelinePanel};
 use view::words::Language;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -21,7 +21,7 @@ pub(crate) const CLOCK: &str = "clock";
 /// The first row of the deck.
 pub(crate) fn transport(
     panel: &TimelinePanel,
-    pending: Option<&Pending>,
+    pending: Option<&PendingPanel>,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {

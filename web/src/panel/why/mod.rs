@@ -13,7 +13,7 @@ use scenario::text;
 use std::rc::Rc;
 use view::Page;
 use view::msg::Msg;
-use view::panel::{Names, Reason};
+use view::panel::{Reason, RunNames};
 use view::sources::cited;
 use view::tools::{AlgorithmView, StoryMsg, StoryView};
 use view::words::Language;
@@ -27,7 +27,7 @@ pub(crate) struct Why {
     pub(crate) algorithm: Option<Rc<AlgorithmView>>,
     /// False for a run whose records have only sentences.
     pub(crate) has_handlers: bool,
-    pub(crate) pair: Option<Rc<Names>>,
+    pub(crate) pair: Option<Rc<RunNames>>,
     /// The second fact about the cluster, for a window in which its sentence has no room for it.
     pub(crate) fact: String,
     pub(crate) tools: Tools,
@@ -45,7 +45,7 @@ pub(crate) enum Contents {
     /// The story; none until its code has arrived.
     Story(Option<Rc<StoryView>>),
     /// The last records, and true if lost messages are among them; none if no message was lost.
-    Records(Rc<Vec<view::panel::Why>>, Option<bool>),
+    Records(Rc<Vec<view::panel::RecordExplanation>>, Option<bool>),
 }
 
 impl Drawing for Why {
@@ -121,7 +121,7 @@ impl Why {
     }
 }
 
-fn earlier(why: &view::panel::Why, dispatch: &Dispatch) -> Html {
+fn earlier(why: &view::panel::RecordExplanation, dispatch: &Dispatch) -> Html {
     html! {
         <li key={why.record} class={term_class(why.term)}>
             <button class="earlier" onclick={on_click(dispatch, Msg::SeekRecord(why.record))}>
@@ -134,15 +134,20 @@ fn earlier(why: &view::panel::Why, dispatch: &Dispatch) -> Html {
 
 /// The newest record in full. The record is its key: a browser that translates the page wraps texts
 /// in elements of its own, and a text that only changed would stay translated.
-fn in_full(why: &view::panel::Why, is_log: bool, language: Language, dispatch: &Dispatch) -> Html {
-    let detail = html! { <p class="detail" translate="no">{ &why.detail }</p> };
+fn in_full(
+    why: &view::panel::RecordExplanation,
+    is_log: bool,
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
+    let detail = html! { <p class="detail" translate="no">{ &why.message_fields }</p> };
     html! {
         <article key={why.record} tabindex="0" class={classes!("newest", term_class(why.term))}>
             <p class="headline">{ &why.headline }</p>
             { for why.reasons.iter().map(|it| paragraph(&it.text, Some(it.rule), language, dispatch)) }
             if is_log {
                 { detail }
-            } else if !why.detail.is_empty() {
+            } else if !why.message_fields.is_empty() {
                 <details><summary>{ text!(language, "why-fields") }</summary>{ detail }</details>
             }
         </article>

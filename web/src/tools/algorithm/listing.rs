@@ -12,7 +12,7 @@ use view::msg::Msg;
 use view::panel::{ListingLine, ListingView, Reason};
 use view::tools::{AlgorithmMsg, AlgorithmView, Purpose, SettingsMsg};
 use view::words::Language;
-use view::{Handler, State};
+use view::{Handler, LineState};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -135,7 +135,7 @@ impl Listings<'_> {
     fn actions(self, line: &ListingLine, reason: &Reason) -> Html {
         let Self { view, language, dispatch } = self;
         let name = line.id.to_string();
-        let is_off = line.state == State::Disabled || line.line.is_replacement;
+        let is_off = line.state == LineState::Disabled || line.line.is_replacement;
         let switch = if is_off {
             text!(language, "algorithm-restore")
         } else {
@@ -151,7 +151,7 @@ impl Listings<'_> {
 
         html! {
             <div class="handler-actions">
-                if view.can_run && line.state != State::Disabled {
+                if view.can_run && line.state != LineState::Disabled {
                     { button("small", run, Msg::Algorithm(msg), dispatch) }
                     { button("small", text!(language, "algorithm-back"), Msg::Algorithm(back), dispatch) }
                 }

@@ -9,13 +9,13 @@ use crate::panel::drawing::Drawing;
 use crate::panel::entries::entries;
 use crate::panel::glossary::{DefinitionKeys, definition};
 use crate::panel::logs::write;
-use crate::panel::{MENU, term_class};
+use crate::panel::{MENU_FOCUS_NAME, term_class};
 use scenario::{GlossaryTerm, text};
 use std::rc::Rc;
 use view::msg::Msg;
 use view::tools::{CardView, Subject, TrialsMsg};
 use view::words::Language;
-use view::{CardEdit, CardSection};
+use view::{CardMsg, CardSection};
 use yew::prelude::*;
 
 /// A field with more letters than this takes a whole line.
@@ -38,7 +38,7 @@ impl Drawing for CardPanel {
         let play = if card.is_playing { text!(language, "pause") } else { text!(language, "play") };
         html! {
             <section
-                data-name={has_rows.then_some(MENU)}
+                data-name={has_rows.then_some(MENU_FOCUS_NAME)}
                 class={classes!("lab-card", is_selected.then_some("is-selected"))}
                 role="group"
                 aria-label={card.title.clone()}
@@ -125,7 +125,7 @@ impl CardPanel {
             <button
                 class={classes!("editable", editable.old.is_some().then_some("is-edited"))}
                 aria-label={text!(self.language, "edit-field", field = name, value = text)}
-                onclick={on_click(&self.dispatch, Msg::CardEdit(CardEdit::Begin(editable.field)))}
+                onclick={on_click(&self.dispatch, Msg::CardMsg(CardMsg::Begin(editable.field)))}
             >
                 { &text }
             </button>

@@ -2,7 +2,7 @@
 
 use super::actions::action;
 use crate::dispatch::Dispatch;
-use crate::panel::MENU;
+use crate::panel::MENU_FOCUS_NAME;
 use crate::panel::arrow_keys::move_focus;
 use crate::panel::button::sign_button;
 use scenario::text;
@@ -19,7 +19,7 @@ pub(super) fn recoveries(menu: &MenuView, language: Language, dispatch: &Dispatc
         .map(|(name, description)| html! { <div><dt>{ *name }</dt><dd>{ description }</dd></div> });
     html! {
         <section
-            data-name={MENU}
+            data-name={MENU_FOCUS_NAME}
             class="menu"
             role="dialog"
             aria-label={menu.title.clone()}

@@ -112,7 +112,7 @@ pub(super) fn choices(view: &CompareView, language: Language, dispatch: &Dispatc
     };
     html! {
         <>
-            if let Some(open) = &view.choosing { { choosing(open, language, dispatch) } }
+            if let Some(open) = &view.draft { { choosing(open, language, dispatch) } }
             { for view.choices.iter().map(group) }
             <p class="hint">{ text!(language, "compare-hint") }</p>
         </>
@@ -120,7 +120,7 @@ pub(super) fn choices(view: &CompareView, language: Language, dispatch: &Dispatc
 }
 
 fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
-    let [own, changed] = [0, 1].map(|side| pair.names.sides[side].clone());
+    let [own, changed] = [0, 1].map(|side| pair.names.runs[side].clone());
     let shown = |side: usize| (pair.names.is_changed == (side == 1)).then_some("is-shown");
     let figure = |(name, [own, changed]): &(&'static str, [String; 2])| {
         html! {

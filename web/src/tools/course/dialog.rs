@@ -42,14 +42,14 @@ pub(crate) fn course(course: &Course, language: Language, dispatch: &Dispatch) -
 fn resume_button(next: &NextLesson, language: Language, dispatch: &Dispatch) -> Html {
     let LessonRow { name, number, title, .. } = &next.row;
     let part = |place: usize| {
-        let class = match place.cmp(&next.place) {
+        let class = match place.cmp(&next.note_number) {
             std::cmp::Ordering::Less => "is-done",
             std::cmp::Ordering::Equal => "is-here",
             std::cmp::Ordering::Greater => "",
         };
         html! { <i {class} /> }
     };
-    let label = if next.place == 0 {
+    let label = if next.note_number == 0 {
         text!(language, "course-begin")
     } else {
         text!(language, "course-continue")
@@ -58,7 +58,7 @@ fn resume_button(next: &NextLesson, language: Language, dispatch: &Dispatch) -> 
         <div class="go-on">
             <b class="number">{ number.to_string() }</b>
             <b key={title.clone()}>{ title }</b>
-            if 0 < next.place {
+            if 0 < next.note_number {
                 <span class="steps" aria-hidden="true">{ for (1..=next.of).map(part) }</span>
             }
             <span
@@ -162,7 +162,7 @@ fn user_lessons(course: &Course, language: Language, dispatch: &Dispatch) -> Htm
     html! {
         <section class="unit is-own">
             <header><h3>{ text!(language, "course-user-lessons") }</h3></header>
-            if let Some(closed) = &course.closed {
+            if let Some(closed) = &course.closed_scenario {
                 <button class="choice" onclick={on_click(dispatch, Msg::ReopenLesson)}>
                     { closed.clone() }
                 </button>
@@ -170,7 +170,7 @@ fn user_lessons(course: &Course, language: Language, dispatch: &Dispatch) -> Htm
             <ol>
                 { for course.user_lessons.iter().enumerate().map(row) }
             </ol>
-            if let Some(title) = &course.dropped {
+            if let Some(title) = &course.removed {
                 <button
                     key={title.clone()}
                     onclick={on_click(dispatch, Msg::Course(CourseMsg::RestoreUserLesson))}

@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::button;
 use scenario::text;
 use view::msg::Msg;
-use view::tools::{Answers, Claim, Edit, Offer, SearchMsg, SearchView};
+use view::tools::{Answers, Claim, SearchButton, SearchMsg, SearchView, TableMsg};
 use view::words::Language;
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
                     { text }
                     { " " }
                     if *has_run {
-                        { button("small", text!(language, "table-play"), Msg::EditTable(Edit::Show(claim)), dispatch) }
+                        { button("small", text!(language, "table-play"), Msg::Table(TableMsg::Show(claim)), dispatch) }
                     }
                 </p>
             }
@@ -43,10 +43,10 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
             aria-label={text!(language, "table-answers")}
             aria-live="polite"
         >
-            if let Some((question, word)) = &answers.heading {
+            if let Some((question, word)) = &answers.loss_question {
                 <div
                     key={question.clone()}
-                    class={classes!("search", answers.is_lost.then_some("is-found"))}
+                    class={classes!("search", answers.can_be_lost.then_some("is-found"))}
                 >
                     <div class="search-head">
                         <h3>{ question }</h3>
@@ -57,16 +57,16 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
             if let Some(command) = &answers.command {
                 <p translate="no"><code>{ command }</code></p>
             }
-            { answer(&answers.fate, Claim::Lost) }
-            if answers.is_open && answers.searches.is_empty() {
+            { answer(&answers.loss_answer, Claim::Lost) }
+            if answers.is_undecided && answers.searches.is_empty() {
                 <p>
-                    { button("small", text!(language, "table-search"), Msg::EditTable(Edit::Search), dispatch) }
+                    { button("small", text!(language, "table-search"), Msg::Table(TableMsg::Search), dispatch) }
                 </p>
             }
             { searches(true) }
             { answer(&answers.election, Claim::Elected) }
             <ul>{ for answers.votes.iter().map(vote) }</ul>
-            if let Some(why) = answers.unsupported { <p key={why}>{ why }</p> }
+            if let Some(why) = answers.caveat { <p key={why}>{ why }</p> }
             <div>{ for answers.assumptions.iter().map(|it| hint(it)) }</div>
             { searches(false) }
         </div>
@@ -75,24 +75,24 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
 
 /// A question for the searches, with its answer so far.
 fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
-    let offer = |offer: Offer| {
+    let offer = |offer: SearchButton| {
         let ask = Msg::Search;
         let (class, name, msg) = match offer {
-            Offer::Start => {
+            SearchButton::Start => {
                 ("small", text!(language, "search-start"), ask(SearchMsg::Start(view.goal)))
             }
-            Offer::Continue => {
+            SearchButton::Continue => {
                 ("small", text!(language, "search-further"), ask(SearchMsg::Start(view.goal)))
             }
-            Offer::Stop => ("small", text!(language, "find-stop"), ask(SearchMsg::Stop)),
-            Offer::Play => {
+            SearchButton::Stop => ("small", text!(language, "find-stop"), ask(SearchMsg::Stop)),
+            SearchButton::Play => {
                 ("small primary", text!(language, "table-play"), ask(SearchMsg::Play(view.goal)))
             }
         };
         button(class, name, msg, dispatch)
     };
-    let is_found = view.offer == Some(Offer::Play);
-    let is_over = view.verdict.is_some() && view.offer != Some(Offer::Stop);
+    let is_found = view.button == Some(SearchButton::Play);
+    let is_over = view.verdict.is_some() && view.button != Some(SearchButton::Stop);
     let search_class =
         classes!("search", is_found.then_some("is-found"), is_over.then_some("is-over"));
     let steps = view
@@ -102,7 +102,7 @@ fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
         .map(|(place, it)| html! { <li key={format!("{place}{it}")}>{ it }</li> });
     html! {
         <div key={view.question.clone()} class={search_class}>
-            <div class="search-head"><h3>{ &view.question }</h3>{ for view.offer.map(offer) }</div>
+            <div class="search-head"><h3>{ &view.question }</h3>{ for view.button.map(offer) }</div>
             if let Some((word, rest)) = &view.verdict {
                 <p key={format!("{word}{rest}")} class="verdict"><b>{ word }</b>{ " " }{ rest }</p>
             }

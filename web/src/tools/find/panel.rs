@@ -71,7 +71,7 @@ pub(crate) fn find(
                     { found(run, language, dispatch) }
                 } else {
                     <p class="hint">{ text!(language, "find-hint") }</p>
-                    <p key={view.reached.clone()} class="hint">{ &view.reached }</p>
+                    <p key={view.coverage.clone()} class="hint">{ &view.coverage }</p>
                 }
             </div>
             if !view.off.is_empty() || !view.progress.is_empty() {

@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::workers::{self, Pool};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use view::finder::{Finder, Task};
+use view::finder::{FindTask, Finder};
 use view::msg::Msg;
 use view::tools::FindMsg;
 use wasm_bindgen::JsValue;
@@ -16,7 +16,7 @@ const MAX_STARTED: u32 = 16;
 /// The workers of a search. They end when it is dropped.
 pub(super) struct Search {
     pool: RefCell<Pool>,
-    task: Task,
+    task: FindTask,
     /// The number of workers started so far, from which each has its seed.
     started: Cell<u32>,
     start_ms: f64,
@@ -24,7 +24,7 @@ pub(super) struct Search {
 }
 
 impl Search {
-    pub(super) fn start(task: Task, dispatch: &Dispatch) -> Rc<Self> {
+    pub(super) fn start(task: FindTask, dispatch: &Dispatch) -> Rc<Self> {
         let pool = RefCell::new(Pool::new());
         let dispatch = dispatch.clone();
         let search = Rc::new(Self {
@@ -46,7 +46,7 @@ impl Search {
             return;
         }
         self.started.set(seed);
-        let task = serde_wasm_bindgen::to_value(&Task { seed, ..self.task.clone() });
+        let task = serde_wasm_bindgen::to_value(&FindTask { seed, ..self.task.clone() });
         let search = Rc::downgrade(self);
         let on_event = move |event| {
             if let Some(search) = search.upgrade() {
@@ -74,7 +74,7 @@ impl Search {
 
 /// Searches until the page ends this worker.
 pub(crate) fn work(task: JsValue, send: &dyn Fn(JsValue) -> bool) {
-    let task: Option<Task> = serde_wasm_bindgen::from_value(task).ok();
+    let task: Option<FindTask> = serde_wasm_bindgen::from_value(task).ok();
     if let Some(mut finder) = task.as_ref().and_then(Finder::new) {
         while send(serde_wasm_bindgen::to_value(&finder.advance()).unwrap_or_default()) {}
     }

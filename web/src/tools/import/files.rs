@@ -10,7 +10,7 @@ use playback::Chunk;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use view::msg::Msg;
-use view::tools::{ImportMsg, Load};
+use view::tools::{ImportMsg, LoadedFiles};
 use view::{FileSkipReason, Limit, SkippedFile};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
@@ -85,7 +85,7 @@ async fn show(sources: Vec<Source>, dispatch: Dispatch, follows: bool) {
                 reason: FileSkipReason::Unreadable,
             }),
             Err(Failure::TooLong) => {
-                return dispatch.emit(Msg::Import(ImportMsg::Load(Load::TooLong)));
+                return dispatch.emit(Msg::Import(ImportMsg::Loaded(LoadedFiles::TooLong)));
             }
         }
     }
@@ -94,7 +94,7 @@ async fn show(sources: Vec<Source>, dispatch: Dispatch, follows: bool) {
     let files =
         Files { sources: sources.into_iter().map(Source::rewound).collect(), skipped: listed };
     FILES.set(Rc::new(Cell::new(Some(files))));
-    dispatch.emit(Msg::Import(ImportMsg::Load(Load::Open(
+    dispatch.emit(Msg::Import(ImportMsg::Loaded(LoadedFiles::Open(
         chunks,
         skipped,
         can.then_some(follows),
@@ -131,14 +131,14 @@ async fn follow(lives: Rc<Cell<bool>>, dispatch: Dispatch) {
             let is_news =
                 |chunks: &[Chunk]| chunks.iter().any(|it| !it.bytes.is_empty() || it.is_restart);
             let is_idle = match &load {
-                Load::Append(chunks, notes) => notes.is_empty() && !is_news(chunks),
+                LoadedFiles::Append(chunks, notes) => notes.is_empty() && !is_news(chunks),
                 _ => false,
             };
             // The bytes have been consumed, so they are delivered even if following was turned off meanwhile.
             if (core::mem::take(&mut is_first) || !is_idle)
                 && FILES.with_borrow(|it| Rc::ptr_eq(it, &shared))
             {
-                dispatch.emit(Msg::Import(ImportMsg::Load(load)));
+                dispatch.emit(Msg::Import(ImportMsg::Loaded(load)));
             }
         }
         // A long log leaves time for everything else.
@@ -147,7 +147,7 @@ async fn follow(lives: Rc<Cell<bool>>, dispatch: Dispatch) {
 }
 
 impl Files {
-    async fn read(&mut self, failures: &mut usize) -> Load {
+    async fn read(&mut self, failures: &mut usize) -> LoadedFiles {
         let mut chunks = Vec::new();
         let mut spare = Limit::Bytes.max();
         let before = *failures;
@@ -155,7 +155,7 @@ impl Files {
         for source in &mut self.sources {
             chunks.push(match source.read(&mut spare, &mut self.skipped).await {
                 Ok(chunk) => chunk,
-                Err(Failure::TooLong) => return Load::TooLong,
+                Err(Failure::TooLong) => return LoadedFiles::TooLong,
                 Err(Failure::Unreadable) => {
                     *failures = before + 1;
                     let note = SkippedFile {
@@ -167,6 +167,6 @@ impl Files {
                 }
             });
         }
-        Load::Append(chunks, core::mem::take(&mut self.skipped))
+        LoadedFiles::Append(chunks, core::mem::take(&mut self.skipped))
     }
 }

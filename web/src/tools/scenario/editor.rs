@@ -8,14 +8,14 @@ use crate::ports;
 use scenario::text;
 use view::choice::DialogKind;
 use view::msg::Msg;
-use view::tools::{ScenarioMsg, State, TextView, VerdictView};
+use view::tools::{ScenarioMsg, ScenarioView, State, VerdictView};
 use view::words::Language;
 use web_sys::{DragEvent, HtmlInputElement};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
-    pub(super) view: TextView,
+    pub(super) view: ScenarioView,
     pub(super) language: Language,
     pub(super) dispatch: Dispatch,
 }
@@ -128,7 +128,7 @@ fn input(dispatch: &Dispatch) -> Callback<Input> {
 }
 
 /// The errors, at the indexes that `Msg::Scenario(ScenarioMsg::Correct)` expects, and then the warnings.
-fn problems(view: &TextView) -> Vec<Problem> {
+fn problems(view: &ScenarioView) -> Vec<Problem> {
     let errors = view.errors.iter().map(|it| Problem {
         line: it.line,
         column: it.column,
@@ -189,8 +189,8 @@ fn verdicts(all: &[VerdictView], language: Language, dispatch: &Dispatch) -> Htm
     let verdict = |it: &VerdictView| {
         let at = it.at;
         let (sign, class) = match it.state {
-            State::Waits => ("◌", "waits"),
-            State::Holds => ("✓", "holds"),
+            State::Pending => ("◌", "waits"),
+            State::Passed => ("✓", "holds"),
             State::Failed => ("✕", "failed"),
         };
         html! {

@@ -92,7 +92,7 @@ fn row(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
                     class="spring"
                 />
                 if let Some(change) = row.comparable_change {
-                    { compare_button(change, row.choosing.is_some(), language, dispatch) }
+                    { compare_button(change, row.draft.is_some(), language, dispatch) }
                 }
                 { control(row, language, dispatch) }
             </div>
@@ -110,7 +110,7 @@ fn row(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
                     { bounds_or_reset(row, dispatch) }
                 }
             </p>
-            if let Some(open) = &row.choosing { { choosing(open, language, dispatch) } }
+            if let Some(open) = &row.draft { { choosing(open, language, dispatch) } }
             if let Some(hint) = &row.hint { <p key={hint.clone()} class="fact">{ hint }</p> }
         </div>
     }

@@ -8,7 +8,7 @@ use scenario::{say_amount, text};
 use sim::{LinkAction, SettingValue};
 use view::drawing::icons;
 use view::msg::Msg;
-use view::panel::Mark;
+use view::panel::FaultMark;
 use view::tools::{
     LinkCell, LinkSettingView, LinkSettingsView, NetworkView, RandomFaultsView, SettingsMsg,
 };
@@ -113,7 +113,7 @@ fn cell(cell: Option<&LinkCell>, dispatch: &Dispatch) -> Html {
         (!cell.value.is_empty()).then_some("is-own"),
         cell.is_chosen.then_some("is-chosen"),
     );
-    let mark = if cell.is_cut { Some(Mark::LinkOneWay) } else { cell.mark };
+    let mark = if cell.is_cut { Some(FaultMark::LinkOneWay) } else { cell.mark };
     html! {
         <td>
             <button {class} aria-label={cell.name.clone()} title={cell.name.clone()}

@@ -147,12 +147,12 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
             <div class="rule-head">
                 <p lang="en" translate="no">{ rule.sentence() }</p>
                 if let Some(((setting, switched), change)) = row.switch.zip(row.change) {
-                    { compare_button(change, row.choosing.is_some(), language, dispatch) }
+                    { compare_button(change, row.draft.is_some(), language, dispatch) }
                     { switch(!row.is_off, row.protection, language, reset_settings(setting, switched, dispatch)) }
                 }
             </div>
             if has_user_code && !row.protection.is_empty() { <p>{ row.protection }</p> }
-            if let Some(open) = &row.choosing { { choosing(open, language, dispatch) } }
+            if let Some(open) = &row.draft { { choosing(open, language, dispatch) } }
             if !row.behaviour_when_off.is_empty() {
                 <p class={row.is_off.then_some("is-modified")}>
                     { text!(language, "is-off") }

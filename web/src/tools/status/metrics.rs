@@ -74,13 +74,13 @@ impl Drawn {
             }
             html! { <path class={class_of(series)} d={path} /> }
         };
-        let now = format!("M{} 0V{HEIGHT}", self.now.fine());
+        let now = format!("M{} 0V{HEIGHT}", self.now.precise());
         html! {
             <figure key={plot.name} class="plot">
                 <figcaption><b>{ plot.name }</b><span>{ &plot.total }</span></figcaption>
                 <span class="top">{ &plot.top_label }</span>
                 <svg
-                    viewBox={format!("0 0 {} {HEIGHT}", self.width.fine())}
+                    viewBox={format!("0 0 {} {HEIGHT}", self.width.precise())}
                     preserveAspectRatio="none"
                     role="img"
                     aria-label={format!("{}: {}", plot.name, plot.total)}

@@ -4,16 +4,16 @@ use super::selection::{form, ring};
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use crate::panel::drawing::Drawing;
-use crate::panel::{LOG_GRID, term_class};
+use crate::panel::{LOG_EDITOR_NAME, term_class};
 use crate::tools::find::answers::answers;
 use raft::Term;
 use scenario::text;
 use scenario::typography::join;
-use sim::quorum::{Count, Group};
+use sim::quorum::{VoterCount, VoterGroup};
 use sim::{InitialLogs, InitialRow};
 use std::rc::Rc;
 use view::msg::Msg;
-use view::tools::{Claim, Edit, EditorRow, EditorView, PRESETS};
+use view::tools::{Claim, EditorRow, EditorView, PRESETS, TableMsg};
 use view::words::Language;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -45,13 +45,13 @@ impl Drawing for LogEditor {
             let select = event.target_unchecked_into::<HtmlSelectElement>();
             let place = select.value().parse().unwrap_or(usize::MAX);
             select.set_selected_index(0);
-            Msg::EditTable(Edit::Preset(place))
+            Msg::Table(TableMsg::Preset(place))
         });
         let count = view.rows.len() as u8;
         let max = InitialLogs::MAX_SERVERS as u8;
-        let toggle_paste = Edit::Type(view.text.is_none().then(String::new));
+        let toggle_paste = TableMsg::Type(view.text.is_none().then(String::new));
         let has_entries = view.rows.iter().any(|it| !it.entered.entries.is_empty());
-        let show_how = Msg::EditTable(Edit::Show(Claim::ExtraRoles));
+        let show_how = Msg::Table(TableMsg::Show(Claim::ExtraRoles));
         html! {
             <main class={classes!("log-editor", view.text.is_some().then_some("is-pasting"))} aria-busy={view.is_interim.then_some("true")}>
                 <section class="panel sheet" aria-label={text!(language, "table-edit")}>
@@ -64,9 +64,9 @@ impl Drawing for LogEditor {
                             { for PRESETS.iter().enumerate().map(name) }
                         </select>
                         { self.button(text!(language, "table-paste").to_owned(), true, toggle_paste) }
-                        { self.button(text!(language, "table-clear").to_owned(), true, Edit::Clear) }
-                        { self.button(format!("− S{count}"), 1 < count, Edit::Servers(count - 1)) }
-                        { self.button(format!("+ S{}", count + 1), count < max, Edit::Servers(count + 1)) }
+                        { self.button(text!(language, "table-clear").to_owned(), true, TableMsg::Clear) }
+                        { self.button(format!("− S{count}"), 1 < count, TableMsg::Servers(count - 1)) }
+                        { self.button(format!("+ S{}", count + 1), count < max, TableMsg::Servers(count + 1)) }
                     </div>
                     if let Some(text) = &view.text {
                         { self.paste(text) }
@@ -97,11 +97,11 @@ impl Drawing for LogEditor {
                         </div>
                     }
                     <footer>
-                        { button("plain", text!(language, "note-cancel"), Msg::EditTable(Edit::Close), dispatch) }
+                        { button("plain", text!(language, "note-cancel"), Msg::Table(TableMsg::Close), dispatch) }
                         <button
                             key={run}
                             class="primary"
-                            onclick={on_click(dispatch, Msg::EditTable(Edit::Run))}
+                            onclick={on_click(dispatch, Msg::Table(TableMsg::Run))}
                         >
                             { run }
                         </button>
@@ -120,13 +120,13 @@ impl Drawing for LogEditor {
 }
 
 impl LogEditor {
-    fn button(&self, name: String, is_enabled: bool, edit: Edit) -> Html {
+    fn button(&self, name: String, is_enabled: bool, edit: TableMsg) -> Html {
         html! {
             <button
                 key={name.clone()}
                 class="small"
                 disabled={!is_enabled}
-                onclick={on_click(&self.dispatch, Msg::EditTable(edit))}
+                onclick={on_click(&self.dispatch, Msg::Table(edit))}
             >
                 { name }
             </button>
@@ -142,7 +142,7 @@ impl LogEditor {
             (1..=view.columns).map(|index| html! { <th key={index} scope="col">{ index }</th> });
         html! {
             <div
-                data-name={LOG_GRID}
+                data-name={LOG_EDITOR_NAME}
                 class="grid"
                 tabindex="0"
                 role="group"
@@ -159,7 +159,7 @@ impl LogEditor {
                                     { text!(language, "table-electable") }
                                 </th>
                                 <th scope="col" class="voters">
-                                    { text!(language, "table-votes", needed = Count::majority(view.rows.len(), Group::Servers).have) }
+                                    { text!(language, "table-votes", needed = VoterCount::majority(view.rows.len(), VoterGroup::Servers).count) }
                                 </th>
                             } else {
                                 <td class="elected" />
@@ -197,7 +197,7 @@ impl LogEditor {
                 (below.is_some() && is_safe(below) != is_safe(row.safe)).then_some("is-above-line"),
                 view.marked.contains(&(id, index)).then_some("is-conflict"),
             );
-            let onclick = on_click(&self.dispatch, Msg::EditTable(Edit::Select(id, index)));
+            let onclick = on_click(&self.dispatch, Msg::Table(TableMsg::Select(id, index)));
             let text = term
                 .map(|it| it.to_string())
                 .unwrap_or_else(|| if stated.is_unknown { "?" } else { "" }.to_owned());
@@ -245,7 +245,7 @@ impl LogEditor {
             <tr key={id.number()} class={row_class} translate="no">
                 <th
                     scope="row"
-                    onclick={on_click(&self.dispatch, Msg::EditTable(Edit::Select(id, usize::MAX)))}
+                    onclick={on_click(&self.dispatch, Msg::Table(TableMsg::Select(id, usize::MAX)))}
                 >
                     { id.to_string() }
                     <small>{ row_notes(stated, language) }</small>
@@ -259,12 +259,12 @@ impl LogEditor {
     /// The keys for a screen without a keyboard.
     fn pad(&self) -> Html {
         let digits = [1, 2, 3, 4, 5, 6, 7, 8, 9, 0]
-            .map(|it: u8| self.button(it.to_string(), true, Edit::Key(it.to_string())));
+            .map(|it: u8| self.button(it.to_string(), true, TableMsg::Key(it.to_string())));
         html! {
             <div class="pad">
                 { for digits }
-                { self.button(text!(self.language, "table-next").to_owned(), true, Edit::Key(" ".to_owned())) }
-                { self.button(text!(self.language, "table-delete").to_owned(), true, Edit::Key("Backspace".to_owned())) }
+                { self.button(text!(self.language, "table-next").to_owned(), true, TableMsg::Key(" ".to_owned())) }
+                { self.button(text!(self.language, "table-delete").to_owned(), true, TableMsg::Key("Backspace".to_owned())) }
             </div>
         }
     }
@@ -273,14 +273,14 @@ impl LogEditor {
         let view = &self.view;
         let language = self.language;
         let oninput = self.dispatch.reform(|event: InputEvent| {
-            Msg::EditTable(Edit::Type(Some(
+            Msg::Table(TableMsg::Type(Some(
                 event.target_unchecked_into::<HtmlTextAreaElement>().value(),
             )))
         });
         let reading = |(place, (text, doubts)): (usize, &(String, Vec<String>))| {
             html! {
                 <div key={text.clone()}>
-                    { self.button(text.clone(), true, Edit::Choose(place)) }
+                    { self.button(text.clone(), true, TableMsg::Choose(place)) }
                     <p class="hint">{ join(doubts) }</p>
                 </div>
             }
@@ -288,7 +288,7 @@ impl LogEditor {
         html! {
             <div class="pasted">
                 <textarea
-                    data-name={LOG_GRID}
+                    data-name={LOG_EDITOR_NAME}
                     aria-label={text!(language, "table-paste-hint")}
                     placeholder={text!(language, "table-paste-hint")}
                     rows="7"
@@ -297,7 +297,7 @@ impl LogEditor {
                     {oninput}
                 />
                 if view.readings.is_empty() {
-                    { self.button(text!(language, "table-paste-read").to_owned(), true, Edit::Paste(text.to_owned())) }
+                    { self.button(text!(language, "table-paste-read").to_owned(), true, TableMsg::Paste(text.to_owned())) }
                 }
                 if let Some(error) = &view.error {
                     <p key={error.clone()} class="is-impossible" role="alert">{ error }</p>

@@ -7,7 +7,7 @@ use raft::{NodeId, Term};
 use scenario::text;
 use view::geometry::{Ring, Round, Size, path};
 use view::msg::Msg;
-use view::tools::{Edit, EditorRow, EditorView, RowEdit};
+use view::tools::{EditorRow, EditorView, RowEdit, TableMsg};
 use view::words::Language;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -19,11 +19,11 @@ pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -
         return Html::default();
     };
     let toggle = |name, is_on: bool, edit: fn(bool) -> RowEdit| {
-        choice("small", name, is_on, Msg::EditTable(Edit::Row(edit(!is_on))), dispatch)
+        choice("small", name, is_on, Msg::Table(TableMsg::Row(edit(!is_on))), dispatch)
     };
     let field = |name: String, value: String, mode: &'static str, edit: fn(String) -> RowEdit| {
         let onchange = dispatch.reform(move |event: Event| {
-            Msg::EditTable(Edit::Row(edit(
+            Msg::Table(TableMsg::Row(edit(
                 event.target_unchecked_into::<HtmlInputElement>().value(),
             )))
         });
@@ -69,7 +69,7 @@ pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -
         }),
     ];
     let oninput = dispatch.reform(|event: InputEvent| {
-        Msg::EditTable(Edit::Note(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
+        Msg::Table(TableMsg::Note(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
     });
     html! {
         <div class="row-form">
@@ -95,10 +95,11 @@ pub(super) fn ring(view: &EditorView) -> Html {
     let ring =
         Ring::of(view.rows.iter().map(|it| it.id).collect(), Size { width: 400.0, height: 380.0 });
     let grants = |id: NodeId| voters.is_some_and(|it| it.contains(id));
-    let ends = ring.places().iter().filter(|it| grants(it.0));
-    let lines: String = ends.filter_map(|it| Some(path(&[ring.place(candidate)?, it.1]))).collect();
+    let ends = ring.positions().iter().filter(|it| grants(it.0));
+    let lines: String =
+        ends.filter_map(|it| Some(path(&[ring.position(candidate)?, it.1]))).collect();
     let server = |row: &EditorRow| {
-        let at = ring.place(row.id)?;
+        let at = ring.position(row.id)?;
         let sign = voters.map_or("", |_| if grants(row.id) { "✓" } else { "✕" });
         let class = classes!(
             term_class(Term(row.term.into())),

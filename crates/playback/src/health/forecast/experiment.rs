@@ -203,9 +203,10 @@ impl Experiments {
         let mut future = Future::new(world);
         for probe in 0..PROBES {
             let put = Command::Put { key: PROBE_KEY.to_owned(), value: probe.to_string() };
-            future
-                .world
-                .step(CallerAction::As(client, ClientAction::from_operation(Target::Leader, put)));
+            future.world.step(CallerAction::AsClient(
+                client,
+                ClientAction::from_operation(Target::Leader, put),
+            ));
             let next = future.time_of(probe + 1);
             self.play(&mut future, next).await?;
         }
@@ -236,7 +237,7 @@ impl Experiments {
                 future.has_random_loss |= future.world.connects(id.from, id.to);
             }
             future.world.wait_until(time);
-            let change = future.world.step(event).consequences.change;
+            let change = future.world.step(event).consequences.role_change;
             if let Some(story) = &mut future.pending_story {
                 story.observe(&future.world);
             }

@@ -82,7 +82,7 @@ impl Fault {
                     .iter()
                     .any(|(site, shared)| *shared == fault && site.servers().contains(id));
                 let is_symptom =
-                    fault == ServerFault::Blocked && server.disk().state() != DiskState::Fine;
+                    fault == ServerFault::Blocked && server.disk().state() != DiskState::Healthy;
                 if !is_of_site && !is_symptom {
                     faults.push(Self::Server(id, fault));
                 }

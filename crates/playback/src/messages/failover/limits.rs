@@ -76,7 +76,7 @@ impl Exposure {
         let mut exposure = Self::default();
         let mut settings = script.settings;
         let mut disks = Vec::new();
-        exposure.add(&settings, DiskState::Fine);
+        exposure.add(&settings, DiskState::Healthy);
 
         // A profile that is chosen during a run is several actions, which count only together.
         for moment in script.actions.chunk_by(|one, next| one.at == next.at) {
@@ -90,7 +90,7 @@ impl Exposure {
                 }
             }
 
-            exposure.add(&settings, DiskState::Fine);
+            exposure.add(&settings, DiskState::Healthy);
             for (_, state) in &disks {
                 exposure.add(&settings, *state);
             }
@@ -125,7 +125,7 @@ const fn longest_sync(settings: &Settings, disk: DiskState) -> Duration {
     let usual = settings.disk_sync.max.0;
     let tail = if settings.disk_tail_ppm > 0 { settings.disk_tail.0 } else { 0 };
     match disk {
-        DiskState::Fine | DiskState::Full => Duration(usual + tail),
+        DiskState::Healthy | DiskState::Full => Duration(usual + tail),
         DiskState::Slow => Duration(usual * DiskState::SLOWER + tail),
         DiskState::Stalled => Duration(u64::MAX),
     }

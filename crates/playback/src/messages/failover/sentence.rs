@@ -7,7 +7,7 @@ use crate::failover::{
 use scenario::typography::join;
 use scenario::{Language, text};
 use sim::Time;
-use sim::quorum::{Count, Group};
+use sim::quorum::{VoterCount, VoterGroup};
 use std::collections::BTreeMap;
 
 /// The number of a step's lines that a sentence or a table quotes.
@@ -158,6 +158,6 @@ pub(super) fn lacks_majority(series: &Series) -> bool {
     let Some(crash) = series.plan.crash else { return false };
     let voters = crash.members.voters;
     let have = voters.without(crash.site.servers()).len();
-    let survivors = Count { have, of: voters.len(), group: Group::Servers };
+    let survivors = VoterCount { count: have, total: voters.len(), group: VoterGroup::Servers };
     !survivors.is_majority() && series.count(Outcome::Resumed) == 0
 }

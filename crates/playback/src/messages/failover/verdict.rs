@@ -39,7 +39,7 @@ pub fn failure_headline(
             Failure::Unmet { expected, .. } => {
                 text!(language, "limit-unmet", claim = expected, count = count, all = all)
             }
-            Failure::Behind(id) => {
+            Failure::NeverCaughtUp(id) => {
                 text!(language, "limit-behind", server = id, count = count, all = all)
             }
             Failure::RejectedByDisk => text!(language, "limit-full-disk", count = count, all = all),

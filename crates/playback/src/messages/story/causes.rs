@@ -10,7 +10,7 @@ use crate::playback::Playback;
 use raft::{Index, NodeId, Term};
 use scenario::Language;
 use scenario::typography::join;
-use sim::story::{Event, EventKind, Step, Story, Subject};
+use sim::story::{Event, EventKind, Step, Story, Topic};
 use sim::{Action, CausalChain, Property, ServerAction, Violation, WorldInput};
 
 /// The most rows, apart from forced recoveries and edits. Beyond that the oldest are left out, but no essential one.
@@ -41,7 +41,7 @@ pub fn causes(playback: &Playback, steps: &[StepView], language: Language) -> Ve
 
     let last = last_event(narrator.story, chain);
     for position in last.into_iter().chain(relevant_events(narrator.story, &chain.violation)) {
-        let row = narrator.story.single(position);
+        let row = narrator.story.row_at(position);
         let event = row.event;
         let is_essential = is_essential(event, &chain.violation);
         let headline = narrator.sentence(&row);
@@ -97,7 +97,7 @@ fn last_event(story: Story<'_>, chain: &CausalChain) -> Option<usize> {
     let is_write = matches!(last.input, WorldInput::Event(sim::Event::Sync(..)));
     let property = chain.violation.property;
 
-    story.positions_in(chain.record).find(|position| match &story.single(*position).event.kind {
+    story.positions_in(chain.record).find(|position| match &story.row_at(*position).event.kind {
         EventKind::Server(_, _, Step::Answered(..)) => property == Property::LinearizableReads,
         EventKind::Server(_, _, Step::AppliedAgain(_)) => property == Property::ExactlyOnce,
         EventKind::Violation(violation, _) => {
@@ -159,7 +159,7 @@ fn relevant_events(story: Story<'_>, violation: &Violation) -> Vec<usize> {
 
     let mut positions = Vec::new();
     for term in terms {
-        for (position, event) in story.about(Subject::Election(term)) {
+        for (position, event) in story.events_about(Topic::Election(term)) {
             let is_win = matches!(event.step(), Some(Step::Won(_)));
             let is_contradicted = is_about_votes(violation)
                 && is_vote(event)
@@ -180,7 +180,7 @@ fn relevant_events(story: Story<'_>, violation: &Violation) -> Vec<usize> {
 /// The positions of the events that created, committed or removed an entry at this index.
 fn entry_events(story: Story<'_>, index: Index) -> Vec<usize> {
     let mut positions: Vec<usize> = Vec::new();
-    for (position, event) in story.about(Subject::Index(index)) {
+    for (position, event) in story.events_about(Topic::Index(index)) {
         // A commit stands for the append before it, and an overwrite names the servers of the earlier ones.
         let previous = positions.last().and_then(|last| story.event(*last));
         let continues = previous.is_some_and(|previous| {
@@ -227,6 +227,6 @@ fn is_forgetful(voter: NodeId, violation: &Violation) -> bool {
 }
 
 fn votes_twice(story: Story<'_>, voter: NodeId, term: Term) -> bool {
-    let events = story.about(Subject::Election(term)).map(|(_, event)| event);
+    let events = story.events_about(Topic::Election(term)).map(|(_, event)| event);
     events.filter(|event| event.server() == Some(voter) && is_vote(event)).count() > 1
 }

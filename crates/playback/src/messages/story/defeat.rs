@@ -5,7 +5,7 @@ use crate::messages::health::with_and;
 use raft::{NodeId, NodeSet, Term};
 use scenario::typography::join;
 use scenario::{key, text};
-use sim::story::{Defeat, Denials, Event, Row};
+use sim::story::{Denials, ElectionLoss, Event, Row};
 
 /// The most elections in a row that are told by their terms.
 const MAX_EXAMINED: usize = 256;
@@ -18,7 +18,7 @@ struct Group {
     servers: NodeSet,
     /// The first and the last term of each unbroken range, in order.
     ranges: Vec<(Term, Term)>,
-    defeat: Defeat,
+    defeat: ElectionLoss,
 }
 
 impl Group {
@@ -31,8 +31,10 @@ impl Group {
 
     /// True if one sentence fits both. Most reasons speak of a single candidate.
     fn can_join(&self, other: &Self) -> bool {
-        let fits_several =
-            matches!(self.defeat, Defeat::NoReply | Defeat::FewVotes | Defeat::Unknown);
+        let fits_several = matches!(
+            self.defeat,
+            ElectionLoss::NoReply | ElectionLoss::FewVotes | ElectionLoss::Unknown
+        );
         fits_several && self.defeat == other.defeat && self.ranges == other.ranges
     }
 }
@@ -64,7 +66,7 @@ impl Narrator<'_> {
         }
 
         let mut by_server: Vec<Group> = Vec::new();
-        for position in self.story.members(row, row.count).into_iter().rev() {
+        for position in self.story.events_of_row(row, row.count).into_iter().rev() {
             let event = self.story.event(position)?;
             let own = self.group_of_event(event)?;
             let known = by_server
@@ -96,14 +98,14 @@ impl Narrator<'_> {
     }
 
     /// The reason to tell for a lost election. A split vote has a sentence of its own, which replaces it.
-    pub(super) fn displayed_defeat(&self, event: &Event) -> Option<Defeat> {
-        let defeat = event.defeat()?;
-        if let Defeat::Denied(denials) = defeat
+    pub(super) fn displayed_defeat(&self, event: &Event) -> Option<ElectionLoss> {
+        let defeat = event.election_loss()?;
+        if let ElectionLoss::Denied(denials) = defeat
             && denials.already_voted == denials.voters()
             && let Some(split) = self.story.split_vote(event.term())
             && split.votes.iter().any(|(candidate, _)| event.server() == Some(*candidate))
         {
-            return Some(Defeat::Unknown);
+            return Some(ElectionLoss::Unknown);
         }
         Some(defeat)
     }
@@ -137,15 +139,15 @@ impl Narrator<'_> {
     }
 
     /// The reason for a lost election; empty if it is not known.
-    fn defeat(&self, defeat: Defeat) -> String {
+    fn defeat(&self, defeat: ElectionLoss) -> String {
         let line = match defeat {
-            Defeat::Denied(denials) => return self.denials(denials),
-            Defeat::Down => key!("story-lost-down"),
-            Defeat::HigherTerm => key!("story-lost-higher-term"),
-            Defeat::OtherLeader => key!("story-lost-other-leader"),
-            Defeat::NoReply => key!("story-lost-no-reply"),
-            Defeat::FewVotes => key!("story-lost-few-votes"),
-            Defeat::Unknown => return String::new(),
+            ElectionLoss::Denied(denials) => return self.denials(denials),
+            ElectionLoss::Down => key!("story-lost-down"),
+            ElectionLoss::HigherTerm => key!("story-lost-higher-term"),
+            ElectionLoss::OtherLeader => key!("story-lost-other-leader"),
+            ElectionLoss::NoReply => key!("story-lost-no-reply"),
+            ElectionLoss::FewVotes => key!("story-lost-few-votes"),
+            ElectionLoss::Unknown => return String::new(),
         };
         self.language.text(line).to_owned()
     }

@@ -74,7 +74,7 @@ impl<'a> Narrator<'a> {
     /// The entries of a row's newest events, by index: as many as the stage has room for.
     pub(super) fn entries_in(&self, row: &Row<'_>) -> Vec<&'a Entry> {
         const MAX_ENTRIES: usize = 8;
-        let positions = self.story.members(row, MAX_ENTRIES).into_iter();
+        let positions = self.story.events_of_row(row, MAX_ENTRIES).into_iter();
         let mut entries: Vec<_> =
             positions.filter_map(|it| self.story.event(it)?.entry()).collect();
         sim::sort_by_key(&mut entries, |entry| entry.index);

@@ -5,7 +5,7 @@ use crate::clock;
 use raft::{Fired, RequestId, Rule};
 use scenario::text;
 use scenario::typography::join;
-use sim::story::{Entry, Event, EventKind, Loss, Overwrite, Row, Step, Subject};
+use sim::story::{Entry, Event, EventKind, Loss, Overwrite, Row, Step, Topic};
 use sim::{Action, ClientOperation, Outcome, ReadMethod, Record, SettingAction, SettingValue};
 
 /// The maximum number of steps in a reason. Earlier ones are left out.
@@ -39,7 +39,7 @@ impl Narrator<'_> {
     /// The reason of a row. Of several folded events, it explains the one at this position.
     #[must_use]
     pub fn reason(&self, row: &Row<'_>, position: usize) -> RowReason {
-        let chosen = self.story.single(self.story.last_state(position).unwrap_or(row.position));
+        let chosen = self.story.row_at(self.story.last_state(position).unwrap_or(row.position));
         let mut paragraphs = self.paragraphs(chosen.event);
 
         if let EventKind::Violation(..) = chosen.event.kind {
@@ -62,14 +62,14 @@ impl Narrator<'_> {
         let mut count = positions.len();
         if row.count > 1 && chosen.event.election().is_none() {
             paragraphs.insert(0, (self.sentence(&chosen), None));
-            positions = self.story.members(row, MAX_STEPS);
+            positions = self.story.events_of_row(row, MAX_STEPS);
             positions.reverse();
             count = row.count;
         }
 
         let mut steps = Vec::new();
         for position in &positions[positions.len().saturating_sub(MAX_STEPS)..] {
-            let mut step = self.story.single(*position);
+            let mut step = self.story.row_at(*position);
             if row.count == 1 {
                 // Each server's overwrite is a step of its own.
                 step.servers = step.event.server().into_iter().collect();
@@ -87,7 +87,7 @@ impl Narrator<'_> {
     /// The reason, without a full stop, why the membership change with this number was rejected.
     #[must_use]
     pub fn rejection(&self, request: RequestId) -> Option<String> {
-        let (position, answer) = self.story.about(Subject::Request(request)).next_back()?;
+        let (position, answer) = self.story.events_about(Topic::Request(request)).next_back()?;
         let earlier = (0..position).rev().map_while(|position| self.story.event(position));
         earlier.take_while(|event| event.record == answer.record).find_map(|event| {
             let Step::Decided(_, record) = event.step()? else { return None };
@@ -101,7 +101,7 @@ impl Narrator<'_> {
         let event = self.story.event(position)?;
         let Step::Overwrote(entry, overwrite) = event.step()? else { return None };
 
-        let sentence = self.sentence(&self.story.single(position));
+        let sentence = self.sentence(&self.story.row_at(position));
         let time = clock::brief(event.time);
         let when = text!(self.language, "story-at", time = time, sentence = sentence);
         Some(join([when, self.why_overwritten(entry, overwrite)]))
@@ -123,8 +123,8 @@ impl Narrator<'_> {
     /// The positions of the events of the last elections in a folded row.
     fn elections(&self, row: &Row<'_>) -> Vec<usize> {
         let mut positions = Vec::new();
-        for member in self.story.members(row, MAX_STEPS) {
-            for position in self.related(self.story.single(member).event) {
+        for member in self.story.events_of_row(row, MAX_STEPS) {
+            for position in self.related(self.story.row_at(member).event) {
                 insert(&mut positions, position);
             }
         }
@@ -134,13 +134,13 @@ impl Narrator<'_> {
     /// The positions of the events about the same election, entry or request.
     fn related(&self, event: &Event) -> Vec<usize> {
         if let Some(term) = event.election() {
-            return self.story.about(Subject::Election(term)).map(|it| it.0).collect();
+            return self.story.events_about(Topic::Election(term)).map(|it| it.0).collect();
         }
 
         let mut positions = Vec::new();
         let mut request = event.request();
         if let Some(entry) = event.entry() {
-            for (position, other) in self.story.about(Subject::Index(entry.index)) {
+            for (position, other) in self.story.events_about(Topic::Index(entry.index)) {
                 if other.entry() == Some(entry) {
                     positions.push(position);
                     request = request.or(other.request());
@@ -148,7 +148,7 @@ impl Narrator<'_> {
             }
         }
         if let Some(request) = request {
-            for (position, _) in self.story.about(Subject::Request(request)) {
+            for (position, _) in self.story.events_about(Topic::Request(request)) {
                 insert(&mut positions, position);
             }
         }
@@ -190,7 +190,7 @@ impl Narrator<'_> {
         }
 
         if let Some(log) = self.log
-            && let Some(moment) = log.trace.moment(event.record)
+            && let Some(moment) = log.trace.state_at_record(event.record)
         {
             const MAX_LETTERS: usize = 400;
             paragraphs
@@ -210,7 +210,7 @@ impl Narrator<'_> {
                 return Some((text!(language, "story-why-backed-off").to_owned(), None));
             }
             Step::Stopped(record) => {
-                return Some((record.consequences.fault.as_ref()?.message.clone(), None));
+                return Some((record.consequences.program_error.as_ref()?.message.clone(), None));
             }
             Step::Overwrote(entry, overwrite) => {
                 return Some((self.why_overwritten(entry, overwrite), Some(Rule::DeletesConflict)));
@@ -294,7 +294,7 @@ impl Narrator<'_> {
         let language = self.language;
 
         // The first overwrite of an entry saw all its copies.
-        let copies = self.story.about(Subject::Index(entry.index)).find_map(|(_, event)| {
+        let copies = self.story.events_about(Topic::Index(entry.index)).find_map(|(_, event)| {
             let Step::Overwrote(other, first) = event.step()? else { return None };
             if other == entry { first.copies } else { None }
         });

@@ -17,7 +17,7 @@ impl Narrator<'_> {
         let is_unconfirmed = decisive.unanswered.is_some() && late_commit(&decisive).is_none();
         let is_conditional =
             matches!(decisive.entry.content.command(), Some(Command::CompareAndSet { .. }));
-        Some(match attempts.effects().count() {
+        Some(match attempts.applied_commits().count() {
             1 if attempts.is_retried || is_unconfirmed => self.applied_once(attempts, &entry)?,
             // A forced recovery can lose the attempt that was applied, and keep the one that was skipped.
             0 if decisive.is_skipped && attempts.acknowledged.is_some() => {
@@ -41,7 +41,7 @@ impl Narrator<'_> {
                 text!(language, "write-retried", entry = entry, time = clock::brief(reply.time))
             }
             None => {
-                let time = clock::brief(attempts.effects().next()?.time);
+                let time = clock::brief(attempts.applied_commits().next()?.time);
                 text!(language, "write-unconfirmed", entry = entry, time = time)
             }
         };
@@ -58,7 +58,7 @@ impl Narrator<'_> {
 
     /// The commit by which an entry's write has taken effect, in this attempt or another.
     pub(super) fn effect_of<'e>(&'e self, entry: &'e Entry) -> Option<&'e Event> {
-        self.story.attempts_with(self.story.write(entry)).effects().next()
+        self.story.attempts_of_write(self.story.write(entry)).applied_commits().next()
     }
 
     /// The row of an entry that was removed, if its write has taken effect all the same.
@@ -94,6 +94,6 @@ impl Narrator<'_> {
     /// The row of an entry that applied its write once more.
     pub(super) fn applied_again(&self, entry: &Entry, record: u64) -> String {
         let story = self.story.up_to(record);
-        self.attempts(&story.attempts_with(story.write(entry))).unwrap_or_default()
+        self.attempts(&story.attempts_of_write(story.write(entry))).unwrap_or_default()
     }
 }

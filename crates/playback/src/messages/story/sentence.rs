@@ -23,7 +23,7 @@ impl Narrator<'_> {
         if let Some(sentence) = self.site_sentence(row) {
             return sentence;
         }
-        if row.event.defeat().is_some() {
+        if row.event.election_loss().is_some() {
             return join([self.lost_elections(row), self.split_terms(row)]);
         }
         if row.count > 1 { self.folded(row) } else { self.single(row) }
@@ -42,7 +42,7 @@ impl Narrator<'_> {
         let language = self.language;
         let count = row.count;
         let servers = self.servers(row.servers);
-        let newest = || self.single(&self.story.single(row.position));
+        let newest = || self.single(&self.story.row_at(row.position));
 
         let total = match row.event.step() {
             Some(Step::LostPreVote) => {
@@ -93,7 +93,7 @@ impl Narrator<'_> {
                 self.line(row.event.record).unwrap_or_else(|| self.action(action))
             }
             EventKind::Refused(action, refusal) => {
-                let why = scenario::why_not(refusal, language);
+                let why = scenario::refusal_text(refusal, language);
                 text!(language, "story-impossible", act = scenario::action_text(action), why = why)
             }
             EventKind::Server(id, term, step) => {
@@ -135,7 +135,7 @@ impl Narrator<'_> {
     /// The sentence about a line of an imported log, which does not tell a crash from a shutdown.
     fn line(&self, record: u64) -> Option<String> {
         let log = self.log?;
-        Some(notable_fact(log, log.trace.moment(record)?, self.language))
+        Some(notable_fact(log, log.trace.state_at_record(record)?, self.language))
     }
 
     pub(super) fn action(&self, action: &Performed) -> String {

@@ -2,7 +2,7 @@
 
 use super::narrator::Narrator;
 use raft::NodeSet;
-use scenario::{describe_site_action, key, text, why_not};
+use scenario::{describe_site_action, key, refusal_text, text};
 use sim::story::{Event, EventKind, Row};
 use sim::{OperandValue, ServerVerb, SiteAction, SiteFold, site_folds};
 
@@ -47,7 +47,7 @@ impl<'a> Narrator<'a> {
         let language = self.language;
         let Group { fold, parts } = self.group_of(row)?;
         if let EventKind::Refused(_, refusal) = &row.event.kind {
-            let why = why_not(refusal, language);
+            let why = refusal_text(refusal, language);
             return Some(text!(language, "story-impossible", act = fold.action, why = why));
         }
 

@@ -4,7 +4,7 @@ use super::narrator::Narrator;
 use crate::messages::health::with_and;
 use raft::Term;
 use scenario::text;
-use sim::story::{Defeat, Row, SplitVote};
+use sim::story::{ElectionLoss, Row, SplitVote};
 
 /// The number of a row's first terms that are examined, and of the split votes that it names.
 const MAX_EXAMINED: usize = 32;
@@ -13,7 +13,7 @@ const MAX_NAMED: usize = 4;
 impl<'a> Narrator<'a> {
     /// The first split votes among a row of lost elections.
     pub(super) fn split_votes(&self, row: &Row<'_>) -> Vec<SplitVote<'a>> {
-        if row.event.defeat().is_none() {
+        if row.event.election_loss().is_none() {
             return Vec::new();
         }
         let (first, last) = row.terms;
@@ -33,8 +33,8 @@ impl<'a> Narrator<'a> {
         let splits = self.split_votes(row);
         let terms =
             with_and(splits.iter().map(|it| it.event.term().to_string()).collect(), language);
-        let is_the_reason =
-            row.terms.0 == row.terms.1 && self.displayed_defeat(row.event) == Some(Defeat::Unknown);
+        let is_the_reason = row.terms.0 == row.terms.1
+            && self.displayed_defeat(row.event) == Some(ElectionLoss::Unknown);
         match splits.len() {
             0 => String::new(),
             1 if is_the_reason => text!(language, "story-was-split").to_owned(),

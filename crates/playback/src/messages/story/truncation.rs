@@ -23,7 +23,7 @@ struct Group {
 impl Narrator<'_> {
     /// The row of several overwritten entries, and the fate of the writes among them.
     pub(super) fn truncation(&self, row: &Row<'_>, were_committed: bool) -> String {
-        let positions = self.story.members(row, row.count);
+        let positions = self.story.events_of_row(row, row.count);
         let overwrites = match self.by_servers(&positions) {
             Some(groups) => {
                 join(groups.iter().rev().map(|group| self.overwrites(group, were_committed)))
@@ -49,7 +49,7 @@ impl Narrator<'_> {
 
         let mut groups: Vec<Group> = Vec::new();
         for &position in positions {
-            let servers = self.story.single(position).servers;
+            let servers = self.story.row_at(position).servers;
             match groups.iter_mut().find(|group| group.servers == servers) {
                 Some(group) => group.positions.push(position),
                 None => groups.push(Group { servers, positions: vec![position] }),

@@ -21,7 +21,7 @@ use crate::syntax::{value, verb};
 use alloc::format;
 use alloc::vec::Vec;
 use raft::NodeSet;
-use sim::{Action, OperandValue, STEP, Time, TimedAction};
+use sim::{Action, MANUAL_STEP, OperandValue, Time, TimedAction};
 
 impl Reader {
     /// Reads an `at` line: a moment, which a note or an action may follow. In `at 1s after 2`, the first two
@@ -52,7 +52,7 @@ impl Reader {
 
     /// Reads an action without a time, as the next step in manual mode.
     pub(super) fn read_step(&mut self, words: Words<'_>) -> Result<(), ParseError> {
-        let moment = Moment::new(self.progress.moment.unwrap_or_default().at + STEP);
+        let moment = Moment::new(self.progress.moment.unwrap_or_default().at + MANUAL_STEP);
         if !self.is_manual() {
             let error = words.error(words.beginning().peek(), phrase!("wants-manual"));
             return Err(error.with_hint(phrase!("hint-manual")));
@@ -84,7 +84,7 @@ impl Reader {
         for action in actions {
             self.manual_override = action.switches_manual().or(self.manual_override);
             self.joined = self.joined.union(action.joining_server().into_iter().collect());
-            self.scenario.script.actions.push(TimedAction { at, after, action });
+            self.scenario.script.actions.push(TimedAction { at, events_before: after, action });
         }
         Ok(())
     }

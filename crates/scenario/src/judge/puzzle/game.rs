@@ -33,7 +33,7 @@ pub struct Game {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Turn {
     /// The move.
-    pub played: Move,
+    pub chosen_move: Move,
     /// The time of the move, and the last record before it.
     pub start: (Time, u64),
     /// True if a replay found the move impossible.
@@ -79,7 +79,7 @@ impl Game {
     /// The moves so far.
     #[must_use]
     pub fn moves(&self) -> Vec<Move> {
-        self.turns.iter().map(|turn| turn.played).collect()
+        self.turns.iter().map(|turn| turn.chosen_move).collect()
     }
 
     /// The moves that can come next; none after a win, and at the limit.
@@ -129,7 +129,7 @@ impl Game {
             let actions = if is_skipped { Vec::new() } else { self.actions(played) };
 
             let start = (self.world().now(), self.world().record().number);
-            self.turns.push(Turn { played, start, is_skipped });
+            self.turns.push(Turn { chosen_move: played, start, is_skipped });
             self.attempt.take_turn(position, actions);
         }
     }
@@ -188,7 +188,7 @@ impl Game {
     fn is_possible(&self, next: Move) -> bool {
         let applies = match next {
             Move::On(kind, server) => applies_to(kind, server, self.world()),
-            Move::Button(_) => self.turns.iter().all(|turn| turn.played != next),
+            Move::Button(_) => self.turns.iter().all(|turn| turn.chosen_move != next),
         };
         applies && self.actions(next).iter().any(|action| self.world().allows(action).is_ok())
     }
@@ -219,8 +219,10 @@ impl Game {
 
     /// The value of the next write. The first is 2, because a set-up usually writes 1.
     fn next_value(&self) -> usize {
-        let writes =
-            self.turns.iter().filter(|turn| matches!(turn.played, Move::On(MoveKind::Write, _)));
+        let writes = self
+            .turns
+            .iter()
+            .filter(|turn| matches!(turn.chosen_move, Move::On(MoveKind::Write, _)));
         writes.count() + 2
     }
 }

@@ -33,7 +33,7 @@ impl Level {
     /// It has no moves, or does not disable exactly one rule of the built-in Raft.
     pub fn new(scenario: Scenario) -> Result<Self, ParseError> {
         let no_moves = ParseError::new(1, 1, phrase!("wants-moves"), phrase!("found-none"));
-        let lines = match scenario.teaching.puzzle() {
+        let lines = match scenario.lesson.puzzle() {
             Some(lines) if scenario.is_puzzle() => lines.clone(),
             Some(_) | None => return Err(no_moves),
         };

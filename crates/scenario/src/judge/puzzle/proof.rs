@@ -110,7 +110,7 @@ fn check_idle_turns(level: &Level) -> Result<(), TaskError> {
         let found =
             "that waiting reaches it; change the when lines, or the actions before the goal";
         return Err(TaskError::new(
-            level.scenario.teaching.goals[0].lines[0].line.0,
+            level.scenario.lesson.goals[0].lines[0].line.0,
             "a goal that needs a move",
             found,
         ));
@@ -158,7 +158,7 @@ fn check_rule_matters(level: &Rc<Level>) -> Result<(), TaskError> {
         level.rule.id()
     );
     Err(TaskError::new(
-        level.scenario.teaching.goals[0].lines[0].line.0,
+        level.scenario.lesson.goals[0].lines[0].line.0,
         "a goal that needs the disabled rule",
         found,
     ))

@@ -288,7 +288,7 @@ impl Tables {
             MonitorChange::ForgetBefore(term) => new.forget_before(term),
             MonitorChange::ForgetWrites => new.forget_writes(),
             MonitorChange::Remember(symmetry_key) => {
-                new.know(&self.symmetry_keys[symmetry_key].log)
+                new.record_log(&self.symmetry_keys[symmetry_key].log)
             }
         }
 

@@ -125,7 +125,7 @@ impl Monitor {
     }
 
     /// Remembers the entries of a log.
-    pub fn know(&mut self, log: &Log) {
+    pub fn record_log(&mut self, log: &Log) {
         self.0.record_initial_log(log);
     }
 }

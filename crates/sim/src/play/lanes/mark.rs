@@ -1,7 +1,7 @@
 //! The kinds of marks.
 
 use super::commit::Copies;
-use crate::records::exchange::{Ballot, Check};
+use crate::records::exchange::{Ballot, ConsistencyCheck};
 use raft::{Entry, Index, LogPosition, Term};
 
 /// A fact about one server's part in replication or in an election.
@@ -12,7 +12,7 @@ pub enum LaneMark {
     /// It has answered the candidate.
     Ballot(Ballot),
     /// It has checked a request of the leader, or is about to.
-    Check(Check),
+    Check(ConsistencyCheck),
     /// Entries or a snapshot are in flight to it.
     Arriving(Arriving),
     /// The leader's `nextIndex` for it.
@@ -20,7 +20,7 @@ pub enum LaneMark {
         /// The current value.
         index: Index,
         /// The value before the leader stepped back, while the retry is in flight.
-        was: Option<Index>,
+        previous: Option<Index>,
     },
     /// It is the leader, and counts the copies of an uncommitted entry.
     Copies(Copies),

@@ -13,7 +13,7 @@ mod replication;
 
 use crate::network::message::MessageId;
 use crate::play::world::World;
-use crate::records::exchange::{Check, CheckResult};
+use crate::records::exchange::{CheckResult, ConsistencyCheck};
 use crate::records::history::History;
 use crate::server::state::{Server, peers};
 use alloc::vec::Vec;
@@ -67,7 +67,8 @@ impl Lanes<'_> {
         let record = world.record();
         if self.is_paused
             && record.time == world.now()
-            && let Some((follower, check)) = record.consequences.server.zip(Check::of(record))
+            && let Some((follower, check)) =
+                record.consequences.server.zip(ConsistencyCheck::of(record))
             && !marks.iter().any(|(id, mark)| *id == follower && matches!(mark, LaneMark::Check(_)))
         {
             marks.push((follower, LaneMark::Check(check)));
@@ -102,6 +103,6 @@ const fn is_unfinished_replication(mark: &LaneMark) -> bool {
         mark,
         LaneMark::Arriving(_)
             | LaneMark::Copies(_)
-            | LaneMark::Check(Check { result: CheckResult::Rejects(_), .. })
+            | LaneMark::Check(ConsistencyCheck { result: CheckResult::Rejects(_), .. })
     )
 }

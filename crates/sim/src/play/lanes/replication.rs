@@ -2,9 +2,9 @@
 
 use super::commit::Copies;
 use super::mark::{Arriving, LaneMark};
-use crate::play::quorum::passes;
+use crate::play::quorum::can_send;
 use crate::play::world::World;
-use crate::records::exchange::{Check, CheckResult, RepairStage};
+use crate::records::exchange::{CheckResult, ConsistencyCheck, RepairStage};
 use crate::records::history::History;
 use crate::server::state::peers;
 use alloc::vec::Vec;
@@ -14,7 +14,10 @@ use raft::{AppendResult, Body, Index, LogPosition, Message, Node, NodeId, Progre
 /// Marks the entry that a request will check, and the indexes that it carries.
 pub(super) fn mark_request(request: &Message, marks: &mut Vec<(NodeId, LaneMark)>) {
     if let Some(previous) = previous_of(request) {
-        marks.push((request.to, LaneMark::Check(Check { previous, result: CheckResult::Pending })));
+        marks.push((
+            request.to,
+            LaneMark::Check(ConsistencyCheck { previous, result: CheckResult::Pending }),
+        ));
     }
     if let Some(arriving) = carried_by(request) {
         marks.push((request.to, LaneMark::Arriving(arriving)));
@@ -43,7 +46,7 @@ pub(super) fn mark_follower(
         Some(RepairStage::Backtracked { from, to }) if to == peer.next_index => {
             let mut checked = requests.iter().copied().filter_map(previous_of);
             if let Some(previous) = checked.find(|previous| previous.index.next() == to) {
-                let check = Check { previous, result: CheckResult::Pending };
+                let check = ConsistencyCheck { previous, result: CheckResult::Pending };
                 marks.push((peer.id, LaneMark::Check(check)));
                 was = if from == to { None } else { Some(from) };
             }
@@ -55,7 +58,7 @@ pub(super) fn mark_follower(
     let is_behind =
         arriving.is_none() && !has_entry_of(leader, peer.next_index.previous(), follower);
     if is_behind || is_probing(peer) && !has_matched {
-        marks.push((peer.id, LaneMark::NextIndex { index: peer.next_index, was }));
+        marks.push((peer.id, LaneMark::NextIndex { index: peer.next_index, previous: was }));
     }
     if let Some(arriving) = arriving {
         marks.push((peer.id, LaneMark::Arriving(arriving)));
@@ -93,7 +96,7 @@ fn running(world: &World, id: NodeId) -> Option<&Node> {
 
 /// The messages of one term on a link; none if the link is cut.
 fn in_flight(world: &World, from: NodeId, to: NodeId, term: Term) -> Vec<&Message> {
-    if !passes(world, from, to) {
+    if !can_send(world, from, to) {
         return Vec::new();
     }
     let messages = world.messages().map(|flight| &flight.message);
@@ -139,7 +142,7 @@ fn acknowledges(reply: &Message, index: Index) -> bool {
 }
 
 /// True if the follower would still give this answer. A crash, a snapshot or an edit can change its log.
-fn still_applies(Check { previous, result }: Check, follower: &Node) -> bool {
+fn still_applies(ConsistencyCheck { previous, result }: ConsistencyCheck, follower: &Node) -> bool {
     let term = follower.log().term_at(previous.index);
     match result {
         CheckResult::Pending => true,

@@ -2,8 +2,8 @@
 
 use super::report::Report;
 use crate::cluster::edit::EditTarget;
-use crate::records::story::defeat::{Defeat, Denials};
-use crate::records::story::event::{Step, Subject};
+use crate::records::story::defeat::{Denials, ElectionLoss};
+use crate::records::story::event::{Step, Topic};
 use crate::server::role_kind::RoleKind;
 use crate::server::state::Server;
 use core::ops::Range;
@@ -20,12 +20,12 @@ pub(super) struct Candidacy {
 
 impl Candidacy {
     /// The reason for the loss. `server` is the candidate after the record.
-    pub(super) fn defeat(&self, server: &Server, report: &Report<'_>) -> Defeat {
+    pub(super) fn defeat(&self, server: &Server, report: &Report<'_>) -> ElectionLoss {
         if let Some(denials) = self.decisive_denials(server, report) {
-            return Defeat::Denied(denials);
+            return ElectionLoss::Denied(denials);
         }
         if server.role() == RoleKind::Down {
-            return Defeat::Down;
+            return ElectionLoss::Down;
         }
 
         let consequences = &report.record.consequences;
@@ -34,12 +34,12 @@ impl Candidacy {
             // An edit can end a candidacy too, and a user server does not show its denials.
             let has_user_servers = report.world.settings().user_servers.is_some();
             if !is_campaigning || report.edit().is_some() || has_user_servers {
-                return Defeat::Unknown;
+                return ElectionLoss::Unknown;
             }
 
             let mut replied = self.tally.votes.union(self.tally.denied);
             replied.remove(server.node().id());
-            return if replied.is_empty() { Defeat::NoReply } else { Defeat::FewVotes };
+            return if replied.is_empty() { ElectionLoss::NoReply } else { ElectionLoss::FewVotes };
         };
 
         let is_from_leader = matches!(
@@ -47,13 +47,13 @@ impl Candidacy {
             Body::AppendEntriesRequest { .. } | Body::InstallSnapshotRequest { .. }
         );
         if consequences.is_edited {
-            Defeat::Unknown
+            ElectionLoss::Unknown
         } else if message.term > self.term {
-            Defeat::HigherTerm
+            ElectionLoss::HigherTerm
         } else if message.term == self.term && is_from_leader {
-            Defeat::OtherLeader
+            ElectionLoss::OtherLeader
         } else {
-            Defeat::Unknown
+            ElectionLoss::Unknown
         }
     }
 
@@ -64,7 +64,7 @@ impl Candidacy {
         granted.insert(candidate);
         let mut denials = Denials::default();
         let mut started_in = 0;
-        for (_, event) in report.story().about(Subject::Election(self.term)) {
+        for (_, event) in report.story().events_about(Topic::Election(self.term)) {
             let Some((voter, step)) = event.server().zip(event.step()) else { continue };
             if *step == Step::Campaigned && voter == candidate {
                 started_in = event.record;

@@ -24,10 +24,12 @@ pub(super) fn report_all(leader: NodeId, mut entries: Vec<Entry>, report: &mut R
 
     for entry in entries {
         let story = report.story();
-        let attempts = story.attempts_with(story.write(&entry));
-        let latest =
-            attempts.effects().filter_map(|commit| commit.entry()).max_by_key(|it| it.index);
-        if attempts.effects().count() > 1 && latest == Some(&entry) {
+        let attempts = story.attempts_of_write(story.write(&entry));
+        let latest = attempts
+            .applied_commits()
+            .filter_map(|commit| commit.entry())
+            .max_by_key(|it| it.index);
+        if attempts.applied_commits().count() > 1 && latest == Some(&entry) {
             report.step(leader, Step::AppliedAgain(entry));
         }
     }

@@ -3,7 +3,7 @@
 use super::report::Report;
 use crate::play::quorum::servers_where;
 use crate::play::world::World;
-use crate::records::story::event::{Content, Entry, Subject};
+use crate::records::story::event::{Content, Entry, Topic};
 use crate::server::state::Server;
 use raft::simulation::persistent;
 use raft::{Index, NodeSet, Payload};
@@ -24,7 +24,8 @@ pub(super) fn identify(index: Index, stored: &raft::Entry, report: &Report<'_>) 
 /// The same, if an earlier event has the entry with its payload.
 pub(super) fn known(index: Index, stored: &raft::Entry, report: &Report<'_>) -> Option<Entry> {
     let is_paxos = report.world.settings().raft.paxos;
-    let mut entries = report.story().about(Subject::Index(index)).filter_map(|it| it.1.entry());
+    let mut entries =
+        report.story().events_about(Topic::Index(index)).filter_map(|it| it.1.entry());
     let entry = entries.rfind(|entry| {
         (entry.term == stored.term || is_paxos)
             && matches!(&entry.content, Content::Payload(payload) if *payload == stored.payload)

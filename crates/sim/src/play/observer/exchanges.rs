@@ -2,7 +2,9 @@
 
 use super::previous::Previous;
 use crate::network::flight::MessageKind;
-use crate::records::exchange::{Ballot, Check, Denial, Exchanges, Repair, RepairStage};
+use crate::records::exchange::{
+    Ballot, ConsistencyCheck, Denial, Exchanges, LogRepair, RepairStage,
+};
 use crate::records::record::Record;
 use crate::server::state::peers;
 use raft::simulation::is_probing;
@@ -15,7 +17,7 @@ pub(super) fn report(previous: &Previous, node: &Node, record: &Record, exchange
         return;
     }
 
-    if let Some(check) = Check::of(record) {
+    if let Some(check) = ConsistencyCheck::of(record) {
         report_check(check, message, record.number, exchanges);
     } else if let Some(ballot) = ballot(node, message, record) {
         exchanges.ballots.push(ballot);
@@ -24,7 +26,12 @@ pub(super) fn report(previous: &Previous, node: &Node, record: &Record, exchange
     }
 }
 
-fn report_check(check: Check, request: &Message, record: u64, exchanges: &mut Exchanges) {
+fn report_check(
+    check: ConsistencyCheck,
+    request: &Message,
+    record: u64,
+    exchanges: &mut Exchanges,
+) {
     let leader = (request.from, request.term);
     let index = check.previous.index;
     let is_match = check.result.is_accepted();
@@ -41,7 +48,7 @@ fn report_check(check: Check, request: &Message, record: u64, exchanges: &mut Ex
         Some(RepairStage::Answered(old)) => index < old.previous.index,
     };
     if is_next_stage {
-        let repair = Repair { leader, stage: RepairStage::Answered(check) };
+        let repair = LogRepair { leader, stage: RepairStage::Answered(check) };
         exchanges.set_repair(request.to, record, Some(repair));
     }
 }
@@ -60,7 +67,7 @@ fn report_response(
     if record.consequences.rules.iter().any(|fired| fired.rule() == Rule::Backtracks) {
         let to = peer.next_index;
         let from = previous.next_index(peer.id).unwrap_or(to);
-        let repair = Repair { leader, stage: RepairStage::Backtracked { from, to } };
+        let repair = LogRepair { leader, stage: RepairStage::Backtracked { from, to } };
         return exchanges.set_repair(peer.id, record.number, Some(repair));
     }
 

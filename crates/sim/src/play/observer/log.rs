@@ -6,7 +6,7 @@ use super::previous::Previous;
 use super::report::Report;
 use crate::action::{Action, ServerAction};
 use crate::client::request::ClientOperation;
-use crate::records::story::event::{Content, Entry, Loss, Overwrite, Step, Subject};
+use crate::records::story::event::{Content, Entry, Loss, Overwrite, Step, Topic};
 use crate::server::role_kind::RoleKind;
 use crate::server::state::Server;
 use alloc::vec::Vec;
@@ -227,7 +227,10 @@ fn request_of(entry: &Entry, leader: NodeId, report: &Report<'_>) -> Option<Requ
         request.server == leader
             && request.entry.is_none_or(|it| it == position)
             && matches!(&request.operation, ClientOperation::Command(it) if *it == command)
-            && report.story().about(Subject::Request(request.id)).all(|it| it.1.entry().is_none())
+            && report
+                .story()
+                .events_about(Topic::Request(request.id))
+                .all(|it| it.1.entry().is_none())
     })?;
     Some(request.id)
 }

@@ -4,7 +4,7 @@ use crate::action::input::WorldInput;
 use crate::action::{Action, CallerAction, ServerAction};
 use crate::client::request::{ClientOperation, ClientRequest, Outcome};
 use crate::cluster::edit::{EditTarget, PastEdit};
-use crate::play::quorum::{Count, reached_by, servers_where};
+use crate::play::quorum::{VoterCount, reached_by, servers_where};
 use crate::play::world::World;
 use crate::records::history::History;
 use crate::records::mark::is_routine;
@@ -74,7 +74,7 @@ impl Report<'_> {
 
     pub(super) fn action(&mut self, resets_links: bool) {
         let record = self.record;
-        if let (WorldInput::Action(action), Some(refusal)) = (&record.input, record.refused) {
+        if let (WorldInput::Action(action), Some(refusal)) = (&record.input, record.refusal) {
             return self.add(EventKind::Refused(Arc::new(action.clone()), refusal));
         }
         let Some(action) = record.action().or(record.injected_fault.as_ref()) else { return };
@@ -82,7 +82,7 @@ impl Report<'_> {
         let has_own_events = matches!(
             action,
             Action::Client(_)
-                | Action::Caller(CallerAction::As(..) | CallerAction::Retry(..))
+                | Action::Caller(CallerAction::AsClient(..) | CallerAction::Retry(..))
                 | Action::Server(ServerAction::Compact(_))
         );
         let is_implied = has_own_events || self.world.settings().manual && is_routine(action);
@@ -119,8 +119,8 @@ impl Report<'_> {
         let consequences = &self.record.consequences;
         let Some(server) = consequences.server else { return };
 
-        if !consequences.decisive.is_empty() {
-            for rule in consequences.decisive.iter() {
+        if !consequences.decisive_rules.is_empty() {
+            for rule in consequences.decisive_rules.iter() {
                 self.decision(server, Fired::SkipsDisabledRule { rule });
             }
         }
@@ -196,7 +196,7 @@ impl Report<'_> {
     /// Adds the exception of a user server.
     pub(super) fn exception(&mut self) {
         let consequences = &self.record.consequences;
-        if let (Some(server), Some(_)) = (consequences.server, &consequences.fault) {
+        if let (Some(server), Some(_)) = (consequences.server, &consequences.program_error) {
             self.step(server, Step::Stopped(Arc::new(self.record.clone())));
         }
     }
@@ -243,7 +243,11 @@ fn winnable_configuration(world: &World, candidate: NodeId) -> Option<Configurat
         ServerFault::of(server).iter().any(|fault| fault.blocks_disk())
     });
     let voters = reached_by(world, candidate).without(blocked);
-    if Count::of(world, configuration, voters).is_majority() { Some(*configuration) } else { None }
+    if VoterCount::of(world, configuration, voters).is_majority() {
+        Some(*configuration)
+    } else {
+        None
+    }
 }
 
 fn summary(request: &ClientRequest) -> Arc<Request> {

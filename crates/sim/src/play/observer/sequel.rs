@@ -3,7 +3,7 @@
 use super::Observer;
 use crate::play::world::World;
 use crate::records::history::History;
-use crate::records::story::event::Subject;
+use crate::records::story::event::Topic;
 use crate::records::story::rows::Story;
 use crate::records::story::write::WriteHistory;
 use crate::sorted::sort_by_key;
@@ -25,7 +25,7 @@ impl PendingStory {
         let mut events = Vec::new();
         for request in world.pending() {
             if let Some(write) = story.write_of(request.id) {
-                events.extend(story.about(Subject::Index(write.entry.index)));
+                events.extend(story.events_about(Topic::Index(write.entry.index)));
             }
         }
         sort_by_key(&mut events, |(position, _)| *position);

@@ -2,7 +2,7 @@
 
 use super::{ActionError, Timeline, is_at_or_before};
 use crate::action::Action;
-use crate::cluster::manual::STEP;
+use crate::cluster::manual::MANUAL_STEP;
 use crate::play::branch::{Branch, BranchId};
 use crate::play::observer::Observer;
 use crate::play::run::{Script, TimedAction};
@@ -24,7 +24,8 @@ impl Timeline {
 
     /// Like [`Timeline::act`], but an impossible action enters the script too. It changes nothing.
     pub(crate) fn act_unchecked(&mut self, action: Action) -> Result<(), ActionError> {
-        let step_time = if self.world().settings().manual { Some(self.now() + STEP) } else { None };
+        let step_time =
+            if self.world().settings().manual { Some(self.now() + MANUAL_STEP) } else { None };
         self.act_before(action, step_time, Vec::new())
     }
 
@@ -68,7 +69,7 @@ impl Timeline {
         let done = self.run.actions_done();
         let actions = &mut self.branches[self.current.0].script.actions;
         actions.truncate(done);
-        actions.push(TimedAction { at, after, action });
+        actions.push(TimedAction { at, events_before: after, action });
         actions.extend(later);
 
         // The last step's disk writes may come first.
@@ -90,7 +91,7 @@ impl Timeline {
         loop {
             let next_action = self.branch().script.actions.get(self.run.actions_done());
             let is_action_due = next_action
-                .is_some_and(|next_action| (next_action.at, next_action.after) <= moment);
+                .is_some_and(|next_action| (next_action.at, next_action.events_before) <= moment);
             let is_event_due = self.run.moment() < moment
                 && self.run.world().next_at().is_some_and(|next| next <= at);
             if !(is_action_due || is_event_due) || self.advance(at).is_none() {

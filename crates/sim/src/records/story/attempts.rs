@@ -1,6 +1,6 @@
 //! A write as its client sees it: the first attempt and all retries, each of which can have an entry.
 
-use super::event::{Event, Subject};
+use super::event::{Event, Topic};
 use super::rows::Story;
 use super::write::{WriteHistory, WriteState};
 use alloc::vec::Vec;
@@ -19,7 +19,7 @@ pub struct Attempts<'a> {
 
 impl<'a> Attempts<'a> {
     /// The commits of the entries that were applied, and have stayed.
-    pub fn effects(&self) -> impl Iterator<Item = &'a Event> {
+    pub fn applied_commits(&self) -> impl Iterator<Item = &'a Event> {
         let kept = self.entries.iter().filter(|it| it.state() == WriteState::Committed);
         kept.filter(|it| !it.is_skipped).filter_map(|it| it.committed)
     }
@@ -42,17 +42,19 @@ impl<'a> Story<'a> {
     /// All attempts at the write of which this request is one.
     #[must_use]
     pub fn attempts(self, request: RequestId) -> Attempts<'a> {
-        let mut events = self.about(Subject::Request(request));
+        let mut events = self.events_about(Topic::Request(request));
         let first = events.find_map(|(_, event)| event.retry_of()).unwrap_or(request);
 
         let mut requests = Vec::from([first]);
-        for retry in self.about(Subject::Retries(first)).filter_map(|(_, event)| event.request()) {
+        for retry in
+            self.events_about(Topic::Retries(first)).filter_map(|(_, event)| event.request())
+        {
             if !requests.contains(&retry) {
                 requests.push(retry);
             }
         }
 
-        let mut events = requests.iter().flat_map(|id| self.about(Subject::Request(*id)));
+        let mut events = requests.iter().flat_map(|id| self.events_about(Topic::Request(*id)));
         let reply = events.find(|(_, event)| event.is_acknowledgement());
         Attempts {
             acknowledged: reply.map(|(_, event)| event),
@@ -63,7 +65,7 @@ impl<'a> Story<'a> {
 
     /// The same for the write of an entry. One that no request is known for is its own only attempt.
     #[must_use]
-    pub fn attempts_with(self, write: WriteHistory<'a>) -> Attempts<'a> {
+    pub fn attempts_of_write(self, write: WriteHistory<'a>) -> Attempts<'a> {
         match write.appended.and_then(Event::request) {
             Some(request) => self.attempts(request),
             None => Attempts { entries: Vec::from([write]), acknowledged: None, is_retried: false },

@@ -4,7 +4,7 @@ use raft::NodeSet;
 
 /// The reason for a lost election, as the records of that election show it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Defeat {
+pub enum ElectionLoss {
     /// These denials decided it: with their votes, the candidate would have had a majority.
     Denied(Denials),
     /// The candidate went down.

@@ -1,6 +1,6 @@
 //! The events of a story.
 
-use super::defeat::Defeat;
+use super::defeat::ElectionLoss;
 use crate::action::Action;
 use crate::check::violation::Violation;
 use crate::client::request::{ClientOperation, Outcome};
@@ -69,7 +69,7 @@ pub enum Step {
     /// Became the leader.
     Won(Votes),
     /// Stopped being a candidate of the event's term, without winning.
-    LostElection(Defeat),
+    LostElection(ElectionLoss),
     /// Timed out as a pre-candidate.
     LostPreVote,
     /// Stopped leading. If a message told it of the event's term, this is its sender.
@@ -194,7 +194,7 @@ pub struct Overwrite {
 
 /// A thing whose events belong together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Subject {
+pub enum Topic {
     /// The election of a term.
     Election(Term),
     /// The entries at an index.
@@ -285,7 +285,7 @@ impl Event {
 
     /// The reason, if the event is a lost election.
     #[must_use]
-    pub const fn defeat(&self) -> Option<Defeat> {
+    pub const fn election_loss(&self) -> Option<ElectionLoss> {
         if let Some(Step::LostElection(defeat)) = self.step() { Some(*defeat) } else { None }
     }
 

@@ -1,7 +1,7 @@
 //! The events of a branch, indexed so that a row costs a search and not a walk.
 
-use super::event::{Event, EventKind, Step, Subject};
-use super::lane::Lane;
+use super::event::{Event, EventKind, Step, Topic};
+use super::lane::RowKind;
 use crate::client::request::{ClientOperation, Outcome};
 use crate::sorted::SortedMap;
 use alloc::vec::Vec;
@@ -15,9 +15,9 @@ pub const MAX_EVENTS: usize = 200_000;
 pub(crate) struct Events {
     pub(super) all: Vec<Indexed>,
     /// The positions of each lane's events.
-    pub(super) lanes: [Vec<usize>; Lane::ALL.len()],
+    pub(super) lanes: [Vec<usize>; RowKind::ALL.len()],
     /// For each lane, the positions of the events that have replaced one of its own.
-    pub(super) replacements: [Vec<usize>; Lane::ALL.len()],
+    pub(super) replacements: [Vec<usize>; RowKind::ALL.len()],
     /// The indexes at which an entry has been overwritten or lost, in ascending order.
     pub(super) removed_indexes: Vec<Index>,
     /// The positions by each kind of subject.
@@ -30,7 +30,7 @@ pub(crate) struct Events {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Indexed {
     pub(super) event: Event,
-    pub(super) lane: Option<Lane>,
+    pub(super) lane: Option<RowKind>,
     /// The position of the event that continues this one, in any chapter.
     pub(super) next: Option<usize>,
     /// The servers of the lane's events in this chapter, up to this one.
@@ -45,7 +45,7 @@ impl Events {
         if position >= MAX_EVENTS {
             return;
         }
-        let last_turn = self.lanes[Lane::TurningPoint as usize].last();
+        let last_turn = self.lanes[RowKind::TurningPoint as usize].last();
         let chapter_start = last_turn.map_or(0, |turn| turn + 1);
 
         if let Some(previous) = self.continued_by(&event) {
@@ -63,7 +63,7 @@ impl Events {
         }
 
         let has_row = repeated.is_none() && !self.is_in_other_row(&event);
-        let lane = if has_row { Lane::of(&event) } else { None };
+        let lane = if has_row { RowKind::of(&event) } else { None };
         let mut servers: NodeSet = event.server().into_iter().collect();
         let mut terms = (event.term(), event.term());
         if let Some(lane) = lane {
@@ -88,11 +88,11 @@ impl Events {
 
         let is_overwrite = matches!(event.step(), Some(Step::Overwrote(..)));
         let subjects = [
-            event.election().map(Subject::Election),
-            event.entry().map(|entry| Subject::Index(entry.index)),
-            event.request().map(Subject::Request),
-            event.retry_of().map(Subject::Retries),
-            if is_overwrite { event.server().map(Subject::Overwrites) } else { None },
+            event.election().map(Topic::Election),
+            event.entry().map(|entry| Topic::Index(entry.index)),
+            event.request().map(Topic::Request),
+            event.retry_of().map(Topic::Retries),
+            if is_overwrite { event.server().map(Topic::Overwrites) } else { None },
         ];
         for (map, key) in subjects.into_iter().flatten().map(slot) {
             self.subjects[map].entry(key, Vec::new).push(position);
@@ -110,7 +110,7 @@ impl Events {
     }
 
     /// The positions of a subject's events.
-    pub(super) fn about(&self, subject: Subject) -> &[usize] {
+    pub(super) fn about(&self, subject: Topic) -> &[usize] {
         let (map, key) = slot(subject);
         self.subjects[map].get(&key).map_or(&[], Vec::as_slice)
     }
@@ -126,7 +126,8 @@ impl Events {
         const MAX_SEARCHED: usize = 64;
         let EventKind::Violation(new, new_entries) = &event.kind else { return None };
 
-        for &position in self.lanes[Lane::TurningPoint as usize].iter().rev().take(MAX_SEARCHED) {
+        for &position in self.lanes[RowKind::TurningPoint as usize].iter().rev().take(MAX_SEARCHED)
+        {
             let EventKind::Violation(old, entries) = &self.all[position].event.kind else {
                 continue;
             };
@@ -146,9 +147,9 @@ impl Events {
     /// The position of the earlier event that this one continues.
     fn continued_by(&self, event: &Event) -> Option<usize> {
         let subject = match (event.request(), event.entry()) {
-            (Some(request), _) => Subject::Request(request),
-            (None, Some(entry)) => Subject::Index(entry.index),
-            (None, None) => Subject::Election(event.election()?),
+            (Some(request), _) => Topic::Request(request),
+            (None, Some(entry)) => Topic::Index(entry.index),
+            (None, None) => Topic::Election(event.election()?),
         };
         self.about(subject).iter().copied().rfind(|position| {
             let earlier = &self.all[*position];
@@ -161,12 +162,12 @@ impl Events {
     fn is_in_other_row(&self, event: &Event) -> bool {
         let previous = self.all.last().map(|it| &it.event).filter(|it| it.record == event.record);
         let subject = match event.step() {
-            Some(Step::LostElection(_)) => Subject::Election(event.term()),
+            Some(Step::LostElection(_)) => Topic::Election(event.term()),
             Some(Step::Answered(request, outcome)) if **outcome == Outcome::Unknown => {
                 if previous.is_none() {
                     return false;
                 }
-                Subject::Request(request.id)
+                Topic::Request(request.id)
             }
             Some(Step::Answered(request, outcome)) if **outcome == Outcome::Refused => {
                 return matches!(request.operation, ClientOperation::Change(_))
@@ -192,7 +193,7 @@ fn continues(event: &Event, earlier: &Event) -> bool {
             earlier.server() == event.server()
         }
         (Some(Step::Received(request)), Some(Step::Appended(..))) => request.retry_of.is_none(),
-        (Some(Step::Received(_)), Some(Step::Answered(..))) => Lane::of(event).is_some(),
+        (Some(Step::Received(_)), Some(Step::Answered(..))) => RowKind::of(event).is_some(),
         (Some(Step::Appended(old, _)), Some(Step::Committed(new, _)))
         | (Some(Step::Overwrote(old, _)), Some(Step::Overwrote(new, _))) => old == new,
         (_, _) => false,
@@ -200,12 +201,12 @@ fn continues(event: &Event, earlier: &Event) -> bool {
 }
 
 /// The map of a subject, and its key there.
-const fn slot(subject: Subject) -> (usize, u64) {
+const fn slot(subject: Topic) -> (usize, u64) {
     match subject {
-        Subject::Retries(first) => (4, first.0),
-        Subject::Overwrites(server) => (3, server.number() as u64),
-        Subject::Election(term) => (0, term.0),
-        Subject::Index(index) => (1, index.0),
-        Subject::Request(request) => (2, request.0),
+        Topic::Retries(first) => (4, first.0),
+        Topic::Overwrites(server) => (3, server.number() as u64),
+        Topic::Election(term) => (0, term.0),
+        Topic::Index(index) => (1, index.0),
+        Topic::Request(request) => (2, request.0),
     }
 }

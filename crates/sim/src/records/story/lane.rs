@@ -7,7 +7,7 @@ use raft::Payload;
 
 /// A kind of row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Lane {
+pub(super) enum RowKind {
     /// An event that ends a chapter: an action, a won election, a membership change or a violation.
     TurningPoint,
     Campaign,
@@ -38,7 +38,7 @@ pub(super) enum Lane {
     Decision,
 }
 
-impl Lane {
+impl RowKind {
     pub(super) const ALL: [Self; 26] = [
         Self::TurningPoint,
         Self::Campaign,

@@ -1,8 +1,8 @@
 //! The story up to a moment, in rows.
 
-use super::event::{Entry, Event, EventKind, Step, Subject};
+use super::event::{Entry, Event, EventKind, Step, Topic};
 use super::index::{Events, MAX_EVENTS};
-use super::lane::Lane;
+use super::lane::RowKind;
 use crate::check::violation::Violation;
 use alloc::vec::Vec;
 use core::ops::Range;
@@ -60,7 +60,10 @@ impl<'a> Story<'a> {
     }
 
     /// The events of a subject with their positions, in order.
-    pub fn about(self, subject: Subject) -> impl DoubleEndedIterator<Item = (usize, &'a Event)> {
+    pub fn events_about(
+        self,
+        subject: Topic,
+    ) -> impl DoubleEndedIterator<Item = (usize, &'a Event)> {
         let positions = within(self.events.about(subject), &(0..self.end));
         positions.iter().map(|position| (*position, &self.events.all[*position].event))
     }
@@ -90,7 +93,7 @@ impl<'a> Story<'a> {
     /// The row that tells the event at this position.
     #[must_use]
     pub fn row_of(self, position: usize) -> Option<Row<'a>> {
-        let single = self.single(self.last_state(position)?);
+        let single = self.row_at(self.last_state(position)?);
         let lane = self.events.all[single.position].lane?;
         let mut rows = self.rows_of(lane, &single.chapter).into_iter();
         rows.find(|row| row.count > 1 || row.position == single.position)
@@ -114,13 +117,13 @@ impl<'a> Story<'a> {
     /// # Panics
     /// If the story has no such event.
     #[must_use]
-    pub fn single(self, position: usize) -> Row<'a> {
+    pub fn row_at(self, position: usize) -> Row<'a> {
         self.single_in(position, self.chapter_of(position))
     }
 
     /// The positions of a row's newest events, at most `max`, from the newest back.
     #[must_use]
-    pub fn members(self, row: &Row<'_>, max: usize) -> Vec<usize> {
+    pub fn events_of_row(self, row: &Row<'_>, max: usize) -> Vec<usize> {
         match self.events.all[row.position].lane {
             Some(lane) if row.count > 1 => self.current(lane, &row.chapter, max.min(row.count)),
             Some(_) | None => Vec::from([row.position]),
@@ -130,7 +133,7 @@ impl<'a> Story<'a> {
     /// The last overwrite at this index of a server's log: its position and the old entry.
     #[must_use]
     pub fn overwrite_at(self, server: NodeId, index: Index) -> Option<(usize, &'a Entry)> {
-        let (position, event) = self.about(Subject::Index(index)).rfind(|(_, event)| {
+        let (position, event) = self.events_about(Topic::Index(index)).rfind(|(_, event)| {
             event.server() == Some(server) && matches!(event.step(), Some(Step::Overwrote(..)))
         })?;
         Some((position, event.entry()?))
@@ -139,7 +142,7 @@ impl<'a> Story<'a> {
     /// The first and the last index that a server's latest deletion removed, with the position of its first event.
     #[must_use]
     pub fn last_deletion(self, server: NodeId) -> Option<(usize, Index, Index)> {
-        let positions = within(self.events.about(Subject::Overwrites(server)), &(0..self.end));
+        let positions = within(self.events.about(Topic::Overwrites(server)), &(0..self.end));
         let last = self.event(*positions.last()?)?;
         let earlier =
             positions.partition_point(|it| self.events.all[*it].event.record < last.record);
@@ -174,7 +177,7 @@ impl<'a> Story<'a> {
 
     /// True if a client has retried some request.
     pub(crate) const fn has_retries(self) -> bool {
-        !self.events.lanes[Lane::Retry as usize].is_empty()
+        !self.events.lanes[RowKind::Retry as usize].is_empty()
     }
 
     /// The indexes at which an entry has been overwritten or lost, in ascending order.
@@ -184,19 +187,19 @@ impl<'a> Story<'a> {
 
     /// The entries of the writes that leaders have committed, in order.
     pub(crate) fn committed_writes(self) -> impl DoubleEndedIterator<Item = &'a Entry> {
-        let positions = within(&self.events.lanes[Lane::Commit as usize], &(0..self.end));
+        let positions = within(&self.events.lanes[RowKind::Commit as usize], &(0..self.end));
         positions.iter().filter_map(|position| self.events.all[*position].event.entry())
     }
 
     /// The decisions, and the events in which a leader stepped down, in order.
     pub(crate) fn decisions(self) -> impl DoubleEndedIterator<Item = &'a Event> {
-        let positions = within(&self.events.lanes[Lane::Decision as usize], &(0..self.end));
+        let positions = within(&self.events.lanes[RowKind::Decision as usize], &(0..self.end));
         positions.iter().map(|position| &self.events.all[*position].event)
     }
 
     /// True if this is among the latest decisions. Some are repeated with every heartbeat.
     pub(crate) fn is_recent_decision(self, server: NodeId, fired: &Fired) -> bool {
-        self.decisions().rev().take(Lane::Decision.max_rows()).any(|event| {
+        self.decisions().rev().take(RowKind::Decision.max_rows()).any(|event| {
             event.server() == Some(server)
                 && matches!(event.step(), Some(Step::Decided(it, _)) if it == fired)
         })
@@ -204,7 +207,7 @@ impl<'a> Story<'a> {
 
     /// The positions of the chapter with this position. A turning point is the last of its chapter.
     fn chapter_of(self, position: usize) -> Range<usize> {
-        let turns = &self.events.lanes[Lane::TurningPoint as usize];
+        let turns = &self.events.lanes[RowKind::TurningPoint as usize];
         let (earlier, later) = turns.split_at(turns.partition_point(|turn| *turn < position));
         let start = earlier.last().map_or(0, |turn| turn + 1);
         let end = later.first().map_or(self.end, |turn| self.end.min(turn + 1));
@@ -212,28 +215,28 @@ impl<'a> Story<'a> {
     }
 
     /// The lanes that may have events in a chapter. A short one is read faster than they are searched.
-    fn lanes_in(self, chapter: &Range<usize>) -> impl Iterator<Item = Lane> {
+    fn lanes_in(self, chapter: &Range<usize>) -> impl Iterator<Item = RowKind> {
         const SHORT: usize = 32;
         let events = &self.events.all[chapter.clone()];
-        let lanes = Lane::ALL.into_iter();
+        let lanes = RowKind::ALL.into_iter();
         lanes.filter(|lane| events.len() > SHORT || events.iter().any(|it| it.lane == Some(*lane)))
     }
 
-    fn rows_of(self, lane: Lane, chapter: &Range<usize>) -> Vec<Row<'a>> {
+    fn rows_of(self, lane: RowKind, chapter: &Range<usize>) -> Vec<Row<'a>> {
         let members = within(&self.events.lanes[lane as usize], chapter);
         let count = members.len() - within(&self.events.replacements[lane as usize], chapter).len();
 
         // A leader that cannot commit has a row for each append, which would all say the same.
         let is_one_server =
             members.last().is_some_and(|last| self.events.all[*last].servers.len() == 1);
-        let max_rows = if lane == Lane::Append && is_one_server { 1 } else { lane.max_rows() };
+        let max_rows = if lane == RowKind::Append && is_one_server { 1 } else { lane.max_rows() };
         let folds = count > max_rows;
 
         let mut rows = Vec::new();
         for position in self.current(lane, chapter, if folds { 1 } else { count }) {
             let indexed = &self.events.all[position];
             // An election is told once, by its outcome, even if that is in a later chapter.
-            if lane == Lane::Campaign && indexed.next.is_some_and(|next| next < self.end) {
+            if lane == RowKind::Campaign && indexed.next.is_some_and(|next| next < self.end) {
                 continue;
             }
 
@@ -253,7 +256,7 @@ impl<'a> Story<'a> {
     }
 
     /// The newest `count` events of a lane that no other of the chapter replaces.
-    fn current(self, lane: Lane, chapter: &Range<usize>, count: usize) -> Vec<usize> {
+    fn current(self, lane: RowKind, chapter: &Range<usize>, count: usize) -> Vec<usize> {
         let members = within(&self.events.lanes[lane as usize], chapter).iter().rev().copied();
         members
             .filter(|position| self.events.all[*position].next.is_none_or(|it| it >= chapter.end))
@@ -267,7 +270,7 @@ impl<'a> Story<'a> {
 
         // An overwrite also stands for those of the same entry that it replaces.
         if let Some(Step::Overwrote(entry, _)) = event.step() {
-            let same_index = self.events.about(Subject::Index(entry.index));
+            let same_index = self.events.about(Topic::Index(entry.index));
             for earlier in within(same_index, &(chapter.start..position)) {
                 let earlier = &self.events.all[*earlier].event;
                 if let Some(server) = earlier.server()

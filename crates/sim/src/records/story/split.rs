@@ -1,6 +1,6 @@
 //! Split votes (§5.2).
 
-use super::event::{Event, Step, Subject};
+use super::event::{Event, Step, Topic};
 use super::rows::Story;
 use alloc::vec::Vec;
 use raft::{Configuration, NodeId, NodeSet, Rule, Term, VoteResult};
@@ -20,11 +20,11 @@ impl<'a> Story<'a> {
     /// The election of this term, if it has ended in a split vote.
     #[must_use]
     pub fn split_vote(self, term: Term) -> Option<SplitVote<'a>> {
-        let events: Vec<_> = self.about(Subject::Election(term)).collect();
+        let events: Vec<_> = self.events_about(Topic::Election(term)).collect();
         if events.iter().any(|(_, event)| matches!(event.step(), Some(Step::Won(_)))) {
             return None;
         }
-        let end = events.iter().position(|(_, event)| event.defeat().is_some())?;
+        let end = events.iter().position(|(_, event)| event.election_loss().is_some())?;
         let events = &events[..end];
 
         let mut votes = Vec::new();

@@ -1,6 +1,6 @@
 //! The history of one entry. It is read from the story's events, which a search does not record.
 
-use super::event::{Entry, Event, Step, Subject};
+use super::event::{Entry, Event, Step, Topic};
 use super::rows::Story;
 use crate::client::request::Outcome;
 use alloc::vec::Vec;
@@ -108,12 +108,12 @@ impl<'a> Story<'a> {
             superseded: None,
             lost: None,
         };
-        for (position, event) in self.about(Subject::Index(entry.index)) {
+        for (position, event) in self.events_about(Topic::Index(entry.index)) {
             write.follow(position, event);
         }
 
         let Some(request) = write.appended.and_then(Event::request) else { return write };
-        for (_, event) in self.about(Subject::Request(request)) {
+        for (_, event) in self.events_about(Topic::Request(request)) {
             let Some(Step::Answered(_, outcome)) = event.step() else { continue };
             if event.is_acknowledgement() {
                 write.acknowledged = Some(event);
@@ -127,7 +127,8 @@ impl<'a> Story<'a> {
     /// The history of the entry that a leader appended for this request, if one did.
     #[must_use]
     pub fn write_of(self, request: RequestId) -> Option<WriteHistory<'a>> {
-        let entry = self.about(Subject::Request(request)).find_map(|(_, event)| event.entry())?;
+        let entry =
+            self.events_about(Topic::Request(request)).find_map(|(_, event)| event.entry())?;
         Some(self.write(entry))
     }
 
@@ -135,7 +136,7 @@ impl<'a> Story<'a> {
     #[must_use]
     pub fn writes_at(self, index: Index) -> Vec<WriteHistory<'a>> {
         let mut writes: Vec<WriteHistory<'a>> = Vec::new();
-        for entry in self.about(Subject::Index(index)).filter_map(|(_, event)| event.entry()) {
+        for entry in self.events_about(Topic::Index(index)).filter_map(|(_, event)| event.entry()) {
             if writes.iter().all(|write| write.entry != entry) {
                 writes.push(self.write(entry));
             }
@@ -146,7 +147,7 @@ impl<'a> Story<'a> {
     /// True if a leader has committed this entry.
     #[must_use]
     pub fn is_committed(self, entry: &Entry) -> bool {
-        let mut events = self.about(Subject::Index(entry.index));
+        let mut events = self.events_about(Topic::Index(entry.index));
         events.any(|(_, event)| matches!(event.step(), Some(Step::Committed(it, _)) if it == entry))
     }
 }

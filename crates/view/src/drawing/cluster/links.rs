@@ -7,7 +7,7 @@ use crate::drawing::shape::Shape;
 use crate::geometry::curve::heading;
 use crate::geometry::{Anchor, LINE, Point, Ring, Round, path};
 use crate::panel::cluster::ClusterPanel;
-use crate::panel::{LinkView, Mark as Fault};
+use crate::panel::{FaultMark as Fault, LinkView};
 use crate::state::choice::ComposeKind;
 use raft::{NodeId, NodeSet};
 
@@ -21,15 +21,15 @@ pub(crate) fn links(panel: &ClusterPanel, ring: &Ring) -> Vec<Shape> {
         Some(composer) if composer.kind == ComposeKind::Partition => composer.parts.as_slice(),
         Some(_) | None => &[],
     };
-    let has_all_links = ring.places().len() <= MAX_WITH_ALL_LINKS && ring.boxes().is_empty();
+    let has_all_links = ring.positions().len() <= MAX_WITH_ALL_LINKS && ring.boxes().is_empty();
     let shared_fault = panel.network.as_ref().map(|(fault, _)| *fault);
 
     let mut working = String::new();
     let mut cut = String::new();
     let mut lines = Vec::new();
     let mut labels = Vec::new();
-    for (position, &(one, from)) in ring.places().iter().enumerate() {
-        for &(other, to) in &ring.places()[position + 1..] {
+    for (position, &(one, from)) in ring.positions().iter().enumerate() {
+        for &(other, to) in &ring.positions()[position + 1..] {
             // The marks of a partition and of an isolated server stand for all their links.
             let is_separated = separates(&cluster.groups, one, other)
                 || separates(planned, one, other)
@@ -156,7 +156,7 @@ fn clear_middle(from: Point, to: Point, ring: &Ring) -> Point {
     const SIGN_RADIUS: f64 = 7.0;
     let middle = from.toward(to, 0.5);
     let clearance = ring.radius + SIGN_RADIUS;
-    let mut others = ring.places().iter().map(|it| it.1).filter(|it| ![from, to].contains(it));
+    let mut others = ring.positions().iter().map(|it| it.1).filter(|it| ![from, to].contains(it));
     match others.find(|server| (1.0..clearance).contains(&server.distance(middle))) {
         Some(server) => server.toward(middle, clearance / server.distance(middle)),
         None => middle,

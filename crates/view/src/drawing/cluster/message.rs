@@ -2,7 +2,7 @@
 
 use crate::drawing::icons::message_rotation;
 use crate::drawing::shape::Transform;
-use crate::geometry::{Ring, along};
+use crate::geometry::{Ring, point_on_link};
 use crate::panel::MovingMessage;
 use raft::Term;
 use sim::MessageKind;
@@ -29,9 +29,9 @@ impl MessageDrawing {
     /// Places a message; none if its sender or its receiver is not on the ring.
     #[must_use]
     pub fn of(message: &MovingMessage, ring: &Ring) -> Option<Self> {
-        let from = ring.place(message.id.from)?;
-        let to = ring.place(message.id.to)?;
-        let spot = along(from, to, ring.radius, f64::from(message.progress));
+        let from = ring.position(message.id.from)?;
+        let to = ring.position(message.id.to)?;
+        let spot = point_on_link(from, to, ring.radius, f64::from(message.progress));
         Some(Self {
             kind: message.kind,
             term: message.term,

@@ -65,5 +65,5 @@ pub struct Pointer {
     /// The sign, with its meaning as the title.
     pub shape: Shape,
     /// The position, in shares of the cell's width and height.
-    pub place: Point,
+    pub position: Point,
 }

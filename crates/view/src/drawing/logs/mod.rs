@@ -181,7 +181,7 @@ impl LogsDrawing<'_> {
             return;
         };
 
-        if let CellMark::Pointer(Pointer { place, .. }) = &mut mark {
+        if let CellMark::Pointer(Pointer { position: place, .. }) = &mut mark {
             place.x = (place.x + (column - cell.columns.start) as f64) / cell.columns.len() as f64;
         }
         cell.marks.push(mark);

@@ -48,7 +48,7 @@ pub struct TimelineDrawing {
     /// The servers' rows and the messages, also of a compared run.
     pub runs: Shape,
     /// The cover of everything after the current moment.
-    pub veil: Shape,
+    pub future_overlay: Shape,
     /// The line of the current moment, at the origin.
     pub playhead: Shape,
     /// The markers, each with its position among the timeline's.
@@ -89,7 +89,8 @@ impl TimelineDrawing {
 
             // The lines of the markers would cross the names of the leaders.
             let lowest = other.as_ref().map_or(plot.top, |other| other.top.max(plot.top));
-            guide_top = if plot.has_rows { lowest + leaders::HEIGHT } else { plot.tracks.below() };
+            guide_top =
+                if plot.has_rows { lowest + leaders::HEIGHT } else { plot.tracks.plot_bottom() };
         }
 
         let mut steps = match panel.selected_step {
@@ -102,7 +103,8 @@ impl TimelineDrawing {
 
         let tracks = plot.tracks;
         let tick_gap = if panel.band.is_some() { LAB_TICK_GAP } else { TICK_GAP };
-        let veil = plot.area_after(now, tracks.above(), tracks.below() - tracks.above());
+        let veil =
+            plot.area_after(now, tracks.plot_top(), tracks.plot_bottom() - tracks.plot_top());
         let printed = panel.console.chunk_by(|one, next| one.record == next.record);
         Self {
             scale,
@@ -110,7 +112,7 @@ impl TimelineDrawing {
             axis: plot.axis(&timeline.ticks, tick_gap),
             leaders: Shape::group(leaders),
             runs: Shape::group(runs),
-            veil: veil.fill(Colour::Panel).opacity(0.62).marked(Mark::Future),
+            future_overlay: veil.fill(Colour::Panel).opacity(0.62).marked(Mark::Future),
             playhead: plot.playhead(),
             markers: plot.markers(panel, guide_top),
             console: printed.map(|lines| plot.console_dot(lines)).collect(),
@@ -173,7 +175,7 @@ impl Plot {
 
     /// A line from this height down to the axis.
     fn vertical(&self, x: f64, top: f64) -> Shape {
-        Shape::path(path(&[Point::new(x, top), Point::new(x, self.tracks.below())]))
+        Shape::path(path(&[Point::new(x, top), Point::new(x, self.tracks.plot_bottom())]))
     }
 
     fn area_after(&self, time: Time, y: f64, height: f64) -> Shape {
@@ -198,7 +200,7 @@ impl Plot {
 
         let left = from.max(self.scale.left);
         let right = to.min(self.scale.right());
-        let y = self.tracks.above() + BRACKET_HEIGHT / 2.0;
+        let y = self.tracks.plot_top() + BRACKET_HEIGHT / 2.0;
         let corners = [(left, y + 6.0), (left, y), (right, y), (right, y + 6.0)];
         let line = Shape::path(path(&corners.map(|(x, y)| Point::new(x, y))));
 
@@ -220,9 +222,10 @@ impl Plot {
     }
 
     fn playhead(&self) -> Shape {
-        let knob = Shape::circle(4.0).fill(Colour::Ink).at(Point::new(0.0, self.tracks.below()));
+        let knob =
+            Shape::circle(4.0).fill(Colour::Ink).at(Point::new(0.0, self.tracks.plot_bottom()));
         Shape::group(vec![
-            self.vertical(0.0, self.tracks.above()).stroke(Colour::Ink, 1.8),
+            self.vertical(0.0, self.tracks.plot_top()).stroke(Colour::Ink, 1.8),
             knob.marked(Mark::Knob),
         ])
     }
@@ -232,7 +235,7 @@ impl Plot {
         let mut occupied = f64::NEG_INFINITY;
         for (time, label) in ticks {
             let x = self.scale.x(*time);
-            let mut tick = vec![self.vertical(x, self.tracks.above()).stroke(Colour::Line, 1.0)];
+            let mut tick = vec![self.vertical(x, self.tracks.plot_top()).stroke(Colour::Line, 1.0)];
 
             // The first label begins at the edge of the plot, and the last ends there.
             let width = FONT.width(label);
@@ -245,7 +248,7 @@ impl Plot {
             };
             if left > occupied + gap {
                 occupied = left + width;
-                let at = Point::new(x, self.tracks.below() + 13.0);
+                let at = Point::new(x, self.tracks.plot_bottom() + 13.0);
                 tick.push(Shape::text(label, at, FONT.anchored(anchor), Colour::Muted));
             }
             shapes.push(Shape::group(tick).marked(Mark::Tick));

@@ -17,7 +17,7 @@ pub struct Ring {
     axes: (f64, f64),
     /// The servers in the order of their numbers, clockwise. A partition moves none of them, so
     /// each is found where it was.
-    places: Vec<(NodeId, Point)>,
+    positions: Vec<(NodeId, Point)>,
     /// The boxes in which the servers stand instead, if the cluster has sites.
     boxes: Vec<SiteBox>,
     /// The radius of a server, its timer's arc included.
@@ -93,7 +93,7 @@ impl Ring {
             }
             if let Some(boxes) = arrange(&sites, cell, size) {
                 let places: Vec<_> = boxes.iter().flat_map(|it| cell.places(it)).collect();
-                for (id, point) in &mut ring.places {
+                for (id, point) in &mut ring.positions {
                     *point = places.iter().find(|it| it.0 == *id).map_or(*point, |it| it.1);
                 }
                 return Self { boxes, radius, ..ring };
@@ -149,13 +149,13 @@ impl Ring {
                 radius = radius.min(0.44 * place.distance(next));
             }
         }
-        Self { size, center, axes, places, boxes: Vec::new(), radius }
+        Self { size, center, axes, positions: places, boxes: Vec::new(), radius }
     }
 
     /// The servers with their positions.
     #[must_use]
-    pub fn places(&self) -> &[(NodeId, Point)] {
-        &self.places
+    pub fn positions(&self) -> &[(NodeId, Point)] {
+        &self.positions
     }
 
     /// The size of the area.
@@ -165,19 +165,19 @@ impl Ring {
 
     /// The position of this server.
     #[must_use]
-    pub fn place(&self, server: NodeId) -> Option<Point> {
-        self.places.iter().find(|(id, _)| *id == server).map(|(_, point)| *point)
+    pub fn position(&self, server: NodeId) -> Option<Point> {
+        self.positions.iter().find(|(id, _)| *id == server).map(|(_, point)| *point)
     }
 
     /// True if there is room for more than the servers' names.
     #[must_use]
     pub fn has_labels(&self) -> bool {
-        has_labels(self.places.len(), self.radius)
+        has_labels(self.positions.len(), self.radius)
     }
 
     /// True if the labels of a few servers stand beside them, because the ring is low.
     pub(crate) fn has_side_labels(&self) -> bool {
-        self.size.height < LOW && self.boxes.is_empty() && self.places.len() <= MAX_WITH_LABELS
+        self.size.height < LOW && self.boxes.is_empty() && self.positions.len() <= MAX_WITH_LABELS
     }
 
     /// The position of a server's label relative to `place`, outside the ring.
@@ -193,7 +193,7 @@ impl Ring {
             }
             return (Point::new(beside, 4.0), Anchor::Start);
         }
-        if self.places.len() <= MAX_WITH_LABELS {
+        if self.positions.len() <= MAX_WITH_LABELS {
             let above = place.y < self.center.y - 1.0;
             let y = if above { -self.radius - 8.0 } else { self.radius + 17.0 };
             return (Point::new(0.0, y), Anchor::Middle);
@@ -213,10 +213,10 @@ impl Ring {
     #[must_use]
     pub(crate) fn border(&self, groups: &[NodeSet]) -> Option<Border> {
         let group = |place: usize| {
-            let (id, _) = self.places.get(place % self.places.len().max(1))?;
+            let (id, _) = self.positions.get(place % self.positions.len().max(1))?;
             groups.iter().position(|group| group.contains(*id))
         };
-        let count = self.places.len();
+        let count = self.positions.len();
         let gaps: Vec<usize> = (0..count).filter(|&slot| group(slot) != group(slot + 1)).collect();
         let mut sides: Vec<_> = (0..count).map(group).collect();
         sim::sort_by_key(&mut sides, |side| *side);
@@ -269,7 +269,7 @@ const ICON: f64 = 12.0;
 /// server's circle to the edge of the other's. Messages keep to the right, so that two that meet
 /// pass each other.
 #[must_use]
-pub fn along(from: Point, to: Point, radius: f64, progress: f64) -> PathPoint {
+pub fn point_on_link(from: Point, to: Point, radius: f64, progress: f64) -> PathPoint {
     let distance = from.distance(to).max(0.001);
     let (x, y) = ((to.x - from.x) / distance, (to.y - from.y) / distance);
     let lane = LANE.min(radius / 2.0);
@@ -382,10 +382,10 @@ mod tests {
         {
             for count in 1..=25 {
                 let ring = Ring::of(NodeSet::first(count), size);
-                for (place, (_, one)) in ring.places().iter().enumerate() {
+                for (place, (_, one)) in ring.positions().iter().enumerate() {
                     assert!(ring.radius <= one.x && one.x <= size.width - ring.radius);
                     assert!(ring.radius <= one.y && one.y <= size.height - ring.radius);
-                    for (_, other) in &ring.places()[place + 1..] {
+                    for (_, other) in &ring.positions()[place + 1..] {
                         assert!(2.0 * ring.radius < one.distance(*other), "{count} servers");
                     }
                 }
@@ -396,7 +396,7 @@ mod tests {
     #[test]
     fn the_first_server_is_at_the_top_left_and_the_rest_follow_clockwise() {
         let ring = Ring::of(NodeSet::first(5), STAGE);
-        let place = |number| ring.place(id(number)).expect("it is on the ring");
+        let place = |number| ring.position(id(number)).expect("it is on the ring");
         assert!(place(1).x < place(2).x && (place(1).y - place(2).y).abs() < 0.1);
         assert!(place(2).x < place(3).x && place(2).y < place(3).y);
         assert!(place(3).y < place(4).y && place(5).x < place(4).x);
@@ -430,8 +430,8 @@ mod tests {
                         [one, two, rest].into_iter().filter(|group| !group.is_empty()).collect();
                     let ring = Ring::of(all, STAGE);
                     let border = ring.border(&groups).expect("there are two groups");
-                    for (a, from) in ring.places() {
-                        for (b, to) in ring.places().iter().filter(|(b, _)| a != b) {
+                    for (a, from) in ring.positions() {
+                        for (b, to) in ring.positions().iter().filter(|(b, _)| a != b) {
                             let same =
                                 groups.iter().any(|group| group.contains(*a) && group.contains(*b));
                             let crossed = crossings(&border, *from, *to);
@@ -465,24 +465,28 @@ mod tests {
     #[test]
     fn a_message_begins_and_ends_at_the_edges_of_the_circles() {
         let (from, to) = (Point::new(100.0, 80.0), Point::new(300.0, 240.0));
-        assert!((along(from, to, 40.0, 0.0).point.distance(from) - 40.0 - ICON).abs() < 0.001);
-        assert!((along(from, to, 40.0, 1.0).point.distance(to) - 40.0 - ICON).abs() < 0.001);
-        let half = along(from, to, 40.0, 0.5).point;
+        assert!(
+            (point_on_link(from, to, 40.0, 0.0).point.distance(from) - 40.0 - ICON).abs() < 0.001
+        );
+        assert!(
+            (point_on_link(from, to, 40.0, 1.0).point.distance(to) - 40.0 - ICON).abs() < 0.001
+        );
+        let half = point_on_link(from, to, 40.0, 0.5).point;
         assert!((half.distance(from) - half.distance(to)).abs() < 0.001);
     }
 
     #[test]
     fn two_messages_that_meet_pass_by() {
         let (from, to) = (Point::new(0.0, 0.0), Point::new(200.0, 0.0));
-        let there = along(from, to, 40.0, 0.5).point;
-        let back = along(to, from, 40.0, 0.5).point;
+        let there = point_on_link(from, to, 40.0, 0.5).point;
+        let back = point_on_link(to, from, 40.0, 0.5).point;
         assert!((there.distance(back) - 2.0 * LANE).abs() < 0.001);
     }
 
     #[test]
     fn a_message_heads_for_its_receiver() {
         let from = Point::new(0.0, 0.0);
-        assert!((along(from, Point::new(9.0, 0.0), 1.0, 0.2).heading).abs() < 0.001);
-        assert!((along(from, Point::new(0.0, 9.0), 1.0, 0.2).heading - 90.0).abs() < 0.001);
+        assert!((point_on_link(from, Point::new(9.0, 0.0), 1.0, 0.2).heading).abs() < 0.001);
+        assert!((point_on_link(from, Point::new(0.0, 9.0), 1.0, 0.2).heading - 90.0).abs() < 0.001);
     }
 }

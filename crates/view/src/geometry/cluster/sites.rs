@@ -219,7 +219,7 @@ mod tests {
                         "{case}"
                     );
                     for id in one.site.servers().iter() {
-                        let at = ring.place(id).expect("a place");
+                        let at = ring.position(id).expect("a place");
                         assert!(
                             x + ring.radius < at.x && at.x + ring.radius < x + across,
                             "{case}"
@@ -227,8 +227,8 @@ mod tests {
                         assert!(y + ring.radius < at.y && at.y + ring.radius < y + down, "{case}");
                     }
                 }
-                for (position, (_, one)) in ring.places().iter().enumerate() {
-                    let mut others = ring.places()[..position].iter();
+                for (position, (_, one)) in ring.positions().iter().enumerate() {
+                    let mut others = ring.positions()[..position].iter();
                     assert!(others.all(|(_, it)| it.distance(*one) > 2.0 * ring.radius), "{case}");
                 }
             }

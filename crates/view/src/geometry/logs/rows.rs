@@ -8,7 +8,7 @@ const SHARED_LANE: f64 = 16.0;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RowSize {
     /// The highest cells, and a wide lane below each row.
-    Roomy,
+    ExtraLarge,
     /// Cells with a larger term, and a lane below each row.
     Large,
     /// Cells with some room around their two lines, and a lane below each row.
@@ -25,7 +25,7 @@ impl RowSize {
     /// The largest size at which the rows of so many servers fit into this height, or else the smallest.
     #[must_use]
     pub fn fitting(servers: usize, height: f64) -> Self {
-        let sizes = [Self::Roomy, Self::Large, Self::Medium, Self::Small, Self::SharedLane];
+        let sizes = [Self::ExtraLarge, Self::Large, Self::Medium, Self::Small, Self::SharedLane];
         sizes.into_iter().find(|size| size.table_height(servers) <= height).unwrap_or(Self::OneLine)
     }
 
@@ -38,12 +38,12 @@ impl RowSize {
     /// True if each row has a lane below it.
     #[must_use]
     pub const fn has_lane_per_row(self) -> bool {
-        matches!(self, Self::Roomy | Self::Large | Self::Medium | Self::Small)
+        matches!(self, Self::ExtraLarge | Self::Large | Self::Medium | Self::Small)
     }
 
     fn table_height(self, servers: usize) -> f64 {
         let row = match self {
-            Self::Roomy => 76.0,
+            Self::ExtraLarge => 76.0,
             Self::Large => 63.0,
             Self::Medium => 51.0,
             Self::Small => 39.0,
@@ -62,7 +62,7 @@ mod tests {
     #[test]
     fn more_servers_give_up_first_their_lanes_and_then_their_second_line() {
         let size = |servers| RowSize::fitting(servers, 280.0);
-        assert_eq!([3, 4, 5].map(size), [RowSize::Roomy, RowSize::Large, RowSize::Medium]);
+        assert_eq!([3, 4, 5].map(size), [RowSize::ExtraLarge, RowSize::Large, RowSize::Medium]);
         assert_eq!([6, 9, 10].map(size), [RowSize::Small, RowSize::SharedLane, RowSize::OneLine]);
     }
 }

@@ -93,14 +93,14 @@ impl Tracks {
 
     /// The upper edge of the plot.
     #[must_use]
-    pub fn above(&self) -> f64 {
+    pub fn plot_top(&self) -> f64 {
         Self::MARKS
     }
 
     /// The lower edge of the plot.
     #[must_use]
-    pub fn below(&self) -> f64 {
-        (self.height - Self::AXIS).max(self.above())
+    pub fn plot_bottom(&self) -> f64 {
+        (self.height - Self::AXIS).max(self.plot_top())
     }
 
     /// The thickness of a leader's band.
@@ -242,8 +242,8 @@ mod tests {
         for height in [76.0, 106.0, 182.0] {
             for count in [1, 3, 5, 9, 25] {
                 let tracks = tracks_in(count, height);
-                assert!(tracks.above() <= tracks.y(0) - tracks.step / 2.0 + 0.001);
-                assert!(tracks.y(count - 1) + tracks.step / 2.0 <= tracks.below() + 0.001);
+                assert!(tracks.plot_top() <= tracks.y(0) - tracks.step / 2.0 + 0.001);
+                assert!(tracks.y(count - 1) + tracks.step / 2.0 <= tracks.plot_bottom() + 0.001);
                 assert!(tracks.thick() < tracks.step);
                 assert!(10.5 <= tracks.step * tracks.named_every() as f64);
             }

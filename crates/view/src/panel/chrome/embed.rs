@@ -44,7 +44,8 @@ impl EmbedView {
             reach.length = end.since(start);
         }
 
-        let mut panels: Vec<_> = embedded.embed.panels.iter().map(|it| it.place()).collect();
+        let mut panels: Vec<_> =
+            embedded.embed.panels.iter().map(|it| it.lab_counterpart()).collect();
         let has_table = !store.timeline().world().settings().start.is_empty();
         if (has_table && !embedded.embed.names_panels) || embedded.shows_writes() {
             panels.push(Panel::Tab(Tab::Logs));

@@ -32,7 +32,7 @@ pub struct RequestView {
     /// An explanation of the state.
     pub hint: Option<String>,
     /// The time until its answer, or until now: `33 ms`.
-    pub took: String,
+    pub latency: String,
     /// The entry and the cost, if the request is open in the list.
     pub detail: Option<String>,
     /// The action by which its client retries at the current leader, if that is possible.
@@ -123,7 +123,7 @@ pub(crate) fn view(store: &Store, request: &ClientRequest) -> RequestView {
     let hint = match write.map(|write| (write, write.state())) {
         _ if state == RequestState::Pending => Some(Wait::of(world, request).phrase(language)),
         Some((_, WriteState::Lost(_) | WriteState::Superseded(_))) => narrator.attempts(&attempts),
-        Some(_) if attempts.effects().count() > 1 && !is_read(&request.operation) => {
+        Some(_) if attempts.applied_commits().count() > 1 && !is_read(&request.operation) => {
             narrator.attempts(&attempts)
         }
         Some((write, WriteState::Committed)) if state == RequestState::Unknown => {
@@ -136,7 +136,7 @@ pub(crate) fn view(store: &Store, request: &ClientRequest) -> RequestView {
     let server = request.server;
     let opened = store.open_request.as_ref().filter(|opened| opened.id == id);
     let detail = opened.map(|opened| detail(request, opened.cost, language));
-    RequestView { id, text, server, state, outcome, hint, took, detail, retry, unwatch }
+    RequestView { id, text, server, state, outcome, hint, latency: took, detail, retry, unwatch }
 }
 
 const fn is_read(operation: &ClientOperation) -> bool {
@@ -228,7 +228,7 @@ fn outcome_text(
     let language = store.language;
     let state = write.map(WriteHistory::state);
     let is_undone = matches!(state, Some(WriteState::Lost(_) | WriteState::Superseded(_)))
-        && attempts.effects().next().is_none();
+        && attempts.applied_commits().next().is_none();
     let is_local = matches!(request.operation, ClientOperation::Read(_, ReadMethod::Local));
     let (state, text) = match outcome {
         Outcome::Acknowledged { response: Response::NoSession, .. } => {

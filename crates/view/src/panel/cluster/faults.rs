@@ -9,7 +9,7 @@ use sim::{Clock, Link, LinkFault, NetworkFault, Server, ServerFault, Settings, W
 
 /// A mark on a server or a link. A healthy one has none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mark {
+pub enum FaultMark {
     /// The disk writes.
     DiskWriting,
     /// The disk is slow.
@@ -46,7 +46,7 @@ pub enum Mark {
     LinkOneWay,
 }
 
-impl Mark {
+impl FaultMark {
     /// The name among the shapes and in the language files.
     #[must_use]
     pub const fn id(self) -> &'static str {
@@ -75,8 +75,8 @@ impl Mark {
 /// The marks and the words for the faults of a server.
 #[derive(Debug, Default)]
 pub(crate) struct ServerMarks {
-    pub(crate) disk: Option<Mark>,
-    pub(crate) clock: Option<Mark>,
+    pub(crate) disk: Option<FaultMark>,
+    pub(crate) clock: Option<FaultMark>,
     pub(crate) labels: Vec<String>,
 }
 
@@ -94,7 +94,7 @@ impl ServerMarks {
         }
 
         if marks.disk.is_none() && server.disk().is_syncing() {
-            marks.disk = Some(Mark::DiskWriting);
+            marks.disk = Some(FaultMark::DiskWriting);
         }
         marks
     }
@@ -103,17 +103,17 @@ impl ServerMarks {
     fn add_mark(&mut self, fault: ServerFault) {
         let (place, mark) = match fault {
             ServerFault::Down | ServerFault::Frozen | ServerFault::Blocked => return,
-            ServerFault::CorruptDisk(_) => (&mut self.disk, Mark::DiskCorrupt),
-            ServerFault::SlowDisk => (&mut self.disk, Mark::DiskSlow),
-            ServerFault::StalledDisk => (&mut self.disk, Mark::DiskStalled),
-            ServerFault::FullDisk => (&mut self.disk, Mark::DiskFull),
-            ServerFault::TornWrite => (&mut self.disk, Mark::DiskTorn),
-            ServerFault::WipedDisk => (&mut self.disk, Mark::DiskWiped),
+            ServerFault::CorruptDisk(_) => (&mut self.disk, FaultMark::DiskCorrupt),
+            ServerFault::SlowDisk => (&mut self.disk, FaultMark::DiskSlow),
+            ServerFault::StalledDisk => (&mut self.disk, FaultMark::DiskStalled),
+            ServerFault::FullDisk => (&mut self.disk, FaultMark::DiskFull),
+            ServerFault::TornWrite => (&mut self.disk, FaultMark::DiskTorn),
+            ServerFault::WipedDisk => (&mut self.disk, FaultMark::DiskWiped),
             ServerFault::ClockRate(rate) if rate > Clock::NORMAL_RATE => {
-                (&mut self.clock, Mark::ClockFast)
+                (&mut self.clock, FaultMark::ClockFast)
             }
-            ServerFault::ClockRate(_) => (&mut self.clock, Mark::ClockSlow),
-            ServerFault::ClockJump(_) => (&mut self.clock, Mark::ClockJumped),
+            ServerFault::ClockRate(_) => (&mut self.clock, FaultMark::ClockSlow),
+            ServerFault::ClockJump(_) => (&mut self.clock, FaultMark::ClockJumped),
         };
         place.get_or_insert(mark);
     }
@@ -127,7 +127,7 @@ pub struct LinkView {
     /// True in each direction, from the first server to the second and back, if the link is cut.
     pub cut: (bool, bool),
     /// The mark with which it is drawn; none if it is only cut in one direction.
-    pub mark: Option<Mark>,
+    pub mark: Option<FaultMark>,
     /// The differences in words.
     pub label: String,
 }
@@ -199,20 +199,20 @@ impl Direction {
 }
 
 /// The most important difference of a link from the default.
-pub(crate) fn kind(link: &Link, settings: &Settings) -> Option<Mark> {
+pub(crate) fn kind(link: &Link, settings: &Settings) -> Option<FaultMark> {
     let usual = &settings.link;
     if link.loss_ppm != usual.loss_ppm {
-        Some(Mark::LinkLossy)
+        Some(FaultMark::LinkLossy)
     } else if link.latency != usual.latency
         || (link.tail_ppm, link.tail) != (usual.tail_ppm, usual.tail)
     {
-        Some(Mark::LinkSlow)
+        Some(FaultMark::LinkSlow)
     } else if link.bandwidth != usual.bandwidth {
-        Some(Mark::LinkNarrow)
+        Some(FaultMark::LinkNarrow)
     } else if link.duplicate_ppm != usual.duplicate_ppm {
-        Some(Mark::LinkDuplicates)
+        Some(FaultMark::LinkDuplicates)
     } else if (link.in_order, link.reorder_ppm) != (usual.in_order, usual.reorder_ppm) {
-        Some(Mark::LinkReorders)
+        Some(FaultMark::LinkReorders)
     } else {
         None
     }
@@ -231,7 +231,10 @@ pub(crate) fn isolated(world: &World) -> NodeSet {
 }
 
 /// The most important fault that all links share, and each such fault in words.
-pub(crate) fn network_faults(world: &World, language: Language) -> Option<(Mark, Vec<String>)> {
+pub(crate) fn network_faults(
+    world: &World,
+    language: Language,
+) -> Option<(FaultMark, Vec<String>)> {
     let mut healthy = *world.settings();
     let mut labels = Vec::new();
     for (setting, value) in NetworkFault::shared(world) {

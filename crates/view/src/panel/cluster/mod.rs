@@ -11,12 +11,12 @@ use crate::geometry::{Ring, Size};
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use composer::Composer;
-use faults::{LinkView, Mark, isolated, network_faults};
+use faults::{FaultMark, LinkView, isolated, network_faults};
 use playback::{ObservedCluster, ServerState, UnknownValues, clusters, deciding_configuration};
 use raft::{NodeId, NodeSet};
 use scenario::Language;
 use servers::{Joint, ServerView};
-use sim::quorum::Count;
+use sim::quorum::VoterCount;
 use sim::{LinkAction, World};
 use sites::SiteDetails;
 
@@ -58,7 +58,7 @@ pub struct ClusterPanel {
     /// The group of a partition that has a majority of the voters, if one has.
     pub(crate) majority_group: Option<NodeSet>,
     /// The most important fault that all links share, and each such fault in words.
-    pub network: Option<(Mark, Vec<String>)>,
+    pub network: Option<(FaultMark, Vec<String>)>,
 }
 
 impl ClusterPanel {
@@ -108,13 +108,13 @@ impl ClusterPanel {
 
     /// The marks that are in the picture now, each once.
     #[must_use]
-    pub fn marks(&self) -> Vec<Mark> {
+    pub fn marks(&self) -> Vec<FaultMark> {
         let of_server = |server: &ServerView| {
-            let inbox = server.frozen.map(|_| Mark::Inbox);
+            let inbox = server.frozen.map(|_| FaultMark::Inbox);
             [server.clock, server.disk, inbox]
         };
         let of_link = |link: &LinkView| {
-            let one_way = (link.cut.0 != link.cut.1).then_some(Mark::LinkOneWay);
+            let one_way = (link.cut.0 != link.cut.1).then_some(FaultMark::LinkOneWay);
             [link.mark, one_way]
         };
         let servers = self.servers.iter().flat_map(of_server);
@@ -129,7 +129,7 @@ impl ClusterPanel {
 
     /// The places of the servers in an area of this size.
     #[must_use]
-    pub fn ring(&self, size: Size) -> Ring {
+    pub fn layout(&self, size: Size) -> Ring {
         let servers = self.servers.iter().map(|server| server.id).collect();
         Ring::with_sites(servers, &self.sites.settings, size)
     }
@@ -165,5 +165,5 @@ fn majority_group(world: &World) -> Option<NodeSet> {
     }
     let configuration = deciding_configuration(world);
     let mut groups = world.groups().iter().copied();
-    groups.find(|group| Count::of(world, &configuration, *group).is_majority())
+    groups.find(|group| VoterCount::of(world, &configuration, *group).is_majority())
 }

@@ -1,7 +1,7 @@
 //! The servers on the ring.
 
 use super::faults;
-use super::faults::Mark;
+use super::faults::FaultMark;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::text::words::Language;
@@ -9,7 +9,7 @@ use playback::ObservedServer;
 use playback::messages::ViolationMark;
 use raft::{Index, NodeId, NodeSet, Role, Term};
 use scenario::text;
-use sim::{Fate, InFlight, RoleKind, Server, Status, World, quorum};
+use sim::{Delivery, InFlight, RoleKind, Server, Status, World, quorum};
 
 /// A joint configuration: agreement needs a majority of the old and one of the new (thesis §4.3).
 #[derive(Clone, Debug, PartialEq)]
@@ -44,9 +44,9 @@ pub struct ServerView {
     /// The number of messages that wait for it, if it is frozen.
     pub frozen: Option<usize>,
     /// The mark of its disk.
-    pub disk: Option<Mark>,
+    pub disk: Option<FaultMark>,
     /// The mark of its clock.
-    pub clock: Option<Mark>,
+    pub clock: Option<FaultMark>,
     /// The server's faults, in words.
     pub faults: Vec<String>,
     /// True if it stopped because its disk is corrupt.
@@ -96,7 +96,7 @@ impl ServerView {
 /// The number of messages that wait for a frozen server; none if it runs.
 pub(crate) fn waiting_for(world: &World, server: &Server) -> Option<usize> {
     let id = server.node().id();
-    let waits = |flight: &&InFlight| flight.fate == Fate::Held && flight.id.to == id;
+    let waits = |flight: &&InFlight| flight.delivery == Delivery::Held && flight.id.to == id;
     server.is_frozen().then(|| world.messages().filter(waits).count())
 }
 

@@ -4,7 +4,7 @@ use crate::state::selection::Selection;
 use crate::state::store::Store;
 use playback::{deciding_configuration, failed_sites};
 use raft::NodeId;
-use sim::quorum::Count;
+use sim::quorum::VoterCount;
 use sim::{ServerFault, Site, Sites};
 
 /// The sites at one moment. The default is a cluster without any.
@@ -39,9 +39,9 @@ impl SiteDetails {
         let mut majority = None;
         if !separated.is_empty() {
             let configuration = deciding_configuration(world);
-            majority = sites
-                .iter()
-                .position(|site| Count::of(world, &configuration, site.servers()).is_majority());
+            majority = sites.iter().position(|site| {
+                VoterCount::of(world, &configuration, site.servers()).is_majority()
+            });
         }
 
         Self {

@@ -96,7 +96,7 @@ const TOGETHER_MS: f64 = 900.0;
 /// The lines of the help dialog.
 #[must_use]
 pub(crate) fn help(language: Language) -> Vec<(&'static str, String)> {
-    TABLE.iter().map(|row| (row.shown, language.text(row.description).to_owned())).collect()
+    TABLE.iter().map(|row| (row.label, language.text(row.description).to_owned())).collect()
 }
 
 #[cfg(test)]

@@ -4,14 +4,14 @@
 
 use crate::panel::lesson::LessonPanel;
 use crate::panel::menu::MenuView;
-use crate::panel::pending::{Pending, filtered, oldest_first};
+use crate::panel::pending::{PendingPanel, filtered, oldest_first};
 use crate::state::choice::{DialogKind, MenuTarget};
 use crate::state::msg::Msg;
 use crate::state::selection::Selection;
 use crate::state::stage::Screen;
 use crate::state::store::Store;
 use crate::tools::find::question::state::SearchMsg;
-use crate::tools::table::state::{Edit, Editor};
+use crate::tools::table::state::{Editor, TableMsg};
 use sim::{Action, MessageAction};
 
 /// A key that was pressed on a page.
@@ -81,7 +81,7 @@ pub(crate) fn pending_messages(Keystroke { key, store, .. }: Keystroke<'_>) -> O
         return Some(perform(MessageAction::Deliver(selected?)));
     }
     if key == " " {
-        return Pending::of(store, false).next.map(perform);
+        return PendingPanel::of(store, false).next.map(perform);
     }
     let messages = filtered(store);
     let position = match messages.iter().position(|message| Some(message.id) == selected) {
@@ -104,13 +104,13 @@ pub(crate) fn note(Keystroke { key, store, .. }: Keystroke<'_>) -> Option<Msg> {
 /// Opens the questions. With a server selected, it asks about the last entry, and then about each one before it.
 pub(crate) fn ask(Keystroke { store, .. }: Keystroke<'_>) -> Option<Msg> {
     if let Some((id, index)) = store.entry {
-        return Some(Msg::EditTable(Edit::Select(id, index.saturating_sub(1))));
+        return Some(Msg::Table(TableMsg::Select(id, index.saturating_sub(1))));
     }
     let Some(id) = store.selected.server() else {
         return Some(Msg::Search(SearchMsg::Open));
     };
     let last_index = store.timeline().world().server(id)?.node().log().last_index();
-    Some(Msg::EditTable(Edit::Select(id, last_index.0 as usize)))
+    Some(Msg::Table(TableMsg::Select(id, last_index.0 as usize)))
 }
 
 /// Starts or ends a presentation, and turns the steps on the stage.
@@ -121,7 +121,7 @@ pub(crate) fn present(Keystroke { key, store, is_embedded, .. }: Keystroke<'_>) 
     let lesson = LessonPanel::of(store)?;
     let is_on_stage = store.screen() != Screen::Lab;
     // A goal is reached by playing on, so there Space keeps its usual meaning.
-    let has_open_goal = lesson.goal.is_some_and(|goal| goal.reached.is_none());
+    let has_open_goal = lesson.goal.is_some_and(|goal| goal.explanation.is_none());
     let screen = if store.stage.presents_lab { Screen::Present } else { store.screen() };
     let has_notice = store.notices.shown.is_some();
     let is_walkthrough = store.story.pace.is_some();
@@ -147,9 +147,9 @@ pub(crate) fn in_log_editor(key: &str, editor: &Editor) -> Option<Msg> {
     if key == "Tab" || is_function_key {
         return None;
     }
-    Some(Msg::EditTable(match key {
-        "Escape" if editor.text.is_some() => Edit::Type(None),
-        "Escape" if !editor.is_edited() => Edit::Close,
-        _ => Edit::Key(key.to_owned()),
+    Some(Msg::Table(match key {
+        "Escape" if editor.text.is_some() => TableMsg::Type(None),
+        "Escape" if !editor.is_edited() => TableMsg::Close,
+        _ => TableMsg::Key(key.to_owned()),
     }))
 }

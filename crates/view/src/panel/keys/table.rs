@@ -6,7 +6,7 @@ use crate::panel::lesson::question::QuestionView;
 use crate::state::choice::{ComposeKind, DialogKind, JumpTarget, MenuTarget, Tool};
 use crate::state::msg::Msg;
 use crate::state::store::Store;
-use crate::tools::table::state::Edit;
+use crate::tools::table::state::TableMsg;
 use Meaning::{InLab, InMode};
 use raft::{NodeId, Timer};
 use scenario::{Line, line};
@@ -15,7 +15,7 @@ use sim::{LinkAction, MessageAction, RoleKind, Server, ServerAction};
 /// One line of the table.
 pub struct Row {
     /// The keys as the help writes them.
-    pub shown: &'static str,
+    pub label: &'static str,
     /// The effect, as a line of the language file.
     pub description: Line,
     /// The browser's names of the keys; a server's number, of one digit or two, is `#`.
@@ -34,13 +34,13 @@ pub(super) enum Meaning {
 /// The table, in the order of help.
 pub const TABLE: &[Row] = &[
     Row {
-        shown: "space",
+        label: "space",
         description: line("key-play"),
         keys: &[" "],
         meaning: InLab(|_| Some(Msg::PlayOrPause)),
     },
     Row {
-        shown: "← →",
+        label: "← →",
         description: line("key-step"),
         keys: &["ArrowLeft", "ArrowRight"],
         meaning: InLab(|Keystroke { key, .. }| {
@@ -48,7 +48,7 @@ pub const TABLE: &[Row] = &[
         }),
     },
     Row {
-        shown: "Home End",
+        label: "Home End",
         description: line("key-start"),
         keys: &["Home", "End"],
         meaning: InLab(|Keystroke { key, .. }| {
@@ -56,7 +56,7 @@ pub const TABLE: &[Row] = &[
         }),
     },
     Row {
-        shown: "PageUp PageDown",
+        label: "PageUp PageDown",
         description: line("key-seek"),
         keys: &["PageUp", "PageDown"],
         meaning: InLab(|Keystroke { key, .. }| {
@@ -64,7 +64,7 @@ pub const TABLE: &[Row] = &[
         }),
     },
     Row {
-        shown: "Shift ← →",
+        label: "Shift ← →",
         description: line("key-pan"),
         keys: &["Shift+ArrowLeft", "Shift+ArrowRight"],
         meaning: InLab(|Keystroke { key, .. }| {
@@ -72,10 +72,10 @@ pub const TABLE: &[Row] = &[
         }),
     },
     Row {
-        shown: "1 … 25", description: line("key-select"), keys: &["#"], meaning: InLab(number)
+        label: "1 … 25", description: line("key-select"), keys: &["#"], meaning: InLab(number)
     },
     Row {
-        shown: "c",
+        label: "c",
         description: line("key-crash"),
         keys: &["c"],
         meaning: InLab(|now| {
@@ -83,7 +83,7 @@ pub const TABLE: &[Row] = &[
         }),
     },
     Row {
-        shown: "r",
+        label: "r",
         description: line("key-restart"),
         keys: &["r"],
         meaning: InLab(|now| {
@@ -91,7 +91,7 @@ pub const TABLE: &[Row] = &[
         }),
     },
     Row {
-        shown: "z",
+        label: "z",
         description: line("key-freeze"),
         keys: &["z"],
         meaning: InLab(|now| {
@@ -103,7 +103,7 @@ pub const TABLE: &[Row] = &[
         }),
     },
     Row {
-        shown: "t",
+        label: "t",
         description: line("key-timeout"),
         keys: &["t"],
         meaning: InLab(|now| {
@@ -122,19 +122,19 @@ pub const TABLE: &[Row] = &[
         }),
     },
     Row {
-        shown: ";",
+        label: ";",
         description: line("key-next-message"),
         keys: &[";"],
         meaning: InMode(modes::next_message),
     },
     Row {
-        shown: ":",
+        label: ":",
         description: line("key-next-link"),
         keys: &[":"],
         meaning: InMode(modes::next_link),
     },
     Row {
-        shown: "x",
+        label: "x",
         description: line("key-drop"),
         keys: &["x"],
         meaning: InLab(|now| {
@@ -142,53 +142,53 @@ pub const TABLE: &[Row] = &[
         }),
     },
     Row {
-        shown: "p",
+        label: "p",
         description: line("key-partition"),
         keys: &["p"],
         meaning: InLab(|now| Some(composed(now.store, ComposeKind::Partition))),
     },
     Row {
-        shown: "a",
+        label: "a",
         description: line("key-members"),
         keys: &["a"],
         meaning: InLab(|now| Some(composed(now.store, ComposeKind::Members))),
     },
     Row {
-        shown: "p, 1 … 25", description: line("key-sides"), keys: &[], meaning: InLab(|_| None)
+        label: "p, 1 … 25", description: line("key-sides"), keys: &[], meaning: InLab(|_| None)
     },
-    Row { shown: "p, Enter", description: line("key-cut"), keys: &[], meaning: InLab(|_| None) },
+    Row { label: "p, Enter", description: line("key-cut"), keys: &[], meaning: InLab(|_| None) },
     Row {
-        shown: "g",
+        label: "g",
         description: line("key-many"),
         keys: &["g"],
         meaning: InLab(|now| Some(composed(now.store, ComposeKind::Servers))),
     },
     Row {
-        shown: "h",
+        label: "h",
         description: line("key-heal"),
         keys: &["h"],
         meaning: InLab(|_| Some(Msg::Act(LinkAction::Heal().into()))),
     },
     Row {
-        shown: "e E",
+        label: "e E",
         description: line("key-election"),
         keys: &["e", "E"],
         meaning: InLab(|Keystroke { key, .. }| Some(Msg::Jump(JumpTarget::Election, key == "e"))),
     },
     Row {
-        shown: "m M",
+        label: "m M",
         description: line("key-commit"),
         keys: &["m", "M"],
         meaning: InLab(|Keystroke { key, .. }| Some(Msg::Jump(JumpTarget::Commit, key == "m"))),
     },
     Row {
-        shown: "f F",
+        label: "f F",
         description: line("key-fault"),
         keys: &["f", "F"],
         meaning: InLab(|Keystroke { key, .. }| Some(Msg::Jump(JumpTarget::Fault, key == "f"))),
     },
     Row {
-        shown: ", .",
+        label: ", .",
         description: line("key-speed"),
         keys: &[",", "<", ".", ">"],
         meaning: InLab(|Keystroke { key, store, .. }| {
@@ -200,7 +200,7 @@ pub const TABLE: &[Row] = &[
         }),
     },
     Row {
-        shown: "+ − 0",
+        label: "+ − 0",
         description: line("key-zoom"),
         keys: &["+", "=", "-", "_", "0"],
         meaning: InLab(|Keystroke { key, .. }| {
@@ -212,25 +212,25 @@ pub const TABLE: &[Row] = &[
         }),
     },
     Row {
-        shown: "/ i",
+        label: "/ i",
         description: line("key-console"),
         keys: &["/", "i"],
         meaning: InLab(|_| Some(Msg::FocusConsole)),
     },
     Row {
-        shown: "s",
+        label: "s",
         description: line("key-share"),
         keys: &["s"],
         meaning: InLab(|_| Some(Msg::OpenDialog(DialogKind::Share))),
     },
     Row {
-        shown: "l",
+        label: "l",
         description: line("key-lessons"),
         keys: &["l"],
         meaning: InLab(|_| Some(Msg::OpenDialog(DialogKind::Lessons))),
     },
     Row {
-        shown: "n N",
+        label: "n N",
         description: line("key-note"),
         keys: &["n", "N"],
         meaning: InLab(|Keystroke { key, .. }| {
@@ -238,73 +238,73 @@ pub const TABLE: &[Row] = &[
         }),
     },
     Row {
-        shown: "b",
+        label: "b",
         description: line("key-branches"),
         keys: &["b"],
         meaning: InLab(|_| Some(Msg::OpenDialog(DialogKind::Branches))),
     },
     Row {
-        shown: "v",
+        label: "v",
         description: line("key-turn"),
         keys: &["v"],
         meaning: InLab(|_| Some(Msg::SwapPair)),
     },
     Row {
-        shown: "d",
+        label: "d",
         description: line("key-difference"),
         keys: &["d"],
         meaning: InLab(|_| Some(Msg::ToDifference)),
     },
     Row {
-        shown: "k",
+        label: "k",
         description: line("key-manual"),
         keys: &["k"],
         meaning: InMode(modes::toggle_manual_mode),
     },
     Row {
-        shown: "↑ ↓, Enter, D",
+        label: "↑ ↓, Enter, D",
         description: line("key-pending"),
         keys: &["ArrowUp", "ArrowDown", "Enter", "D", " "],
         meaning: InMode(modes::pending_messages),
     },
     Row {
-        shown: "A",
+        label: "A",
         description: line("key-add-note"),
         keys: &["A", "Escape"],
         meaning: InMode(modes::note),
     },
     Row {
-        shown: "L",
+        label: "L",
         description: line("key-edit"),
         keys: &["L"],
-        meaning: InMode(|_| Some(Msg::EditTable(Edit::Open))),
+        meaning: InMode(|_| Some(Msg::Table(TableMsg::Open))),
     },
-    Row { shown: "q", description: line("key-what-if"), keys: &["q"], meaning: InMode(modes::ask) },
+    Row { label: "q", description: line("key-what-if"), keys: &["q"], meaning: InMode(modes::ask) },
     Row {
-        shown: "w",
+        label: "w",
         description: line("key-present"),
         keys: &["w", "Escape", "PageUp", "PageDown", "ArrowLeft", "ArrowRight", " "],
         meaning: InMode(modes::present),
     },
     Row {
-        shown: "u",
+        label: "u",
         description: line("key-undo"),
         keys: &["u"],
         meaning: InLab(|_| Some(Msg::Undo)),
     },
     Row {
-        shown: "?",
+        label: "?",
         description: line("key-help"),
         keys: &["?"],
         meaning: InLab(|_| Some(Msg::OpenDialog(DialogKind::Help))),
     },
     Row {
-        shown: "o",
+        label: "o",
         description: line("key-settings"),
         keys: &["o"],
         meaning: InLab(|_| Some(Msg::OpenTool(Tool::Settings))),
     },
-    Row { shown: "Esc", description: line("key-close"), keys: &["Escape"], meaning: InLab(escape) },
+    Row { label: "Esc", description: line("key-close"), keys: &["Escape"], meaning: InLab(escape) },
 ];
 
 /// The factor by which one press changes the length of the timeline.

@@ -13,7 +13,7 @@ use scenario::{GlossaryTerm, Language};
 #[derive(Clone, Debug, PartialEq)]
 pub struct LessonPanel {
     /// The number of the note, from 1.
-    pub place: usize,
+    pub note_number: usize,
     /// Of how many.
     pub of: usize,
     /// The title of the lesson.
@@ -59,7 +59,7 @@ impl LessonPanel {
         let is_last = lesson.note_index + 1 == notes.len();
         let goal = GoalView::of(store, lesson);
         let section =
-            if is_last { lesson.scenario.teaching.section.clone() } else { String::new() };
+            if is_last { lesson.scenario.lesson.further_reading.clone() } else { String::new() };
         let mut title = lesson.scenario.title.read(store.language);
         if title.is_empty() && store.story.pace.is_some() {
             title = scenario::text!(store.language, "watch-title");
@@ -68,7 +68,7 @@ impl LessonPanel {
         let is_embedded = store.embedded.is_some();
         let has_initial_logs = !store.timeline().world().settings().start.is_empty();
         Some(Self {
-            place: lesson.note_index + 1,
+            note_number: lesson.note_index + 1,
             of: notes.len(),
             title: title.to_owned(),
             note: note.text.read(store.language).to_owned(),

@@ -40,7 +40,7 @@ pub struct GoalView {
     /// The number of faults that the reader has caused so far.
     pub faults: usize,
     /// The reason why it worked, once all facts held together.
-    pub reached: Option<String>,
+    pub explanation: Option<String>,
 }
 
 /// A fact that must hold.
@@ -138,7 +138,7 @@ impl GoalView {
             text: goal.text.read(language).to_owned(),
             conditions: goal.conditions().map(condition).collect(),
             faults: lesson.goal_faults.unwrap_or_else(|| store.playback.faults_since(goal)),
-            reached: lesson.goal_faults.map(|_| goal.reason.read(language).to_owned()),
+            explanation: lesson.goal_faults.map(|_| goal.explanation.read(language).to_owned()),
         })
     }
 }

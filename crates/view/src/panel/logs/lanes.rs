@@ -2,7 +2,7 @@
 
 use super::overwritten::DeletedEntry;
 use super::rows::{LogRow, is_initial, progress};
-use super::table::Table;
+use super::table::LogTable;
 use crate::state::store::Store;
 use playback::UnknownValues;
 use playback::messages::entry;
@@ -63,7 +63,7 @@ pub(crate) struct LogLane {
 
 impl LogLane {
     /// A lane for each row of the table.
-    pub(crate) fn all(store: &Store, table: &Table, speed: ScreenSpeed) -> Vec<Self> {
+    pub(crate) fn all(store: &Store, table: &LogTable, speed: ScreenSpeed) -> Vec<Self> {
         let marks = marks(store, table.leader, speed);
         let lanes = table.rows.iter().map(|row| {
             let own = marks.iter().filter(|(server, _)| *server == row.id);
@@ -72,11 +72,11 @@ impl LogLane {
         lanes.collect()
     }
 
-    fn new(store: &Store, table: &Table, row: &LogRow, mut marks: Vec<LaneMark>) -> Self {
+    fn new(store: &Store, table: &LogTable, row: &LogRow, mut marks: Vec<LaneMark>) -> Self {
         if let Some(peer) = pinned_progress(store, Variable::NextIndex, row.id)
             && !marks.iter().any(|mark| matches!(mark, LaneMark::NextIndex { .. }))
         {
-            marks.push(LaneMark::NextIndex { index: peer.next_index, was: None });
+            marks.push(LaneMark::NextIndex { index: peer.next_index, previous: None });
         }
 
         let mut committed = None;

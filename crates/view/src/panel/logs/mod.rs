@@ -15,13 +15,13 @@ use playback::{ObservedCluster, UnknownValues};
 use raft::{Index, NodeId};
 use scenario::text;
 use std::ops::RangeInclusive;
-use table::Table;
+use table::LogTable;
 
 /// The log table, and the badges of the properties.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LogsPanel {
     /// The columns and their entries.
-    pub table: Table,
+    pub table: LogTable,
     /// The servers' names in an imported log.
     pub names: ServerNames,
     /// The values that an imported log does not state.
@@ -66,7 +66,7 @@ impl LogsPanel {
     pub(crate) fn of(
         store: &Store,
         shown: &ObservedCluster<'_>,
-        table: Table,
+        table: LogTable,
         pointed_cells: Vec<(NodeId, RangeInclusive<Index>)>,
         controls: LogControls,
     ) -> Self {

@@ -7,7 +7,7 @@ use crate::state::store::Store;
 use playback::ObservedServer;
 use playback::messages::Narrator;
 use raft::{Index, NodeId, RequestId};
-use sim::story::{Step, Subject};
+use sim::story::{Step, Topic};
 
 /// The entries that a server has deleted in one step.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -39,7 +39,7 @@ impl Deletion {
         let record = story.event(first_event)?.record;
 
         let last_term = term_at(store, server.id, server.last.0);
-        let has_newer_entry = story.about(Subject::Index(server.last)).any(|(_, event)| {
+        let has_newer_entry = story.events_about(Topic::Index(server.last)).any(|(_, event)| {
             event.record > record
                 && matches!(event.step(), Some(Step::Appended(entry, _)) if Some(entry.term) == last_term)
         });

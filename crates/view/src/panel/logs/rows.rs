@@ -29,14 +29,14 @@ pub struct LogRow {
     /// The index up to which that leader knows its log to be replicated here.
     pub match_index: Option<Index>,
     /// The state in memory, which is lost when the server goes down.
-    pub volatile: Option<Volatile>,
+    pub volatile: Option<VolatileState>,
     /// The index at which a property was violated, with the last step that concerns it.
     pub violation_mark: Option<(Index, ViolationMark)>,
 }
 
 /// A server's state in memory.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Volatile {
+pub struct VolatileState {
     /// `commitIndex`.
     pub commit: Index,
     /// `lastApplied`.
@@ -169,7 +169,7 @@ fn row(
         cells: cells.collect(),
         next_index: progress.map(|progress| progress.next_index),
         match_index: progress.map(|progress| progress.match_index),
-        volatile: server.running().map(|_| Volatile {
+        volatile: server.running().map(|_| VolatileState {
             commit: node.commit_index(),
             applied: node.last_applied(),
             store: stored(server, language),
@@ -233,7 +233,7 @@ fn of_log(log: &OpenLog, servers: &[ObservedServer], columns: &[LogColumn]) -> V
             cells: columns.iter().map(cell).collect(),
             next_index: None,
             match_index: None,
-            volatile: (server.role != RoleKind::Down).then(|| Volatile {
+            volatile: (server.role != RoleKind::Down).then(|| VolatileState {
                 commit: server.commit,
                 applied: server.applied,
                 store: command::stored(&log.trace, &state),

@@ -80,7 +80,7 @@ pub struct TableWidths {
 
 /// The log table at one moment.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Table {
+pub struct LogTable {
     /// The widths.
     pub widths: TableWidths,
     /// The indexes of each slot.
@@ -106,7 +106,7 @@ pub(crate) struct Stack {
     pub(crate) first_term: Option<Term>,
 }
 
-impl Table {
+impl LogTable {
     /// The table on the page. Its columns stay in place while the run plays or steps.
     pub(crate) fn of(store: &Store) -> Self {
         let shown = store.playback.observed();
@@ -117,7 +117,7 @@ impl Table {
     pub(crate) fn columns_to_keep(store: &Store) -> Option<(BranchId, Vec<LogColumn>)> {
         let shown = store.playback.observed();
         let slots = TableWidths::on_page(store, &shown).slots;
-        let Survey { landmarks, .. } = Survey::of(store, &shown);
+        let TableOverview { landmarks, .. } = TableOverview::of(store, &shown);
         if opened_stack(store, &landmarks, slots).is_some() {
             return None;
         }
@@ -144,7 +144,8 @@ impl Table {
         widths: TableWidths,
         previous: &[LogColumn],
     ) -> Self {
-        let Survey { landmarks, diverged, leader, deletions } = Survey::of(store, shown);
+        let TableOverview { landmarks, diverged, leader, deletions } =
+            TableOverview::of(store, shown);
         let opened = opened_stack(store, &landmarks, widths.slots);
         let columns = match opened {
             Some(stack) => zoomed(stack, landmarks.last, widths.slots),
@@ -214,7 +215,7 @@ fn opened_stack(store: &Store, landmarks: &Landmarks, slots: usize) -> Option<Lo
 }
 
 /// The facts about the logs from which the columns are chosen.
-struct Survey {
+struct TableOverview {
     landmarks: Landmarks,
     /// The servers whose logs the leader would truncate, each with its first conflict.
     diverged: Vec<(NodeId, u64)>,
@@ -222,7 +223,7 @@ struct Survey {
     deletions: Vec<Deletion>,
 }
 
-impl Survey {
+impl TableOverview {
     fn of(store: &Store, shown: &ObservedCluster<'_>) -> Self {
         let leaders = shown.servers.iter().filter(|server| server.role == RoleKind::Leader);
         let leader = leaders.max_by_key(|it| (store.selected.server() == Some(it.id), it.term));

@@ -1,7 +1,7 @@
 //! The tracks of the timeline: bands, messages and marks.
 
 use crate::panel::motion::share;
-use crate::panel::pair::Names;
+use crate::panel::pair::RunNames;
 use crate::state::choice::JumpTarget;
 use crate::state::store::Store;
 use crate::state::window::Window;
@@ -17,7 +17,7 @@ use sim::{
 #[derive(Clone, Debug, PartialEq)]
 pub struct ComparedView {
     /// The names of both.
-    pub names: Names,
+    pub names: RunNames,
     /// One band a server, ascending.
     pub bands: Vec<Band>,
     /// The messages, as lines between bands.
@@ -112,7 +112,7 @@ impl ComparedView {
         let seen = branch.end().min(window.to());
         let servers = world.all_servers();
         Some(Self {
-            names: Names::of(&store.playback, store.language)?,
+            names: RunNames::of(&store.playback, store.language)?,
             bands: servers.iter().map(|id| band(id, branch.history(), window, seen)).collect(),
             flights: flights(branch.history(), window, seen),
             first: store.playback.pair()?.divergence.found().map(|found| found.at),

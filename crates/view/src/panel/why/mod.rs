@@ -4,7 +4,7 @@ pub(crate) mod records;
 
 use crate::state::store::Store;
 use playback::messages::ViolationSummary;
-use records::Why;
+use records::RecordExplanation;
 use scenario::text;
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq)]
 pub struct WhyPanel {
     /// The last records with their reasons, the newest first. Only that one is needed unless they are listed.
-    pub records: Rc<Vec<Why>>,
+    pub records: Rc<Vec<RecordExplanation>>,
     /// The sentence in place of an empty list.
     pub hint: &'static str,
     /// True if the records are listed instead of the story.
@@ -39,7 +39,11 @@ impl WhyPanel {
 
         let lists_records = store.shows_records() && !has_listing;
         Self {
-            records: Rc::new(if lists_records { Why::all(store) } else { Why::newest(store) }),
+            records: Rc::new(if lists_records {
+                RecordExplanation::all(store)
+            } else {
+                RecordExplanation::newest(store)
+            }),
             hint: hint(store),
             shows_records: store.shows_records(),
             shows_losses: has_losses.then_some(store.layout.shows_losses),

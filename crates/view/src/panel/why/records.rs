@@ -11,7 +11,7 @@ use sim::{Event, Record, Time, Timeline, WorldInput};
 
 /// The explanation of one record.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Why {
+pub struct RecordExplanation {
     /// The record; clicking goes there.
     pub record: u64,
     /// The time: `1.409`.
@@ -23,7 +23,7 @@ pub struct Why {
     /// The rules that fired, first the one that decided.
     pub reasons: Vec<Reason>,
     /// The message, as the paper names its fields.
-    pub detail: String,
+    pub message_fields: String,
 }
 
 /// The reason why a rule fired, and its consequence.
@@ -51,7 +51,7 @@ impl Reason {
 /// The number of recent records on the page.
 const MAX: usize = 12;
 
-impl Why {
+impl RecordExplanation {
     /// The recent decisions. If the run has stopped exactly at a record, as after a step, that one comes first,
     /// even if it is only a heartbeat.
     pub(crate) fn all(store: &Store) -> Vec<Self> {
@@ -87,7 +87,7 @@ impl Why {
 pub(crate) fn is_idle_timer(record: &Record) -> bool {
     let is_timer = matches!(
         record.input,
-        WorldInput::Event(Event::Timeout(..) | Event::Batch(_) | Event::RandomFault)
+        WorldInput::Event(Event::Timeout(..) | Event::BatchTimeout(_) | Event::RandomFault)
     );
     is_timer
         && record.consequences.rules.is_empty()
@@ -101,7 +101,7 @@ fn listed(store: &Store) -> impl Iterator<Item = &Record> {
 }
 
 /// The current step of manual mode, and the notable records before it.
-fn of_steps(store: &Store) -> Vec<Why> {
+fn of_steps(store: &Store) -> Vec<RecordExplanation> {
     let timeline = store.timeline();
     let step = &step_records(timeline, timeline.now(), timeline.record());
     let earlier =
@@ -127,7 +127,7 @@ pub(crate) fn step_records(timeline: &Timeline, time: Time, last: u64) -> Vec<Re
 const MAX_IN_STEP: usize = 2_000;
 
 /// An action and the records that follow it at once, as one explanation.
-pub(crate) fn step_why(store: &Store, records: &[Record]) -> Option<Why> {
+pub(crate) fn step_why(store: &Store, records: &[Record]) -> Option<RecordExplanation> {
     let server = |it: &Record| it.consequences.server.or(it.input.server());
     let deciding =
         || records.iter().filter(|it| !it.consequences.rules.is_empty()).filter_map(server);
@@ -149,7 +149,7 @@ pub(crate) fn step_why(store: &Store, records: &[Record]) -> Option<Why> {
 }
 
 /// Adds the console output of user servers: to the explanation of its record, or as one of its own.
-fn add_console(all: &mut Vec<Why>, world: &sim::World) {
+fn add_console(all: &mut Vec<RecordExplanation>, world: &sim::World) {
     let by_record = world.console().chunk_by(|a, b| a.record == b.record);
     for lines in by_record.rev().take(MAX) {
         let sim::Stamped { record, time, server, .. } = lines[0];
@@ -162,24 +162,34 @@ fn add_console(all: &mut Vec<Why>, world: &sim::World) {
             let time = clock::brief(time);
             let reasons = Vec::new();
             let detail = String::new();
-            all.insert(place, Why { record, time, term, headline: printed, reasons, detail });
+            all.insert(
+                place,
+                RecordExplanation {
+                    record,
+                    time,
+                    term,
+                    headline: printed,
+                    reasons,
+                    message_fields: detail,
+                },
+            );
         }
     }
     all.truncate(MAX);
 }
 
-fn why(store: &Store, record: &Record) -> Why {
+fn why(store: &Store, record: &Record) -> RecordExplanation {
     let language = store.language;
     let world = store.timeline().world();
     let server = record.consequences.server.or(record.input.server());
-    let term = match record.consequences.change {
+    let term = match record.consequences.role_change {
         Some(change) => change.term,
         None => server
             .and_then(|id| world.server(id))
             .map_or(Term(0), |server| server.node().current_term()),
     };
 
-    Why {
+    RecordExplanation {
         record: record.number,
         time: clock::brief(record.time),
         term,
@@ -188,7 +198,12 @@ fn why(store: &Store, record: &Record) -> Why {
             .into_iter()
             .map(|fired| Reason::of(record, fired, language))
             .collect(),
-        detail: record.consequences.message.as_ref().map(message_fields).unwrap_or_default(),
+        message_fields: record
+            .consequences
+            .message
+            .as_ref()
+            .map(message_fields)
+            .unwrap_or_default(),
     }
 }
 
@@ -196,15 +211,15 @@ fn why(store: &Store, record: &Record) -> Why {
 const MAX_LETTERS: usize = 400;
 
 /// The last lines, each with what it says.
-fn of_log(log: &OpenLog, language: Language) -> Vec<Why> {
+fn of_log(log: &OpenLog, language: Language) -> Vec<RecordExplanation> {
     let records = (1..=log.record).rev().take(MAX);
-    let view = |moment: &log_reader::StateAt| Why {
+    let view = |moment: &log_reader::StateAt| RecordExplanation {
         record: moment.record,
         time: clock::brief(moment.time),
         term: moment.state.term,
         headline: messages::notable_fact(log, moment, language),
         reasons: Vec::new(),
-        detail: log.trace.line(moment.line).chars().take(MAX_LETTERS).collect(),
+        message_fields: log.trace.line(moment.line).chars().take(MAX_LETTERS).collect(),
     };
-    records.filter_map(|record| log.trace.moment(record)).map(view).collect()
+    records.filter_map(|record| log.trace.state_at_record(record)).map(view).collect()
 }

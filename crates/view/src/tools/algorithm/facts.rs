@@ -1,6 +1,6 @@
 //! The head and the foot of a listing: its event, its input and its changes.
 
-use crate::panel::listing::{Fact, FactPart};
+use crate::panel::listing::{NamedValue, ValuePart};
 use raft::{Index, Log, Term};
 use scenario::{Language, key, text};
 use sim_pseudocode::{Handler, Listing, Value};
@@ -32,21 +32,23 @@ pub(super) fn title(listing: &Listing, language: Language) -> String {
 }
 
 /// The fields of the input. The title has the sender.
-pub(super) fn input(listing: &Listing) -> Vec<Fact> {
+pub(super) fn input(listing: &Listing) -> Vec<NamedValue> {
     let fields = listing.input.iter().filter(|(name, _)| *name != "sender");
     let facts = fields.map(|(name, value)| match value {
-        Value::Terms(terms) => Fact { name, parts: entries(terms.iter().copied(), terms.len()) },
-        _ => Fact { name, parts: vec![FactPart::Text(value.to_string())] },
+        Value::Terms(terms) => {
+            NamedValue { name, parts: entries(terms.iter().copied(), terms.len()) }
+        }
+        _ => NamedValue { name, parts: vec![ValuePart::Text(value.to_string())] },
     });
     facts.collect()
 }
 
-pub(super) fn changes(listing: &Listing, language: Language) -> Vec<Fact> {
+pub(super) fn changes(listing: &Listing, language: Language) -> Vec<NamedValue> {
     let mut facts = Vec::new();
     if let Some((first_change, [before, after])) = &listing.logs {
         let first = Index(first_change.0.saturating_sub(MAX_UNCHANGED));
-        let arrow = vec![FactPart::Text("→".to_owned())];
-        facts.push(Fact {
+        let arrow = vec![ValuePart::Text("→".to_owned())];
+        facts.push(NamedValue {
             name: "log",
             parts: [tail(before, first, language), arrow, tail(after, first, language)].concat(),
         });
@@ -54,35 +56,35 @@ pub(super) fn changes(listing: &Listing, language: Language) -> Vec<Fact> {
 
     for change in &listing.changes {
         let [old, new] = &change.values;
-        facts.push(Fact {
+        facts.push(NamedValue {
             name: change.name,
-            parts: vec![FactPart::Text(format!("{old} → {new}"))],
+            parts: vec![ValuePart::Text(format!("{old} → {new}"))],
         });
     }
     facts
 }
 
 /// The entries of a log from an index on.
-fn tail(log: &Log, from: Index, language: Language) -> Vec<FactPart> {
+fn tail(log: &Log, from: Index, language: Language) -> Vec<ValuePart> {
     let first = from.max(log.compacted().index.next());
     let count = log.last_index().next().0.saturating_sub(first.0) as usize;
     if count == 0 && first > Index(1) {
-        return vec![FactPart::Text(text!(language, "algorithm-snapshot").to_owned())];
+        return vec![ValuePart::Text(text!(language, "algorithm-snapshot").to_owned())];
     }
 
     let mut parts = entries(log.iter_from(first).map(|(_, entry)| entry.term), count);
     if first > Index(1) {
-        parts.insert(0, FactPart::Text("…".to_owned()));
+        parts.insert(0, ValuePart::Text("…".to_owned()));
     }
     parts
 }
 
-fn entries(terms: impl Iterator<Item = Term>, count: usize) -> Vec<FactPart> {
-    let mut parts: Vec<_> = terms.take(MAX_ENTRIES).map(FactPart::Entry).collect();
+fn entries(terms: impl Iterator<Item = Term>, count: usize) -> Vec<ValuePart> {
+    let mut parts: Vec<_> = terms.take(MAX_ENTRIES).map(ValuePart::Entry).collect();
     if count == 0 {
-        parts.push(FactPart::Text("[ ]".to_owned()));
+        parts.push(ValuePart::Text("[ ]".to_owned()));
     } else if count > MAX_ENTRIES {
-        parts.push(FactPart::Text(format!("+{}", count - MAX_ENTRIES)));
+        parts.push(ValuePart::Text(format!("+{}", count - MAX_ENTRIES)));
     }
     parts
 }

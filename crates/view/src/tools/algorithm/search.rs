@@ -111,7 +111,8 @@ impl Store {
         }
         let selected = self.selected.server();
         let mut listings = Listing::of_record(steps).into_iter();
-        listings.any(|listing| listing.hits(line) && selected.is_none_or(|id| id == listing.server))
+        listings
+            .any(|listing| listing.executes(line) && selected.is_none_or(|id| id == listing.server))
     }
 
     fn go_to_line(&mut self, time: Time, record: u64) {

@@ -11,7 +11,7 @@ use playback::messages::headline;
 use raft::{Fired, Rule};
 use scenario::{Language, text};
 use sim::Record;
-use sim_pseudocode::{Handler, LineId, Listing, Row, State};
+use sim_pseudocode::{Handler, LineId, LineState, Listing, Row};
 use std::ops::RangeInclusive;
 
 /// The things that a line of the algorithm is about.
@@ -162,7 +162,7 @@ fn shown_steps<'a>(event: &'a Replayed, chosen: Option<LineId>, store: &Store) -
 
     let usual = with_disk_writes(&all);
     let hit_among = |steps: &[Step<'_>]| {
-        steps.iter().position(|(_, listing)| chosen.is_some_and(|line| listing.hits(line)))
+        steps.iter().position(|(_, listing)| chosen.is_some_and(|line| listing.executes(line)))
     };
     match (hit_among(&usual), hit_among(&all)) {
         (None, Some(position)) => with_disk_writes(&all[position..]),
@@ -184,7 +184,7 @@ fn with_disk_writes<'a>(steps: &[Step<'a>]) -> Vec<Step<'a>> {
 
 /// The position of the step in which a line ran, or else of the first with its handler.
 fn position_of(line: LineId, steps: &[Step<'_>]) -> Option<usize> {
-    let hit = steps.iter().position(|(_, listing)| listing.hits(line));
+    let hit = steps.iter().position(|(_, listing)| listing.executes(line));
     hit.or_else(|| steps.iter().position(|(_, listing)| listing.handler == line.handler))
 }
 
@@ -229,7 +229,7 @@ fn deciding_row((_, listing): Step<'_>) -> Option<usize> {
     for fired in scenario::by_weight(&listing.fired) {
         let position = listing.rows.iter().position(|row| match fired {
             Fired::SkipsDisabledRule { rule } => {
-                row.state == State::Disabled && row.line.rule == *rule
+                row.state == LineState::Disabled && row.line.rule == *rule
             }
             _ => explains_rule(row, fired.rule()),
         });
@@ -284,7 +284,7 @@ pub(crate) fn with_values(
     for block in lines.chunk_by_mut(|_, next| next.line.depth > 0) {
         let is_open = block.iter().any(|line| line.reason.is_some());
         for line in block {
-            line.can_fold = !is_open && line.line.depth > 0 && line.state == State::Skipped;
+            line.can_fold = !is_open && line.line.depth > 0 && line.state == LineState::Skipped;
         }
     }
 
@@ -327,10 +327,10 @@ fn lines(
         let id = LineId { handler, id: row.line.id };
         let is_chosen = chosen == Some(id);
         let mut verdict = match row.state {
-            State::Yes => text!(language, "algorithm-yes").to_owned(),
-            State::No => text!(language, "algorithm-no").to_owned(),
-            State::Waiting => text!(language, "algorithm-waits").to_owned(),
-            State::Ran | State::Skipped | State::Disabled => String::new(),
+            LineState::Yes => text!(language, "algorithm-yes").to_owned(),
+            LineState::No => text!(language, "algorithm-no").to_owned(),
+            LineState::Waiting => text!(language, "algorithm-waits").to_owned(),
+            LineState::Ran | LineState::Skipped | LineState::Disabled => String::new(),
         };
         if !verdict.is_empty() && !row.formula.is_empty() {
             verdict += ", ";
@@ -353,7 +353,7 @@ fn lines(
 /// The rule of a line, without the values of an event. Quotations from the paper are not translated.
 fn general_reason(row: &Row, language: Language) -> Reason {
     let rule = row.line.rule;
-    let text = if row.line.is_replacement || row.state == State::Disabled {
+    let text = if row.line.is_replacement || row.state == LineState::Disabled {
         text!(language, "algorithm-without", instead = language.part("off", rule.id(), 0))
     } else if rule.can_be_off() && language != Language::ENGLISH {
         language.part("protection", rule.id(), 0).to_owned()

@@ -1,11 +1,11 @@
 //! The editing of a field in the card, with a preview from a copy of the world.
 
-use super::state::CardEdit;
+use super::state::CardMsg;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use playback::ServerState;
 use scenario::typography::join;
-use scenario::{Language, by_weight, decision_in, explain_violation, text, why_not};
+use scenario::{Language, by_weight, decision_in, explain_violation, refusal_text, text};
 use sim::{Action, EditTarget, Field, MessageAction, World};
 
 /// A field that a click edits.
@@ -34,18 +34,18 @@ pub struct Editing {
     pub preview: Result<String, String>,
 }
 
-pub(super) fn update(store: &mut Store, step: CardEdit) {
+pub(super) fn update(store: &mut Store, step: CardMsg) {
     match step {
-        CardEdit::Begin(field) => begin(store, field),
-        CardEdit::Type(value) => store.edited_value = value,
-        CardEdit::Apply => {
+        CardMsg::Begin(field) => begin(store, field),
+        CardMsg::Type(value) => store.edited_value = value,
+        CardMsg::Apply => {
             let Some((target, field)) = target(store).zip(store.selected.editing) else { return };
             if let Ok(act) = action(store, target, field) {
                 store.selected.editing = None;
                 store.act(act);
             }
         }
-        CardEdit::Cancel => store.selected.editing = None,
+        CardMsg::Cancel => store.selected.editing = None,
     }
 }
 
@@ -101,11 +101,11 @@ fn present(world: &World, target: EditTarget, field: Field) -> Option<Editable> 
         (Field::Role, EditTarget::Server(id)) => {
             ServerState::of(world, world.server(id)?).name(Language::ENGLISH).to_lowercase()
         }
-        (_, _) => field.show(number),
+        (_, _) => field.format(number),
     };
 
     let last_edit = world.edits_of(target).filter(|past| past.edit.field == field).last();
-    let old = last_edit.filter(|past| past.edit.value == number).map(|past| field.show(past.old));
+    let old = last_edit.filter(|past| past.edit.value == number).map(|past| field.format(past.old));
     Some(Editable { field, value, old })
 }
 
@@ -132,7 +132,7 @@ fn action(store: &Store, target: EditTarget, field: Field) -> Result<Action, Str
     let line = format!("edit {subject} {} {}", field.name(), store.edited_value);
     let action = scenario::parse_action(&line, world.all_servers())
         .map_err(|error| error.text(store.language))?;
-    world.allows(&action).map_err(|refusal| why_not(&refusal, store.language))?;
+    world.allows(&action).map_err(|refusal| refusal_text(&refusal, store.language))?;
     Ok(action)
 }
 

@@ -65,7 +65,7 @@ impl MenuBuilder<'_> {
     pub(super) fn item(&self, label: String, key: &'static str, action: impl Into<Action>) -> Item {
         let action = action.into();
         let refusal = self.store.timeline().world().allows(&action).err();
-        let refusal = refusal.map(|why| scenario::why_not(&why, self.store.language));
+        let refusal = refusal.map(|why| scenario::refusal_text(&why, self.store.language));
         let message = Msg::Act(action);
         Item { label, key, message, refusal, is_harmful: false, is_on: false }
     }
@@ -74,7 +74,7 @@ impl MenuBuilder<'_> {
     pub(super) fn row(&self, key: &'static str, action: impl Into<Action>) -> Row {
         let action = action.into();
         let id = action.verb_and_operands().map(|(verb, _)| verb.id()).unwrap_or_default();
-        let label = scenario::verb(&action, self.store.language);
+        let label = scenario::button_label(&action, self.store.language);
         Row {
             name: String::new(),
             hint: self.part("action", &id, 3),

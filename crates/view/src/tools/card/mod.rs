@@ -32,7 +32,7 @@ impl Handler for Card {
     }
 
     fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
-        if let Msg::CardEdit(step) = msg {
+        if let Msg::CardMsg(step) = msg {
             edit::update(store, step);
         }
         None

@@ -18,7 +18,7 @@ pub(super) fn actions(store: &Store, position: usize) -> Vec<Item> {
     let world = store.timeline().world();
     let sites = sites(store);
     let Some(&site) = sites.get(position) else { return Vec::new() };
-    let around = SiteLinks { from: site, to: None, both: true };
+    let around = SiteLinks { from: site, to: None, is_bidirectional: true };
 
     let mut items = Vec::new();
     for (action, label) in [

@@ -18,7 +18,7 @@ pub enum CardSection {
 
 /// A step of an edit in the card.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum CardEdit {
+pub enum CardMsg {
     /// Pauses, and opens this field.
     Begin(Field),
     /// Replaces the new value.

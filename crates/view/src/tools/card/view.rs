@@ -18,7 +18,7 @@ use raft::{NodeId, Term};
 use scenario::typography::colon;
 use scenario::{Language, say_amount, text};
 use sim::{
-    Action, ClockAction, Fate, Field, InFlight, LinkAction, MessageKind, RoleKind, Server,
+    Action, ClockAction, Delivery, Field, InFlight, LinkAction, MessageKind, RoleKind, Server,
     SettingValue,
 };
 
@@ -233,7 +233,7 @@ impl CardView {
         let world = store.timeline().world();
         let mut kind =
             language.part("message", MessageKind::from(&flight.message.body).id(), 1).to_owned();
-        if flight.fate == Fate::Arrives && !store.playback.is_manual() {
+        if flight.delivery == Delivery::Arrives && !store.playback.is_manual() {
             let left = duration_text(flight.arrives_at.since(world.now()));
             kind = format!("{kind} · {}", text!(language, "card-arrives", span = left));
         }

@@ -7,7 +7,7 @@ use scenario::Change;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct CompareState {
     /// The open form, if a difference is being chosen.
-    pub(crate) choosing: Option<ChangeDraft>,
+    pub(crate) draft: Option<ChangeDraft>,
     pub(crate) trials: TrialsState,
 }
 

@@ -11,15 +11,15 @@ impl CompareState {
     pub(super) fn update(&mut self, msg: CompareMsg, timeline: &Timeline) -> Option<Comparison> {
         match msg {
             CompareMsg::Choose(change) => self.toggle(change),
-            CompareMsg::TypeValue(typed) => self.choosing.as_mut()?.type_value(typed),
+            CompareMsg::TypeValue(typed) => self.draft.as_mut()?.type_value(typed),
             CompareMsg::SetFromStart(is_from_start) => {
-                let choosing = self.choosing.as_mut()?;
-                choosing.is_from_start = is_from_start || !choosing.change.is_live();
+                let draft = self.draft.as_mut()?;
+                draft.is_from_start = is_from_start || !draft.change.is_live();
             }
             CompareMsg::Start => {
-                let choosing = self.choosing.take()?;
-                if choosing.invalid.is_none() {
-                    return Some(choosing.comparison(timeline));
+                let draft = self.draft.take()?;
+                if draft.invalid.is_none() {
+                    return Some(draft.comparison(timeline));
                 }
             }
         }
@@ -28,8 +28,8 @@ impl CompareState {
 
     /// Opens the form for this difference, or closes it if it was open.
     fn toggle(&mut self, change: Change) {
-        let is_open = self.choosing.as_ref().is_some_and(|open| open.is_about(change));
-        self.choosing = if is_open { None } else { Some(ChangeDraft::of(change)) };
+        let is_open = self.draft.as_ref().is_some_and(|open| open.is_about(change));
+        self.draft = if is_open { None } else { Some(ChangeDraft::of(change)) };
     }
 }
 

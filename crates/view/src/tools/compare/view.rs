@@ -2,7 +2,7 @@
 
 use super::state::CompareState;
 use crate::panel::clock;
-use crate::panel::pair::{Names, renumbered, runs, skipped, skipped_action};
+use crate::panel::pair::{RunNames, renumbered, runs, skipped, skipped_action};
 use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::messages::{change_names, run_names};
@@ -21,7 +21,7 @@ pub struct CompareView {
     /// Differences to choose from, in groups with a name.
     pub choices: Vec<(&'static str, Vec<(Change, String)>)>,
     /// The difference that is being chosen.
-    pub choosing: Option<ChangeDraftView>,
+    pub draft: Option<ChangeDraftView>,
 }
 
 /// The choice of a difference.
@@ -48,7 +48,7 @@ pub struct ChangeDraftView {
 #[derive(Clone, Debug, PartialEq)]
 pub struct PairView {
     /// The subject and the names of the runs.
-    pub names: Names,
+    pub names: RunNames,
     /// `since 0:00.300`.
     pub since: String,
     /// The first difference; none if there is none yet.
@@ -106,7 +106,7 @@ impl ChangeDraftView {
         playback: &Playback,
         language: Language,
     ) -> Option<Self> {
-        let open = state.choosing.as_ref()?;
+        let open = state.draft.as_ref()?;
         let settings = &compared_settings(state, playback);
         let is_study = state.trials.study().is_some();
         let script = playback.timeline().branch().script();
@@ -164,7 +164,7 @@ impl CompareView {
         Self {
             choices: if has_choices { choices(state, playback, language) } else { Vec::new() },
             pair,
-            choosing: ChangeDraftView::of(state, playback, language),
+            draft: ChangeDraftView::of(state, playback, language),
         }
     }
 }
@@ -216,7 +216,7 @@ impl PairView {
     fn of(store: &Store, pair: &Pair) -> Option<Self> {
         let playback = &store.playback;
         let language = store.language;
-        let names = Names::of(playback, language)?;
+        let names = RunNames::of(playback, language)?;
         let runs = runs(playback)?;
         let left_out =
             skipped(runs).map(|(side, it)| skipped_action(&names.full(side), it, language));
@@ -225,8 +225,9 @@ impl PairView {
             None => text!(language, "compare-start").to_owned(),
         };
 
-        let disruptions = runs.map(|(branch, world)| Disruptions::of(branch, world, &pair.since));
-        let costs = runs.map(|(branch, world)| RunStats::of(branch, world, &pair.since));
+        let disruptions =
+            runs.map(|(branch, world)| Disruptions::of(branch, world, &pair.baseline));
+        let costs = runs.map(|(branch, world)| RunStats::of(branch, world, &pair.baseline));
         let leaderless = [0, 1].map(|side| {
             // The first election stops counting when it ends, so its time would rise and then fall to 0.
             let (branch, world) = runs[side];

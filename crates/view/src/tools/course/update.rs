@@ -1,12 +1,12 @@
 //! Opening a lesson from the list, and removing the user's own lessons.
 
 use crate::state::store::Store;
-use playback::Opening;
+use playback::OpenRequest;
 
 pub(super) fn resume(store: &mut Store, name: &'static str) {
     let left = store.course_progress.current.as_ref().filter(|(begun, _)| begun == name);
     let place = left.map_or(0, |(_, place)| *place);
-    if let Some(lesson) = Opening::lesson(name, place) {
+    if let Some(lesson) = OpenRequest::lesson(name, place) {
         store.open_chosen(lesson);
     }
 }
@@ -15,7 +15,7 @@ pub(super) fn open_user_lesson(store: &mut Store, place: usize) {
     let Some(text) = store.course_progress.user_lessons.get(place).cloned() else { return };
     if let Ok(scenario) = scenario::parse(&text) {
         store.course_progress.edited = Some(text.clone());
-        store.open_chosen(Opening::scenario(scenario));
+        store.open_chosen(OpenRequest::scenario(scenario));
         store.scenario.user_text = Some(text);
     }
 }

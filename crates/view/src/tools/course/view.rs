@@ -16,9 +16,9 @@ pub struct Course {
     /// The reader's own lessons: title and minutes, 0 if unknown.
     pub user_lessons: Vec<(String, u32)>,
     /// The title of the one that was just taken off the list.
-    pub dropped: Option<String>,
+    pub removed: Option<String>,
     /// The reader's own scenario, if its notes are not shown.
-    pub closed: Option<String>,
+    pub closed_scenario: Option<String>,
 }
 
 /// The lesson to continue with.
@@ -27,7 +27,7 @@ pub struct NextLesson {
     /// The row.
     pub row: LessonRow,
     /// The number of the note at which it stands, from 1; 0 if it was not begun.
-    pub place: usize,
+    pub note_number: usize,
     /// The number of its notes.
     pub of: usize,
     /// `step 3 of 7 · 2 min left`.
@@ -74,8 +74,8 @@ impl Course {
                 name: lesson.name,
                 number,
                 title: scenario.title.read(language).to_owned(),
-                about: scenario.teaching.about.read(language).to_owned(),
-                minutes: scenario.teaching.minutes,
+                about: scenario.lesson.about.read(language).to_owned(),
+                minutes: scenario.lesson.minutes,
                 is_done: progress.has_finished(lesson.name),
             };
             (heading_of(lesson, language), scenario.notes.len(), row)
@@ -93,7 +93,7 @@ impl Course {
                 0 => row.about.clone(),
                 _ => text!(language, "course-place", place = place, of = of, minutes = left.max(1)),
             };
-            NextLesson { row: row.clone(), place, of: *of, summary: told }
+            NextLesson { row: row.clone(), note_number: place, of: *of, summary: told }
         });
         let done = rows.iter().filter(|(_, _, row)| row.is_done).count();
         let minutes: u32 = rows.iter().map(|(_, _, row)| row.minutes).sum();
@@ -120,12 +120,12 @@ impl Course {
             next,
             chapters: rows.chunk_by(|a, b| a.0 == b.0).map(chapter).collect(),
             user_lessons: progress.titles(language),
-            dropped: store.dialogs.dropped.as_ref().map(|(_, text)| {
+            removed: store.dialogs.dropped.as_ref().map(|(_, text)| {
                 scenario::parse(text)
                     .map(|it| it.title.read(language).to_owned())
                     .unwrap_or_default()
             }),
-            closed: closed_scenario(store),
+            closed_scenario: closed_scenario(store),
         }
     }
 }

@@ -20,7 +20,7 @@ pub struct SearchOptions {
 
 /// The task of one thread.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Task {
+pub struct FindTask {
     /// The number of the search.
     pub search: u32,
     /// The rules that are off.
@@ -41,7 +41,8 @@ pub struct WorkerProgress {
     /// The number of the search.
     pub search: u32,
     /// The number of clusters played since then.
-    pub worlds: u32,
+    #[serde(rename = "worlds")]
+    pub clusters: u32,
     /// The rules that decided for the first time in this thread.
     #[serde(default)]
     pub rules: Vec<String>,
@@ -65,7 +66,7 @@ impl Finder {
     /// A search that has done nothing yet; none if the task cannot be read, or if nothing can continue
     /// from its moment.
     #[must_use]
-    pub fn new(task: &Task) -> Option<Self> {
+    pub fn new(task: &FindTask) -> Option<Self> {
         let mut settings = Settings::default();
         settings.raft.off = rules(&task.off);
         let is_it = |it: &&Property| task.property.as_deref() == Some(it.id());
@@ -80,25 +81,25 @@ impl Finder {
         let search = match &task.begin {
             Some(text) => {
                 let Scenario { script, end, .. } = scenario::parse(text).ok()?;
-                Search::after(spec, script, end, seed)?
+                Search::continuing(spec, script, end, seed)?
             }
             None => Search::new(spec, seed),
         };
-        let reached = search.reached();
+        let reached = search.coverage();
         Some(Self { number: task.search, search, worlds: 0, reached })
     }
 
     /// Searches on, until the next message.
     pub fn advance(&mut self) -> WorkerProgress {
         let progress = self.search.advance(Self::SLICE);
-        let worlds = progress.worlds - core::mem::replace(&mut self.worlds, progress.worlds);
+        let worlds = progress.clusters - core::mem::replace(&mut self.worlds, progress.clusters);
         let shortest = if progress.is_shorter { self.search.shortest() } else { None };
         let found = shortest.map(|found| scenario::print(&as_scenario(found)));
-        let before = core::mem::replace(&mut self.reached, self.search.reached());
-        let is_new = |rule: &&Rule| self.reached.has(**rule) && !before.has(**rule);
+        let before = core::mem::replace(&mut self.reached, self.search.coverage());
+        let is_new = |rule: &&Rule| self.reached.contains(**rule) && !before.contains(**rule);
         let rules = Rule::ALL.iter().filter(is_new).map(|rule| rule.id().to_owned()).collect();
         let worlds = u32::try_from(worlds).unwrap_or(u32::MAX);
-        WorkerProgress { search: self.number, worlds, rules, found }
+        WorkerProgress { search: self.number, clusters: worlds, rules, found }
     }
 }
 

@@ -50,7 +50,7 @@ pub fn with_notes(mut scenario: Scenario, language: Language) -> Scenario {
 pub(crate) fn violation(found: &Scenario) -> Option<(Time, Property)> {
     found.expectations.iter().find_map(|expect| match expect.claim {
         Claim::Violates(at, property) => Some((at, property)),
-        Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) | Claim::Always(_) => None,
+        Claim::At(..) | Claim::Finally(_) | Claim::CostRatio(_) | Claim::Always(_) => None,
     })
 }
 

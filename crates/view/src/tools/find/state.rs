@@ -1,7 +1,7 @@
 //! A search for a run that breaks, as the page shows it.
 
 use crate::state::msg_class::{CHANGES, MsgClass, RUN};
-use crate::tools::find::finder::{SearchOptions, Task, WorkerProgress};
+use crate::tools::find::finder::{FindTask, SearchOptions, WorkerProgress};
 use raft::{Rule, RuleSet};
 use scenario::Scenario;
 use sim_search::{Fault, Frequency};
@@ -53,10 +53,10 @@ impl RandomSearch {
     }
 
     /// The task of its threads. Each run begins anew, or continues from the end of `begin`.
-    pub(crate) fn task(&self, options: SearchOptions, begin: Option<String>) -> Task {
+    pub(crate) fn task(&self, options: SearchOptions, begin: Option<String>) -> FindTask {
         let place =
             |fault| Frequency::ALL.iter().position(|share| *share == options.mix.frequency(fault));
-        Task {
+        FindTask {
             search: self.number,
             off: self.off.iter().map(|rule| rule.id().to_owned()).collect(),
             property: options.property.map(|property| property.id().to_owned()),
@@ -69,7 +69,7 @@ impl RandomSearch {
     /// Takes over the progress of a thread, and keeps the shortest run.
     pub(crate) fn update(&mut self, progress: &WorkerProgress, ms: f64) {
         self.ms = ms;
-        self.worlds += u64::from(progress.worlds);
+        self.worlds += u64::from(progress.clusters);
         self.rules.extend(progress.rules.iter().filter_map(|id| Rule::from_id(id)));
         let found = progress.found.as_ref().and_then(|text| scenario::parse(text).ok());
         let Some(found) = found else { return };

@@ -6,7 +6,7 @@ use crate::state::store::Store;
 use crate::tools::find::finder::{SearchOptions, WorkerProgress, text_so_far};
 use crate::tools::find::found::{violation, with_notes};
 use crate::tools::find::state::RandomSearch;
-use playback::{Lesson, Opening};
+use playback::{Lesson, OpenRequest};
 use raft::{Rule, RuleSet};
 use scenario::Scenario;
 use scenario::link::ShareLink;
@@ -91,7 +91,7 @@ pub(super) fn receive_random_progress(
 pub(super) fn open_found(store: &mut Store) -> Option<Effect> {
     let stops = stop_random_search(store);
     let (found, note) = found(store)?;
-    store.open_run(Opening::scenario_at(found, note));
+    store.open_run(OpenRequest::scenario_at(found, note));
     // The explanation of the violated property stands in the place of the drawer.
     store.drawer.tool = None;
     stops

@@ -25,7 +25,7 @@ pub struct FindView {
     /// `9120 clusters, 3800 a second`; empty before the first search.
     pub progress: String,
     /// The number of rules that decided something in these clusters: what never happened was not searched.
-    pub reached: String,
+    pub coverage: String,
     /// The shortest run that was found.
     pub found: Option<FoundView>,
 }
@@ -108,7 +108,7 @@ impl FindView {
             choices: rules.map(|rule| (rule, language.part("protection", rule.id(), 0))).collect(),
             is_running: search.is_some_and(|search| search.is_running),
             progress: search.map_or(String::new(), progress),
-            reached: search.map_or(String::new(), |search| {
+            coverage: search.map_or(String::new(), |search| {
                 text!(language, "find-reached", rules = search.rules.len())
             }),
             found: search.and_then(|search| found(search, store)),

@@ -26,7 +26,7 @@ impl Handler for Import {
         let Msg::Import(msg) = msg else { return None };
         match msg {
             ImportMsg::Open(name, bytes) => update::open_file(store, name, bytes),
-            ImportMsg::Load(load) => update::load(store, load),
+            ImportMsg::Loaded(load) => update::load(store, load),
             ImportMsg::Follow(does) => update::follow_log(store, does),
             ImportMsg::ShowCluster(place) => update::show_cluster(store, place),
             ImportMsg::Patterns(typed) => update::type_patterns(store, typed),
@@ -41,7 +41,7 @@ impl Handler for Import {
 
 /// Adds the view model, if the tool is open.
 pub(super) fn add_view(store: &Store, views: &mut Views) {
-    if store.shown_tool() == Some(Tool::Log) {
-        views.drawer = Some(Content::Log(Box::new(ImportView::of(store))));
+    if store.shown_tool() == Some(Tool::Import) {
+        views.drawer = Some(Content::Import(Box::new(ImportView::of(store))));
     }
 }

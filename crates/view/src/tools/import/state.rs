@@ -14,7 +14,7 @@ pub(crate) struct ImportState {
 
 /// The result of reading log files, each time with the files that were skipped.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Load {
+pub enum LoadedFiles {
     /// Complete files, to be shown as a new log; and true to follow them, or none if they cannot be followed.
     Open(Vec<Chunk>, Vec<SkippedFile>, Option<bool>),
     /// The next bytes of every file of the open log. The first such message starts at the beginning of each.
@@ -29,7 +29,7 @@ pub enum ImportMsg {
     /// Show the log of another cluster: the name of its file, and its contents.
     Open(String, Vec<u8>),
     /// The browser has read log files.
-    Load(Load),
+    Loaded(LoadedFiles),
     /// Read on while the log grows, or no more.
     Follow(bool),
     /// Show this cluster of the log, by its place.
@@ -57,7 +57,7 @@ impl ImportMsg {
             | Self::Follow(_)
             | Self::ShowCluster(_) => VIEW,
             Self::Open(..) => VIEW.lab_only(),
-            Self::Load(_) => VIEW.lab_only().background(),
+            Self::Loaded(_) => VIEW.lab_only().background(),
         }
     }
 }

@@ -4,21 +4,21 @@ use crate::state::choice::Tool;
 use crate::state::effect::Effect;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
-use crate::tools::import::state::Load;
+use crate::tools::import::state::LoadedFiles;
 use log_reader::{DateOrder, Limit, Options, SkippedFile, Unit};
-use playback::{Chunk, LogStream, OpenLog, Position};
+use playback::{Chunk, LogPosition, LogStream, OpenLog};
 use sim::{Duration, Time};
 
 /// Shows a log in the place of the run, which comes back when the log is closed.
 pub(super) fn open_file(store: &mut Store, name: String, bytes: Vec<u8>) {
-    load(store, Load::Open(vec![Chunk::complete(name, bytes)], Vec::new(), None));
+    load(store, LoadedFiles::Open(vec![Chunk::complete(name, bytes)], Vec::new(), None));
 }
 
-pub(super) fn load(store: &mut Store, load: Load) {
+pub(super) fn load(store: &mut Store, load: LoadedFiles) {
     let result = match load {
-        Load::Open(chunks, skipped, follows) => open_log(store, chunks, &skipped, follows),
-        Load::Append(chunks, skipped) => append_log(store, chunks, &skipped),
-        Load::TooLong => Err(Limit::Bytes),
+        LoadedFiles::Open(chunks, skipped, follows) => open_log(store, chunks, &skipped, follows),
+        LoadedFiles::Append(chunks, skipped) => append_log(store, chunks, &skipped),
+        LoadedFiles::TooLong => Err(Limit::Bytes),
     };
     if let Err(limit) = result {
         store.import.follows = None;
@@ -38,7 +38,7 @@ fn open_log(
     store.import.reading = None;
     store.notices.dismiss();
     store.leave_run();
-    store.drawer.tool = Some(Tool::Log);
+    store.drawer.tool = Some(Tool::Import);
     store.playback.open_log(log);
     fit_log(store);
     if follows == Some(true) {
@@ -50,7 +50,7 @@ fn open_log(
 /// Reads more of each file. The newest moment stays shown if it was.
 fn append_log(store: &mut Store, chunks: Vec<Chunk>, skipped: &[SkippedFile]) -> Result<(), Limit> {
     let Some(log) = store.playback.log() else { return Ok(()) };
-    let position = Position::of(log);
+    let position = LogPosition::of(log);
     let reading = match &mut store.import.reading {
         Some(reading) => {
             for note in skipped {
@@ -203,7 +203,7 @@ mod tests {
             Chunk::complete("s1.log".to_owned(), one.into()),
             Chunk::complete("s2.log".to_owned(), other.into()),
         ];
-        store.dispatch(Msg::Import(ImportMsg::Load(Load::Open(files, Vec::new(), None))));
+        store.dispatch(Msg::Import(ImportMsg::Loaded(LoadedFiles::Open(files, Vec::new(), None))));
         let view = ImportView::of(&store);
         let of = |row: &crate::tools::ClusterRow| (row.is_shown, row.violation_count.is_some());
         assert_eq!(
@@ -224,13 +224,14 @@ mod tests {
             vec![Chunk { path: "a.log".to_owned(), bytes: text.into(), ..Chunk::default() }]
         };
         let open = |follows| {
-            Msg::Import(ImportMsg::Load(Load::Open(
+            Msg::Import(ImportMsg::Loaded(LoadedFiles::Open(
                 chunks(line(100, 1, 1) + &line(200, 2, 2)),
                 Vec::new(),
                 follows,
             )))
         };
-        let append = |text| Msg::Import(ImportMsg::Load(Load::Append(chunks(text), Vec::new())));
+        let append =
+            |text| Msg::Import(ImportMsg::Loaded(LoadedFiles::Append(chunks(text), Vec::new())));
         store.dispatch(open(None));
         assert_eq!(ImportView::of(&store).follows, None);
         store.dispatch(open(Some(false)));

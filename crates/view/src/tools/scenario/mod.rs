@@ -14,7 +14,7 @@ use crate::state::store::{Handler, Store};
 use crate::state::tool_id::ToolId;
 use crate::tools::drawer::Content;
 use crate::tools::scenario::state::ScenarioMsg;
-use view::TextView;
+use view::ScenarioView;
 
 #[derive(Debug)]
 pub(super) struct Scenario;
@@ -61,7 +61,7 @@ impl Handler for Scenario {
 
 /// Adds the view model, if the tool is open.
 pub(super) fn add_view(store: &Store, views: &mut Views) {
-    if store.shown_tool() == Some(Tool::Text) {
-        views.drawer = Some(Content::Text(TextView::of(store)));
+    if store.shown_tool() == Some(Tool::Scenario) {
+        views.drawer = Some(Content::Scenario(ScenarioView::of(store)));
     }
 }

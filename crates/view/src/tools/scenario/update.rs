@@ -7,14 +7,14 @@ use crate::state::notice::Notice;
 use crate::state::stage::Screen;
 use crate::state::store::Store;
 use crate::text::file_name;
-use playback::Opening;
+use playback::OpenRequest;
 use scenario::{Scenario, Verdict, all_warnings, outline, text};
 use sim::Time;
 
 pub(super) fn write(store: &mut Store, text: String) {
     store.scenario.draft = Some(Draft::new(text));
     // A file and a new lesson may come from the list of lessons.
-    store.drawer.tool = Some(Tool::Text);
+    store.drawer.tool = Some(Tool::Scenario);
     store.dialogs.close();
 }
 
@@ -185,7 +185,7 @@ fn replace_run(store: &mut Store, scenario: Scenario) {
     let branches = store.timeline().branches().len();
     let had_other_branches = branches > if store.playback.pair().is_some() { 2 } else { 1 };
 
-    store.open_run(Opening::scenario(scenario));
+    store.open_run(OpenRequest::scenario(scenario));
     if had_other_branches && store.notices.shown.is_none() {
         store.notices.show(Notice::BranchesReplaced);
     }
@@ -200,7 +200,7 @@ fn set_written(store: &mut Store, text: String) {
 /// Judges the expectations again if the run has changed and the tool is open.
 pub(super) fn judge(store: &mut Store) {
     let of = (store.timeline().current(), store.timeline().branch().script().actions.len());
-    if store.drawer.tool != Some(Tool::Text) {
+    if store.drawer.tool != Some(Tool::Scenario) {
         store.scenario.verdicts = None;
     } else if store.scenario.verdicts.as_ref().is_none_or(|judged| judged.of != of) {
         let scenario = store.with_code(store.playback.judged_scenario());

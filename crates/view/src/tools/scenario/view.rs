@@ -8,7 +8,7 @@ use sim::Time;
 
 /// The scenario as text.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TextView {
+pub struct ScenarioView {
     /// The scenario, as it was typed or as the run gives it.
     pub text: String,
     /// True if it is a draft.
@@ -63,14 +63,14 @@ pub struct VerdictView {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
     /// The expectation is not decided yet.
-    Waits,
+    Pending,
     /// The expectation was met.
-    Holds,
+    Passed,
     /// The expectation was not met.
     Failed,
 }
 
-impl TextView {
+impl ScenarioView {
     pub(crate) fn of(store: &Store) -> Self {
         let language = store.language;
         let draft = store.scenario.draft.as_ref();
@@ -84,9 +84,9 @@ impl TextView {
             verdicts.partition(|verdict| verdict.state == State::Failed);
         verdicts.extend(others);
         let count = |state| verdicts.iter().filter(|it| it.state == state).count();
-        let holds = count(State::Holds);
+        let holds = count(State::Passed);
         let failed = count(State::Failed);
-        let waits = count(State::Waits);
+        let waits = count(State::Pending);
         let mut tally =
             text!(language, "verdict-tally", holds = holds, failed = failed, waits = waits);
         if draft.is_some_and(|it| !it.is_applied) {
@@ -132,9 +132,9 @@ fn view(store: &Store, verdict: &Verdict) -> VerdictView {
     let at = verdict.at;
     let (state, text) = match &verdict.found {
         _ if store.timeline().now() < at => {
-            (State::Waits, text!(language, "verdict-waits", at = at))
+            (State::Pending, text!(language, "verdict-waits", at = at))
         }
-        None => (State::Holds, text!(language, "verdict-holds").to_owned()),
+        None => (State::Passed, text!(language, "verdict-holds").to_owned()),
         Some(found) => (State::Failed, text!(language, "verdict-failed", at = at, found = found)),
     };
     VerdictView { expected: verdict.expected.clone(), state, at, text }

@@ -47,7 +47,7 @@ impl Handler for Settings {
             SettingsMsg::CopyLinkSettings(links) => update::copy_link_settings(store, links),
             SettingsMsg::ApplyProfile(profile) => {
                 let settings = *store.timeline().world().settings();
-                for (setting, value) in profile.replacing(&settings) {
+                for (setting, value) in profile.changes_from(&settings) {
                     update::set(store, setting, value);
                 }
             }

@@ -1,6 +1,6 @@
 //! The network tool: the reachability of servers, and the properties of each link.
 
-use crate::panel::cluster::faults::{self, Mark};
+use crate::panel::cluster::faults::{self, FaultMark};
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::tools::settings::state::SettingsMsg;
@@ -49,7 +49,7 @@ pub struct LinkCell {
     /// The sender and the receiver.
     pub link: (NodeId, NodeId),
     /// The most important difference from the default.
-    pub mark: Option<Mark>,
+    pub mark: Option<FaultMark>,
     /// True if no message passes.
     pub is_cut: bool,
     /// The first figure that is its own.
@@ -133,15 +133,18 @@ fn random_faults_view(store: &Store) -> RandomFaultsView {
     let (made, count) = world.random_faults();
     let operation = random_faults(store);
     let kind = |(place, id): (usize, &&'static str)| {
-        let faults = operation.faults.switched(place);
-        let msg = Msg::Settings(SettingsMsg::SetRandomFaults(RandomFaults { faults, ..operation }));
-        (language.part("choice", id, 0), msg, operation.faults.contains(place))
+        let faults = operation.kinds.toggled(place);
+        let msg = Msg::Settings(SettingsMsg::SetRandomFaults(RandomFaults {
+            kinds: faults,
+            ..operation
+        }));
+        (language.part("choice", id, 0), msg, operation.kinds.contains(place))
     };
-    let make = RandomFaultsAction::Start(operation.every, operation.faults);
+    let make = RandomFaultsAction::Start(operation.interval, operation.kinds);
     RandomFaultsView {
         is_on: made.is_some(),
         count: (0 < count).then(|| text!(language, "troubles", count = count)),
-        every: operation.every.to_string(),
+        every: operation.interval.to_string(),
         switch: Msg::Act(if made.is_some() { RandomFaultsAction::Stop() } else { make }.into()),
         kinds: FaultKinds::IDS.iter().enumerate().map(kind).collect(),
     }
@@ -200,8 +203,8 @@ fn link_settings(store: &Store, from: NodeId, to: NodeId) -> LinkSettingsView {
     };
     let same = [
         LinkSelector::one(to, from),
-        LinkSelector { from: Some(from), to: None, both: false },
-        LinkSelector { from: None, to: Some(to), both: false },
+        LinkSelector { from: Some(from), to: None, is_bidirectional: false },
+        LinkSelector { from: None, to: Some(to), is_bidirectional: false },
         LinkSelector::ALL,
     ];
     LinkSettingsView {
@@ -231,7 +234,7 @@ pub(super) fn selected_link(store: &Store) -> Option<(NodeId, NodeId)> {
 
 /// The faults that happen by themselves, or would.
 pub(super) fn random_faults(store: &Store) -> RandomFaults {
-    let usual = RandomFaults { every: Duration::ms(500), faults: FaultKinds::DEFAULT };
+    let usual = RandomFaults { interval: Duration::ms(500), kinds: FaultKinds::DEFAULT };
     let (made, _) = store.timeline().world().random_faults();
     made.or(store.settings.faults).unwrap_or(usual)
 }

@@ -63,7 +63,7 @@ pub struct RuleRow {
     /// True if it is off.
     pub is_off: bool,
     /// The choice of a second run with this rule switched, if it is open here.
-    pub choosing: Option<ChangeDraftView>,
+    pub draft: Option<ChangeDraftView>,
 }
 
 impl RulesView {
@@ -239,7 +239,7 @@ fn row(store: &Store, rule: Rule, off: RuleSet) -> RuleRow {
     let compared =
         if disabled.contains(rule) { disabled.without(rule) } else { disabled.with(rule) };
     let change = switch.map(|(setting, _)| Change::Setting(setting, SettingValue::Rules(compared)));
-    let open = store.compare.choosing.as_ref().map(|open| open.change);
+    let open = store.compare.draft.as_ref().map(|open| open.change);
     RuleRow {
         rule,
         protection: protection_name(language, rule),
@@ -250,7 +250,7 @@ fn row(store: &Store, rule: Rule, off: RuleSet) -> RuleRow {
         switch,
         change,
         is_off,
-        choosing: if open.is_some() && open == change {
+        draft: if open.is_some() && open == change {
             ChangeDraftView::of(&store.compare, &store.playback, store.language)
         } else {
             None

@@ -7,7 +7,7 @@ use crate::state::notice::Notice;
 use crate::state::player::BEFORE_VIOLATION;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
-use playback::Opening;
+use playback::OpenRequest;
 use raft::NodeId;
 use scenario::{Claim, text};
 use sim::{
@@ -128,7 +128,7 @@ pub(super) fn copy_link_settings(store: &mut Store, links: LinkSelector) {
 pub(super) fn set_random_faults(store: &mut Store, faults: RandomFaults) {
     store.settings.faults = Some(faults);
     if store.timeline().world().random_faults().0.is_some() {
-        store.act(RandomFaultsAction::Start(faults.every, faults.faults));
+        store.act(RandomFaultsAction::Start(faults.interval, faults.kinds));
     }
 }
 
@@ -142,7 +142,7 @@ pub(super) fn type_fault_interval(store: &mut Store, typed: &str) {
     };
 
     let operation = random_faults(store);
-    set_random_faults(store, RandomFaults { every, ..operation });
+    set_random_faults(store, RandomFaults { interval: every, ..operation });
 }
 
 pub(super) fn plan_seed(store: &mut Store, seed: u64) {
@@ -202,12 +202,12 @@ pub(super) fn show_run(store: &mut Store, text: Option<&str>) {
     let Some(scenario) = text.and_then(scenario::corpus::parse) else { return };
     let breaks = scenario.expectations.iter().find_map(|expect| match expect.claim {
         Claim::Violates(at, _) => Some(at.since(BEFORE_VIOLATION)),
-        Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) | Claim::Always(_) => None,
+        Claim::At(..) | Claim::Finally(_) | Claim::CostRatio(_) | Claim::Always(_) => None,
     });
     let actions = scenario.script.actions.first().map(|timed| timed.at.since(BEFORE_AN_ACTION));
     let begin = breaks.into_iter().chain(actions).min().unwrap_or_default();
     let rules = core::mem::take(&mut store.settings.rules);
-    store.open_run(Opening::scenario(scenario));
+    store.open_run(OpenRequest::scenario(scenario));
     store.playback.seek_at_once(Time::ZERO + begin);
     // The explanation of the violated property stands in the place of the drawer.
     store.settings.rules = rules;

@@ -57,7 +57,7 @@ pub struct RowView {
     /// A second run can have this instead.
     pub comparable_change: Option<Change>,
     /// The choice of that run, if it is open here.
-    pub choosing: Option<ChangeDraftView>,
+    pub draft: Option<ChangeDraftView>,
 }
 
 /// The rules have a tool of their own.
@@ -119,7 +119,7 @@ fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowVie
         Mutability::NewRun => setting.get(store.timeline().world().settings()),
     };
     let was = if now == value { setting.default_value(settings) } else { now };
-    let chosen = store.compare.choosing.as_ref().and_then(|open| open.change.setting());
+    let chosen = store.compare.draft.as_ref().and_then(|open| open.change.setting());
     RowView {
         setting: Some(setting),
         name: language.part("setting", &id, 0),
@@ -134,7 +134,7 @@ fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowVie
         needs_new_run: setting.mutability == Mutability::NewRun,
         hint: hint(store, setting, settings),
         comparable_change: Some(other_value(setting, store.timeline().world().settings())),
-        choosing: if chosen == Some(setting) {
+        draft: if chosen == Some(setting) {
             ChangeDraftView::of(&store.compare, &store.playback, store.language)
         } else {
             None
@@ -160,7 +160,7 @@ fn seed(store: &Store) -> RowView {
         needs_new_run: true,
         hint: None,
         comparable_change: None,
-        choosing: None,
+        draft: None,
     }
 }
 

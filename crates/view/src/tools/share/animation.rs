@@ -86,7 +86,7 @@ mod tests {
 
     #[test]
     fn the_picture_of_a_step_begins_before_the_crash_that_it_is_about() {
-        let step = playback::Opening::lesson("real-systems", 1).expect("a lesson");
+        let step = playback::OpenRequest::lesson("real-systems", 1).expect("a lesson");
         let animation = AnimationOptions::of(&Playback::open(step).playback);
         assert_eq!((animation.from, animation.until), (Time::ms(3_980), Time::ms(5_300)));
     }

@@ -11,7 +11,7 @@ use raft::{NodeId, NodeSet, Role, Rule, Term};
 use scenario::counts::count_of;
 use scenario::typography::{comma, parenthesized};
 use scenario::{Language, Metric, cost_of_one, described, text};
-use sim::quorum::{Count, is_running, reached_by, servers_where};
+use sim::quorum::{VoterCount, is_running, reached_by, servers_where};
 use sim::{Edge, MessageKind, RoleKind, Server, ServerFault, Time, World};
 
 /// The status of one server.
@@ -187,13 +187,13 @@ fn leader_fault(
     language: Language,
 ) -> Option<String> {
     let configuration = server.node().configuration().0;
-    let reach = Count::of(world, configuration, reached_by(world, server.node().id()));
+    let reach = VoterCount::of(world, configuration, reached_by(world, server.node().id()));
     if !reach.is_majority() {
         let count = count_of(reach, language);
         return Some(text!(language, "ill.majority", count = count, needed = reach.needed()));
     }
 
-    let contact = Count::of(world, configuration, heard);
+    let contact = VoterCount::of(world, configuration, heard);
     if !contact.is_majority() {
         let count = count_of(contact, language);
         return Some(text!(language, "ill.silent", count = count, needed = contact.needed()));
@@ -220,7 +220,7 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
         Role::PreCandidate(_) | Role::Candidate(_) => None,
     };
     let heard = leader.filter(|leader| *leader != id).and_then(|leader| tally.last_contact(leader));
-    let taken = |edges: &[Edge]| edges.iter().map(|edge| tally.taken(*edge)).sum::<u32>();
+    let taken = |edges: &[Edge]| edges.iter().map(|edge| tally.edge_count(*edge)).sum::<u32>();
     let reachable = if is_running(server) { reached_by(world, id).len() - 1 } else { 0 };
     let well = fault(world, server, language);
     let well = well.unwrap_or_else(|| text!(language, "healthy").to_owned());

@@ -59,7 +59,7 @@ impl Store {
         self.dialogs.close();
         self.plan_stage();
         self.show_panel(Tab::Lesson);
-        self.drawer.tool = Some(Tool::Text);
+        self.drawer.tool = Some(Tool::Scenario);
         Some(Effect::Focus(FocusTarget::Drawer))
     }
 
@@ -178,7 +178,7 @@ fn notes(steps: &[StoryStep]) -> Vec<(Time, &str, Vec<Highlight>)> {
     let mut notes = Vec::new();
     for StoryStep { time, text, focus } in steps {
         let mut marks: Vec<Highlight> =
-            focus.cells.iter().map(|(id, index)| Highlight::Entry(*id, *index)).collect();
+            focus.marked_entries.iter().map(|(id, index)| Highlight::Entry(*id, *index)).collect();
         if marks.is_empty() {
             marks.push(Highlight::Nothing);
         }

@@ -8,7 +8,7 @@ use playback::messages::table::FailedElection;
 use raft::NodeSet;
 use scenario::{Language, text};
 use sim::Timeline;
-use sim_search::{Occurrence, Question};
+use sim_search::{LogQuestions, Occurrence};
 use std::rc::Rc;
 
 /// The most entries of a table whose answers are computed before the paint. They take about a millisecond, and a frame
@@ -70,7 +70,7 @@ impl Analysis {
     pub(super) fn of(store: &Store, editor: &Editor) -> Option<Self> {
         let language = store.language;
         let timeline = Timeline::new(store.edited_script()?);
-        let question = Question::of(&timeline).ok()?;
+        let question = LogQuestions::of(&timeline).ok()?;
         let logs = &question.logs;
 
         let occurrence = question.occurrence();

@@ -24,7 +24,7 @@ impl Handler for Table {
     }
 
     fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
-        let Msg::EditTable(edit) = msg else { return None };
+        let Msg::Table(edit) = msg else { return None };
         // An entry that is asked about opens a tool, which takes the focus.
         let was_open = store.drawer.tool == Some(Tool::Find);
         update::edit(store, edit);

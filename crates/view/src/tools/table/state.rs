@@ -9,7 +9,7 @@ use sim::{InitialLogs, InitialRow, Time};
 
 /// A message to the log editor, or a question about an entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Edit {
+pub enum TableMsg {
     /// Open the editor with the current logs.
     Open,
     /// Open it with the run's initial logs.
@@ -44,7 +44,7 @@ pub enum Edit {
     Show(Claim),
 }
 
-impl Edit {
+impl TableMsg {
     pub(crate) const fn class(&self) -> MsgClass {
         match self {
             Self::Open

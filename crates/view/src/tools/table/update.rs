@@ -2,27 +2,27 @@
 
 use crate::state::notice::Notice;
 use crate::state::store::Store;
-use crate::tools::table::state::{Claim, Edit, Editor, InputError, PRESETS, note_of};
-use playback::Opening;
+use crate::tools::table::state::{Claim, Editor, InputError, PRESETS, TableMsg, note_of};
+use playback::OpenRequest;
 use playback::messages::table;
 use raft::NodeId;
 use scenario::{Pasted, Scenario, read_table, text};
 use sim::{InitialLogs, InitialRow, Timeline};
-use sim_search::{Fate, Occurrence, Question};
+use sim_search::{LogQuestions, LossAnswer, Occurrence};
 
-pub(super) fn edit(store: &mut Store, edit: Edit) {
-    if let Edit::Show(claim) = edit {
+pub(super) fn edit(store: &mut Store, edit: TableMsg) {
+    if let TableMsg::Show(claim) = edit {
         show_claim(store, claim);
     } else if store.editor.is_some() {
         edit_table(store, edit);
     } else {
         match edit {
-            Edit::Open => open_editor(store),
-            Edit::OpenInitial => {
+            TableMsg::Open => open_editor(store),
+            TableMsg::OpenInitial => {
                 store.seek(sim::Time::ZERO);
                 open_editor(store);
             }
-            Edit::Select(server, index) => ask_about(store, server, index),
+            TableMsg::Select(server, index) => ask_about(store, server, index),
             // All others need the editor.
             _ => {}
         }
@@ -30,60 +30,60 @@ pub(super) fn edit(store: &mut Store, edit: Edit) {
 }
 
 /// Handles a message to the open editor.
-fn edit_table(store: &mut Store, edit: Edit) {
+fn edit_table(store: &mut Store, edit: TableMsg) {
     let has_sites = !store.timeline().world().settings().sites.is_empty();
     let Some(editor) = store.editor.as_deref_mut() else { return };
     let is_paste_box_open = editor.text.is_some();
     match edit {
-        Edit::Open | Edit::OpenInitial | Edit::Show(_) => {}
-        Edit::Close if is_paste_box_open => {
+        TableMsg::Open | TableMsg::OpenInitial | TableMsg::Show(_) => {}
+        TableMsg::Close if is_paste_box_open => {
             editor.text = None;
             editor.pasted = None;
         }
-        Edit::Close => store.editor = None,
-        Edit::Run => store.run_table(),
-        Edit::Search => {
+        TableMsg::Close => store.editor = None,
+        TableMsg::Run => store.run_table(),
+        TableMsg::Search => {
             let (server, index) = editor.cursor;
             store.run_table();
             ask_about(store, server, index);
             let is_typed = false;
             store.resume_search("search.loss", is_typed);
         }
-        Edit::Key(key) => {
+        TableMsg::Key(key) => {
             let result = editor.press(&key);
             report(store, result);
         }
-        Edit::Select(server, index) => editor.select(server, index),
-        Edit::Preset(position) => {
+        TableMsg::Select(server, index) => editor.select(server, index),
+        TableMsg::Preset(position) => {
             let Some((_, logs)) = PRESETS.get(position) else { return };
             editor.load(logs.split(' ').map(preset_row).collect());
         }
-        Edit::Servers(_) if has_sites => {
+        TableMsg::Servers(_) if has_sites => {
             let why = text!(store.language, "hint-sites-decide");
             store.notices.show(Notice::Refused(why.to_owned()));
         }
-        Edit::Servers(count) => editor.set_servers(count),
-        Edit::Clear => editor.load(vec![InitialRow::default(); editor.servers.into()]),
-        Edit::Row(edit) => {
+        TableMsg::Servers(count) => editor.set_servers(count),
+        TableMsg::Clear => editor.load(vec![InitialRow::default(); editor.servers.into()]),
+        TableMsg::Row(edit) => {
             let result = editor.edit_row(edit);
             report(store, result);
         }
-        Edit::Note(text) => {
+        TableMsg::Note(text) => {
             editor.note = text;
             editor.is_copy = false;
         }
-        Edit::Type(text) => {
+        TableMsg::Type(text) => {
             editor.text = text;
             editor.pasted = None;
         }
-        Edit::Paste(text) => match read_table(&text) {
+        TableMsg::Paste(text) => match read_table(&text) {
             Pasted::Certain(rows) => editor.load(rows),
             other @ (Pasted::Uncertain(_) | Pasted::Refused(_)) => {
                 editor.text = Some(text);
                 editor.pasted = Some(other);
             }
         },
-        Edit::Choose(position) => {
+        TableMsg::Choose(position) => {
             if let Some(reading) = editor.readings().get(position).cloned() {
                 editor.load(reading.rows);
             }
@@ -169,7 +169,9 @@ fn ask_about(store: &mut Store, server: NodeId, index: usize) {
 /// Plays the run that shows an answer.
 fn show_claim(store: &mut Store, claim: Claim) {
     let edited = store.edited_script().map(Timeline::new);
-    let Ok(question) = Question::of(edited.as_ref().unwrap_or(store.timeline())) else { return };
+    let Ok(question) = LogQuestions::of(edited.as_ref().unwrap_or(store.timeline())) else {
+        return;
+    };
     let entry = store.editor.as_ref().map(|it| it.cursor).or(store.entry);
     let Some(entry) = entry else { return };
     let Some(scenario) = witness_scenario(store, &question, claim, entry) else { return };
@@ -178,7 +180,7 @@ fn show_claim(store: &mut Store, claim: Claim) {
     if continues_this_run {
         store.open_branch(scenario);
     } else {
-        store.open_run(Opening::scenario(scenario));
+        store.open_run(OpenRequest::scenario(scenario));
     }
     store.play_answer();
 }
@@ -186,7 +188,7 @@ fn show_claim(store: &mut Store, claim: Claim) {
 /// The run that shows a claim about an entry, with its title, its first note and its last note.
 fn witness_scenario(
     store: &Store,
-    question: &Question<'_>,
+    question: &LogQuestions<'_>,
     claim: Claim,
     (server, index): (NodeId, usize),
 ) -> Option<Scenario> {
@@ -209,10 +211,10 @@ fn witness_scenario(
             )
         }
         Claim::Lost => {
-            let fate = question.fate(server, index);
+            let fate = question.can_be_lost(server, index);
             let term = *question.logs.of(server).get(index.checked_sub(1)?)?;
             let first = table::fate(question, (server, index), &fate, language);
-            let Fate::Lost(witness) = fate else { return None };
+            let LossAnswer::Lost(witness) = fate else { return None };
             let last = text!(language, "witness-loss-end", index = index, term = term);
             (*witness, [text!(language, "witness-loss", index = index), first, last])
         }
@@ -222,7 +224,7 @@ fn witness_scenario(
 
 /// The present logs as initial logs; none if a table cannot hold them.
 fn copy_logs(timeline: &Timeline) -> Option<InitialLogs> {
-    let logs = Question::of(timeline).ok()?.logs;
+    let logs = LogQuestions::of(timeline).ok()?.logs;
     let mut start = InitialLogs::default();
     for id in logs.servers().iter() {
         let terms: Option<Vec<u8>> = logs.of(id).iter().map(|it| u8::try_from(*it).ok()).collect();

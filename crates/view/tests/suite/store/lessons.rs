@@ -10,23 +10,29 @@ fn a_lesson_goes_on_at_the_readers_pace_and_can_be_left_and_taken_up() {
     for lesson in scenario::lessons::ALL {
         let mut store = open(&format!("#lesson/{}", lesson.name));
         let first = Page::of_one_run(&store).lesson.expect("a lesson");
-        assert_eq!(first.place, 1);
+        assert_eq!(first.note_number, 1);
         assert!(!store.is_moving());
         for place in 2..=first.of {
             store.dispatch(Msg::NextNote);
             play(&mut store, 8_000);
             assert!(!store.is_moving(), "{}: arrived at note {place}", lesson.name);
-            assert_eq!(Page::of_one_run(&store).lesson.map(|lesson| lesson.place), Some(place));
+            assert_eq!(
+                Page::of_one_run(&store).lesson.map(|lesson| lesson.note_number),
+                Some(place)
+            );
         }
         store.dispatch(Msg::PreviousNote);
-        assert_eq!(Page::of_one_run(&store).lesson.map(|lesson| lesson.place), Some(first.of - 1));
+        assert_eq!(
+            Page::of_one_run(&store).lesson.map(|lesson| lesson.note_number),
+            Some(first.of - 1)
+        );
         let up = Page::of_one_run(&store).run.cluster.servers.clone().into_iter();
         let up = up.rev().find(|server| server.role != RoleKind::Down).expect("a server is up");
         store.dispatch(Msg::Act(ServerAction::Crash(up.id).into()));
         assert!(Page::of_one_run(&store).lesson.is_some_and(|lesson| lesson.has_diverged));
         store.dispatch(Msg::NextNote);
         let back = Page::of_one_run(&store).lesson.expect("the lesson");
-        assert!(!back.has_diverged && back.place == first.of);
+        assert!(!back.has_diverged && back.note_number == first.of);
     }
 }
 
@@ -42,10 +48,10 @@ fn another_branch_ends_the_passage_of_a_lesson() {
     play(&mut store, 320);
     store.dispatch(Msg::SwitchBranch(branches[1]));
     assert!(!store.is_moving());
-    let place = Page::of_one_run(&store).lesson.map(|lesson| lesson.place);
+    let place = Page::of_one_run(&store).lesson.map(|lesson| lesson.note_number);
     store.dispatch(Msg::PlayOrPause);
     play(&mut store, 30_000);
-    assert_eq!(Page::of_one_run(&store).lesson.map(|lesson| lesson.place), place);
+    assert_eq!(Page::of_one_run(&store).lesson.map(|lesson| lesson.note_number), place);
 }
 
 #[test]
@@ -75,7 +81,7 @@ fn a_lesson_is_shared_at_the_shown_moment_unless_one_chooses_its_beginning() {
     store.dispatch(Msg::OpenDialog(DialogKind::Share));
     store.dispatch(view::msg::Msg::Share(ShareMsg::FromStart(true)));
     let begins = open(link(&store).split('#').next_back().expect("a link"));
-    assert_eq!(Page::of_one_run(&begins).lesson.map(|it| it.place), Some(1));
+    assert_eq!(Page::of_one_run(&begins).lesson.map(|it| it.note_number), Some(1));
 }
 
 #[test]
@@ -83,7 +89,7 @@ fn nothing_behind_a_question_is_seen_before_it_is_answered() {
     let mut store = open("lesson/up-to-date-log");
     let asks = {
         let lesson = store.playback().lesson().expect("a lesson").scenario.clone();
-        lesson.teaching.questions[0].moment.at
+        lesson.lesson.questions[0].moment.at
     };
     let last =
         |store: &Store| Page::of_one_run(store).run.timeline.markers.last().map(|it| it.time);
@@ -141,7 +147,7 @@ fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
     else {
         panic!("no dialog")
     };
-    assert_eq!(course.closed.as_deref(), Some("Your scenario: Mine"));
+    assert_eq!(course.closed_scenario.as_deref(), Some("Your scenario: Mine"));
     closed.dispatch(Msg::ReopenLesson);
     assert_eq!(Page::of_one_run(&closed).lesson.expect("it is back").note, "Last.");
     let mut acted = written();
@@ -157,19 +163,19 @@ fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
 #[test]
 fn every_error_is_shown_and_corrected_by_a_click() {
     let mut store = open("");
-    store.dispatch(Msg::OpenTool(Tool::Text));
+    store.dispatch(Msg::OpenTool(Tool::Scenario));
     let text = "raft-scenario 1\nservers 3\nat 1,5s kill S1\nat 2 heal\nat 2100 heal\n";
     store.dispatch(Msg::Scenario(ScenarioMsg::Edit(text.to_owned())));
     let view =
         |store: &Store| match Page::of_one_run(store).drawer.expect("a drawer").content.clone() {
-            Content::Text(text) => text,
+            Content::Scenario(text) => text,
             Content::Settings(..)
             | Content::Network(_)
             | Content::Rules(_)
             | Content::Status(_)
             | Content::Find(..)
             | Content::Compare(..)
-            | Content::Log(_) => {
+            | Content::Import(_) => {
                 panic!("another tool")
             }
         };

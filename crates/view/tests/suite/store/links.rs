@@ -62,7 +62,7 @@ fn a_reload_finds_the_lesson_at_its_note() {
     play(&mut store, 8_000);
     let again = visited_again(&store);
     assert_eq!(Page::of_one_run(&again).lesson, Page::of_one_run(&store).lesson);
-    assert_eq!(Page::of_one_run(&again).lesson.map(|lesson| lesson.place), Some(2));
+    assert_eq!(Page::of_one_run(&again).lesson.map(|lesson| lesson.note_number), Some(2));
 }
 
 #[test]
@@ -88,11 +88,11 @@ fn a_lesson_survives_its_link_with_its_notes_and_what_the_reader_did() {
     assert!(
         Page::of_one_run(&shared)
             .lesson
-            .is_some_and(|lesson| lesson.has_diverged && lesson.place == 2)
+            .is_some_and(|lesson| lesson.has_diverged && lesson.note_number == 2)
     );
     shared.dispatch(Msg::NextNote);
     let back = Page::of_one_run(&shared);
-    assert!(back.lesson.is_some_and(|lesson| !lesson.has_diverged && lesson.place == 3));
+    assert!(back.lesson.is_some_and(|lesson| !lesson.has_diverged && lesson.note_number == 3));
     assert_ne!(back.run.cluster.servers[3].role, RoleKind::Down);
 }
 

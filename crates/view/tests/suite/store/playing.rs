@@ -116,7 +116,7 @@ fn each_edge_of_the_role_diagram_is_counted_and_leads_to_when_it_was_taken() {
         to: RoleKind::Leader,
     }));
     let page = Page::of_one_run(&store);
-    let elected = |why: &view::panel::Why| why.record == page.run.timeline.record;
+    let elected = |why: &view::panel::RecordExplanation| why.record == page.run.timeline.record;
     assert!(page.run.why.records.first().is_some_and(elected));
     assert_eq!(leaders(&store).len(), 1);
     store.dispatch(Msg::StepBack);
@@ -234,7 +234,9 @@ fn every_fault_that_lasts_is_marked_reported_and_explained() {
             let marks: Vec<_> = page.run.cluster.marks().iter().map(|mark| mark.id()).collect();
             assert!(marks.contains(&id), "{action}: {marks:?}");
             assert!(!language.part("mark", id, 0).is_empty());
-            let said = |why: &view::panel::Why| why.time == "0.600" && !why.headline.is_empty();
+            let said = |why: &view::panel::RecordExplanation| {
+                why.time == "0.600" && !why.headline.is_empty()
+            };
             assert!(
                 page.run.why.records.iter().any(said),
                 "{action}: {:?}",

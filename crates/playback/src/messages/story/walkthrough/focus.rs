@@ -4,7 +4,7 @@ use super::priority::Ranked;
 use crate::messages::story::narrator::Narrator;
 use raft::{Index, NodeId, NodeSet, RequestId};
 use sim::OperandValue;
-use sim::story::{Entry, Event, EventKind, Row, Step, Subject};
+use sim::story::{Entry, Event, EventKind, Row, Step, Topic};
 
 /// The things that the picture of a step marks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -12,7 +12,7 @@ pub struct StepFocus {
     /// The servers that act, or are acted on.
     pub servers: NodeSet,
     /// The entries in their logs.
-    pub cells: Vec<(NodeId, Index)>,
+    pub marked_entries: Vec<(NodeId, Index)>,
     /// The entries that they have lost, by index.
     pub deleted: Vec<(NodeId, Entry)>,
     /// The votes: each voter with its candidate.
@@ -27,7 +27,7 @@ impl StepFocus {
     /// The indexes of all marked entries.
     pub fn indexes(&self) -> impl Iterator<Item = Index> {
         let deleted = self.deleted.iter().map(|(_, entry)| entry.index);
-        self.cells.iter().map(|(_, index)| *index).chain(deleted)
+        self.marked_entries.iter().map(|(_, index)| *index).chain(deleted)
     }
 
     /// Adds the subject of a row.
@@ -93,9 +93,9 @@ impl StepFocus {
     }
 
     fn add_requests(&mut self, row: &Row<'_>, narrator: &Narrator<'_>) {
-        for position in narrator.story.members(row, row.count).into_iter().rev() {
+        for position in narrator.story.events_of_row(row, row.count).into_iter().rev() {
             if let Some(event) = narrator.story.event(position)
-                && let Some(request) = request_behind(event, narrator)
+                && let Some(request) = originating_request(event, narrator)
                 && let Err(place) = self.requests.binary_search(&request)
             {
                 self.requests.insert(place, request);
@@ -110,8 +110,8 @@ impl StepFocus {
 
     fn add_cells(&mut self, servers: NodeSet, entries: &[&Entry]) {
         for cell in entries.iter().flat_map(|entry| servers.iter().map(|id| (id, entry.index))) {
-            if !self.cells.contains(&cell) {
-                self.cells.push(cell);
+            if !self.marked_entries.contains(&cell) {
+                self.marked_entries.push(cell);
             }
         }
     }
@@ -120,7 +120,7 @@ impl StepFocus {
     fn add_deleted(&mut self, row: &Row<'_>, entries: &[&Entry], narrator: &Narrator<'_>) {
         let story = narrator.story.up_to(row.event.record);
         for entry in entries {
-            for (_, event) in story.about(Subject::Index(entry.index)) {
+            for (_, event) in story.events_about(Topic::Index(entry.index)) {
                 if let EventKind::Server(id, _, Step::Overwrote(old, _) | Step::LostEntry(old, _)) =
                     &event.kind
                     && old == *entry
@@ -134,13 +134,13 @@ impl StepFocus {
 }
 
 /// The request that an event is about, or for which its entry was appended.
-fn request_behind<'a>(event: &'a Event, narrator: &Narrator<'a>) -> Option<RequestId> {
+fn originating_request<'a>(event: &'a Event, narrator: &Narrator<'a>) -> Option<RequestId> {
     let Some(entry) = event.entry() else { return event.request() };
     let mut write = narrator.story.write(entry);
 
     // The loss of one attempt means nothing to a client whose retry has succeeded.
     if matches!(event.step(), Some(Step::Overwrote(..) | Step::LostEntry(..))) {
-        write = narrator.story.attempts_with(write).decisive().unwrap_or(write);
+        write = narrator.story.attempts_of_write(write).decisive().unwrap_or(write);
     }
     write.appended?.request()
 }

@@ -107,7 +107,7 @@ impl<'a> Narrator<'a> {
             for split in splits {
                 if let Err(place) = all.binary_search_by_key(&split.position, |it| it.row.position)
                 {
-                    let row = self.story.single(split.position);
+                    let row = self.story.row_at(split.position);
                     all.insert(
                         place,
                         Ranked { row, priority: Priority::Leadership, split: Some(split) },

@@ -133,7 +133,7 @@ impl ServerLayout<'_> {
         }
 
         let mut texts = Vec::new();
-        if radius >= MIN_RADIUS_WITH_TERM && self.ring.places().len() <= MAX_WITH_TERMS {
+        if radius >= MIN_RADIUS_WITH_TERM && self.ring.positions().len() <= MAX_WITH_TERMS {
             texts.push(self.name(-1.0, Font::SMALL));
             texts.extend(self.term(10.0));
         } else if radius >= MIN_RADIUS_WITH_TEXT {

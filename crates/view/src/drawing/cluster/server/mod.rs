@@ -6,10 +6,10 @@ mod labels;
 use crate::drawing::icons;
 use crate::drawing::mark::Mark;
 use crate::drawing::paint::{Colour, Font};
-use crate::drawing::shape::{Form, Shape};
+use crate::drawing::shape::{Shape, ShapeKind};
 use crate::geometry::{Point, Rect, Ring};
 use crate::panel::cluster::ClusterPanel;
-use crate::panel::{Mark as Fault, ServerView};
+use crate::panel::{FaultMark as Fault, ServerView};
 use crate::state::choice::ComposeKind;
 use playback::ServerState;
 use raft::{NodeId, NodeSet};
@@ -27,7 +27,7 @@ pub struct ServerDrawing {
     /// The server.
     pub id: NodeId,
     /// The position of its centre.
-    pub place: Point,
+    pub position: Point,
     /// Its role, term and faults, for screen readers.
     pub description: String,
     /// The purpose of the selection that is being composed, and this server's part of it.
@@ -54,7 +54,7 @@ pub(crate) struct ServerLayout<'a> {
 impl ServerLayout<'_> {
     pub(crate) fn draw(&self) -> ServerDrawing {
         let id = self.server.id;
-        let place = self.ring.place(id).unwrap_or_default();
+        let place = self.ring.position(id).unwrap_or_default();
 
         let mut shapes = Vec::new();
         if self.cut_off_with.is_some() {
@@ -68,7 +68,13 @@ impl ServerLayout<'_> {
         self.add_badges(&mut shapes);
 
         let shape = Shape::group(shapes).titled(self.panel.names.full(id).unwrap_or_default());
-        ServerDrawing { id, place, description: self.description(), composed: self.composed, shape }
+        ServerDrawing {
+            id,
+            position: place,
+            description: self.description(),
+            composed: self.composed,
+            shape,
+        }
     }
 
     /// True if an imported log does not say what its role is now.
@@ -92,7 +98,8 @@ impl ServerLayout<'_> {
         });
 
         if !matches!(server.role, RoleKind::Leader | RoleKind::Learner | RoleKind::Down) {
-            let timer = Shape::new(Form::Timer { server: server.id, radius, share: self.timer });
+            let timer =
+                Shape::new(ShapeKind::Timer { server: server.id, radius, share: self.timer });
             shapes.push(timer.stroke(colour, 3.6).rotated(-90.0).marked(Mark::Timer));
         }
     }

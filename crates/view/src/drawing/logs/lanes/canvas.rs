@@ -5,7 +5,7 @@ use crate::drawing::paint::{Colour, Font};
 use crate::drawing::shape::Shape;
 use crate::geometry::logs::strip::Strip;
 use crate::geometry::{Anchor, Point, Rect};
-use crate::panel::logs::table::{GAP, Table};
+use crate::panel::logs::table::{GAP, LogTable};
 use core::ops::Range;
 use raft::{Index, NodeId};
 use scenario::{Language, text};
@@ -37,7 +37,7 @@ struct Annotation {
 }
 
 pub(super) struct Canvas<'a> {
-    pub(super) table: &'a Table,
+    pub(super) table: &'a LogTable,
     pub(super) language: Language,
     pub(super) free_space: Strip,
     pub(super) lane: LaneDrawing,
@@ -47,7 +47,7 @@ pub(super) struct Canvas<'a> {
 }
 
 impl<'a> Canvas<'a> {
-    pub(super) fn new(server: NodeId, table: &'a Table, language: Language) -> Self {
+    pub(super) fn new(server: NodeId, table: &'a LogTable, language: Language) -> Self {
         Self {
             table,
             language,

@@ -8,7 +8,7 @@ use crate::drawing::shape::Shape;
 use core::cmp::Ordering;
 use raft::{Index, LogPosition};
 use scenario::{Language, text};
-use sim::lanes::{Ballot, Check, CheckResult, Denial};
+use sim::lanes::{Ballot, CheckResult, ConsistencyCheck, Denial};
 
 /// The state of a comparison.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -19,7 +19,10 @@ enum Outcome {
 }
 
 /// Draws the consistency check. The start of the log has no cell, and always matches.
-pub(super) fn draw_check(canvas: &mut Canvas, Check { previous, result }: Check) {
+pub(super) fn draw_check(
+    canvas: &mut Canvas,
+    ConsistencyCheck { previous, result }: ConsistencyCheck,
+) {
     let language = canvas.language;
     let LogPosition { index, term } = previous;
     if index == Index::ZERO {

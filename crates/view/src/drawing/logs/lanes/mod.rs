@@ -14,7 +14,7 @@ use crate::drawing::paint::Colour;
 use crate::drawing::shape::Shape;
 use crate::geometry::Point;
 use crate::panel::logs::lanes::{LogLane, ScreenSpeed};
-use crate::panel::logs::table::Table;
+use crate::panel::logs::table::LogTable;
 use crate::state::store::Store;
 use canvas::Canvas;
 pub use canvas::{LANE_HEIGHT, LaneDrawing};
@@ -28,7 +28,7 @@ pub struct LanesDrawing {
     /// The lanes that are not empty.
     pub lanes: Vec<LaneDrawing>,
     /// The server whose lane is shown where all rows share one: the selected one, or that with the most to tell.
-    pub shared: Option<NodeId>,
+    pub shared_lane_server: Option<NodeId>,
     /// The marks on the cells above the lanes.
     pub(crate) cell_marks: Vec<(NodeId, Index, CellMark)>,
 }
@@ -36,7 +36,7 @@ pub struct LanesDrawing {
 impl LanesDrawing {
     /// The lanes at the moment that the store shows.
     #[must_use]
-    pub fn of(store: &Store, table: &Table, speed: ScreenSpeed) -> Self {
+    pub fn of(store: &Store, table: &LogTable, speed: ScreenSpeed) -> Self {
         let lanes = LogLane::all(store, table, speed);
         let mut drawing = Self::default();
         for lane in &lanes {
@@ -46,7 +46,7 @@ impl LanesDrawing {
         let selected = store.selected.server();
         let used = lanes.iter().filter(|lane| drawing.lane(lane.server).is_some());
         let shared = used.min_by_key(|lane| (Some(lane.server) != selected, rank(lane)));
-        drawing.shared = shared.map(|lane| lane.server);
+        drawing.shared_lane_server = shared.map(|lane| lane.server);
         drawing
     }
 
@@ -56,7 +56,7 @@ impl LanesDrawing {
         self.lanes.iter().find(|lane| lane.server == server)
     }
 
-    fn add(&mut self, lane: &LogLane, table: &Table, language: Language) {
+    fn add(&mut self, lane: &LogLane, table: &LogTable, language: Language) {
         let mut canvas = Canvas::new(lane.server, table, language);
         let mut arriving = None;
         let mut next_index = None;
@@ -69,7 +69,7 @@ impl LanesDrawing {
                 LaneMark::Writing(index) => commit::draw_writing(&mut canvas, *index),
                 LaneMark::Replying(index) => commit::draw_replying(&mut canvas, *index),
                 LaneMark::Arriving(it) => arriving = Some(it),
-                LaneMark::NextIndex { index, was } => next_index = Some((*index, *was)),
+                LaneMark::NextIndex { index, previous: was } => next_index = Some((*index, *was)),
                 LaneMark::Copies(it) => copies = Some(it),
             }
         }
@@ -78,7 +78,8 @@ impl LanesDrawing {
         if let Some(copies) = copies {
             commit::draw_copies(&mut canvas, copies);
             for server in copies.confirmed.iter() {
-                let tick = Pointer { shape: commit::tick(language), place: Point::new(0.07, 0.1) };
+                let tick =
+                    Pointer { shape: commit::tick(language), position: Point::new(0.07, 0.1) };
                 self.cell_marks.push((server, copies.index, CellMark::Pointer(tick)));
             }
         }
@@ -90,7 +91,7 @@ impl LanesDrawing {
         if let Some(index) = lane.match_index {
             let diamond = Shape::path("M0-3.5 3.5 0 0 3.5-3.5 0Z").marked(Mark::MatchIndex);
             let shape = diamond.fill(Colour::Ink).titled("matchIndex");
-            let pointer = Pointer { shape, place: Point::new(0.5, 1.0) };
+            let pointer = Pointer { shape, position: Point::new(0.5, 1.0) };
             self.cell_marks.push((lane.server, index, CellMark::Pointer(pointer)));
         }
         for (index, frame) in canvas.frames.drain(..) {

@@ -8,16 +8,16 @@ use crate::state::selection::Selection;
 use crate::state::store::Store;
 use playback::failover::{Measure, Options, Outage, Study};
 use playback::messages::failover::{Example, csv_header, csv_row};
-use playback::{Opening, Playback};
+use playback::{OpenRequest, Playback};
 use scenario::link::LinkError;
-use scenario::{Change, Run, UnrealProfile, link};
+use scenario::{Change, RunSource, UnrealProfile, link};
 use sim::Time;
 
 pub(in crate::tools::compare) fn handle(store: &mut Store, msg: TrialsMsg) -> Option<Effect> {
     match msg {
         TrialsMsg::Show(true) => show_many(store),
         TrialsMsg::Show(false) => {
-            store.compare.choosing = None;
+            store.compare.draft = None;
             store.compare.trials.words.clear();
         }
         TrialsMsg::Resume => store.compare.trials.results.as_mut()?.work = Work::Waiting,
@@ -33,7 +33,7 @@ pub(in crate::tools::compare) fn handle(store: &mut Store, msg: TrialsMsg) -> Op
             return Some(Effect::Focus(FocusTarget::Drawer));
         }
         TrialsMsg::ToggleChoices => {
-            store.compare.choosing = None;
+            store.compare.draft = None;
             store.compare.trials.shows_choices ^= true;
         }
         TrialsMsg::Remove(position) => change_options(store, |options| {
@@ -61,7 +61,7 @@ fn show_many(store: &mut Store) {
     store.player.pause();
     store.drawer.is_wide = true;
     store.drawer.tool = Some(Tool::Compare);
-    store.compare.choosing = None;
+    store.compare.draft = None;
 
     let state = &mut store.compare.trials;
     if !state.words.is_empty() {
@@ -107,11 +107,11 @@ fn use_real_profiles(store: &mut Store) {
     let mut shown = store.playback.scenario();
     if shown.script != written.script || shown.notes != written.notes {
         shown.script.settings = corrected.script.settings;
-        shown.teaching.comparison = corrected.teaching.comparison;
+        shown.lesson.comparison = corrected.lesson.comparison;
         corrected = shown;
     }
 
-    store.open_run(Opening::scenario(corrected));
+    store.open_run(OpenRequest::scenario(corrected));
     store.player.pause();
     store.scenario.user_text = Some(text);
     store.drawer.tool = Some(Tool::Compare);
@@ -148,7 +148,7 @@ fn open_trial(store: &mut Store, example: Example, measure: Measure) {
         return store.notices.show(Notice::NoLink(LinkError::TooLong));
     };
 
-    store.open_run(Run::Link(Box::new(link)));
+    store.open_run(RunSource::Link(Box::new(link)));
     store.compare.trials.origin = Some(origin);
 
     let outage = example.outage.and_then(|position| trial.outages.get(position));

@@ -6,7 +6,7 @@ use playback::messages::{entry, search, table};
 use raft::{Index, LogPosition, NodeId};
 use scenario::{Language, key, text};
 use sim::Timeline;
-use sim_search::{Fate, Goal, Question, Unsupported, is_safely_committed};
+use sim_search::{Goal, LogQuestions, LossAnswer, Unsupported, is_safely_committed};
 
 fn selected_command(store: &Store) -> Option<String> {
     let (id, index) = store.entry?;
@@ -47,7 +47,7 @@ impl Answers {
             None
         };
         let entry = term.map(|term| LogPosition { index: position, term });
-        let (mut answers, may_be_elected) = match Question::of(timeline) {
+        let (mut answers, may_be_elected) = match LogQuestions::of(timeline) {
             Ok(question) => {
                 // Votes in flight and changing logs can elect a server that the present logs would not.
                 let may_change =
@@ -59,10 +59,7 @@ impl Answers {
             }
             Err(why @ Unsupported::Program) => {
                 return (
-                    Self {
-                        unsupported: Some(table::unsupported(why, language)),
-                        ..Self::default()
-                    },
+                    Self { caveat: Some(table::unsupported(why, language)), ..Self::default() },
                     Vec::new(),
                 );
             }
@@ -70,7 +67,7 @@ impl Answers {
                 let fate = entry
                     .filter(|it| is_safely_committed(timeline, *it))
                     .map(|it| (table::committed(id, it, language), false));
-                (Self { is_open: fate.is_none(), fate, ..Self::default() }, true)
+                (Self { is_undecided: fate.is_none(), loss_answer: fate, ..Self::default() }, true)
             }
         };
         let leads = world.leader() == Some(id);
@@ -80,14 +77,14 @@ impl Answers {
                 .get_or_insert_with(|| (text!(language, "elect-leads", server = id), false));
         }
         // The searches answer in the place of "not known".
-        answers.fate.take_if(|_| answers.is_open);
+        answers.loss_answer.take_if(|_| answers.is_undecided);
         let word =
-            language.text(if answers.is_lost { key!("search-yes") } else { key!("search-no") });
+            language.text(if answers.can_be_lost { key!("search-yes") } else { key!("search-no") });
         let loss = entry.map(Goal::Loss);
-        if !answers.is_open {
-            answers.heading = loss.map(|it| (search::question(it, language), word));
+        if !answers.is_undecided {
+            answers.loss_question = loss.map(|it| (search::question(it, language), word));
         }
-        let open_loss = if answers.is_open { loss } else { None };
+        let open_loss = if answers.is_undecided { loss } else { None };
         let election = if may_be_elected && !leads { Some(Goal::Election(id)) } else { None };
         let goals = open_loss.into_iter().chain(election);
         (answers, goals.collect())
@@ -95,29 +92,31 @@ impl Answers {
 
     /// The answers from the logs alone.
     pub(crate) fn about(
-        question: &Question<'_>,
+        question: &LogQuestions<'_>,
         (id, index): (NodeId, usize),
         language: Language,
     ) -> Self {
         let logs = &question.logs;
         let mut answers = Self::default();
         if (1..=logs.of(id).len()).contains(&index) {
-            let fate = question.fate(id, index);
-            (answers.is_open, answers.is_lost) =
-                (fate == Fate::Unknown, matches!(fate, Fate::Lost(_) | Fate::OnlyDown));
-            answers.fate = Some((
+            let fate = question.can_be_lost(id, index);
+            (answers.is_undecided, answers.can_be_lost) = (
+                fate == LossAnswer::Unknown,
+                matches!(fate, LossAnswer::Lost(_) | LossAnswer::OnlyDown),
+            );
+            answers.loss_answer = Some((
                 table::fate(question, (id, index), &fate, language),
-                matches!(fate, Fate::Lost(_)),
+                matches!(fate, LossAnswer::Lost(_)),
             ));
         } else if !question.knows_votes() {
-            answers.unsupported = question.unsupported().map(|it| table::unsupported(it, language));
+            answers.caveat = question.unsupported().map(|it| table::unsupported(it, language));
         }
         if question.knows_votes() {
             let has_run =
                 logs.electable(question.up).contains(id) && question.election(id).is_some();
             answers.election = Some((table::election(question, id, language), has_run));
             answers.votes = table::votes(question, id, language);
-            answers.unsupported = question.is_disrupted().then(|| text!(language, "elect-assumes"));
+            answers.caveat = question.is_disrupted().then(|| text!(language, "elect-assumes"));
         }
         answers.assumptions = table::server_assumptions(question.world(), language);
         answers

@@ -6,21 +6,21 @@ use sim_search::Goal;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answers {
     /// The answer to whether the entry can be lost, and true if a run shows it.
-    pub fate: Option<(String, bool)>,
+    pub loss_answer: Option<(String, bool)>,
     /// In a run: that question, and `Yes.` or `No.` if the logs decide it.
-    pub heading: Option<(String, &'static str)>,
+    pub loss_question: Option<(String, &'static str)>,
     /// The whole command of the entry, which its cell may shorten.
     pub command: Option<String>,
     /// True if the logs do not decide whether the entry can be lost.
-    pub is_open: bool,
+    pub is_undecided: bool,
     /// True if they show that it can be lost, or is.
-    pub is_lost: bool,
+    pub can_be_lost: bool,
     /// The answer to whether the server can be elected, and true if a run shows it.
     pub election: Option<(String, bool)>,
     /// The other servers' votes, by reason: true if granted, the servers, and the reason.
     pub votes: Vec<(bool, String, &'static str)>,
     /// The reason why an answer is missing, or an assumption that does not hold yet.
-    pub unsupported: Option<&'static str>,
+    pub caveat: Option<&'static str>,
     /// The assumptions about servers that stay down, and about unknown logs.
     pub assumptions: Vec<String>,
     /// The questions for the searches: those that the logs leave open, and the one about safety.
@@ -45,12 +45,12 @@ pub struct SearchView {
     /// The bounds and the assumptions, which the page folds away.
     pub details: Vec<String>,
     /// The button.
-    pub offer: Option<Offer>,
+    pub button: Option<SearchButton>,
 }
 
 /// The next thing that the reader can do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Offer {
+pub enum SearchButton {
     /// Start the search.
     Start,
     /// Stop it.

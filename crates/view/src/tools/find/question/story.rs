@@ -1,6 +1,6 @@
 //! A run that a search has found, with the few steps that matter.
 
-use playback::messages::table::narrated;
+use playback::messages::table::with_narration;
 use raft::{Fired, NodeId, Rule};
 use scenario::{Claim, Departures, Expectation, Language, Scenario, SourceLine, decision_in};
 use sim::{Action, Record, Run, Script, Time, Timeline, Violation, WorldInput};
@@ -34,7 +34,7 @@ impl StoryEvent {
         const RULES: [Rule; 4] =
             [Rule::DeletesConflict, Rule::Commits, Rule::WinsElection, Rule::GrantsVote];
         if let Some((server, rule)) =
-            record.consequences.server.zip(record.consequences.decisive.iter().next())
+            record.consequences.server.zip(record.consequences.decisive_rules.iter().next())
         {
             return Some(Self::Rule(
                 Box::new(record.clone()),
@@ -112,7 +112,7 @@ impl Story {
     pub(crate) fn scenario(&self, texts: &[String; 3], language: Language) -> Scenario {
         let notes: Vec<_> = self.events.iter().map(|(at, it)| (*at, it.text(language))).collect();
         let mut scenario =
-            narrated(self.script.clone(), (self.start, &notes, self.end), texts, language);
+            with_narration(self.script.clone(), (self.start, &notes, self.end), texts, language);
         let expect = |(at, it): (Time, Violation)| Expectation {
             line: SourceLine(0),
             claim: Claim::Violates(at, it.property),

@@ -10,7 +10,7 @@ use crate::tools::find::question::state::{FIGURE_8, Search, SearchMsg};
 use crate::tools::find::question::story::Story;
 use crate::tools::find::question::view::{figure_8_title, texts};
 use crate::tools::find::question::worker::{SearchProgress, SearchTask};
-use playback::Opening;
+use playback::OpenRequest;
 use raft::NodeId;
 use scenario::{Scenario, Text, lessons};
 use sim::Time;
@@ -138,7 +138,7 @@ fn search_figure_8(store: &mut Store, is_later: bool) {
     let language = store.language;
     let end = MOMENTS[usize::from(is_later)];
     let title = Text::default().with(language, figure_8_title(is_later, language));
-    store.open_run(Opening::scenario(Scenario { title, script, end, ..Scenario::default() }));
+    store.open_run(OpenRequest::scenario(Scenario { title, script, end, ..Scenario::default() }));
     store.enter(Screen::Lab);
     store.seek(end);
     store.entry = NodeId::new(1).map(|id| (id, 2));

@@ -1,7 +1,7 @@
 //! The answer of the searches to one question.
 
 use crate::state::store::Store;
-use crate::tools::find::question::model::{Offer, SearchView};
+use crate::tools::find::question::model::{SearchButton, SearchView};
 use crate::tools::find::question::story::Story;
 use playback::messages::{search, table};
 use scenario::typography::join;
@@ -86,7 +86,7 @@ impl SearchView {
                 true => view.verdict = Some((text!(language, "search-yes").to_owned(), sentence)),
                 false => view.sentences.push(sentence),
             }
-            view.offer = None;
+            view.button = None;
         }
         view
     }
@@ -100,7 +100,7 @@ impl SearchView {
             sentences: Vec::new(),
             progress: None,
             details: Vec::new(),
-            offer: Some(Offer::Start),
+            button: Some(SearchButton::Start),
         }
     }
 
@@ -141,12 +141,12 @@ impl SearchView {
     ) -> Self {
         let mut view = Self::new(goal, language);
         let runs = search::grouped(report.random_runs as usize);
-        view.offer = Some(if is_running { Offer::Stop } else { Offer::Continue });
+        view.button = Some(if is_running { SearchButton::Stop } else { SearchButton::Continue });
         view.progress = is_running.then(|| {
             text!(language, "search-progress", states = search::grouped(report.states), runs = runs)
         });
         let scope = search::scope(report, language);
-        let rest = search::rest(report, is_running, language);
+        let rest = search::unfinished_bounds(report, is_running, language);
         view.details =
             scope.into_iter().chain(search::also_finished(report, language)).chain(rest).collect();
         match &report.answer {
@@ -157,7 +157,7 @@ impl SearchView {
                     outcome(goal, story, report.is_random, language),
                 ));
                 view.steps = story.summary(MAX_STEPS, language);
-                view.offer = Some(Offer::Play);
+                view.button = Some(SearchButton::Play);
                 view.sentences.extend(Some(last).filter(|it| !it.is_empty()));
             }
             // Larger bounds or a random run may still say Yes.

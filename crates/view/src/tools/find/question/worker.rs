@@ -5,7 +5,7 @@ use raft::{Index, LogPosition, NodeId, Term};
 use scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use sim::{Script, Time, Timeline};
-use sim_search::{Answer, Bounds, Combined, Goal, Report, StopReason};
+use sim_search::{Answer, Bounds, CombinedSearch, Goal, Report, StopReason};
 
 /// The counts of [`Bounds`].
 type Counts = [u8; 7];
@@ -80,7 +80,7 @@ impl SearchTask {
         while send(SearchProgress::of(self.search, search.advance())) && !search.is_final() {}
     }
 
-    fn search(&self) -> Option<Combined> {
+    fn search(&self) -> Option<CombinedSearch> {
         let Scenario { script, end, .. } = scenario::parse(&self.run).ok()?;
         let mut timeline = Timeline::new(script);
         timeline.seek_moment(end, self.record.into());
@@ -95,7 +95,7 @@ impl SearchTask {
         if !is_there {
             return None;
         }
-        let mut search = Combined::new(&timeline, goal, MAX_BYTES).ok()?;
+        let mut search = CombinedSearch::new(&timeline, goal, MAX_BYTES).ok()?;
         search.resume(&bounds(&self.earlier.0), self.earlier.1.into());
         Some(search)
     }

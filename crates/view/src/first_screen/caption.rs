@@ -10,31 +10,31 @@ pub(super) enum Caption {
     /// The same, after something broke.
     Recovered,
     /// The leader crashed, and nobody has noticed.
-    Silence(NodeId),
+    LeaderCrashed(NodeId),
     /// Nobody leads, and enough servers are up.
-    Waits,
+    Leaderless,
     /// A candidate asks for votes.
     Campaigning(NodeId),
     /// Two candidates took each other's votes.
-    Split(NodeId, NodeId),
+    SplitVote(NodeId, NodeId),
     /// A new leader, with one server down.
     Elected(NodeId),
     /// The same with as many down as may be.
-    Third(NodeId),
+    ElectedByBareMajority(NodeId),
     /// Too few are up.
-    Stuck,
+    NoQuorum,
     /// Enough are up again, and one leads.
-    Back,
+    QuorumRestored,
     /// A follower is down.
-    Fewer(NodeId),
+    FollowerDown(NodeId),
     /// A server came back.
-    Returned(NodeId),
+    Restarted(NodeId),
     /// A client's value is in flight.
     Writing,
     /// The same is saved.
     Written,
     /// Nobody takes it.
-    Waiting,
+    WritePending,
     /// The network is cut.
     Cut,
 }

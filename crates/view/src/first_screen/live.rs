@@ -11,7 +11,7 @@ use playback::{ObservedCluster, ObservedServer, Playback};
 use raft::{LogPosition, NodeId, NodeSet, Term};
 use scenario::typography::join;
 use scenario::{Line, key};
-use sim::quorum::{Count, is_running, servers_where};
+use sim::quorum::{VoterCount, is_running, servers_where};
 use sim::{
     Action, ClientAction, Command, Duration, LinkAction, RoleKind, Script, ServerAction, Target,
     Time, World,
@@ -146,7 +146,7 @@ impl LiveCluster {
         self.asked_term = None;
         self.entries = Vec::new();
         self.is_saved = false;
-        self.caption = if self.send_value() { Caption::Writing } else { Caption::Waiting };
+        self.caption = if self.send_value() { Caption::Writing } else { Caption::WritePending };
         self.adjust_pace(language);
     }
 
@@ -175,7 +175,7 @@ impl LiveCluster {
     fn update_caption(&mut self, language: Language) {
         self.base = self.situation(&self.playback);
         self.caption = self.base;
-        self.was_stuck |= self.caption == Caption::Stuck;
+        self.was_stuck |= self.caption == Caption::NoQuorum;
         self.adjust_pace(language);
     }
 
@@ -185,7 +185,7 @@ impl LiveCluster {
         if now != self.base {
             self.base = now;
             self.caption = now;
-            self.was_stuck |= now == Caption::Stuck;
+            self.was_stuck |= now == Caption::NoQuorum;
         }
         if !self.is_saved {
             if self.has_saved(&self.playback) {
@@ -234,19 +234,19 @@ impl LiveCluster {
             return if running.is_majority() {
                 self.election(&shown, running.needed())
             } else {
-                Caption::Stuck
+                Caption::NoQuorum
             };
         };
         match (self.crashed.as_slice(), self.restarted) {
-            ([], Some(id)) if !is_up_to_date(&shown, id, leader) => Caption::Returned(id),
+            ([], Some(id)) if !is_up_to_date(&shown, id, leader) => Caption::Restarted(id),
             ([], _) if self.faults == 0 => Caption::Healthy,
             ([], _) => Caption::Recovered,
-            _ if !running.is_majority() => Caption::Stuck,
-            _ if self.was_stuck => Caption::Back,
-            (_, Some(id)) => Caption::Returned(id),
-            ([gone], None) if self.last_leader == Some(leader) => Caption::Fewer(*gone),
+            _ if !running.is_majority() => Caption::NoQuorum,
+            _ if self.was_stuck => Caption::QuorumRestored,
+            (_, Some(id)) => Caption::Restarted(id),
+            ([gone], None) if self.last_leader == Some(leader) => Caption::FollowerDown(*gone),
             ([_], None) => Caption::Elected(leader),
-            _ => Caption::Third(leader),
+            _ => Caption::ElectedByBareMajority(leader),
         }
     }
 
@@ -257,12 +257,12 @@ impl LiveCluster {
         match asking[..] {
             [] => match self.crashed.last() {
                 Some(gone) if self.restarted.is_none() && self.last_leader == Some(*gone) => {
-                    Caption::Silence(*gone)
+                    Caption::LeaderCrashed(*gone)
                 }
-                _ => Caption::Waits,
+                _ => Caption::Leaderless,
             },
             [one, other, ..] if one.term == other.term && is_split(shown, one.term, needed) => {
-                Caption::Split(one.id.min(other.id), one.id.max(other.id))
+                Caption::SplitVote(one.id.min(other.id), one.id.max(other.id))
             }
             [one, ..] => Caption::Campaigning(one.id),
         }
@@ -301,7 +301,7 @@ impl LiveCluster {
         let shown = self.playback.observed();
         let world = self.playback.timeline().world();
         let running = running_voters(world);
-        let Count { have: up, of: all, .. } = running;
+        let VoterCount { count: up, total: all, .. } = running;
         let needed = running.needed();
         let down = self.crashed.len();
         let value = self.value;
@@ -320,8 +320,8 @@ impl LiveCluster {
         match self.caption {
             Caption::Healthy => text(key!("scene.healthy"), &[]),
             Caption::Recovered => text(key!("scene.recovered"), &[]),
-            Caption::Silence(gone) => text(key!("scene.silence"), &[("gone", &gone)]),
-            Caption::Waits => text(key!("scene.waits"), &[]),
+            Caption::LeaderCrashed(gone) => text(key!("scene.silence"), &[("gone", &gone)]),
+            Caption::Leaderless => text(key!("scene.waits"), &[]),
             Caption::Campaigning(server) => {
                 let votes = shown.servers.iter().find(|it| it.id == server);
                 let votes = votes.map_or(0, crate::stage::votes);
@@ -334,7 +334,7 @@ impl LiveCluster {
                     None => asks,
                 }
             }
-            Caption::Split(server, other) => {
+            Caption::SplitVote(server, other) => {
                 text(key!("scene.split"), &[("server", &server), ("other", &other)])
             }
             Caption::Elected(server) => {
@@ -343,8 +343,10 @@ impl LiveCluster {
                 let keys = [key!("scene.elected-most"), key!("scene.elected")];
                 text(keys[usize::from(is_everywhere)], &[("server", &server)])
             }
-            Caption::Third(server) => text(key!("scene.third"), &[("server", &server)]),
-            Caption::Stuck | Caption::Writing
+            Caption::ElectedByBareMajority(server) => {
+                text(key!("scene.third"), &[("server", &server)])
+            }
+            Caption::NoQuorum | Caption::Writing
                 if !running.is_majority() && world.leader().is_some() =>
             {
                 let server = world.leader().map(|it| it.to_string()).unwrap_or_default();
@@ -355,12 +357,12 @@ impl LiveCluster {
                 };
                 text(key, &[("server", &server)])
             }
-            Caption::Stuck if up == 0 => text(key!("scene.stuck-none"), &[]),
-            Caption::Stuck if up == 1 => text(key!("scene.stuck-one"), &[]),
-            Caption::Stuck => text(key!("scene.stuck"), &[]),
-            Caption::Back => text(key!("scene.back"), &[]),
-            Caption::Fewer(gone) => text(key!("scene.fewer"), &[("gone", &gone)]),
-            Caption::Returned(server) => {
+            Caption::NoQuorum if up == 0 => text(key!("scene.stuck-none"), &[]),
+            Caption::NoQuorum if up == 1 => text(key!("scene.stuck-one"), &[]),
+            Caption::NoQuorum => text(key!("scene.stuck"), &[]),
+            Caption::QuorumRestored => text(key!("scene.back"), &[]),
+            Caption::FollowerDown(gone) => text(key!("scene.fewer"), &[("gone", &gone)]),
+            Caption::Restarted(server) => {
                 let node = self.playback.timeline().world().server(server).map(sim::Server::node);
                 let is_whole = node.is_some_and(|node| has(node, "x", &value.to_string()));
                 let key = if is_whole {
@@ -372,7 +374,7 @@ impl LiveCluster {
             }
             Caption::Writing => text(key!("scene.writing"), &[]),
             Caption::Written => text(key!("scene.written"), &[]),
-            Caption::Waiting => text(key!("scene.waiting"), &[]),
+            Caption::WritePending => text(key!("scene.waiting"), &[]),
             Caption::Cut => text(key!("scene.cut"), &[]),
         }
     }
@@ -385,8 +387,8 @@ fn step(playback: &mut Playback, until: Time) -> bool {
     before != (playback.now(), playback.record())
 }
 
-fn running_voters(world: &World) -> Count {
-    Count::of(world, &world.configuration().0, servers_where(world, is_running))
+fn running_voters(world: &World) -> VoterCount {
+    VoterCount::of(world, &world.configuration().0, servers_where(world, is_running))
 }
 
 fn is_up_to_date(shown: &ObservedCluster<'_>, id: NodeId, leader: NodeId) -> bool {

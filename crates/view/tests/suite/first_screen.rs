@@ -4,24 +4,24 @@
 use raft::NodeId;
 use sim::RoleKind;
 use view::choice::Theme;
+use view::first_screen::{ButtonKind, FirstScreen, FirstScreenView, Msg};
 use view::stage::Lane;
-use view::start::{ButtonKind, Msg, Start, View};
 use view::words::Language;
 
-fn start() -> Start {
-    Start::new(Language::ENGLISH, Theme::System)
+fn start() -> FirstScreen {
+    FirstScreen::new(Language::ENGLISH, Theme::System)
 }
 
 /// Lets time pass until the button offers something that is not `old`; gives its text.
-fn next(start: &mut Start, old: &str) -> String {
+fn next(start: &mut FirstScreen, old: &str) -> String {
     for _ in 0..3_000 {
-        let text = View::of(start).button.map(|button| button.text).unwrap_or_default();
+        let text = FirstScreenView::of(start).button.map(|button| button.text).unwrap_or_default();
         if !text.is_empty() && text != old {
             return text;
         }
         start.update(Msg::Tick(16.0));
     }
-    panic!("nothing to do after “{old}”, only “{}”", View::of(start).sentence[0])
+    panic!("nothing to do after “{old}”, only “{}”", FirstScreenView::of(start).sentence[0])
 }
 
 #[test]
@@ -37,7 +37,7 @@ fn one_button_leads_from_the_first_crash_to_a_whole_cluster_again() {
     assert!(told[1].starts_with("Crash S") && told[1].ends_with(" too"), "{told:?}");
     assert_eq!(told[2..5], ["Crash one more", "Bring one back", "Bring all back"], "{told:?}");
     assert_eq!(told[5], "Crash the leader");
-    let view = View::of(&start);
+    let view = FirstScreenView::of(&start);
     assert!(view.stage.servers.iter().all(|it| it.log[0].text == "x = 1" && it.log[0].is_safe));
 }
 
@@ -49,7 +49,7 @@ fn a_first_click_at_any_moment_elects_a_leader_at_the_first_try() {
         start.update(Msg::Tick(f64::from(wait) * 300.0));
         start.update(Msg::Act);
         assert!(next(&mut start, "").starts_with("Crash S"), "after {wait}");
-        let term = View::of(&start).stage.leader().unwrap().term;
+        let term = FirstScreenView::of(&start).stage.leader().unwrap().term;
         assert_eq!(term.0, 2, "after {wait}");
     }
 }
@@ -60,8 +60,8 @@ fn each_question_is_answered_by_pressing_its_button() {
         let mut start = start();
         start.update(Msg::OpenQuestion(number));
         let mut presses = 0;
-        while View::of(&start).questions[number].answer.is_none() {
-            let view = View::of(&start);
+        while FirstScreenView::of(&start).questions[number].answer.is_none() {
+            let view = FirstScreenView::of(&start);
             if view.button.is_some() {
                 presses += 1;
                 start.update(Msg::Act);
@@ -69,13 +69,16 @@ fn each_question_is_answered_by_pressing_its_button() {
             start.update(Msg::Tick(16.0));
             assert!(presses < 4, "{}", view.sentence[0]);
         }
-        let view = View::of(&start);
+        let view = FirstScreenView::of(&start);
         let button = view.button.unwrap();
         assert_eq!(button.kind, ButtonKind::Repair);
         start.update(Msg::Act);
-        assert!(View::of(&start).questions[(number + 1) % 4].is_open, "the next question");
+        assert!(
+            FirstScreenView::of(&start).questions[(number + 1) % 4].is_open,
+            "the next question"
+        );
         start.update(Msg::Leave);
-        assert!(View::of(&start).value.is_some());
+        assert!(FirstScreenView::of(&start).value.is_some());
     }
 }
 
@@ -83,10 +86,10 @@ fn each_question_is_answered_by_pressing_its_button() {
 fn a_value_travels_to_three_servers_before_it_is_saved_and_waits_while_nobody_leads() {
     let mut start = start();
     start.update(Msg::Write);
-    assert_eq!(View::of(&start).value, Some((2, false)));
+    assert_eq!(FirstScreenView::of(&start).value, Some((2, false)));
     let mut min = 5;
     for _ in 0..2_000 {
-        let view = View::of(&start);
+        let view = FirstScreenView::of(&start);
         if view.value == Some((2, true)) {
             let has =
                 |it: &&view::stage::StageServer| it.log.iter().any(|entry| entry.text == "x = 2");
@@ -96,15 +99,15 @@ fn a_value_travels_to_three_servers_before_it_is_saved_and_waits_while_nobody_le
         start.update(Msg::Tick(16.0));
     }
     assert!((3..5 + 1).contains(&min));
-    assert_eq!(View::of(&start).sentence[0], "x is 2 now.");
+    assert_eq!(FirstScreenView::of(&start).sentence[0], "x is 2 now.");
 
     start.update(Msg::Act);
     start.update(Msg::Write);
-    assert_eq!(View::of(&start).sentence[0], "There is no leader to accept your x = 3.");
+    assert_eq!(FirstScreenView::of(&start).sentence[0], "There is no leader to accept your x = 3.");
     for _ in 0..4_000 {
         start.update(Msg::Tick(16.0));
     }
-    assert_eq!(View::of(&start).value, Some((3, true)));
+    assert_eq!(FirstScreenView::of(&start).value, Some((3, true)));
 }
 
 /// The server whose name follows these words, or stands before them.
@@ -151,7 +154,7 @@ fn every_sentence_about_a_random_run_is_true() {
             start.update(msg);
             for _ in 0..below(200) {
                 start.update(Msg::Tick(50.0));
-                let view = View::of(&start);
+                let view = FirstScreenView::of(&start);
                 sentences += 1;
                 check(&start, &view);
             }
@@ -162,7 +165,7 @@ fn every_sentence_about_a_random_run_is_true() {
     assert!(test_scale::count(1_000) < sentences, "{sentences}");
 }
 
-fn check(start: &Start, view: &View) {
+fn check(start: &FirstScreen, view: &FirstScreenView) {
     let text = &view.sentence[0];
     let world = start.playback().timeline().world();
     let role = |id: NodeId| world.server(id).map(sim::Server::role);
@@ -235,23 +238,26 @@ fn a_value_is_saved_again_after_the_ninth() {
         start.update(Msg::Write);
         (0..200).for_each(|_| start.update(Msg::Tick(50.0)));
     }
-    assert_eq!(View::of(&start).value, Some((2, true)));
+    assert_eq!(FirstScreenView::of(&start).value, Some((2, true)));
 }
 
 #[test]
 fn the_button_that_cuts_the_network_is_where_the_cut_will_be() {
-    let mut start = Start::new(Language::ENGLISH, Theme::Light);
+    let mut start = FirstScreen::new(Language::ENGLISH, Theme::Light);
     start.update(Msg::OpenQuestion(1));
-    let place = View::of(&start).button.unwrap().place;
+    let place = FirstScreenView::of(&start).button.unwrap().place;
     start.update(Msg::Act);
     start.update(Msg::Tick(500.0));
-    assert_eq!(place, view::start::ButtonPosition::Cut(View::of(&start).stage.cuts[0]));
+    assert_eq!(
+        place,
+        view::first_screen::ButtonPosition::Cut(FirstScreenView::of(&start).stage.cuts[0])
+    );
 }
 
 #[test]
 fn an_old_value_does_not_count_as_saved_without_a_majority() {
     let mut start = start();
-    let leader = View::of(&start).stage.leader().unwrap().id;
+    let leader = FirstScreenView::of(&start).stage.leader().unwrap().id;
     raft::NodeSet::first(5)
         .iter()
         .filter(|it| *it != leader)
@@ -259,7 +265,7 @@ fn an_old_value_does_not_count_as_saved_without_a_majority() {
         .for_each(|id| start.update(Msg::Server(id)));
     (0..9).for_each(|_| start.update(Msg::Write));
     (0..200).for_each(|_| start.update(Msg::Tick(50.0)));
-    let view = View::of(&start);
+    let view = FirstScreenView::of(&start);
     assert_eq!(
         (view.value, view.sentence[0].as_str()),
         (Some((1, false)), "Your x = 1 has to wait.")
@@ -275,7 +281,7 @@ fn each_question_has_an_address_and_healing_is_no_fault() {
         start.update(msg);
     }
     start.open_address("start/4");
-    assert!(View::of(&start).sentence[0].starts_with("Faults: 1."));
+    assert!(FirstScreenView::of(&start).sentence[0].starts_with("Faults: 1."));
     start.open_address("");
     assert_eq!(start.address(), "start");
 }

@@ -1,6 +1,6 @@
 //! The first screen: one cluster, one sentence, one thing to do, and four questions.
 //!
-//! [`Msg`] changes the [`Start`], and a [`View`] says what there is to show.
+//! [`Msg`] changes the [`FirstScreen`], and a [`FirstScreenView`] says what there is to show.
 
 mod caption;
 mod live;
@@ -8,7 +8,7 @@ mod questions;
 mod view;
 
 pub use crate::stage::{Button, ButtonKind, ButtonPosition};
-pub use view::{QuestionButton, View};
+pub use view::{FirstScreenView, QuestionButton};
 
 use crate::state::choice::Theme;
 use crate::text::words::Language;
@@ -52,7 +52,7 @@ pub enum Msg {
 
 /// The first screen.
 #[derive(Clone, Debug)]
-pub struct Start {
+pub struct FirstScreen {
     live: LiveCluster,
     question: Option<OpenQuestion>,
     answered: [bool; 4],
@@ -79,7 +79,7 @@ enum QuestionRun {
 fn greeting(seed: u64) -> LiveCluster {
     let command = Command::Put { key: "x".into(), value: "1".into() };
     let action = Action::from(ClientAction::from_operation(Target::Leader, command));
-    let actions = vec![TimedAction { at: Time::ms(400), after: 0, action }];
+    let actions = vec![TimedAction { at: Time::ms(400), events_before: 0, action }];
     // With this seed a click within the first 600 ms of the run elects a leader at the first try.
     LiveCluster::new(Script { seed, actions, ..Script::default() }, Time::ms(500))
 }
@@ -97,7 +97,7 @@ pub(crate) fn question(fragment: &str) -> Option<usize> {
 const SEED: u64 = 5;
 const FREE_SEED: u64 = 7;
 
-impl Start {
+impl FirstScreen {
     /// The screen from its beginning.
     #[must_use]
     pub fn new(language: Language, theme: Theme) -> Self {

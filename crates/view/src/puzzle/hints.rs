@@ -16,7 +16,7 @@ const SLICE_RECORDS: u64 = 2_000;
 
 /// The way from a position towards a known win.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Advice {
+pub enum Hint {
     /// Play this move.
     Next(Move),
     /// Take back so many moves.
@@ -25,7 +25,7 @@ pub enum Advice {
 
 /// The known win of a visit, and the search for a nearer one.
 #[derive(Debug)]
-pub(super) struct Adviser {
+pub(super) struct HintSearch {
     win: Vec<Move>,
     state: State,
 }
@@ -38,7 +38,7 @@ enum State {
     Done,
 }
 
-impl Adviser {
+impl HintSearch {
     pub(super) fn new(level: &Level) -> Self {
         Self { win: level.lines.solution.clone(), state: State::Idle }
     }
@@ -83,7 +83,7 @@ impl Adviser {
     }
 
     /// The advice for the position that was considered; none until the search has ended.
-    pub(super) fn advice(&self, game: &Game) -> Option<Advice> {
+    pub(super) fn hint(&self, game: &Game) -> Option<Hint> {
         if !matches!(self.state, State::Done) {
             return None;
         }
@@ -91,9 +91,9 @@ impl Adviser {
         let moves = game.moves();
         let shared = shared_length(&moves, &self.win);
         if shared < moves.len() {
-            return Some(Advice::Undo(moves.len() - shared));
+            return Some(Hint::Undo(moves.len() - shared));
         }
-        self.win.get(shared).copied().map(Advice::Next)
+        self.win.get(shared).copied().map(Hint::Next)
     }
 }
 

@@ -4,7 +4,7 @@
 //! is deterministic, though, so its events describe it. Going back in time reads the recorded results;
 //! a different event branches off, and replays the journal into a new instance.
 
-use super::engine::Engine;
+use super::loader::Engine;
 use super::report::{Report, printable};
 use super::script_error::ScriptError;
 use crate::load_error::LoadError;

@@ -28,15 +28,15 @@ pub(crate) fn with_location(route: impl FnOnce(Location<'_>) -> Route) -> Route 
 }
 
 /// A screen's connection to the browser. It ends when it is dropped.
-pub(crate) struct Shell {
+pub(crate) struct EventLoop {
     on_frame: Closure<dyn FnMut(f64)>,
     /// The animation frame that was requested, and the time of the last one.
-    handle: Option<i32>,
-    last: Option<f64>,
+    frame_request: Option<i32>,
+    last_frame_ms: Option<f64>,
     _keys: Listener,
 }
 
-impl Shell {
+impl EventLoop {
     /// Calls `on_frame` with the browser's time at each requested frame. `on_key` is called synchronously, so
     /// it can prevent the key's default action.
     pub(crate) fn new(on_frame: Callback<f64>, on_key: Callback<KeyboardEvent>) -> Self {
@@ -48,8 +48,8 @@ impl Shell {
         };
         Self {
             on_frame: Closure::new(move |now| on_frame.emit(now)),
-            handle: None,
-            last: None,
+            frame_request: None,
+            last_frame_ms: None,
             _keys: Listener::new(ports::window().into(), "keydown", on_key),
         }
     }
@@ -59,34 +59,34 @@ impl Shell {
         if is_moving {
             self.request_frame();
         } else {
-            self.last = None;
+            self.last_frame_ms = None;
         }
     }
 
     /// Requests the next frame, unless that is done.
     pub(crate) fn request_frame(&mut self) {
-        if self.handle.is_none() {
+        if self.frame_request.is_none() {
             let callback = self.on_frame.as_ref().unchecked_ref();
-            self.handle = ports::window().request_animation_frame(callback).ok();
+            self.frame_request = ports::window().request_animation_frame(callback).ok();
         }
     }
 
     /// Sets the time at which the run was last moved.
     pub(crate) const fn reset_clock(&mut self, then: f64) {
-        self.last = Some(then);
+        self.last_frame_ms = Some(then);
     }
 
     /// Notes a frame, and returns the milliseconds since the one before.
-    pub(crate) fn elapsed(&mut self, now: f64) -> f64 {
-        self.handle = None;
-        let last = self.last.replace(now).unwrap_or(now);
+    pub(crate) fn begin_frame(&mut self, now: f64) -> f64 {
+        self.frame_request = None;
+        let last = self.last_frame_ms.replace(now).unwrap_or(now);
         (now - last).clamp(0.0, MAX_FRAME_MS)
     }
 }
 
-impl Drop for Shell {
+impl Drop for EventLoop {
     fn drop(&mut self) {
-        if let Some(handle) = self.handle {
+        if let Some(handle) = self.frame_request {
             // A frame that cannot be cancelled finds no page and does nothing.
             drop(ports::window().cancel_animation_frame(handle));
         }

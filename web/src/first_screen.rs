@@ -1,14 +1,14 @@
-//! The first screen: a [`View`] drawn with Yew, and the messages that go back.
+//! The first screen: a [`FirstScreenView`] drawn with Yew, and the messages that go back.
 
+use crate::event_loop::EventLoop;
 use crate::preferences::{colours, languages};
 use crate::scene::{PAUSE, PLAY, RESTART, glyph, scene};
-use crate::shell::Shell;
 use crate::{ports, site};
 use scenario::typography::{needs_space, period};
 use scenario::{key, text};
 use std::cell::RefCell;
+use view::first_screen::{FirstScreen, FirstScreenView, Msg, QuestionButton};
 use view::stage::{StageClick, unbroken};
-use view::start::{Msg, QuestionButton, Start, View};
 use view::{Section, shapes};
 use web_sys::Element;
 use yew::prelude::*;
@@ -27,7 +27,7 @@ pub(crate) struct Props {
 }
 
 /// A message to the screen.
-pub(crate) enum FrontMsg {
+pub(crate) enum FirstScreenMsg {
     /// The user.
     Input(Msg),
     /// The browser draws a frame at this time.
@@ -40,21 +40,21 @@ pub(crate) enum FrontMsg {
 
 thread_local! {
     /// The screen as it was left for the lab.
-    static SAVED: RefCell<Option<Start>> = const { RefCell::new(None) };
+    static SAVED: RefCell<Option<FirstScreen>> = const { RefCell::new(None) };
 }
 
 /// The first screen.
-pub(crate) struct Front {
-    start: Start,
-    shell: Shell,
+pub(crate) struct FirstScreenRoot {
+    start: FirstScreen,
+    event_loop: EventLoop,
     /// True if the focus goes to the one button once that is drawn.
     moves_focus: bool,
     /// True if the run of an earlier visit can be continued.
     has_last_run: bool,
 }
 
-impl Component for Front {
-    type Message = FrontMsg;
+impl Component for FirstScreenRoot {
+    type Message = FirstScreenMsg;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
@@ -62,7 +62,7 @@ impl Component for Front {
         let on_key = move |event: KeyboardEvent| {
             if let Some(msg) = key(&event) {
                 event.prevent_default();
-                link.send_message(FrontMsg::Input(msg));
+                link.send_message(FirstScreenMsg::Input(msg));
             }
         };
         let language = crate::downloads::language();
@@ -72,31 +72,32 @@ impl Component for Front {
             start.update(Msg::SetTheme(theme));
             start
         });
-        let mut shell = Shell::new(ctx.link().callback(FrontMsg::Frame), on_key.into());
+        let mut event_loop =
+            EventLoop::new(ctx.link().callback(FirstScreenMsg::Frame), on_key.into());
         let mut start = kept.unwrap_or_else(|| {
-            let mut start = Start::new(language, theme);
+            let mut start = FirstScreen::new(language, theme);
             if ports::prefers_reduced_motion() {
                 start.update(Msg::Pause);
             } else if let Some((ms, now)) = ports::first_paint_time() {
                 start.update(Msg::Tick(ms));
-                shell.reset_clock(now);
+                event_loop.reset_clock(now);
             }
             start
         });
         start.open_address(&ports::address().1);
         ports::apply_preferences(language, theme);
-        Self { start, shell, moves_focus: false, has_last_run: ports::has_last_run() }
+        Self { start, event_loop, moves_focus: false, has_last_run: ports::has_last_run() }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: FrontMsg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: FirstScreenMsg) -> bool {
         match msg {
-            FrontMsg::Input(msg) => self.handle(msg),
-            FrontMsg::Frame(now) => {
-                let elapsed = self.shell.elapsed(now);
+            FirstScreenMsg::Input(msg) => self.handle(msg),
+            FirstScreenMsg::Frame(now) => {
+                let elapsed = self.event_loop.begin_frame(now);
                 self.start.update(Msg::Tick(elapsed));
             }
-            FrontMsg::Address => self.start.open_address(&ports::address().1),
-            FrontMsg::Lab => {
+            FirstScreenMsg::Address => self.start.open_address(&ports::address().1),
+            FirstScreenMsg::Lab => {
                 let mut visit = self.start.visit();
                 visit.is_playing = self.start.is_moving();
                 if ports::push_visit(&visit) {
@@ -117,7 +118,7 @@ impl Component for Front {
         {
             ports::focus(&button);
         }
-        self.shell.animate(self.start.is_moving());
+        self.event_loop.animate(self.start.is_moving());
     }
 
     fn destroy(&mut self, _: &Context<Self>) {
@@ -125,10 +126,10 @@ impl Component for Front {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let view = View::of(&self.start);
+        let view = FirstScreenView::of(&self.start);
         let link = ctx.link();
         let language = view.language;
-        let send = |msg: Msg| link.callback(move |_: MouseEvent| FrontMsg::Input(msg));
+        let send = |msg: Msg| link.callback(move |_: MouseEvent| FirstScreenMsg::Input(msg));
         let [before, after] = &view.headline;
         let [happened, matters] = &view.sentence.each_ref().map(|it| unbroken(it, view.language));
         let pause =
@@ -227,7 +228,7 @@ impl Component for Front {
     }
 }
 
-impl Front {
+impl FirstScreenRoot {
     fn handle(&mut self, msg: Msg) {
         self.moves_focus |= matches!(msg, Msg::OpenQuestion(_) | Msg::Act)
             && ports::focus_is_within(":focus-visible");
@@ -249,8 +250,8 @@ impl Front {
     }
 }
 
-const fn pressed(click: StageClick) -> FrontMsg {
-    FrontMsg::Input(match click {
+const fn pressed(click: StageClick) -> FirstScreenMsg {
+    FirstScreenMsg::Input(match click {
         StageClick::Button | StageClick::Answer(_) => Msg::Act,
         StageClick::Server(id) => Msg::Server(id),
         StageClick::Between(columns) => Msg::Between(columns),
@@ -358,10 +359,14 @@ fn course_address(language: scenario::Language) -> String {
     overview.unwrap_or("#lesson/why-consensus".to_owned())
 }
 
-fn top_bar(view: &View, has_last_run: bool, link: &html::Scope<Front>) -> Html {
+fn top_bar(
+    view: &FirstScreenView,
+    has_last_run: bool,
+    link: &html::Scope<FirstScreenRoot>,
+) -> Html {
     let language = view.language;
-    let on_language = link.callback(|it| FrontMsg::Input(Msg::SetLanguage(it)));
-    let on_theme = link.callback(|it| FrontMsg::Input(Msg::SetTheme(it)));
+    let on_language = link.callback(|it| FirstScreenMsg::Input(Msg::SetLanguage(it)));
+    let on_theme = link.callback(|it| FirstScreenMsg::Input(Msg::SetTheme(it)));
     let preferences = html! {
         <>
             { languages(language, text!(language, "scene.language"), &on_language) }
@@ -379,7 +384,7 @@ fn top_bar(view: &View, has_last_run: bool, link: &html::Scope<Front>) -> Html {
             return None;
         }
         event.prevent_default();
-        Some(FrontMsg::Lab)
+        Some(FirstScreenMsg::Lab)
     });
 
     html! {
@@ -391,7 +396,7 @@ fn top_bar(view: &View, has_last_run: bool, link: &html::Scope<Front>) -> Html {
                     { text!(language, "scene.continue-run") }
                 </a>
             }
-            <button class="lab" onclick={link.callback(|_: MouseEvent| FrontMsg::Lab)}>
+            <button class="lab" onclick={link.callback(|_: MouseEvent| FirstScreenMsg::Lab)}>
                 { text!(language, "scene.lab") }
             </button>
         </header>

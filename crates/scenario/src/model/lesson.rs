@@ -15,13 +15,13 @@ use raft::NodeId;
 
 /// The parts of a lesson beside its notes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Teaching {
+pub struct LessonParts {
     /// The subject in a sentence.
     pub about: Text,
     /// The minutes that it takes; 0 if it does not say.
     pub minutes: u32,
     /// The section to read next, such as `§5.4.1`; empty if it names none.
-    pub section: String,
+    pub further_reading: String,
     /// The run that is shown beside this one.
     pub comparison: Option<Comparison>,
     /// The questions, ordered by moment, at most one for each.
@@ -77,7 +77,7 @@ pub struct Goal {
     /// The conditions, which must hold together.
     pub lines: Vec<GoalLine>,
     /// The reason why it worked, to read afterwards.
-    pub reason: Text,
+    pub explanation: Text,
     /// The buttons with which a reader operates a figure, in order.
     pub buttons: Vec<Button>,
     /// The outcomes of those buttons that have a sentence, apart from the goal.
@@ -103,7 +103,7 @@ impl Goal {
             moment,
             text: Text::default(),
             lines: Vec::new(),
-            reason: Text::default(),
+            explanation: Text::default(),
             buttons: Vec::new(),
             wrong_choices: Vec::new(),
             puzzle: None,
@@ -116,7 +116,7 @@ impl Goal {
     }
 }
 
-impl Teaching {
+impl LessonParts {
     /// The question at exactly this moment.
     #[must_use]
     pub fn question_at(&self, moment: Moment) -> Option<&Question> {

@@ -2,8 +2,8 @@
 
 #[cfg(target_arch = "wasm32")]
 mod browser;
-pub(crate) mod engine;
 mod interpreter;
+pub(crate) mod loader;
 #[cfg(not(target_arch = "wasm32"))]
 mod native;
 pub(crate) mod process;

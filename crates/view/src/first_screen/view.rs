@@ -3,7 +3,7 @@
 use super::caption::Suggestion;
 use super::live::LiveCluster;
 use super::questions::{CUT, LESSONS, Passage, QUESTIONS};
-use super::{OpenQuestion, QuestionRun, Start};
+use super::{FirstScreen, OpenQuestion, QuestionRun};
 use crate::stage::{Button, ButtonKind, ButtonPosition, Scene, Stage};
 use crate::state::choice::Theme;
 use crate::text::words::{Language, parts};
@@ -11,7 +11,7 @@ use scenario::{key, text};
 
 /// The first screen at a moment.
 #[derive(Clone, Debug, PartialEq)]
-pub struct View {
+pub struct FirstScreenView {
     /// The language.
     pub language: Language,
     /// The colours.
@@ -53,10 +53,10 @@ pub struct QuestionButton {
     pub is_open: bool,
 }
 
-impl View {
+impl FirstScreenView {
     /// Everything that the screen shows now.
     #[must_use]
-    pub fn of(start: &Start) -> Self {
+    pub fn of(start: &FirstScreen) -> Self {
         let language = start.language;
         let mut stage = Stage::of(start.playback());
         // Disks are the subject of a lesson; here an entry is dashed or safe.
@@ -220,7 +220,7 @@ fn offer_button(live: &LiveCluster, language: Language) -> Option<(String, Butto
     Some((language.format(key, &[("server", &server)]), kind))
 }
 
-fn questions(start: &Start) -> Vec<QuestionButton> {
+fn questions(start: &FirstScreen) -> Vec<QuestionButton> {
     let open = start.question.as_ref().map(|open| open.number);
     let door = |number: usize| {
         let [question, does, answer] = parts(question_text(number, start.language));

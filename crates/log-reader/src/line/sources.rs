@@ -9,7 +9,7 @@ use sim::SortedMap;
 
 /// The files, tests and groups seen so far.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Parts {
+pub(crate) struct Sources {
     /// The state of each file. Files are parsed independently, so their lines can arrive in any order.
     cursors: Vec<Cursor>,
     /// The file that is being read.
@@ -89,7 +89,7 @@ const NAMELESS: &str = "this server";
 /// The maximum distance, in reports, between a heading and the real start of its test.
 const MAX_HEADING_OFFSET: usize = 64;
 
-impl Parts {
+impl Sources {
     /// Adds a file whose server has this name.
     pub(crate) fn add(&mut self, names: &mut Names, label: &str) {
         let stream = names.intern(if matches!(label, "" | "-") { NAMELESS } else { label });
