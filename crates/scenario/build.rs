@@ -23,8 +23,8 @@ const NAME: &str = "scene.language-name";
 fn main() -> ExitCode {
     match write_all() {
         Ok(()) => ExitCode::SUCCESS,
-        Err(why) => {
-            eprintln!("{why}");
+        Err(error) => {
+            eprintln!("{error}");
             ExitCode::FAILURE
         }
     }
@@ -114,7 +114,7 @@ fn write_scenarios(
 }
 
 fn read(file: &str) -> Result<String, String> {
-    fs::read_to_string(file).map_err(|why| format!("{file}: {why}"))
+    fs::read_to_string(file).map_err(|error| format!("{file}: {error}"))
 }
 
 fn sorted(folder: impl AsRef<Path>) -> std::io::Result<Vec<PathBuf>> {

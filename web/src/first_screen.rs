@@ -174,7 +174,7 @@ impl Component for FirstScreenRoot {
                                 if needs_space(happened, matters) { { " " } }
                                 { matters }
                             </p>
-                            if view.questions.iter().any(|door| door.is_open) {
+                            if view.questions.iter().any(|open_question| open_question.is_open) {
                                 <button
                                     class="plain leave"
                                     aria-label={text!(language, "scene.leave")}
@@ -212,7 +212,7 @@ impl Component for FirstScreenRoot {
                     <nav class="doors">
                         <h2>{ text!(language, "scene.ask") }</h2>
                         <ol>
-                            { for view.questions.iter().enumerate().map(|(number, door)| question(number, door, &send)) }
+                            { for view.questions.iter().enumerate().map(|(number, open_question)| question(number, open_question, &send)) }
                         </ol>
                         <a class="front-course" href={course_address(language)} data-page={Section::Learn.page()}>
                             <span><b>{ course }</b><i>{ lessons }</i></span>

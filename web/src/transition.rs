@@ -21,11 +21,11 @@ pub(crate) fn begin() {
     next_frame(move || next_frame(move || land(flyers)));
 }
 
-fn ghost(place: usize) -> Option<HtmlElement> {
-    let server = ports::find(&format!(".front-column.at-{place} .front-server"))?;
+fn ghost(position: usize) -> Option<HtmlElement> {
+    let server = ports::find(&format!(".front-column.at-{position} .front-server"))?;
     let flyer: HtmlElement = ports::document().create_element("span").ok()?.unchecked_into();
     flyer.set_class_name(&server.class_name().replace("front-server", "flyer"));
-    flyer.set_attribute("data-server", &format!("S{}", place + 1)).ok()?;
+    flyer.set_attribute("data-server", &format!("S{}", position + 1)).ok()?;
     flyer.set_attribute("aria-hidden", "true").ok()?;
     cover(&flyer, &server);
     ports::document().body()?.append_child(&flyer).ok()?;

@@ -24,7 +24,7 @@ impl Chapter<'_> {
         }
         let lines: Vec<&str> = text.lines().collect();
         let mut written = String::new();
-        let mut mistakes = Vec::new();
+        let mut errors = Vec::new();
         let mut next = 0;
         for fence in fences {
             let (first, last) = fence.lines;
@@ -45,7 +45,7 @@ impl Chapter<'_> {
                     let indented = markup.html.lines().map(|line| format!("{indent}{line}\n"));
                     written += &format!("\n{}\n", indented.collect::<String>());
                 }
-                Err(found) => mistakes.extend(found.iter().map(located)),
+                Err(found) => errors.extend(found.iter().map(located)),
             }
             next = last + 1;
         }
@@ -58,7 +58,7 @@ impl Chapter<'_> {
         {
             written += &format!("\n{}\n", script(playground));
         }
-        if mistakes.is_empty() { Ok(written) } else { Err(mistakes) }
+        if errors.is_empty() { Ok(written) } else { Err(errors) }
     }
 
     /// The place of a mistake: file, line and column of the source, or the line in the scenario if
@@ -70,13 +70,13 @@ impl Chapter<'_> {
         let at = |line: usize| format!("{file}:{}:{column}", line + 1 + mistake.line);
         let Some(written) = self.written else { return at(first) };
         let written: Vec<&str> = written.lines().collect();
-        let places = |lines: &[&str]| -> Vec<usize> {
+        let positions = |lines: &[&str]| -> Vec<usize> {
             let all = lines.windows(fence.len()).enumerate();
-            all.filter(|(_, window)| *window == fence).map(|(place, _)| place).collect()
+            all.filter(|(_, window)| *window == fence).map(|(position, _)| position).collect()
         };
         // Of several fences that say the same, the one at the same place among them.
-        let before = places(lines).iter().filter(|place| **place < first).count();
-        match places(&written).get(before) {
+        let before = positions(lines).iter().filter(|place| **place < first).count();
+        match positions(&written).get(before) {
             Some(line) => at(*line),
             None => {
                 let text = fence.get(mistake.line).map_or("", |line| line.trim());

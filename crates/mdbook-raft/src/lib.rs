@@ -37,14 +37,14 @@ pub(crate) struct Book {
 pub fn preprocess(input: &str) -> Result<String, Vec<String>> {
     let wrong =
         |why: &str| vec![format!("mdbook-raft: expected [context, book] as JSON, found {why}")];
-    let value: Value = serde_json::from_str(input).map_err(|why| wrong(&why.to_string()))?;
+    let value: Value = serde_json::from_str(input).map_err(|error| wrong(&error.to_string()))?;
     let Value::Array(mut both) = value else { return Err(wrong("something else")) };
     let (Some(mut book), Some(context), None) = (both.pop(), both.pop(), both.pop()) else {
         return Err(wrong("another number of values"));
     };
-    let mut mistakes = Vec::new();
-    replace(&mut book, &of(&context)?, &mut mistakes);
-    if mistakes.is_empty() { Ok(book.to_string()) } else { Err(mistakes) }
+    let mut errors = Vec::new();
+    replace(&mut book, &of(&context)?, &mut errors);
+    if errors.is_empty() { Ok(book.to_string()) } else { Err(errors) }
 }
 
 fn of(context: &Value) -> Result<Book, Vec<String>> {
@@ -68,9 +68,9 @@ fn of(context: &Value) -> Result<Book, Vec<String>> {
 }
 
 /// Every chapter, however deep: mdBook has called the list of them by two names so far.
-fn replace(value: &mut Value, book: &Book, mistakes: &mut Vec<String>) {
+fn replace(value: &mut Value, book: &Book, errors: &mut Vec<String>) {
     match value {
-        Value::Array(all) => all.iter_mut().for_each(|one| replace(one, book, mistakes)),
+        Value::Array(all) => all.iter_mut().for_each(|one| replace(one, book, errors)),
         Value::Object(fields) => {
             if let Some(Value::Object(chapter)) = fields.get_mut("Chapter") {
                 let path =
@@ -82,12 +82,12 @@ fn replace(value: &mut Value, book: &Book, mistakes: &mut Vec<String>) {
                     let chapter = Chapter { file: &file, written: written.as_deref(), book };
                     match chapter.replaced(text) {
                         Ok(replaced) => *text = replaced,
-                        Err(found) => mistakes.extend(found),
+                        Err(found) => errors.extend(found),
                     }
                 }
             }
             for field in fields.values_mut() {
-                replace(field, book, mistakes);
+                replace(field, book, errors);
             }
         }
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}

@@ -21,8 +21,8 @@ fn main() -> ExitCode {
         }
         None => match preprocess() {
             Ok(()) => ExitCode::SUCCESS,
-            Err(mistakes) => {
-                for mistake in mistakes {
+            Err(errors) => {
+                for mistake in errors {
                     eprintln!("{mistake}");
                 }
                 ExitCode::FAILURE
@@ -34,7 +34,7 @@ fn main() -> ExitCode {
 fn preprocess() -> Result<(), Vec<String>> {
     let describe = |why: String| vec![format!("mdbook-raft: {why}")];
     let mut input = String::new();
-    stdin().read_to_string(&mut input).map_err(|why| describe(why.to_string()))?;
+    stdin().read_to_string(&mut input).map_err(|error| describe(error.to_string()))?;
     let output = mdbook_raft::preprocess(&input)?;
-    stdout().write_all(output.as_bytes()).map_err(|why| describe(why.to_string()))
+    stdout().write_all(output.as_bytes()).map_err(|error| describe(error.to_string()))
 }

@@ -20,7 +20,9 @@ pub(crate) fn markup(fence: &Fence, book: &Book, chapter: &str) -> Result<Markup
         let name = file.display().to_string();
         match std::fs::read(book.root.join(&file)) {
             Ok(bytes) => Ok(Some((name, bytes))),
-            Err(why) => Err(format!("cannot read {name}: {why}; src is relative to the chapter")),
+            Err(error) => {
+                Err(format!("cannot read {name}: {error}; src is relative to the chapter"))
+            }
         }
     };
     let href = book.playground.as_ref().and_then(|url| match url.starts_with('.') {

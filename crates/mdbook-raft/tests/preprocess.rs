@@ -111,31 +111,26 @@ fn what_is_no_fence_of_ours_stays_to_the_letter() {
 #[test]
 fn every_error_is_reported_with_file_line_and_column() {
     let text = "\n```raft\nraft-scenario 1\nservers many\n```\n\n```raft panels=clutser\n```\n\n  ```raft wide\n  ```\n\n```raft src=lesson/none\n```\n\n```raft src=lesson/clean-election\nraft-scenario 1\n```\n";
-    let mistakes = played(text).unwrap_err();
-    assert_eq!(mistakes.len(), 5, "{mistakes:#?}");
+    let errors = played(text).unwrap_err();
+    assert_eq!(errors.len(), 5, "{errors:#?}");
     assert!(
-        mistakes[0].starts_with("text/deep/two.md:4:9: expected a number, found \"many\"")
-            || mistakes[0].starts_with("text/deep/two.md:4:9: expected"),
+        errors[0].starts_with("text/deep/two.md:4:9: expected a number, found \"many\"")
+            || errors[0].starts_with("text/deep/two.md:4:9: expected"),
         "{}",
-        mistakes[0]
+        errors[0]
     );
     assert!(
-        mistakes[1].starts_with("text/deep/two.md:7:1: panels=\"clutser\": expected cluster,"),
+        errors[1].starts_with("text/deep/two.md:7:1: panels=\"clutser\": expected cluster,"),
         "{}",
-        mistakes[1]
+        errors[1]
     );
     assert!(
-        mistakes[2]
-            .starts_with("text/deep/two.md:10:3: expected one of src, height, title, panels,"),
+        errors[2].starts_with("text/deep/two.md:10:3: expected one of src, height, title, panels,"),
         "{}",
-        mistakes[2]
+        errors[2]
     );
-    assert!(
-        mistakes[3].starts_with("text/deep/two.md:13:1: There is no lesson"),
-        "{}",
-        mistakes[3]
-    );
-    assert_eq!(mistakes[4], "text/deep/two.md:16:1: expected src or a scenario, found both");
+    assert!(errors[3].starts_with("text/deep/two.md:13:1: There is no lesson"), "{}", errors[3]);
+    assert_eq!(errors[4], "text/deep/two.md:16:1: expected src or a scenario, found both");
 }
 
 #[test]
@@ -170,16 +165,16 @@ fn a_mistake_below_an_include_is_reported_with_the_line_that_was_written() {
     let expanded = format!("{}{included}{fence}", "A line.\n".repeat(30));
     let mut context = context("html", &Value::Null);
     context["root"] = json!(root);
-    let mistakes =
+    let errors =
         mdbook_raft::preprocess(&json!([context, book(&expanded)]).to_string()).unwrap_err();
     std::fs::remove_dir_all(&root).unwrap();
     assert!(
-        mistakes[0].starts_with(
+        errors[0].starts_with(
             "text/deep/two.md: a fence that it includes, line 2, \"at dawn heal\": expected"
         ),
-        "{mistakes:#?}"
+        "{errors:#?}"
     );
-    assert!(mistakes[1].starts_with("text/deep/two.md:5:4: expected"), "{mistakes:#?}");
+    assert!(errors[1].starts_with("text/deep/two.md:5:4: expected"), "{errors:#?}");
 }
 
 #[test]

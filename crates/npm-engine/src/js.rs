@@ -118,7 +118,7 @@ fn js_error(why: String) -> JsError {
 
 fn to_js<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, JsError> {
     let serializer = Serializer::new().serialize_maps_as_objects(true);
-    value.serialize(&serializer).map_err(|why| js_error(why.to_string()))
+    value.serialize(&serializer).map_err(|error| js_error(error.to_string()))
 }
 
 fn field(object: &JsValue, name: &str) -> Result<JsValue, JsError> {
@@ -169,7 +169,8 @@ fn options(given: &JsValue) -> Result<Options, JsError> {
             return Err(js_error(format!("expected options of {known}, found \"{name}\"")));
         }
     }
-    serde_wasm_bindgen::from_value(given.clone()).map_err(|why| js_error(format!("options: {why}")))
+    serde_wasm_bindgen::from_value(given.clone())
+        .map_err(|error| js_error(format!("options: {error}")))
 }
 
 #[wasm_bindgen(js_class = Playground)]

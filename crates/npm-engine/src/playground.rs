@@ -125,8 +125,8 @@ impl Playground {
         for action in actions {
             match self.timeline.act(action.clone()) {
                 Ok(()) => any_succeeded = true,
-                Err(ActionError::Refused(why)) => {
-                    refusal = scenario::refusal_text(&why, self.language)
+                Err(ActionError::Refused(error)) => {
+                    refusal = scenario::refusal_text(&error, self.language)
                 }
                 Err(ActionError::TooManyBranches) => {
                     refusal = format!("there are {} branches already", Timeline::MAX_BRANCHES);

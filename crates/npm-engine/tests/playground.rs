@@ -23,8 +23,8 @@ fn a_cluster_is_made_acted_on_run_and_asked() {
     let record = playground.act("put x 1").expect("it can be asked");
     assert_eq!(record.action.as_deref(), Some("put x 1"));
     assert_eq!(record.server.as_ref(), Some(&leader));
-    let wanted = format!("{leader} has x = 1");
-    assert_eq!(playground.run_until(6_000.0, Some(&wanted), 100_000), Ok(StopReason::Fact));
+    let expected = format!("{leader} has x = 1");
+    assert_eq!(playground.run_until(6_000.0, Some(&expected), 100_000), Ok(StopReason::Fact));
     let state = playground.state();
     let server = state.servers.iter().find(|server| server.id == leader).expect("it is there");
     assert_eq!(server.store.get("x").map(String::as_str), Some("1"));

@@ -112,16 +112,16 @@ impl File {
 /// # Errors
 /// A sentence that names the first file that must not be replaced, or could not be written.
 pub fn write(files: &[File], inputs: &[&Path]) -> Result<(), String> {
-    let failed = |file: &File, why: io::Error| format!("{}: {why}", file.path.display());
+    let failed = |file: &File, error: io::Error| format!("{}: {error}", file.path.display());
     for file in files {
-        if let Some(objection) = file.objection(inputs).map_err(|why| failed(file, why))? {
+        if let Some(objection) = file.objection(inputs).map_err(|error| failed(file, error))? {
             let path = file.path.display();
             return Err(format!("{path}: {objection}; choose another name, or move it away"));
         }
     }
 
     for file in files {
-        file.write().map_err(|why| failed(file, why))?;
+        file.write().map_err(|error| failed(file, error))?;
     }
     Ok(())
 }

@@ -36,7 +36,7 @@ impl RunNotice {
             Self::TooFar => text!(language, "too-far", max = MAX_RECORDS),
             Self::NoSuchEvent => String::new(),
             Self::HoldsProgram => text!(language, "holds-program").to_owned(),
-            Self::ActionFailed(ActionError::Refused(why)) => refusal(why, language),
+            Self::ActionFailed(ActionError::Refused(error)) => refusal(error, language),
             Self::ActionFailed(ActionError::TooManyBranches) => {
                 text!(language, "too-many-branches", max = Timeline::MAX_BRANCHES)
             }

@@ -187,13 +187,13 @@ impl Playback {
 
         let is_second_run = self.pair.as_ref().is_some_and(|pair| pair.is_changed);
         let notes = &lesson.scenario.notes;
-        let last = (0..notes.len()).rfind(|place| {
-            notes[*place].moment.at <= time
-                && lesson.is_second_run_at(*place) != Some(!is_second_run)
+        let last = (0..notes.len()).rfind(|position| {
+            notes[*position].moment.at <= time
+                && lesson.is_second_run_at(*position) != Some(!is_second_run)
         });
-        let place = last.unwrap_or(0);
-        let is_shown = notes.get(place)?.moment.at == notes.get(lesson.note_index)?.moment.at;
-        if is_shown { None } else { Some(place) }
+        let position = last.unwrap_or(0);
+        let is_shown = notes.get(position)?.moment.at == notes.get(lesson.note_index)?.moment.at;
+        if is_shown { None } else { Some(position) }
     }
 
     /// True if a link has the note of its moment, although its author has not turned to that. A question
@@ -212,9 +212,9 @@ impl Playback {
         let mut lesson = self.shared_lesson().map(|lesson| lesson.position());
         if let Some(reading) = &mut lesson
             && self.link_follows_notes()
-            && let Some(place) = self.other_note_at(world.now())
+            && let Some(position) = self.other_note_at(world.now())
         {
-            reading.note = place as u32;
+            reading.note = position as u32;
         }
 
         let link = ShareLink { lesson, ..ShareLink::to(branch.script().clone(), world) };

@@ -36,7 +36,7 @@ pub(crate) fn check(args: &Check) -> Result<ExitCode> {
 
     for case in checked.iter().filter(|case| !case.has_passed()) {
         match &case.result {
-            Err(mistakes) => print(&format!("{mistakes}\n"))?,
+            Err(errors) => print(&format!("{errors}\n"))?,
             Ok(failures) => {
                 for failed in failures {
                     print(&format!("{}: {}\n", case.name, failed.sentence()))?;

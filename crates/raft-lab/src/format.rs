@@ -12,13 +12,13 @@ pub(crate) fn format(args: &Fmt) -> Result<ExitCode> {
     let sources = Source::all(if args.files.is_empty() { &stdin } else { &args.files })?;
 
     let mut unformatted = 0;
-    let mut mistakes = Vec::new();
+    let mut errors = Vec::new();
     for source in &sources {
         source.print_warnings();
         let formatted = match tidied(source) {
             Ok(formatted) => formatted,
             Err(why) => {
-                mistakes.push(why);
+                errors.push(why);
                 continue;
             }
         };
@@ -38,8 +38,8 @@ pub(crate) fn format(args: &Fmt) -> Result<ExitCode> {
         }
     }
 
-    if !mistakes.is_empty() {
-        return Err(mistakes.join("\n"));
+    if !errors.is_empty() {
+        return Err(errors.join("\n"));
     }
     Ok(if unformatted == 0 { ExitCode::SUCCESS } else { ExitCode::from(FAILED) })
 }

@@ -23,7 +23,8 @@ impl Source {
     /// The source that an argument names. One that is no existing file is itself the run, such as a link.
     pub(crate) fn of(argument: &str) -> Result<Self> {
         if argument == "-" {
-            let bytes = read_limited(stdin()).map_err(|why| format!("standard input: {why}"))?;
+            let bytes =
+                read_limited(stdin()).map_err(|error| format!("standard input: {error}"))?;
             return Ok(Self { name: "-".to_owned(), bytes, file: None });
         }
 
@@ -59,8 +60,9 @@ impl Source {
 
     fn file(path: &Path) -> Result<Self> {
         let name = path.display().to_string();
-        let bytes =
-            fs::File::open(path).and_then(read_limited).map_err(|why| format!("{name}: {why}"))?;
+        let bytes = fs::File::open(path)
+            .and_then(read_limited)
+            .map_err(|error| format!("{name}: {error}"))?;
         Ok(Self { name, bytes, file: Some(path.to_owned()) })
     }
 
@@ -110,7 +112,7 @@ impl Source {
         match opened.run {
             RunSource::Scenario(scenario) => Ok(*scenario),
             RunSource::Lesson(lesson) => {
-                scenario::parse(lesson.text).map_err(|why| why.to_string())
+                scenario::parse(lesson.text).map_err(|error| error.to_string())
             }
             RunSource::Default => {
                 Err(format!("{}: expected a run, found an empty text", self.name))

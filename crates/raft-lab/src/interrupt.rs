@@ -9,7 +9,7 @@ static IS_REQUESTED: AtomicBool = AtomicBool::new(false);
 pub(crate) fn install() -> Result<()> {
     match ctrlc::set_handler(on_interrupt) {
         Ok(()) | Err(ctrlc::Error::MultipleHandlers) => Ok(()),
-        Err(why) => Err(format!("cannot install the interrupt handler: {why}")),
+        Err(error) => Err(format!("cannot install the interrupt handler: {error}")),
     }
 }
 

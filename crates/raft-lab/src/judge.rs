@@ -46,8 +46,8 @@ impl Failed {
     }
 
     pub(crate) fn sentence(&self) -> String {
-        let place = self.line.map(|line| format!("line {line}: ")).unwrap_or_default();
-        format!("{place}expected {}, found {}", self.expected, self.found)
+        let location = self.line.map(|line| format!("line {line}: ")).unwrap_or_default();
+        format!("{location}expected {}, found {}", self.expected, self.found)
     }
 }
 
@@ -203,8 +203,7 @@ impl Examined {
     /// Adds the judgement of a user server. If the run could not finish, that replaces the other failures, which
     /// may only be its result.
     fn apply_judgement(&mut self, judgement: Judgement, is_server_given: bool, language: Language) {
-        let Self { scenario, server: Some(server), played, failures, warnings: remarks } = self
-        else {
+        let Self { scenario, server: Some(server), played, failures, warnings } = self else {
             return;
         };
         let expects_violation =
@@ -231,7 +230,7 @@ impl Examined {
             Outcome::TooLong => failures.retain(|failure| failure.has_no_verdict),
             Outcome::Passed if failures.is_empty() => {}
             Outcome::Passed if replaces_program && expects_violation => {
-                remarks.push(
+                warnings.push(
                     "this run was found with another server; yours does not fail in it".into(),
                 );
             }
@@ -243,7 +242,7 @@ impl Examined {
         }
 
         if let Some(blame) = &judgement.blame {
-            remarks.push(blame::sentence(blame, language));
+            warnings.push(blame::sentence(blame, language));
         }
     }
 }
@@ -251,25 +250,25 @@ impl Examined {
 /// The warnings about initial logs and settings under which Raft's guarantees may not hold.
 fn setting_warnings(scenario: &Scenario, world: &World, language: Language) -> Vec<String> {
     let settings = &scenario.script.settings;
-    let mut remarks = Vec::new();
+    let mut warnings = Vec::new();
     if let Some((logs, flaw)) = sim::table::impossible_start(settings) {
         let flaw = playback::messages::table::flaw(&logs, flaw, language);
         let start = playback::messages::table::unsupported(
             sim_search::Unsupported::ImpossibleStart,
             language,
         );
-        remarks.push(format!("{start} {flaw}"));
+        warnings.push(format!("{start} {flaw}"));
     }
     if sim::table::needs_unknown_logs(settings) {
-        remarks.push(scenario::text!(language, "start-needs-unknown").to_owned());
+        warnings.push(scenario::text!(language, "start-needs-unknown").to_owned());
     }
-    remarks.extend(playback::messages::table::unknown_logs(settings, language));
+    warnings.extend(playback::messages::table::unknown_logs(settings, language));
 
     let raft = world.settings().raft;
     if raft.lease_reads && !raft.stickiness {
-        remarks.push(scenario::text!(language, "lease-needs-stickiness").to_owned());
+        warnings.push(scenario::text!(language, "lease-needs-stickiness").to_owned());
     }
-    remarks
+    warnings
 }
 
 /// The `require` lines that this server does not meet.

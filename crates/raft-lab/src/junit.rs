@@ -28,7 +28,7 @@ pub(crate) fn report(checked: &[Checked], took: Duration) -> String {
             Ok(failures) if failures.is_empty() => String::new(),
             Ok(failures) if case.has_no_verdict() => element("error", &lines(failures)),
             Ok(failures) => element("failure", &lines(failures)),
-            Err(mistakes) => element("error", mistakes),
+            Err(errors) => element("error", errors),
         };
 
         if !case.tested.is_empty() {
@@ -90,7 +90,7 @@ mod tests {
         });
         let text = report(&checked, Duration::from_millis(1_500));
         let document =
-            roxmltree::Document::parse(&text).unwrap_or_else(|why| panic!("{why}\n{text}"));
+            roxmltree::Document::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
         let suite = document.root_element().first_element_child().expect("a suite");
         assert_eq!(suite.attribute("tests"), Some("3"));
         assert_eq!(

@@ -26,7 +26,7 @@ pub(crate) fn page(args: &Page) -> Result<ExitCode> {
 pub(crate) fn single_file(built: &PageOption, run: &str, home: &str) -> Result<String> {
     let folder = built::folder(built)?;
     let index = String::from_utf8(read(&folder.join("index.html"))?);
-    let index = index.map_err(|why| format!("{}/index.html: {why}", folder.display()))?;
+    let index = index.map_err(|error| format!("{}/index.html: {error}", folder.display()))?;
 
     let mut contents = Vec::new();
     for file in view::portable::files(&index) {

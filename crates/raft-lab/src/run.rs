@@ -31,7 +31,7 @@ pub(crate) fn run(args: &Run) -> Result<ExitCode> {
 
     let state = scenario::described::state(&examined.played.world, language);
     if args.json {
-        let json = serde_json::to_string_pretty(&state).map_err(|why| why.to_string())?;
+        let json = serde_json::to_string_pretty(&state).map_err(|error| error.to_string())?;
         print(&format!("{json}\n"))?;
         for remark in &examined.warnings {
             note!("{remark}");
@@ -52,7 +52,7 @@ fn print_text(
     state: &ClusterState,
     language: Language,
 ) -> Result<()> {
-    let Examined { scenario, server, played, failures, warnings: remarks } = examined;
+    let Examined { scenario, server, played, failures, warnings } = examined;
     let title = scenario.title.read(language);
     let title = if title.is_empty() { String::new() } else { format!("{title}\n\n") };
 
@@ -84,7 +84,7 @@ fn print_text(
     if !played.world.console().is_empty() {
         print(&row("console", "`raft-lab trace` shows the output"))?;
     }
-    for mut paragraph in remarks.iter().cloned().chain(failures.iter().map(Failed::sentence)) {
+    for mut paragraph in warnings.iter().cloned().chain(failures.iter().map(Failed::sentence)) {
         for violation in &history.violations {
             paragraph = violation.referred_to(&paragraph);
         }
@@ -191,11 +191,11 @@ fn leaders(state: &ClusterState, world: &World) -> String {
 
 /// A server's role, term and log. One that is down has no commit index.
 fn server_line(server: &ServerState, simulated: &Server, world: &World) -> String {
-    let ServerState { role: standing, term, commit_index, log, .. } = server;
+    let ServerState { role: role_kind, term, commit_index, log, .. } = server;
     let state = playback::ServerState::of(world, simulated);
     let name = state.name(Language::ENGLISH).to_lowercase();
-    let is_down = *standing == "down";
-    let role = if is_down && name != *standing { format!("{name}, down") } else { name };
+    let is_down = *role_kind == "down";
+    let role = if is_down && name != *role_kind { format!("{name}, down") } else { name };
 
     let start = format!("{role:<13} term {term:<4}");
     let last = log.entries.last().map_or(log.compacted, |entry| entry.index);
@@ -208,6 +208,6 @@ fn server_line(server: &ServerState, simulated: &Server, world: &World) -> Strin
 
     // A server that has not learned of its removal keeps its role.
     let is_removed = removed_servers(world).contains(simulated.node().id());
-    let remark = if is_removed && role == *standing { ", removed" } else { "" };
+    let remark = if is_removed && role == *role_kind { ", removed" } else { "" };
     format!("{start} committed {commit_index:<5} last index {last}{remark}")
 }

@@ -191,6 +191,6 @@ fn log_change(world: &World, logs: &mut BTreeMap<NodeId, Log>) -> Option<LogChan
 }
 
 fn json_line(value: &impl Serialize) -> Result<String> {
-    let json = serde_json::to_string(value).map_err(|why| why.to_string())?;
+    let json = serde_json::to_string(value).map_err(|error| error.to_string())?;
     Ok(json + "\n")
 }

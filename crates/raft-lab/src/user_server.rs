@@ -19,7 +19,7 @@ pub(crate) struct Server {
 
 impl Server {
     fn new(name: String, code: String) -> Result<Self> {
-        let session = Session::new(&code).map_err(|why| format!("{name}: {}", why.error))?;
+        let session = Session::new(&code).map_err(|error| format!("{name}: {}", error.error))?;
         Ok(Self { name, code, definition: session.definition() })
     }
 
@@ -44,12 +44,12 @@ impl Server {
         Self::new(format!("the program in {}", source.name), scenario.program.clone()).map(Some)
     }
 
-    pub(crate) fn load_error(&self, why: &ScriptError) -> String {
-        format!("{}: {}", self.name, why.error)
+    pub(crate) fn load_error(&self, error: &ScriptError) -> String {
+        format!("{}: {}", self.name, error.error)
     }
 
     pub(crate) fn session(&self) -> Result<Session> {
-        Session::new(&self.code).map_err(|why| self.load_error(&why))
+        Session::new(&self.code).map_err(|error| self.load_error(&error))
     }
 
     pub(crate) fn judge(
@@ -58,7 +58,7 @@ impl Server {
         end: Time,
         max_records: u64,
     ) -> Result<Judgement> {
-        sim_js::judge(&self.code, script, end, max_records).map_err(|why| self.load_error(&why))
+        sim_js::judge(&self.code, script, end, max_records).map_err(|error| self.load_error(&error))
     }
 
     /// The location of an exception, such as `line 4, requestVote`. Line 0 is unknown.

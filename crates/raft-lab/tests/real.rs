@@ -92,21 +92,23 @@ fn etcd_has_the_leaders_that_its_own_client_names_and_then_loses_its_quorum() {
     let agreed = |it: &(u64, u64)| clients[1..].iter().all(|port| status(*port) == Some(*it));
     let first = wait_for("leader", || status(clients[0]).filter(agreed));
     // A member that leads names itself.
-    let place = (0..3).find(|place| {
-        let log = fs::read_to_string(cluster.log(*place)).unwrap();
+    let place = (0..3).find(|position| {
+        let log = fs::read_to_string(cluster.log(*position)).unwrap();
         log.contains(&format!("{:x} became leader", first.0))
     });
-    let place = place.expect("the leader says that it leads");
-    cluster.stop(place);
-    let others: Vec<u16> = (0..3).filter(|it| *it != place).map(|it| clients[it]).collect();
+    let position = place.expect("the leader says that it leads");
+    cluster.stop(position);
+    let others: Vec<u16> = (0..3).filter(|it| *it != position).map(|it| clients[it]).collect();
     let second = wait_for("second leader", || {
         status(others[0]).filter(|it| it.0 != first.0 && status(others[1]) == Some(*it))
     });
     let expected = [first, second].map(|(leader, term)| (format!("{leader:x}"), Some(term)));
     assert_eq!(cluster.leaders(), expected);
-    let log = |cluster: &Cluster, place: usize| fs::read_to_string(cluster.log(place)).unwrap();
-    let leads =
-        |place: &usize| log(&cluster, *place).contains(&format!("{:x} became leader", second.0));
+    let log =
+        |cluster: &Cluster, position: usize| fs::read_to_string(cluster.log(position)).unwrap();
+    let leads = |position: &usize| {
+        log(&cluster, *position).contains(&format!("{:x} became leader", second.0))
+    };
     let leader = (0..3).find(leads).expect("the leader says that it leads");
     (0..3).filter(|it| *it != leader).for_each(|it| cluster.stop(it));
     wait_for("step down", || log(&cluster, leader).contains("quorum is not active").then_some(()));
@@ -134,16 +136,16 @@ fn nats_has_the_leaders_that_its_servers_announce() {
         cluster.start(Command::new(&nats).args(["-D", "-c", &file]));
     }
     let announced = |cluster: &Cluster, but: Option<usize>| {
-        (0..3).filter(|place| Some(*place) != but).find(|place| {
-            fs::read_to_string(cluster.log(*place)).is_ok_and(|log| log.contains(ANNOUNCES))
+        (0..3).filter(|position| Some(*position) != but).find(|position| {
+            fs::read_to_string(cluster.log(*position)).is_ok_and(|log| log.contains(ANNOUNCES))
         })
     };
     let first = wait_for("leader", || announced(&cluster, None));
     cluster.stop(first);
     let second = wait_for("second leader", || announced(&cluster, Some(first)));
     // The name in the lines of Raft, such as `RAFT [R8VCf6QR - _meta_]`.
-    let name = |place: usize| {
-        let log = fs::read_to_string(cluster.log(place)).unwrap();
+    let name = |position: usize| {
+        let log = fs::read_to_string(cluster.log(position)).unwrap();
         let (_, name) = log.split_once("RAFT [").unwrap();
         name.split(' ').next().unwrap().to_owned()
     };

@@ -149,17 +149,17 @@ impl Node {
         let partial = following.incoming.take().filter(|incoming| incoming.last == last);
         let mut bytes = partial.map_or(Vec::new(), |incoming| incoming.bytes);
 
-        let wanted = bytes.len() as u64;
+        let expected = bytes.len() as u64;
         let exceeds_limits =
-            wanted + data.len() as u64 > Snapshot::MAX_BYTES || last.index > Index::MAX;
-        if offset == wanted && !exceeds_limits {
+            expected + data.len() as u64 > Snapshot::MAX_BYTES || last.index > Index::MAX;
+        if offset == expected && !exceeds_limits {
             out.fired(Fired::AcceptsChunk { last, offset, done });
             bytes.extend_from_slice(data);
             if done {
                 return Some(bytes);
             }
         } else {
-            out.fired(Fired::RejectsChunk { last, offset, wanted });
+            out.fired(Fired::RejectsChunk { last, offset, wanted: expected });
         }
 
         let next_offset = bytes.len() as u64;

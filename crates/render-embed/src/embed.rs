@@ -209,7 +209,7 @@ impl Figure {
             animation: animation.as_ref().map(|(run, passage)| (run, *passage)),
         };
 
-        let picture = responsive_svg(store, options).map_err(|why| why.to_string())?;
+        let picture = responsive_svg(store, options).map_err(|error| error.to_string())?;
         Ok(match TaskView::of(store) {
             Some(task) => with_task(&picture, &task, store.language().code()),
             None => picture,

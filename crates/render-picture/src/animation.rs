@@ -353,10 +353,10 @@ fn draw_captions(
         max = max.max(lines.len());
         let mut svg = SvgWriter::new(palette, scenes.store.language());
         svg.part("caption");
-        for (place, line) in lines.iter().enumerate() {
-            let y = (scenes.height + 18.0 + 18.0 * place as f64).px();
-            let look = format!("x=\"14\" y=\"{y}\" font-size=\"13\" fill=\"{}\"", palette.ink);
-            svg.element("text", &look, line);
+        for (position, line) in lines.iter().enumerate() {
+            let y = (scenes.height + 18.0 + 18.0 * position as f64).px();
+            let style = format!("x=\"14\" y=\"{y}\" font-size=\"13\" fill=\"{}\"", palette.ink);
+            svg.element("text", &style, line);
         }
         parts.add(*at, svg.into_parts());
     }

@@ -104,10 +104,10 @@ pub fn command(name: &str, words: &[String]) -> ExitCode {
     let args =
         match command.try_get_matches_from(words).and_then(|it| Arguments::from_arg_matches(&it)) {
             Ok(args) => args,
-            Err(why) => {
+            Err(error) => {
                 // The standard output may be closed; there is nobody left to tell.
-                let _ = why.print();
-                return ExitCode::from(why.exit_code() as u8);
+                let _ = error.print();
+                return ExitCode::from(error.exit_code() as u8);
             }
         };
     match render(&args).and_then(|bytes| write(bytes, &args)) {
@@ -125,7 +125,7 @@ fn write(bytes: Vec<u8>, args: &Arguments) -> Result<(), String> {
             &[File::new(path, bytes, Replaces::SameType)],
             &[Path::new(&args.run)],
         ),
-        None => stdout().write_all(&bytes).map_err(|why| why.to_string()),
+        None => stdout().write_all(&bytes).map_err(|error| error.to_string()),
     }
 }
 
@@ -150,7 +150,7 @@ fn scale_of(args: &Arguments) -> Option<f32> {
 
 /// The contents of a file, the standard input or an address.
 fn run(word: &str) -> Result<Vec<u8>, String> {
-    let named = |why: std::io::Error| format!("{word}: {why}");
+    let named = |error: std::io::Error| format!("{word}: {error}");
     if word == "-" {
         let mut bytes = Vec::new();
         stdin().read_to_end(&mut bytes).map_err(named)?;
@@ -211,7 +211,7 @@ fn render(args: &Arguments) -> Result<Vec<u8>, String> {
 
     if let Some((from, until)) = args.mermaid {
         let diagram = mermaid(&store, from, until, args.heartbeats);
-        return diagram.map(String::into_bytes).map_err(|why| why.to_string());
+        return diagram.map(String::into_bytes).map_err(|error| error.to_string());
     }
     if args.text {
         return Ok(store.trace().into_bytes());
@@ -273,7 +273,7 @@ fn draw_animation(
     picture
         .play_on(store, passage, stage(args, store))
         .map(String::into_bytes)
-        .map_err(|why| why.to_string())
+        .map_err(|error| error.to_string())
 }
 
 #[cfg(feature = "png")]

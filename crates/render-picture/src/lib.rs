@@ -305,19 +305,20 @@ fn full_caption(store: &Store) -> Option<String> {
 /// Draws the title, and the kind of Raft with the time. If they do not fit on one line, each gets its own.
 fn heading(sheet: &mut SvgWriter, header: &Header, (title, when): (&str, &str), width: f64) {
     let palette = sheet.palette();
-    let room = width - 2.0 * Picture::MARGIN;
+    let space = width - 2.0 * Picture::MARGIN;
     let time = format!(" · {when}");
-    let raft = svg_writer::shortened(&header.raft, room - text_width(&time, 12.0), Font::new(12.0))
-        + &time;
+    let raft =
+        svg_writer::shortened(&header.raft, space - text_width(&time, 12.0), Font::new(12.0))
+            + &time;
     // The title is bold, and so wider than its size.
-    let fits = text_width(title, 15.0) + text_width(&raft, 12.0) < room;
+    let fits = text_width(title, 15.0) + text_width(&raft, 12.0) < space;
     let (upper, lower) = if fits { (25, 25) } else { (18, 32) };
     let style = format!("font-size=\"14\" font-weight=\"700\" fill=\"{}\"", palette.ink);
-    sheet.text_within(&format!("x=\"14\" y=\"{upper}\" {style}"), title, room, Font::new(14.0));
+    sheet.text_within(&format!("x=\"14\" y=\"{upper}\" {style}"), title, space, Font::new(14.0));
     let fill = if header.is_standard { palette.muted } else { palette.warning };
     let right = (width - Picture::MARGIN).px();
-    let place = format!("x=\"{right}\" y=\"{lower}\" text-anchor=\"end\" fill=\"{fill}\"");
-    sheet.element("text", &place, &raft);
+    let location = format!("x=\"{right}\" y=\"{lower}\" text-anchor=\"end\" fill=\"{fill}\"");
+    sheet.element("text", &location, &raft);
 }
 
 /// Writes the drawing on an empty sheet, with its title, its time and its description.
@@ -408,8 +409,8 @@ fn paragraph(svg: &mut SvgWriter, text: &str, bar: &str, width: f64) {
         top.px(),
         (top + high).px()
     ));
-    for (place, line) in lines.iter().enumerate() {
-        let y = (top + 13.5 + 18.0 * place as f64).px();
+    for (position, line) in lines.iter().enumerate() {
+        let y = (top + 13.5 + 18.0 * position as f64).px();
         svg.element(
             "text",
             &format!("x=\"26\" y=\"{y}\" font-size=\"13\" fill=\"{}\"", palette.ink),

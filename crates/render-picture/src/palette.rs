@@ -207,11 +207,11 @@ mod tests {
             assert_eq!((pick(&LIGHT).to_owned(), pick(&DARK).to_owned()), token(name), "{name}");
         }
         let names = ["none", "0", "1", "2", "3", "4", "5", "6", "7", "8", "9"];
-        for (place, name) in names.into_iter().enumerate() {
-            let (light, dark) = (LIGHT.terms[place], DARK.terms[place]);
+        for (position, name) in names.into_iter().enumerate() {
+            let (light, dark) = (LIGHT.terms[position], DARK.terms[position]);
             let both =
                 |pick: fn(Colours) -> &'static str| (pick(light).to_owned(), pick(dark).to_owned());
-            let solid = if 5 < place { format!("term-{name}") } else { format!("solid-{name}") };
+            let solid = if 5 < position { format!("term-{name}") } else { format!("solid-{name}") };
             assert_eq!(both(|it| it.line), token(&format!("term-{name}")));
             assert_eq!(both(|it| it.solid), token(&solid));
             assert_eq!(both(|it| it.tint), token(&format!("tint-{name}")));

@@ -72,7 +72,9 @@ impl fmt::Display for Place {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0 {
             0 => f.write_str("0"),
-            share if share < 100_000 => f.write_str(format!(".{share:05}").trim_end_matches('0')),
+            fraction if fraction < 100_000 => {
+                f.write_str(format!(".{fraction:05}").trim_end_matches('0'))
+            }
             _ => f.write_str("1"),
         }
     }
@@ -98,16 +100,16 @@ impl Parts {
         let mut next = 0;
         let is_first = self.parts.is_empty();
         let names: Vec<String> = drawing.iter().map(|(name, _)| name.clone()).collect();
-        for (name, look) in drawing {
+        for (name, style) in drawing {
             let known = self.parts.iter().position(|part| part.name == name);
-            let place = known.unwrap_or_else(|| {
+            let position = known.unwrap_or_else(|| {
                 // A part that was not there before has looked like nothing.
                 let looks = if is_first { Vec::new() } else { vec![(Time(0), String::new())] };
                 self.parts.insert(next, Part { name, states: looks });
                 next
             });
-            self.parts[place].set_state(at, look);
-            next = place + 1;
+            self.parts[position].set_state(at, style);
+            next = position + 1;
         }
         for part in self.parts.iter_mut().filter(|part| !names.contains(&part.name)) {
             part.set_state(at, String::new());
@@ -123,7 +125,7 @@ impl Parts {
                 continue;
             }
             match &part.states[..] {
-                [(_, look)] => drawing.push_str(look),
+                [(_, style)] => drawing.push_str(style),
                 looks => drawing.push_str(&changing(looks, pace)),
             }
         }
@@ -132,13 +134,13 @@ impl Parts {
 }
 
 impl Part {
-    fn set_state(&mut self, at: Time, look: String) {
+    fn set_state(&mut self, at: Time, style: String) {
         // Of several looks at the same moment the last one counts.
         if self.states.last().is_some_and(|(begin, _)| *begin == at) {
             self.states.pop();
         }
-        if self.states.last().is_none_or(|(_, last)| *last != look) {
-            self.states.push((at, look));
+        if self.states.last().is_none_or(|(_, last)| *last != style) {
+            self.states.push((at, style));
         }
     }
 }
@@ -146,19 +148,19 @@ impl Part {
 /// Every look once, with the times at which it is shown.
 fn changing(looks: &[(Time, String)], pace: Pace) -> String {
     let mut each: Vec<(&str, Vec<Shown>)> = Vec::new();
-    for (place, (begin, look)) in looks.iter().enumerate() {
-        let span = (*begin, looks.get(place + 1).map(|(end, _)| *end));
-        match each.iter_mut().find(|(known, _)| known == look) {
+    for (position, (begin, style)) in looks.iter().enumerate() {
+        let span = (*begin, looks.get(position + 1).map(|(end, _)| *end));
+        match each.iter_mut().find(|(known, _)| known == style) {
             Some((_, spans)) => spans.push(span),
-            None => each.push((look, vec![span])),
+            None => each.push((style, vec![span])),
         }
     }
-    let first = looks.first().map(|(_, look)| look.as_str());
-    let seen = each.iter().filter(|(look, _)| !look.is_empty());
-    let group = |(look, spans): &(&str, Vec<Shown>)| {
+    let first = looks.first().map(|(_, style)| style.as_str());
+    let seen = each.iter().filter(|(style, _)| !style.is_empty());
+    let group = |(style, spans): &(&str, Vec<Shown>)| {
         // Without animations it is the first moment.
-        let hidden = if first == Some(look) { "" } else { " visibility=\"hidden\"" };
-        format!("<g{hidden}>{look}{}</g>", pace.shows(spans))
+        let hidden = if first == Some(style) { "" } else { " visibility=\"hidden\"" };
+        format!("<g{hidden}>{style}{}</g>", pace.shows(spans))
     };
     seen.map(group).collect()
 }
@@ -170,9 +172,9 @@ mod tests {
     #[test]
     fn a_part_that_changes_is_drawn_once_for_each_look() {
         let mut parts = Parts::default();
-        let drawing = |look: &str| vec![("a".into(), look.into()), ("b".into(), "<b/>".into())];
-        for (ms, look) in [(0, "<x/>"), (1_000, "<y/>"), (2_000, "<x/>"), (3_000, "<x/>")] {
-            parts.add(Time::ms(ms), drawing(look));
+        let drawing = |style: &str| vec![("a".into(), style.into()), ("b".into(), "<b/>".into())];
+        for (ms, style) in [(0, "<x/>"), (1_000, "<y/>"), (2_000, "<x/>"), (3_000, "<x/>")] {
+            parts.add(Time::ms(ms), drawing(style));
         }
         let pace = Pace::new(Time(0), Time::ms(3_000), 1.0);
         let text = parts.into_svg(pace, &[]);

@@ -14,18 +14,18 @@ const NAMES: f64 = 112.0;
 pub(crate) fn draw(svg: &mut SvgWriter, pinned: &PinsPanel, width: f64) {
     let palette = svg.palette();
     let step = (width - 2.0 * Picture::MARGIN - NAMES) / pinned.servers.len().max(1) as f64;
-    let text = |svg: &mut SvgWriter, x: f64, look: &str, text: &str| {
-        let place = format!("x=\"{}\" y=\"{}\" {look}", x.px(), (svg.height() + 16.0).px());
-        svg.element("text", &place, text);
+    let text = |svg: &mut SvgWriter, x: f64, style: &str, text: &str| {
+        let location = format!("x=\"{}\" y=\"{}\" {style}", x.px(), (svg.height() + 16.0).px());
+        svg.element("text", &location, text);
     };
     let row = |svg: &mut SvgWriter, name: &str, values: Vec<String>, colour: &str| {
         svg.part(format!("pin {name}"));
         text(svg, Picture::MARGIN, &format!("fill=\"{}\"", palette.muted), name);
-        for (place, value) in values.iter().enumerate() {
-            let x = Picture::MARGIN + NAMES + step * (place as f64 + 0.5);
-            let look = format!("text-anchor=\"middle\" font-weight=\"600\" fill=\"{colour}\"");
-            let look = format!("x=\"{}\" y=\"{}\" {look}", x.px(), (svg.height() + 16.0).px());
-            svg.text_within(&look, value, step - 4.0, Font::new(12.0));
+        for (position, value) in values.iter().enumerate() {
+            let x = Picture::MARGIN + NAMES + step * (position as f64 + 0.5);
+            let style = format!("text-anchor=\"middle\" font-weight=\"600\" fill=\"{colour}\"");
+            let style = format!("x=\"{}\" y=\"{}\" {style}", x.px(), (svg.height() + 16.0).px());
+            svg.text_within(&style, value, step - 4.0, Font::new(12.0));
         }
         svg.down(ROW);
     };
@@ -43,8 +43,8 @@ pub(crate) fn draw(svg: &mut SvgWriter, pinned: &PinsPanel, width: f64) {
             svg.down(ROW);
         }
     }
-    for (place, card) in pinned.cards.iter().enumerate() {
-        svg.part(format!("pinned card {place}"));
+    for (position, card) in pinned.cards.iter().enumerate() {
+        svg.part(format!("pinned card {position}"));
         let mut left = Picture::MARGIN;
         if card.request.is_some() {
             let y = (svg.height() + 6.0).px();

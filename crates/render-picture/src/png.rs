@@ -100,7 +100,7 @@ pub fn png_with_fonts(svg: &str, fonts: Fonts<'_>) -> Result<Vec<u8>, String> {
 }
 
 fn render(svg: &str, scale: f32, options: &Options) -> Result<Vec<u8>, String> {
-    let tree = Tree::from_str(svg, options).map_err(|why| why.to_string())?;
+    let tree = Tree::from_str(svg, options).map_err(|error| error.to_string())?;
     let (width, height) = (tree.size().width() * scale, tree.size().height() * scale);
     if !(1.0..=MAX).contains(&width) || !(1.0..=MAX).contains(&height) {
         return Err(format!("expected at most {MAX} × {MAX} pixels, found {width} × {height}"));
@@ -108,5 +108,5 @@ fn render(svg: &str, scale: f32, options: &Options) -> Result<Vec<u8>, String> {
     let mut pixels = Pixmap::new(width.ceil() as u32, height.ceil() as u32)
         .ok_or("expected a picture of some pixels, found none")?;
     resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixels.as_mut());
-    pixels.encode_png().map_err(|why| why.to_string())
+    pixels.encode_png().map_err(|error| error.to_string())
 }

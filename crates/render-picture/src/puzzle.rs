@@ -54,12 +54,12 @@ fn layout(store: &Store, view: &PuzzleView, palette: Palette, width: f64) -> Lay
     let mut log_pen = SvgWriter::new(palette, run.language);
     logs::draw(&mut log_pen, &run.logs_drawing(pinned), width);
     let logs_height = log_pen.height();
-    let room = f64::from(measures.height) - svg.height() - logs_height - FOOTER;
+    let space = f64::from(measures.height) - svg.height() - logs_height - FOOTER;
 
     let ring = if is_narrow {
-        Size { width, height: ring_height.max(room - moves_height) }
+        Size { width, height: ring_height.max(space - moves_height) }
     } else {
-        Size { width: width * RING_SHARE, height: ring_height.max(room).max(moves_height) }
+        Size { width: width * RING_SHARE, height: ring_height.max(space).max(moves_height) }
     };
     let ring_top = svg.height();
     cluster::draw_within(&mut svg, &run, &Motion::of(store), ring);
@@ -80,10 +80,10 @@ fn layout(store: &Store, view: &PuzzleView, palette: Palette, width: f64) -> Lay
         draw_moves(&mut svg, view, corner, width - MARGIN);
     }
 
-    let place = format!("x=\"{}\" y=\"{}\"", (width - MARGIN).px(), (svg.height() + 28.0).px());
+    let location = format!("x=\"{}\" y=\"{}\"", (width - MARGIN).px(), (svg.height() + 28.0).px());
     svg.element(
         "text",
-        &format!("{place} text-anchor=\"end\" fill=\"{}\"", palette.muted),
+        &format!("{location} text-anchor=\"end\" fill=\"{}\"", palette.muted),
         &view.score,
     );
     let height = (svg.height() + FOOTER).round();
@@ -106,8 +106,8 @@ fn draw_texts(svg: &mut SvgWriter, view: &PuzzleView, width: f64) {
         let measured_size = if weight > 400 { size * 1.08 } else { size };
         for line in lines(text, width - 2.0 * MARGIN, measured_size) {
             let y = (svg.height() + size).px();
-            let look = format!("font-size=\"{size}\" font-weight=\"{weight}\" fill=\"{colour}\"");
-            svg.element("text", &format!("x=\"{MARGIN}\" y=\"{y}\" {look}"), &line);
+            let style = format!("font-size=\"{size}\" font-weight=\"{weight}\" fill=\"{colour}\"");
+            svg.element("text", &format!("x=\"{MARGIN}\" y=\"{y}\" {style}"), &line);
             svg.down(size * 1.25);
         }
         svg.down(GAP);
@@ -120,9 +120,9 @@ fn draw_moves(svg: &mut SvgWriter, view: &PuzzleView, corner: Point, right: f64)
     let mut row = Rect { x, y: corner.y, width: right - x, height: MOVE_ROW - GAP };
 
     for (server, moves) in &view.servers {
-        let place = format!("x=\"{}\" y=\"{}\"", corner.x.px(), (row.y + 21.0).px());
-        let look = format!("font-size=\"14\" font-weight=\"700\" fill=\"{}\"", svg.palette().ink);
-        svg.element("text", &format!("{place} {look}"), &server.to_string());
+        let location = format!("x=\"{}\" y=\"{}\"", corner.x.px(), (row.y + 21.0).px());
+        let style = format!("font-size=\"14\" font-weight=\"700\" fill=\"{}\"", svg.palette().ink);
+        svg.element("text", &format!("{location} {style}"), &server.to_string());
         for buttons in moves.chunks(FigureLayout::MOVES_PER_ROW) {
             draw_row(svg, buttons, row);
             row.y += MOVE_ROW;
@@ -172,9 +172,9 @@ fn draw_label(svg: &mut SvgWriter, label: &str, middle: Point, width: f64) {
 
     let mut baseline = middle.y + 4.0 - LABEL_LINE * (parts.len() - 1) as f64 / 2.0;
     for part in parts {
-        let place = format!("x=\"{}\" y=\"{}\"", middle.x.px(), baseline.px());
-        let look = format!("{place} text-anchor=\"middle\" fill=\"{}\"", svg.palette().muted);
-        svg.text_within(&look, &part, width, font);
+        let location = format!("x=\"{}\" y=\"{}\"", middle.x.px(), baseline.px());
+        let style = format!("{location} text-anchor=\"middle\" fill=\"{}\"", svg.palette().muted);
+        svg.text_within(&style, &part, width, font);
         baseline += LABEL_LINE;
     }
 }

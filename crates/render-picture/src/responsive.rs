@@ -249,8 +249,8 @@ fn layout(
     let title = lines(title(chrome), width - 2.0 * Picture::MARGIN, 15.0);
     for line in &title {
         let y = (svg.height() + 25.0).px();
-        let look = format!("font-size=\"14\" font-weight=\"700\" fill=\"{}\"", palette.ink);
-        svg.element("text", &format!("x=\"14\" y=\"{y}\" {look}"), line);
+        let style = format!("font-size=\"14\" font-weight=\"700\" fill=\"{}\"", palette.ink);
+        svg.element("text", &format!("x=\"14\" y=\"{y}\" {style}"), line);
         svg.down(TITLE_LINE);
     }
 
@@ -306,20 +306,20 @@ fn task_layout(mut svg: SvgWriter, body: &Body, width: f64, spare: f64) -> Layou
 
     if !body.header.is_standard {
         let right = (width - Picture::MARGIN).px();
-        let look = format!(
+        let style = format!(
             "x=\"{right}\" y=\"16\" text-anchor=\"end\" fill=\"{}\"",
             svg.palette().warning
         );
-        svg.text_within(&look, &body.header.raft, width - 2.0 * Picture::MARGIN, Font::new(12.0));
+        svg.text_within(&style, &body.header.raft, width - 2.0 * Picture::MARGIN, Font::new(12.0));
     }
     centred(svg, width, (top + body.height + spare).ceil())
 }
 
-pub(crate) fn centred(pen: SvgWriter, width: f64, height: f64) -> Layout {
+pub(crate) fn centred(writer: SvgWriter, width: f64, height: f64) -> Layout {
     let view = format!(
         "viewBox=\"0 0 {width} {height}\" height=\"{height}\" preserveAspectRatio=\"xMidYMin\""
     );
-    let svg = format!("<svg {view}>{}</svg>", pen.into_text());
+    let svg = format!("<svg {view}>{}</svg>", writer.into_text());
     Layout { svg, height: height as u32, button_top: None }
 }
 

@@ -15,9 +15,11 @@ impl SvgWriter {
 
     /// Opens the group of a panel at the current height, `left` from the edge.
     pub(crate) fn open_panel(&mut self, name: &str, left: f64, size: Size) {
-        let place = translate(Point::new(left, self.height()));
+        let location = translate(Point::new(left, self.height()));
         let size = format!("{} {}", size.width.px(), size.height.px());
-        self.raw(&format!("<g data-panel=\"{name}\" data-size=\"{size}\" transform=\"{place}\">"));
+        self.raw(&format!(
+            "<g data-panel=\"{name}\" data-size=\"{size}\" transform=\"{location}\">"
+        ));
     }
 
     /// Closes that group, and moves down by this distance.

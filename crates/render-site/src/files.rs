@@ -6,7 +6,7 @@ use std::fs;
 use std::path::Path;
 
 pub(crate) fn read(file: &Path) -> Outcome<Vec<u8>> {
-    fs::read(file).map_err(|why| format!("{}: {why}", file.display()))
+    fs::read(file).map_err(|error| format!("{}: {error}", file.display()))
 }
 
 /// The text of a file in UTF-8 or UTF-16, without a byte order mark and with plain line breaks.
@@ -36,7 +36,7 @@ pub(crate) fn checked_scenario(text: &str, file: &Path, start: usize) -> Outcome
 
 pub(crate) fn write(folder: &Path, path: &str, contents: &[u8]) -> Outcome {
     let file = folder.join(path);
-    let failed = |why: std::io::Error| format!("{}: {why}", file.display());
+    let failed = |error: std::io::Error| format!("{}: {error}", file.display());
     fs::create_dir_all(file.parent().unwrap_or(folder)).map_err(failed)?;
     fs::write(&file, contents).map_err(failed)
 }

@@ -86,7 +86,7 @@ impl OpenError {
     pub fn texts(&self, language: Language) -> Vec<String> {
         match self {
             Self::Scenario(errors) => {
-                errors.iter().map(|mistake| mistake.full_text(language)).collect()
+                errors.iter().map(|error| error.full_text(language)).collect()
             }
             Self::Link(_) | Self::Parameter(_) | Self::NoSuchLesson(_) => {
                 alloc::vec![self.text(language)]

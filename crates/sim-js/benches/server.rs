@@ -9,7 +9,7 @@ use std::time::Instant;
 
 fn main() {
     let all = NodeSet::first(NodeId::MAX);
-    let told = |why: sim_js::LoadError| panic!("{why}");
+    let told = |error: sim_js::LoadError| panic!("{error}");
     let compared = UserServer::load(SERVER).unwrap_or_else(told).on_servers(all);
     let blind = UserServer::load_blind(SERVER).unwrap_or_else(told).on_servers(all);
     let kinds = [("ours", None), ("compared with ours", Some(compared)), ("alone", Some(blind))];

@@ -68,12 +68,12 @@ fn fault(from: &str, to: &str) -> ProgramError {
     assert!(SERVER.contains(from), "{from}");
     let server = match UserServer::load(&SERVER.replacen(from, to, 1)) {
         Ok(server) => server.on_servers(NodeSet::first(NodeId::MAX)),
-        Err(why) => {
+        Err(error) => {
             return ProgramError {
                 handler: String::new(),
-                line: why.line,
-                kind: why.kind,
-                message: why.message,
+                line: error.line,
+                kind: error.kind,
+                message: error.message,
             };
         }
     };
@@ -139,8 +139,8 @@ fn what_would_fail_in_silence_is_refused_with_its_line_and_a_correction() {
 
 #[test]
 fn a_text_that_does_not_parse_is_refused_with_its_line() {
-    let why = UserServer::load("server({\n  requestVote( {\n})\n").unwrap_err();
-    assert!(0 < why.line, "{why}");
+    let error = UserServer::load("server({\n  requestVote( {\n})\n").unwrap_err();
+    assert!(0 < error.line, "{error}");
 }
 
 #[test]

@@ -52,7 +52,7 @@ pub fn refusal(timeline: &Timeline, goal: Goal) -> Option<Obstacle> {
 /// searches answer the same question.
 fn mix(timeline: &Timeline) -> FaultMix {
     let off = timeline.world().settings().raft.off;
-    let share = |theme| {
+    let frequency = |theme| {
         if off.iter().any(|rule| Theme::of_rule(rule) == Some(theme)) {
             Frequency::Default
         } else {
@@ -61,8 +61,8 @@ fn mix(timeline: &Timeline) -> FaultMix {
     };
 
     FaultMix::default()
-        .with(Fault::Clocks, share(Theme::Leases))
-        .with(Fault::Members, share(Theme::Members))
+        .with(Fault::Clocks, frequency(Theme::Leases))
+        .with(Fault::Members, frequency(Theme::Members))
 }
 
 /// The generator of random runs from the current moment, and its counters; none if the run is too long.

@@ -63,8 +63,8 @@ impl Frequency {
     }
 
     /// The weight of an action whose usual weight is this.
-    pub(crate) fn of(self, usual: u8) -> usize {
-        let usual = usize::from(usual);
+    pub(crate) fn of(self, default: u8) -> usize {
+        let usual = usize::from(default);
         match self {
             Self::Never => 0,
             Self::Rare => usual.div_ceil(4),
@@ -87,8 +87,8 @@ impl FaultMix {
 
     /// Returns the mix with this frequency for one kind.
     #[must_use]
-    pub const fn with(mut self, fault: Fault, share: Frequency) -> Self {
-        self.0[fault as usize] = share;
+    pub const fn with(mut self, fault: Fault, frequency: Frequency) -> Self {
+        self.0[fault as usize] = frequency;
         self
     }
 

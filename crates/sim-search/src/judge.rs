@@ -105,7 +105,7 @@ impl SearchWork {
         let mut run = Run::for_search(script);
         self.worlds += 1;
         let is_wanted =
-            |violation: &&Violation| property.is_none_or(|wanted| wanted == violation.property);
+            |violation: &&Violation| property.is_none_or(|expected| expected == violation.property);
         let extra_records =
             if property.is_some_and(Property::is_liveness) { MAX_WAITING } else { 0 };
 

@@ -58,9 +58,11 @@ impl Target {
 
     /// The violation that the last record shows, if one is the goal.
     pub(crate) fn violation(&self, world: &World) -> Option<Violation> {
-        let Goal::Violation(wanted) = self.goal else { return None };
+        let Goal::Violation(expected) = self.goal else { return None };
         let counts = |violation: &&Violation| {
-            wanted.map_or(!violation.property.is_liveness(), |wanted| wanted == violation.property)
+            expected.map_or(!violation.property.is_liveness(), |expected| {
+                expected == violation.property
+            })
         };
         world.record().consequences.violations.iter().find(counts).copied()
     }
@@ -69,7 +71,7 @@ impl Target {
     fn may_return(&self, world: &World, position: LogPosition) -> bool {
         let is_entry = |index: Index, entry: &Entry| {
             let is_same = match self.operation {
-                Some(wanted) => operation(entry) == wanted,
+                Some(expected) => operation(entry) == expected,
                 None => entry.term == position.term,
             };
             index == position.index && is_same
@@ -98,8 +100,8 @@ impl Target {
     fn is_stored(&self, world: &World, position: LogPosition) -> bool {
         // A snapshot may hold the entry.
         let has_entry = |log: &Log| match self.operation {
-            Some(wanted) => {
-                log.entry(position.index).is_some_and(|entry| operation(entry) == wanted)
+            Some(expected) => {
+                log.entry(position.index).is_some_and(|entry| operation(entry) == expected)
             }
             None => log.contains(position.index, position.term),
         };

@@ -52,15 +52,15 @@ fn a_request_without_an_answer_takes_effect_later_or_never() {
 
 /// True if some order explains all answers. Operations without an answer may be left out.
 fn by_trying(operations: &[Operation], value: Option<&str>, done: &mut Vec<bool>) -> bool {
-    let open = |place: usize| !done[place];
-    if (0..operations.len()).all(|place| !open(place) || operations[place].end.is_none()) {
+    let open = |position: usize| !done[position];
+    if (0..operations.len()).all(|position| !open(position) || operations[position].end.is_none()) {
         return true;
     }
-    for place in 0..operations.len() {
-        let one = &operations[place];
+    for position in 0..operations.len() {
+        let one = &operations[position];
         let waits = (0..operations.len())
             .any(|other| !done[other] && operations[other].end.is_some_and(|end| end < one.begin));
-        if done[place] || waits {
+        if done[position] || waits {
             continue;
         }
         let next = match &one.effect {
@@ -70,9 +70,9 @@ fn by_trying(operations: &[Operation], value: Option<&str>, done: &mut Vec<bool>
             }
         };
         let fits = !matches!(&one.answer, Some(Answer::Value(seen)) if seen.as_deref() != value);
-        done[place] = true;
+        done[position] = true;
         let explains = fits && by_trying(operations, next.as_deref(), done);
-        done[place] = false;
+        done[position] = false;
         if explains {
             return true;
         }

@@ -34,7 +34,7 @@ fn after_term_of(
     all: &mut BTreeSet<Table>,
 ) {
     let key = |log: &Vec<u64>| (log.last().copied(), log.len());
-    let takes_part = |place: usize| limits.get(place).is_none_or(|it| term <= *it);
+    let takes_part = |position: usize| limits.get(position).is_none_or(|it| term <= *it);
     for (leader, log) in leaders.map(|it| (it, &table[it])) {
         let votes = (0..table.len()).filter(|it| takes_part(*it) && key(&table[*it]) <= key(log));
         if !takes_part(leader) || votes.count() <= table.len() / 2 {
@@ -44,13 +44,13 @@ fn after_term_of(
             let mut own = log.clone();
             own.resize(length, term);
             let mut tables = vec![Vec::new()];
-            for (place, old) in table.iter().enumerate() {
+            for (position, old) in table.iter().enumerate() {
                 let copies =
                     (1..=length).map(|it| own[..it].to_vec()).filter(|it| !old.starts_with(it));
-                let logs: Vec<_> = if place == leader {
+                let logs: Vec<_> = if position == leader {
                     vec![own.clone()]
                 } else {
-                    copies.filter(|_| takes_part(place)).chain([old.clone()]).collect()
+                    copies.filter(|_| takes_part(position)).chain([old.clone()]).collect()
                 };
                 tables = extended(&tables, &logs);
             }
@@ -164,7 +164,7 @@ fn entries_of_small_tables_are_lost_exactly_if_brute_force_loses_them() {
     for ((servers, longest, highest), down) in
         test_scale::sample(sizes.into_iter().chain(with_down).chain([((5, 2, 3), 4)]))
     {
-        let is_down = |place: usize| down >> place & 1 == 1;
+        let is_down = |position: usize| down >> position & 1 == 1;
         let up = |table: &Table| {
             (0..servers).filter(|it| !is_down(*it)).map(|it| table[it].clone()).collect()
         };
@@ -235,14 +235,14 @@ fn reachable_with_commits(
 /// Counts an answer as possible, impossible or unknown, unless brute force disagrees.
 fn count(counts: &mut [u64; 3], timeline: &Timeline, is_reached: bool) {
     let answer = LogQuestions::of(timeline).expect("a table").occurrence();
-    let (place, is_right) = match answer {
+    let (position, is_right) = match answer {
         Occurrence::Possible(_) => (0, is_reached),
         Occurrence::Impossible(_) => (1, !is_reached),
         Occurrence::Unknown => (2, true),
     };
     let settings = timeline.world().settings();
     assert!(is_right, "{:?}: {answer:?}", settings.start.rows(settings.servers));
-    counts[place] += 1;
+    counts[position] += 1;
 }
 
 #[test]
@@ -258,9 +258,9 @@ fn a_commit_index_can_occur_exactly_if_brute_force_commits_its_entry() {
         {
             let commits: Vec<_> =
                 reached.iter().filter(|it| it.0 == *table).map(|it| &it.1).collect();
-            for (place, log) in table.iter().enumerate() {
+            for (position, log) in table.iter().enumerate() {
                 for index in 1..=log.len() {
-                    let timeline = stating(table, |rows| rows[place].commit_index = index as u8);
+                    let timeline = stating(table, |rows| rows[position].commit_index = index as u8);
                     count(
                         &mut counts,
                         &timeline,

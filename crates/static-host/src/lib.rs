@@ -27,16 +27,16 @@ const PORTS_TRIED: u16 = 50;
 ///
 /// # Errors
 /// None of the tried ports is free.
-pub fn listen(wanted: u16) -> Result<(TcpListener, u16), String> {
+pub fn listen(expected: u16) -> Result<(TcpListener, u16), String> {
     let mut last = String::new();
-    for port in wanted..=wanted.saturating_add(PORTS_TRIED - 1) {
+    for port in expected..=expected.saturating_add(PORTS_TRIED - 1) {
         match TcpListener::bind((Ipv4Addr::LOCALHOST, port)) {
             Ok(listener) => return Ok((listener, port)),
-            Err(why) => last = why.to_string(),
+            Err(error) => last = error.to_string(),
         }
     }
     Err(format!(
-        "expected a free port among the {PORTS_TRIED} from {wanted} on, found none: {last}"
+        "expected a free port among the {PORTS_TRIED} from {expected} on, found none: {last}"
     ))
 }
 
@@ -137,8 +137,8 @@ fn place(path: &str, folder: &Path) -> Option<PathBuf> {
         return None;
     }
     // A symbolic link may lead out of the folder.
-    let place = folder.join(below).canonicalize().ok()?;
-    place.starts_with(folder.canonicalize().ok()?).then_some(place)
+    let path = folder.join(below).canonicalize().ok()?;
+    path.starts_with(folder.canonicalize().ok()?).then_some(path)
 }
 
 /// Undoes the percent encoding of a path.
@@ -159,8 +159,8 @@ fn digit(byte: u8) -> Option<u8> {
     u8::try_from(char::from(byte).to_digit(16)?).ok()
 }
 
-fn kind(place: &Path) -> &'static str {
-    match place.extension().and_then(|end| end.to_str()).unwrap_or_default() {
+fn kind(path: &Path) -> &'static str {
+    match path.extension().and_then(|end| end.to_str()).unwrap_or_default() {
         "html" => "text/html; charset=utf-8",
         "js" | "mjs" => "text/javascript; charset=utf-8",
         "css" => "text/css; charset=utf-8",
@@ -183,9 +183,9 @@ mod tests {
     #[test]
     fn a_taken_port_is_passed_over() {
         let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
-        let wanted = taken.local_addr().unwrap().port();
-        let (_listener, port) = listen(wanted).unwrap();
-        assert!(wanted < port);
+        let expected = taken.local_addr().unwrap().port();
+        let (_listener, port) = listen(expected).unwrap();
+        assert!(expected < port);
     }
     use std::net::Ipv4Addr;
 

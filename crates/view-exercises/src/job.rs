@@ -83,7 +83,7 @@ impl Job {
         match scenario::parse(text) {
             Ok(run) if matches!(self.work, Work::Play(_)) => trial(&self.code, &run),
             Ok(run) => play_to_end(&self.code, run),
-            Err(why) => Ok(Report::error("error", why.to_string(), 0)),
+            Err(error) => Ok(Report::error("error", error.to_string(), 0)),
         }
     }
 

@@ -23,25 +23,25 @@ fn name_and_link(fragment: &str) -> (&str, &str) {
 }
 
 impl ExerciseState {
-    /// Opens `own`, `own/2` or `own/2/LINK`. `kept` returns what the browser has stored for an exercise.
+    /// Opens `own`, `own/2` or `own/2/LINK`. `saved` returns what the browser has stored for an exercise.
     pub fn open(
         fragment: &str,
         threads: u32,
-        kept: impl Fn(&Exercise) -> SavedExercise,
+        saved: impl Fn(&Exercise) -> SavedExercise,
     ) -> (Self, Vec<Effect>) {
         let fragment = scenario::unescaped(fragment);
         let (name, link) = name_and_link(&fragment);
 
         let exercise = Exercise::named(name).unwrap_or(&EXERCISES[0]);
-        let kept = kept(exercise);
+        let saved = saved(exercise);
         let mut state = Self {
             exercise,
-            code: kept.code.clone().unwrap_or_else(|| exercise.template.to_owned()),
+            code: saved.code.clone().unwrap_or_else(|| exercise.template.to_owned()),
             cells: Cells::default(),
             revision: 0,
             tried_code: String::new(),
             inserted_code: exercise.template.to_owned(),
-            saved: kept,
+            saved,
             earlier: Vec::new(),
             is_unsaved: false,
             keeps_vote: false,

@@ -20,8 +20,8 @@ struct Page {
 
 impl Page {
     fn open(fragment: &str, code: Option<&str>) -> Self {
-        let kept = SavedExercise { code: code.map(str::to_owned), is_done: false };
-        let (state, requests) = ExerciseState::open(fragment, 1, |_| kept.clone());
+        let saved = SavedExercise { code: code.map(str::to_owned), is_done: false };
+        let (state, requests) = ExerciseState::open(fragment, 1, |_| saved.clone());
         let mut page = Self { workshop: state, requests: Vec::new(), clusters: 2_000 };
         page.carry_out(requests);
         page
@@ -81,11 +81,11 @@ impl Page {
             if page.sheet().choices.is_empty() {
                 page.tell(Msg::Search);
             }
-            let mut said = page.tell(Msg::Choose(choice));
+            let mut text = page.tell(Msg::Choose(choice));
             if page.sheet().choices.is_empty() {
-                said = page.tell(Msg::Search);
+                text = page.tell(Msg::Search);
             }
-            assert!(page.sheet().choices.iter().any(|it| it.has_failed), "{choice}: {said}");
+            assert!(page.sheet().choices.iter().any(|it| it.has_failed), "{choice}: {text}");
         }
     }
 

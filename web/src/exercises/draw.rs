@@ -49,9 +49,9 @@ pub(super) fn exercise(
         notify.filter_reform(
             move |click| if click == StageClick::Button { action.clone() } else { None },
         );
-    let button = |(place, (text, msg)): (usize, &(String, Msg))| {
-        let look = if place == 0 && *msg != Msg::Stop { "primary" } else { "plain" };
-        let class = classes!(look, (*msg == Msg::Search).then_some("is-breaking"));
+    let button = |(position, (text, msg)): (usize, &(String, Msg))| {
+        let style = if position == 0 && *msg != Msg::Stop { "primary" } else { "plain" };
+        let class = classes!(style, (*msg == Msg::Search).then_some("is-breaking"));
         html! { <button {class} onclick={on_click(notify, msg.clone())}>{ text }</button> }
     };
     let section_class = classes!("front-play", sheet.is_of_search.then_some("is-of-search"));
@@ -191,12 +191,12 @@ fn watch(event: &MouseEvent) -> Msg {
         let any = ports::seed() as usize;
         return Msg::Watch((any % Dots::WIDTH) as u8, (any / Dots::WIDTH % Dots::HEIGHT) as u8);
     };
-    let room = picture.get_bounding_client_rect();
+    let space = picture.get_bounding_client_rect();
     let columns = Dots::WIDTH as f64;
     let rows = Dots::HEIGHT as f64;
-    let dot = (room.width() / (columns + 1.0)).min(room.height() / (rows + 1.0));
-    let x = (f64::from(event.client_x()) - room.x() - room.width() / 2.0) / dot + columns / 2.0;
-    let y = (f64::from(event.client_y()) - room.y() - room.height() / 2.0) / dot + rows / 2.0;
+    let dot = (space.width() / (columns + 1.0)).min(space.height() / (rows + 1.0));
+    let x = (f64::from(event.client_x()) - space.x() - space.width() / 2.0) / dot + columns / 2.0;
+    let y = (f64::from(event.client_y()) - space.y() - space.height() / 2.0) / dot + rows / 2.0;
     Msg::Watch(x as u8, y as u8)
 }
 

@@ -232,7 +232,7 @@ impl ExerciseScreen {
         for request in requests {
             match request {
                 Effect::StartWorkers(jobs) => engine.work(&jobs),
-                Effect::Save(kept) => self.stored.keep(state, &kept),
+                Effect::Save(saved) => self.stored.keep(state, &saved),
                 Effect::MoveCaret(line) => self.caret = Some(line),
                 Effect::UpdateAddress(fragment) => ports::replace_fragment(&fragment),
                 Effect::Navigate(fragment) => ports::go_to(&fragment),

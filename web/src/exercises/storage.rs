@@ -73,7 +73,7 @@ impl Stored {
     }
 
     /// Stores the code and its earlier versions, and tells the exercise's state whether that worked.
-    pub(super) fn keep(&mut self, state: &mut ExerciseState, kept: &SavedExercise) {
+    pub(super) fn keep(&mut self, state: &mut ExerciseState, saved: &SavedExercise) {
         // A suspended tab misses storage events, and is about to overwrite newer code.
         if let Some(newer) = self.refresh(state) {
             view_exercises::archive(state, &newer);
@@ -87,12 +87,12 @@ impl Stored {
         // The stored code is overwritten only once its archived copy is safe.
         let earlier = view_exercises::earlier(state).join(BETWEEN);
         let is_saved = write("earlier", Some(&earlier))
-            && write("code", kept.code.as_deref())
-            && write("done", kept.is_done.then_some("yes"));
+            && write("code", saved.code.as_deref())
+            && write("done", saved.is_done.then_some("yes"));
         UNSAVED.with_borrow_mut(|all| {
             all.retain(|it| it.0 != exercise.name);
             if !is_saved {
-                let versions = view_exercises::earlier(state).iter().chain(&kept.code);
+                let versions = view_exercises::earlier(state).iter().chain(&saved.code);
                 all.extend(versions.map(|code| (exercise.name, code.clone())));
             }
             ports::set_saved(ports::Work::Code, all.is_empty());

@@ -11,8 +11,8 @@ impl App {
     pub(super) fn handle_user_msg(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let earlier_actions = self.store.action_count();
         let mut redraws = self.handle(ctx, msg);
-        if let Some(sequel) = self.store.follow_up(earlier_actions) {
-            redraws |= self.play_or_skip(ctx, sequel);
+        if let Some(pending_story) = self.store.follow_up(earlier_actions) {
+            redraws |= self.play_or_skip(ctx, pending_story);
         }
         redraws
     }

@@ -140,8 +140,8 @@ impl Host {
             return;
         }
         self.reported_at = now;
-        for news in self.reporter.take_events(store, chrome.notice.as_ref()) {
-            self.post(&news);
+        for events in self.reporter.take_events(store, chrome.notice.as_ref()) {
+            self.post(&events);
         }
     }
 

@@ -94,10 +94,10 @@ impl Animator {
         let is_coarse = scene.is_playing && !scene.ring.has_labels();
         let pixels = (TAU * scene.ring.radius) as f32;
 
-        for &(id, share) in &scene.motion.timers {
-            let share = if is_coarse { (share * pixels).floor() / pixels } else { share };
+        for &(id, fraction) in &scene.motion.timers {
+            let fraction = if is_coarse { (fraction * pixels).floor() / pixels } else { fraction };
             if let Some(arc) = self.handles.of(&shape::timer_name(id)) {
-                arc.set("stroke-dashoffset", timer_offset(scene.ring.radius, share));
+                arc.set("stroke-dashoffset", timer_offset(scene.ring.radius, fraction));
             }
         }
     }

@@ -282,9 +282,9 @@ impl App {
         let language = self.page.chrome.language;
         // One button beside several servers would stand out as the answer.
         let has_buttons = question.answers.iter().any(|it| it.server.is_none());
-        let answer = |(place, it): (usize, &AnswerView)| {
+        let answer = |(position, it): (usize, &AnswerView)| {
             if question.is_open {
-                let onclick = on_click(&self.dispatch, Msg::Answer(place));
+                let onclick = on_click(&self.dispatch, Msg::Answer(position));
                 return html! { if has_buttons { <button {onclick}>{ &it.label }</button> } };
             }
             let (class, sign) = verdict(question, it, language);

@@ -27,7 +27,7 @@ pub(crate) fn move_focus(event: KeyboardEvent) {
         panel.query_selector_all("header button").map_or(0, |all| all.length() as usize);
     let first = if is_backward { 0 } else { in_header.max(1) };
     let place = buttons.iter().position(|button| *button == focused);
-    let next = place.map_or(first, |place| place + 1);
+    let next = place.map_or(first, |position| position + 1);
     if buttons.iter().cycle().skip(next).take(buttons.len()).any(ports::focus) {
         event.prevent_default();
         event.stop_propagation();

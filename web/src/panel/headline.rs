@@ -98,7 +98,7 @@ fn Contents(props: &Props) -> Html {
     };
 
     let repairs = held.as_ref().unwrap_or(&headline.repairs).iter().enumerate();
-    let buttons = repairs.filter(|(_, (_, msg))| !is_heal(msg)).map(|(place, repair)| {
+    let buttons = repairs.filter(|(_, (_, msg))| !is_heal(msg)).map(|(position, repair)| {
         let (label, msg) = repair.clone();
         let is_current = !headline.is_outdated && headline.repairs.contains(repair);
         let release = release.clone();
@@ -111,7 +111,7 @@ fn Contents(props: &Props) -> Html {
         });
         html! {
             <button
-                class={(place == 0).then_some("primary")}
+                class={(position == 0).then_some("primary")}
                 aria-disabled={(!is_current).then_some("true")}
                 {onclick}
                 onpointerenter={hold.reform(|_| ())}

@@ -30,9 +30,9 @@ pub(crate) struct Roles {
 
 impl Drawing for Roles {
     fn draw(&self) -> Html {
-        let Self { panel, size: room, language, dispatch } = self;
+        let Self { panel, size: space, language, dispatch } = self;
         let RolesDrawing { view_box, arrows, boxes, latest } =
-            RolesDrawing::of(panel, *room, *language);
+            RolesDrawing::of(panel, *space, *language);
         let majority = &panel.majority;
         html! {
             <section class="panel roles" aria-label={text!(language, "panel.roles")}>
@@ -51,7 +51,7 @@ impl Drawing for Roles {
                         role="group"
                         aria-label={text!(language, "panel.roles")}
                     >
-                        { for arrows.into_iter().enumerate().map(|(place, it)| arrow(it, place == 0, dispatch)) }
+                        { for arrows.into_iter().enumerate().map(|(position, it)| arrow(it, position == 0, dispatch)) }
                         { for boxes.into_iter().map(|it| role_box(it, panel, dispatch)) }
                         { for latest.iter().map(shape::draw) }
                     </svg>

@@ -118,7 +118,7 @@ pub(crate) fn scene(view: &Scene, notify: &Callback<StageClick>) -> Html {
                 { act(view, notify) }
                 <>{ for all.servers }</>
                 if view.can_cut {
-                    { for (1..stage.servers.len()).map(|place| between(view, place, notify)) }
+                    { for (1..stage.servers.len()).map(|position| between(view, position, notify)) }
                 }
                 { all.leader_placeholder }
                 { all.link_legend }
@@ -150,11 +150,11 @@ fn lane(view: &Scene, lane: Option<Lane>, [name, does]: [String; 2]) -> Html {
 /// The indexes beside the logs. As answers they are for pointers: the same buttons stand in the text.
 fn indexes(rows: &[(Index, Option<usize>)], notify: &Callback<StageClick>) -> Html {
     let row = |&(index, answer): &(Index, Option<usize>)| match answer {
-        Some(place) => {
+        Some(position) => {
             html! {
                 <li
                     class="is-asked"
-                    onclick={notify.reform(move |_: MouseEvent| StageClick::Answer(place))}
+                    onclick={notify.reform(move |_: MouseEvent| StageClick::Answer(position))}
                 >
                     { index.0.to_string() }
                 </li>
@@ -193,10 +193,10 @@ fn link(link: &LinkLine) -> Html {
 
 /// The light of a leader on the lanes, which ends where the network is cut.
 fn light(stage: &Stage, leader: &StageServer, [left, right]: [f32; 2]) -> Html {
-    let place = stage.column_of(leader.id);
+    let position = stage.column_of(leader.id);
     let columns = stage.size.columns;
-    let x = Stage::column(place, columns);
-    let id = format!("light-{place}");
+    let x = Stage::column(position, columns);
+    let id = format!("light-{position}");
     html! {
         <g key={id.clone()} class={term_class(leader.term)}>
             <linearGradient
@@ -287,8 +287,8 @@ fn flight(number: usize, flight: &Flight, details: &[FlightMark<'_>]) -> Html {
 }
 
 /// The place between two servers, where the network can be cut.
-fn between(view: &Scene, place: usize, notify: &Callback<StageClick>) -> Html {
-    let press = notify.reform(move |_: MouseEvent| StageClick::Between(place));
+fn between(view: &Scene, position: usize, notify: &Callback<StageClick>) -> Html {
+    let press = notify.reform(move |_: MouseEvent| StageClick::Between(position));
     let label = view.language.text(if view.stage.cuts.is_empty() {
         key!("scene.cut-here")
     } else {
@@ -296,8 +296,8 @@ fn between(view: &Scene, place: usize, notify: &Callback<StageClick>) -> Html {
     });
     html! {
         <button
-            key={format!("between {place}")}
-            class={classes!("between", at(place))}
+            key={format!("between {position}")}
+            class={classes!("between", at(position))}
             aria-label={label}
             title={label}
             onclick={press}
@@ -308,27 +308,27 @@ fn between(view: &Scene, place: usize, notify: &Callback<StageClick>) -> Html {
 /// The one button. It stays where it is while there is nothing to do, so that the focus does, too.
 fn act(view: &Scene, notify: &Callback<StageClick>) -> Html {
     let press = notify.reform(|_: MouseEvent| StageClick::Button);
-    let (look, place, text) = match &view.button {
+    let (style, location, text) = match &view.button {
         None => ("is-away", "at-throne".to_owned(), String::new()),
         Some(button) => {
-            let look = match button.kind {
+            let style = match button.kind {
                 ButtonKind::Fault => "is-breaking",
                 ButtonKind::Repair => "is-mending",
                 ButtonKind::Quiet => "is-quiet",
             };
-            (look, place(&view.stage, button.place), button.text.clone())
+            (style, place(&view.stage, button.place), button.text.clone())
         }
     };
     if let Some(address) = view.button.as_ref().and_then(|button| button.address.clone()) {
         return html! {
-            <a key="act" class={classes!("front-act", look, place)} href={address}>{ text }</a>
+            <a key="act" class={classes!("front-act", style, location)} href={address}>{ text }</a>
         };
     }
     let is_away = view.button.is_none();
     html! {
         <button
             key="act"
-            class={classes!("front-act", look, place)}
+            class={classes!("front-act", style, location)}
             tabindex={is_away.then_some("-1")}
             aria-label={is_away.then_some(text!(view.language, "scene.watch"))}
             aria-disabled={is_away.then_some("true")}

@@ -3,10 +3,10 @@
 use view::geometry::Round;
 
 /// The class of a column, by its place from 0.
-pub(crate) fn at(place: usize) -> String {
-    format!("at-{place}")
+pub(crate) fn at(position: usize) -> String {
+    format!("at-{position}")
 }
 
-pub(crate) fn percent(share: f32) -> String {
-    format!("{}%", f64::from(share).precise())
+pub(crate) fn percent(fraction: f32) -> String {
+    format!("{}%", f64::from(fraction).precise())
 }

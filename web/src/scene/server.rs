@@ -25,20 +25,20 @@ pub(super) fn column(
     for part in parts {
         match part {
             ServerMark::FormerPlace => has_left = true,
-            ServerMark::Timer(share) => {
+            ServerMark::Timer(fraction) => {
                 timer = html! {
                     <circle
                         class="front-arc"
                         r="47"
                         pathLength="1"
                         transform="rotate(-90)"
-                        stroke-dasharray={format!("{} 1", f64::from(share).precise())}
+                        stroke-dasharray={format!("{} 1", f64::from(fraction).precise())}
                     />
                 }
             }
-            ServerMark::Body(standing) => {
-                role = role_class(standing);
-                face.push(body(standing, core::mem::take(&mut timer)));
+            ServerMark::Body(role_kind) => {
+                role = role_class(role_kind);
+                face.push(body(role_kind, core::mem::take(&mut timer)));
             }
             ServerMark::Crown => face.push(html! {
                 <path class="front-crown" transform={CROWN_TRANSFORM} d={CROWN} />
@@ -176,8 +176,8 @@ fn entry(view: &Scene, it: &EntryView, details: Vec<EntryMark>) -> Html {
 }
 
 /// One of the votes that a candidate needs.
-fn vote(place: usize, needed: usize, is_received: bool) -> Html {
-    let x = vote_box_left(place, needed);
+fn vote(position: usize, needed: usize, is_received: bool) -> Html {
+    let x = vote_box_left(position, needed);
     let vote_class = classes!("vote", (!is_received).then_some("is-missing"));
     html! { <rect class={vote_class} x={x.to_string()} y="15" width="9" height="9" rx="2" /> }
 }

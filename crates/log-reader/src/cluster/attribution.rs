@@ -296,7 +296,7 @@ impl Attribution {
                 with_events.push(name);
             }
         }
-        let Some(room) = Limit::Servers.max().checked_sub(with_events.len()) else {
+        let Some(space) = Limit::Servers.max().checked_sub(with_events.len()) else {
             return Err(Limit::Servers);
         };
 
@@ -311,7 +311,7 @@ impl Attribution {
                     reader,
                 )
             });
-            for writer in similar.take(room) {
+            for writer in similar.take(space) {
                 let has_lines = true;
                 servers.insert(self.server(writer.name), has_lines);
             }

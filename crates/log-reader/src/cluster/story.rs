@@ -81,11 +81,11 @@ impl Line<'_> {
     }
 
     /// Adds a crash or a restart.
-    fn add_action(&mut self, act: ServerAction) {
+    fn add_action(&mut self, chosen: ServerAction) {
         let action = Performed {
             resets_links: false,
             edit: None,
-            action: act.into(),
+            action: chosen.into(),
             is_random: false,
             is_implied: false,
             record: None,

@@ -159,8 +159,8 @@ impl ProcessLog {
     /// Withdraws the reports by which the process that wrote this line would have ended.
     pub(crate) fn on_line(&mut self, prefix: Prefix<'_>, reports: &mut [Report]) {
         // The new process runs beside the old one.
-        if let Some(place) = self.successions.iter().position(|it| it.old.wrote(prefix)) {
-            let old = self.decide(place, None, reports);
+        if let Some(position) = self.successions.iter().position(|it| it.old.wrote(prefix)) {
+            let old = self.decide(position, None, reports);
             self.processes.push(old);
         }
 
@@ -184,11 +184,11 @@ impl ProcessLog {
     /// Ends a succession, and gives its reports this symptom. Returns the old process.
     fn decide(
         &mut self,
-        place: usize,
+        position: usize,
         symptom: Option<Symptom>,
         reports: &mut [Report],
     ) -> Process {
-        let Succession { old, starts } = self.successions.remove(place);
+        let Succession { old, starts } = self.successions.remove(position);
         for start in starts {
             let report = &mut reports[start];
             report.symptom = symptom;

@@ -93,13 +93,13 @@ fn the_same_log_is_read_from_many_spellings() {
             lines.join("\n")
         },
     ];
-    for (place, text) in spellings.iter().enumerate() {
+    for (position, text) in spellings.iter().enumerate() {
         let mut read = told(&read(text));
         let mut usual = usual.clone();
         // Of the same millisecond, the order in the file counts.
         read.sort_by_key(|it| (it.0, it.1));
         usual.sort_by_key(|it| (it.0, it.1));
-        assert_eq!(read, usual, "spelling {place}:\n{text}");
+        assert_eq!(read, usual, "spelling {position}:\n{text}");
     }
 }
 

@@ -312,12 +312,9 @@ fn a_server_that_follows_again_may_have_a_leader() {
     let status = |rest: &str| Trace::read(format!("{lost}{rest}"), &[], None).status();
     assert_eq!(status("12:00:11 a1 became follower at term 5\n"), Status::NoLeader);
     assert_eq!(status("12:00:12 a1 became follower at term 6\n"), Status::Unknown);
-    let stands = "12:00:12 a1 became candidate at term 6\n";
-    assert_eq!(status(stands), Status::NoLeader);
-    assert_eq!(
-        status(&format!("{stands}12:00:13 a1 became follower at term 6\n")),
-        Status::Unknown
-    );
+    let state = "12:00:12 a1 became candidate at term 6\n";
+    assert_eq!(status(state), Status::NoLeader);
+    assert_eq!(status(&format!("{state}12:00:13 a1 became follower at term 6\n")), Status::Unknown);
 }
 
 #[test]

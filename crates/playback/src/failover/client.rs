@@ -180,8 +180,8 @@ impl Client {
     fn on_reply(&mut self, request: &ClientRequest, world: &World) {
         // The scenario's client settings can make the simulator retry a write under another number.
         let id = request.retry_of.unwrap_or(request.id);
-        let Ok(place) = self.requests.binary_search_by_key(&id, |(id, _)| *id) else { return };
-        let write = &mut self.writes[self.requests[place].1];
+        let Ok(position) = self.requests.binary_search_by_key(&id, |(id, _)| *id) else { return };
+        let write = &mut self.writes[self.requests[position].1];
 
         write.is_pending = false;
         if is_acknowledged(request) {

@@ -11,17 +11,17 @@ const ELECTION_ROUNDS: u64 = 2;
 /// settings disturbs it if that alone would fail a write.
 pub(super) fn longest_election(world: &World, initial: &Settings) -> Duration {
     let timeout = world.settings().longest_timeout();
-    let usual = initial.broadcast_time();
+    let default = initial.broadcast_time();
     let is_timely =
-        |round: &Duration| *round < timeout && (*round < CLIENT_TIMEOUT || *round <= usual);
+        |round: &Duration| *round < timeout && (*round < CLIENT_TIMEOUT || *round <= default);
 
-    let round = rounds(world).into_iter().filter(is_timely).max().unwrap_or(usual.min(timeout));
+    let round = rounds(world).into_iter().filter(is_timely).max().unwrap_or(default.min(timeout));
     Duration(ELECTION_ROUNDS * round.0 + 1)
 }
 
 /// The longest time from a request to its reply, for each link between running servers.
 fn rounds(world: &World) -> Vec<Duration> {
-    let usual = world.broadcast_time();
+    let default = world.broadcast_time();
     let usual_latency = world.settings().link.latency.max;
     let running = servers_where(world, |server| server.running().is_some());
 
@@ -29,7 +29,7 @@ fn rounds(world: &World) -> Vec<Duration> {
     for from in running.iter() {
         for to in running.iter().filter(|to| *to != from && can_send(world, from, *to)) {
             let extra = world.link(from, to).latency.max.0.saturating_sub(usual_latency.0);
-            rounds.push(Duration(usual.0 + 2 * extra));
+            rounds.push(Duration(default.0 + 2 * extra));
         }
     }
     rounds

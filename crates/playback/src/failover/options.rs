@@ -175,7 +175,7 @@ fn read_change(text: &str) -> Option<Change> {
     let numbers: Vec<u64> = text.split('.').map(|it| it.parse().ok()).collect::<Option<_>>()?;
     let (number, values) = numbers.split_first()?;
     let setting = Setting::by_number(*number)?;
-    let amount = match (setting.default, values) {
+    let setting_value = match (setting.default, values) {
         (SettingValue::Number(_), &[value]) => SettingValue::Number(value.try_into().ok()?),
         (SettingValue::Fraction(_), &[value]) => SettingValue::Fraction(value.try_into().ok()?),
         (SettingValue::Duration(_), &[value]) => SettingValue::Duration(Duration(value)),
@@ -189,8 +189,8 @@ fn read_change(text: &str) -> Option<Change> {
         _ => return None,
     };
 
-    setting.check(amount).ok()?;
-    Some(Change::Setting(setting, amount))
+    setting.check(setting_value).ok()?;
+    Some(Change::Setting(setting, setting_value))
 }
 
 fn optional_rule(number: u64) -> Option<Rule> {

@@ -77,8 +77,9 @@ impl Progress {
         let mut has_effect = vec![false; self.requests.len()];
         for attempt in world.completed_from(0).chain(world.pending()) {
             let first_attempt = attempt.retry_of.unwrap_or(attempt.id);
-            if let Ok(place) = self.requests.binary_search_by_key(&first_attempt, |(id, _)| *id) {
-                has_effect[place] |= has_taken_effect(attempt, world);
+            if let Ok(position) = self.requests.binary_search_by_key(&first_attempt, |(id, _)| *id)
+            {
+                has_effect[position] |= has_taken_effect(attempt, world);
             }
         }
 

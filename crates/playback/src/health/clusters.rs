@@ -10,12 +10,12 @@ pub fn clusters(world: &World) -> Vec<NodeSet> {
     let mut clusters: Vec<NodeSet> = Vec::new();
     for server in world.servers() {
         let founder = founder(world, server);
-        let place = founders.iter().position(|it| *it == founder).unwrap_or(founders.len());
-        if place == founders.len() {
+        let position = founders.iter().position(|it| *it == founder).unwrap_or(founders.len());
+        if position == founders.len() {
             founders.push(founder);
             clusters.push(NodeSet::EMPTY);
         }
-        clusters[place].insert(server.node().id());
+        clusters[position].insert(server.node().id());
     }
     clusters
 }

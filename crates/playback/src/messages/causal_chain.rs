@@ -97,11 +97,11 @@ fn view(
         (None, None) => record::headline(playback.timeline(), &step.record, language),
     };
 
-    let mistake = skipped_rule_view(step, language);
-    if let Some(mistake) = &mistake
+    let skipped_rule = skipped_rule_view(step, language);
+    if let Some(skipped_rule) = &skipped_rule
         && step.record.consequences.server.is_some()
     {
-        headline = mistake.sentence.clone();
+        headline = skipped_rule.sentence.clone();
     }
 
     StepView {
@@ -114,7 +114,7 @@ fn view(
         kind: kind(chain, step),
         headline,
         section: told.map_or("", |(fired, _)| fired.rule().section()),
-        skipped_rule: mistake,
+        skipped_rule,
         line: None,
         is_here: playback.record() == step.record.number,
     }
@@ -210,15 +210,15 @@ pub fn violation_mark(playback: &Playback, server: NodeId) -> Option<ViolationMa
     if !chain.involved_servers().contains(server) {
         return None;
     }
-    let place = chain.steps.iter().rposition(|step| step.server == Some(server))?;
-    let step = &chain.steps[place];
-    Some(ViolationMark { number: place + 1, kind: kind(chain, step), term: step.term })
+    let position = chain.steps.iter().rposition(|step| step.server == Some(server))?;
+    let step = &chain.steps[position];
+    Some(ViolationMark { number: position + 1, kind: kind(chain, step), term: step.term })
 }
 
 /// The mark of the server that acts at the shown moment, while a violation is explained.
 #[must_use]
 pub fn selected_step(playback: &Playback, server: NodeId) -> Option<ViolationMark> {
-    let actor = match playback.log() {
+    let stage_server = match playback.log() {
         Some(log) if log.causal_chain().is_some() => log.trace.state_at_record(log.record)?.server,
         None if playback.causal_chain().is_some() => {
             let record = playback.timeline().world().record();
@@ -228,7 +228,7 @@ pub fn selected_step(playback: &Playback, server: NodeId) -> Option<ViolationMar
         }
         Some(_) | None => return None,
     };
-    if actor != server {
+    if stage_server != server {
         return None;
     }
     Some(ViolationMark { number: 0, kind: StepKind::Rule, term: Term(0) })

@@ -97,7 +97,7 @@ pub fn profile_name(profile: &Profile, language: Language) -> String {
     if profile.successor.is_none() {
         language.part("profile", profile.id, 0).to_owned()
     } else {
-        let timeout = profile.known_settings().find(|figure| figure.setting == "election timeout");
-        text!(language, "profile-unnamed", range = timeout.map_or("", |figure| figure.value))
+        let timeout = profile.known_settings().find(|known| known.setting == "election timeout");
+        text!(language, "profile-unnamed", range = timeout.map_or("", |known| known.value))
     }
 }

@@ -170,10 +170,10 @@ impl Period {
         let mut findings: Vec<Quoted> = all.iter().map(|it| quoted(trace, it, nouns)).collect();
         if all.iter().all(|it| it.quote.line != outage.shown_by.line) {
             let text = opening(trace, outage, nouns);
-            let place = all.partition_point(|it| {
+            let position = all.partition_point(|it| {
                 (it.quote.time, it.quote.line) < (outage.shown_by.time, outage.shown_by.line)
             });
-            findings.insert(place, Quoted::of(trace, text, outage.shown_by, language));
+            findings.insert(position, Quoted::of(trace, text, outage.shown_by, language));
         }
         if is_only_election(trace, outage) {
             let is_failover = outage.end.is_some() && !outage.start_event.is_confirmed();
@@ -308,7 +308,7 @@ pub fn lesson(trace: &Trace, outage: &Outage) -> Option<&'static str> {
     let disrupts = outage.start_event == OutageStart::SteppedDown
         && has(Symptom::HigherVote)
         && has(Symptom::RejectedLog);
-    let old = outage.previous.and_then(|place| trace.leaders().get(place));
+    let old = outage.previous.and_then(|position| trace.leaders().get(position));
     let is_old = |it: &Finding| it.is_failure() && it.peer.as_ref() == old.map(|it| &it.server);
     let is_shutdown = |it: &Finding| {
         let is_orderly = !it.is_free_form && it.exit.is_none_or(|exit| exit == Exit::Clean);

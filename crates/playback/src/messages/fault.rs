@@ -128,10 +128,10 @@ pub(super) fn fault_list(faults: &[Fault], world: &World, language: Language) ->
         names.push(text!(language, "fault-all-down", servers = list(down, language)));
     }
 
-    let room = MAX_FAULTS - names.len();
-    names.extend(faults.iter().take(room).map(|fault| phrase(*fault, world, language)));
-    if faults.len() > room {
-        names.push(text!(language, "fault-more", count = faults.len() - room));
+    let space = MAX_FAULTS - names.len();
+    names.extend(faults.iter().take(space).map(|fault| phrase(*fault, world, language)));
+    if faults.len() > space {
+        names.push(text!(language, "fault-more", count = faults.len() - space));
     }
     names.join(comma(language))
 }

@@ -70,7 +70,7 @@ fn file(log: &OpenLog, language: Language) -> LogFile {
         (text!(language, "log-starts"), counts.starts),
         (text!(language, "log-messages"), counts.messages),
     ];
-    let broken = log.trace.violations().len();
+    let violation_count = log.trace.violations().len();
     LogFile {
         name: log.name.clone(),
         read: text!(language, "log-lines-of", count = counts.read, of = counts.lines),
@@ -88,9 +88,9 @@ fn file(log: &OpenLog, language: Language) -> LogFile {
             .map(|it| skipped_lines(log, it, language))
             .collect(),
         patterns: log.patterns.clone(),
-        pattern_error: log.pattern_error.as_ref().map(|wrong| pattern_error(wrong, language)),
+        pattern_error: log.pattern_error.as_ref().map(|error| pattern_error(error, language)),
         violation_count: summary(&log.trace, language),
-        has_violation: 0 < broken,
+        has_violation: 0 < violation_count,
     }
 }
 
@@ -141,8 +141,8 @@ const ROLES: [&str; 6] = ["leader", "candidate", "pre-candidate", "follower", "l
 
 /// The mistake in a pattern, in a sentence.
 #[must_use]
-pub fn pattern_error(wrong: &PatternError, language: Language) -> String {
-    match wrong {
+pub fn pattern_error(error: &PatternError, language: Language) -> String {
+    match error {
         PatternError::Unknown(name) => {
             let values: Vec<String> = match name.split_once('=').map(|(key, _)| key.trim()) {
                 Some("role") => ROLES.iter().map(|it| format!("{{role={it}}}")).collect(),

@@ -117,10 +117,10 @@ impl Wording<'_> {
     fn working(&self) -> (&'static str, String) {
         const SECOND: u64 = 1_000_000;
         let language = self.language;
-        let seen = &self.forecast.observation;
+        let observation = &self.forecast.observation;
 
         let now = (self.world.now(), self.world.record().number);
-        let has_failure_ahead = seen.last_failure.is_some_and(|sent| sent >= now);
+        let has_failure_ahead = observation.last_failure.is_some_and(|sent| sent >= now);
         let leader = self.world.leader().and_then(|id| self.world.server(id));
         let can_commit = leader.is_some_and(|leader| !leader.is_frozen())
             && !self.health.conditions.iter().any(Condition::stops_commits);
@@ -129,7 +129,7 @@ impl Wording<'_> {
         }
 
         // A bound in whole seconds does not count down while it is read.
-        let bound = Duration(seen.recovery.0.max(1).next_multiple_of(SECOND));
+        let bound = Duration(observation.recovery.0.max(1).next_multiple_of(SECOND));
         let figures = text!(language, "forecast-recovers", time = self.seconds(bound));
         if can_commit {
             (text!(language, "forecast-interrupted"), figures)
@@ -140,18 +140,22 @@ impl Wording<'_> {
 
     fn unstable(&self) -> (&'static str, String) {
         let language = self.language;
-        let seen = &self.forecast.observation;
-        let time = self.seconds(seen.horizon);
-        let leaders = seen.leaders;
+        let observation = &self.forecast.observation;
+        let time = self.seconds(observation.horizon);
+        let leaders = observation.leaders;
 
-        match seen.failed {
+        match observation.failed {
             0 if leaders > 1 => (
                 text!(language, "unstable-leaders"),
                 text!(language, "forecast-leaders", time = time, leaders = leaders),
             ),
             0 => (
                 text!(language, "unstable-at-risk"),
-                text!(language, "forecast-loses-leader", time = self.seconds(seen.idle_horizon)),
+                text!(
+                    language,
+                    "forecast-loses-leader",
+                    time = self.seconds(observation.idle_horizon)
+                ),
             ),
             failed if leaders > 1 => (
                 text!(language, "unstable-flaps"),
@@ -174,14 +178,14 @@ impl Wording<'_> {
 
     fn stuck(&self) -> (&'static str, String) {
         let language = self.language;
-        let seen = &self.forecast.observation;
+        let observation = &self.forecast.observation;
         if self.obstacle().is_some() {
             return (text!(language, "forecast-no-commit"), String::new());
         }
 
         // Without an obstacle, the experiment is the only evidence, so its length matters.
-        let figures = text!(language, "forecast-stuck", time = self.seconds(seen.horizon));
-        if seen.leaders > 1 {
+        let figures = text!(language, "forecast-stuck", time = self.seconds(observation.horizon));
+        if observation.leaders > 1 {
             (text!(language, "forecast-stuck-flaps"), figures)
         } else {
             (text!(language, "forecast-no-commit"), figures)
@@ -204,8 +208,8 @@ impl Wording<'_> {
 
     /// The obstacle that explains why writes fail, the cause, and then all other faults.
     fn reason(&self) -> String {
-        let seen = &self.forecast.observation;
-        let obstacle = match seen.outcome {
+        let observation = &self.forecast.observation;
+        let obstacle = match observation.outcome {
             Outcome::Works => return self.harmless_faults(),
             Outcome::Unstable => None,
             Outcome::Stuck => self.obstacle(),
@@ -214,7 +218,7 @@ impl Wording<'_> {
         match obstacle {
             Some(Condition::NoQuorum(_)) => self.missing_voters(),
             Some(obstacle) => join([self.added(obstacle), self.cause()]),
-            None => join([self.candidates(seen.candidates), self.cause()]),
+            None => join([self.candidates(observation.candidates), self.cause()]),
         }
     }
 
@@ -353,15 +357,15 @@ impl Wording<'_> {
 
     fn fates(&self) -> Vec<(RequestId, String)> {
         let language = self.language;
-        let seen = &self.forecast.observation;
+        let observation = &self.forecast.observation;
         let count = self.world.pending().count();
 
         let mut fates = Vec::new();
-        for (place, request) in self.world.pending().enumerate() {
-            if place >= MAX_FATES && place + MAX_FATES < count {
+        for (position, request) in self.world.pending().enumerate() {
+            if position >= MAX_FATES && position + MAX_FATES < count {
                 continue;
             }
-            let Some((_, fate)) = seen.fates.iter().find(|(id, _)| *id == request.id) else {
+            let Some((_, fate)) = observation.fates.iter().find(|(id, _)| *id == request.id) else {
                 continue;
             };
             let phrase = match fate {
@@ -370,7 +374,7 @@ impl Wording<'_> {
                 Fate::Overwritten => text!(language, "fate-overwritten").to_owned(),
                 Fate::Rejected => text!(language, "fate-rejected").to_owned(),
                 Fate::Unanswered => {
-                    text!(language, "fate-unanswered", time = self.seconds(seen.horizon))
+                    text!(language, "fate-unanswered", time = self.seconds(observation.horizon))
                 }
             };
             fates.push((request.id, phrase));

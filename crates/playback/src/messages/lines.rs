@@ -14,26 +14,26 @@ use sim::RoleKind;
 /// The explanation of the violation at the log's current position.
 #[must_use]
 pub(crate) fn causal_chain(log: &OpenLog, language: Language) -> Option<ViolationSummary> {
-    let broken = log.causal_chain()?;
-    let id = broken.violation.property.id();
+    let found = log.causal_chain()?;
+    let id = found.violation.property.id();
     let name = language.part("property", id, 0);
-    let when = broken.evidence.last().and_then(|last| log.trace.state_at_record(last.record));
+    let when = found.evidence.last().and_then(|last| log.trace.state_at_record(last.record));
     let time = format!("{} s", when.map(|moment| clock::brief(moment.time)).unwrap_or_default());
-    let steps = (1..).zip(&broken.evidence);
-    let next = log.explained.map(|place| place + 1);
-    let next = next.and_then(|place| Some((place, log.trace.violations().get(place)?)));
-    let next = next.map(|(place, next)| (place, next.violation.property.id()));
+    let steps = (1..).zip(&found.evidence);
+    let next = log.explained.map(|position| position + 1);
+    let next = next.and_then(|position| Some((position, log.trace.violations().get(position)?)));
+    let next = next.map(|(position, next)| (position, next.violation.property.id()));
     Some(ViolationSummary {
         title: text!(language, "violation-at", property = name, time = time),
-        text: violation(&log.trace, broken, &|id| server_name(&log.trace, id), language),
+        text: violation(&log.trace, found, &|id| server_name(&log.trace, id), language),
         sentence: language.part("property", id, 3),
-        section: broken.violation.property.section(),
+        section: found.violation.property.section(),
         entries: Vec::new(),
         summary: text!(language, "log-shown-by").to_owned(),
         steps: steps.filter_map(|(number, it)| step(log, number, it, language)).collect(),
         can_replay: false,
-        cause: broken.cause.map(|it| (language.part("cause", it.id(), 0), it.section())),
-        next: next.map(|(place, id)| (place, language.part("property", id, 0))),
+        cause: found.cause.map(|it| (language.part("cause", it.id(), 0), it.section())),
+        next: next.map(|(position, id)| (position, language.part("property", id, 0))),
     })
 }
 
@@ -76,9 +76,9 @@ fn kind(log: &OpenLog, it: &Evidence) -> StepKind {
 pub(super) fn violation_mark(log: &OpenLog, id: NodeId) -> Option<ViolationMark> {
     let evidence = &log.causal_chain()?.evidence;
     let moment = |it: &Evidence| log.trace.state_at_record(it.record).filter(|it| it.server == id);
-    let place = evidence.iter().rposition(|it| moment(it).is_some())?;
-    let term = moment(&evidence[place])?.state.term;
-    Some(ViolationMark { number: place + 1, kind: kind(log, &evidence[place]), term })
+    let position = evidence.iter().rposition(|it| moment(it).is_some())?;
+    let term = moment(&evidence[position])?.state.term;
+    Some(ViolationMark { number: position + 1, kind: kind(log, &evidence[position]), term })
 }
 
 /// The letters of a long line that are shown before and after the part that matters.

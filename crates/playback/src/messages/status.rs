@@ -101,8 +101,8 @@ pub fn cause(cause: &OutageCause<'_>, nouns: &Nouns<'_>) -> String {
 fn headline(trace: &Trace, nouns: &Nouns<'_>) -> String {
     let language = nouns.language;
     match (trace.status(), open(trace), trace.cut_off()) {
-        (Status::Leader(place), ..) => {
-            let leader = &trace.leaders()[place];
+        (Status::Leader(position), ..) => {
+            let leader = &trace.leaders()[position];
             let server = nouns.noun(&leader.server);
             let time =
                 when(trace, trace.state_at_record(leader.record).map_or(0, |it| it.line), language);

@@ -41,11 +41,11 @@ impl Claim {
     /// Describes a violation or a warning.
     #[must_use]
     pub fn of(trace: &Trace, suspect: &Suspect, language: Language) -> Self {
-        let Suspect { violation: broken, assumptions } = suspect;
+        let Suspect { violation: found, assumptions } = suspect;
         let name = |server| named(trace, server, language);
         let nouns = Nouns::of(trace, language);
-        let property = language.part("property", broken.violation.property.id(), 0);
-        let last = broken.evidence.last().and_then(|it| trace.state_at_record(it.record));
+        let property = language.part("property", found.violation.property.id(), 0);
+        let last = found.evidence.last().and_then(|it| trace.state_at_record(it.record));
         let time = when(trace, last.map_or(0, |it| it.line), language);
         let line = |it: &log_reader::Evidence| {
             let moment = trace.state_at_record(it.record)?;
@@ -63,8 +63,8 @@ impl Claim {
             } else {
                 text!(language, "log-warning", property = property, time = time)
             },
-            sentence: violation(trace, broken, &name, language),
-            lines: broken.evidence.iter().filter_map(line).collect(),
+            sentence: violation(trace, found, &name, language),
+            lines: found.evidence.iter().filter_map(line).collect(),
             assumptions: assumptions
                 .iter()
                 .map(|it| language.part("assume", it.id(), 0).to_owned())

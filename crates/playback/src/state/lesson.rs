@@ -75,13 +75,13 @@ impl Lesson {
         self
     }
 
-    /// A lesson at its note `place`, or at its last.
-    fn at(name: Option<&'static str>, scenario: Scenario, place: usize) -> Self {
-        let place = place.min(scenario.notes.len().saturating_sub(1));
+    /// A lesson at its note `position`, or at its last.
+    fn at(name: Option<&'static str>, scenario: Scenario, position: usize) -> Self {
+        let position = position.min(scenario.notes.len().saturating_sub(1));
         Self {
             name,
             scenario,
-            note_index: place,
+            note_index: position,
             passage: None,
             is_closed: false,
             answers: SortedMap::new(),
@@ -91,20 +91,21 @@ impl Lesson {
 
     /// The question at this note.
     #[must_use]
-    pub fn question_at(&self, place: usize) -> Option<&Question> {
-        self.scenario.lesson.question_at(self.scenario.notes.get(place)?.moment)
+    pub fn question_at(&self, position: usize) -> Option<&Question> {
+        self.scenario.lesson.question_at(self.scenario.notes.get(position)?.moment)
     }
 
     /// True if this note is about the second run. None if the lesson leaves the choice to its reader.
     #[must_use]
-    pub fn is_second_run_at(&self, place: usize) -> Option<bool> {
-        self.scenario.lesson.is_second_run_at(self.scenario.notes.get(place)?.moment)
+    pub fn is_second_run_at(&self, position: usize) -> Option<bool> {
+        self.scenario.lesson.is_second_run_at(self.scenario.notes.get(position)?.moment)
     }
 
     /// The number of the first note that is about the second run.
     #[must_use]
     pub fn first_note_of_second_run(&self) -> Option<usize> {
-        (0..self.scenario.notes.len()).find(|place| self.is_second_run_at(*place) == Some(true))
+        (0..self.scenario.notes.len())
+            .find(|position| self.is_second_run_at(*position) == Some(true))
     }
 
     /// The task of the current note.
@@ -113,15 +114,15 @@ impl Lesson {
         self.scenario.lesson.goal_at(self.scenario.notes.get(self.note_index)?.moment)
     }
 
-    /// The lesson of this name at its note `place`, or at its last; nothing if there is none.
-    pub(crate) fn open(name: &str, place: usize) -> Option<Self> {
+    /// The lesson of this name at its note `position`, or at its last; nothing if there is none.
+    pub(crate) fn open(name: &str, position: usize) -> Option<Self> {
         let lesson = scenario::lessons::find(name)?;
-        Some(Self::at(Some(lesson.name), lesson.scenario(), place))
+        Some(Self::at(Some(lesson.name), lesson.scenario(), position))
     }
 
     /// The same for a stored run of that lesson, which keeps its revision of the simulator.
-    pub(crate) fn open_for(name: &str, script: &Script, place: usize) -> Option<Self> {
-        let mut lesson = Self::open(name, place)?;
+    pub(crate) fn open_for(name: &str, script: &Script, position: usize) -> Option<Self> {
+        let mut lesson = Self::open(name, position)?;
         lesson.scenario.script.settings.revision = script.settings.revision;
         Some(lesson)
     }
@@ -132,15 +133,15 @@ impl Lesson {
         if self.scenario.script.settings.revision == Settings::REVISION { self.name } else { None }
     }
 
-    /// A reader's own scenario at its note `place`; none if it is nothing but its actions.
+    /// A reader's own scenario at its note `position`; none if it is nothing but its actions.
     #[must_use]
-    pub fn of(scenario: Scenario, place: usize) -> Option<Self> {
+    pub fn of(scenario: Scenario, position: usize) -> Option<Self> {
         let has_text = !scenario.title.is_empty()
             || !scenario.notes.is_empty()
             || !scenario.expectations.is_empty()
             || !scenario.lesson.is_empty()
             || scenario.end != scenario.default_end();
-        has_text.then(|| Self::at(None, scenario, place))
+        has_text.then(|| Self::at(None, scenario, position))
     }
 
     /// The lesson, which is about the run `home`, for another run: without what it says after the two have parted.
@@ -207,9 +208,9 @@ impl Lesson {
     }
 
     /// A scenario with these texts and the actions of the script.
-    pub(crate) fn from_text(words: &str, script: &Script, place: usize) -> Option<Self> {
+    pub(crate) fn from_text(words: &str, script: &Script, position: usize) -> Option<Self> {
         let scenario = scenario::parse(words).ok()?;
-        Self::of(Scenario { script: script.clone(), ..scenario }, place)
+        Self::of(Scenario { script: script.clone(), ..scenario }, position)
     }
 
     /// The name of the lesson that comes after it, if one does.

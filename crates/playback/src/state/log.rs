@@ -120,7 +120,7 @@ impl OpenLog {
                 let options = Options { patterns, ..self.options() };
                 Self::of_log(self.name, &mut Log::resume(&self.trace, options))
             }
-            Err(wrong) => Self { pattern_error: Some(wrong), ..self },
+            Err(error) => Self { pattern_error: Some(error), ..self },
         }
     }
 
@@ -196,8 +196,8 @@ impl LogPosition {
             (Some(now), _) => log.seek(now),
             (None, violation) => log.seek_record(violation.unwrap_or(log.trace.records())),
         }
-        let (patterns, wrong) = self.typed;
-        OpenLog { unit: self.unit, patterns, pattern_error: wrong, ..log }
+        let (patterns, error) = self.typed;
+        OpenLog { unit: self.unit, patterns, pattern_error: error, ..log }
     }
 }
 

@@ -22,24 +22,24 @@ const HARMLESS: [&str; 9] =
 
 impl Playback {
     /// Goes to a note of the lesson, on the lesson's own run.
-    pub fn go_to_note(&mut self, place: usize) -> Option<RunNotice> {
+    pub fn go_to_note(&mut self, position: usize) -> Option<RunNotice> {
         let lesson = self.lesson.as_mut()?;
-        let at = lesson.scenario.notes.get(place)?.moment.at;
-        lesson.note_index = place;
+        let at = lesson.scenario.notes.get(position)?.moment.at;
+        lesson.note_index = position;
         lesson.passage = None;
         lesson.goal_faults = None;
         if self.lesson_is_left() {
             self.end_comparison();
             self.timeline.switch(self.lesson_branch);
         }
-        let notice = self.show_run_of(place);
+        let notice = self.show_run_of(position);
         self.start_seek(at).or(notice)
     }
 
     /// Shows the run that this note is about, at the same time.
-    pub fn show_run_of(&mut self, place: usize) -> Option<RunNotice> {
+    pub fn show_run_of(&mut self, position: usize) -> Option<RunNotice> {
         let lesson = self.lesson.as_ref()?;
-        let is_second = lesson.is_second_run_at(place)?;
+        let is_second = lesson.is_second_run_at(position)?;
         let comparison = lesson.scenario.lesson.comparison?;
         let is_compared = self.pair.as_ref().is_some_and(|pair| pair.comparison == comparison);
         if is_second && !is_compared {
@@ -59,10 +59,10 @@ impl Playback {
 
     /// Shows the last note about this run at or before this time, without moving the run.
     pub fn show_note_at(&mut self, time: sim::Time) {
-        if let Some(place) = self.other_note_at(time)
+        if let Some(position) = self.other_note_at(time)
             && let Some(lesson) = &mut self.lesson
         {
-            lesson.note_index = place;
+            lesson.note_index = position;
             lesson.goal_faults = None;
         }
     }
@@ -85,8 +85,8 @@ impl Playback {
 
     /// Goes back to the current note, or from there to the one before.
     pub fn previous_note(&mut self) -> Option<RunNotice> {
-        let place = self.lesson.as_ref()?.note_index;
-        self.go_to_note(if self.is_at_note() { place.saturating_sub(1) } else { place })
+        let position = self.lesson.as_ref()?.note_index;
+        self.go_to_note(if self.is_at_note() { position.saturating_sub(1) } else { position })
     }
 
     /// True if the run is at the moment of the current note.
@@ -112,9 +112,9 @@ impl Playback {
         lesson.passage = None;
         lesson.goal_faults = None;
         lesson.note_index += 1;
-        let place = lesson.note_index;
+        let position = lesson.note_index;
         // Without a branch for the second run, the first one stays.
-        self.show_run_of(place);
+        self.show_run_of(position);
         true
     }
 
@@ -159,8 +159,8 @@ impl Playback {
     pub fn reopen_lesson(&mut self) -> Option<RunNotice> {
         let lesson = self.lesson.as_mut()?;
         lesson.is_closed = false;
-        let place = lesson.note_index;
-        self.go_to_note(place)
+        let position = lesson.note_index;
+        self.go_to_note(position)
     }
 
     /// The question that waits for an answer.
@@ -178,10 +178,10 @@ impl Playback {
         let asking = self.lesson().filter(|it| !it.is_closed && !self.lesson_is_left());
         let next = asking.and_then(|lesson| {
             let mut notes = lesson.scenario.notes.iter().enumerate().skip(lesson.note_index);
-            let asks = |place: &usize| {
-                lesson.question_at(*place).is_some() && lesson.answers.get(place).is_none()
+            let asks = |position: &usize| {
+                lesson.question_at(*position).is_some() && lesson.answers.get(position).is_none()
             };
-            notes.find(|(place, _)| asks(place)).map(|(_, note)| note.moment.at)
+            notes.find(|(position, _)| asks(position)).map(|(_, note)| note.moment.at)
         });
         // A moment behind the question has given its answer away already.
         next.filter(|at| self.timeline.now() <= *at).unwrap_or(Time(u64::MAX))
@@ -282,14 +282,14 @@ impl Playback {
     pub fn before_goal(&self) -> Option<OpenRequest> {
         let mut lesson = self.lesson.clone()?;
         let moment = lesson.goal()?.moment;
-        let place = lesson.note_index;
+        let position = lesson.note_index;
         let script = &mut lesson.scenario.script;
         if lesson.name.is_none() {
             // A link to a run in the middle of the task has the reader's actions too.
             script.actions.retain(|timed| Moment::from(timed) <= moment);
         }
         lesson.goal_faults = None;
-        Some(OpenRequest::of_lesson(lesson, place))
+        Some(OpenRequest::of_lesson(lesson, position))
     }
 }
 

@@ -97,8 +97,8 @@ impl Playback {
             let moment = Moment::new(time);
             scenario.add_note(moment, language, text);
             let all = &mut scenario.lesson.marks;
-            let place = all.partition_point(|(at, _)| *at <= moment);
-            all.splice(place..place, marks.into_iter().map(|mark| (moment, mark)));
+            let position = all.partition_point(|(at, _)| *at <= moment);
+            all.splice(position..position, marks.into_iter().map(|mark| (moment, mark)));
         }
         scenario.end = scenario.end.max(scenario.last_named());
         self.replace_notes(Lesson::of(scenario, 0));
@@ -112,8 +112,8 @@ impl Playback {
         let had_usual_end =
             self.lesson.as_ref().is_none_or(|it| it.scenario.end == it.scenario.default_end());
         scenario.add_note(moment, language, "");
-        let place = scenario.notes.partition_point(|it| it.moment < moment);
-        let note = &mut scenario.notes[place];
+        let position = scenario.notes.partition_point(|it| it.moment < moment);
+        let note = &mut scenario.notes[position];
         note.text = core::mem::take(&mut note.text).with(language, text);
         if MAX_TEXT_BYTES < note.text.read(language).len() || MAX_NOTES < scenario.notes.len() {
             return false;
@@ -121,8 +121,8 @@ impl Playback {
         let Scenario { notes, lesson: teaching, .. } = &mut scenario;
         let is_needed =
             teaching.question_at(moment).is_some() || teaching.goal_at(moment).is_some();
-        if notes[place].text.is_empty() && !is_needed {
-            notes.remove(place);
+        if notes[position].text.is_empty() && !is_needed {
+            notes.remove(position);
             teaching.marks.retain(|(at, _)| *at != moment);
         } else if let Some(pins) = self.chosen_pins() {
             teaching.marks.retain(|(at, it)| *at != moment || !matches!(it, Highlight::Pin(_)));
@@ -136,7 +136,7 @@ impl Playback {
         } else {
             scenario.end.max(scenario.last_named())
         };
-        self.replace_notes(Lesson::of(scenario, place));
+        self.replace_notes(Lesson::of(scenario, position));
         true
     }
 }

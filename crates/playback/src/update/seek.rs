@@ -193,7 +193,7 @@ impl Playback {
                 let here = if is_forward { log.record } else { log.record.saturating_sub(1) };
                 let (before, _) = history.marks_of(kind, here);
                 let place = if is_forward { Some(before) } else { before.checked_sub(1) };
-                match place.and_then(|place| history.mark_of(kind, place)) {
+                match place.and_then(|position| history.mark_of(kind, position)) {
                     Some(marker) => marker.record,
                     None => return Some(RunNotice::NoSuchEvent),
                 }

@@ -273,8 +273,9 @@ impl Playback {
     #[must_use]
     pub fn visit(&self) -> Visit {
         let branches = self.timeline.branches().iter().enumerate();
-        let branches: Option<Vec<SavedBranch>> =
-            branches.map(|(place, branch)| self.save_branch(BranchId(place), branch)).collect();
+        let branches: Option<Vec<SavedBranch>> = branches
+            .map(|(position, branch)| self.save_branch(BranchId(position), branch))
+            .collect();
         let lesson = self.lesson.as_ref();
         let written = lesson.filter(|lesson| lesson.name.is_none());
         Visit {
@@ -321,16 +322,16 @@ impl Playback {
     }
 
     fn restored(visit: &Visit, user_servers: Option<sim::UserServers>) -> Option<Self> {
-        let kept =
+        let scripts =
             visit.branches.iter().map(SavedBranch::restore).collect::<Option<Vec<BranchScript>>>();
         if visit.engine != ENGINE_VERSION || visit.has_user_code != user_servers.is_some() {
             return None;
         }
-        let mut kept = kept?;
-        for it in &mut kept {
+        let mut scripts = scripts?;
+        for it in &mut scripts {
             it.script.settings.user_servers = user_servers;
         }
-        let mut playback = Self::of(Timeline::restore(kept, BranchId(visit.current))?);
+        let mut playback = Self::of(Timeline::restore(scripts, BranchId(visit.current))?);
         if let Some(pair) = &visit.pair {
             playback.resume_pair(pair);
         }
@@ -338,10 +339,10 @@ impl Playback {
         playback.timeline.seek_within(Time(visit.time), visit.record, max);
         let names = visit.branches.iter().zip(0..);
         playback.names = names
-            .filter_map(|(branch, place)| Some((BranchId(place), branch.name.clone()?)))
+            .filter_map(|(branch, position)| Some((BranchId(position), branch.name.clone()?)))
             .collect();
-        let named = visit.lesson.as_ref().and_then(|(name, place)| {
-            Lesson::open_for(name, playback.timeline.branch().script(), *place)
+        let named = visit.lesson.as_ref().and_then(|(name, position)| {
+            Lesson::open_for(name, playback.timeline.branch().script(), *position)
         });
         playback.lesson_branch = BranchId(visit.lesson_branch);
         let first = playback
@@ -351,15 +352,15 @@ impl Playback {
             .map(|branch| branch.script().clone());
         let written = visit.lesson_text.as_ref().zip(first);
         let written =
-            || written.and_then(|((words, place), it)| Lesson::from_text(words, &it, *place));
+            || written.and_then(|((words, position), it)| Lesson::from_text(words, &it, *position));
         playback.lesson = named.or_else(written).map(|it| it.with_progress(&visit.progress));
-        for (place, (kept, branch)) in
+        for (position, (kept, branch)) in
             visit.branches.iter().zip(playback.timeline.branches()).enumerate()
         {
             if let Some(words) = &kept.notes {
                 playback
                     .other_lessons
-                    .insert(BranchId(place), Lesson::from_text(words, branch.script(), 0));
+                    .insert(BranchId(position), Lesson::from_text(words, branch.script(), 0));
             }
         }
         if let Some(pins) = &visit.pins {

@@ -87,7 +87,7 @@ pub(crate) fn analyze(args: &Analyze) -> Result<ExitCode> {
 
     let home = args.host.playground_url()?;
     let output = if args.json {
-        serde_json::to_string_pretty(&analysis).map_err(|why| why.to_string())?
+        serde_json::to_string_pretty(&analysis).map_err(|error| error.to_string())?
     } else {
         report(args, &analysis, world, home)
     };

@@ -53,7 +53,7 @@ fn recovery_row(
     // says anything about the real log.
     let depends_on_log = match &result {
         Ok(_) | Err(CostError::Diverged(_)) => true,
-        Err(CostError::Refused(why)) => matches!(why, Refusal::NotOnDisk(..)),
+        Err(CostError::Refused(error)) => matches!(error, Refusal::NotOnDisk(..)),
     };
     let is_unknown = depends_on_log && world.settings().start.unknown().contains(id);
     let known_cost = if is_unknown { None } else { result.as_ref().ok() };

@@ -23,10 +23,10 @@ pub(crate) fn time_or_end(text: &str) -> Result<Moment, String> {
 pub(crate) fn fault(text: &str) -> Result<(Fault, Frequency), String> {
     let (kind, share) = text.split_once('=').unwrap_or((text, ""));
     let fault = Fault::ALL.into_iter().find(|fault| fault.id().eq_ignore_ascii_case(kind.trim()));
-    let share =
+    let frequency =
         Frequency::ALL.into_iter().find(|known| known.id().eq_ignore_ascii_case(share.trim()));
-    if let (Some(fault), Some(share)) = (fault, share) {
-        return Ok((fault, share));
+    if let (Some(fault), Some(frequency)) = (fault, frequency) {
+        return Ok((fault, frequency));
     }
 
     let kinds = Fault::ALL.map(Fault::id).join(", ");

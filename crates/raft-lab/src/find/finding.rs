@@ -18,18 +18,18 @@ pub(super) struct Finding {
 }
 
 impl Finding {
-    /// Describes a run of the search. `wanted` is the only property that counts, if there is one.
+    /// Describes a run of the search. `expected` is the only property that counts, if there is one.
     pub(super) fn of(
         found: Counterexample,
         server: Option<&Server>,
-        wanted: Option<Property>,
+        expected: Option<Property>,
     ) -> Result<Self> {
         let Some(server) = server else { return Ok(Self::without_blame(found)) };
         let judgement = server.judge(&found.script, found.at, MAX_RECORDS)?;
 
         // The blame is about the first violation, which may not be the wanted one.
         if let Outcome::Violation(first) = &judgement.outcome
-            && wanted.is_some_and(|property| property != first.property)
+            && expected.is_some_and(|property| property != first.property)
         {
             return Ok(Self::without_blame(found));
         }
@@ -38,7 +38,7 @@ impl Finding {
 
     /// The first prepared run that the server does not pass.
     pub(super) fn of_exercise_tests(server: &Server) -> Result<Option<Self>> {
-        let failed = first_failure(&server.code).map_err(|why| server.load_error(&why))?;
+        let failed = first_failure(&server.code).map_err(|error| server.load_error(&error))?;
         let Some(FailedRun { run, judgement, .. }) = failed else { return Ok(None) };
 
         let found = Counterexample { script: run.script, failure: Failure::Stuck, at: run.end };

@@ -40,9 +40,9 @@ pub(crate) fn merge(files: &[PathBuf]) -> Result<ExitCode> {
                     note!("{location}: skipped, because the line is incomplete");
                     continue;
                 }
-                Err(why) => {
+                Err(error) => {
                     return Err(format!(
-                        "{location}: expected a line of raft-lab find --json: {why}"
+                        "{location}: expected a line of raft-lab find --json: {error}"
                     ));
                 }
             };

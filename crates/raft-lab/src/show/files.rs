@@ -36,11 +36,11 @@ pub(super) fn read_all(arguments: &[String], language: Language) -> Result<LogFi
 
 /// Opens a file that the user named.
 pub(super) fn open(path: &str) -> Result<File> {
-    File::open(path).map_err(|why| {
-        if why.kind() == ErrorKind::NotFound {
+    File::open(path).map_err(|error| {
+        if error.kind() == ErrorKind::NotFound {
             format!("{path}: expected a file, found no such file")
         } else {
-            format!("{path}: {why}")
+            format!("{path}: {error}")
         }
     })
 }
@@ -177,7 +177,7 @@ impl LogFiles {
         let padding = bytes.iter().rev().take_while(|byte| **byte == 0).count();
         let (mut text, error) =
             self.read_within_limit(path, MultiGzDecoder::new(bytes.as_slice()), UNKNOWN_SIZE)?;
-        if error.is_some_and(|why| padding < 8 || why.kind() == ErrorKind::UnexpectedEof) {
+        if error.is_some_and(|error| padding < 8 || error.kind() == ErrorKind::UnexpectedEof) {
             self.skip(path, FileSkipReason::Damaged);
             if !is_tar(&text) {
                 drop_partial_line(&mut text);
@@ -190,7 +190,7 @@ impl LogFiles {
     /// Adds the logs in a tar archive, each as `ARCHIVE/MEMBER`. Damage ends the archive, but is no error.
     fn add_tar(&mut self, path: &str, bytes: &[u8], depth: usize) -> Result<()> {
         let mut archive = tar::Archive::new(bytes);
-        for entry in archive.entries().map_err(|why| format!("{path}: {why}"))? {
+        for entry in archive.entries().map_err(|error| format!("{path}: {error}"))? {
             let Ok(entry) = entry else {
                 self.skip(path, FileSkipReason::Damaged);
                 break;

@@ -196,7 +196,7 @@ pub(super) fn report(log: &OpenLog, language: Language) -> Result<String> {
         skipped: skipped.collect(),
         notes: file_notes(&log.trace, usize::MAX, language),
     };
-    Ok(serde_json::to_string(&report).map_err(|why| why.to_string())? + "\n")
+    Ok(serde_json::to_string(&report).map_err(|error| error.to_string())? + "\n")
 }
 
 fn line(trace: &Trace, Quote { line, time }: Quote) -> Line<'_> {

@@ -76,7 +76,7 @@ fn options(args: &Show) -> Result<Options> {
     let language = args.language.value;
     let mut patterns = Vec::new();
     for pattern in &args.pattern {
-        let pattern = Pattern::read(pattern).map_err(|why| pattern_error(&why, language));
+        let pattern = Pattern::read(pattern).map_err(|error| pattern_error(&error, language));
         patterns.push(pattern.context("--pattern")?);
     }
 
@@ -87,7 +87,7 @@ fn options(args: &Show) -> Result<Options> {
         for (number, line) in (1..).zip(text.lines()) {
             for pattern in log_reader::pattern_lines(line) {
                 let pattern = log_reader::Pattern::read_with_optional_captures(pattern)
-                    .map_err(|why| pattern_error(&why, language));
+                    .map_err(|error| pattern_error(&error, language));
                 patterns.push(pattern.context(format!("{name}:{number}"))?);
             }
         }

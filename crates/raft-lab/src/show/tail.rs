@@ -98,7 +98,7 @@ impl Tail {
 impl OpenFile {
     fn of(path: &str) -> Result<Self> {
         let file = open(path)?;
-        let identity = identity(&file.metadata().map_err(|why| format!("{path}: {why}"))?);
+        let identity = identity(&file.metadata().map_err(|error| format!("{path}: {error}"))?);
         Ok(Self { file, identity, offset: 0, last: Vec::new() })
     }
 

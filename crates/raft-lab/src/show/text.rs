@@ -57,14 +57,14 @@ pub(super) fn report(log: &OpenLog, args: &Show) -> String {
 fn overview(log: &OpenLog, language: Language) -> String {
     let clusters = &log.clusters;
     let count = clusters.len();
-    let broken = clusters.iter().filter(|trace| !trace.violations().is_empty()).count();
+    let violation_count = clusters.iter().filter(|trace| !trace.violations().is_empty()).count();
     let without_leader = clusters.iter().filter(|trace| trace.status() == Status::NoLeader);
     let leaderless = without_leader.clone().count();
     let mut sentences = vec![text!(
         language,
         "log-summary",
         count = count,
-        broken = broken,
+        broken = violation_count,
         leaderless = leaderless
     )];
 

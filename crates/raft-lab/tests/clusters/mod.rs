@@ -74,12 +74,12 @@ impl Drop for Cluster {
 
 /// The program that a variable names, or one of this name on `PATH`, if it runs.
 pub(crate) fn program(variable: &str, name: &str) -> Option<PathBuf> {
-    let place = std::env::var_os(variable).map_or_else(|| PathBuf::from(name), PathBuf::from);
-    let answers = Command::new(&place).arg("--version").output().is_ok();
+    let path = std::env::var_os(variable).map_or_else(|| PathBuf::from(name), PathBuf::from);
+    let answers = Command::new(&path).arg("--version").output().is_ok();
     if !answers {
         println!("SKIPPED: {name} is not installed");
     }
-    answers.then_some(place)
+    answers.then_some(path)
 }
 
 /// Free ports, each returned once. They lie below the range that the system assigns, because a server's outgoing

@@ -35,12 +35,12 @@ const GOOD: &str =
 #[test]
 fn every_scenario_of_the_corpus_comes_out_as_it_says() {
     let crates = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the crates");
-    let places = ["scenario/corpus", "scenario/lessons"].map(|place| crates.join(place));
-    let places = places.each_ref().map(|place| place.to_str().expect("UTF-8"));
-    let (code, told, errors) = lab(&["check", places[0], places[1]], "");
-    assert_eq!((code, errors.as_str()), (0, ""), "{told}");
-    let passed: usize = told.split(' ').next().and_then(|it| it.parse().ok()).expect("a number");
-    assert!(80 <= passed, "{told}");
+    let paths = ["scenario/corpus", "scenario/lessons"].map(|location| crates.join(location));
+    let places = paths.each_ref().map(|path| path.to_str().expect("UTF-8"));
+    let (code, text, errors) = lab(&["check", places[0], places[1]], "");
+    assert_eq!((code, errors.as_str()), (0, ""), "{text}");
+    let passed: usize = text.split(' ').next().and_then(|it| it.parse().ok()).expect("a number");
+    assert!(80 <= passed, "{text}");
 }
 
 #[test]
@@ -51,13 +51,13 @@ fn a_failure_is_reported_with_file_line_expectation_and_finding() {
     fs::write(folder.join("b.RAFT"), GOOD).expect("written");
     fs::write(folder.join("notes.txt"), "no scenario").expect("written");
     let report = folder.join("report.xml");
-    let [place, junit] = [&folder, &report].map(|place| place.to_str().expect("UTF-8"));
-    let (code, told, _) = lab(&["check", place, "--junit", junit], "");
+    let [location, junit] = [&folder, &report].map(|path| path.to_str().expect("UTF-8"));
+    let (code, text, _) = lab(&["check", location, "--junit", junit], "");
     assert_eq!(code, 1);
     let line =
         format!("{}: line 7: expected finally S1 has x = 2, found S1 has x = 1", file.display());
-    assert_eq!(told.lines().next(), Some(&*line));
-    assert!(told.contains("1 passed, 1 failed; 2 expectations"), "{told}");
+    assert_eq!(text.lines().next(), Some(&*line));
+    assert!(text.contains("1 passed, 1 failed; 2 expectations"), "{text}");
     let xml = fs::read_to_string(report).expect("a report");
     assert!(roxmltree::Document::parse(&xml).is_ok(), "{xml}");
 }
@@ -115,8 +115,8 @@ fn a_run_is_compared_with_itself_and_one_difference() {
         (&["--with", "raft pre-votes on"], "--with: column 6: expected one of"),
         (&[], "expected --with, or a line such as compare raft pre-vote on"),
     ] {
-        let (code, _, told) = compare(more);
-        assert!(code == 2 && told.contains(why), "{more:?}: {told}");
+        let (code, _, text) = compare(more);
+        assert!(code == 2 && text.contains(why), "{more:?}: {text}");
     }
 }
 
@@ -128,7 +128,7 @@ fn a_trace_in_json_is_read_by_any_parser_and_ends_with_the_run() {
         json.lines().map(|line| serde_json::from_str(line).expect("an object")).collect();
     let [header, records @ ..] = lines.as_slice() else { panic!("{json}") };
     assert_eq!((&header["format"], &header["version"]), (&"raft-lab".into(), &1.into()));
-    assert!(records.iter().enumerate().all(|(place, it)| it["number"] == place + 1));
+    assert!(records.iter().enumerate().all(|(position, it)| it["number"] == position + 1));
     let leads = |it: &serde_json::Value| it["after"]["standing"] == "leader";
     assert!(records.iter().any(leads));
     let (_, state, _) = lab(&["run", "lesson/clean-election", "--json"], "");
@@ -157,13 +157,13 @@ fn formatting_changes_a_file_once_and_keeps_its_comments() {
     let file = folder.join("a.raft");
     fs::write(&file, "raft-scenario 1\r\nservers = 3 # few\r\nat 500 ms PUT x 1\r\n")
         .expect("written");
-    let place = file.to_str().expect("UTF-8");
-    let (code, told, _) = lab(&["fmt", "--check", place], "");
-    assert_eq!((code, told), (1, format!("{place}: not formatted\n")));
-    assert_eq!(lab(&["fmt", place], "").0, 0);
+    let location = file.to_str().expect("UTF-8");
+    let (code, text, _) = lab(&["fmt", "--check", location], "");
+    assert_eq!((code, text), (1, format!("{location}: not formatted\n")));
+    assert_eq!(lab(&["fmt", location], "").0, 0);
     let text = fs::read_to_string(&file).expect("a file");
     assert_eq!(text, "raft-scenario 1\nservers 3  # few\nat 500ms put x 1\n");
-    assert_eq!(lab(&["fmt", "--check", place], "").0, 0);
+    assert_eq!(lab(&["fmt", "--check", location], "").0, 0);
     assert_eq!(lab(&["fmt"], &text), (0, text.clone(), String::new()));
 }
 
@@ -171,22 +171,22 @@ fn formatting_changes_a_file_once_and_keeps_its_comments() {
 fn a_new_scenario_passes_and_nothing_is_overwritten() {
     let folder = folder("new");
     let file = folder.join("mine.raft");
-    let place = file.to_str().expect("UTF-8");
-    assert_eq!(lab(&["new", place, "--lang", "ko"], "").0, 0);
-    assert_eq!(lab(&["check", place], "").0, 0);
-    let (code, _, errors) = lab(&["new", place], "");
+    let location = file.to_str().expect("UTF-8");
+    assert_eq!(lab(&["new", location, "--lang", "ko"], "").0, 0);
+    assert_eq!(lab(&["check", location], "").0, 0);
+    let (code, _, errors) = lab(&["new", location], "");
     assert_eq!(code, 2);
     assert!(errors.contains("mine.raft"), "{errors}");
-    assert_eq!(lab(&["fmt", "--check", place], "").0, 0, "the template is formatted");
+    assert_eq!(lab(&["fmt", "--check", location], "").0, 0, "the template is formatted");
 }
 
 #[test]
 fn a_moment_is_drawn_into_a_file() {
     let folder = folder("picture");
     let file = folder.join("moment.svg");
-    let place = file.to_str().expect("UTF-8");
+    let location = file.to_str().expect("UTF-8");
     let (code, _, errors) =
-        lab(&["picture", "lesson/cut-off-leader", "--at", "1s", "-o", place], "");
+        lab(&["picture", "lesson/cut-off-leader", "--at", "1s", "-o", location], "");
     assert_eq!((code, &*errors), (0, ""));
     assert!(fs::read_to_string(&file).expect("a picture").starts_with("<svg"));
 }
@@ -194,8 +194,8 @@ fn a_moment_is_drawn_into_a_file() {
 #[test]
 fn man_pages_and_completions_are_written_for_packages() {
     let folder = folder("generate");
-    let place = folder.to_str().expect("UTF-8");
-    assert_eq!(lab(&["generate", place], "").0, 0);
+    let location = folder.to_str().expect("UTF-8");
+    assert_eq!(lab(&["generate", location], "").0, 0);
     assert!(folder.join("man/man1/raft-lab.1").is_file());
     assert!(folder.join("man/man1/raft-lab-check.1").is_file());
     assert!(folder.join("completions/raft-lab.bash").is_file());
@@ -259,9 +259,9 @@ fn tlc(name: &str, module: &str) -> Option<bool> {
     let mut command = Command::new("java");
     command.arg("-cp").arg(tools.join("tla2tools.jar")).args(["tlc2.TLC", "behaviour"]);
     let output = command.current_dir(&folder).output().expect("Java starts");
-    let said = String::from_utf8_lossy(&output.stdout);
-    let accepted = said.contains("No error has been found");
-    assert!(accepted || said.contains("Deadlock reached"), "{said}");
+    let text = String::from_utf8_lossy(&output.stdout);
+    let accepted = text.contains("No error has been found");
+    assert!(accepted || text.contains("Deadlock reached"), "{text}");
     Some(accepted)
 }
 
@@ -282,22 +282,22 @@ fn tlc_accepts_a_run_and_refuses_a_corrupted_one() {
 #[test]
 fn the_page_and_a_run_are_written_into_one_file() {
     let folder = folder("page");
-    let place = folder.to_str().expect("UTF-8");
-    let (code, _, errors) = lab(&["page", "-", "--page", place], GOOD);
+    let location = folder.to_str().expect("UTF-8");
+    let (code, _, errors) = lab(&["page", "-", "--page", location], GOOD);
     assert_eq!((code, errors.contains("found no index.html")), (2, true), "{errors}");
     fs::write(folder.join("index.html"), "<html>Another project").expect("written");
-    let (code, _, errors) = lab(&["page", "-", "--page", place], GOOD);
+    let (code, _, errors) = lab(&["page", "-", "--page", location], GOOD);
     assert_eq!((code, errors.contains("another site's index.html")), (2, true), "{errors}");
     let index = r#"<html data-run="" data-home=""><script src="./a.js"></script>"#;
     fs::write(folder.join("index.html"), index).expect("written");
     for licenses in view::portable::LICENSES {
         fs::write(folder.join(licenses), "").expect("written");
     }
-    let (code, _, errors) = lab(&["page", "-", "--page", place], GOOD);
+    let (code, _, errors) = lab(&["page", "-", "--page", location], GOOD);
     assert_eq!((code, errors.contains("a.js")), (2, true), "{errors}");
     fs::write(folder.join("a.js"), "go()").expect("written");
     let home = ["--playground", "https://raft.example/#old"];
-    let (code, page, errors) = lab(&[&["page", "-", "--page", place][..], &home].concat(), GOOD);
+    let (code, page, errors) = lab(&[&["page", "-", "--page", location][..], &home].concat(), GOOD);
     let (_, link, _) = lab(&["link", "-"], GOOD);
     let run = link.trim().trim_start_matches('#');
     let address = "data:text/javascript;base64,Z28oKQ==";
@@ -312,20 +312,20 @@ fn the_page_and_a_run_are_written_into_one_file() {
 #[test]
 #[ignore = "slow"]
 fn with_all_rules_on_nothing_is_found() {
-    let (code, run, told) = lab(&["find", "--records", "1000000", "--jobs", "2"], "");
+    let (code, run, text) = lab(&["find", "--records", "1000000", "--jobs", "2"], "");
     if code != 0 {
         let (_, link, _) = lab(&["link", "-"], &run);
-        panic!("{told}{run}\n{link}");
+        panic!("{text}{run}\n{link}");
     }
 }
 
 #[test]
 fn a_search_prints_a_scenario_that_fails_as_it_expects() {
-    let (code, told, errors) = lab(&["find", "--off", "commits", "--records", "100000"], "");
+    let (code, text, errors) = lab(&["find", "--off", "commits", "--records", "100000"], "");
     assert_eq!(code, 1, "{errors}");
     assert!(errors.contains("committed-is-kept") || errors.contains("breaks"), "{errors}");
-    let (code, checked, _) = lab(&["check", "-"], &told);
-    assert_eq!((code, checked.contains("1 passed")), (0, true), "{told}\n{checked}");
+    let (code, checked, _) = lab(&["check", "-"], &text);
+    assert_eq!((code, checked.contains("1 passed")), (0, true), "{text}\n{checked}");
     let (code, _, errors) = lab(&["find", "--off", "no-such-rule"], "");
     assert_eq!(code, 2);
     assert!(errors.contains("expected one of") && errors.contains("keeps-vote"), "{errors}");
@@ -337,12 +337,12 @@ fn a_search_goes_on_from_a_moment_and_only_what_may_go_wrong_does() {
     let run = "raft-scenario 1\nservers 5\nseed 5\nat 300ms put x 1\nat 900ms crash S1\n";
     let asked = ["find", "-", "--at", "500ms", "--off", "up-to-date-log", "--records", "1000000"];
     let faults = ["--faults", "crashes=never,Links=often"];
-    let (code, told, errors) = lab(&[&asked[..], &faults].concat(), run);
+    let (code, text, errors) = lab(&[&asked[..], &faults].concat(), run);
     assert_eq!(code, 1, "{errors}");
-    assert!(told.contains("servers 5\nseed 5\n") && told.contains("at 300ms put x 1\n"), "{told}");
-    assert!(!told.contains("crash"), "{told}");
-    let (code, checked, _) = lab(&["check", "-"], &told);
-    assert_eq!((code, checked.contains("1 passed")), (0, true), "{told}\n{checked}");
+    assert!(text.contains("servers 5\nseed 5\n") && text.contains("at 300ms put x 1\n"), "{text}");
+    assert!(!text.contains("crash"), "{text}");
+    let (code, checked, _) = lab(&["check", "-"], &text);
+    assert_eq!((code, checked.contains("1 passed")), (0, true), "{text}\n{checked}");
     let (code, _, errors) = lab(&["find", "--faults", "crashes=always"], "");
     assert_eq!((code, errors.contains("never, seldom, usual, often")), (2, true), "{errors}");
     let broken = "raft-scenario 1\nservers 2\nseed 1\nrules off commits\n";
@@ -356,10 +356,10 @@ fn the_parts_of_a_search_are_merged() {
     let folder = folder("merge");
     let part = |shard: &str, name: &str| {
         let asked = ["find", "--off", "commits", "--records", "200000", "--json", "--shard", shard];
-        let (code, told, errors) = lab(&asked, "");
+        let (code, text, errors) = lab(&asked, "");
         assert_eq!(code, 1, "{errors}");
         let file = folder.join(name);
-        fs::write(&file, told).expect("written");
+        fs::write(&file, text).expect("written");
         file
     };
     let files = [part("0/2", "a.jsonl"), part("1/2", "b.jsonl")];
@@ -372,7 +372,7 @@ fn the_parts_of_a_search_are_merged() {
         assert!(code == 1 && errors.contains(&format!("ignores {}", option[0])), "{errors}");
     }
     let clean = lab(&["find", "--records", "1000", "--json"], "").1;
-    for (text, exit, says) in [
+    for (text, exit, sentence) in [
         (clean.as_str(), 0, "nothing found in "),
         ("", 2, "did not finish"),
         ("{\"t\":1,\"node\":1}\n", 2, "line 1: expected a line of raft-lab find --json"),
@@ -380,7 +380,7 @@ fn the_parts_of_a_search_are_merged() {
         let file = folder.join("c.jsonl");
         fs::write(&file, text).expect("written");
         let (code, _, errors) = lab(&["find", "--merge", file.to_str().expect("UTF-8")], "");
-        assert_eq!((code, errors.contains(says)), (exit, true), "{errors}");
+        assert_eq!((code, errors.contains(sentence)), (exit, true), "{errors}");
     }
     let (code, _, errors) = lab(&["find", "--shard", "2/2"], "");
     assert_eq!((code, errors.contains("such as 2/10")), (2, true), "{errors}");
@@ -391,14 +391,14 @@ fn what_clients_saw_is_judged_without_a_look_into_the_servers() {
     let stale = "raft-scenario 1\nservers 5\nseed 4\nrules off confirms-leadership\n\
                  at 350ms put x 1\nat 450ms partition S2 S5\nat 800ms put x 2\n\
                  at 900ms read x read-index to S5\nend 1.2s\n";
-    let (_, told, _) = lab(&["run", "-"], stale);
-    assert!(told.contains("history is not linearizable: see the reply to request 3"), "{told}");
-    assert!(told.contains("request 1  put x 1  350ms to "), "{told}");
-    assert!(told.contains("request 3  read x read-index  900ms to 900ms: 1"), "{told}");
-    let (_, told, _) = lab(&["run", "-"], &stale.replace("put x 2", "cas x 1 2"));
-    assert!(told.contains("cas x 1 2  800ms to 833.91ms: as expected, and set"), "{told}");
-    let (_, told, _) = lab(&["run", "-"], &stale.replace("rules off confirms-leadership\n", ""));
-    assert!(told.contains("history is linearizable"), "{told}");
+    let (_, text, _) = lab(&["run", "-"], stale);
+    assert!(text.contains("history is not linearizable: see the reply to request 3"), "{text}");
+    assert!(text.contains("request 1  put x 1  350ms to "), "{text}");
+    assert!(text.contains("request 3  read x read-index  900ms to 900ms: 1"), "{text}");
+    let (_, text, _) = lab(&["run", "-"], &stale.replace("put x 2", "cas x 1 2"));
+    assert!(text.contains("cas x 1 2  800ms to 833.91ms: as expected, and set"), "{text}");
+    let (_, text, _) = lab(&["run", "-"], &stale.replace("rules off confirms-leadership\n", ""));
+    assert!(text.contains("history is linearizable"), "{text}");
 }
 
 #[test]
@@ -424,9 +424,9 @@ fn analyze_searches_where_the_logs_do_not_decide_about_an_entry() {
     let logs = "raft-scenario 1\nservers 3\nmanual on\nlog S1 1 3\nlog S2 1 3\nlog S3 1 2\n";
     let ask_for = |seconds: &str, entry: &str, rules: &str| {
         let words = ["analyze", "-", "--json", "--seconds", seconds, "--entry", entry];
-        let (code, told, errors) = lab(&words, &format!("{logs}{rules}"));
+        let (code, text, errors) = lab(&words, &format!("{logs}{rules}"));
         assert_eq!((code, errors.as_str()), (0, ""));
-        serde_json::from_str::<serde_json::Value>(&told).expect("JSON")["entry"].take()
+        serde_json::from_str::<serde_json::Value>(&text).expect("JSON")["entry"].take()
     };
     // A busy machine gets more time.
     let ask = |entry: &str, rules: &str| {
@@ -438,15 +438,15 @@ fn analyze_searches_where_the_logs_do_not_decide_about_an_entry() {
     assert!(decided["sentences"][0].as_str().is_some_and(|it| it.contains("can still be lost")));
     let [loss, election] = [0, 1].map({
         let searched = ask("S3:1", "rules off up-to-date-log\n");
-        move |place| searched["searches"][place].clone()
+        move |position| searched["searches"][position].clone()
     });
     assert_eq!((&loss["goal"], &loss["answer"]), (&"loss".into(), &"none".into()));
     assert_eq!((&election["goal"], &election["answer"]), (&"election".into(), &"found".into()));
     let (_, text, _) = lab(&["text", election["link"].as_str().expect("a link")], "");
     assert!(text.contains("step timeout S3"), "{text}");
     let corrupt = format!("{logs}step crash S1\nstep corrupt S1 1\n");
-    let (_, told, _) = lab(&["analyze", "-", "--entry", "S2:2", "--seconds", "0"], &corrupt);
-    assert!(told.contains("Not found in") && told.contains("search does not support"), "{told}");
+    let (_, text, _) = lab(&["analyze", "-", "--entry", "S2:2", "--seconds", "0"], &corrupt);
+    assert!(text.contains("Not found in") && text.contains("search does not support"), "{text}");
     for entry in ["S4:1", "S1:3", "S1:0", "leader"] {
         let (code, _, errors) = lab(&["analyze", "-", "--entry", entry], logs);
         assert!(code == 2 && errors.contains("--entry"), "{errors}");
@@ -457,9 +457,9 @@ fn analyze_searches_where_the_logs_do_not_decide_about_an_entry() {
 fn analyze_answers_or_says_that_it_cannot() {
     let answers = |lines: &str, more: &[&str]| {
         let words = [&["analyze", "-", "--json"], more].concat();
-        let (code, told, errors) = lab(&words, &format!("raft-scenario 1\nservers 3\n{lines}"));
+        let (code, text, errors) = lab(&words, &format!("raft-scenario 1\nservers 3\n{lines}"));
         assert_eq!(code, 0, "{errors}");
-        let json: serde_json::Value = serde_json::from_str(&told).expect("JSON");
+        let json: serde_json::Value = serde_json::from_str(&text).expect("JSON");
         format!("{} {} {}", json["possible"], json["electable"], json["safe_through"])
     };
     assert_eq!(answers("log S1 1 1\nlog S2 1\n", &[]), r#"true ["S1","S2"] 1"#);

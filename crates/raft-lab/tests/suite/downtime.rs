@@ -165,12 +165,12 @@ fn random_membership(seed: u64) -> (String, Vec<usize>, Vec<usize>) {
         1 + draw(30),
     );
 
-    let mut places = vec![0, 0, 1, 1, 2];
+    let mut positions = vec![0, 0, 1, 1, 2];
     let mut voters = vec![1, 2, 3, 4, 5];
     for second in 1..=draw(5) {
         let kind = draw(4);
         let server =
-            if kind < 2 { voters.remove(1 + draw(voters.len() - 1)) } else { places.len() + 1 };
+            if kind < 2 { voters.remove(1 + draw(voters.len() - 1)) } else { positions.len() + 1 };
         let site = draw(3);
         lines += &match kind {
             0 => format!("; at {second}s remove S{server}; at {second}.5s crash S{server}"),
@@ -178,10 +178,10 @@ fn random_membership(seed: u64) -> (String, Vec<usize>, Vec<usize>) {
             2 => format!("; at {second}s add S{server} learner to x{site}"),
             _ => format!("; at {second}s add S{server} to x{site}"),
         };
-        places.extend((kind >= 2).then_some(site));
+        positions.extend((kind >= 2).then_some(site));
         voters.extend((kind == 3).then_some(server));
     }
-    (lines, places, voters)
+    (lines, positions, voters)
 }
 
 #[test]
@@ -189,11 +189,11 @@ fn random_membership(seed: u64) -> (String, Vec<usize>, Vec<usize>) {
 fn each_site_row_agrees_with_that_crash_written_by_hand() {
     let mut outcomes = [0, 0];
     for seed in 0..test_scale::count(40).max(8) {
-        let (lines, places, voters) = random_membership(seed);
+        let (lines, positions, voters) = random_membership(seed);
         for row in list(&json(&lines, &["--seeds", "30"])["sites"]) {
             let site = row["name"].as_str().unwrap();
             let inside: Vec<_> =
-                voters.iter().filter(|it| format!("x{}", places[*it - 1]) == site).collect();
+                voters.iter().filter(|it| format!("x{}", positions[*it - 1]) == site).collect();
             let survives = 2 * inside.len() < voters.len();
             outcomes[usize::from(survives)] += 1;
 

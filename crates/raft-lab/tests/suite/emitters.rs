@@ -28,13 +28,13 @@ fn program(name: &str, text: &str) -> PathBuf {
 fn run(command: &mut Command) -> Option<Output> {
     match command.output() {
         Ok(output) => Some(output),
-        Err(why) if why.kind() == std::io::ErrorKind::NotFound => {
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => {
             // The test runner captures `println!`, but not this.
             let line = format!("SKIPPED: {:?} is not installed\n", command.get_program());
             std::io::Write::write_all(&mut std::io::stdout(), line.as_bytes()).unwrap();
             None
         }
-        Err(why) => panic!("{command:?}: {why}"),
+        Err(error) => panic!("{command:?}: {error}"),
     }
 }
 

@@ -69,14 +69,14 @@ const PRINTS: [(&str, Print); 5] = [
     }),
     ("TiKV", |it, vote| {
         let (id, term) = (it.server.number(), it.state.term);
-        let said = match vote {
+        let text = match vote {
             Some(vote) => format!(
                 "[logterm: 1, index: 3, vote: 0] cast vote for {vote} [logterm: 1, index: 3] at term {term}"
             ),
             None => format!("became {} at term {term}", role(it.state.role).unwrap()),
         };
         format!(
-            "[INFO] [raft.rs:1530] [\"{said}\"] [\"msg type\"=MsgRequestVote] [term={term}] [raft_id={id}] [region_id=7]"
+            "[INFO] [raft.rs:1530] [\"{text}\"] [\"msg type\"=MsgRequestVote] [term={term}] [raft_id={id}] [region_id=7]"
         )
     }),
     ("a student's print", |it, vote| match vote {
@@ -164,7 +164,7 @@ fn a_run_is_judged_alike_in_the_words_of_any_program() {
     }
     runs.sort();
     let runs = runs.iter().map(|run| std::fs::read_to_string(run).unwrap());
-    let (mut broken, mut leaders) = (0, 0);
+    let (mut violation_count, mut leaders) = (0, 0);
     for run in test_scale::sample(runs.chain((1..30).map(storm))) {
         let log = log_of(&run);
         let told = |trace: &Trace| -> Vec<Property> {
@@ -175,7 +175,7 @@ fn a_run_is_judged_alike_in_the_words_of_any_program() {
         // A crash may forget a term that was not on the disk. Without a word of the crash it looks like a fault.
         let forgets =
             (1..=log.records()).any(|it| log.state_at_record(it).is_some_and(|it| it.starts));
-        broken += usize::from(!own.is_empty());
+        violation_count += usize::from(!own.is_empty());
         leaders += log.leaders().len();
         for (name, print) in PRINTS {
             let text = printed(&log, print);
@@ -208,6 +208,6 @@ fn a_run_is_judged_alike_in_the_words_of_any_program() {
     }
     assert!(test_scale::count(200) < leaders as u64, "{leaders} leaders");
     if test_scale::is_full() {
-        assert!(2 < broken, "{broken} runs with a violation");
+        assert!(2 < violation_count, "{violation_count} runs with a violation");
     }
 }

@@ -49,7 +49,7 @@ fn the_log_of_each_lesson_and_of_each_failing_run_is_judged_as_the_run_is() {
 
     // Each folder is sampled by itself, so that a new file does not change the samples of the others.
     let folders = runs.chunk_by(|one, other| one.parent() == other.parent());
-    let mut broken = 0;
+    let mut violation_count = 0;
     for run in folders.flat_map(test_scale::sample) {
         let run = run.to_str().unwrap();
         let (_, trace, errors) = lab(&["trace", "--json", run], "");
@@ -68,16 +68,16 @@ fn the_log_of_each_lesson_and_of_each_failing_run_is_judged_as_the_run_is() {
             assert!(own.remove("state-machine-safety"));
         }
 
-        let (code, said, errors) = lab(&["show", "--json", "-"], &trace);
+        let (code, text, errors) = lab(&["show", "--json", "-"], &trace);
         assert_eq!(code, i32::from(!own.is_empty()), "{run}: {errors}");
-        let said: Value = serde_json::from_str(&said).unwrap();
+        let said: Value = serde_json::from_str(&text).unwrap();
         let found = said["broken"].as_array().unwrap().iter();
         let found: BTreeSet<String> =
             found.map(|it| it["property"].as_str().unwrap().to_owned()).collect();
         assert_eq!(found, own, "{run}");
-        broken += usize::from(!own.is_empty());
+        violation_count += usize::from(!own.is_empty());
     }
-    assert!(test_scale::count(5) < broken as u64, "only {broken} runs break");
+    assert!(test_scale::count(5) < violation_count as u64, "only {violation_count} runs break");
 }
 
 const LOG: &str = r#"test started
@@ -88,7 +88,7 @@ const LOG: &str = r#"test started
 
 #[test]
 fn a_log_is_explained_with_its_lines() {
-    let (code, said, _) = lab(&["show", "--verbose", "-"], LOG);
+    let (code, text, _) = lab(&["show", "--verbose", "-"], LOG);
     assert_eq!(code, 1);
     for part in [
         "3 of 4 lines",
@@ -97,7 +97,7 @@ fn a_log_is_explained_with_its_lines() {
         r#"line 2: {"t":711,"node":3,"term":2,"vote":2}"#,
         "term and vote were not persisted",
     ] {
-        assert!(said.contains(part), "{part} is missing in:\n{said}");
+        assert!(text.contains(part), "{part} is missing in:\n{text}");
     }
     let (code, _, errors) = lab(&["show", "-"], "hello\n");
     assert_eq!(code, 2);
@@ -266,10 +266,10 @@ fn each_file_of_a_folder_is_read_in_its_own_way_or_named_as_skipped() {
         ("notes.md", b"S1 became leader in term 1"),
         ("old.log", b"PK\x03\x04"),
     ];
-    let (code, said, errors) =
+    let (code, text, errors) =
         lab(&["show", "--json", folder("kinds", &files).to_str().unwrap()], "");
-    assert_eq!(code, 0, "{said}{errors}");
-    let said: Value = serde_json::from_str(&said).unwrap();
+    assert_eq!(code, 0, "{text}{errors}");
+    let said: Value = serde_json::from_str(&text).unwrap();
     let leaders = said["clusters"][0]["leaders"].as_array().unwrap();
     let names: Vec<_> = leaders.iter().take(4).map(|it| it["server"].as_str().unwrap()).collect();
     assert_eq!(names, ["a/raft", "a/raft", "b/raft", "c/raft"]);
@@ -285,25 +285,25 @@ fn each_file_of_a_folder_is_read_in_its_own_way_or_named_as_skipped() {
 #[test]
 fn a_warning_passes_until_its_assumption_is_confirmed() {
     let log = "alice became leader in term 4\nbob became leader in term 4\n";
-    let (code, said, _) = lab(&["show", "-"], log);
+    let (code, text, _) = lab(&["show", "-"], log);
     assert!(
         code == 0
-            && said.contains("with --assume names")
-            && said.contains("Server names are a guess")
-            && !said.contains("No violation"),
-        "{said}"
+            && text.contains("with --assume names")
+            && text.contains("Server names are a guess")
+            && !text.contains("No violation"),
+        "{text}"
     );
-    let (code, said, _) = lab(&["show", "-", "--assume", "names"], log);
-    assert!(code == 1 && said.contains("alice and bob are both leaders in term 4"), "{said}");
+    let (code, text, _) = lab(&["show", "-", "--assume", "names"], log);
+    assert!(code == 1 && text.contains("alice and bob are both leaders in term 4"), "{text}");
 }
 
 #[test]
 fn the_diagnosis_comes_first_in_both_languages_and_in_json() {
     let log = include_str!("../../../log-reader/tests/samples/hashicorp.log");
-    let (_, said, _) = lab(&["show", "-"], log);
+    let (_, text, _) = lab(&["show", "-"], log);
     let first = "No leader since 2026-01-02T12:00:08.500Z. 10.0.0.1:8300 lost its quorum";
-    assert!(said.starts_with(first) && said.contains("lesson/cut-off-leader"), "{said}");
-    assert!(said.contains("could not reach 10.0.0.3:8300.\n      line 5: "), "{said}");
+    assert!(text.starts_with(first) && text.contains("lesson/cut-off-leader"), "{text}");
+    assert!(text.contains("could not reach 10.0.0.3:8300.\n      line 5: "), "{text}");
     assert!(lab(&["show", "--lang", "ko", "-"], log).1.lines().next().unwrap().contains("정족수"));
     let said: Value = serde_json::from_str(&lab(&["show", "--json", "-"], log).1).unwrap();
     let diagnosis = &said["clusters"][0]["diagnosis"];
@@ -319,8 +319,8 @@ fn many_leaders_and_groups_are_summarized() {
         (1..500).map(|term| wins(1, ["S1", "S2"][term as usize % 2], term)).collect();
     let group = |group| format!("{{'t':1,'group':{group},'node':1,'role':'leader','term':1}}\n");
     for (log, part) in [(leaders, "491 more"), ((1..500).map(group).collect(), "499 clusters")] {
-        let (_, said, _) = lab(&["show", "-"], &log);
-        assert!(said.lines().count() < 160 && said.contains(part), "{said}");
+        let (_, text, _) = lab(&["show", "-"], &log);
+        assert!(text.lines().count() < 160 && text.contains(part), "{text}");
         assert!(499 < lab(&["show", "--verbose", "-"], &log).1.lines().count());
     }
 }
@@ -336,13 +336,13 @@ fn limits_are_refused_and_control_characters_are_replaced() {
     let archives = folder("limit", &[("a.log.gz", &part), ("b.log.gz", &part)]);
     let (code, _, errors) = lab(&["show", archives.to_str().unwrap()], "");
     assert!(code == 2 && errors.contains("b.log.gz: Expected at most 256 MB"), "{errors}");
-    let (_, said, _) = lab(
+    let (_, text, _) = lab(
         &["show", "-"],
         "S1 became leader in term 1 \u{7}\u{8}\u{9b}\rx\nS2 became leader in term 1\n",
     );
     assert!(
-        said.contains(" \u{fffd}") && !said.contains(|it: char| it.is_control() && it != '\n'),
-        "{said}"
+        text.contains(" \u{fffd}") && !text.contains(|it: char| it.is_control() && it != '\n'),
+        "{text}"
     );
 }
 
@@ -389,8 +389,8 @@ fn a_long_outage_is_not_hidden_behind_a_later_short_one() {
     let log = "11:00:00 S1 became leader in term 3\n11:30:00 S2 became candidate in term 4\n\
         12:00:00 S2 became leader in term 4\n12:00:09 S1 became candidate in term 5\n\
         12:00:10 S1 became leader in term 5\n";
-    let (_, said, _) = lab(&["show", "-"], log);
-    assert!(said.contains("No leader from 11:30:00 to 12:00:00"), "{said}");
+    let (_, text, _) = lab(&["show", "-"], log);
+    assert!(text.contains("No leader from 11:30:00 to 12:00:00"), "{text}");
     let json: Value = serde_json::from_str(&lab(&["show", "--json", "-"], log).1).unwrap();
     let opening = &json["clusters"][0]["diagnosis"]["outages"][0]["opening"];
     assert_eq!((&opening["event"], &opening["line"]["line"]), (&"election".into(), &2.into()));
@@ -409,8 +409,8 @@ fn a_server_whose_own_log_changes_is_named_once() {
         ),
     ] {
         let line = |log| format!(r#"{{"t":1,"node":1,"role":"follower","term":3,"log":[{log}]}}"#);
-        let (code, said, _) = lab(&["show", "-"], &logs.map(line).join("\n"));
-        assert!(code == 1 && said.contains(sentence), "{said}");
+        let (code, text, _) = lab(&["show", "-"], &logs.map(line).join("\n"));
+        assert!(code == 1 && text.contains(sentence), "{text}");
     }
 }
 

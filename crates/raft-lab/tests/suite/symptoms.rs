@@ -237,8 +237,8 @@ fn a_lost_leader_outside_any_period_is_listed() {
              08:{minute}:01 [INFO] raft: entering follower state: follower=\"Node at n3:4647 [Follower]\" leader=\n"
         )
     };
-    let said = ["lost its leader n10:4647", "lost its leader n45:4647"];
-    assert_says(&report(&(round(10) + &round(45))), &said, &[]);
+    let text = ["lost its leader n10:4647", "lost its leader n45:4647"];
+    assert_says(&report(&(round(10) + &round(45))), &text, &[]);
 }
 
 #[test]

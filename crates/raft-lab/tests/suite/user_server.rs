@@ -25,32 +25,32 @@ fn an_exercise_is_begun_broken_found_and_solved() {
     fs::create_dir_all(&folder).unwrap();
     let lab = |words: &[&str]| lab(&folder, words);
 
-    let (code, told, _) = lab(&["new", "my.js", "--server", "vote"]);
-    assert!(code == 0 && told.contains("raft-lab check my.raft my-2.raft my-3.raft"));
+    let (code, text, _) = lab(&["new", "my.js", "--server", "vote"]);
+    assert!(code == 0 && text.contains("raft-lab check my.raft my-2.raft my-3.raft"));
     let (code, _, why) = lab(&["new", "my.js", "--server", "log"]);
     assert!(code != 0 && why.contains("already exists"), "{why}");
-    let (code, told, _) = lab(&["check", "my.raft", "--server", "my.js"]);
-    assert!(code == 1 && told.contains("are both leaders in term 1"), "{told}");
-    assert!(told.contains("`one-vote-per-term`") && told.contains("line 7, requestVote"), "{told}");
-    let (_, told, why) = lab(&["check", "my.js"]);
-    assert!((told + &why).contains("`--server my.js` runs it"));
+    let (code, text, _) = lab(&["check", "my.raft", "--server", "my.js"]);
+    assert!(code == 1 && text.contains("are both leaders in term 1"), "{text}");
+    assert!(text.contains("`one-vote-per-term`") && text.contains("line 7, requestVote"), "{text}");
+    let (_, text, why) = lab(&["check", "my.js"]);
+    assert!((text + &why).contains("`--server my.js` runs it"));
 
     let search = ["find", "--server", "my.js", "--records", "60000", "--jobs", "1"];
     let (code, found, _) = lab(&search);
     assert!(code == 1 && found.contains("\nprogram\n// Exercise 1"), "{found}");
     fs::write(folder.join("found.raft"), &found).unwrap();
-    let (code, told, _) = lab(&["check", "found.raft"]);
-    assert!(code == 0 && told.starts_with("1 passed"), "{told}");
+    let (code, text, _) = lab(&["check", "found.raft"]);
+    assert!(code == 0 && text.starts_with("1 passed"), "{text}");
 
     let (code, _, _) = lab(&["new", "right.js", "--server", "whole"]);
     assert_eq!(code, 0);
     let tests = ["check", "my.raft", "my-2.raft", "my-3.raft", "--server", "right.js"];
-    let (code, told, _) = lab(&tests);
-    assert!(code == 0 && told.starts_with("3 passed"), "{told}");
-    let (_, told, _) = lab(&["check", "found.raft", "--server", "right.js"]);
-    assert!(told.contains("yours does not fail in it"), "{told}");
-    let (code, _, told) = lab(&["find", "--server", "right.js", "--seconds", "1"]);
-    assert!(code == 0 && told.contains("nothing found in "), "{code} {told}");
+    let (code, text, _) = lab(&tests);
+    assert!(code == 0 && text.starts_with("3 passed"), "{text}");
+    let (_, text, _) = lab(&["check", "found.raft", "--server", "right.js"]);
+    assert!(text.contains("yours does not fail in it"), "{text}");
+    let (code, _, text) = lab(&["find", "--server", "right.js", "--seconds", "1"]);
+    assert!(code == 0 && text.contains("nothing found in "), "{code} {text}");
 }
 
 #[test]
@@ -61,7 +61,7 @@ fn a_server_that_reaches_a_limit_gets_no_verdict() {
     fs::create_dir_all(&folder).unwrap();
     let run = "raft-scenario 1\nservers 3\nat 500ms put x 1\nend 1s\n";
     fs::write(folder.join("a.raft"), run).unwrap();
-    let place = "    const mine = this.lastEntry()\n";
+    let location = "    const mine = this.lastEntry()\n";
     for more in [
         "const deep = n => deep(n + 1) + 1; deep(0)",
         "const all = []; for (;;) all.push(new Array(1000).fill(1))",
@@ -70,13 +70,13 @@ fn a_server_that_reaches_a_limit_gets_no_verdict() {
     ] {
         fs::write(
             folder.join("s.js"),
-            sim_js::SERVER.replacen(place, &format!("{more}\n{place}"), 1),
+            sim_js::SERVER.replacen(location, &format!("{more}\n{location}"), 1),
         )
         .unwrap();
-        let (code, told, _) = lab(&folder, &["check", "a.raft", "--server", "s.js"]);
+        let (code, text, _) = lab(&folder, &["check", "a.raft", "--server", "s.js"]);
         assert!(
-            code == 1 && told.contains("found no verdict: ") && told.contains("requestVote: "),
-            "{told}"
+            code == 1 && text.contains("found no verdict: ") && text.contains("requestVote: "),
+            "{text}"
         );
     }
 }
@@ -121,22 +121,22 @@ fn an_absent_or_stopped_server_never_passes_in_the_terminal_or_in_junit() {
 #[test]
 fn a_pass_names_the_handlers_and_a_required_server_must_be_given() {
     let folder = prepared("tested", sim_js::COURSE[1].code, "require server");
-    let (code, told, _) = lab(&folder, &["check", "a.raft", "--server", "s.js"]);
+    let (code, text, _) = lab(&folder, &["check", "a.raft", "--server", "s.js"]);
     assert!(
         code == 0
-            && told.contains("tested: s.js (appendEntries); from the reference server: every"),
-        "{told}"
+            && text.contains("tested: s.js (appendEntries); from the reference server: every"),
+        "{text}"
     );
-    let (code, told, _) = lab(&folder, &["check", "a.raft"]);
-    assert!(code == 1 && told.contains("line 3: expected a user server"), "{told}");
+    let (code, text, _) = lab(&folder, &["check", "a.raft"]);
+    assert!(code == 1 && text.contains("line 3: expected a user server"), "{text}");
 }
 
 #[test]
 fn a_failure_that_is_found_after_the_deadline_is_reported() {
     let folder = prepared("deadline", "server({ electionTimeout() { throw 1 } })", "");
-    let (code, found, told) =
+    let (code, found, text) =
         lab(&folder, &["find", "a.raft", "--server", "s.js", "--seconds", "0"]);
-    assert!(code == 1 && found.contains("# exception"), "{told}");
+    assert!(code == 1 && found.contains("# exception"), "{text}");
 }
 
 #[test]

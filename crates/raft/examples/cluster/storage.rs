@@ -138,15 +138,15 @@ mod tests {
     #[test]
     fn every_change_of_a_byte_and_every_zeroed_end_is_refused() {
         let whole = lines().concat();
-        for place in 0..whole.len() {
+        for position in 0..whole.len() {
             let mut damaged = whole.clone();
             for flipped_bits in 1..=u8::MAX {
-                damaged[place] = whole[place] ^ flipped_bits;
-                assert!(replay(&damaged).is_err(), "byte {place}, bits {flipped_bits:b}");
+                damaged[position] = whole[position] ^ flipped_bits;
+                assert!(replay(&damaged).is_err(), "byte {position}, bits {flipped_bits:b}");
             }
 
-            damaged[place..].fill(0);
-            assert!(replay(&damaged).is_err(), "zeros from byte {place}");
+            damaged[position..].fill(0);
+            assert!(replay(&damaged).is_err(), "zeros from byte {position}");
         }
         assert_eq!(replay(b""), Err(1));
     }

@@ -106,11 +106,14 @@ fn a_server_refuses_to_start_twice_or_with_a_flipped_byte_or_without_its_file() 
 
     let path = storage_file(&folder, leader);
     let whole = fs::read(&path).unwrap();
-    for place in 0..whole.len() {
+    for position in 0..whole.len() {
         let mut damaged = whole.clone();
-        damaged[place] ^= 1;
+        damaged[position] ^= 1;
         fs::write(&path, damaged).unwrap();
-        assert!(cluster.start(leader).unwrap_err().to_string().contains("is damaged"), "{place}");
+        assert!(
+            cluster.start(leader).unwrap_err().to_string().contains("is damaged"),
+            "{position}"
+        );
     }
 
     fs::remove_file(&path).unwrap();

@@ -72,14 +72,14 @@ impl<T: Clone> Chunked<T> {
 }
 
 impl<T> Chunked<T> {
-    /// The element at `place`, counted from 0.
+    /// The element at `position`, counted from 0.
     #[must_use]
-    pub fn get(&self, place: usize) -> Option<&T> {
-        if place >= self.len {
+    pub fn get(&self, position: usize) -> Option<&T> {
+        if position >= self.len {
             return None;
         }
-        let place = self.skipped + place;
-        self.chunks.get(place / CHUNK)?.get(place % CHUNK)
+        let position = self.skipped + position;
+        self.chunks.get(position / CHUNK)?.get(position % CHUNK)
     }
 
     /// The number of leading elements for which `is_before` holds. It must hold for no element
@@ -110,11 +110,11 @@ impl<T> Chunked<T> {
         self.len == 0
     }
 
-    /// The elements from `place` on, in order.
-    pub fn iter_from(&self, place: usize) -> impl Iterator<Item = &T> {
-        let place = self.skipped.saturating_add(place);
-        let chunks = self.chunks.get(place / CHUNK..).unwrap_or(&[]);
-        let first = chunks.first().and_then(|chunk| chunk.get(place % CHUNK..)).unwrap_or(&[]);
+    /// The elements from `position` on, in order.
+    pub fn iter_from(&self, position: usize) -> impl Iterator<Item = &T> {
+        let position = self.skipped.saturating_add(position);
+        let chunks = self.chunks.get(position / CHUNK..).unwrap_or(&[]);
+        let first = chunks.first().and_then(|chunk| chunk.get(position % CHUNK..)).unwrap_or(&[]);
         let rest = chunks.get(1..).unwrap_or(&[]);
         first.iter().chain(rest.iter().flat_map(|chunk| chunk.iter()))
     }
@@ -261,9 +261,9 @@ mod tests {
                     plain.push(number + step);
                 }),
             }
-            let place = below(plain.len() + 2);
-            assert_eq!(list.get(place), plain.get(place));
-            assert!(list.iter_from(place).eq(plain.get(place..).unwrap_or(&[])));
+            let position = below(plain.len() + 2);
+            assert_eq!(list.get(position), plain.get(position));
+            assert!(list.iter_from(position).eq(plain.get(position..).unwrap_or(&[])));
             assert_eq!(list.len(), plain.len());
             if let Some((other, of)) = kept.get(below(kept.len() + 1)) {
                 let count = below(plain.len().min(of.len()) + 1);

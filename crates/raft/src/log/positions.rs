@@ -51,14 +51,14 @@ impl Positions {
     /// The index of the first entry whose term is later than `term`. Terms never decrease along a
     /// log.
     pub(crate) fn first_after(&self, term: Term) -> Option<Index> {
-        let place = self.terms.partition_point(|(_, run_term)| *run_term <= term);
-        self.terms.get(place).map(|(first, _)| *first)
+        let position = self.terms.partition_point(|(_, run_term)| *run_term <= term);
+        self.terms.get(position).map(|(first, _)| *first)
     }
 
     /// The indexes of the configurations after `index`.
     pub(crate) fn configurations_after(&self, index: Index) -> impl Iterator<Item = Index> {
-        let place = self.configurations.partition_point(|at| *at <= index);
-        self.configurations.iter_from(place).copied()
+        let position = self.configurations.partition_point(|at| *at <= index);
+        self.configurations.iter_from(position).copied()
     }
 }
 

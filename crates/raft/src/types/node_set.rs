@@ -112,8 +112,8 @@ impl FromIterator<NodeId> for NodeSet {
 
 impl fmt::Display for NodeSet {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (place, server) in self.iter().enumerate() {
-            if place > 0 {
+        for (position, server) in self.iter().enumerate() {
+            if position > 0 {
                 f.write_str(" ")?;
             }
             server.fmt(f)?;

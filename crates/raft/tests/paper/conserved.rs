@@ -117,8 +117,8 @@ fn messages_grow_linearly_with_what_was_proposed_on_any_network() {
                     pair.flying.push(again);
                 }
                 _ if !pair.flying.is_empty() => {
-                    let place = dice.below(pair.flying.len());
-                    let message = pair.flying.swap_remove(place);
+                    let position = dice.below(pair.flying.len());
+                    let message = pair.flying.swap_remove(position);
                     pair.deliver(message);
                 }
                 _ => {}

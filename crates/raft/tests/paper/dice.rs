@@ -15,8 +15,8 @@ impl Dice {
 
     /// The same things in some order.
     pub(crate) fn shuffle<T>(&mut self, things: &mut [T]) {
-        for place in 1..things.len() {
-            things.swap(place, self.below(place + 1));
+        for position in 1..things.len() {
+            things.swap(position, self.below(position + 1));
         }
     }
 

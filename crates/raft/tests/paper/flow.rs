@@ -47,9 +47,9 @@ fn no_request_carries_more_than_the_batch() {
         assert_eq!(to_s2(&s1.receive(refusal(S2, 2, 100, (None, 1)))), [first]);
         assert_eq!(to_s2(&s1.receive(success(S2, 2, first as u64))), then);
         let known = (first + then.iter().sum::<usize>()) as u64;
-        let room = 101_u64.saturating_sub(known).min(4 * first as u64).min(u64::from(window));
+        let space = 101_u64.saturating_sub(known).min(4 * first as u64).min(u64::from(window));
         let more: usize = to_s2(&s1.receive(success(S2, 2, known))).iter().sum();
-        assert_eq!(more as u64, room, "batch {batch}, window {window}");
+        assert_eq!(more as u64, space, "batch {batch}, window {window}");
     }
 }
 

@@ -134,9 +134,9 @@ fn matched(answer: &Message) -> Option<usize> {
 fn permutations(count: usize) -> Vec<Vec<usize>> {
     let Some(last) = count.checked_sub(1) else { return vec![vec![]] };
     let longer = |shorter: Vec<usize>| {
-        (0..count).map(move |place| {
+        (0..count).map(move |position| {
             let mut longer = shorter.clone();
-            longer.insert(place, last);
+            longer.insert(position, last);
             longer
         })
     };

@@ -51,10 +51,10 @@ impl Network {
 
     /// Something happens to a server that the dice choose.
     fn fault_or_event(&mut self) {
-        let place = self.dice.below(self.servers.len());
-        let server = &mut self.servers[place];
+        let position = self.dice.below(self.servers.len());
+        let server = &mut self.servers[position];
         let sent = match self.dice.below(100) {
-            0..45 if self.together => self.hand_over_all(place),
+            0..45 if self.together => self.hand_over_all(position),
             0..45 => self.take_message().map_or(vec![], |message| self.deliver(message)),
             45..50 => self.take_message().map_or(vec![], |_lost| vec![]),
             50..55 => self.take_message().map_or(vec![], |message| vec![message.clone(), message]),
@@ -66,8 +66,8 @@ impl Network {
             }
             86..92 if self.changes => {
                 let change = self.dice.change();
-                let leads = |place: &usize| self.servers[*place].role() == "leader";
-                let leader = (0..self.servers.len()).find(leads).unwrap_or(place);
+                let leads = |position: &usize| self.servers[*position].role() == "leader";
+                let leader = (0..self.servers.len()).find(leads).unwrap_or(position);
                 self.servers[leader].change(change)
             }
             86..94 => server.propose("x"),
@@ -83,7 +83,7 @@ impl Network {
             }
         };
         self.flying.extend(sent);
-        self.check_reads(place);
+        self.check_reads(position);
         let lost = self.flying.len().saturating_sub(FLYING);
         self.flying.drain(..lost);
         self.check();
@@ -91,16 +91,16 @@ impl Network {
 
     /// Any message: the network keeps no order.
     fn take_message(&mut self) -> Option<Message> {
-        let place = self.dice.below(self.flying.len().max(1));
-        (place < self.flying.len()).then(|| self.flying.swap_remove(place))
+        let position = self.dice.below(self.flying.len().max(1));
+        (position < self.flying.len()).then(|| self.flying.swap_remove(position))
     }
 
     /// All that is in flight to a server and some of its writes and requests reach it together.
-    fn hand_over_all(&mut self, place: usize) -> Vec<Message> {
-        let id = self.servers[place].node.id();
+    fn hand_over_all(&mut self, position: usize) -> Vec<Message> {
+        let id = self.servers[position].node.id();
         let is_for = |message: &mut Message| message.to == id;
         let mut inputs: Vec<_> = self.flying.extract_if(.., is_for).map(Input::Receive).collect();
-        let server = &mut self.servers[place];
+        let server = &mut self.servers[position];
         for _ in 0..self.dice.below(3) {
             inputs.extend(server.completed_write());
         }
@@ -110,15 +110,15 @@ impl Network {
         }
         self.dice.shuffle(&mut inputs);
         let sent = server.act_together(inputs);
-        self.check_reads(place);
+        self.check_reads(position);
         self.check();
         sent
     }
 
     fn deliver(&mut self, message: Message) -> Vec<Message> {
-        let place = usize::from(message.to.number()) - 1;
-        let sent = self.servers[place].receive(message);
-        self.check_reads(place);
+        let position = usize::from(message.to.number()) - 1;
+        let sent = self.servers[position].receive(message);
+        self.check_reads(position);
         self.check();
         sent
     }
@@ -146,8 +146,8 @@ impl Network {
         self.calm();
         let count = self.servers.len();
         for round in 0..40 {
-            let leads = |place: &usize| self.servers[*place].role() == "leader";
-            match (0..count).filter(leads).max_by_key(|place| self.servers[*place].term()) {
+            let leads = |position: &usize| self.servers[*position].role() == "leader";
+            match (0..count).filter(leads).max_by_key(|position| self.servers[*position].term()) {
                 Some(leader) => {
                     self.flying.extend(self.servers[leader].propose("after"));
                     self.calm();
@@ -212,12 +212,12 @@ impl Network {
     }
 
     /// Thesis §6.4: a read sees all that was committed when it was asked for.
-    fn check_reads(&mut self, place: usize) {
-        for effect in &self.servers[place].effects {
+    fn check_reads(&mut self, position: usize) {
+        for effect in &self.servers[position].effects {
             if let Effect::Reply(id, raft::Answer::Readable { index }) = effect {
                 self.served += 1;
                 assert!(self.reads[id.0 as usize - 1] <= index.0, "a stale read");
-                assert!(*index <= self.servers[place].node.last_applied());
+                assert!(*index <= self.servers[position].node.last_applied());
             }
         }
     }

@@ -26,7 +26,7 @@ fn files(folder: &str) -> Vec<Vec<Case>> {
     let tables = std::env::var("TABLES_OF_ETCD").unwrap_or(TABLES.to_owned());
     let folder = Path::new(&tables).join(folder).join("testdata");
     let listed = std::fs::read_dir(&folder);
-    let listed = listed.unwrap_or_else(|why| panic!("{}: {why}", folder.display()));
+    let listed = listed.unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
     let mut paths: Vec<_> = listed.map(|entry| entry.expect("a file").path()).collect();
     paths.sort();
     paths.iter().map(|path| cases(path)).collect()
@@ -48,9 +48,9 @@ fn cases(path: &Path) -> Vec<Case> {
         };
         let input = upto(&mut lines, "----");
         let expected = upto(&mut lines, "");
-        let place = format!("{}:{}", path.display(), number + 1);
+        let location = format!("{}:{}", path.display(), number + 1);
         let (command, arguments) = (command.to_owned(), arguments(rest));
-        cases.push(Case { place, command, arguments, input, expected });
+        cases.push(Case { place: location, command, arguments, input, expected });
     }
     cases
 }
@@ -82,11 +82,11 @@ impl Case {
         let mut names: Vec<String> = Vec::new();
         let mut half = |list: &[String]| -> NodeSet {
             let number = |name: &String| {
-                let place = names.iter().position(|known| known == name).unwrap_or_else(|| {
+                let position = names.iter().position(|known| known == name).unwrap_or_else(|| {
                     names.push(name.clone());
                     names.len() - 1
                 });
-                NodeId::new(place as u8 + 1)
+                NodeId::new(position as u8 + 1)
             };
             list.iter().filter_map(number).collect()
         };

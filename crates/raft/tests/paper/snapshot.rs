@@ -214,11 +214,11 @@ fn a_follower_takes_chunks_in_order() {
         ((8, b"three", true), 4),
         ((4, b"two ", false), 8),
     ];
-    for (part, wanted) in rows {
+    for (part, expected) in rows {
         let answer = s2.receive(chunk(S1, 3, last, part));
-        assert_eq!(answer, [wants(S2, 3, last, wanted).to(S1)], "{part:?}");
+        assert_eq!(answer, [wants(S2, 3, last, expected).to(S1)], "{part:?}");
         let raft::Role::Follower(follower) = s2.node.role() else { panic!("it follows") };
-        assert_eq!(follower.snapshot_bytes(), Some(wanted));
+        assert_eq!(follower.snapshot_bytes(), Some(expected));
         assert!(s2.asked(&Effect::Reset(Timer::Election)), "it is heard from the leader");
     }
     assert_eq!(s2.receive(chunk(S1, 2, last, (8, b"old", true))), [wants(S2, 3, last, 8).to(S1)]);

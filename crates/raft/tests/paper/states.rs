@@ -25,6 +25,6 @@ pub(crate) fn applied_in(state: &[u8]) -> Vec<Entry> {
     if rest.len() != 32 || rest.chunks(8).any(|word| word != first) {
         return Vec::new();
     }
-    let place = u64::from_le_bytes(*first) as usize;
-    STATES.with_borrow(|states| states.get(place - 1).cloned().expect("a state that was taken"))
+    let position = u64::from_le_bytes(*first) as usize;
+    STATES.with_borrow(|states| states.get(position - 1).cloned().expect("a state that was taken"))
 }

@@ -78,9 +78,10 @@ pub(super) fn draw(cell: &CellDrawing, rect: Rect, is_pale: bool) -> Shape {
                 shapes.push(Shape::text(&term, middle, FONT.bold(), ink).marked(Mark::OnlyTerm));
                 is_whole = false;
             }
-            CellMark::Pointer(Pointer { shape, position: place }) => {
-                shapes
-                    .push(shape.clone().at(Point::new(x + place.x * width, y + place.y * height)));
+            CellMark::Pointer(Pointer { shape, position }) => {
+                shapes.push(
+                    shape.clone().at(Point::new(x + position.x * width, y + position.y * height)),
+                );
             }
             CellMark::Acting => {
                 shapes.push(inset(rect, -1.5).stroke(Colour::Danger, 2.5).dashed(2.5, 2.5));

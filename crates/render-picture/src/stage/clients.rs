@@ -136,9 +136,9 @@ fn card(
         return;
     }
     // The way to the server, with arrowheads at both ends once the reply has come.
-    let place = translate(Point::new(server_middle(card, layout), top + CARD_HEIGHT + 2.0));
+    let location = translate(Point::new(server_middle(card, layout), top + CARD_HEIGHT + 2.0));
     let back = if has_reply { "M-3 3 0 0l3 3" } else { "" };
     svg.raw(&format!(
-        "<path d=\"M0 0v11m-3-3 3 3 3-3{back}\" transform=\"{place}\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"1.5\"/>"
+        "<path d=\"M0 0v11m-3-3 3 3 3-3{back}\" transform=\"{location}\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"1.5\"/>"
     ));
 }

@@ -79,27 +79,27 @@ impl Label {
     fn attributes(self, at: Point) -> String {
         let x = at.x.px();
         let y = (at.y + 0.35 * self.size).px();
-        let mut look = format!(
+        let mut style = format!(
             "x=\"{x}\" y=\"{y}\" fill=\"{}\" font-size=\"{}\"",
             self.colour,
             self.size.px()
         );
         if self.anchor != Anchor::Start {
-            look += &format!(" text-anchor=\"{}\"", self.anchor.svg());
+            style += &format!(" text-anchor=\"{}\"", self.anchor.svg());
         }
         if self.is_bold {
-            look += " font-weight=\"700\"";
+            style += " font-weight=\"700\"";
         }
         if self.is_code {
-            look += &format!(" font-family=\"{CODE_FONTS}\"");
+            style += &format!(" font-family=\"{CODE_FONTS}\"");
         }
         if self.is_struck {
-            look += " text-decoration=\"line-through\"";
+            style += " text-decoration=\"line-through\"";
         }
         if let Some(colour) = self.outline {
-            look += &format!(" stroke=\"{colour}\" stroke-width=\"5\" paint-order=\"stroke\"");
+            style += &format!(" stroke=\"{colour}\" stroke-width=\"5\" paint-order=\"stroke\"");
         }
-        look
+        style
     }
 
     /// Writes a text within this width: smaller if that is enough, otherwise with an ellipsis.

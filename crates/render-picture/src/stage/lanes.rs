@@ -85,9 +85,9 @@ pub(super) fn leader_placeholder(
     };
     let mut at = Point::new(layout.x(percent), layout.y(layout.measures.middle(Lane::Leader)));
     if stage.leader().is_none() {
-        let place = translate(Point::new(at.x, at.y - 9.0));
+        let location = translate(Point::new(at.x, at.y - 9.0));
         svg.raw(&format!(
-            "<path d=\"{CROWN}\" transform=\"{place} scale(1.85)\" fill=\"none\" stroke=\"{}\" \
+            "<path d=\"{CROWN}\" transform=\"{location} scale(1.85)\" fill=\"none\" stroke=\"{}\" \
              stroke-width=\".8\" stroke-dasharray=\"2 1.4\"/>",
             palette.muted
         ));

@@ -35,14 +35,14 @@ impl Log {
     }
 
     /// Draws a box over so many rows from the next one, larger by `outset` on each side.
-    fn cell(&mut self, rows: usize, outset: f64, look: &str) {
+    fn cell(&mut self, rows: usize, outset: f64, style: &str) {
         let (top, height) = self.layout.rows(self.next_row, rows);
         let width = self.layout.entry_width();
         let [x, y, width, height] =
             [self.left - outset, top - outset, width + 2.0 * outset, height + 2.0 * outset]
                 .map(Round::px);
         self.svg.raw(&format!(
-            "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"4\" {look}/>"
+            "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"4\" {style}/>"
         ));
     }
 
@@ -78,8 +78,8 @@ impl Log {
                 }
                 EntryMark::Highlighted => {
                     let accent = palette.accent;
-                    let look = format!("fill=\"none\" stroke=\"{accent}\" stroke-width=\"1.6\"");
-                    self.cell(rows, 1.8, &look);
+                    let style = format!("fill=\"none\" stroke=\"{accent}\" stroke-width=\"1.6\"");
+                    self.cell(rows, 1.8, &style);
                 }
                 // `text` fits every command into its cell.
                 EntryMark::Long(_) => {}

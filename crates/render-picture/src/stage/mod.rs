@@ -81,8 +81,8 @@ fn caption(svg: &mut SvgWriter, staged: &StageAt, layout: StageLayout) {
     let label = Label::new(svg.palette().ink, size);
     let label = if staged.has_task { label } else { label.bold() };
     let top = Picture::TITLE + (height - rows.len() as f64 * LINE * size) / 2.0;
-    for (place, row) in rows.iter().enumerate() {
-        label.write(svg, Point::new(MARGIN, top + LINE * size * (place as f64 + 0.5)), row);
+    for (position, row) in rows.iter().enumerate() {
+        label.write(svg, Point::new(MARGIN, top + LINE * size * (position as f64 + 0.5)), row);
     }
 }
 

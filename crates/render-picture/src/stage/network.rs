@@ -123,12 +123,12 @@ pub(super) fn message(
     layout: StageLayout,
 ) {
     let [from, to] = flight.ends.map(|end| layout.on_path(end));
-    let place = translate(layout.on_path(flight.position()));
+    let location = translate(layout.on_path(flight.position()));
     let shape =
         message_icon(flight.kind, (to.y - from.y).atan2(to.x - from.x).to_degrees(), svg.palette());
     let MessageStyle { colour, is_lost, label, path: way } =
         MessageStyle::of(svg, flight, details, layout);
-    svg.raw(&format!("{way}<g color=\"{colour}\" transform=\"{place}\">{shape}{label}</g>"));
+    svg.raw(&format!("{way}<g color=\"{colour}\" transform=\"{location}\">{shape}{label}</g>"));
     if is_lost {
         svg.raw(&format!(
             "<path d=\"m-7-7 14 14m0-14L-7 7\" transform=\"{}\" stroke=\"{}\" stroke-width=\"3\" stroke-linecap=\"round\"/>",

@@ -39,21 +39,22 @@ pub(super) fn column(
     for part in parts {
         match part {
             ServerMark::FormerPlace => former_place(svg, centre.x, layout),
-            ServerMark::Timer(share) => timer = arc(*share, colours.line),
+            ServerMark::Timer(fraction) => timer = arc(*fraction, colours.line),
             ServerMark::Body(role) => body(&mut face, server, *role),
             ServerMark::Crown => face.raw(&format!(
                 "<path d=\"{CROWN}\" fill=\"{ink}\" transform=\"{CROWN_TRANSFORM}\"/>"
             )),
             ServerMark::Name => {
                 let y = name_baseline(server.lane);
-                let look = format!("y=\"{y}\" fill=\"{ink}\" font-size=\"30\" font-weight=\"700\"");
-                face.element("text", &look, &server.id.to_string());
+                let style =
+                    format!("y=\"{y}\" fill=\"{ink}\" font-size=\"30\" font-weight=\"700\"");
+                face.element("text", &style, &server.id.to_string());
             }
             ServerMark::Term(term) => {
-                let look = format!(
+                let style = format!(
                     "y=\"{TERM_BASELINE}\" fill=\"{ink}\" font-size=\"{SMALL_STAGE_TERM_SIZE}\""
                 );
-                face.element("text", &look, term);
+                face.element("text", &style, term);
             }
             ServerMark::Down(text) => {
                 face.raw(&format!(
@@ -112,8 +113,8 @@ fn former_place(svg: &mut SvgWriter, x: f64, layout: StageLayout) {
 }
 
 /// The part of the election timeout that has passed.
-fn arc(share: f32, colour: &str) -> String {
-    let length = (f64::from(share) * core::f64::consts::TAU * TIMER_RADIUS).px();
+fn arc(fraction: f32, colour: &str) -> String {
+    let length = (f64::from(fraction) * core::f64::consts::TAU * TIMER_RADIUS).px();
     format!(
         "<circle r=\"47\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"6\" stroke-linecap=\"round\" \
          stroke-dasharray=\"{length} 296\" transform=\"rotate(-90)\"/>"
@@ -162,9 +163,9 @@ fn body(svg: &mut SvgWriter, server: &StageServer, role: RoleKind) {
 }
 
 fn vote_boxes(svg: &mut SvgWriter, votes: usize, boxes: usize, colour: &str) {
-    for place in 0..boxes {
-        let x = vote_box_left(place, boxes);
-        let fill = if place < votes { colour } else { "none" };
+    for position in 0..boxes {
+        let x = vote_box_left(position, boxes);
+        let fill = if position < votes { colour } else { "none" };
         svg.raw(&format!(
             "<rect x=\"{x}\" y=\"15\" width=\"9\" height=\"9\" rx=\"2\" fill=\"{fill}\" \
              stroke=\"{colour}\" stroke-width=\"1.8\"/>"
@@ -178,9 +179,9 @@ fn ring(svg: &mut SvgWriter, ring: RingKind) {
         RingKind::Right => svg.palette().ok,
         RingKind::Faulty => svg.palette().danger,
     };
-    let look = format!("fill=\"none\" stroke=\"{colour}\" stroke-width=\"5\"");
-    svg.raw(&format!("<circle r=\"58\" {look}/>"));
+    let style = format!("fill=\"none\" stroke=\"{colour}\" stroke-width=\"5\"");
+    svg.raw(&format!("<circle r=\"58\" {style}/>"));
     if ring == RingKind::Right {
-        svg.raw(&format!("<path d=\"m48-58 8 8 14-18\" {look}/>"));
+        svg.raw(&format!("<path d=\"m48-58 8 8 14-18\" {style}/>"));
     }
 }

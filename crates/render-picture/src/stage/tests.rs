@@ -127,9 +127,9 @@ fn each_mark_changes_the_picture() {
 
     let mut seen: Vec<(&str, String)> = Vec::new();
     for (name, staged) in all {
-        let mut pen = SvgWriter::new(Palette::of(Theme::Light), Language::ENGLISH);
-        draw(&mut pen, &staged, 620.0);
-        let svg = pen.into_text();
+        let mut writer = SvgWriter::new(Palette::of(Theme::Light), Language::ENGLISH);
+        draw(&mut writer, &staged, 620.0);
+        let svg = writer.into_text();
         let same = seen.iter().find(|(_, other)| *other == svg).map(|(other, _)| other);
         assert_eq!(same, None, "{name} is not drawn");
         seen.push((name, svg));

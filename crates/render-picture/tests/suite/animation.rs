@@ -42,7 +42,7 @@ fn is_gone(node: Node<'_, '_>) -> bool {
 
 /// The texts that are visible at that share of the picture, but for those above the panels.
 fn texts(svg: &str, at: f64) -> Vec<String> {
-    let document = Document::parse(svg).unwrap_or_else(|why| panic!("{why}\n{svg}"));
+    let document = Document::parse(svg).unwrap_or_else(|error| panic!("{error}\n{svg}"));
     let nodes = document.descendants().filter(|node| node.tag_name().name() == "text");
     // Only a paused table says why a copy does not count yet.
     let nodes =
@@ -91,13 +91,13 @@ fn it_is_small_and_needs_nothing_besides_itself() {
 
 #[test]
 fn its_captions_are_the_notes_or_what_happened() {
-    let said = |run: &str| {
+    let text = |run: &str| {
         let store = open(run, None, Language::ENGLISH).unwrap();
         let panels = vec![Panel::Cluster, Panel::Tab(Tab::Why)];
         Picture { panels, ..picture() }.play(&store, passage(0, 1_200)).unwrap()
     };
-    assert!(said("lesson/cut-off-leader").contains("Two of five are not a majority"));
-    let own = said("scenario/raft-scenario 1\nservers 3\nseed 7\nat 900ms crash S1\n");
+    assert!(text("lesson/cut-off-leader").contains("Two of five are not a majority"));
+    let own = text("scenario/raft-scenario 1\nservers 3\nseed 7\nat 900ms crash S1\n");
     assert!(own.contains(">S1 crashed"), "{own}");
 }
 
@@ -105,11 +105,11 @@ fn its_captions_are_the_notes_or_what_happened() {
 #[ignore = "slow"]
 fn what_it_cannot_show_it_says() {
     let store = open("servers=25&seed=1", Some(Time::ms(9_000)), Language::ENGLISH).unwrap();
-    let why = picture().play(&store, passage(0, 9_000)).unwrap_err();
-    assert!(matches!(why, AnimationError::TooMuch(until) if until < Time::ms(9_000)), "{why}");
+    let error = picture().play(&store, passage(0, 9_000)).unwrap_err();
+    assert!(matches!(error, AnimationError::TooMuch(until) if until < Time::ms(9_000)), "{error}");
     let panels = vec![Panel::Timeline];
-    let why = Picture { panels, ..picture() }.play(&store, passage(0, 100)).unwrap_err();
-    assert!(why.to_string().ends_with("but not timeline"), "{why}");
+    let error = Picture { panels, ..picture() }.play(&store, passage(0, 100)).unwrap_err();
+    assert!(error.to_string().ends_with("but not timeline"), "{error}");
 }
 
 /// `UPDATE=1` draws it anew.

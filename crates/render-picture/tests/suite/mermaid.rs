@@ -148,8 +148,8 @@ fn a_time_range_is_a_sequence_diagram() {
 #[test]
 fn a_diagram_that_nobody_would_read_is_refused() {
     let store = open("#servers=9&seed=3", Some(Time::ms(20_000)), Language::ENGLISH).unwrap();
-    let why = mermaid(&store, Time::ZERO, Time::ms(20_000), true).unwrap_err();
-    assert!(matches!(why, MermaidError::TooLong { .. }), "{why}");
+    let error = mermaid(&store, Time::ZERO, Time::ms(20_000), true).unwrap_err();
+    assert!(matches!(error, MermaidError::TooLong { .. }), "{error}");
 }
 
 #[test]

@@ -21,7 +21,7 @@ fn draw(fragment: &str, ms: u64, language: Language, theme: Theme, width: f64) -
 
 /// Every text of the picture, in order.
 fn texts(svg: &str) -> Vec<String> {
-    let document = roxmltree::Document::parse(svg).unwrap_or_else(|why| panic!("{why}\n{svg}"));
+    let document = roxmltree::Document::parse(svg).unwrap_or_else(|error| panic!("{error}\n{svg}"));
     let texts = document
         .descendants()
         .filter(|node| node.has_tag_name(("http://www.w3.org/2000/svg", "text")));
@@ -42,8 +42,8 @@ fn every_lesson_is_a_picture_at_every_note_in_every_language_and_theme_at_every_
                 (Language::from_code("zh").unwrap(), Theme::Dark, 640.0),
             ] {
                 let svg = draw(&format!("lesson/{}", lesson.name), ms, language, theme, width);
-                let said = texts(&svg);
-                assert!(said.contains(&lesson.title(language)), "{said:?}");
+                let text = texts(&svg);
+                assert!(text.contains(&lesson.title(language)), "{text:?}");
                 assert!(!svg.contains("NaN") && !svg.contains("inf"), "{svg}");
             }
         }
@@ -73,10 +73,10 @@ fn whoever_does_not_see_it_gets_a_description() {
     let document = roxmltree::Document::parse(&svg).unwrap();
     let root = document.root_element();
     assert_eq!(root.attribute("role"), Some("img"));
-    let told =
+    let text =
         |name: &str| root.children().find(|it| it.has_tag_name(name)).and_then(|it| it.text());
-    assert_eq!(told("title"), Some("A cut-off leader, 0:01.100"));
-    let desc = told("desc").unwrap();
+    assert_eq!(text("title"), Some("A cut-off leader, 0:01.100"));
+    let desc = text("desc").unwrap();
     assert!(desc.contains("S1: Leader, term 1, cut off. S2: Follower, term 1."), "{desc}");
     let korean = draw("lesson/cut-off-leader", 1_100, Language::KOREAN, Theme::Light, 640.0);
     assert!(korean.contains("lang=\"ko\"") && korean.contains("S1: 리더"), "{korean}");
@@ -89,12 +89,12 @@ fn what_is_wrong_with_servers_links_and_disks_is_in_it() {
     let store = store.unwrap_or_else(|why| panic!("{why}"));
     let svg = Picture { panels: vec![Panel::Cluster], ..Picture::default() }.draw(&store).unwrap();
     let frame = Page::of_one_run(&store);
-    let said = texts(&svg);
+    let text = texts(&svg);
     for server in &frame.run.cluster.servers {
         for random_fault in &server.faults {
             assert!(
-                said.iter().any(|it| it.contains(random_fault.as_str())),
-                "{random_fault}: {said:?}"
+                text.iter().any(|it| it.contains(random_fault.as_str())),
+                "{random_fault}: {text:?}"
             );
         }
     }

@@ -97,11 +97,11 @@ fn write_edition(folder: &Path, pages: &Pages<'_>, only: Option<&str>) -> Outcom
     write(folder, &site::page_path(language, None), pages.index().as_bytes())?;
 
     let mut errors = Vec::new();
-    for (place, entry) in pages.edition.entries.iter().enumerate() {
+    for (position, entry) in pages.edition.entries.iter().enumerate() {
         if only.is_some_and(|name| name != entry.name) {
             continue;
         }
-        match pages.article(place) {
+        match pages.article(position) {
             Ok(page) => {
                 write(folder, &site::page_path(language, Some(entry.name)), page.as_bytes())?
             }

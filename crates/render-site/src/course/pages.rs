@@ -61,9 +61,9 @@ impl Pages<'_> {
     }
 
     /// The article at this place among the entries.
-    pub(super) fn article(&self, place: usize) -> Outcome<String> {
+    pub(super) fn article(&self, position: usize) -> Outcome<String> {
         let Edition { texts, entries } = self.edition;
-        let entry = &entries[place];
+        let entry = &entries[position];
         let article = &entry.article;
         let pages: render::Pages<'_> = &|link| self.catalog.resolve(link, self.edition);
         let lesson = entry.lesson.as_ref().map(|(_, lesson)| lesson);
@@ -83,8 +83,8 @@ impl Pages<'_> {
             (render::body(Context { article, lesson, texts, home: HOME, is_manual: false, pages, warn: &|it| eprintln!("{it}") }, &kicker)?)
             (guides::link(entry.name, texts))
             nav.neighbours aria-label=(texts.get("more-lessons")) {
-                @if place > 0 { (neighbour(&entries[place - 1], "prev", texts.get("previous"))) }
-                @if let Some(next) = entries.get(place + 1) { (neighbour(next, "next", texts.get("next"))) }
+                @if position > 0 { (neighbour(&entries[position - 1], "prev", texts.get("previous"))) }
+                @if let Some(next) = entries.get(position + 1) { (neighbour(next, "next", texts.get("next"))) }
             }
         };
         Ok(self.page(Some(entry), &article.title, &article.opening.plain(), &main))
@@ -245,9 +245,9 @@ mod tests {
 
     fn korean(catalog: &Catalog, name: &str, url: Option<&str>) -> String {
         let edition = &catalog.0[1];
-        let place = edition.entries.iter().position(|it| it.name == name).unwrap();
+        let position = edition.entries.iter().position(|it| it.name == name).unwrap();
         let site = &Site::new(String::new(), url).unwrap();
-        Pages { catalog, edition, site }.article(place).unwrap()
+        Pages { catalog, edition, site }.article(position).unwrap()
     }
 
     #[test]
@@ -312,8 +312,8 @@ mod tests {
             site: &Site::new(String::new(), None).unwrap(),
         };
         let mut times = Vec::new();
-        for (place, entry) in pages.edition.entries.iter().enumerate() {
-            let page = pages.article(place).unwrap();
+        for (position, entry) in pages.edition.entries.iter().enumerate() {
+            let page = pages.article(position).unwrap();
             let recordings =
                 page.split("<raft-playground").skip(1).filter(|it| !it.contains("raft-task"));
             times.extend(

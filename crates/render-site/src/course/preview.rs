@@ -31,11 +31,11 @@ pub(crate) fn of_lesson(lesson: &Lesson, corner: &str) -> Outcome<Vec<u8>> {
         corner = format!("{} · {corner}", scenario::text!(Language::ENGLISH, "modified-raft"));
     }
 
-    let room = f64::from(HEIGHT) - HEADER - MARGIN / 2.0;
-    let scale = (room / BareStage::new(step, f64::from(WIDE)).height).min(1.7);
+    let space = f64::from(HEIGHT) - HEADER - MARGIN / 2.0;
+    let scale = (space / BareStage::new(step, f64::from(WIDE)).height).min(1.7);
     let width = f64::from(WIDTH) - 2.0 * MARGIN;
-    let place = format!("x=\"{MARGIN}\" y=\"{HEADER}\" width=\"{width}\" height=\"{room}\"");
-    let drawing = BareStage::new(step, width / scale).element(&place);
+    let location = format!("x=\"{MARGIN}\" y=\"{HEADER}\" width=\"{width}\" height=\"{space}\"");
+    let drawing = BareStage::new(step, width / scale).element(&location);
     let Palette { panel, ink, muted, .. } = Palette::of(Theme::Light);
     let svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{WIDTH}\" height=\"{HEIGHT}\" font-family=\"sans-serif\">\

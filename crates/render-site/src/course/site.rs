@@ -62,11 +62,12 @@ impl Site {
     /// The files that the playground needs for a lesson in this language.
     pub(crate) fn player_files(&self, language: Language) -> Vec<&str> {
         let loader = format!("{}-loader", language.code());
-        let wanted = ["player", "lessons", language.code(), &loader];
+        let expected = ["player", "lessons", language.code(), &loader];
         let mut files = Vec::new();
         for tag in self.page.split('<') {
             let downloads = tag.split_once("data-download=\"").and_then(|it| it.1.split_once('"'));
-            if downloads.is_none_or(|(names, _)| names.split(' ').any(|it| wanted.contains(&it))) {
+            if downloads.is_none_or(|(names, _)| names.split(' ').any(|it| expected.contains(&it)))
+            {
                 files.extend(tag.split("=\"./").skip(1).filter_map(|rest| rest.split('"').next()));
             }
         }

@@ -163,7 +163,7 @@ fn player_files(from: &Path, to: &Path) -> Outcome<Vec<File>> {
 
     // The course links itself into `index.html`, and leaves this copy as it was.
     let mut copies = vec![File::new(index, files::read(&from.join("index.htm"))?, replaces)];
-    let entries = fs::read_dir(from).map_err(|why| format!("{}: {why}", from.display()))?;
+    let entries = fs::read_dir(from).map_err(|error| format!("{}: {error}", from.display()))?;
     for entry in entries.flatten() {
         let file = entry.path();
         let is_of_website = entry.file_name() == "index.html"

@@ -115,8 +115,8 @@ fn encodings_spacing_and_front_matter_change_nothing() {
         TEXT.replace("# A title", "+++\ntitle = \"A title\"\n+++").into(),
         TEXT.replace("{{step 1: ", "{{ Step  1：").into(),
     ];
-    for (place, variant) in variants.iter().enumerate() {
-        assert!(written(variant).unwrap() == clean, "{place}");
+    for (position, variant) in variants.iter().enumerate() {
+        assert!(written(variant).unwrap() == clean, "{position}");
     }
 }
 

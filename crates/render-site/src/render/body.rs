@@ -125,7 +125,8 @@ impl Renderer<'_> {
         caption: Option<Markup>,
     ) -> Outcome<Markup> {
         let lesson = Lesson::built_in(name)?;
-        let previous = number.checked_sub(2).and_then(|place| lesson.scenario.notes.get(place));
+        let previous =
+            number.checked_sub(2).and_then(|position| lesson.scenario.notes.get(position));
         let from = previous.map_or(Time::ZERO, |note| note.moment.at);
         figure::step(&lesson, number, from, duration, caption, self.context)
     }

@@ -25,7 +25,7 @@ const MAX_REQUESTS: usize = 100;
 /// The state of the cluster at this moment.
 #[must_use]
 pub fn state(world: &World, language: Language) -> ClusterState {
-    let ended = world.completed_from(world.completed().saturating_sub(MAX_REQUESTS));
+    let completed = world.completed_from(world.completed().saturating_sub(MAX_REQUESTS));
     let names = |group: &raft::NodeSet| group.iter().map(|id| id.to_string()).collect();
     ClusterState {
         time: ms(world.now()),
@@ -35,7 +35,7 @@ pub fn state(world: &World, language: Language) -> ClusterState {
         servers: world.servers().iter().map(server).collect(),
         messages: world.messages().map(message).collect(),
         groups: world.groups().iter().map(names).collect(),
-        requests: ended.chain(world.pending()).map(request).collect(),
+        requests: completed.chain(world.pending()).map(request).collect(),
         violations: world
             .violations()
             .iter()

@@ -24,7 +24,7 @@ pub(crate) fn refusal_in(record: &Record, language: Language) -> Option<String> 
 pub fn refusal_text(refusal: &Refusal, language: Language) -> String {
     let mut values = Values::default();
     match refusal {
-        Refusal::Edit(edit, why) => return edit_refusal_text(*edit, *why, language),
+        Refusal::Edit(edit, error) => return edit_refusal_text(*edit, *error, language),
         Refusal::UserServer => return crate::text!(language, "recovery-user-server").into(),
         Refusal::Blocked(server) => {
             return crate::text!(language, "fault-blocked", server = server);

@@ -135,12 +135,12 @@ pub fn headline_of_program(record: &Record, language: Language) -> String {
 
 /// The event of a client's request.
 fn requested(action: &Action, record: &Record, language: Language) -> Option<String> {
-    let (_, asks) = action.client_request()?;
+    let (_, request) = action.client_request()?;
     let Consequences { server, rules, .. } = &record.consequences;
-    let command = asks.command();
+    let command = request.command();
     let waits = record.consequences.session.is_some() && record.consequences.completed.is_empty();
     let (server, of_server) = server.map(|it| (it, Values::default().with("server", it)))?;
-    match asks.operation() {
+    match request.operation() {
         ClientOperation::Command(_) if waits => {
             let line = language.part("event", "registers", 0);
             Some(of_server.with("command", &command).fill(line))
@@ -288,7 +288,8 @@ fn describe_action(
                 values.add(if values.has("index") { "last" } else { "index" }, index);
             }
             OperandValue::Choices(bits, words) => {
-                let words = words.iter().enumerate().filter(|(place, _)| bits >> place & 1 == 1);
+                let words =
+                    words.iter().enumerate().filter(|(position, _)| bits >> position & 1 == 1);
                 let words = words.map(|(_, word)| language.part("choice", word, 0));
                 values.add("choices", words.collect::<Vec<_>>().join(comma(language)));
             }
@@ -381,6 +382,6 @@ const LOW_PRIORITY: &[&[Rule]] = &[
 
 fn rank(fired: &Fired) -> usize {
     let place = |tiers: &[&[Rule]]| tiers.iter().position(|tier| tier.contains(&fired.rule()));
-    let last = || place(LOW_PRIORITY).map_or(0, |place| place + 1);
+    let last = || place(LOW_PRIORITY).map_or(0, |position| position + 1);
     place(HIGH_PRIORITY).unwrap_or_else(|| HIGH_PRIORITY.len() + last())
 }

@@ -282,7 +282,7 @@ impl LessonReader {
 
     /// Returns the lesson, and adds a mistake for each question that lacks a right or a wrong answer, and for each
     /// goal without a `when` line.
-    pub(crate) fn finish(self, mistakes: &mut Vec<ParseError>) -> LessonParts {
+    pub(crate) fn finish(self, errors: &mut Vec<ParseError>) -> LessonParts {
         let Self { parts, missing_answer_errors, missing_when_errors } = self;
         for (question, error) in parts.questions.iter().zip(missing_answer_errors) {
             let has_right = question.answers.iter().any(|answer| answer.is_right);
@@ -290,7 +290,7 @@ impl LessonReader {
             if !(has_right && has_wrong)
                 && let Some(error) = error
             {
-                insert_by_line(mistakes, error);
+                insert_by_line(errors, error);
             }
         }
 
@@ -298,7 +298,7 @@ impl LessonReader {
             if goal.lines.is_empty()
                 && let Some(error) = error
             {
-                insert_by_line(mistakes, error);
+                insert_by_line(errors, error);
             }
         }
         parts

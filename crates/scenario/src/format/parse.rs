@@ -427,10 +427,10 @@ impl Reader {
             insert_by_line(&mut self.errors, error);
         }
 
-        let mut mistakes = self.errors.into_iter().take(ParseErrors::MAX);
-        match mistakes.next() {
+        let mut errors = self.errors.into_iter().take(ParseErrors::MAX);
+        match errors.next() {
             None => Ok(self.scenario),
-            Some(first) => Err(ParseErrors { first, others: mistakes.collect() }),
+            Some(first) => Err(ParseErrors { first, others: errors.collect() }),
         }
     }
 }

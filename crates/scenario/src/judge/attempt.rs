@@ -107,7 +107,9 @@ impl Attempt {
     /// True if no few further clicks win.
     #[must_use]
     pub fn is_dead_end(&self) -> bool {
-        self.continuations(CLICKS_AHEAD).iter().all(|sequel| sequel.won_after.is_none())
+        self.continuations(CLICKS_AHEAD)
+            .iter()
+            .all(|pending_story| pending_story.won_after.is_none())
     }
 
     /// The reason why the button at this position does nothing now.
@@ -170,9 +172,9 @@ impl Attempt {
             }
 
             for position in 0..self.goal.buttons.len() {
-                let mut sequel = attempt.clone();
-                if sequel.click(position).is_some() {
-                    all.push(sequel);
+                let mut pending_story = attempt.clone();
+                if pending_story.click(position).is_some() {
+                    all.push(pending_story);
                 }
             }
         }

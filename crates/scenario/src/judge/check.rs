@@ -158,12 +158,12 @@ fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
     let mut verdicts: Vec<Verdict> = scenario.expectations.iter().map(verdict).collect();
     let mut order: Vec<usize> = (0..verdicts.len()).collect();
     // Claims about the end are judged after all events of that moment.
-    sim::sort_by_key(&mut order, |place| {
-        (verdicts[*place].at, scenario.expectations[*place].claim.at().is_none())
+    sim::sort_by_key(&mut order, |position| {
+        (verdicts[*position].at, scenario.expectations[*position].claim.at().is_none())
     });
-    for place in order {
-        let claim = &scenario.expectations[place].claim;
-        let verdict = &mut verdicts[place];
+    for position in order {
+        let claim = &scenario.expectations[position].claim;
+        let verdict = &mut verdicts[position];
         while let Some(record) = play.step(verdict.at) {
             let time = record.time;
             broke.extend(
@@ -212,7 +212,7 @@ fn check_violated_at(
 }
 
 fn first_violation(property: Option<Property>, world: &World) -> Option<String> {
-    let of_it = |broken: Property| property.is_none_or(|property| property == broken);
+    let of_it = |violated: Property| property.is_none_or(|property| property == violated);
     let (record, first) =
         world.violations().iter().find(|(_, violation)| of_it(violation.property))?;
     let text = explain_violation_in(world, *record, first, crate::Language::ENGLISH);

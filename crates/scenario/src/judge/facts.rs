@@ -47,8 +47,8 @@ pub(super) fn check_fact(fact: &Fact, world: &World) -> Result<(), String> {
             Some(leader) => Err(format!("{leader} leads")),
         },
         Fact::Request { number, result: fate } => {
-            let ended = world.completed_from(0).chain(world.pending());
-            let request = ended.into_iter().find(|request| request.id.0 == *number);
+            let completed = world.completed_from(0).chain(world.pending());
+            let request = completed.into_iter().find(|request| request.id.0 == *number);
             let found = request.map(result_of).ok_or(format!("no request {number}"))?;
             if found == *fate { Ok(()) } else { Err(format!("request {number} {found}")) }
         }

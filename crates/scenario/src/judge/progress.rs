@@ -54,7 +54,7 @@ fn copies(key: &str, value: &str, world: &World, language: Language) -> Progress
     });
     let count = VoterCount::of(world, &world.configuration().0, holders);
     let needed = count.needed();
-    let stands = match count.group {
+    let state = match count.group {
         _ if holders.is_empty() => String::new(),
         VoterGroup::Servers | VoterGroup::Voters => {
             text!(language, "condition-copies", on = count.count, of = count.total, needed = needed)
@@ -63,5 +63,5 @@ fn copies(key: &str, value: &str, world: &World, language: Language) -> Progress
             text!(language, "wait-copies", count = count_of(count, language), needed = needed)
         }
     };
-    Progress { is_reached: false, state: stands }
+    Progress { is_reached: false, state }
 }

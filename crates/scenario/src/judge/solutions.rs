@@ -121,15 +121,15 @@ impl Solutions {
     /// The number of wins with the shortest one, a dead end without a sentence, and each button that never works.
     #[must_use]
     pub fn summary(&self) -> Vec<String> {
-        let mut remarks = Vec::new();
+        let mut warnings = Vec::new();
         if let Some((shortest, _)) = self.wins().next() {
-            remarks.push(format!(
+            warnings.push(format!(
                 "winning sequences of up to {MAX_CLICKS} clicks: {} of {}; the shortest is {shortest}",
                 self.wins().count(),
                 self.attempts.len() - 1
             ));
             if let Some(clicks) = self.unexplained_dead_end() {
-                remarks.push(format!(
+                warnings.push(format!(
                     "{clicks} is a dead end without a sentence; add if and explain lines"
                 ));
             }
@@ -137,11 +137,11 @@ impl Solutions {
 
         for (position, button) in self.attempts[0].goal.buttons.iter().enumerate() {
             if !self.attempts.iter().any(|attempt| attempt.clicks.contains(&position)) {
-                remarks
+                warnings
                     .push(format!("line {}: this button never works before a win", button.line.0));
             }
         }
-        remarks
+        warnings
     }
 }
 

@@ -244,9 +244,9 @@ fn write_action(f: &mut String, world: &World) -> fmt::Result {
                 | Action::Edit(_),
                 _,
             ) => writeln!(f, "{:4}{}", "", ActionText(action)),
-            (Action::Client(asks), _) => write_request(f, None, asks, &record.consequences),
-            (Action::Caller(CallerAction::AsClient(client, asks)), _) => {
-                write_request(f, Some(*client), asks, &record.consequences)
+            (Action::Client(request), _) => write_request(f, None, request, &record.consequences),
+            (Action::Caller(CallerAction::AsClient(client, request)), _) => {
+                write_request(f, Some(*client), request, &record.consequences)
             }
             (Action::Caller(CallerAction::Retry(request, _)), _) => {
                 write_retry(f, *request, &record.consequences)

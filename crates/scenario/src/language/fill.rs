@@ -12,15 +12,15 @@ pub fn fill(template: &str, values: &[(&str, &dyn Display)]) -> String {
     let mut rest = template;
     while let Some((before, after)) = rest.split_once('{') {
         push(&mut filled, before);
-        let (place, after) = after.split_once('}').unwrap_or((after, ""));
-        let (name, particles) = place.split_once(':').unwrap_or((place, ""));
+        let (location, after) = after.split_once('}').unwrap_or((after, ""));
+        let (name, particles) = location.split_once(':').unwrap_or((location, ""));
         match values.iter().find(|(known, _)| *known == name) {
             Some((_, value)) => {
                 let value = value.to_string();
                 push(&mut filled, &value);
                 filled.push_str(particle(&value, particles));
             }
-            None => filled.extend(["{", place, "}"]),
+            None => filled.extend(["{", location, "}"]),
         }
         rest = after;
     }

@@ -18,8 +18,8 @@ pub struct Line {
 }
 
 impl Line {
-    const fn at(place: usize) -> Self {
-        Self { index: place, english: &"" }
+    const fn at(position: usize) -> Self {
+        Self { index: position, english: &"" }
     }
 
     const fn index(self) -> usize {
@@ -76,9 +76,9 @@ impl Lines {
         let lines: Vec<(&str, &str)> = lines.filter_map(|line| line.split_once(": ")).collect();
         let mut values = String::new();
         let mut starts = Vec::new();
-        for (place, key) in KEYS.iter().copied().enumerate() {
+        for (position, key) in KEYS.iter().copied().enumerate() {
             let (_, value) = lines.iter().find(|(other, _)| *other == key).ok_or(key)?;
-            starts.extend((place % STRIDE == 0).then_some(values.len() as u32));
+            starts.extend((position % STRIDE == 0).then_some(values.len() as u32));
             values.extend([*value, "\n"]);
         }
         Ok(Self { text: values.leak(), starts: starts.leak() })
@@ -108,10 +108,10 @@ const fn rows(kind: &str, first: Line) -> usize {
 /// The number of lines of each kind.
 static ROWS: &[u16] = &{
     let mut all = [0; KINDS.len()];
-    let mut place = 0;
-    while place < KINDS.len() {
-        all[place] = rows(KINDS[place].0, KINDS[place].1) as u16;
-        place += 1;
+    let mut position = 0;
+    while position < KINDS.len() {
+        all[position] = rows(KINDS[position].0, KINDS[position].1) as u16;
+        position += 1;
     }
     all
 };
@@ -122,14 +122,14 @@ const SLOTS: usize = 2 * COUNT;
 /// A hash table of the English keys, for the compiler alone: each slot has a line's position plus 1, or 0.
 static TABLE: &[u16; SLOTS] = &{
     let mut table = [0; SLOTS];
-    let mut place = 0;
-    while place < COUNT {
-        let mut at = slot(KEYS[place].as_bytes());
+    let mut position = 0;
+    while position < COUNT {
+        let mut at = slot(KEYS[position].as_bytes());
         while table[at] != 0 {
             at = (at + 1) % SLOTS;
         }
-        place += 1;
-        table[at] = place as u16;
+        position += 1;
+        table[at] = position as u16;
     }
     table
 };
@@ -147,9 +147,9 @@ const fn slot(mut key: &[u8]) -> usize {
 #[must_use]
 pub const fn line(key: &str) -> Line {
     let mut at = slot(key.as_bytes());
-    while let Some(place) = (TABLE[at] as usize).checked_sub(1) {
-        if is_same(KEYS[place].as_bytes(), key.as_bytes()) {
-            return Line { index: place, english: OMITTED[place] };
+    while let Some(position) = (TABLE[at] as usize).checked_sub(1) {
+        if is_same(KEYS[position].as_bytes(), key.as_bytes()) {
+            return Line { index: position, english: OMITTED[position] };
         }
         at = (at + 1) % SLOTS;
     }
@@ -207,7 +207,7 @@ static KINDS: &[(&str, Line)] = &[
 pub(super) fn find(kind: &str, id: &str, form: &str) -> Option<Line> {
     let ((_, first), rows) = KINDS.iter().zip(ROWS).find(|((name, _), _)| *name == kind)?;
     let mut found = None;
-    for (place, key) in IDS.from(first.index()).take(usize::from(*rows)).enumerate() {
+    for (position, key) in IDS.from(first.index()).take(usize::from(*rows)).enumerate() {
         let Some(rest) = key.strip_prefix(id) else {
             // The forms of a thing stand together.
             if found.is_some() {
@@ -215,7 +215,7 @@ pub(super) fn find(kind: &str, id: &str, form: &str) -> Option<Line> {
             }
             continue;
         };
-        let line = Some(Line::at(first.index() + place));
+        let line = Some(Line::at(first.index() + position));
         if rest.strip_prefix('.') == Some(form) {
             return line;
         }
@@ -235,7 +235,7 @@ mod tests {
 
     #[test]
     fn no_key_occurs_twice() {
-        let twice = |(place, key): &(usize, &str)| line(key) != Line::at(*place);
+        let twice = |(position, key): &(usize, &str)| line(key) != Line::at(*position);
         assert_eq!(KEYS.iter().copied().enumerate().find(twice), None);
     }
 
@@ -243,7 +243,7 @@ mod tests {
     #[test]
     fn every_line_of_a_kind_is_found_by_its_id() {
         let (mut looked_at, mut others) = (0, alloc::vec::Vec::new());
-        for (place, key) in KEYS.iter().copied().enumerate() {
+        for (position, key) in KEYS.iter().copied().enumerate() {
             let Some((kind, id)) = key.split_once('.') else { continue };
             if !KINDS.iter().any(|(name, _)| *name == kind) {
                 others.push(kind);
@@ -252,7 +252,7 @@ mod tests {
             let form =
                 ["none", "one"].into_iter().find(|form| id.ends_with(&alloc::format!(".{form}")));
             let id = form.map_or(id, |form| &id[..id.len() - form.len() - 1]);
-            assert_eq!(find(kind, id, form.unwrap_or("")), Some(Line::at(place)), "{key}");
+            assert_eq!(find(kind, id, form.unwrap_or("")), Some(Line::at(position)), "{key}");
             looked_at += 1;
         }
         assert!(300 < looked_at);

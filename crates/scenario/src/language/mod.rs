@@ -198,7 +198,9 @@ pub fn install_language(language: Language, texts: String, scenarios: String) ->
     let lines = language.index().zip(Lines::of_values(texts));
     let pairs = translations::pairs(&scenarios, language.code());
     lines
-        .map(|(place, lines)| fetched::install(place, fetched::Fetched { lines, scenarios, pairs }))
+        .map(|(position, lines)| {
+            fetched::install(position, fetched::Fetched { lines, scenarios, pairs })
+        })
         .is_some()
 }
 

@@ -60,13 +60,14 @@ pub(crate) fn check_keys(code: &str, entries: &[Entry], english: &[Entry]) -> Re
     let same = entries.iter().zip(english).take_while(|(own, other)| own.key == other.key).count();
     match (entries.get(same), english.get(same)) {
         (None, None) => Ok(()),
-        (Some(found), Some(wanted)) => Err(format!(
+        (Some(found), Some(expected)) => Err(format!(
             "{}: expected the key `{}` of {}, found `{}`; keep the English keys and their order",
-            found.location, wanted.key, wanted.location, found.key
+            found.location, expected.key, expected.location, found.key
         )),
-        (None, Some(wanted)) => {
-            Err(format!("{}: `{}` is missing in {code}; translate it", wanted.location, wanted.key))
-        }
+        (None, Some(expected)) => Err(format!(
+            "{}: `{}` is missing in {code}; translate it",
+            expected.location, expected.key
+        )),
         (Some(found), None) => {
             Err(format!("{}: English has no key `{}` here; remove it", found.location, found.key))
         }
@@ -125,8 +126,8 @@ pub(crate) fn texts(code: &str, entries: &[Entry], is_fetched: bool) -> String {
 fn lines<'a>(all: impl Iterator<Item = &'a str>) -> String {
     let mut text = String::new();
     let mut starts = Vec::new();
-    for (place, line) in all.enumerate() {
-        if place % STRIDE == 0 {
+    for (position, line) in all.enumerate() {
+        if position % STRIDE == 0 {
             starts.push(text.len());
         }
         text.extend([line, "\n"]);

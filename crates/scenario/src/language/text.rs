@@ -21,7 +21,8 @@ impl Text {
     /// The same with one more language.
     #[must_use]
     pub fn with(mut self, language: Language, text: &str) -> Self {
-        if let Some(line) = language.index().and_then(|place| self.by_language.get_mut(place)) {
+        if let Some(line) = language.index().and_then(|position| self.by_language.get_mut(position))
+        {
             line.clear();
         }
         self.add(language, text);
@@ -30,16 +31,16 @@ impl Text {
 
     /// Adds words at the end.
     pub fn add(&mut self, language: Language, text: &str) {
-        let Some(place) = language.index() else { return };
+        let Some(position) = language.index() else { return };
         let words = text.split(|c: char| c.is_whitespace() || c.is_control());
         let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
-        append(&mut self.by_language[place], &words.join(" "));
+        append(&mut self.by_language[position], &words.join(" "));
     }
 
     /// The text in exactly this language.
     #[must_use]
     pub fn get(&self, language: Language) -> Option<&str> {
-        let text = language.index().and_then(|place| self.by_language.get(place));
+        let text = language.index().and_then(|position| self.by_language.get(position));
         text.map(String::as_str).filter(|text| !text.is_empty())
     }
 

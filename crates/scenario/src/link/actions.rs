@@ -295,9 +295,9 @@ impl<'a> ActionCoder<'a> {
     }
 
     fn fraction(&mut self, min: u32, max: u32, known: u64) -> Result<u32, LinkError> {
-        let share = u32::try_from(self.setting_value.code(self.coder, known)?).ok();
-        let share = share.filter(|share| (min..=max).contains(share));
-        share.ok_or(bad("a percentage that is out of range"))
+        let fraction = u32::try_from(self.setting_value.code(self.coder, known)?).ok();
+        let fraction = fraction.filter(|fraction| (min..=max).contains(fraction));
+        fraction.ok_or(bad("a percentage that is out of range"))
     }
 
     /// A bit for each of these words.

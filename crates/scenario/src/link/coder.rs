@@ -29,9 +29,9 @@ impl Bit {
     pub(super) fn with_weight(zero: u32, one: u32) -> Self {
         let all = u64::from(zero) + u64::from(one);
         let share = (u64::from(zero) * u64::from(Self::ONE)).checked_div(all);
-        let share = share.map_or(Self::ONE / 2, |share| share as u32);
+        let fraction = share.map_or(Self::ONE / 2, |share| share as u32);
         Self {
-            zero: share.clamp(Self::MIN_PROBABILITY, Self::ONE - Self::MIN_PROBABILITY),
+            zero: fraction.clamp(Self::MIN_PROBABILITY, Self::ONE - Self::MIN_PROBABILITY),
             seen: 0,
         }
     }

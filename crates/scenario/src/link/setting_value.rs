@@ -17,7 +17,7 @@ pub(super) fn setting_value(
 
     // A reader has nothing to write, and looks at no value.
     let known = known.unwrap_or(setting.default);
-    let amount = match known {
+    let setting_value = match known {
         SettingValue::Number(known) => {
             let value = number.code(coder, u64::from(known))?;
             SettingValue::Number(u32::try_from(value).map_err(|_| out_of_bounds)?)
@@ -41,8 +41,8 @@ pub(super) fn setting_value(
         }
     };
 
-    setting.check(amount).map_err(LinkError::OutOfBounds)?;
-    Ok(amount)
+    setting.check(setting_value).map_err(LinkError::OutOfBounds)?;
+    Ok(setting_value)
 }
 
 /// The number of rules, then the number of each. None if one of them cannot be off.

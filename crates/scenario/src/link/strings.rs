@@ -89,7 +89,7 @@ impl Letters {
             let byte = known.next();
             let letter = match byte {
                 Some(byte) => {
-                    let position = Self::INITIAL.iter().position(|usual| *usual == byte);
+                    let position = Self::INITIAL.iter().position(|default| *default == byte);
                     position.map_or(Self::OTHER, |position| position as u64)
                 }
                 None => Self::END,
@@ -100,7 +100,7 @@ impl Letters {
             }
 
             bytes.push(match Self::INITIAL.get(letter as usize) {
-                Some(usual) => *usual,
+                Some(default) => *default,
                 None => self.other.code(coder, u64::from(byte.unwrap_or(0)))? as u8,
             });
             if bytes.len() > self.longest {

@@ -100,8 +100,8 @@ impl Condition {
 fn fact_text(fact: &Fact, language: Language) -> String {
     let name = |server: &NodeId| server_name(*server, language);
     match fact {
-        Fact::HasRole { server, role: standing, term } => {
-            let role = language.part("role", standing.id(), 0);
+        Fact::HasRole { server, role: role_kind, term } => {
+            let role = language.part("role", role_kind.id(), 0);
             let text = text!(language, "condition-role", server = name(server), role = role);
             match term {
                 Some(term) => [text, text!(language, "term", term = term)].join(", "),

@@ -82,10 +82,10 @@ impl Scenario {
 
     /// Adds a text to the note at `moment`.
     pub fn add_note(&mut self, moment: Moment, language: Language, text: &str) {
-        let place = self.notes.partition_point(|note| note.moment < moment);
-        if self.notes.get(place).is_none_or(|note| note.moment != moment) {
-            self.notes.insert(place, Note { moment, text: Text::default() });
+        let position = self.notes.partition_point(|note| note.moment < moment);
+        if self.notes.get(position).is_none_or(|note| note.moment != moment) {
+            self.notes.insert(position, Note { moment, text: Text::default() });
         }
-        self.notes[place].text.add(language, text);
+        self.notes[position].text.add(language, text);
     }
 }

@@ -81,8 +81,8 @@ fn cells(line: &str, separator: char) -> Vec<&str> {
 
 /// The columns of a header; none unless all are known, and they hold one log in one way.
 fn header(headings: &[&str]) -> Option<Vec<Column>> {
-    let column = |(place, heading): (usize, &&str)| {
-        if place == 0 && heading.is_empty() { Some(Column::Name) } else { Column::of(heading) }
+    let column = |(position, heading): (usize, &&str)| {
+        if position == 0 && heading.is_empty() { Some(Column::Name) } else { Column::of(heading) }
     };
     let all: Vec<Column> = headings.iter().enumerate().map(column).collect::<Option<_>>()?;
     let count = |wanted: Column| all.iter().filter(|it| **it == wanted).count();
@@ -111,10 +111,10 @@ fn row<'a>(
     }
     let mut line = Line { number, text, separator: "|", ..Line::default() };
     let mut lists = Vec::new();
-    for (place, cell) in cells.iter().copied().enumerate() {
+    for (position, cell) in cells.iter().copied().enumerate() {
         let value = Some(cell.trim_matches(['"', '*', '`']))
             .filter(|it| !it.is_empty() && !is_among(it, BLANKS));
-        match columns.get(place).or(last) {
+        match columns.get(position).or(last) {
             Some(Column::Name) => {
                 line.label = cell;
                 line.facts.read_label(&tokens(cell));

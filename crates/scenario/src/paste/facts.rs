@@ -54,7 +54,7 @@ impl<'a> Facts<'a> {
     pub(super) fn read_fact(&mut self, tokens: &[Token<'a>]) -> Option<usize> {
         let first = tokens.first().filter(|it| it.kind == Kind::Word)?;
         if first.is_variable() {
-            let place = tokens.iter().take(3).skip(1).position(|it| it.kind != Kind::Mark)? + 1;
+            let position = tokens.iter().take(3).skip(1).position(|it| it.kind != Kind::Mark)? + 1;
             let variable = if first.is(TERMS) {
                 &mut self.term
             } else if first.is(COMMITS) {
@@ -62,11 +62,11 @@ impl<'a> Facts<'a> {
             } else {
                 &mut self.next_index
             };
-            if tokens[place].kind != Kind::Argument || variable.is_some() {
+            if tokens[position].kind != Kind::Argument || variable.is_some() {
                 return None;
             }
-            *variable = Some(tokens[place].text);
-            return Some(place + 1);
+            *variable = Some(tokens[position].text);
+            return Some(position + 1);
         }
         if first.is(NEGATIONS) {
             let articles = tokens[1..].iter().take_while(|it| it.is(ARTICLES)).count();
@@ -104,17 +104,17 @@ impl<'a> Facts<'a> {
         }
         let is_plural = all.first().is_some_and(|it| it.is(PLURALS));
         // The tokens since the last name, and the position of the first role.
-        let mut place = usize::from(is_plural);
+        let mut position = usize::from(is_plural);
         let mut between = Vec::<Token<'_>>::new();
         let mut role = None;
-        while let Some(token) = all.get(place) {
-            let follows_word = all[..place].iter().any(|it| it.kind != Kind::Mark) && !is_plural;
+        while let Some(token) = all.get(position) {
+            let follows_word = all[..position].iter().any(|it| it.kind != Kind::Mark) && !is_plural;
             if let Some((name, length)) =
-                name(&all[place..]).filter(|it| self.may_follow(it.0, &between, token))
+                name(&all[position..]).filter(|it| self.may_follow(it.0, &between, token))
             {
                 self.is_guess |= token.kind == Kind::Number && follows_word
                     || role.is_some_and(|it: usize| all[it + 1].is(LISTS));
-                let text: String = all[place..place + length]
+                let text: String = all[position..position + length]
                     .iter()
                     .skip_while(|it| it.is(NOUNS) && matches!(name, Name::Letter(_)))
                     .map(|it| it.text)
@@ -126,20 +126,20 @@ impl<'a> Facts<'a> {
                     if is_enclosed { format!("({text})") } else { text },
                     &core::mem::take(&mut between),
                 );
-                place += length;
-            } else if let Some(length) = self.read_fact(&all[place..]) {
+                position += length;
+            } else if let Some(length) = self.read_fact(&all[position..]) {
                 let is_role = self.names.is_empty() && !token.is_variable() && !token.is(FILLERS);
                 if is_role && role.is_none() {
-                    role = Some(place);
+                    role = Some(position);
                 }
-                place += length;
+                position += length;
             } else {
                 let is_joint = is_punctuation(token) || token.is("and to through");
                 if !is_joint {
                     self.ignored.push(token.text);
                 }
                 between.push(*token);
-                place += 1;
+                position += 1;
             }
         }
         // One of several names at most is the leader's.

@@ -53,14 +53,14 @@ pub(super) fn has_contents(text: &str) -> bool {
 }
 
 /// True if the token at this position is an entry or a blank. A dash that touches a word or a number is neither.
-fn is_cell(all: &[Token<'_>], place: usize) -> bool {
-    let token = &all[place];
-    let next = all.get(place + 1);
-    let touches = place
+fn is_cell(all: &[Token<'_>], position: usize) -> bool {
+    let token = &all[position];
+    let next = all.get(position + 1);
+    let touches = position
         .checked_sub(1)
         .is_some_and(|it| all[it].kind != Kind::Mark && all[it].end() == token.start)
         || next.is_some_and(|it| it.kind != Kind::Mark && token.end() == it.start);
-    let is_bullet = place == 0 && next.is_some_and(|it| it.kind == Kind::Word || it.is("("));
+    let is_bullet = position == 0 && next.is_some_and(|it| it.kind == Kind::Word || it.is("("));
     matches!(token.kind, Kind::Number | Kind::Entry)
         || (token.is(BLANKS) || token.is(UNKNOWN)) && !touches && !is_bullet
 }
@@ -74,7 +74,8 @@ fn label_length(all: &[Token<'_>]) -> (usize, bool) {
         depths.push(depth);
         depth += i32::from(token.is("(")) - i32::from(token.is(")"));
     }
-    let is_value = |place: usize| all.get(place + 1).is_some_and(|it| it.kind == Kind::Argument);
+    let is_value =
+        |position: usize| all.get(position + 1).is_some_and(|it| it.kind == Kind::Argument);
     let find =
         |marks| (0..all.len()).find(|it| all[*it].is(marks) && !is_value(*it) && depths[*it] <= 0);
     let is_label = |end: &usize| {
@@ -122,21 +123,21 @@ impl<'a> Line<'a> {
 
     /// Reads the entries and the remarks among them.
     pub(super) fn read_list(&mut self, text: &'a str, all: &[Token<'a>]) {
-        let mut place = 0;
+        let mut position = 0;
         let mut gap = String::new();
         let mut cells = Vec::new();
-        while let Some(token) = all.get(place) {
-            let rest = &all[place..];
-            let next = all.get(place + 1);
+        while let Some(token) = all.get(position) {
+            let rest = &all[position..];
+            let next = all.get(position + 1);
             let is_term = |it: &[Token<'_>]| matches!(it, [t, term, ..] if t.is("t") && term.kind == Kind::Argument);
             let opens_remark = token.is("(")
                 && next.is_some_and(|it| it.kind == Kind::Word)
                 && !is_term(&rest[1..])
-                && !is_cell(all, place + 1);
+                && !is_cell(all, position + 1);
             // A server's name is one cell, which is no term.
             let is_name = token.is("s") && next.is_some_and(|it| it.kind == Kind::Argument);
             let mut cell = None;
-            place += if is_term(rest) || is_name {
+            position += if is_term(rest) || is_name {
                 cell = next.map(|it| Token {
                     start: token.start,
                     text: &text[token.start..it.end()],
@@ -156,7 +157,7 @@ impl<'a> Line<'a> {
                 length + usize::from(rest.get(length).is_some_and(|it| it.is("= :")))
             } else {
                 match token.kind {
-                    Kind::Mark if is_cell(all, place) => cell = Some(*token),
+                    Kind::Mark if is_cell(all, position) => cell = Some(*token),
                     Kind::Mark if token.is(SEPARATORS) || token.is("-> → ( ) [ ] { }") => {
                         gap += token.text
                     }

@@ -313,7 +313,7 @@ impl Reading<'_> {
 /// True if commas join every other two cells, and only those, as in `1,1 1,2`.
 fn has_comma_pairs(line: &Line<'_>) -> bool {
     let mut gaps = line.gaps.iter().enumerate().take(line.cells.len()).skip(1);
-    !line.gaps.is_empty() && gaps.all(|(place, gap)| (gap == ",") == (place % 2 == 1))
+    !line.gaps.is_empty() && gaps.all(|(position, gap)| (gap == ",") == (position % 2 == 1))
 }
 
 /// Each digit of a number; any other cell whole.
@@ -325,9 +325,9 @@ fn split_digits(cell: &str) -> Vec<&str> {
 }
 
 /// The name of a line's server in the source, unless that is its name here.
-pub(super) fn label(line: &Line<'_>, place: usize) -> String {
+pub(super) fn label(line: &Line<'_>, position: usize) -> String {
     match line.facts.names.first() {
-        Some((Name::Number(number), _)) if usize::from(*number) == place + 1 => String::new(),
+        Some((Name::Number(number), _)) if usize::from(*number) == position + 1 => String::new(),
         Some((_, spelling)) => spelling.clone(),
         None => line.label.into(),
     }

@@ -57,9 +57,9 @@ pub(super) fn is_misaligned(header: &str, row: &str) -> bool {
     };
     let headings = spans(header);
     let cells = spans(row);
-    let is_off = |(place, cell): (usize, &(usize, usize))| match headings.get(place) {
+    let is_off = |(position, cell): (usize, &(usize, usize))| match headings.get(position) {
         Some(heading) => heading.1 <= cell.0 || cell.1 <= heading.0,
-        None => cells[..place].last().is_some_and(|last| last.1 + 2 < cell.0),
+        None => cells[..position].last().is_some_and(|last| last.1 + 2 < cell.0),
     };
     row.trim_end().contains("  ") && cells.iter().enumerate().any(is_off)
 }

@@ -76,9 +76,9 @@ fn is_argument(before: &[Token<'_>], start: usize, after: &str) -> bool {
 /// True if this mark opens a word of the line, and later closes one. Those in `2*` and `1*3` mean something else.
 fn encloses(line: &str, mark: char) -> bool {
     let is_outside = |text: Option<char>| text.is_none_or(|it| !it.is_alphanumeric() && it != mark);
-    let mut places = line.match_indices(mark).map(|(place, _)| place);
-    places.any(|place| is_outside(line[..place].chars().next_back()))
-        && places.any(|place| is_outside(line[place + 1..].chars().next()))
+    let mut positions = line.match_indices(mark).map(|(position, _)| position);
+    positions.any(|position| is_outside(line[..position].chars().next_back()))
+        && positions.any(|position| is_outside(line[position + 1..].chars().next()))
 }
 
 /// The tokens of a line, without decorations.

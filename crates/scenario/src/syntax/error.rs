@@ -141,8 +141,8 @@ impl ParseError {
     /// Place, sentence and hint: `line 7, column 12: expected …`.
     #[must_use]
     pub fn full_text(&self, language: Language) -> String {
-        let place = crate::text!(language, "error-at", line = self.line, column = self.column);
-        format!("{place}: {}", self.text_with_hint(language))
+        let location = crate::text!(language, "error-at", line = self.line, column = self.column);
+        format!("{location}: {}", self.text_with_hint(language))
     }
 
     /// The same without the place: `expected …, found … (…)`.

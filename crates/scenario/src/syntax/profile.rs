@@ -151,9 +151,9 @@ impl Profile {
 
     /// The settings.
     pub fn values(&self) -> impl Iterator<Item = (&'static Setting, SettingValue)> + use<> {
-        self.known_settings().filter_map(|figure| {
-            let setting = Setting::ALL.iter().find(|setting| setting.name == figure.setting)?;
-            Some((setting, setting::read(setting, figure.value).ok()?))
+        self.known_settings().filter_map(|known| {
+            let setting = Setting::ALL.iter().find(|setting| setting.name == known.setting)?;
+            Some((setting, setting::read(setting, known.value).ok()?))
         })
     }
 
@@ -179,7 +179,7 @@ impl Profile {
         let profile = *self;
         Setting::ALL.iter().filter_map(move |setting| {
             let mut figures = Self::ALL.iter().flat_map(Self::known_settings);
-            if !figures.any(|figure| figure.setting == setting.name) {
+            if !figures.any(|known| known.setting == setting.name) {
                 return None;
             }
 
@@ -246,28 +246,28 @@ mod tests {
     fn times_and_counts_keep_their_ratios() {
         for profile in Profile::ALL {
             let mut counts: Vec<u64> = Vec::new();
-            for (figure, (_, value)) in profile.known_settings().zip(profile.values()) {
-                let Some(real) = number(figure.real) else { continue };
+            for (known, (_, value)) in profile.known_settings().zip(profile.values()) {
+                let Some(real) = number(known.real) else { continue };
                 match value {
                     SettingValue::Duration(duration) => {
                         assert_eq!(
                             duration.0 * u64::from(profile.time_scale),
                             real * 1_000,
-                            "{figure:?}"
+                            "{known:?}"
                         );
                     }
                     SettingValue::Range(range) => {
                         let min = range.min.0 * u64::from(profile.time_scale);
-                        assert_eq!(min, real * 1_000, "{figure:?}");
-                        let max = figure.real.split("..").nth(1).and_then(number);
+                        assert_eq!(min, real * 1_000, "{known:?}");
+                        let max = known.real.split("..").nth(1).and_then(number);
                         let max = max.map(|max| max * 1_000);
                         assert_eq!(
                             Some(range.max.0 * u64::from(profile.time_scale)),
                             max,
-                            "{figure:?}"
+                            "{known:?}"
                         );
                     }
-                    SettingValue::Number(here) if figure.setting.contains("snapshot") => {
+                    SettingValue::Number(here) if known.setting.contains("snapshot") => {
                         counts.push(real / u64::from(here));
                     }
                     SettingValue::Number(_)
@@ -287,10 +287,10 @@ mod tests {
 
     #[test]
     fn a_profile_is_recognized_by_its_settings() {
-        let usual = Settings::default();
-        assert!(Profile::ALL.iter().all(|profile| !profile.is_of(&usual)));
+        let default = Settings::default();
+        assert!(Profile::ALL.iter().all(|profile| !profile.is_of(&default)));
         for profile in Profile::ALL {
-            let mut settings = usual;
+            let mut settings = default;
             for (setting, value) in profile.in_full() {
                 assert!(setting.set(&mut settings, value));
             }

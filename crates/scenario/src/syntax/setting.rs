@@ -14,8 +14,8 @@ use sim::{Bounds, Duration, DurationRange, Setting, SettingValue};
 /// The first word of each setting's line, once.
 pub(crate) fn heads() -> impl Iterator<Item = &'static str> {
     let first = |setting: &Setting| setting.name.split(' ').next().unwrap_or_default();
-    Setting::ALL.iter().enumerate().filter_map(move |(place, setting)| {
-        let is_new = Setting::ALL[..place].iter().all(|other| first(other) != first(setting));
+    Setting::ALL.iter().enumerate().filter_map(move |(position, setting)| {
+        let is_new = Setting::ALL[..position].iter().all(|other| first(other) != first(setting));
         is_new.then(|| first(setting))
     })
 }

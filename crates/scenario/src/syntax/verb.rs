@@ -405,9 +405,9 @@ fn write(f: &mut fmt::Formatter<'_>, value: &OperandValue) -> fmt::Result {
         OperandValue::Server(server) => write!(f, " {server}"),
         OperandValue::Message(id) => write!(f, " {id}"),
         OperandValue::Groups(groups) => {
-            let between = |place: usize| if place == 0 { "" } else { " |" };
+            let between = |position: usize| if position == 0 { "" } else { " |" };
             let mut groups = groups.iter().enumerate();
-            groups.try_for_each(|(place, group)| write!(f, "{} {group}", between(place)))
+            groups.try_for_each(|(position, group)| write!(f, "{} {group}", between(position)))
         }
         OperandValue::Text(text) => write!(f, " {text}"),
         OperandValue::Target(Target::Leader) => Ok(()),
@@ -433,7 +433,8 @@ fn write(f: &mut fmt::Formatter<'_>, value: &OperandValue) -> fmt::Result {
             Action::verb_by_number(*number).map_or(Ok(()), |verb| write_verb(f, verb, values))
         }
         OperandValue::Choices(bits, words) => {
-            let mut words = words.iter().enumerate().filter(|(place, _)| bits >> place & 1 == 1);
+            let mut words =
+                words.iter().enumerate().filter(|(position, _)| bits >> position & 1 == 1);
             words.try_for_each(|(_, word)| write!(f, " {word}"))
         }
     }

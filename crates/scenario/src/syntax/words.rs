@@ -293,10 +293,10 @@ impl<'a> Words<'a> {
         let new: Vec<&str> = line.split(' ').collect();
         let is_same = |(old, new): &(&Word<'_>, &&str)| old.text == **new;
         // Each side keeps a word, so that the advice names something to write.
-        let room = old.len().min(new.len()).saturating_sub(1);
-        let head = old.iter().zip(&new).take(room).take_while(is_same).count();
+        let space = old.len().min(new.len()).saturating_sub(1);
+        let head = old.iter().zip(&new).take(space).take_while(is_same).count();
         let tail =
-            old.iter().rev().zip(new.iter().rev()).take(room - head).take_while(is_same).count();
+            old.iter().rev().zip(new.iter().rev()).take(space - head).take_while(is_same).count();
         let (Some(first), Some(last)) = (old.get(head), old.iter().rev().nth(tail)) else {
             return error;
         };
@@ -400,7 +400,7 @@ pub fn distance(a: &str, b: &str) -> usize {
     if LONGEST < b.len() || LONGEST < a.len() {
         return LONGEST;
     }
-    let mut row: [usize; LONGEST + 1] = core::array::from_fn(|place| place);
+    let mut row: [usize; LONGEST + 1] = core::array::from_fn(|position| position);
     let mut last = 0;
     for (i, from) in a.chars().enumerate() {
         let mut diagonal = i;

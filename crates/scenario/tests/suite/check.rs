@@ -61,7 +61,7 @@ expect at 500ms S2 has no x
 expect at 500ms commit of S3 is 3
 expect finally S1 has x = 1
 expect at 697ms all logs equal";
-    let told = [
+    let text = [
         "line 8: expected at 300ms S2 is leader in term 1, found S2 is follower in term 1",
         "line 9: expected at 300ms S1 is leader in term 2, found S1 is leader in term 1",
         "line 10: expected at 450ms request 1 failed, found request 1 acknowledged",
@@ -73,7 +73,7 @@ expect at 697ms all logs equal";
         "line 16: expected finally S1 has x = 1, found S1 is down",
         "line 17: expected at 697ms all logs equal, found at index 3 S1 put x 2 of term 1 and S2 no entry",
     ];
-    assert_eq!(failures(&format!("{COURSE}{wrong}")), told);
+    assert_eq!(failures(&format!("{COURSE}{wrong}")), text);
 }
 
 #[test]

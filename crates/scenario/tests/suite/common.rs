@@ -110,8 +110,8 @@ fn word(chance: &mut Chance) -> String {
 fn groups(chance: &mut Chance, servers: u8) -> Vec<NodeSet> {
     let count = chance.within(1, u64::from(servers.min(4))) as usize;
     let mut groups = vec![NodeSet::EMPTY; count];
-    for (place, server) in NodeSet::first(servers).iter().enumerate() {
-        let group = if place < count { place as u64 } else { chance.below(count as u64 + 1) };
+    for (position, server) in NodeSet::first(servers).iter().enumerate() {
+        let group = if position < count { position as u64 } else { chance.below(count as u64 + 1) };
         if let Some(group) = groups.get_mut(group as usize) {
             group.insert(server);
         }

@@ -40,24 +40,24 @@ fn without_the_rule_what_the_run_expects_is_so() {
 fn it_is_what_the_rule_is_there_for() {
     for (rule, scenario) in runs() {
         let last = scenario.expectations.last().expect("it expects something");
-        let broken = match &last.claim {
+        let violated = match &last.claim {
             Claim::Violates(_, property) => Some(*property),
             Claim::At(..) | Claim::Finally(_) | Claim::CostRatio(_) | Claim::Always(_) => None,
         };
         // A rule that protects no property has a run with its wrong step.
         let fits = match rule.property().unwrap_or(raft::Guarantee::Liveness) {
-            raft::Guarantee::Liveness => broken.is_none(),
+            raft::Guarantee::Liveness => violated.is_none(),
             raft::Guarantee::Linearizability => {
-                matches!(broken, Some(Property::LinearizableReads | Property::ExactlyOnce))
+                matches!(violated, Some(Property::LinearizableReads | Property::ExactlyOnce))
             }
-            raft::Guarantee::ElectionSafety => broken == Some(Property::ElectionSafety),
-            raft::Guarantee::LogMatching => broken == Some(Property::LogMatching),
-            raft::Guarantee::StateMachineSafety => broken == Some(Property::StateMachineSafety),
+            raft::Guarantee::ElectionSafety => violated == Some(Property::ElectionSafety),
+            raft::Guarantee::LogMatching => violated == Some(Property::LogMatching),
+            raft::Guarantee::StateMachineSafety => violated == Some(Property::StateMachineSafety),
             raft::Guarantee::LeaderCompleteness => {
-                matches!(broken, Some(Property::LeaderCompleteness | Property::CommitDurability))
+                matches!(violated, Some(Property::LeaderCompleteness | Property::CommitDurability))
             }
         };
-        assert!(fits, "{}: {broken:?}", rule.id());
+        assert!(fits, "{}: {violated:?}", rule.id());
     }
 }
 
@@ -101,15 +101,15 @@ fn of_a_stale_read_it_is_reported_who_committed_and_when_it_was_asked() {
 
 #[test]
 fn each_variant_does_harm_that_the_same_actions_do_not_do_in_raft() {
-    for ((name, text), says) in
+    for ((name, text), sentence) in
         corpus::VARIANTS.iter().zip(["steps down at once", "without a reply", "VIOLATED"])
     {
         let harmful = parse(text).unwrap();
         assert_eq!(check(&harmful), [], "{name}");
-        assert!(scenario::trace(&harmful).contains(says), "{name}");
+        assert!(scenario::trace(&harmful).contains(sentence), "{name}");
         let standard = parse(&text.replace(&format!("raft {name} on"), "")).unwrap();
         assert_ne!(check(&standard), [], "{name}");
         let trace = scenario::trace(&standard);
-        assert!(!trace.contains(says) && !trace.contains("VIOLATED"), "{name}");
+        assert!(!trace.contains(sentence) && !trace.contains("VIOLATED"), "{name}");
     }
 }

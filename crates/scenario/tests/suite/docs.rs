@@ -33,10 +33,10 @@ fn example(setting: &Setting) -> SettingValue {
     match setting.default {
         SettingValue::Fraction(_) => SettingValue::Fraction(10_000),
         SettingValue::Rules(rules) => SettingValue::Rules(rules.with(Rule::KeepsVote)),
-        usual @ (SettingValue::Number(_)
+        default @ (SettingValue::Number(_)
         | SettingValue::Duration(_)
         | SettingValue::Range(_)
-        | SettingValue::Switch(_)) => usual,
+        | SettingValue::Switch(_)) => default,
     }
 }
 
@@ -62,14 +62,14 @@ fn settings() -> String {
 fn profiles() -> String {
     let mut rows = Vec::new();
     for profile in Profile::current() {
-        for figure in profile.known_settings() {
-            let line = format!("{} {}", figure.setting, figure.value);
+        for known in profile.known_settings() {
+            let line = format!("{} {}", known.setting, known.value);
             let scaled = profile
                 .scaled()
-                .map(|it| it.known_settings().find(|it| it.setting == figure.setting));
-            let row = Setting::ALL.iter().find(|it| it.name == figure.setting).expect("a setting");
+                .map(|it| it.known_settings().find(|it| it.setting == known.setting));
+            let row = Setting::ALL.iter().find(|it| it.name == known.setting).expect("a setting");
             let usual = code(&said(row.default, row));
-            let (real, source) = (figure.real.to_owned(), figure.source.to_owned());
+            let (real, source) = (known.real.to_owned(), known.source.to_owned());
             rows.push(vec![
                 code(&format!("profile {}", profile.id)),
                 code(&line),

@@ -136,7 +136,7 @@ fn command(entry: &Entry) -> Option<Command> {
     if let Payload::Command(bytes) = &entry.payload { Command::decode(bytes) } else { None }
 }
 
-fn value_after(log: &[Entry], wanted: &str) -> Option<String> {
+fn value_after(log: &[Entry], expected: &str) -> Option<String> {
     let mut values = BTreeMap::new();
     for command in log.iter().filter_map(command) {
         if let Command::Put { key, value } = command {
@@ -145,7 +145,7 @@ fn value_after(log: &[Entry], wanted: &str) -> Option<String> {
             values.remove(&key);
         }
     }
-    values.remove(wanted)
+    values.remove(expected)
 }
 
 fn of_requests(world: &World) -> Vec<String> {

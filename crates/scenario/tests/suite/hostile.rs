@@ -114,7 +114,7 @@ fn to_base64(bytes: &[u8]) -> String {
     for three in bytes.chunks(3) {
         let word = three.iter().fold(0_u32, |word, byte| word << 8 | u32::from(*byte));
         let word = word << (8 * (3 - three.len()));
-        let letters = (0..=three.len()).map(|place| word >> (18 - 6 * place) & 63);
+        let letters = (0..=three.len()).map(|position| word >> (18 - 6 * position) & 63);
         text.extend(letters.map(|letter| char::from(BASE64[letter as usize])));
     }
     text

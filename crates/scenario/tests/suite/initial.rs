@@ -9,7 +9,7 @@ const TABLE: &str = "log S1 1:x=3 1:y←1 2:add\nlog S2 1 1\nlog S3 1\nlog S4 1 
     commit S1 2\ncommit S2 1\nleader S1\nnext S2 1\ndown S3\nlabel S2 (a) #1\n";
 
 fn scenario(lines: &str) -> Scenario {
-    parse(&format!("raft-scenario 1\n{lines}")).unwrap_or_else(|why| panic!("{why}"))
+    parse(&format!("raft-scenario 1\n{lines}")).unwrap_or_else(|error| panic!("{error}"))
 }
 
 #[test]

@@ -105,7 +105,7 @@ fn a_mistake_that_is_understood_comes_with_its_correction() {
 fn every_error_of_a_text_is_reported_in_the_order_of_its_lines() {
     let text = of("servers many\nat 1s crash S9\nend 500ms\nat 2s kill S1\nnote fine\nexpect soon");
     let errors = parse_all(&text).expect_err("five mistakes");
-    let lines: Vec<u32> = errors.iter().map(|mistake| mistake.line).collect();
+    let lines: Vec<u32> = errors.iter().map(|error| error.line).collect();
     // S9 may be right: how many servers there are is not known.
     assert_eq!(lines, [2, 4, 5, 7]);
     let without_first = parse_all("at 1s crash S9\nat 2s heal\n").expect_err("two mistakes");
@@ -123,11 +123,11 @@ fn a_message_has_one_line_in_every_language() {
     for line in wrong {
         let Err(error) = parse(&of(&line)) else { continue };
         for language in scenario::Language::ALL.iter().copied() {
-            let said = error.text(language);
-            assert!(said.chars().count() <= 110 && !said.contains('\n'), "{line}: {said}");
+            let text = error.text(language);
+            assert!(text.chars().count() <= 110 && !text.contains('\n'), "{line}: {text}");
             let has_english = ["expected", " or ", " such as ", " from "];
             let is_english = language == scenario::Language::ENGLISH;
-            assert!(is_english || has_english.iter().all(|word| !said.contains(word)), "{said}");
+            assert!(is_english || has_english.iter().all(|word| !text.contains(word)), "{text}");
         }
     }
 }

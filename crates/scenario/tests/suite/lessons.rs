@@ -19,16 +19,16 @@ fn every_lesson_comes_out_as_it_says() {
 fn every_lesson_tells_what_was_read() {
     for lesson in lessons::ALL {
         let name = format!("{}/lessons/{}.trace", env!("CARGO_MANIFEST_DIR"), lesson.name);
-        let told = trace(&parse(lesson.text).unwrap());
+        let text = trace(&parse(lesson.text).unwrap());
         if std::env::var_os("UPDATE").is_some() {
-            std::fs::write(&name, &told).unwrap();
+            std::fs::write(&name, &text).unwrap();
         }
         let read = std::fs::read_to_string(&name).unwrap_or_default();
-        let differs = read.lines().zip(told.lines()).zip(1..).find(|((old, new), _)| old != new);
+        let differs = read.lines().zip(text.lines()).zip(1..).find(|((old, new), _)| old != new);
         if let Some(((old, new), line)) = differs {
             panic!("{name}, line {line}:\n  was {old}\n  is  {new}\nUPDATE=1 rewrites it");
         }
-        assert_eq!(read.lines().count(), told.lines().count(), "{name}: UPDATE=1 rewrites it");
+        assert_eq!(read.lines().count(), text.lines().count(), "{name}: UPDATE=1 rewrites it");
     }
 }
 

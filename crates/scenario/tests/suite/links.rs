@@ -113,18 +113,18 @@ fn a_link_remembers_the_lesson_it_was_made_in() {
 fn every_single_wrong_character_and_every_swap_of_neighbours_is_found() {
     for seed in 0..3 {
         let text = link::encode(&link_of(crate::common::session(seed, 12, 1))).unwrap();
-        for place in 0..text.len() {
+        for position in 0..text.len() {
             let mut wrong = text.clone().into_bytes();
-            for letter in LETTERS.iter().filter(|letter| **letter != text.as_bytes()[place]) {
-                wrong[place] = *letter;
+            for letter in LETTERS.iter().filter(|letter| **letter != text.as_bytes()[position]) {
+                wrong[position] = *letter;
                 let wrong = core::str::from_utf8(&wrong).unwrap();
                 assert!(link::decode(wrong).is_err(), "{text}\n{wrong}");
             }
             let mut swapped = text.clone().into_bytes();
-            swapped.swap(place, (place + 1).min(text.len() - 1));
+            swapped.swap(position, (position + 1).min(text.len() - 1));
             let swapped = String::from_utf8(swapped).unwrap();
             assert!(swapped == text || link::decode(&swapped).is_err(), "{text}\n{swapped}");
-            assert!(link::decode(&text[..place]).is_err(), "cut off at {place}: {text}");
+            assert!(link::decode(&text[..position]).is_err(), "cut off at {position}: {text}");
         }
     }
 }
@@ -185,11 +185,11 @@ fn hostile_texts_give_links_or_errors() {
             bytes[0] = 1 + chance.below(u64::from(LINK_VERSION)) as u8;
         }
         for _ in 0..chance.below(4) {
-            let place = chance.below(bytes.len() as u64 + 1) as usize;
+            let position = chance.below(bytes.len() as u64 + 1) as usize;
             match chance.below(4) {
-                0 => bytes.truncate(place.max(1)),
-                1 => bytes.insert(place, chance.next() as u8),
-                _ if place < bytes.len() => bytes[place] ^= 1 << chance.below(8),
+                0 => bytes.truncate(position.max(1)),
+                1 => bytes.insert(position, chance.next() as u8),
+                _ if position < bytes.len() => bytes[position] ^= 1 << chance.below(8),
                 _ => {}
             }
         }
@@ -310,10 +310,10 @@ fn what_no_link_can_hold_is_not_made_into_one() {
             "sets network latency to a value outside a range",
         ),
     ];
-    for (script, told) in wrong {
+    for (script, text) in wrong {
         let made = link::encode(&link_of(script.clone()));
-        let why = made.expect_err(told).to_string();
-        assert!(why.contains(told), "{script:?}: {why}");
+        let why = made.expect_err(text).to_string();
+        assert!(why.contains(text), "{script:?}: {why}");
     }
 }
 

@@ -51,12 +51,12 @@ fn every_rule_of_the_paper_fires_somewhere_and_every_rule_is_explained_in_every_
             check(fired, language);
             let mut record = Record::clone(&first());
             record.consequences.rules = vec![*fired];
-            let told = headline(&record, language);
+            let text = headline(&record, language);
             assert!(
-                told.ends_with(['.', '。']) && !told.contains(['{', '=', '>']),
-                "{fired:?}: {told}"
+                text.ends_with(['.', '。']) && !text.contains(['{', '=', '>']),
+                "{fired:?}: {text}"
             );
-            assert_eq!(is_korean(&told), language == Language::KOREAN, "{fired:?}: {told}");
+            assert_eq!(is_korean(&text), language == Language::KOREAN, "{fired:?}: {text}");
         }
     }
     // A connection keeps its order and nothing is sent twice for nothing: no entry comes again here.
@@ -145,9 +145,9 @@ fn a_third_language_is_a_file() {
 fn every_record_has_a_headline_in_every_language() {
     records(|record| {
         for language in Language::ALL.iter().copied() {
-            let told = headline(record, language);
-            assert!(told.ends_with(['.', '。']) && !told.contains("{"), "{record:?}: {told}");
-            assert_eq!(is_korean(&told), language == Language::KOREAN, "{told}");
+            let text = headline(record, language);
+            assert!(text.ends_with(['.', '。']) && !text.contains("{"), "{record:?}: {text}");
+            assert_eq!(is_korean(&text), language == Language::KOREAN, "{text}");
         }
     });
 }
@@ -158,13 +158,13 @@ fn a_headline_tells_of_elections_then_of_commits_before_all_else() {
     let (mut won, mut committed) = (0, 0);
     records(|record| {
         let fired = |rule| record.consequences.rules.iter().any(|fired| fired.rule() == rule);
-        let told = headline(record, Language::ENGLISH);
+        let text = headline(record, Language::ENGLISH);
         if fired(Rule::WinsElection) {
             won += 1;
-            assert!(told.contains("became leader in term"), "{told}");
+            assert!(text.contains("became leader in term"), "{text}");
         } else if fired(Rule::Commits) {
             committed += 1;
-            assert!(told.contains("committed index"), "{told}");
+            assert!(text.contains("committed index"), "{text}");
         }
     });
     assert!(10 < won && 10 < committed, "{won} elections, {committed} commits");
@@ -278,5 +278,5 @@ fn korean_and_chinese_texts_have_only_their_own_script() {
 /// The names of the values in a text.
 fn names(line: &str) -> BTreeSet<String> {
     let places = line.split('{').skip(1).filter_map(|rest| rest.split_once('}'));
-    places.map(|(place, _)| place.split(':').next().unwrap().to_owned()).collect()
+    places.map(|(location, _)| location.split(':').next().unwrap().to_owned()).collect()
 }

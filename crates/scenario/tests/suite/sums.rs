@@ -48,13 +48,13 @@ fn storm(seed: u64) -> String {
 /// The sums of a sentence: `2 of 3 needed`, or `3 votes, a majority is 3`.
 fn sums(text: &str) -> Vec<(u32, u32)> {
     let words: Vec<&str> = text.split([' ', ',', ':', '.']).filter(|it| !it.is_empty()).collect();
-    let number = |place: usize| words.get(place)?.parse::<u32>().ok();
-    let of = |(place, word): (usize, &&str)| {
+    let number = |position: usize| words.get(position)?.parse::<u32>().ok();
+    let of = |(position, word): (usize, &&str)| {
         if *word == "majority" {
-            return Some(((0..place).rev().find_map(number)?, number(place + 2)?));
+            return Some(((0..position).rev().find_map(number)?, number(position + 2)?));
         }
         (*word == "of")
-            .then(|| Some((number(place.checked_sub(1)?)?, number(place + 1)?)))
+            .then(|| Some((number(position.checked_sub(1)?)?, number(position + 1)?)))
             .flatten()
     };
     words.iter().enumerate().filter_map(of).collect()

@@ -399,11 +399,11 @@ const WRONG: &[(&str, &str)] = &[
 
 #[test]
 fn what_is_wrong_is_reported_with_its_place() {
-    let differs = |(body, told): &(&str, &str)| {
+    let differs = |(body, text): &(&str, &str)| {
         let said = parse(&format!("raft-scenario 1\n{body}\n")).err().map(|it| it.to_string());
         // `everyday.rs` tests the advice that may follow in parentheses.
         let is_right =
-            said.as_ref().is_some_and(|it| it == told || it.starts_with(&format!("{told} (")));
+            said.as_ref().is_some_and(|it| it == text || it.starts_with(&format!("{text} (")));
         (!is_right).then(|| format!("{body}: {said:?}"))
     };
     assert_eq!(WRONG.iter().filter_map(differs).collect::<Vec<_>>(), [""; 0]);
@@ -425,23 +425,23 @@ fn what_is_wrong_is_reported_with_its_place() {
 
 #[test]
 fn every_limit_is_an_error_that_names_it() {
-    let told = |body: &str| parse(&format!("raft-scenario 1\n{body}")).unwrap_err().to_string();
+    let text = |body: &str| parse(&format!("raft-scenario 1\n{body}")).unwrap_err().to_string();
     let actions = "at 1ms heal\n".repeat(limits::MAX_ACTIONS);
     assert_eq!(
         parse(&format!("raft-scenario 1\n{actions}")).unwrap().script.actions.len(),
         limits::MAX_ACTIONS
     );
-    assert!(told(&(actions + "at 1ms heal")).contains("at most 10000 actions, found one more"));
-    assert!(told(&"\n".repeat(20_000)).contains("at most 20000 lines, found one more"));
-    assert!(told(&" ".repeat(1 << 20)).contains("a text of at most 1048576 bytes"));
+    assert!(text(&(actions + "at 1ms heal")).contains("at most 10000 actions, found one more"));
+    assert!(text(&"\n".repeat(20_000)).contains("at most 20000 lines, found one more"));
+    assert!(text(&" ".repeat(1 << 20)).contains("a text of at most 1048576 bytes"));
     let expectations = "expect always all\n".repeat(1_001);
-    assert!(told(&expectations).contains("at most 1000 expectations, found one more"));
+    assert!(text(&expectations).contains("at most 1000 expectations, found one more"));
     let notes: String = (0..1_001).map(|ms| format!("at {ms}ms\nnote n\n")).collect();
-    assert!(told(&notes).contains("at most 1000 notes, found one more"));
+    assert!(text(&notes).contains("at most 1000 notes, found one more"));
     let long = format!("note {}", "a".repeat(2_001));
-    assert!(told(&long).contains("a text of at most 2000 bytes, found 2001 bytes"));
+    assert!(text(&long).contains("a text of at most 2000 bytes, found 2001 bytes"));
     let word = format!("at 1ms put x {}", "v".repeat(65));
-    assert!(told(&word).contains("at most 64 bytes"));
+    assert!(text(&word).contains("at most 64 bytes"));
 }
 
 /// Any text gives a scenario or an error; a scenario that was read can be printed and read again.
@@ -453,13 +453,15 @@ fn no_text_makes_the_parser_panic() {
     for round in 0..test_scale::count(5_000) {
         let mut text: Vec<char> = print(&crate::common::scenario(round % 200)).chars().collect();
         for _ in 0..chance.within(1, 3) {
-            let place = chance.below(text.len() as u64) as usize;
+            let position = chance.below(text.len() as u64) as usize;
             match chance.below(4) {
-                0 => text.truncate(place.max(1)),
-                1 => drop(text.remove(place)),
-                2 => text
-                    .insert(place, chance.of(&['\n', '#', ' ', '|', '9', '\u{2028}', '키', '\0'])),
-                _ => text[place] = chance.of(&['S', '0', '.', '\t', '\r', '-', '%', '…']),
+                0 => text.truncate(position.max(1)),
+                1 => drop(text.remove(position)),
+                2 => text.insert(
+                    position,
+                    chance.of(&['\n', '#', ' ', '|', '9', '\u{2028}', '키', '\0']),
+                ),
+                _ => text[position] = chance.of(&['S', '0', '.', '\t', '\r', '-', '%', '…']),
             }
             if text.len() < 2 {
                 break;
@@ -603,11 +605,11 @@ fn a_verdict_says_when_it_was_known() {
                 at 400ms put x 1\nexpect at 1s S1 has x = 1\nexpect at 1s S1 has x = 2\n\
                 expect finally all logs equal\nexpect always all\n";
     let found = scenario::verdicts(&parse(text).unwrap());
-    let told: Vec<_> = found.iter().map(|one| (one.at, one.found.as_deref())).collect();
-    assert_eq!(told[0], (Time::ms(1_000), None));
-    assert_eq!(told[1], (Time::ms(1_000), Some("S1 has x = 1")));
-    assert_eq!(told[2], (Time::ms(2_000), None));
-    assert_eq!(told[3].1, None);
+    let text: Vec<_> = found.iter().map(|one| (one.at, one.found.as_deref())).collect();
+    assert_eq!(text[0], (Time::ms(1_000), None));
+    assert_eq!(text[1], (Time::ms(1_000), Some("S1 has x = 1")));
+    assert_eq!(text[2], (Time::ms(2_000), None));
+    assert_eq!(text[3].1, None);
 }
 
 /// A forgotten vote was once reported as a second vote.

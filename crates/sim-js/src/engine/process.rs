@@ -90,9 +90,9 @@ impl Process {
             return self.step(machine, handler, arguments);
         }
 
-        let result = machine.run(&journal, &steps, handler, &arguments).map_err(|mistake| {
+        let result = machine.run(&journal, &steps, handler, &arguments).map_err(|error| {
             let printed = machine.engine.call("__abort", "", "").unwrap_or_default();
-            (mistake, printed.lines().map(printable).collect())
+            (error, printed.lines().map(printable).collect())
         });
         let step = Step { handler, arguments, result };
 

@@ -57,7 +57,7 @@ impl UserServer {
     /// # Errors
     /// The first mistake, with its line.
     pub fn load(code: &str) -> Result<&'static Self, LoadError> {
-        Self::read(code, Mode::Compared).map_err(|mistake| mistake.error)
+        Self::read(code, Mode::Compared).map_err(|error| error.error)
     }
 
     /// Loads a server whose events are not compared with the built-in Raft. A search needs only the result.
@@ -65,7 +65,7 @@ impl UserServer {
     /// # Errors
     /// The first mistake, with its line.
     pub fn load_blind(code: &str) -> Result<&'static Self, LoadError> {
-        Self::read(code, Mode::Plain).map_err(|mistake| mistake.error)
+        Self::read(code, Mode::Plain).map_err(|error| error.error)
     }
 
     /// Loads a server, and keeps its engine for this thread.
@@ -270,7 +270,7 @@ impl UserServer {
         let arguments = std::mem::take(&mut event.arguments);
         let step = match self.with_machine(|machine| process.step(machine, handler, arguments)) {
             Ok(step) => step,
-            Err(mistake) => return self.stop(memory, handler, &mistake, out),
+            Err(error) => return self.stop(memory, handler, &error, out),
         };
 
         for line in step.printed() {
@@ -278,7 +278,7 @@ impl UserServer {
         }
         let report = match &step.result {
             Ok(report) => report,
-            Err((mistake, _)) => return self.stop(memory, handler, mistake, out),
+            Err((error, _)) => return self.stop(memory, handler, error, out),
         };
 
         let is_first = memory.last.is_none();
@@ -328,18 +328,18 @@ impl UserServer {
         &self,
         memory: &mut Memory,
         handler: &str,
-        mistake: &ScriptError,
+        error: &ScriptError,
         out: &mut dyn ProgramOut,
     ) {
         memory.has_stopped = true;
         out.effect(Effect::Stop(Timer::Election));
         out.effect(Effect::Stop(Timer::Heartbeat));
 
-        let LoadError { kind, line, message: text } = mistake.error.clone();
+        let LoadError { kind, line, message: text } = error.error.clone();
         let text = text.replace(char::is_control, " ");
         out.fail(ProgramError { handler: handler.to_owned(), line, kind, message: text });
         if self.mode == Mode::Judged {
-            locked(&self.findings).error = Some(mistake.clone());
+            locked(&self.findings).error = Some(error.clone());
         }
     }
 }

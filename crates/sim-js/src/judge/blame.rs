@@ -212,15 +212,14 @@ fn declaration(code: &str, field: &str) -> Option<u32> {
 
 /// The exact line of the exception in a record; none if the replay cannot tell.
 pub(super) fn exception_line(
-    mistake: &ScriptError,
+    error: &ScriptError,
     code: &str,
     script: &Script,
     record: u64,
 ) -> Option<u32> {
     // The replay watches the invalid field. An invalid `command` is a part of the log.
-    let is_invalid_state = ["type", "field"].contains(&mistake.error.kind);
-    let field =
-        if is_invalid_state && mistake.subject != "command" { &mistake.subject } else { "log" };
+    let is_invalid_state = ["type", "field"].contains(&error.error.kind);
+    let field = if is_invalid_state && error.subject != "command" { &error.subject } else { "log" };
     let (trail, thrown_at) = execution_path(code, script, record, field)?;
 
     // The runtime checks the state and the reply after the handler, so its stack has no line of the user's.
@@ -228,7 +227,7 @@ pub(super) fn exception_line(
     if is_invalid_state && trail.changed.is_some() {
         return trail.changed;
     }
-    if mistake.error.kind == "reply" && last_line.is_some() {
+    if error.error.kind == "reply" && last_line.is_some() {
         return last_line;
     }
     if thrown_at > 0 {

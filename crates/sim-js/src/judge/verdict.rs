@@ -102,10 +102,10 @@ pub fn judge(
     // An exception gets its exact line and its correction.
     if let Outcome::Stopped { error: fault, correction, .. } = &mut outcome
         && !is_at_limit
-        && let Some(mistake) = trial.error.take()
+        && let Some(error) = trial.error.take()
     {
-        fault.line = exception_line(&mistake, code, &script, stop_record).unwrap_or(fault.line);
-        *correction = mistake.correction;
+        fault.line = exception_line(&error, code, &script, stop_record).unwrap_or(fault.line);
+        *correction = error.correction;
     }
 
     let (suspect, ballots) = trial.cause(&outcome, stop_record).unzip();

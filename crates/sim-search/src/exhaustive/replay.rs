@@ -168,10 +168,10 @@ fn is_reached(start: &Start, goal: Goal, world: &World) -> bool {
 
 /// The first violation since the start that the goal asks for.
 fn wanted_violation(start: &Start, goal: Goal, world: &World) -> Option<Violation> {
-    let Goal::Violation(wanted) = goal else { return None };
+    let Goal::Violation(expected) = goal else { return None };
 
     let since_start = world.violations().iter().skip(start.origin.world.violations().len());
-    since_start.map(|(_, violation)| *violation).find(|violation| match wanted {
+    since_start.map(|(_, violation)| *violation).find(|violation| match expected {
         Some(property) => violation.property == property,
         None => Monitor::PROPERTIES.contains(&violation.property),
     })

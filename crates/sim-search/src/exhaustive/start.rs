@@ -165,15 +165,15 @@ pub(crate) fn meaningless_question(timeline: &Timeline, goal: Goal) -> Option<Ob
         return Some(Obstacle::UnknownLogs);
     }
 
-    let Goal::Violation(wanted) = goal else { return None };
+    let Goal::Violation(expected) = goal else { return None };
     if impossible_start(settings).is_some() {
         return Some(Obstacle::ImpossibleStart);
     }
 
     let mut violated =
         timeline.world().violations().iter().map(|(_, violation)| violation.property);
-    let property = violated.find(|property| match wanted {
-        Some(wanted) => *property == wanted,
+    let property = violated.find(|property| match expected {
+        Some(expected) => *property == expected,
         None => !property.is_liveness(),
     })?;
     Some(Obstacle::Violated(property))

@@ -124,7 +124,7 @@ impl Attempt {
         self.records += 1;
 
         let is_wanted = |violation: &&Violation| {
-            self.property.is_none_or(|wanted| wanted == violation.property)
+            self.property.is_none_or(|expected| expected == violation.property)
         };
         let violation = record.consequences.violations.iter().find(is_wanted).copied();
         self.violation = violation.map(|violation| (violation, record.time));

@@ -82,7 +82,7 @@ impl FailedRun<'_> {
         };
         let Some(first) = first_missing else {
             let still_fails =
-                self.property.is_none_or(|wanted| without_action.violations.contains(&wanted));
+                self.property.is_none_or(|expected| without_action.violations.contains(&expected));
             return if still_fails { Effect::Nothing } else { Effect::Decides };
         };
 

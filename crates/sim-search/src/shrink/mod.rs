@@ -201,7 +201,7 @@ fn first_pass(script: &Script) -> Pass {
 pub(crate) fn without(script: &Script, begin: usize, end: usize) -> Script {
     let actions = script.actions.iter().enumerate();
     let actions: Vec<TimedAction> = actions
-        .filter(|(place, _)| !(begin..end).contains(place))
+        .filter(|(position, _)| !(begin..end).contains(position))
         .map(|(_, timed)| timed.clone())
         .collect();
     Script { actions, ..script.clone() }

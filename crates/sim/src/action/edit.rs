@@ -92,7 +92,7 @@ impl Edit {
     }
 
     fn old_value(self, cluster: &Cluster) -> Result<u64, Refusal> {
-        cluster.check_edit(self).map_err(|why| Refusal::Edit(self, why))
+        cluster.check_edit(self).map_err(|error| Refusal::Edit(self, error))
     }
 }
 

@@ -94,10 +94,10 @@ impl LinkAction {
                     cluster.links.restore(from, to);
                 }
             }
-            Self::Configure(ways, (setting, value)) => {
+            Self::Configure(selector, (setting, value)) => {
                 let all = cluster.all_servers();
                 let Cluster { links, settings, .. } = cluster;
-                let all = ways.among(all);
+                let all = selector.among(all);
                 for link in all {
                     links.set_override(link, setting, *value, settings);
                 }

@@ -47,8 +47,8 @@ struct History<'a> {
 impl<'a> History<'a> {
     /// The requests that have ended, the latest first.
     fn completed(&self) -> impl Iterator<Item = &'a ClientRequest> {
-        let ended = self.requests.completed();
-        (0..ended.len()).rev().filter_map(|position| ended.get(position))
+        let completed = self.requests.completed();
+        (0..completed.len()).rev().filter_map(|position| completed.get(position))
     }
 
     /// The requests that ended before the read began, the latest first.

@@ -259,9 +259,9 @@ impl Requests {
         if id.0 == 0 || self.count < id.0 {
             return None;
         }
-        let mut ended =
+        let mut completed =
             (0..self.completed.len()).rev().filter_map(|position| self.completed.get(position));
-        self.get_pending(id).or_else(|| ended.find(|request| request.id == id))
+        self.get_pending(id).or_else(|| completed.find(|request| request.id == id))
     }
 
     /// `id` is the same asked once more as `first`.
@@ -319,8 +319,8 @@ impl Requests {
 
     /// The number of requests that ended before `time`.
     pub(crate) fn completed_before(&self, time: Time) -> usize {
-        let ended = |request: &ClientRequest| matches!(request.status, RequestStatus::Completed { at, .. } if at < time);
-        self.completed.partition_point(ended)
+        let completed = |request: &ClientRequest| matches!(request.status, RequestStatus::Completed { at, .. } if at < time);
+        self.completed.partition_point(completed)
     }
 
     /// The number of acknowledged commands.

@@ -38,8 +38,8 @@ pub(crate) struct Links {
 impl Links {
     /// True if no link has a fault that `heal` would end.
     pub(crate) fn is_healthy(&self) -> bool {
-        let Self { cut, overrides: own } = self;
-        cut.is_empty() && own.is_empty()
+        let Self { cut, overrides } = self;
+        cut.is_empty() && overrides.is_empty()
     }
 
     /// True if some link has settings of its own.
@@ -70,12 +70,12 @@ impl Links {
         if self.overrides.is_empty() {
             return &settings.link;
         }
-        self.overrides.get(&(from, to)).map_or(&settings.link, |own| &own.link)
+        self.overrides.get(&(from, to)).map_or(&settings.link, |overrides| &overrides.link)
     }
 
     /// The settings that were given for this link alone.
     pub(crate) fn settings(&self, from: NodeId, to: NodeId) -> &[(&'static Setting, SettingValue)] {
-        self.overrides.get(&(from, to)).map_or(&[], |own| &own.settings)
+        self.overrides.get(&(from, to)).map_or(&[], |overrides| &overrides.settings)
     }
 
     /// Changes a setting of one link. A link that equals the default is forgotten.
@@ -88,23 +88,23 @@ impl Links {
     ) {
         let all = Arc::make_mut(&mut self.overrides);
         let usual = Overrides { settings: Vec::new(), link: settings.link };
-        let mut own = all.remove(&direction).unwrap_or(usual);
-        own.settings.retain(|(other, _)| *other != setting);
+        let mut overrides = all.remove(&direction).unwrap_or(usual);
+        overrides.settings.retain(|(other, _)| *other != setting);
         if setting.get(settings) != value {
-            own.settings.push((setting, value));
-            crate::sorted::sort_by_key(&mut own.settings, |(setting, _)| setting.number);
+            overrides.settings.push((setting, value));
+            crate::sorted::sort_by_key(&mut overrides.settings, |(setting, _)| setting.number);
         }
-        own.read(settings);
-        if !own.settings.is_empty() {
-            all.insert(direction, own);
+        overrides.read(settings);
+        if !overrides.settings.is_empty() {
+            all.insert(direction, overrides);
         }
     }
 
     /// Applies changed defaults to the links that have settings of their own.
     pub(crate) fn read(&mut self, settings: &Settings) {
         if !self.overrides.is_empty() {
-            for own in Arc::make_mut(&mut self.overrides).values_mut() {
-                own.read(settings);
+            for overrides in Arc::make_mut(&mut self.overrides).values_mut() {
+                overrides.read(settings);
             }
         }
     }

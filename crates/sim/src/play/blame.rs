@@ -60,22 +60,27 @@ impl<'a> Blame<'a> {
         suspects: &[u64],
     ) -> Vec<(u64, SkippedRule)> {
         let skipped = skips.iter().fold(RuleSet::NONE, |all, (_, rules)| all.union(*rules));
-        let mut mistakes = Vec::new();
+        let mut skipped_rules = Vec::new();
 
         // A rule that only delays the violation counts if no rule averts it.
         for until in [self.until, self.time] {
             self.until = until;
             for rule in skipped.iter() {
-                self.add_skipped_rules(RuleSet::NONE.with(rule), skips, suspects, &mut mistakes);
+                self.add_skipped_rules(
+                    RuleSet::NONE.with(rule),
+                    skips,
+                    suspects,
+                    &mut skipped_rules,
+                );
             }
-            if !mistakes.is_empty() || skipped.iter().count() < 2 {
-                return mistakes;
+            if !skipped_rules.is_empty() || skipped.iter().count() < 2 {
+                return skipped_rules;
             }
         }
 
         // Each of several rules may cause the violation alone.
-        self.add_skipped_rules(skipped, skips, suspects, &mut mistakes);
-        mistakes
+        self.add_skipped_rules(skipped, skips, suspects, &mut skipped_rules);
+        skipped_rules
     }
 
     /// Adds the steps at which these rules caused the violation, if it does not occur with them.
@@ -84,7 +89,7 @@ impl<'a> Blame<'a> {
         rules: RuleSet,
         skips: &[(u64, RuleSet)],
         suspects: &[u64],
-        mistakes: &mut Vec<(u64, SkippedRule)>,
+        skipped_rules: &mut Vec<(u64, SkippedRule)>,
     ) {
         let mut own_skips = Vec::new();
         for (record, skipped) in skips {
@@ -109,7 +114,7 @@ impl<'a> Blame<'a> {
             }
         }
         let (record, rule) = own_skips[averted];
-        mistakes.push((record, SkippedRule { rule, corrected }));
+        skipped_rules.push((record, SkippedRule { rule, corrected }));
 
         // If that step decides alone, another one is a mistake only if it does too. Otherwise they decide together.
         let decides_alone = self.avert(record, rules, record).is_some();
@@ -128,7 +133,8 @@ impl<'a> Blame<'a> {
             } else {
                 None
             };
-            mistakes.extend(corrected.map(|corrected| (other, SkippedRule { rule, corrected })));
+            skipped_rules
+                .extend(corrected.map(|corrected| (other, SkippedRule { rule, corrected })));
         }
     }
 

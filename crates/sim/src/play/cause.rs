@@ -337,12 +337,12 @@ impl Timeline {
 
         let mut suspects: Vec<u64> = steps.iter().map(|step| step.record.number).collect();
         suspects.extend(search.last_skips.iter().map(|(_, record)| *record));
-        for (record, mistake) in
+        for (record, skipped_rule) in
             Blame::new(self, world, violation).skipped_rules(&search.skips, &suspects)
         {
             let step = self.essential_step(record)?;
             steps.extend(self.sending_of_stale_message(&step));
-            steps.push(Step { skipped_rule: Some(mistake), ..step });
+            steps.push(Step { skipped_rule: Some(skipped_rule), ..step });
         }
 
         steps.extend(search.faults_among(&steps));

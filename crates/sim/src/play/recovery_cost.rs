@@ -89,8 +89,8 @@ impl Recovery {
             match forced.iter().position(|(other, _)| serial.is_some() && *other == serial) {
                 Some(earlier_attempt) => drop(forced.remove(earlier_attempt)),
                 None => {
-                    let place = lost.partition_point(|it| it.index < index);
-                    lost.insert(place, AffectedWrite { index, command: command.clone() });
+                    let position = lost.partition_point(|it| it.index < index);
+                    lost.insert(position, AffectedWrite { index, command: command.clone() });
                 }
             }
         }

@@ -66,18 +66,18 @@ impl Timeline {
     /// [`Timeline::MAX_RESTORED`] records are shorter, and continue when they are played. None
     /// without a branch.
     #[must_use]
-    pub fn restore(kept: Vec<BranchScript>, current: BranchId) -> Option<Self> {
-        let mut timeline = Self::new(kept.get(current.0)?.script.clone());
-        if kept.len() > Self::MAX_BRANCHES {
+    pub fn restore(scripts: Vec<BranchScript>, current: BranchId) -> Option<Self> {
+        let mut timeline = Self::new(scripts.get(current.0)?.script.clone());
+        if scripts.len() > Self::MAX_BRANCHES {
             return None;
         }
-        timeline.branches = kept.iter().map(|saved| Branch::new(saved.script.clone())).collect();
+        timeline.branches = scripts.iter().map(|saved| Branch::new(saved.script.clone())).collect();
 
         // The current branch comes first, because all branches share one budget of records.
         let mut budget = Self::MAX_RESTORED;
-        let others = (0..kept.len()).filter(|position| *position != current.0);
+        let others = (0..scripts.len()).filter(|position| *position != current.0);
         for position in core::iter::once(current.0).chain(others) {
-            let saved = &kept[position];
+            let saved = &scripts[position];
             timeline.current = BranchId(position);
             timeline.run = Run::new(&saved.script);
             timeline.recent.clear();

@@ -221,7 +221,7 @@ impl History {
         if let Some(edge) = change.edge {
             self.by_edge[edge as usize].push(position);
         }
-        let leading = self.leader_changes.last().and_then(|lead| lead.leader);
+        let leading = self.leader_changes.last().and_then(|leader_change| leader_change.leader);
         let is_later = leading.is_none_or(|(_, term)| term <= change.term);
         let is_it = leading.is_some_and(|(leader, _)| leader == change.server);
         if change.to == RoleKind::Leader && is_later {

@@ -12,8 +12,8 @@ impl History {
     /// The number of role and term changes of `server` by `time`.
     #[must_use]
     pub fn changes_by(&self, server: NodeId, time: Time) -> usize {
-        let places = self.positions_of(server);
-        places.partition_point(|position| self.changes[*position as usize].time <= time)
+        let positions = self.positions_of(server);
+        positions.partition_point(|position| self.changes[*position as usize].time <= time)
     }
 
     /// The change of this number of `server`, from 0.
@@ -29,20 +29,20 @@ impl History {
     /// The number of times this edge was taken by this record, and the last of them.
     #[must_use]
     pub fn taken_by(&self, edge: Edge, record: u64) -> (usize, Option<&RoleChange>) {
-        let places = &self.by_edge[edge as usize];
+        let positions = &self.by_edge[edge as usize];
         let count =
-            places.partition_point(|position| self.changes[*position as usize].record <= record);
-        let last = count.checked_sub(1).map(|last| &self.changes[places[last] as usize]);
+            positions.partition_point(|position| self.changes[*position as usize].record <= record);
+        let last = count.checked_sub(1).map(|last| &self.changes[positions[last] as usize]);
         (count, last)
     }
 
     /// The number of markers of this kind, up to this record and in all.
     #[must_use]
     pub fn marks_of(&self, kind: MarkKind, record: u64) -> (usize, usize) {
-        let places = &self.by_kind[kind as usize];
+        let positions = &self.by_kind[kind as usize];
         (
-            places.partition_point(|position| self.markers[*position as usize].record <= record),
-            places.len(),
+            positions.partition_point(|position| self.markers[*position as usize].record <= record),
+            positions.len(),
         )
     }
 
@@ -61,8 +61,8 @@ impl History {
     /// Of the markers that are no commits, those of these numbers, from 0.
     pub fn non_commits(&self, numbers: core::ops::Range<usize>) -> impl Iterator<Item = &Marker> {
         let end = numbers.end.min(self.non_commits.len());
-        let places = &self.non_commits[numbers.start.min(end)..end];
-        places.iter().map(|position| &self.markers[*position as usize])
+        let positions = &self.non_commits[numbers.start.min(end)..end];
+        positions.iter().map(|position| &self.markers[*position as usize])
     }
 
     /// The number of remembered messages sent before `time`.

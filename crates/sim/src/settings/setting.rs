@@ -280,8 +280,8 @@ impl Setting {
     /// True if a value of a link or a disk differs from the default, other than by being faster.
     #[must_use]
     pub fn is_worse(&self, value: SettingValue) -> bool {
-        if let (SettingValue::Range(range), SettingValue::Range(usual)) = (value, self.default) {
-            return range.max > usual.max;
+        if let (SettingValue::Range(range), SettingValue::Range(default)) = (value, self.default) {
+            return range.max > default.max;
         }
         value != self.default
     }

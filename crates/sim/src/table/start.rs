@@ -80,10 +80,10 @@ impl Table {
         self.logs.0.resize(count, Vec::new());
         self.terms.resize(count, u64::MAX);
         self.commit_indexes.resize(count, 0);
-        for place in servers.iter().map(row) {
-            self.logs.0[place] = Vec::new();
-            self.terms[place] = u64::MAX;
-            self.commit_indexes[place] = 0;
+        for position in servers.iter().map(row) {
+            self.logs.0[position] = Vec::new();
+            self.terms[position] = u64::MAX;
+            self.commit_indexes[position] = 0;
         }
         self.conflict = self.conflict.filter(|it| !it.0.iter().any(|id| servers.contains(*id)));
         self.unknown = self.unknown.union(servers);

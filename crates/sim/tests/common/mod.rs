@@ -59,7 +59,7 @@ pub(crate) fn ask(target: Target, command: Command) -> Action {
 /// The user does this now, and can.
 pub(crate) fn does(timeline: &mut Timeline, action: impl Into<Action>) {
     let action = action.into();
-    timeline.act(action.clone()).unwrap_or_else(|why| panic!("{action:?}: {why:?}"));
+    timeline.act(action.clone()).unwrap_or_else(|error| panic!("{action:?}: {error:?}"));
 }
 
 /// So much later.

@@ -14,14 +14,14 @@ fn told(chain: &CausalChain) -> Vec<String> {
         let rule = step.record.consequences.rules.iter().map(|fired| fired.rule().id());
         let telling = ["wins-election", "commits", "grants-vote", "appends-entries"];
         let rules: Vec<&str> = rule.collect();
-        let told = telling.iter().find(|id| rules.contains(id)).or(rules.first());
+        let text = telling.iter().find(|id| rules.contains(id)).or(rules.first());
         let action = step
             .record
             .action()
             .or(step.record.injected_fault.as_ref())
             .filter(|_| step.is_fault());
         let verb = action.and_then(Action::verb_and_operands).map(|(verb, _)| verb.name);
-        let what = verb.or(told.copied()).unwrap_or_default();
+        let what = verb.or(text.copied()).unwrap_or_default();
         let off = step
             .skipped_rule
             .as_ref()

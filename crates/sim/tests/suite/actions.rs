@@ -619,7 +619,8 @@ fn a_tally_is_the_sum_of_the_records() {
     let mut run = Run::new(&script);
     let mut sent: BTreeMap<(NodeId, MessageKind), u32> = BTreeMap::new();
     let mut received = sent.clone();
-    let (mut heard, mut won, mut fired) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+    let (mut last_contact, mut won, mut fired) =
+        (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
     while let Some(record) = run.step(&script, Time::ms(4_000)) {
         // The network makes the copy, and no server sends one.
         for flight in record.consequences.sent.iter().filter(|it| it.id.as_copy().is_none()) {
@@ -634,7 +635,7 @@ fn a_tally_is_the_sum_of_the_records() {
             && record.consequences.server.is_some()
         {
             *received.entry((id.to, MessageKind::from(&message.body))).or_default() += 1;
-            heard.insert((id.to, id.from), record.time);
+            last_contact.insert((id.to, id.from), record.time);
         }
         for rule in &record.consequences.rules {
             *fired.entry(rule.rule()).or_insert(0) += 1;
@@ -657,7 +658,7 @@ fn a_tally_is_the_sum_of_the_records() {
             counted += of(&received);
         }
         for other in run.world().settings().all_servers().iter() {
-            assert_eq!(tally.last_contact(other), heard.get(&(id, other)).copied());
+            assert_eq!(tally.last_contact(other), last_contact.get(&(id, other)).copied());
         }
         assert_eq!(tally.edge_count(Edge::WinsElection), won.get(&id).copied().unwrap_or(0));
         let indexes: Vec<_> = tally.appended().map(|(index, _)| index).collect();
@@ -727,11 +728,11 @@ fn a_server_that_lost_its_disk_takes_part_in_nothing() {
     assert_eq!(kept.world().leader(), None);
     let of_figure_3 =
         |violation: &&(u64, sim::Violation)| Property::FIGURE_3.contains(&violation.1.property);
-    let broken = |run: &Run| run.world().violations().iter().filter(of_figure_3).count();
-    assert_eq!(broken(&kept), 0);
+    let violation_count = |run: &Run| run.world().violations().iter().filter(of_figure_3).count();
+    assert_eq!(violation_count(&kept), 0);
     let off = with_a_lost_disk(&[Rule::DiskReplaced]);
     assert!(off.world().leader().is_some(), "two empty servers elect one of them");
-    assert!(0 < broken(&off), "and it lacks what was committed");
+    assert!(0 < violation_count(&off), "and it lacks what was committed");
 }
 
 #[test]

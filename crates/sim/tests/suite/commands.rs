@@ -150,7 +150,7 @@ fn a_snapshot_holds_the_keys_the_journal_and_the_sessions_each_with_or_without_t
     ];
     for chosen in 0..1 << parts.len() {
         let mut machine = StateMachine::default();
-        let content = parts.iter().enumerate().filter(|(place, _)| chosen >> place & 1 == 1);
+        let content = parts.iter().enumerate().filter(|(position, _)| chosen >> position & 1 == 1);
         // The session is opened first: its index is in what follows.
         for (index, content) in (1..).zip(content.rev().flat_map(|(_, content)| content)) {
             machine.apply(Index(index), content, RuleSet::NONE, &mut Vec::new());

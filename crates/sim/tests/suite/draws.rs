@@ -177,8 +177,8 @@ fn alone_of_three() -> Settings {
 #[test]
 fn five_servers_seldom_time_out_in_the_same_tick() {
     let tick = |time: Time| time.0 / 15_000;
-    let share = share_of_rounds(|first, second| tick(first) == tick(second));
-    assert!((0.18..0.30).contains(&share), "{share}");
+    let fraction = share_of_rounds(|first, second| tick(first) == tick(second));
+    assert!((0.18..0.30).contains(&fraction), "{fraction}");
 }
 
 /// The second timeout of 150–300 ms ends within a broadcast time (15 ms) of the first in

@@ -125,11 +125,11 @@ fn each_action_has_one_effect_in_every_state_of_its_target() {
         let mut line = format!("{:22}", verb.id());
         for (name, timeline, id) in &states {
             let Some(action) = act(verb, timeline, *id) else { continue };
-            let said = match timeline.world().allows(&action) {
+            let text = match timeline.world().allows(&action) {
                 Ok(()) => "yes",
                 Err(refusal) => refusal.id(),
             };
-            write!(line, " {name}: {said:18}").expect("a string takes all");
+            write!(line, " {name}: {text:18}").expect("a string takes all");
             // Impossible actions change nothing; possible ones keep the run alive.
             let mut copy = timeline.clone();
             let before = crate::common::view(copy.world());
@@ -141,7 +141,7 @@ fn each_action_has_one_effect_in_every_state_of_its_target() {
                 Err(ActionError::Refused(_)) => {
                     assert_eq!(crate::common::view(copy.world()), before)
                 }
-                Err(why) => panic!("{action:?}: {why:?}"),
+                Err(error) => panic!("{action:?}: {error:?}"),
             }
         }
         if 22 < line.trim_end().len() {
@@ -315,11 +315,11 @@ fn a_link_setting_changes_some_links_and_stays_when_all_are_set() {
     let (loss, latency) = (Setting::by_number(5), Setting::by_number(4));
     let (loss, latency) = (loss.expect("loss"), latency.expect("latency"));
     let all = SettingValue::Fraction(1_000_000);
-    let way = LinkSelector { from: Some(server(1)), to: None, is_bidirectional: false };
-    does(&mut timeline, LinkAction::Configure(way, (loss, all)));
-    assert_eq!(refused(&timeline, LinkAction::Configure(way, (loss, all))), "same-dial");
+    let links = LinkSelector { from: Some(server(1)), to: None, is_bidirectional: false };
+    does(&mut timeline, LinkAction::Configure(links, (loss, all)));
+    assert_eq!(refused(&timeline, LinkAction::Configure(links, (loss, all))), "same-dial");
     let servers = (Setting::by_number(1).expect("servers"), SettingValue::Number(3));
-    assert_eq!(refused(&timeline, LinkAction::Configure(way, servers)), "not-a-dial");
+    assert_eq!(refused(&timeline, LinkAction::Configure(links, servers)), "not-a-dial");
     let range = DurationRange::ms(30, 40);
     does(&mut timeline, sim::SettingAction::Set((latency, SettingValue::Range(range))));
     let world = timeline.world();
@@ -328,7 +328,7 @@ fn a_link_setting_changes_some_links_and_stays_when_all_are_set() {
     assert_eq!(world.link(server(1), server(3)), &link);
     assert_eq!(world.link(server(3), server(1)), &Link { latency: range, ..Link::default() });
     // A value that all links have is no link's own.
-    does(&mut timeline, LinkAction::Configure(way, (loss, SettingValue::Fraction(0))));
+    does(&mut timeline, LinkAction::Configure(links, (loss, SettingValue::Fraction(0))));
     assert_eq!(timeline.world().link_settings(server(1), server(3)), []);
 }
 
@@ -580,10 +580,10 @@ fn timers_that_are_aligned_split_the_vote_and_timers_that_are_spread_do_not() {
 
 #[test]
 fn random_faults_come_at_their_rate_spare_most_servers_and_stop_on_request() {
-    for place in 0..FaultKinds::IDS.len() {
+    for position in 0..FaultKinds::IDS.len() {
         let mut timeline = timeline(Settings::default(), 1_000);
         assert_eq!(refused(&timeline, RandomFaultsAction::Stop()), "no-trouble");
-        let faults = FaultKinds(1 << place);
+        let faults = FaultKinds(1 << position);
         does(&mut timeline, RandomFaultsAction::Start(Duration::ms(100), faults));
         assert_eq!(
             refused(&timeline, RandomFaultsAction::Start(Duration::ms(100), faults)),
@@ -595,7 +595,7 @@ fn random_faults_come_at_their_rate_spare_most_servers_and_stop_on_request() {
             let ill = |server: &&sim::Server| server.running().is_none() || server.is_frozen();
             most_ill = most_ill.max(timeline.world().servers().iter().filter(ill).count());
         }
-        let name = FaultKinds::IDS[place];
+        let name = FaultKinds::IDS[position];
         let (_, count) = timeline.world().random_faults();
         assert!((75..135).contains(&count), "{name}: {count} in ten seconds");
         assert!(most_ill <= 2, "{name}: {most_ill} at once");

@@ -55,9 +55,9 @@ impl Trial {
             }
             1 => self.act_after(ms, ask(Target::Leader, put("x", value))),
             2 => {
-                let (name, slow, usual) = dice.one_of(&timing_settings());
+                let (name, slow, default) = dice.one_of(&timing_settings());
                 self.act_after(ms, set::<Action>(name, slow).expect(name));
-                self.act_after(400, set::<Action>(name, usual).expect(name));
+                self.act_after(400, set::<Action>(name, default).expect(name));
             }
             _ => {
                 let verb = dice.one_of(&Action::verbs().collect::<Vec<_>>());
@@ -103,22 +103,22 @@ impl Trial {
 
 /// Settings whose delays can outlast them, each with a slow value and its default.
 fn timing_settings() -> [(&'static str, SettingValue, SettingValue); 5] {
-    let usual = Settings::default();
+    let default = Settings::default();
     let slow = SettingValue::Range(DurationRange::ms(8_000, 9_000));
     [
-        ("election timeout", slow, SettingValue::Range(usual.election_timeout)),
+        ("election timeout", slow, SettingValue::Range(default.election_timeout)),
         (
             "heartbeat",
             SettingValue::Duration(Duration::ms(9_000)),
-            SettingValue::Duration(usual.heartbeat),
+            SettingValue::Duration(default.heartbeat),
         ),
-        ("disk sync", slow, SettingValue::Range(usual.disk_sync)),
+        ("disk sync", slow, SettingValue::Range(default.disk_sync)),
         (
             "disk group-wait",
             SettingValue::Duration(Duration::ms(9_000)),
-            SettingValue::Duration(usual.group_wait),
+            SettingValue::Duration(default.group_wait),
         ),
-        ("network latency", slow, SettingValue::Range(usual.link.latency)),
+        ("network latency", slow, SettingValue::Range(default.link.latency)),
     ]
 }
 

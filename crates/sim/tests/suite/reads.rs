@@ -29,8 +29,9 @@ fn read(timeline: &mut Timeline, by: ReadMethod, target: Target) {
 fn last(timeline: &Timeline) -> Option<Outcome> {
     let world = timeline.world();
     let pending = world.pending().map(|request| request.id).max();
-    let ended: Option<&ClientRequest> = world.completed_from(0).max_by_key(|request| request.id);
-    match ended {
+    let completed: Option<&ClientRequest> =
+        world.completed_from(0).max_by_key(|request| request.id);
+    match completed {
         Some(ClientRequest { id, status: RequestStatus::Completed { outcome, .. }, .. })
             if pending < Some(*id) =>
         {

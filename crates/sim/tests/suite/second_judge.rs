@@ -138,7 +138,7 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
     oracle.observe(run.world());
     let mut now = Time::ZERO;
     for value in 0..ACTIONS {
-        let act = if has_edits && dice.below(4) == 0 {
+        let chosen = if has_edits && dice.below(4) == 0 {
             // The message that is chosen must still be in flight.
             now = now + Duration(1);
             any_edit(run.world(), dice)
@@ -157,7 +157,7 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
                 _ => action(run.world(), dice, value, has_recoveries),
             }
         };
-        script.actions.push(TimedAction { at: now, events_before: 0, action: act });
+        script.actions.push(TimedAction { at: now, events_before: 0, action: chosen });
         while run.step(&script, now).is_some() {
             let world = run.world();
             oracle.observe(world);

@@ -390,7 +390,7 @@ fn a_request_is_asked_again_only_if_there_is_no_answer() {
     on(&mut timeline, 500);
     let (session, answered) = (RequestId(2), last(&timeline).id);
     let refused = |timeline: &mut Timeline, id| match timeline.act(retry(id)) {
-        Err(ActionError::Refused(why)) => why,
+        Err(ActionError::Refused(error)) => error,
         other => panic!("{other:?}"),
     };
     assert_eq!(refused(&mut timeline, answered), Refusal::AlreadyAnswered(answered));

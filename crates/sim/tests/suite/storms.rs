@@ -247,8 +247,8 @@ impl Storm {
         judge_promises(world, script);
         let rules = &record.consequences.rules;
         let is_commit = |rule: &Fired| matches!(rule, Fired::Commits { .. });
-        if let Some(place) = rules.iter().rposition(is_commit) {
-            judge_commit(world, &rules[place..], script);
+        if let Some(position) = rules.iter().rposition(is_commit) {
+            judge_commit(world, &rules[position..], script);
         }
         // A snapshot may take the place of an entry as soon as it is committed; the disks that it is
         // committed by have it then.
@@ -388,10 +388,12 @@ impl Storm {
                 | ClientOperation::Change(_)
                 | ClientOperation::Session => None,
             };
-            let is_it =
-                |place: usize| content[place].as_ref().and_then(EntryContent::command) == operation;
-            let done = |place: &usize| applied[*place].as_ref().is_some_and(|it| it.executed);
-            let times = (0..content.len()).filter(|place| is_it(*place) && done(place)).count();
+            let is_it = |position: usize| {
+                content[position].as_ref().and_then(EntryContent::command) == operation
+            };
+            let done = |position: &usize| applied[*position].as_ref().is_some_and(|it| it.executed);
+            let times =
+                (0..content.len()).filter(|position| is_it(*position) && done(position)).count();
             // A request that was repeated may be done by another attempt.
             let is_alone = request.retry_of.is_none() && !again.contains(&request.id);
             let is_put = is_alone && matches!(operation, Some(Command::Put { .. }));
@@ -399,10 +401,11 @@ impl Storm {
             match outcome {
                 Outcome::Acknowledged { index, response } => {
                     self.tally.acknowledged += 1;
-                    let place = index.0 as usize - 1;
+                    let position = index.0 as usize - 1;
                     assert!(answered.insert(*index), "{index} twice: {}", report(script));
-                    assert!(is_it(place), "{request:?}");
-                    let said = applied[place].as_ref().map_or(&Response::Done, |it| &it.response);
+                    assert!(is_it(position), "{request:?}");
+                    let said =
+                        applied[position].as_ref().map_or(&Response::Done, |it| &it.response);
                     assert_eq!(said, response, "{request:?}");
                     let expected = usize::from(!is_unknown(response));
                     assert!(!is_put || times == expected, "{times} times: {request:?}");

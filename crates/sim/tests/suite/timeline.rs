@@ -74,8 +74,8 @@ fn seeking_a_time_shows_what_playing_to_it_shows() {
             let reference = Reference::of(&timeline);
             let dice = &mut Dice(seed);
             for _ in 0..25 {
-                let place = dice.below(reference.last()) as usize;
-                let at_a_record = reference.moments[place].0.0;
+                let position = dice.below(reference.last()) as usize;
+                let at_a_record = reference.moments[position].0.0;
                 let any_time = Time(dice.below(END.0));
                 let time = dice.one_of(&[at_a_record, any_time]);
                 timeline.seek(time);
@@ -480,20 +480,20 @@ fn a_timeline_that_was_kept_comes_back_with_every_branch() {
             let _ = timeline.act(action);
         }
         assert!(1 < timeline.branches().len(), "seed {seed}: no branch");
-        let kept: Vec<_> = timeline.branches().iter().map(sim::Branch::save).collect();
-        let mut back = Timeline::restore(kept, timeline.current()).expect("there are branches");
+        let scripts: Vec<_> = timeline.branches().iter().map(sim::Branch::save).collect();
+        let mut back = Timeline::restore(scripts, timeline.current()).expect("there are branches");
         assert_eq!(back.current(), timeline.current());
-        for place in 0..timeline.branches().len() {
+        for position in 0..timeline.branches().len() {
             for one in [&mut timeline, &mut back] {
-                one.switch(BranchId(place));
+                one.switch(BranchId(position));
                 one.seek(one.branch().end());
             }
             let (ours, theirs) = (timeline.branch(), back.branch());
-            assert_eq!(theirs.parent(), ours.parent(), "seed {seed}, branch {place}");
-            assert_eq!(theirs.script(), ours.script(), "seed {seed}, branch {place}");
-            assert_eq!(theirs.end(), ours.end(), "seed {seed}, branch {place}");
+            assert_eq!(theirs.parent(), ours.parent(), "seed {seed}, branch {position}");
+            assert_eq!(theirs.script(), ours.script(), "seed {seed}, branch {position}");
+            assert_eq!(theirs.end(), ours.end(), "seed {seed}, branch {position}");
             assert_eq!(theirs.history().markers(), ours.history().markers());
-            assert_eq!(back.world().digest(), timeline.world().digest(), "branch {place}");
+            assert_eq!(back.world().digest(), timeline.world().digest(), "branch {position}");
         }
     }
 }
@@ -502,8 +502,8 @@ fn a_timeline_that_was_kept_comes_back_with_every_branch() {
 fn of_a_run_that_is_too_long_to_be_played_again_as_much_comes_back_as_there_is_time_for() {
     let mut timeline = Timeline::new(Script::default());
     timeline.play_to(Time::NEVER, Timeline::MAX_RESTORED as usize + 5_000);
-    let kept = vec![timeline.branch().save()];
-    let back = Timeline::restore(kept, BranchId(0)).expect("there is a branch");
+    let scripts = vec![timeline.branch().save()];
+    let back = Timeline::restore(scripts, BranchId(0)).expect("there is a branch");
     assert_eq!(back.record(), Timeline::MAX_RESTORED);
     assert!(Timeline::restore(Vec::new(), BranchId(0)).is_none());
 }
@@ -570,8 +570,12 @@ fn what_is_remembered_is_found_as_if_all_of_it_were_walked() {
                 leading = before;
             }
             if leading != before {
-                let lead = leads.next().expect("a change of leader");
-                assert_eq!((lead.time, lead.leader), (change.time, leading), "seed {seed}");
+                let leader_change = leads.next().expect("a change of leader");
+                assert_eq!(
+                    (leader_change.time, leader_change.leader),
+                    (change.time, leading),
+                    "seed {seed}"
+                );
             }
         }
         assert_eq!(leads.next(), None);

@@ -139,7 +139,7 @@ fn a_watch_ends_with_its_server_and_can_be_asked_for_again_and_be_ended() {
     let id = watch(&mut timeline, "x", at);
     let again = |id| CallerAction::Retry(id, Target::Server(at));
     let refused = |timeline: &mut Timeline, action: CallerAction| match timeline.act(action) {
-        Err(ActionError::Refused(why)) => Some(why),
+        Err(ActionError::Refused(error)) => Some(error),
         Ok(_) | Err(_) => None,
     };
     assert_eq!(refused(&mut timeline, again(id)), Some(Refusal::AlreadyAnswered(id)));

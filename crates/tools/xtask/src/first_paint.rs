@@ -22,13 +22,14 @@ const SCRIPTS: &str = "script-src 'self'";
 pub(crate) fn write() -> Outcome {
     let stage = offline::stage()?;
     let page = stage.join("index.html");
-    let describe_error = |why: std::io::Error| format!("{}: {why}", page.display());
+    let describe_error = |error: std::io::Error| format!("{}: {error}", page.display());
     let text = fs::read_to_string(&page).map_err(describe_error)?;
     let link = text.split_inclusive('>').find(|tag| tag.contains("rel=\"stylesheet\""));
     let link = link.map(str::trim_start).ok_or("index.html names no styles")?;
     let file = link.split("href=\"./").nth(1).and_then(|rest| rest.split('"').next());
     let file = stage.join(file.ok_or("the styles of index.html are no file beside it")?);
-    let styles = fs::read_to_string(&file).map_err(|why| format!("{}: {why}", file.display()))?;
+    let styles =
+        fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))?;
     fs::write(&page, minify::markup(&with_first(&text, link, &styles, minify::script)?))
         .map_err(describe_error)
 }

@@ -10,7 +10,8 @@ fn folder() -> PathBuf {
 
 /// The codes of all languages, sorted.
 pub(crate) fn codes() -> Outcome<Vec<String>> {
-    let entries = fs::read_dir(folder()).map_err(|why| format!("{}: {why}", folder().display()))?;
+    let entries =
+        fs::read_dir(folder()).map_err(|error| format!("{}: {error}", folder().display()))?;
     let mut codes: Vec<String> =
         entries.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
     codes.sort();
@@ -20,7 +21,7 @@ pub(crate) fn codes() -> Outcome<Vec<String>> {
 /// The contents of one file of a language.
 pub(crate) fn read(code: &str, file: &str) -> Outcome<String> {
     let path = folder().join(code).join(file);
-    fs::read_to_string(&path).map_err(|why| format!("{}: {why}", path.display()))
+    fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))
 }
 
 /// The texts of a language without their keys, one on each line, as the page fetches them.

@@ -21,7 +21,7 @@ pub(crate) fn write() -> Outcome {
             anchor::shorten(&languages::read(&code, "scenarios.txt")?, &code)
         };
         let own = serde_json::from_str(&languages::read(&code, "loader.json")?);
-        let mut own: Value = own.map_err(|why| format!("{code}/loader.json: {why}"))?;
+        let mut own: Value = own.map_err(|error| format!("{code}/loader.json: {error}"))?;
         let titles =
             lessons.iter().map(|(name, text)| (name.clone(), title(text, &scenarios, &code)));
         own["titles"] = titles.collect();
@@ -44,8 +44,8 @@ pub(crate) fn write() -> Outcome {
 
 /// Writes a stylesheet into the script that adopts it.
 fn include_style(script: &str, file: &str) -> Outcome {
-    let style =
-        fs::read_to_string(project::root().join(file)).map_err(|why| format!("{file}: {why}"))?;
+    let style = fs::read_to_string(project::root().join(file))
+        .map_err(|error| format!("{file}: {error}"))?;
     let style = Value::from(crate::minify::styles(&style)?);
     fill(script, "const STYLE = '';", &format!("const STYLE = {style};"))
 }
@@ -71,7 +71,7 @@ fn list_languages() -> Outcome {
 /// Replaces a placeholder in a file of the page.
 fn fill(file: &str, placeholder: &str, contents: &str) -> Outcome {
     let file = offline::stage()?.join(file);
-    let failed = |why: std::io::Error| format!("{}: {why}", file.display());
+    let failed = |error: std::io::Error| format!("{}: {error}", file.display());
     let text = fs::read_to_string(&file).map_err(failed)?;
     if !text.contains(placeholder) {
         return Err(format!("expected {placeholder} in {}", file.display()));
@@ -82,14 +82,14 @@ fn fill(file: &str, placeholder: &str, contents: &str) -> Outcome {
 /// Writes a file of a download, under a name that changes with its contents.
 fn add(download: &str, ending: &str, text: &str) -> Outcome {
     let name = format!("raft-playground-{:08x}_{ending}", offline::checksum(text.as_bytes()));
-    fs::write(offline::stage()?.join(&name), text).map_err(|why| format!("{name}: {why}"))?;
+    fs::write(offline::stage()?.join(&name), text).map_err(|error| format!("{name}: {error}"))?;
     split::list_download(download, &name)
 }
 
 /// The name and the English text of each lesson, sorted.
 fn lessons() -> Outcome<Vec<(String, String)>> {
     let folder = project::root().join("crates/scenario/lessons");
-    let failed = |why: std::io::Error| format!("{}: {why}", folder.display());
+    let failed = |error: std::io::Error| format!("{}: {error}", folder.display());
     let mut lessons = Vec::new();
     for entry in fs::read_dir(&folder).map_err(failed)? {
         let path = entry.map_err(failed)?.path();

@@ -11,7 +11,7 @@ pub(crate) fn acquire(name: &str, waiting: &str) -> Outcome<File> {
     let path = folder.join(format!("{name}.lock"));
     let file =
         fs::create_dir_all(folder).and_then(|()| acquire_at(&path, || report::note(waiting)));
-    file.map_err(|why| format!("{}: {why}", path.display()))
+    file.map_err(|error| format!("{}: {error}", path.display()))
 }
 
 fn acquire_at(path: &Path, on_wait: impl FnOnce()) -> io::Result<File> {
@@ -22,7 +22,7 @@ fn acquire_at(path: &Path, on_wait: impl FnOnce()) -> io::Result<File> {
             on_wait();
             file.lock()?;
         }
-        Err(TryLockError::Error(why)) => return Err(why),
+        Err(TryLockError::Error(error)) => return Err(error),
     }
     Ok(file)
 }

@@ -147,9 +147,9 @@ fn benches() -> Outcome {
 /// The contents of a folder, sorted by name; empty if there is no such folder.
 fn entries(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    let mut places: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
-    places.sort();
-    places
+    let mut paths: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
+    paths.sort();
+    paths
 }
 
 fn name_of_source(file: &Path) -> Option<&OsStr> {

@@ -12,7 +12,7 @@ pub(crate) fn write() -> Outcome {
         return Ok(());
     }
     let stage = offline::stage()?;
-    let describe_error = |why: std::io::Error| format!("{}: {why}", stage.display());
+    let describe_error = |error: std::io::Error| format!("{}: {error}", stage.display());
     for entry in fs::read_dir(&stage).map_err(describe_error)? {
         let path = entry.map_err(describe_error)?.path();
         if path.extension().is_some_and(|it| it == "js") {
@@ -49,12 +49,13 @@ pub(crate) fn number_imports(bytes: &mut [u8], names: &mut Vec<Vec<u8>>) {
         let name =
             bytes[start..].iter().take_while(|it| it.is_ascii_alphanumeric() || **it == b'_');
         let is_hash = |it: &[u8]| it[0] == b'_' && it[1..].iter().all(u8::is_ascii_hexdigit);
-        let Some(place) = bytes[start..start + name.count()].windows(LENGTH + 1).position(is_hash)
+        let Some(position) =
+            bytes[start..start + name.count()].windows(LENGTH + 1).position(is_hash)
         else {
             continue;
         };
 
-        let name = &mut bytes[start + PREFIX.len()..start + place + 1 + LENGTH];
+        let name = &mut bytes[start + PREFIX.len()..start + position + 1 + LENGTH];
         let number = names.iter().position(|known| known == name).unwrap_or_else(|| {
             names.push(name.to_vec());
             names.len() - 1
@@ -96,7 +97,7 @@ pub(crate) fn markup(page: &str) -> String {
 fn minified(text: &str, extension: &str, options: &[&str]) -> Outcome<String> {
     let esbuild = setup::editor::packages()?.join(".bin/esbuild");
     let file = project::root().join("target/minify").with_extension(extension);
-    let describe_error = |why: std::io::Error| format!("{}: {why}", file.display());
+    let describe_error = |error: std::io::Error| format!("{}: {error}", file.display());
     fs::create_dir_all(project::root().join("target")).map_err(describe_error)?;
     fs::write(&file, text).map_err(describe_error)?;
     let mut minify = run::program(esbuild);

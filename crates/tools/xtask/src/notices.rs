@@ -24,7 +24,7 @@ pub(crate) fn write(package: &str, target: &str, folder: &Path) -> Outcome {
     let ours = read(&project::root().join("LICENSE.md"))?;
     let text = format!("{ours}\n{}", render(&dependencies(package, target)?));
     let file = folder.join("licenses.txt");
-    fs::write(&file, text).map_err(|why| format!("{}: {why}", file.display()))
+    fs::write(&file, text).map_err(|error| format!("{}: {error}", file.display()))
 }
 
 /// The linked crates, without those that only run at build time.
@@ -39,7 +39,7 @@ fn dependencies(package: &str, target: &str) -> Outcome<Vec<Dependency>> {
     let mut metadata = run::cargo(&["metadata", "--format-version", "1"]);
     let metadata = run::answer(metadata.args(["--filter-platform", target]))?;
     let metadata: Value =
-        serde_json::from_str(&metadata).map_err(|why| format!("cargo metadata: {why}"))?;
+        serde_json::from_str(&metadata).map_err(|error| format!("cargo metadata: {error}"))?;
     let mut all = Vec::new();
     for (name, version) in linked {
         let mut packages = metadata["packages"].as_array().into_iter().flatten();
@@ -75,7 +75,7 @@ fn license_files(folder: &Path, depth: u8) -> Vec<PathBuf> {
 }
 
 fn read(file: &Path) -> Outcome<String> {
-    let bytes = fs::read(file).map_err(|why| format!("{}: {why}", file.display()))?;
+    let bytes = fs::read(file).map_err(|error| format!("{}: {error}", file.display()))?;
     Ok(String::from_utf8_lossy(&bytes).replace("\r\n", "\n"))
 }
 

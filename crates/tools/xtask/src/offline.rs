@@ -26,10 +26,10 @@ pub(crate) fn write(minify: fn(&str) -> Outcome<String>) -> Outcome {
     let stage = stage()?;
     // `embed.js` loads this copy from hosts that redirect both `raft/` and `raft/index.html` to `raft`.
     let copy = fs::copy(stage.join("index.html"), stage.join(COPY));
-    copy.map_err(|why| format!("index.htm: {why}"))?;
+    copy.map_err(|error| format!("index.htm: {error}"))?;
     let source = project::root().join("web/worker.js");
     let program =
-        fs::read_to_string(&source).map_err(|why| format!("{}: {why}", source.display()))?;
+        fs::read_to_string(&source).map_err(|error| format!("{}: {error}", source.display()))?;
 
     let script = if std::env::var_os(IN_DEVELOPMENT).is_some() {
         format!("const VERSION = '';\nconst FILES = undefined;\n{program}")
@@ -37,11 +37,11 @@ pub(crate) fn write(minify: fn(&str) -> Outcome<String>) -> Outcome {
         list(Path::new(&stage), &program)? + &minify(&program)?
     };
     let worker = Path::new(&stage).join("worker.js");
-    fs::write(&worker, script).map_err(|why| format!("{}: {why}", worker.display()))
+    fs::write(&worker, script).map_err(|error| format!("{}: {error}", worker.display()))
 }
 
 fn list(folder: &Path, program: &str) -> Outcome<String> {
-    let describe_error = |why: std::io::Error| format!("{}: {why}", folder.display());
+    let describe_error = |error: std::io::Error| format!("{}: {error}", folder.display());
     let mut files = Vec::new();
     for entry in fs::read_dir(folder).map_err(describe_error)? {
         let entry = entry.map_err(describe_error)?;

@@ -90,7 +90,7 @@ fn player() -> Outcome {
     empty(&player.join("types"))?;
     written_files("web/player/types", &player.join("types"))?;
     fs::copy(project::root().join("LICENSE.md"), player.join("LICENSE.md"))
-        .map_err(|why| format!("LICENSE.md: {why}"))?;
+        .map_err(|error| format!("LICENSE.md: {error}"))?;
     site::copy_player(&player.join("page"))?;
     bindings("render-embed", &player.join(ENGINE))?;
     setup::node()?;
@@ -148,7 +148,7 @@ fn program_folder() -> Outcome<String> {
     let name = format!("raft-lab-{version}-{arch}-{os}");
     let folder = root.join("target/package").join(&name);
     empty(&folder)?;
-    let failed = |why: std::io::Error| format!("{}: {why}", folder.display());
+    let failed = |error: std::io::Error| format!("{}: {error}", folder.display());
     fs::create_dir_all(folder.join("bin")).map_err(failed)?;
     fs::copy(&built, folder.join("bin").join(&program)).map_err(failed)?;
     run::succeed(run::program(&built).arg("generate").arg(folder.join("share")))?;
@@ -184,7 +184,7 @@ fn bindings(package: &str, folder: &Path) -> Outcome {
 /// Cuts the types of the loading functions: they name types of the browser, and `index.d.ts` has the
 /// function that programs call.
 fn without_browser(types: &Path) -> Outcome {
-    let failed = |why: std::io::Error| format!("{}: {why}", types.display());
+    let failed = |error: std::io::Error| format!("{}: {error}", types.display());
     let text = fs::read_to_string(types).map_err(failed)?;
     let end = text.find("export type InitInput").unwrap_or(text.len());
     fs::write(types, &text[..end]).map_err(failed)
@@ -193,24 +193,24 @@ fn without_browser(types: &Path) -> Outcome {
 /// Copies the package's hand-written files, with the workspace's version.
 fn written_files(source: &str, folder: &Path) -> Outcome {
     let source = project::root().join(source);
-    let failed = |place: &Path, why: std::io::Error| format!("{}: {why}", place.display());
-    for file in fs::read_dir(&source).map_err(|why| failed(&source, why))?.flatten() {
+    let failed = |path: &Path, error: std::io::Error| format!("{}: {error}", path.display());
+    for file in fs::read_dir(&source).map_err(|error| failed(&source, error))?.flatten() {
         let from = file.path();
         if from.is_dir() {
             continue;
         }
-        let text = fs::read_to_string(&from).map_err(|why| failed(&from, why))?;
+        let text = fs::read_to_string(&from).map_err(|error| failed(&from, error))?;
         let text = text.replace("\"VERSION\"", &format!("{:?}", env!("CARGO_PKG_VERSION")));
         let to = folder.join(file.file_name());
-        fs::write(&to, text).map_err(|why| failed(&to, why))?;
+        fs::write(&to, text).map_err(|error| failed(&to, error))?;
     }
     Ok(())
 }
 
 fn empty(folder: &Path) -> Outcome {
-    let failed = |why: std::io::Error| format!("{}: {why}", folder.display());
+    let failed = |error: std::io::Error| format!("{}: {error}", folder.display());
     match fs::remove_dir_all(folder) {
-        Err(why) if why.kind() != std::io::ErrorKind::NotFound => Err(failed(why)),
+        Err(error) if error.kind() != std::io::ErrorKind::NotFound => Err(failed(error)),
         Ok(()) | Err(_) => fs::create_dir_all(folder).map_err(failed),
     }
 }

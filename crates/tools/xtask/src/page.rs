@@ -88,7 +88,7 @@ impl Builder {
         // of the right version behind one of a wrong version.
         folders.retain(|folder| !inherited.contains(folder));
         folders.extend(inherited);
-        let path = env::join_paths(folders).map_err(|why| format!("PATH: {why}"))?;
+        let path = env::join_paths(folders).map_err(|error| format!("PATH: {error}"))?;
         Ok(Builder { profile, trunk, path })
     }
 

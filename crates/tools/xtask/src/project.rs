@@ -45,7 +45,7 @@ pub(crate) fn browser_tests() -> PathBuf {
 /// The version of `package` in `Cargo.lock`.
 pub(crate) fn locked_version(package: &str) -> Result<String, String> {
     let lock = root().join("Cargo.lock");
-    let text = fs::read_to_string(&lock).map_err(|why| format!("{}: {why}", lock.display()))?;
+    let text = fs::read_to_string(&lock).map_err(|error| format!("{}: {error}", lock.display()))?;
     version_in(&text, package).ok_or(format!("{package} is not in {}", lock.display()))
 }
 

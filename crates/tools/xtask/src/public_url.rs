@@ -26,7 +26,7 @@ pub(crate) fn or_default(option: Option<String>) -> Outcome<Option<String>> {
 
 /// Writes the address into a built page.
 pub(crate) fn write_into(file: &Path, url: &str) -> Outcome {
-    let describe_error = |why: std::io::Error| format!("{}: {why}", file.display());
+    let describe_error = |error: std::io::Error| format!("{}: {error}", file.display());
     let page = fs::read_to_string(file).map_err(describe_error)?;
     let empty = format!(" {ATTRIBUTE}=\"\"");
     if !page.contains(&empty) {

@@ -20,7 +20,7 @@ impl SecondBuild {
     /// people's crates take most of the time, and say nothing new.
     pub(crate) fn begin() -> Outcome<SecondBuild> {
         let copy = project::root().join("target/once-more");
-        let describe_error = |why: std::io::Error| format!("{}: {why}", copy.display());
+        let describe_error = |error: std::io::Error| format!("{}: {error}", copy.display());
         Tree::read(&project::root())?.write(&copy)?;
         let said = copy.with_extension("log");
         let log = File::create(&said).map_err(describe_error)?;
@@ -33,7 +33,7 @@ impl SecondBuild {
 
     /// Waits for its end, and compares it with `dist/`.
     pub(crate) fn compare(mut self) -> Outcome {
-        let ended = self.build.wait().map_err(|why| format!("the second build: {why}"))?;
+        let ended = self.build.wait().map_err(|error| format!("the second build: {error}"))?;
         if !ended.success() {
             let text = fs::read_to_string(&self.log).unwrap_or_default();
             return Err(format!("the second build ended with {ended}:\n{text}"));
@@ -66,7 +66,7 @@ fn compare(copy: &Path) -> Outcome {
         return Err(format!("two builds made different files: {names:?} and {others:?}"));
     }
     let read = |folder: &Path, name: &str| {
-        fs::read(folder.join(name)).map_err(|why| format!("{name}: {why}"))
+        fs::read(folder.join(name)).map_err(|error| format!("{name}: {error}"))
     };
     for name in &names {
         if read(&first, name)? != read(&second, name)? {
@@ -79,7 +79,7 @@ fn compare(copy: &Path) -> Outcome {
 
 /// The paths of the files in a folder and its subfolders, sorted.
 fn files(folder: &Path) -> Outcome<Vec<String>> {
-    let entries = fs::read_dir(folder).map_err(|why| format!("{}: {why}", folder.display()))?;
+    let entries = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     let mut names = Vec::new();
     for entry in entries.flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();

@@ -33,13 +33,13 @@ pub(crate) fn cargo(arguments: &[&str]) -> Command {
 
 /// Runs a program to its end; its output is shown.
 pub(crate) fn succeed(command: &mut Command) -> Outcome {
-    let status = command.status().map_err(|why| not_started(command, &why))?;
+    let status = command.status().map_err(|error| not_started(command, &error))?;
     check_status(command, status)
 }
 
 /// Runs a program to its end, and returns its standard output.
 pub(crate) fn answer(command: &mut Command) -> Outcome<String> {
-    let output = command.output().map_err(|why| not_started(command, &why))?;
+    let output = command.output().map_err(|error| not_started(command, &error))?;
     check_status(command, output.status).map_err(|why| {
         let errors = String::from_utf8_lossy(&output.stderr);
         let last = errors.lines().rfind(|line| !line.trim().is_empty());
@@ -60,10 +60,10 @@ pub(crate) fn read_only(
     mut read: impl FnMut(&str),
 ) -> Outcome {
     let started = command.stdout(Stdio::piped()).spawn();
-    let mut child = started.map_err(|why| not_started(command, &why))?;
+    let mut child = started.map_err(|error| not_started(command, &error))?;
     let pipe = child.stdout.take().expect("standard output was piped");
     copy_lines(BufReader::new(pipe), std::io::stdout(), is_wanted, &mut read);
-    let status = child.wait().map_err(|why| not_started(command, &why))?;
+    let status = child.wait().map_err(|error| not_started(command, &error))?;
     check_status(command, status)
 }
 
@@ -88,8 +88,8 @@ fn check_status(command: &Command, status: ExitStatus) -> Outcome {
     if status.success() { Ok(()) } else { Err(format!("`{}` ended with {status}", line(command))) }
 }
 
-fn not_started(command: &Command, why: &std::io::Error) -> String {
-    format!("`{}` could not be run: {why}", line(command))
+fn not_started(command: &Command, error: &std::io::Error) -> String {
+    format!("`{}` could not be run: {error}", line(command))
 }
 
 /// The command as the user would type it.

@@ -49,8 +49,8 @@ pub(crate) fn run_if_wrapper() -> Option<ExitCode> {
             }
             Some(ExitCode::FAILURE)
         }
-        Err(why) => {
-            eprintln!("error: {} could not be run: {why}", program.display());
+        Err(error) => {
+            eprintln!("error: {} could not be run: {error}", program.display());
             Some(ExitCode::FAILURE)
         }
     }

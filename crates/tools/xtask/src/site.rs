@@ -57,7 +57,7 @@ pub(crate) fn build(options: &Options) -> Outcome {
 
 /// Copies the playground in `dist/` without the course, which must not appear on other people's sites.
 pub(crate) fn copy_player(to: &Path) -> Outcome {
-    let failed = |why: std::io::Error| format!("{}: {why}", to.display());
+    let failed = |error: std::io::Error| format!("{}: {error}", to.display());
     fs::create_dir_all(to).map_err(failed)?;
     for entry in fs::read_dir(project::dist()).map_err(failed)?.flatten() {
         let file = entry.path();
@@ -74,7 +74,7 @@ pub(crate) fn copy_player(to: &Path) -> Outcome {
 
 /// Copies a folder with everything in it.
 pub(crate) fn copy_all(from: &Path, to: &Path) -> Outcome {
-    let failed = |why: std::io::Error| format!("{}: {why}", to.display());
+    let failed = |error: std::io::Error| format!("{}: {error}", to.display());
     fs::create_dir_all(to).map_err(failed)?;
     for entry in fs::read_dir(from).map_err(failed)?.flatten() {
         let copy = to.join(entry.file_name());

@@ -26,7 +26,7 @@ pub(crate) fn write() -> Outcome {
     let Some(wasm_opt) = std::env::var_os(WASM_OPT) else { return Ok(()) };
     let stage = offline::stage()?;
     let folder = project::root().join("target/split");
-    let failed = |why: std::io::Error| format!("{}: {why}", folder.display());
+    let failed = |error: std::io::Error| format!("{}: {error}", folder.display());
     if folder.exists() {
         fs::remove_dir_all(&folder).map_err(failed)?;
     }
@@ -67,7 +67,7 @@ pub(crate) fn write() -> Outcome {
 /// Tells the loader that these downloads, separated by spaces, need a file.
 pub(crate) fn list_download(downloads: &str, file: &str) -> Outcome {
     let page = offline::stage()?.join("index.html");
-    let failed = |why: std::io::Error| format!("{}: {why}", page.display());
+    let failed = |error: std::io::Error| format!("{}: {error}", page.display());
     let tag = format!("<meta data-download=\"{downloads}\" content=\"./{file}\"></head>");
     fs::write(&page, fs::read_to_string(&page).map_err(failed)?.replacen("</head>", &tag, 1))
         .map_err(failed)
@@ -105,7 +105,7 @@ fn bind(folder: &Path) -> Outcome<String> {
     ]);
     run::succeed(bindgen.arg("--out-dir").arg(folder).arg(folder.join("main.wasm")))?;
     let copied = fs::copy(project::root().join("web/parts.js"), folder.join("parts.js"));
-    copied.map_err(|why| format!("web/parts.js: {why}"))?;
+    copied.map_err(|error| format!("web/parts.js: {error}"))?;
     minify::bundle(&folder.join(format!("{NAME}.js")))
 }
 
@@ -129,5 +129,5 @@ fn optimize(wasm_opt: &Path, file: &Path) -> Outcome<Vec<u8>> {
     let output = file.with_extension("opt");
     // wasm-opt warns of label names in every file, so its output is shown only if it fails.
     run::answer(command.arg(file).arg("-o").arg(&output))?;
-    fs::read(&output).map_err(|why| format!("{}: {why}", output.display()))
+    fs::read(&output).map_err(|error| format!("{}: {error}", output.display()))
 }

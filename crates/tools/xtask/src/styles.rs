@@ -76,7 +76,7 @@ fn join(folder: &str, names: &[&str]) -> Outcome<String> {
 
 fn read(folder: &str, name: &str) -> Outcome<String> {
     let file = project::root().join(folder).join(name).with_extension("css");
-    fs::read_to_string(&file).map_err(|why| format!("{}: {why}", file.display()))
+    fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))
 }
 
 /// Writes `target/page.css`, if that changes it.
@@ -86,7 +86,7 @@ pub(crate) fn write() -> Outcome {
     if fs::read_to_string(&page).is_ok_and(|old| old == all) {
         return Ok(());
     }
-    let describe_error = |why: std::io::Error| format!("{}: {why}", page.display());
+    let describe_error = |error: std::io::Error| format!("{}: {error}", page.display());
     fs::write(&page, all).map_err(describe_error)
 }
 

@@ -20,21 +20,22 @@ impl Tree {
     /// Reads a folder without what a build makes.
     pub(crate) fn read(folder: &Path) -> Outcome<Tree> {
         let mut tree = Tree::default();
-        tree.add(folder, Path::new("")).map_err(|why| format!("{}: {why}", folder.display()))?;
+        tree.add(folder, Path::new(""))
+            .map_err(|error| format!("{}: {error}", folder.display()))?;
         Ok(tree)
     }
 
     fn add(&mut self, folder: &Path, below: &Path) -> Result<()> {
         for entry in fs::read_dir(folder.join(below))? {
             let entry = entry?;
-            let place = below.join(entry.file_name());
+            let path = below.join(entry.file_name());
             if LEFT_OUT.iter().any(|left_out| entry.file_name() == *left_out) {
                 continue;
             }
             if entry.file_type()?.is_dir() {
-                self.add(folder, &place)?;
+                self.add(folder, &path)?;
             } else {
-                self.0.insert(place, fs::read(entry.path())?);
+                self.0.insert(path, fs::read(entry.path())?);
             }
         }
         Ok(())
@@ -42,16 +43,16 @@ impl Tree {
 
     /// Leaves only the files whose places are wanted.
     pub(crate) fn keep(&mut self, wanted: impl Fn(&Path) -> bool) {
-        self.0.retain(|place, _| wanted(place));
+        self.0.retain(|path, _| wanted(path));
     }
 
     /// Changes the text of the file at a place.
     pub(crate) fn edit(
         &mut self,
-        place: &str,
+        location: &str,
         change: impl FnOnce(&str) -> Outcome<String>,
     ) -> Outcome {
-        let bytes = self.0.get_mut(Path::new(place)).ok_or(format!("{place} is missing"))?;
+        let bytes = self.0.get_mut(Path::new(location)).ok_or(format!("{location} is missing"))?;
         let changed = change(&String::from_utf8_lossy(bytes))?;
         *bytes = changed.into_bytes();
         Ok(())
@@ -59,26 +60,26 @@ impl Tree {
 
     /// Makes the folder hold these files and no others, but for what a build made there.
     pub(crate) fn write(&self, folder: &Path) -> Outcome {
-        self.replace(folder).map_err(|why| format!("{}: {why}", folder.display()))
+        self.replace(folder).map_err(|error| format!("{}: {error}", folder.display()))
     }
 
     fn replace(&self, folder: &Path) -> Result<()> {
         fs::create_dir_all(folder)?;
         let mut before = Tree::default();
         before.add(folder, Path::new(""))?;
-        for place in before.0.keys().filter(|place| !self.0.contains_key(*place)) {
-            fs::remove_file(folder.join(place))?;
+        for path in before.0.keys().filter(|path| !self.0.contains_key(*path)) {
+            fs::remove_file(folder.join(path))?;
             // Cargo takes a folder without a manifest for a broken crate. One with files in it stays.
-            for above in place.ancestors().skip(1).filter(|above| *above != Path::new("")) {
+            for above in path.ancestors().skip(1).filter(|above| *above != Path::new("")) {
                 let _ = fs::remove_dir(folder.join(above));
             }
         }
-        for (place, bytes) in self.0.iter().filter(|(place, it)| before.0.get(*place) != Some(it)) {
-            let place = folder.join(place);
-            if let Some(above) = place.parent() {
+        for (path, bytes) in self.0.iter().filter(|(path, it)| before.0.get(*path) != Some(it)) {
+            let path = folder.join(path);
+            if let Some(above) = path.parent() {
                 fs::create_dir_all(above)?;
             }
-            fs::write(place, bytes)?;
+            fs::write(path, bytes)?;
         }
         Ok(())
     }
@@ -93,7 +94,7 @@ mod tests {
     fn a_copy_is_brought_up_to_date_and_keeps_what_was_built_there() {
         let folder = std::env::temp_dir().join(format!("tree-{}", std::process::id()));
         let files = [("src/same", "1"), ("src/changed", "2"), ("crate/src/gone", "3")];
-        let mut tree = Tree(files.map(|(place, text)| (place.into(), text.into())).into());
+        let mut tree = Tree(files.map(|(location, text)| (location.into(), text.into())).into());
         tree.write(&folder).expect("it can be written");
         fs::create_dir(folder.join("target")).expect("it can be made");
         fs::write(folder.join("target/built"), "4").expect("it can be written");
@@ -101,7 +102,7 @@ mod tests {
         let same = fs::File::options().append(true).open(folder.join("src/same"));
         same.and_then(|file| file.set_modified(old)).expect("it can be dated");
 
-        tree.keep(|place| place != Path::new("crate/src/gone"));
+        tree.keep(|path| path != Path::new("crate/src/gone"));
         tree.edit("src/changed", |text| Ok(format!("{text}!"))).expect("it is there");
         tree.write(&folder).expect("it can be written again");
 

@@ -32,14 +32,14 @@ pub(crate) fn write() -> Outcome {
 
 /// Renames `own.js` to a name such as `own-1a2b3c4d.js`, also in the files that refer to it.
 fn add_version(folder: &Path, name: &str, referrers: &[&str]) -> Outcome {
-    let contents = fs::read(folder.join(name)).map_err(|why| format!("{name}: {why}"))?;
+    let contents = fs::read(folder.join(name)).map_err(|error| format!("{name}: {error}"))?;
     let versioned = name.replacen('.', &format!("-{:08x}.", offline::checksum(&contents)), 1);
     fs::rename(folder.join(name), folder.join(&versioned))
-        .map_err(|why| format!("{name}: {why}"))?;
+        .map_err(|error| format!("{name}: {error}"))?;
 
     for referrer in referrers {
         let path = folder.join(referrer);
-        let old = fs::read_to_string(&path).map_err(|why| format!("{referrer}: {why}"))?;
+        let old = fs::read_to_string(&path).map_err(|error| format!("{referrer}: {error}"))?;
 
         let mut new = old.clone();
         for quote in ['"', '\''] {
@@ -48,7 +48,7 @@ fn add_version(folder: &Path, name: &str, referrers: &[&str]) -> Outcome {
         if new == old {
             return Err(format!("expected \"{name}\" in {referrer}; update {}", file!()));
         }
-        fs::write(&path, new).map_err(|why| format!("{referrer}: {why}"))?;
+        fs::write(&path, new).map_err(|error| format!("{referrer}: {error}"))?;
     }
     Ok(())
 }

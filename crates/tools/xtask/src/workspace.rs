@@ -50,10 +50,10 @@ pub(crate) fn wait_for_site_renderer() -> Outcome {
 
 /// The package that a contributor means: by its name, its folder's name, or its folder.
 pub(crate) fn package_named(word: &str) -> Outcome<String> {
-    let wanted =
+    let expected =
         word.trim_end_matches('/').trim_start_matches("crates/").trim_start_matches("tools/");
     let crates = tested_crates()?;
-    if let Some(found) = crates.iter().find(|it| it.folder == wanted || it.package == wanted) {
+    if let Some(found) = crates.iter().find(|it| it.folder == expected || it.package == expected) {
         return Ok(found.package.clone());
     }
     let folders: Vec<&str> = crates.iter().map(|it| it.folder.as_str()).collect();
@@ -71,7 +71,7 @@ struct Crate {
 fn tested_crates() -> Outcome<Vec<Crate>> {
     let metadata = run::answer(&mut run::cargo(&["metadata", "--no-deps", "--format-version=1"]))?;
     let metadata: Value =
-        serde_json::from_str(&metadata).map_err(|why| format!("cargo metadata: {why}"))?;
+        serde_json::from_str(&metadata).map_err(|error| format!("cargo metadata: {error}"))?;
     let mut crates = Vec::new();
     for member in metadata["packages"].as_array().into_iter().flatten() {
         let package = member["name"].as_str().unwrap_or_default();

@@ -91,8 +91,8 @@ impl<'a> PlotDrawing<'a> {
     pub fn place(&self, point: PlotPoint) -> Point {
         let values = &self.plot.curves[point.curve].values;
         let (value, _) = values.points[point.rank];
-        let share = (point.rank + 1) as f64 / values.total as f64;
-        Point::new(self.scale.x(Time(value)), self.y(share))
+        let fraction = (point.rank + 1) as f64 / values.total as f64;
+        Point::new(self.scale.x(Time(value)), self.y(fraction))
     }
 
     /// The point that is nearest to a place.
@@ -105,16 +105,16 @@ impl<'a> PlotDrawing<'a> {
         distances.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, point)| point)
     }
 
-    fn y(&self, share: f64) -> f64 {
-        TOP + (1.0 - share) * (self.height - TOP - BOTTOM)
+    fn y(&self, fraction: f64) -> f64 {
+        TOP + (1.0 - fraction) * (self.height - TOP - BOTTOM)
     }
 
     fn axes(&self) -> Vec<Shape> {
         let mut shapes = Vec::new();
-        for (share, label, colour) in
+        for (fraction, label, colour) in
             [(0.0, "0%", Colour::Strong), (0.5, "50%", Colour::Line), (1.0, "100%", Colour::Line)]
         {
-            let y = self.y(share);
+            let y = self.y(fraction);
             let ends = [Point::new(LEFT, y), Point::new(self.scale.right(), y)];
             shapes.push(Shape::path(path(&ends)).stroke(colour, 1.0));
             let at = Point::new(LEFT - 7.0, y + 4.0);
@@ -148,18 +148,18 @@ impl<'a> PlotDrawing<'a> {
         let mut corners = Vec::new();
         let mut last = Point::new(LEFT, self.y(0.0));
         for rank in 0..values.points.len() {
-            let place = self.place(PlotPoint { curve, rank });
+            let position = self.place(PlotPoint { curve, rank });
 
             // The size of the path must not grow with the number of seeds.
             let is_end = rank == 0 || rank + 1 == values.points.len();
-            if !is_end && place.distance(last) < 2.0 {
+            if !is_end && position.distance(last) < 2.0 {
                 continue;
             }
-            if rank == 0 || place.x - last.x > 3.0 {
-                corners.push(Point::new(place.x, last.y));
+            if rank == 0 || position.x - last.x > 3.0 {
+                corners.push(Point::new(position.x, last.y));
             }
-            corners.push(place);
-            last = place;
+            corners.push(position);
+            last = position;
         }
 
         if values.points.len() < values.total {

@@ -117,8 +117,8 @@ impl Font {
         let Some((key, _)) = command.split_once('=') else { return self.shortened(command, width) };
         let assignment = &command[key.len()..];
 
-        let room = width - self.width(assignment);
-        let key = if key.chars().count() > 1 { self.shortened(key, room) } else { key.to_owned() };
+        let space = width - self.width(assignment);
+        let key = if key.chars().count() > 1 { self.shortened(key, space) } else { key.to_owned() };
         self.shortened(&[&key, assignment].concat(), width)
     }
 

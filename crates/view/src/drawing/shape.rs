@@ -233,10 +233,10 @@ impl ShapeKind {
                 }
                 all
             }
-            Self::Timer { radius, share, .. } => vec![
+            Self::Timer { radius, share: fraction, .. } => vec![
                 length("r", *radius),
                 length("stroke-dasharray", TAU * radius),
-                ("stroke-dashoffset", timer_offset(*radius, *share)),
+                ("stroke-dashoffset", timer_offset(*radius, *fraction)),
             ],
             Self::Group(_) => Vec::new(),
         }
@@ -245,8 +245,8 @@ impl ShapeKind {
 
 /// The `stroke-dashoffset` of a timer's arc.
 #[must_use]
-pub fn timer_offset(radius: f64, share: f32) -> String {
-    (TAU * radius * (1.0 - f64::from(share))).px().to_string()
+pub fn timer_offset(radius: f64, fraction: f32) -> String {
+    (TAU * radius * (1.0 - f64::from(fraction))).px().to_string()
 }
 
 fn length(name: &'static str, pixels: f64) -> (&'static str, String) {

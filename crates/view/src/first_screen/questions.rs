@@ -97,7 +97,7 @@ impl GuidedRun {
     }
 
     pub(super) fn tick(&mut self, ms: f64, passages: &[Passage]) {
-        let playing = self.done.checked_sub(1).and_then(|place| passages.get(place));
+        let playing = self.done.checked_sub(1).and_then(|position| passages.get(position));
         if !self.is_playing {
             return;
         }

@@ -63,13 +63,13 @@ impl FirstScreenView {
         for it in stage.servers.iter_mut().flat_map(|it| &mut it.log) {
             it.is_writing = false;
         }
-        let door = start.question.as_ref();
-        let live = match door {
+        let open_question = start.question.as_ref();
+        let live = match open_question {
             None => Some(&start.live),
             Some(OpenQuestion { run: QuestionRun::Free(live), .. }) => Some(&**live),
             Some(_) => None,
         };
-        let (head, value) = match door {
+        let (head, value) = match open_question {
             None => {
                 let value = (start.live.value, start.live.is_saved());
                 (
@@ -87,11 +87,11 @@ impl FirstScreenView {
                 ([question, String::new()], free.map(|live| (live.value, live.is_saved())))
             }
         };
-        let [happened, matters, label] = door.map_or_else(
+        let [happened, matters, label] = open_question.map_or_else(
             || parts(&start.live.sentence(language)),
             |open| sentence_parts(open, language),
         );
-        let button = match door {
+        let button = match open_question {
             None => offer_button(&start.live, language),
             Some(open) if is_playing(open) => None,
             Some(open) if open.is_over => {
@@ -108,12 +108,12 @@ impl FirstScreenView {
         };
         let leader = stage.leader().map(|it| it.id);
         let place = leader.map_or(ButtonPosition::LeaderSlot, ButtonPosition::Beside);
-        let is_of_cut = door.is_some_and(|open| open.number == 1 && !open.is_over);
+        let is_of_cut = open_question.is_some_and(|open| open.number == 1 && !open.is_over);
         let place = if is_of_cut { ButtonPosition::Cut(CUT) } else { place };
-        let is_broken =
-            door.is_some_and(|open| open.is_over && matches!(open.run, QuestionRun::Free(_)));
+        let is_broken = open_question
+            .is_some_and(|open| open.is_over && matches!(open.run, QuestionRun::Free(_)));
         let address = is_broken.then(|| format!("#{}", crate::site::PUZZLES));
-        let is_free = live.is_some() && !door.is_some_and(|open| open.is_over);
+        let is_free = live.is_some() && !open_question.is_some_and(|open| open.is_over);
         Self {
             language,
             theme: start.theme,
@@ -122,10 +122,10 @@ impl FirstScreenView {
             sentence: [happened, matters],
             button: button.map(|(text, kind)| Button { text, kind, place, address }),
             is_free,
-            can_cut: is_free && door.is_some(),
+            can_cut: is_free && open_question.is_some(),
             is_paused: start.is_paused,
             can_pause: start.is_paused || start.is_moving(),
-            is_touched: door.is_some() || start.live.is_touched(),
+            is_touched: open_question.is_some() || start.live.is_touched(),
             questions: questions(start),
             stage,
         }
@@ -201,9 +201,9 @@ fn sentence_parts(open: &OpenQuestion, language: Language) -> [String; 3] {
         }
         QuestionRun::Guided(_) if open.is_over => parts(language.text(*end)),
         QuestionRun::Guided(played) => {
-            let place = if played.is_playing { played.done - 1 } else { played.done };
+            let position = if played.is_playing { played.done - 1 } else { played.done };
             let line = |it: &Passage| if played.is_playing { it.during } else { it.before };
-            parts(language.text(passages.get(place).map_or(*end, line)))
+            parts(language.text(passages.get(position).map_or(*end, line)))
         }
     }
 }
@@ -222,15 +222,15 @@ fn offer_button(live: &LiveCluster, language: Language) -> Option<(String, Butto
 
 fn questions(start: &FirstScreen) -> Vec<QuestionButton> {
     let open = start.question.as_ref().map(|open| open.number);
-    let door = |number: usize| {
+    let open_question = |number: usize| {
         let [question, does, answer] = parts(question_text(number, start.language));
         let is_answered = start.answered.get(number).is_some_and(|it| *it);
         let lesson = LESSONS.get(number).copied().unwrap_or_default();
         let place = scenario::lessons::ALL.iter().position(|it| it.name == lesson);
-        let place = place.map_or(1, |place| place + 1);
-        let text = text!(start.language, "scene.lesson", n = place);
+        let position = place.map_or(1, |position| position + 1);
+        let text = text!(start.language, "scene.lesson", n = position);
         let answer = is_answered.then(|| (answer, format!("#lesson/{lesson}"), text));
         QuestionButton { question, action_label: does, answer, is_open: open == Some(number) }
     };
-    (0..QUESTIONS.len()).map(door).collect()
+    (0..QUESTIONS.len()).map(open_question).collect()
 }

@@ -79,8 +79,8 @@ impl Point {
 
     /// The point at this share of the way to `other`.
     #[must_use]
-    pub(crate) fn toward(self, other: Self, share: f64) -> Self {
-        Self::new(self.x + (other.x - self.x) * share, self.y + (other.y - self.y) * share)
+    pub(crate) fn toward(self, other: Self, fraction: f64) -> Self {
+        Self::new(self.x + (other.x - self.x) * fraction, self.y + (other.y - self.y) * fraction)
     }
 }
 
@@ -100,8 +100,8 @@ impl Anchor {
 #[must_use]
 pub fn path(points: &[Point]) -> String {
     let mut data = String::with_capacity(points.len() * 14);
-    for (place, point) in points.iter().enumerate() {
-        let verb = if place == 0 { 'M' } else { 'L' };
+    for (position, point) in points.iter().enumerate() {
+        let verb = if position == 0 { 'M' } else { 'L' };
         let _ = write!(data, "{verb}{} {}", point.x.px(), point.y.px());
     }
     data

@@ -15,13 +15,13 @@ fn y(value: u64, top: u64) -> u64 {
 #[must_use]
 pub fn bars(values: &[Option<u64>], below: &[u64], top: u64) -> String {
     let mut path = String::new();
-    for (place, value) in values.iter().enumerate() {
+    for (position, value) in values.iter().enumerate() {
         let Some(value) = value.filter(|value| 0 < *value) else { continue };
-        let from = below.get(place).copied().unwrap_or_default();
+        let from = below.get(position).copied().unwrap_or_default();
         let foot = y(from, top);
         let head = y(from.saturating_add(value), top);
         // Writing to a string cannot fail.
-        let _ = write!(path, "M{place}.1 {foot}V{head}h.8V{foot}z");
+        let _ = write!(path, "M{position}.1 {foot}V{head}h.8V{foot}z");
     }
     path
 }
@@ -30,10 +30,10 @@ pub fn bars(values: &[Option<u64>], below: &[u64], top: u64) -> String {
 #[must_use]
 pub fn line(values: &[Option<u64>], top: u64) -> String {
     let mut path = String::new();
-    for (place, value) in values.iter().enumerate() {
+    for (position, value) in values.iter().enumerate() {
         let Some(value) = value else { continue };
         let to = if path.is_empty() { 'M' } else { 'L' };
-        let _ = write!(path, "{to}{place} {}h1", y(*value, top));
+        let _ = write!(path, "{to}{position} {}h1", y(*value, top));
     }
     path
 }

@@ -78,36 +78,36 @@ impl HostReporter {
     /// The events since the last call.
     #[must_use]
     pub fn take_events(&mut self, store: &Store, notice: Option<&NoticeView>) -> Vec<HostEvent> {
-        let mut news = Vec::new();
+        let mut events = Vec::new();
         if store.embed_error().is_none() {
-            self.push_run_events(store, &mut news);
+            self.push_run_events(store, &mut events);
         }
         let error = notice.filter(|it| it.is_error).map(|it| it.text.clone());
         if self.error != error {
-            news.extend(error.clone().map(|text| HostEvent::Error { message: text }));
+            events.extend(error.clone().map(|text| HostEvent::Error { message: text }));
             self.error = error;
         }
-        news
+        events
     }
 
-    fn push_run_events(&mut self, store: &Store, news: &mut Vec<HostEvent>) {
+    fn push_run_events(&mut self, store: &Store, events: &mut Vec<HostEvent>) {
         let last = store.timeline().world().record();
         let now = store.timeline().now();
         let number = store.timeline().record();
         let playing = store.is_moving();
         if self.time.replace((now, number, playing)) != Some((now, number, playing)) {
-            news.push(HostEvent::Time { time: ms(now), record: number, playing });
+            events.push(HostEvent::Time { time: ms(now), record: number, playing });
         }
         if let Some(embedded) = &store.embedded
             && embedded.link != self.link
         {
             self.link.clone_from(&embedded.link);
-            news.push(HostEvent::Link { link: self.link.clone() });
+            events.push(HostEvent::Link { link: self.link.clone() });
         }
-        self.push_records(store, news);
+        self.push_records(store, events);
         let record = (!last.consequences.violations.is_empty()).then_some(last.number);
         if record.is_some() && self.violation_record != record {
-            news.extend(last.consequences.violations.iter().map(|violation| {
+            events.extend(last.consequences.violations.iter().map(|violation| {
                 HostEvent::Violation {
                     time: ms(last.time),
                     record: last.number,
@@ -119,7 +119,7 @@ impl HostReporter {
     }
 
     /// Adds the records since the last call, in order. After a step back only the last one.
-    fn push_records(&mut self, store: &Store, news: &mut Vec<HostEvent>) {
+    fn push_records(&mut self, store: &Store, events: &mut Vec<HostEvent>) {
         let here = store.timeline().record();
         let reported = self.record.filter(|reported| *reported <= here);
         let is_new = |record: &&Record| reported.is_none_or(|reported| reported < record.number);
@@ -127,7 +127,7 @@ impl HostReporter {
         let mut new: Vec<&Record> =
             store.timeline().recent().rev().take_while(is_new).take(max).collect();
         new.reverse();
-        news.extend(new.into_iter().map(|record| HostEvent::Record {
+        events.extend(new.into_iter().map(|record| HostEvent::Record {
             time: ms(record.time),
             record: record.number,
             text: headline(store.timeline(), record, store.language),

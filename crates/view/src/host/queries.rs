@@ -124,7 +124,7 @@ impl HostRequest {
         for action in actions {
             match world.allows(&action) {
                 Ok(()) => possible.push(action),
-                Err(why) => refusal = playback::refusal(&why, store.language),
+                Err(error) => refusal = playback::refusal(&error, store.language),
             }
         }
         match &possible[..] {

@@ -21,7 +21,7 @@ pub(super) fn click(store: &Store, position: &str) -> Result<FigureMsg, String> 
         // At a dead end, one button's own reason does not help.
         Some(_) if task.stuck => Err(task.status),
         Some(Obstacle::AlreadyUsed) => Err(text!(store.language, "task-used").to_owned()),
-        Some(Obstacle::Refused(why)) => Err(playback::refusal(&why, store.language)),
+        Some(Obstacle::Refused(error)) => Err(playback::refusal(&error, store.language)),
     }
 }
 
@@ -38,7 +38,7 @@ pub struct TaskView {
     pub status: String,
     /// True from the end of a winning turn to the next click.
     pub won: bool,
-    /// True if `says` is about a wrong choice or a dead end.
+    /// True if `sentence` is about a wrong choice or a dead end.
     pub missed: bool,
     /// True if no three further clicks win, so that the reader should start again.
     pub stuck: bool,
@@ -80,7 +80,7 @@ impl TaskView {
         let stuck = !playing && store.embedded.as_ref().is_some_and(|it| it.is_stuck);
         let wrong_choice = if playing { None } else { attempt.wrong_choice() };
 
-        let mut says = match wrong_choice.map(|choice| choice.text.read(language)) {
+        let mut sentence = match wrong_choice.map(|choice| choice.text.read(language)) {
             Some(text) if stuck => join([text, text!(language, "task-again")]),
             Some(text) => text.to_owned(),
             None if stuck => {
@@ -91,13 +91,13 @@ impl TaskView {
         };
         // Otherwise the turn would seem to undo the win.
         if store.embedded.as_ref().is_some_and(|it| it.has_restarted) && !won {
-            says = text!(language, "task-restarted", sentence = says);
+            sentence = text!(language, "task-restarted", sentence = sentence);
         }
 
         Some(Self {
             goal: goal.to_owned(),
             conclusion: conclusion.to_owned(),
-            status: says,
+            status: sentence,
             won,
             missed: stuck || wrong_choice.is_some(),
             stuck,

@@ -29,16 +29,17 @@ const MAX_NAMED: usize = Property::FIGURE_3.len();
 impl PropertyBadges {
     /// Names the violated properties, and as many of Figure 3 as there is room for.
     fn new(badges: impl Iterator<Item = PropertyBadge>) -> Self {
-        let lamps: Vec<PropertyBadge> = badges.collect();
-        let broken = lamps.iter().filter(|badge| badge.violation.is_some()).count();
-        let mut room = MAX_NAMED.saturating_sub(broken);
+        let property_badges: Vec<PropertyBadge> = badges.collect();
+        let violation_count =
+            property_badges.iter().filter(|badge| badge.violation.is_some()).count();
+        let mut space = MAX_NAMED.saturating_sub(violation_count);
 
         let mut badges = Self { named: Vec::new(), others: Vec::new() };
-        for badge in lamps {
+        for badge in property_badges {
             if badge.violation.is_some() {
                 badges.named.push(badge);
-            } else if Property::FIGURE_3.contains(&badge.property) && room > 0 {
-                room -= 1;
+            } else if Property::FIGURE_3.contains(&badge.property) && space > 0 {
+                space -= 1;
                 badges.named.push(badge);
             } else {
                 badges.others.push(badge.property);

@@ -81,9 +81,9 @@ impl Motion {
 fn of_manual(world: &World, since: Time) -> Motion {
     let mut all = oldest_first(world);
     all.retain(|it| it.delivery != Delivery::Held);
-    let messages = all.iter().enumerate().map(|(place, flight)| {
+    let messages = all.iter().enumerate().map(|(position, flight)| {
         let is_on_link = |it: &&&InFlight| (it.id.from, it.id.to) == (flight.id.from, flight.id.to);
-        let ahead = all[..place].iter().filter(is_on_link).count();
+        let ahead = all[..position].iter().filter(is_on_link).count();
         let count = all.iter().filter(is_on_link).count();
         MovingMessage {
             id: flight.id,

@@ -194,13 +194,13 @@ impl Session {
         if self.game.turns.len() == MAX_MOVES {
             return Some(text!(language, "puzzle-limit", max = MAX_MOVES));
         }
-        if let Some((button, Obstacle::Refused(why))) = self.game.lost_button() {
+        if let Some((button, Obstacle::Refused(error))) = self.game.lost_button() {
             let name = buttons::name(button, &self.game, language);
             return Some(text!(
                 language,
                 "puzzle-lost-button",
                 name = name,
-                reason = playback::refusal(&why, language)
+                reason = playback::refusal(&error, language)
             ));
         }
         Some(self.game.attempt.wrong_choice()?.text.read(language).to_owned())

@@ -184,8 +184,8 @@ fn current_note(playback: &Playback) -> Option<(&Lesson, &Note)> {
     let lesson = playback.lesson()?;
     let now = playback.now();
     let notes = &lesson.scenario.notes;
-    let place = notes.iter().rposition(|note| note.moment.at <= now)?;
-    let is_since = |at| notes[place].moment.at < at && at <= now;
+    let position = notes.iter().rposition(|note| note.moment.at <= now)?;
+    let is_since = |at| notes[position].moment.at < at && at <= now;
     let mut added = playback
         .timeline()
         .branch()
@@ -193,13 +193,13 @@ fn current_note(playback: &Playback) -> Option<(&Lesson, &Note)> {
         .actions
         .iter()
         .skip(lesson.scenario.script.actions.len());
-    let is_old = added.any(|timed| (notes[place].moment.at..=now).contains(&timed.at))
+    let is_old = added.any(|timed| (notes[position].moment.at..=now).contains(&timed.at))
         || lesson.scenario.script.actions.iter().any(|timed| is_since(timed.at))
         || playback.history().changes().iter().any(|change| is_since(change.time));
-    let is_answer = place.checked_sub(1).is_some_and(|it| lesson.question_at(it).is_some());
+    let is_answer = position.checked_sub(1).is_some_and(|it| lesson.question_at(it).is_some());
     let is_second_run = playback.pair().is_some_and(|pair| pair.is_changed);
-    let is_of_other_run = lesson.is_second_run_at(place) == Some(!is_second_run);
-    if is_old || is_answer || is_of_other_run { None } else { Some((lesson, &notes[place])) }
+    let is_of_other_run = lesson.is_second_run_at(position) == Some(!is_second_run);
+    if is_old || is_answer || is_of_other_run { None } else { Some((lesson, &notes[position])) }
 }
 
 /// The first sentence of a note.

@@ -77,12 +77,12 @@ fn cards(
     let world = store.timeline().world();
     let needs_earlier = violation.is_some() || step.reveals_second_run;
     let first = if needs_earlier { 0 } else { world.completed_before(step.start()) };
-    let ended = world.completed_from(first);
+    let completed = world.completed_from(first);
     let all: Vec<&ClientRequest> =
-        ended.chain(world.pending()).filter(|it| is_of_data(it)).collect();
+        completed.chain(world.pending()).filter(|it| is_of_data(it)).collect();
 
     let mut cards = Vec::new();
-    for server in stage.servers.iter().map(|actor| actor.id) {
+    for server in stage.servers.iter().map(|stage_server| stage_server.id) {
         let mut shown: Vec<&ClientRequest> = Vec::new();
         let mut last = None;
         for &request in all.iter().filter(|it| it.server == server) {
@@ -167,8 +167,8 @@ fn card(store: &Store, server: NodeId, requests: &[&ClientRequest]) -> Option<Cl
     }
 
     // A read's result is what a reader looks for, so other requests are only counted beside it.
-    if let Some(place) = requests.iter().rposition(|request| has_value(request)) {
-        let read = views.swap_remove(place);
+    if let Some(position) = requests.iter().rposition(|request| has_value(request)) {
+        let read = views.swap_remove(position);
         let outcome =
             text!(store.language, "stage-with-others", outcome = read.outcome, count = views.len());
         return Some(ClientCard { server, request: read.text, outcome, state: read.state });

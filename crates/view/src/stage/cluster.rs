@@ -87,20 +87,21 @@ impl Stage {
         let shown = playback.observed();
         let motion = Motion::of_run(world);
         let first = if plan.has_indexes { Some(logs::first_index(world, plan)) } else { None };
-        let server = |seen: &playback::ObservedServer| {
-            let node = world.server(seen.id).map(sim::Server::node);
-            let timer = motion.timers.iter().find(|(id, _)| *id == seen.id);
+        let server = |observed: &playback::ObservedServer| {
+            let node = world.server(observed.id).map(sim::Server::node);
+            let timer = motion.timers.iter().find(|(id, _)| *id == observed.id);
             StageServer {
-                id: seen.id,
-                role: seen.role,
-                lane: Lane::of(seen.role),
-                term: seen.term,
-                timeout_progress: if !matches!(seen.role, RoleKind::Leader | RoleKind::Learner) {
+                id: observed.id,
+                role: observed.role,
+                lane: Lane::of(observed.role),
+                term: observed.term,
+                timeout_progress: if !matches!(observed.role, RoleKind::Leader | RoleKind::Learner)
+                {
                     timer.map(|(_, over)| *over)
                 } else {
                     None
                 },
-                votes: votes(seen),
+                votes: votes(observed),
                 log: node.map(|node| logs::shown(world, node, plan, first)).unwrap_or_default(),
                 next_row: None,
                 ring: None,
@@ -110,7 +111,8 @@ impl Stage {
 
         let (needed, voters) = hardest_election(world, &shown.servers).unwrap_or(shown.majority);
         let (ids, cuts) = order.arrange(world);
-        let servers = ids.iter().filter_map(|id| shown.servers.iter().find(|seen| seen.id == *id));
+        let servers =
+            ids.iter().filter_map(|id| shown.servers.iter().find(|observed| observed.id == *id));
         let mut stage = Self {
             size: plan,
             servers: servers.map(server).collect(),
@@ -176,8 +178,8 @@ impl Stage {
 
     /// The middle of a column, in percent from the left.
     #[must_use]
-    pub fn column(place: usize, of: usize) -> f32 {
-        column(place, of)
+    pub fn column(position: usize, of: usize) -> f32 {
+        column(position, of)
     }
 }
 

@@ -238,7 +238,8 @@ const fn wins(scene: &Scene) -> Line {
 
 #[inline(never)]
 fn indexes(scene: &Scene, first: Index) -> StageMark<'_> {
-    let answer = |index| scene.answers.iter().find(|(it, _)| *it == index).map(|(_, place)| *place);
+    let answer =
+        |index| scene.answers.iter().find(|(it, _)| *it == index).map(|(_, position)| *position);
     let rows = (first.0..).take(scene.stage.size.rows).map(Index);
     StageMark::Indexes(rows.map(|index| (index, answer(index))).collect())
 }
@@ -266,8 +267,8 @@ fn server<'a>(scene: &'a Scene, server: &'a StageServer) -> Vec<ServerMark<'a>> 
     if server.lane != Lane::Leader && stage.flights.iter().any(is_from_leader) {
         all.push(ServerMark::FormerPlace);
     }
-    if let Some(share) = server.timeout_progress {
-        all.push(ServerMark::Timer(share));
+    if let Some(fraction) = server.timeout_progress {
+        all.push(ServerMark::Timer(fraction));
     }
     all.push(ServerMark::Body(server.role));
     match server.lane {

@@ -28,30 +28,30 @@ pub(super) fn apply(focus: &StepFocus, stage: &mut Stage, world: &World, languag
     // The words of a lit arrow could stand above another server than the one that took it.
     stage.last_transition = None;
 
-    for actor in &mut stage.servers {
+    for stage_server in &mut stage.servers {
         // A line through an entry means here that this step deletes it.
-        for entry in &mut actor.log {
+        for entry in &mut stage_server.log {
             entry.conflicts = false;
         }
 
-        let id = actor.id;
+        let id = stage_server.id;
         if let Some(first) = stage.first {
             for (_, entry) in focus.deleted.iter().filter(|(server, _)| *server == id) {
-                show_deleted(actor, entry, first, stage.size);
+                show_deleted(stage_server, entry, first, stage.size);
             }
         }
 
         // The text counts the votes that were cast, of which some may still be in flight.
         let votes = focus.votes.iter().filter(|(_, candidate)| *candidate == id).count();
         if votes > 0 {
-            actor.votes = votes + 1;
+            stage_server.votes = votes + 1;
         }
 
         // Below a follower there is room for one line, and below a crashed server for none.
         if let Some((_, candidate)) = focus.votes.iter().find(|(voter, _)| *voter == id)
-            && actor.lane != Lane::Down
+            && stage_server.lane != Lane::Down
         {
-            actor.notes = vec![text!(language, "stage-voted", server = candidate)];
+            stage_server.notes = vec![text!(language, "stage-voted", server = candidate)];
         }
     }
 }
@@ -66,9 +66,9 @@ fn scroll_to(focus: &StepFocus, stage: &mut Stage, world: &World) {
     let for_highest = Index(highest.next().0.saturating_sub(stage.size.rows as u64));
     stage.first = Some(usual.max(for_highest).min(lowest));
 
-    for actor in &mut stage.servers {
-        if let Some(server) = world.server(actor.id) {
-            actor.log = logs::shown(world, server.node(), stage.size, stage.first);
+    for stage_server in &mut stage.servers {
+        if let Some(server) = world.server(stage_server.id) {
+            stage_server.log = logs::shown(world, server.node(), stage.size, stage.first);
         }
     }
 }

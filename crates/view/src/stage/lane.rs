@@ -38,6 +38,6 @@ impl Lane {
 }
 
 /// The middle of a column, in percent from the left.
-pub(super) fn column(place: usize, of: usize) -> f32 {
-    (place as f32 + 0.5) * 100.0 / of.max(1) as f32
+pub(super) fn column(position: usize, of: usize) -> f32 {
+    (position as f32 + 0.5) * 100.0 / of.max(1) as f32
 }

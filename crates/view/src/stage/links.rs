@@ -172,9 +172,10 @@ impl LinkLine {
     /// True if the curve crosses a server with this centre, other than its ends.
     fn passes_through(&self, (x, y): (f32, f32)) -> bool {
         let [(x1, y1), (x2, y2)] = self.ends;
-        let share = (x - x1) / (x2 - x1);
-        let rest = 1.0 - share;
-        let height = rest * rest * y1 + 2.0 * rest * share * self.control.1 + share * share * y2;
+        let fraction = (x - x1) / (x2 - x1);
+        let rest = 1.0 - fraction;
+        let height =
+            rest * rest * y1 + 2.0 * rest * fraction * self.control.1 + fraction * fraction * y2;
         x > x1 && x < x2 && (height - y).abs() < CLEARANCE
     }
 

@@ -178,9 +178,9 @@ pub fn saved(playback: &Playback, key: &str) -> Option<String> {
 
 /// True if this server has this value as the last one of a key in its log, saved or not.
 #[must_use]
-pub fn has(node: &Node, key: &str, wanted: &str) -> bool {
+pub fn has(node: &Node, key: &str, expected: &str) -> bool {
     let values = node.log().iter_from(Index(1)).filter_map(|(_, entry)| value(entry, key));
-    values.last().as_deref() == Some(wanted)
+    values.last().as_deref() == Some(expected)
 }
 
 fn value(entry: &Entry, of: &str) -> Option<String> {

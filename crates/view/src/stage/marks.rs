@@ -13,8 +13,8 @@ use sim::{Command, MessageKind, World};
 pub(super) fn light(stage: &mut Stage, sentence: &str, language: Language) {
     let names = |text: &str| {
         let is_part = |sign: char| sign.is_ascii_alphanumeric();
-        let mut places = sentence.match_indices(text).map(|(at, _)| at);
-        places.any(|at| {
+        let mut positions = sentence.match_indices(text).map(|(at, _)| at);
+        positions.any(|at| {
             !sentence[..at].ends_with(is_part) && !sentence[at + text.len()..].starts_with(is_part)
         })
     };

@@ -41,8 +41,8 @@ pub const fn name_baseline(lane: Lane) -> &'static str {
 
 /// The left edge of one of a candidate's boxes for votes.
 #[must_use]
-pub const fn vote_box_left(place: usize, boxes: usize) -> i32 {
-    place as i32 * 13 - boxes as i32 * 13 / 2 + 2
+pub const fn vote_box_left(position: usize, boxes: usize) -> i32 {
+    position as i32 * 13 - boxes as i32 * 13 / 2 + 2
 }
 
 /// The diameter of a server, in radii.

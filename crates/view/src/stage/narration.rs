@@ -85,7 +85,7 @@ impl Narration {
         let lesson = playback.lesson()?;
         let view = sources.lesson?;
         let place = scenario::lessons::ALL.iter().position(|it| Some(it.name) == lesson.name);
-        narration.number = place.map(|place| place + 1);
+        narration.number = place.map(|position| position + 1);
         narration.word =
             store.stage.word.filter(|(_, at)| *at == lesson.note_index).map(|(word, _)| word);
 
@@ -127,15 +127,15 @@ impl Narration {
 
     /// Gives the player of a step's picture the details of that picture.
     fn add_details_of_figure(&mut self, store: &Store) {
-        let Some(((lesson, note), place)) = store.figure_note().zip(store.stage.figure) else {
+        let Some(((lesson, note), position)) = store.figure_note().zip(store.stage.figure) else {
             return;
         };
         let language = store.language;
-        let is_asking = lesson.question_at(place).is_some();
-        let details = NoteDetails::of(lesson, place, is_asking, language);
+        let is_asking = lesson.question_at(position).is_some();
+        let details = NoteDetails::of(lesson, position, is_asking, language);
 
         self.scene.hides_majority = details.hides_majority;
-        if is_asking || lesson.question_at(place + 1).is_some() {
+        if is_asking || lesson.question_at(position + 1).is_some() {
             self.hide_conflicts();
         }
         if details.has_store {
@@ -155,7 +155,8 @@ impl Narration {
     ) {
         let playback = &store.playback;
         let language = self.scene.language;
-        let asked = lesson.note_index.checked_sub(1).and_then(|place| lesson.question_at(place));
+        let asked =
+            lesson.note_index.checked_sub(1).and_then(|position| lesson.question_at(position));
         let asked = asked.map_or("", |it| it.text.read(language));
         self.scene.hides_majority = details.hides_majority;
         if let Some(question) = &view.question {
@@ -224,7 +225,8 @@ impl Narration {
         if question.is_open && has_index_answers {
             let numbers = question.answers.iter().zip(0..);
             answers.extend(
-                numbers.filter_map(|(it, place)| Some((Index(it.label.parse().ok()?), place))),
+                numbers
+                    .filter_map(|(it, position)| Some((Index(it.label.parse().ok()?), position))),
             );
         }
         let is_decided = question.answers.iter().any(|it| it.is_right);

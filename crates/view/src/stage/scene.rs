@@ -306,8 +306,8 @@ impl Scene {
 }
 
 /// The rest of a leader's lease, by its own clock.
-fn lease(world: &World, actor: &StageServer, language: Language) -> Option<String> {
-    let server = world.server(actor.id)?;
+fn lease(world: &World, stage_server: &StageServer, language: Language) -> Option<String> {
+    let server = world.server(stage_server.id)?;
     server.running()?;
     let left = raft::simulation::lease_left(server.node(), server.clock().read(world.now()))?;
     Some(text!(language, "stage-lease", time = sim::Duration::ms(left.0 / 1_000)))

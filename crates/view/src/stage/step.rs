@@ -20,8 +20,10 @@ impl Step {
     pub(super) fn of(playback: &Playback, lesson: &Lesson) -> Self {
         let is_past_note = lesson.passage.is_some();
         let earlier_notes = lesson.note_index + usize::from(is_past_note);
-        let time_of = |place: usize| lesson.scenario.notes.get(place).map(|note| note.moment.at);
-        let last_statement = (0..earlier_notes).rfind(|place| lesson.question_at(*place).is_none());
+        let time_of =
+            |position: usize| lesson.scenario.notes.get(position).map(|note| note.moment.at);
+        let last_statement =
+            (0..earlier_notes).rfind(|position| lesson.question_at(*position).is_none());
         Self {
             after: earlier_notes.checked_sub(1).and_then(time_of),
             violations_after: last_statement.and_then(time_of),

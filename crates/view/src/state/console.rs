@@ -78,7 +78,7 @@ pub(crate) fn parse(
         }
         _ => action,
     };
-    let objection = action.client_request().and_then(|(_, asks)| asks.command().refusal());
+    let objection = action.client_request().and_then(|(_, request)| request.command().refusal());
     objection.map_or(Ok(action), |refusal| Err(ConsoleError::Refused(refusal)))
 }
 
@@ -232,7 +232,7 @@ mod tests {
         assert_eq!(parse("retry x"), wrong("retry NUMBER"));
         assert_eq!(parse("pit x"), Err(ConsoleError::NoSuchCommand));
         assert_eq!(parse(""), Err(ConsoleError::NoSuchCommand));
-        let refused = |why| Err(ConsoleError::Refused(why));
+        let refused = |error| Err(ConsoleError::Refused(error));
         assert_eq!(parse(&format!("get {}", "k".repeat(99))), refused(Refusal::BadCommand));
         assert_eq!(parse("put user/* 1"), refused(Refusal::MultipleKeys));
         assert_eq!(parse("query 5 3"), refused(Refusal::InvalidRange));

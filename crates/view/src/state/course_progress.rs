@@ -39,7 +39,7 @@ impl CourseProgress {
     pub(crate) fn follow(&mut self, lesson: &Lesson) {
         let Some(name) = lesson.name else { return };
         let is_here =
-            |(begun, place): &(String, usize)| begun == name && *place == lesson.note_index;
+            |(begun, position): &(String, usize)| begun == name && *position == lesson.note_index;
         if lesson.note_index + 1 < lesson.scenario.notes.len() {
             if !self.current.as_ref().is_some_and(is_here) {
                 self.current = Some((name.to_owned(), lesson.note_index));
@@ -66,7 +66,7 @@ impl CourseProgress {
         });
         if !self.user_lessons.contains(&text) {
             match previous {
-                Some(place) => self.user_lessons[place].clone_from(&text),
+                Some(position) => self.user_lessons[position].clone_from(&text),
                 None => self.user_lessons.push(text.clone()),
             }
         }
@@ -98,9 +98,9 @@ impl CourseProgress {
 
         self.user_lessons
             .retain(|text| stored.user_lessons.contains(text) || !base.user_lessons.contains(text));
-        for (place, text) in stored.user_lessons.iter().enumerate() {
+        for (position, text) in stored.user_lessons.iter().enumerate() {
             if !base.user_lessons.contains(text) && !self.user_lessons.contains(text) {
-                self.user_lessons.insert(place.min(self.user_lessons.len()), text.clone());
+                self.user_lessons.insert(position.min(self.user_lessons.len()), text.clone());
             }
         }
     }

@@ -23,8 +23,13 @@ pub(crate) struct NoteDetails {
 
 impl NoteDetails {
     /// The details of a lesson's note at this position. `is_asking` is true while its question is shown.
-    pub(crate) fn of(lesson: &Lesson, place: usize, is_asking: bool, language: Language) -> Self {
-        let Some(note) = lesson.scenario.notes.get(place) else { return Self::default() };
+    pub(crate) fn of(
+        lesson: &Lesson,
+        position: usize,
+        is_asking: bool,
+        language: Language,
+    ) -> Self {
+        let Some(note) = lesson.scenario.notes.get(position) else { return Self::default() };
         let marked = |detail| choice(lesson.scenario.lesson.marks_at(note.moment), detail);
 
         // A timeout also "applies" to a server, so the note must name something that is applied.
@@ -36,14 +41,14 @@ impl NoteDetails {
         let is_about_applying = is_statement && names_entry && uses(text, &["applied"], language);
         let is_about_client = text.to_ascii_lowercase().contains(text!(language, "stage-client"));
 
-        let question = if is_asking { numeric_question(lesson, place) } else { None };
+        let question = if is_asking { numeric_question(lesson, position) } else { None };
         let asks_for_index =
             question.is_some_and(|it| uses(it.read(language), &["index"], language));
         let has_index_answers = marked(StageDetail::IndexAnswers).unwrap_or(asks_for_index);
 
-        let later = place + 1..lesson.scenario.notes.len();
+        let later = position + 1..lesson.scenario.notes.len();
         let asks_for_votes_later = later
-            .filter_map(|place| numeric_question(lesson, place))
+            .filter_map(|position| numeric_question(lesson, position))
             .any(|it| mentions(it, &["vote"]));
         let may_be_answer = asks_for_votes_later || question.is_some() && !has_index_answers;
 
@@ -117,8 +122,8 @@ fn choice<'a>(marks: impl Iterator<Item = &'a Highlight>, detail: StageDetail) -
 }
 
 /// The question at this note, if a number is among its answers.
-fn numeric_question(lesson: &Lesson, place: usize) -> Option<&Text> {
-    let question = lesson.question_at(place)?;
+fn numeric_question(lesson: &Lesson, position: usize) -> Option<&Text> {
+    let question = lesson.question_at(position)?;
     let has_number = question.answers.iter().any(|it| matches!(it.choice, Choice::Number(_)));
     if has_number { Some(&question.text) } else { None }
 }

@@ -66,9 +66,9 @@ impl<const PARTS: usize> FixedGroups<PARTS> {
 
     fn move_to_next_group(&mut self, id: NodeId) {
         self.before = self.parts;
-        let place = self.parts.iter().position(|part| part.contains(id)).unwrap_or(PARTS - 1);
-        self.parts[place].remove(id);
-        self.parts[(place + 1) % PARTS].insert(id);
+        let position = self.parts.iter().position(|part| part.contains(id)).unwrap_or(PARTS - 1);
+        self.parts[position].remove(id);
+        self.parts[(position + 1) % PARTS].insert(id);
     }
 
     fn replace_last_move(&mut self, id: NodeId) {
@@ -127,16 +127,16 @@ impl Groups {
     }
 
     /// Puts it into the group at this place, which may be one more than there are.
-    pub(crate) fn put(&mut self, id: NodeId, place: usize) {
+    pub(crate) fn put(&mut self, id: NodeId, position: usize) {
         self.before.clone_from(&self.groups);
         let alone = [id].into_iter().collect();
         for group in &mut self.groups {
             *group = group.without(alone);
         }
-        if self.groups.len() <= place {
+        if self.groups.len() <= position {
             self.groups.push(NodeSet::EMPTY);
         }
-        if let Some(group) = self.groups.get_mut(place) {
+        if let Some(group) = self.groups.get_mut(position) {
             group.insert(id);
         }
         self.groups.retain(|group| !group.is_empty());
@@ -144,10 +144,10 @@ impl Groups {
 
     /// On to the next group: after the last one to a new one, unless it is alone there; then back.
     pub(crate) fn move_to_next_group(&mut self, id: NodeId) {
-        let place = self.place(id);
-        let is_alone = self.groups.get(place).is_some_and(|group| group.len() == 1);
-        let is_last = place + 1 == self.groups.len();
-        self.put(id, if is_last && is_alone { 0 } else { place + 1 });
+        let position = self.place(id);
+        let is_alone = self.groups.get(position).is_some_and(|group| group.len() == 1);
+        let is_last = position + 1 == self.groups.len();
+        self.put(id, if is_last && is_alone { 0 } else { position + 1 });
     }
 
     /// Moves a server to the next group, instead of the last change.

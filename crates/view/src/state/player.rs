@@ -126,11 +126,11 @@ impl Player {
     /// Adapts the speed to a run's long timeout, or to the lack of one, unless the user has chosen another.
     pub(crate) fn follow_timeout(&mut self, timeout: Option<Duration>) {
         let rate = |timeout: Duration| timeout.0 as f64 / (1_000.0 * Self::LONG_TIMEOUT_MS);
-        let usual = timeout.map_or(Self::DEFAULT, |timeout| Self::nearest(rate(timeout)));
+        let default = timeout.map_or(Self::DEFAULT, |timeout| Self::nearest(rate(timeout)));
         if self.speed == self.default_speed {
-            self.speed = usual;
+            self.speed = default;
         }
-        self.default_speed = usual;
+        self.default_speed = default;
     }
 
     /// The factor by which the run's usual speed is slower than real time.
@@ -185,8 +185,9 @@ impl Player {
 
     /// The positions that the speed menu offers, with their labels: 1, 2 and 5 in each decade.
     pub(crate) fn offered_speeds() -> impl Iterator<Item = (u8, String)> {
-        let usual = (0..=Self::FASTEST).filter(|speed| matches!(speed % 10, 0 | 3 | 7));
-        usual.map(|speed| (speed, Self { speed, is_auto: false, ..Self::default() }.speed_label()))
+        let default = (0..=Self::FASTEST).filter(|speed| matches!(speed % 10, 0 | 3 | 7));
+        default
+            .map(|speed| (speed, Self { speed, is_auto: false, ..Self::default() }.speed_label()))
     }
 
     /// Up to when to play, `ms` milliseconds of real time after the last tick. A passage is played

@@ -373,8 +373,8 @@ impl Store {
         }
         // The last refusal is out of date.
         self.notices.dismiss();
-        if let Some(why) = refused {
-            self.notices.show(Notice::Run(RunNotice::ActionFailed(why)));
+        if let Some(error) = refused {
+            self.notices.show(Notice::Run(RunNotice::ActionFailed(error)));
         }
         0 < count
     }

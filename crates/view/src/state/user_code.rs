@@ -19,7 +19,10 @@ pub const LESSONS: [&str; 3] = ["up-to-date-log", "conflicting-logs", "old-entry
 /// The address of the exercise that comes after this lesson.
 #[must_use]
 pub fn exercise_after(lesson: &str) -> Option<String> {
-    LESSONS.iter().position(|it| *it == lesson).map(|place| format!("#{ADDRESS}/{}", place + 1))
+    LESSONS
+        .iter()
+        .position(|it| *it == lesson)
+        .map(|position| format!("#{ADDRESS}/{}", position + 1))
 }
 
 /// The code of a run, as its links and its scenario hold it.

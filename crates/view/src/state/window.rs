@@ -49,11 +49,11 @@ impl Window {
 
     /// `factor` times as long; `at` stays where it is.
     pub(crate) fn zoom(&mut self, factor: f64, at: Time) {
-        let share = at.since(self.from).0 as f64 / self.length.0 as f64;
+        let fraction = at.since(self.from).0 as f64 / self.length.0 as f64;
         let length = self.length.0 as f64 * factor.clamp(0.01, 100.0);
         let longest = Self::MAX_LENGTH.max(self.length);
         self.length = Duration(length.round() as u64).clamp(Self::MIN_LENGTH, longest);
-        self.from = Time(at.since(Time((self.length.0 as f64 * share) as u64)).0);
+        self.from = Time(at.since(Time((self.length.0 as f64 * fraction) as u64)).0);
     }
 
     /// Puts this time in the middle, as far as the start of the run allows.
@@ -62,10 +62,10 @@ impl Window {
     }
 
     /// By this share of its length, but not before the beginning, and not beyond `end`.
-    pub(crate) fn pan(&mut self, share: f64, end: Time) {
-        let far = (self.length.0 as f64 * share.abs()) as u64;
+    pub(crate) fn pan(&mut self, fraction: f64, end: Time) {
+        let far = (self.length.0 as f64 * fraction.abs()) as u64;
         let last = end.since(Time(self.length.0 / 2)).0;
-        let from = if share < 0.0 {
+        let from = if fraction < 0.0 {
             self.from.0.saturating_sub(far)
         } else {
             self.from.0.saturating_add(far).min(last.max(self.from.0))

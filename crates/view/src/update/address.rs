@@ -243,8 +243,8 @@ impl Store {
             ViewOption::Period => self.show_bracket(Bracket::from_word(word)?),
             ViewOption::Step => self.show_step(self.note_named(value)?),
             ViewOption::Figure => {
-                let place = self.note_named(value)?;
-                self.stage.figure.get_or_insert(place);
+                let position = self.note_named(value)?;
+                self.stage.figure.get_or_insert(position);
             }
             ViewOption::SecondRun => {
                 if self.playback.pair()?.is_changed {
@@ -261,13 +261,13 @@ impl Store {
 
     /// The position of the open lesson's note with this number, counted from 1.
     fn note_named(&self, number: &str) -> Option<usize> {
-        let place = number.parse::<usize>().ok()?.checked_sub(1)?;
-        if place < self.playback.lesson()?.scenario.notes.len() { Some(place) } else { None }
+        let position = number.parse::<usize>().ok()?.checked_sub(1)?;
+        if position < self.playback.lesson()?.scenario.notes.len() { Some(position) } else { None }
     }
 
-    fn show_step(&mut self, place: usize) {
+    fn show_step(&mut self, position: usize) {
         self.playback.finish_seek();
-        let notice = self.playback.go_to_note(place);
+        let notice = self.playback.go_to_note(position);
         self.notices.show_notice(notice);
         self.playback.sync_pair();
     }

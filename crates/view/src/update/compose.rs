@@ -51,18 +51,18 @@ impl Store {
         }
         let Some(Composing::Partition(groups)) = &mut self.composing else { return };
         let joined = to.map(|to| groups.place(to));
-        let place = match joined {
+        let position = match joined {
             // Out of the one group that there is, two go together.
             Some(0) if groups.groups().len() == 1 => 1,
-            Some(place) => place,
+            Some(position) => position,
             None => groups.groups().len(),
         };
-        groups.put(id, place);
+        groups.put(id, position);
         if let Some(to) = to
             && joined == Some(0)
-            && place == 1
+            && position == 1
         {
-            groups.put(to, place);
+            groups.put(to, position);
         }
     }
 

@@ -6,9 +6,9 @@ use playback::{Destination, record_of};
 
 impl Store {
     /// Explains the violated property at this place of the list.
-    pub(crate) fn show_violation(&mut self, place: usize) {
+    pub(crate) fn show_violation(&mut self, position: usize) {
         let broken =
-            self.playback.log().and_then(|log| log.trace.violations().get(place)).map(record_of);
+            self.playback.log().and_then(|log| log.trace.violations().get(position)).map(record_of);
         if let Some(record) = broken {
             self.seek_to(Destination::Record(record));
             self.drawer.tool = None;

@@ -11,7 +11,7 @@ impl Store {
     pub(crate) fn toggle_pin(&mut self, pin: Pin) {
         let mut pins = self.playback.pins();
         match pins.iter().position(|it| *it == pin) {
-            Some(place) => drop(pins.remove(place)),
+            Some(position) => drop(pins.remove(position)),
             None => pins.push(pin),
         }
         self.playback.set_pins(pins);

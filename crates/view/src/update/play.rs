@@ -147,11 +147,11 @@ impl Store {
     }
 
     /// Moves by a share of the window, within the known part.
-    pub(crate) fn seek_by(&mut self, share: f64) {
+    pub(crate) fn seek_by(&mut self, fraction: f64) {
         let now = self.playback.now();
         let end = self.played_end();
-        let far = (self.window.length.0 as f64 * share.abs()) as u64;
-        let to = if share < 0.0 { now.0.saturating_sub(far) } else { now.0 + far };
+        let far = (self.window.length.0 as f64 * fraction.abs()) as u64;
+        let to = if fraction < 0.0 { now.0.saturating_sub(far) } else { now.0 + far };
         self.seek(Time(to).min(end.max(now)));
     }
 

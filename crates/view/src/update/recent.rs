@@ -33,10 +33,10 @@ impl RecentRun {
     /// Shortens a list to `count` runs that consist of clicks. The oldest go first, and those up to `current` stay.
     pub fn limit(runs: &mut Vec<Self>, count: usize, current: usize) {
         let plain: Vec<usize> =
-            (0..runs.len()).filter(|place| !runs[*place].visit.has_writing()).collect();
-        for &place in plain.iter().skip(count).rev() {
-            if place > current && !has_only_copy_of_draft(runs, place) {
-                runs.remove(place);
+            (0..runs.len()).filter(|position| !runs[*position].visit.has_writing()).collect();
+        for &position in plain.iter().skip(count).rev() {
+            if position > current && !has_only_copy_of_draft(runs, position) {
+                runs.remove(position);
             }
         }
     }
@@ -208,30 +208,30 @@ impl RunKeeper {
     /// Replaces this tab's version. Only a change moves a run to the front.
     fn store(&mut self, visit: Visit, is_changed: bool, runs: &mut Vec<RecentRun>, now: u64) {
         let mut run = RecentRun { id: now, changed_at: now, visit };
-        let mut place = runs.len().min(1);
+        let mut position = runs.len().min(1);
         if let Some(old) = runs.iter().position(|it| self.is_current_run(&it.visit)) {
             run = RecentRun { visit: run.visit, ..runs.remove(old) };
-            place = old;
+            position = old;
         }
         if is_changed {
             runs.retain(|other| !is_same_work(&other.visit, &run.visit));
             run.changed_at = now;
-            place = 0;
+            position = 0;
         }
 
         self.version = Some(run.visit.clone());
         self.was_listed = true;
-        runs.insert(place, run);
-        RecentRun::limit(runs, RecentRun::OFFERED + 1, place);
+        runs.insert(position, run);
+        RecentRun::limit(runs, RecentRun::OFFERED + 1, position);
     }
 }
 
 /// True if the run at this position can restore a replaced draft that no other run has.
-fn has_only_copy_of_draft(runs: &[RecentRun], place: usize) -> bool {
+fn has_only_copy_of_draft(runs: &[RecentRun], position: usize) -> bool {
     let has = |visit: &Visit, draft: &String| {
         visit.old_drafts.iter().chain(&visit.draft).chain(&visit.text).any(|text| text == draft)
     };
-    let mut drafts = runs[place].visit.old_drafts.iter();
+    let mut drafts = runs[position].visit.old_drafts.iter();
     drafts.any(|draft| runs.iter().filter(|run| has(&run.visit, draft)).count() == 1)
 }
 

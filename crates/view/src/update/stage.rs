@@ -152,7 +152,7 @@ impl Store {
             }
             StageClick::Server(id) => self.server_click_msg(id),
             StageClick::Between(_) => None,
-            StageClick::Answer(place) => Some(Msg::Answer(place)),
+            StageClick::Answer(position) => Some(Msg::Answer(position)),
         }
     }
 
@@ -160,12 +160,12 @@ impl Store {
         if let Some(question) = self.playback.open_question()
             && self.embedded.is_none()
         {
-            let place = self
+            let position = self
                 .playback
                 .answers_now(question)
                 .iter()
                 .position(|it| *it == Choice::Server(id))?;
-            return Some(Msg::Answer(place));
+            return Some(Msg::Answer(position));
         }
         if !self.click_injects_fault() {
             return None;
@@ -197,13 +197,13 @@ impl Store {
     /// Plays the current step again. A step that changes to the other run plays that from the first difference.
     pub(crate) fn replay(&mut self) {
         let Some(lesson) = self.playback.lesson() else { return };
-        let place = lesson.note_index;
-        let Some(before) = place.checked_sub(1) else { return };
-        let changes_run = lesson.is_second_run_at(before) != lesson.is_second_run_at(place);
+        let position = lesson.note_index;
+        let Some(before) = position.checked_sub(1) else { return };
+        let changes_run = lesson.is_second_run_at(before) != lesson.is_second_run_at(position);
         let notice = self.playback.go_to_note(before).or_else(|| self.playback.finish_seek());
         self.notices.show_notice(notice);
         if changes_run {
-            let notice = self.playback.show_run_of(place);
+            let notice = self.playback.show_run_of(position);
             self.notices.show_notice(notice);
             if let Some(difference) = self.playback.find_difference()
                 && difference < self.playback.now()

@@ -49,8 +49,10 @@ fn the_stories_of_the_counterexamples_are_as_reviewed() {
         for row in story(&mut store, None) {
             let mark = if row.skipped_rule.is_some() { '!' } else { ' ' };
             writeln!(text, "{mark} {}  {}", row.time, row.headline).unwrap();
-            if let Some(mistake) = row.skipped_rule.filter(|mistake| !mistake.with.is_empty()) {
-                writeln!(text, "         {}", mistake.with).unwrap();
+            if let Some(skipped_rule) =
+                row.skipped_rule.filter(|skipped_rule| !skipped_rule.with.is_empty())
+            {
+                writeln!(text, "         {}", skipped_rule.with).unwrap();
             }
         }
         text.push('\n');

@@ -27,16 +27,20 @@ fn next(start: &mut FirstScreen, old: &str) -> String {
 #[test]
 fn one_button_leads_from_the_first_crash_to_a_whole_cluster_again() {
     let mut start = start();
-    let mut told = vec![next(&mut start, "")];
+    let mut sentences = vec![next(&mut start, "")];
     for _ in 0..6 {
         start.update(Msg::Act);
-        let old = told.last().unwrap().clone();
-        told.push(next(&mut start, &old));
+        let old = sentences.last().unwrap().clone();
+        sentences.push(next(&mut start, &old));
     }
-    assert_eq!(told[0], "Crash the leader");
-    assert!(told[1].starts_with("Crash S") && told[1].ends_with(" too"), "{told:?}");
-    assert_eq!(told[2..5], ["Crash one more", "Bring one back", "Bring all back"], "{told:?}");
-    assert_eq!(told[5], "Crash the leader");
+    assert_eq!(sentences[0], "Crash the leader");
+    assert!(sentences[1].starts_with("Crash S") && sentences[1].ends_with(" too"), "{sentences:?}");
+    assert_eq!(
+        sentences[2..5],
+        ["Crash one more", "Bring one back", "Bring all back"],
+        "{sentences:?}"
+    );
+    assert_eq!(sentences[5], "Crash the leader");
     let view = FirstScreenView::of(&start);
     assert!(view.stage.servers.iter().all(|it| it.log[0].text == "x = 1" && it.log[0].is_safe));
 }

@@ -89,9 +89,9 @@ fn servers_in(text: &str) -> Vec<NodeId> {
 fn terms_in(text: &str) -> Vec<u64> {
     let mut terms = Vec::new();
     let words: Vec<&str> = text.split([' ', ',']).collect();
-    for (place, word) in words.iter().enumerate() {
+    for (position, word) in words.iter().enumerate() {
         let Ok(term) = word.parse::<u64>() else { continue };
-        let first = if words[place - 1] == "to" { terms.pop().expect("a range") } else { term };
+        let first = if words[position - 1] == "to" { terms.pop().expect("a range") } else { term };
         terms.extend(first..=term);
     }
     terms
@@ -211,11 +211,11 @@ fn every_folded_row_is_true_of_each_of_its_servers() {
 
 #[test]
 fn a_server_is_not_reported_to_lose_the_term_that_it_wins() {
-    let told = story(
+    let sentences = story(
         "servers 5; seed 1; at 0us timeout S1; at 300ms isolate S5; at 600ms crash S1; end 2.5s",
     );
-    assert!(told.iter().any(|it| it.starts_with("S2 won term 6")), "{told:#?}");
-    for sentence in told.iter().flat_map(|row| row.split(". ")) {
+    assert!(sentences.iter().any(|it| it.starts_with("S2 won term 6")), "{sentences:#?}");
+    for sentence in sentences.iter().flat_map(|row| row.split(". ")) {
         let Some((servers, terms)) = sentence.split_once(" failed to win ") else { continue };
         let terms = terms_in(terms.trim_end_matches('.'));
         assert!(!servers.contains("S2") || !terms.contains(&6), "{sentence}");
@@ -224,20 +224,21 @@ fn a_server_is_not_reported_to_lose_the_term_that_it_wins() {
 
 #[test]
 fn a_candidate_with_a_higher_term_loses_because_its_log_is_behind() {
-    let told =
+    let text =
         story("servers 3; leader S1; at 500ms isolate S2; at 1s put x 1; at 3s heal; end 5s")
             .join("\n");
-    assert!(told.contains("S2 failed to win terms 2 to 11. No reply arrived"), "{told}");
-    assert!(told.contains("13. Its log was behind those of S1 and S3."), "{told}");
+    assert!(text.contains("S2 failed to win terms 2 to 11. No reply arrived"), "{text}");
+    assert!(text.contains("13. Its log was behind those of S1 and S3."), "{text}");
 }
 
 #[test]
 fn each_server_is_named_only_with_its_own_overwritten_entries() {
-    let told = story(
+    let sentences = story(
         "raft pre-vote on; at 0us timeout S1; at 300ms partition S1 S2; at 310ms put a 1 to S1; at 400ms crash S2; \
          at 410ms put b 1 to S1; at 420ms restart S2; at 420ms cut S1->S2; at 1s heal; end 2s",
     );
     let row = "a = 1 was overwritten on S1 and S2.";
-    let row = told.iter().find(|it| it.contains(row)).unwrap_or_else(|| panic!("{told:#?}"));
+    let row =
+        sentences.iter().find(|it| it.contains(row)).unwrap_or_else(|| panic!("{sentences:#?}"));
     assert!(row.contains("b = 1 was overwritten on S1."), "{row}");
 }

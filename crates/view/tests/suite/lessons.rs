@@ -67,16 +67,16 @@ fn the_run_shows_who_was_right_whatever_the_answer() {
                     .all(|band| { band.pieces.iter().all(|piece| piece.to <= now) })
             );
             let here = store.clone();
-            for place in 0..question.answers.len() {
+            for position in 0..question.answers.len() {
                 store = here.clone();
-                store.dispatch(Msg::Answer(place));
+                store.dispatch(Msg::Answer(position));
                 play(&mut store);
                 let after = lesson(&store);
                 assert_eq!(after.note_number, lesson(&here).note_number + 1, "{name}");
                 // The note after it may ask again; then its own question has the place.
                 store.dispatch(Msg::PreviousNote);
                 let shown = lesson(&store).question.expect("the question");
-                assert!(!shown.is_open && shown.answers[place].is_yours, "{name}");
+                assert!(!shown.is_open && shown.answers[position].is_yours, "{name}");
                 let right = shown.answers.iter().filter(|answer| answer.is_right).count();
                 assert!((1..shown.answers.len()).contains(&right), "{name}");
                 store.dispatch(Msg::NextNote);
@@ -96,8 +96,8 @@ fn a_question_is_answered_by_key_by_server_and_not_at_all() {
     let store = at_question();
     let cluster = Page::of_one_run(&store).run.cluster;
     assert!(cluster.awaits_answer);
-    let places: Vec<_> = cluster.servers.iter().map(|server| server.answer_index).collect();
-    assert_eq!(places, [None, Some(0), Some(1), Some(2), Some(3)]);
+    let positions: Vec<_> = cluster.servers.iter().map(|server| server.answer_index).collect();
+    assert_eq!(positions, [None, Some(0), Some(1), Some(2), Some(3)]);
     let key = |key: &str| crate::support::meaning(key, &store);
     assert_eq!(key("5"), Some(Msg::Answer(3)));
     assert_eq!(key("1"), None, "S1 is no answer");

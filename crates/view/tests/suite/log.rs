@@ -21,7 +21,7 @@ fn violated_properties_are_named_and_the_row_stays_short() {
         {'t':3,'node':2,'role':'leader','term':1,'vote':1,'log':[1,1]}\n\
         {'t':4,'node':3,'role':'leader','term':2,'log':[1,1]}";
     let badges = Page::of_one_run(&open_log(text)).run.logs.badges.clone();
-    let broken = badges.named.iter().filter(|badge| badge.violation.is_some()).count();
-    assert_eq!((badges.named.len(), broken), (5, 2), "{badges:?}");
+    let violation_count = badges.named.iter().filter(|badge| badge.violation.is_some()).count();
+    assert_eq!((badges.named.len(), violation_count), (5, 2), "{badges:?}");
     assert!(badges.others.contains(&Property::StateMachineSafety));
 }

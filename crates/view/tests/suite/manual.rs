@@ -62,8 +62,8 @@ fn steps_are_listed_without_times_and_have_notes() {
 #[test]
 fn a_step_outside_manual_mode_is_an_error_with_its_fix() {
     let error = |text: &str| scenario::parse(text).unwrap_err().full_text(Language::ENGLISH);
-    let said = error(&ELECTION.replace("manual on\n", ""));
-    assert!(said.contains("line 5") && said.contains("manual on"), "{said}");
+    let text = error(&ELECTION.replace("manual on\n", ""));
+    assert!(text.contains("line 5") && text.contains("manual on"), "{text}");
     assert!(error("raft-scenario 1\nat 1s drop S1->S2\n").contains("#12"));
 }
 
@@ -124,18 +124,18 @@ proptest! {
     fn any_steps_are_safe_and_reopen_from_link_text_and_visit(seed in 0..99_u64, choices in prop::collection::vec((0..14_u8, 0..9_usize), 1..80)) {
         let mut store = open(&format!("servers=3&seed={seed}&at={}ms", seed * 7));
         press(&mut store, "k");
-        for (kind, place) in choices {
-            let (world, id) = (store.timeline().world(), server(1 + place as u8 % 3));
-            let message = world.messages().nth(place % world.messages().count().max(1)).map(|it| it.id);
+        for (kind, position) in choices {
+            let (world, id) = (store.timeline().world(), server(1 + position as u8 % 3));
+            let message = world.messages().nth(position % world.messages().count().max(1)).map(|it| it.id);
             let msg = match (kind, message) {
                 (0..=3, Some(id)) => Msg::Act(MessageAction::Deliver(id).into()),
                 (4, Some(id)) => Msg::Act(MessageAction::Drop(id).into()),
                 (5, Some(id)) => Msg::Act(MessageAction::Duplicate(id).into()),
                 (6, _) => Msg::Act(MessageAction::DeliverAll(MessageSelector::All).into()),
-                (7, _) => Msg::Act([ServerAction::Crash, ServerAction::Restart, ServerAction::Pause][place / 3](id).into()),
+                (7, _) => Msg::Act([ServerAction::Crash, ServerAction::Restart, ServerAction::Pause][position / 3](id).into()),
                 (8, _) => Msg::Act(ServerAction::Resume(id).into()),
                 (9, _) => Msg::Act(sim::Action::set_manual(!world.settings().manual).unwrap()),
-                (10, _) => [Msg::StepBack, Msg::StepForward, Msg::Undo][place % 3].clone(),
+                (10, _) => [Msg::StepBack, Msg::StepForward, Msg::Undo][position % 3].clone(),
                 (11, _) => Msg::Act(scenario::parse_action("put x 1", world.all_servers()).unwrap()),
                 _ => Msg::Act(ServerAction::ElectionTimeout(id).into()),
             };

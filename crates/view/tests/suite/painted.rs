@@ -89,7 +89,7 @@ fn the_first_paint_moves_as_the_first_screen_does() {
         std::fs::write(PAGE, &painted).expect("the page can be written");
         std::fs::write(STYLES, &styles).expect("the styles can be written");
     }
-    let told = "run this test with UPDATE=1";
-    assert!(page == painted || std::env::var_os("UPDATE").is_some(), "{told}");
-    assert!(std::fs::read_to_string(STYLES).is_ok_and(|it| it == styles), "{told}");
+    let text = "run this test with UPDATE=1";
+    assert!(page == painted || std::env::var_os("UPDATE").is_some(), "{text}");
+    assert!(std::fs::read_to_string(STYLES).is_ok_and(|it| it == styles), "{text}");
 }

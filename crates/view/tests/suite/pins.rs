@@ -13,9 +13,9 @@ use view::tools::{ScenarioMsg, ShareMsg};
 fn shared(store: &mut Store, choices: &[Msg]) -> Store {
     store.dispatch(Msg::OpenDialog(DialogKind::Share));
     choices.iter().for_each(|it| drop(store.dispatch(it.clone())));
-    let said = crate::support::sharing(store).exports.url;
+    let text = crate::support::sharing(store).exports.url;
     store.dispatch(Msg::CloseDialog);
-    open(&said)
+    open(&text)
 }
 
 fn note(store: &mut Store, text: &str) {

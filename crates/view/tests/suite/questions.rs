@@ -22,8 +22,8 @@ fn task(effects: Vec<Effect>) -> Option<Option<Box<SearchTask>>> {
 fn search(store: &mut Store, msg: SearchMsg, ms: f64) {
     let work = task(store.dispatch(Msg::Search(msg))).flatten().expect("a search");
     let mut clock = (1..).map(|count| ms * f64::from(count));
-    work.run(&mut |news| {
-        let hear = SearchMsg::Progress(Box::new(news), clock.next().expect("endless"));
+    work.run(&mut |progress| {
+        let hear = SearchMsg::Progress(Box::new(progress), clock.next().expect("endless"));
         task(store.dispatch(Msg::Search(hear))).is_none()
     });
 }

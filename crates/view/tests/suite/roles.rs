@@ -11,8 +11,8 @@ const QUORUM: &str =
     "servers 3; raft pre-vote on; raft check-quorum on; at 0us timeout S1; at 200ms crash S2 S3";
 
 fn drawing(store: &Store) -> RolesDrawing {
-    let room = Size { width: 600.0, height: 300.0 };
-    RolesDrawing::of(&run_view(store).roles, room, store.language())
+    let space = Size { width: 600.0, height: 300.0 };
+    RolesDrawing::of(&run_view(store).roles, space, store.language())
 }
 
 fn arrow(store: &Store, roles: &str) -> ArrowDrawing {

@@ -119,30 +119,30 @@ fn what_is_shared_is_on_screen_after_any_actions_rewinds_branches_and_notes() {
                 }
             }
 
-            let place = format!("seed {seed}, step {step}");
+            let location = format!("seed {seed}, step {step}");
             let all = received(&store);
             let shared = notes(&all[0]);
             for other in &all {
                 assert_eq!(
                     (digest(other), notes(other)),
                     (digest(&store), shared.clone()),
-                    "{place}"
+                    "{location}"
                 );
             }
             if !store.playback().lesson_is_left() {
-                assert_eq!(shared, notes(&store), "{place}");
+                assert_eq!(shared, notes(&store), "{location}");
             }
 
             for note in &written {
                 let is_shared = shared.contains(&note.text);
                 assert!(
                     is_shared || note.branch != store.timeline().current(),
-                    "{place}: {}",
+                    "{location}: {}",
                     note.text
                 );
 
                 let is_about_other_run = note.past != actions_before(&store, note.time);
-                assert!(!is_shared || !is_about_other_run, "{place}: {}", note.text);
+                assert!(!is_shared || !is_about_other_run, "{location}: {}", note.text);
                 with_other_notes += u32::from(is_about_other_run);
             }
         }

@@ -147,20 +147,20 @@ fn an_embedded_stage_says_what_holds_now_and_takes_no_fault_if_it_is_readonly() 
 
 #[test]
 fn the_actions_of_a_step_are_named_one_at_a_time() {
-    let (mut store, mut said) = (after("why-consensus", 2), Vec::new());
+    let (mut store, mut text) = (after("why-consensus", 2), Vec::new());
     store.dispatch(Msg::NextNote);
     while store.is_moving() {
-        said.extend(Some(told(&store).status).filter(|it| !it.is_empty()));
+        text.extend(Some(told(&store).status).filter(|it| !it.is_empty()));
         store.dispatch(Msg::Tick(100.0));
     }
-    let tenths: Vec<usize> = said.chunk_by(|a, b| a == b).map(<[String]>::len).collect();
+    let tenths: Vec<usize> = text.chunk_by(|a, b| a == b).map(<[String]>::len).collect();
     assert!(tenths.len() == 3 && tenths.iter().all(|it| 20 <= *it), "{tenths:?}");
 }
 
 #[test]
 fn terms_and_stores_are_shown_where_the_text_speaks_of_them() {
     let note =
-        |name, step, place: usize| told(&after(name, step)).scene.stage.servers[place].note();
+        |name, step, position: usize| told(&after(name, step)).scene.stage.servers[position].note();
     assert_eq!(note("back-from-isolation", 1, 2), "term 6");
     assert_eq!([1, 3].map(|step| note("way-of-a-command", step, 1)), ["", "applied: x=1"]);
 }
@@ -168,8 +168,8 @@ fn terms_and_stores_are_shown_where_the_text_speaks_of_them() {
 #[test]
 fn an_index_answers_and_the_marks_of_the_next_note_show_what_was_compared() {
     let mut store = after("conflicting-logs", 1);
-    let (index, place) = told(&store).scene.answers[1];
-    store.dispatch(Msg::ClickStage(StageClick::Answer(place)));
+    let (index, position) = told(&store).scene.answers[1];
+    store.dispatch(Msg::ClickStage(StageClick::Answer(position)));
     play(&mut store);
     let Narration { scene, main_text: large, .. } = told(&store);
     assert_eq!(large, format!("Up to index {}.", index.0));

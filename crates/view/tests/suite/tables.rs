@@ -66,9 +66,9 @@ fn figure_7_has_the_papers_answers_and_a_short_link() {
 
 #[test]
 fn every_preset_can_occur_and_its_history_ends_in_it() {
-    for place in 0..PRESETS.len() {
+    for position in 0..PRESETS.len() {
         let mut store = open("servers=3;edit");
-        edit(&mut store, TableMsg::Preset(place));
+        edit(&mut store, TableMsg::Preset(position));
         let table = logs(&mut store);
         edit(&mut store, TableMsg::Show(Claim::ExtraRoles));
         let mut store = open(&store.link().unwrap());
@@ -117,7 +117,7 @@ fn no_entry_is_called_safe_while_a_rule_is_off() {
 #[test]
 fn initial_logs_beyond_the_limits_are_errors_with_their_place() {
     let long = format!("log S1{}", " 1".repeat(33));
-    for (line, place) in [
+    for (line, location) in [
         ("log S1 1 0", "column 10"),
         ("log S1 256", "column 8"),
         ("log S4 1", "column 5"),
@@ -127,7 +127,7 @@ fn initial_logs_beyond_the_limits_are_errors_with_their_place() {
         let error = scenario::parse(&format!("raft-scenario 1\nservers 3\n{line}"))
             .unwrap_err()
             .to_string();
-        assert!(error.starts_with(&format!("line 3, {place}: expected")), "{error}");
+        assert!(error.starts_with(&format!("line 3, {location}: expected")), "{error}");
     }
 }
 

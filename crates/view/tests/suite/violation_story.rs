@@ -96,7 +96,7 @@ fn every_example_has_a_short_story_with_the_step_at_which_its_rule_mattered() {
         assert!(rows.is_sorted_by(|one, next| one.record > next.record), "{}", rule.id());
 
         let mut disabled = rows.iter().filter_map(|row| row.skipped_rule.as_ref());
-        assert!(disabled.any(|mistake| mistake.rule == rule), "{}", rule.id());
+        assert!(disabled.any(|skipped_rule| skipped_rule.rule == rule), "{}", rule.id());
         properties.push(property);
     }
     properties.sort();

@@ -77,15 +77,15 @@ fn follow(drag: &mut Drag, event: &PointerEvent) {
 
 /// Shows above the pointer what letting go does.
 fn show_hint(drag: &Drag, event: &PointerEvent, ring: &Ring, language: Language) {
-    let Some((place, onto)) = drop_target(drag, event, ring) else { return };
+    let Some((position, onto)) = drop_target(drag, event, ring) else { return };
     let label = match onto {
         Some(other) => text!(language, "drop-together", server = drag.id, other = other),
         None => text!(language, "drop-alone", server = drag.id),
     };
 
     if let Some(hint) = hint(drag) {
-        let x = ring.inside(place.x, text_width(&label, HINT_SIZE));
-        let above = Point::new(x, place.y - ring.radius - HINT_GAP);
+        let x = ring.inside(position.x, text_width(&label, HINT_SIZE));
+        let above = Point::new(x, position.y - ring.radius - HINT_GAP);
         drop(hint.set_attribute("transform", &translate(above)));
         hint.set_text_content(Some(&label));
     }
@@ -106,11 +106,11 @@ fn drop_target(drag: &Drag, event: &PointerEvent, ring: &Ring) -> Option<(Point,
     let (x, y) = offset(drag, event);
     let scale = scale(&drag.element);
     let origin = ring.position(drag.id)?;
-    let place = Point::new(origin.x + x / scale, origin.y + y / scale);
+    let position = Point::new(origin.x + x / scale, origin.y + y / scale);
 
     let mut others = ring.positions().iter().filter(|(id, _)| *id != drag.id);
-    let target = others.find(|(_, centre)| centre.distance(place) < 1.6 * ring.radius);
-    Some((place, target.map(|(id, _)| *id)))
+    let target = others.find(|(_, centre)| centre.distance(position) < 1.6 * ring.radius);
+    Some((position, target.map(|(id, _)| *id)))
 }
 
 pub(super) fn end(ring: Rc<Ring>, dispatch: &Dispatch) -> Callback<PointerEvent> {

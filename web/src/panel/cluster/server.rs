@@ -36,7 +36,7 @@ pub(crate) struct Server {
 impl Drawing for Server {
     fn draw(&self) -> Html {
         let Self { server, drawing, radius, dispatch } = self;
-        let &ServerDrawing { id, position: place, ref description, composed, ref shape } = drawing;
+        let &ServerDrawing { id, position, ref description, composed, ref shape } = drawing;
 
         // A first click or key opens the card. A second one, or a right click, opens its other actions.
         let menu = Msg::OpenMenu(MenuTarget::Server(id));
@@ -60,7 +60,7 @@ impl Drawing for Server {
             <g
                 data-name={name_of(id)}
                 class={server_class(server, composed)}
-                transform={translate(place)}
+                transform={translate(position)}
                 role="button"
                 tabindex="0"
                 aria-pressed={is_pressed.to_string()}

@@ -124,8 +124,8 @@ pub(crate) fn exercise_link(
 
 /// The progress as a line.
 pub(crate) fn steps(lesson: &LessonPanel) -> Html {
-    let dots = (1..=lesson.of).map(|place| {
-        let class = match place.cmp(&lesson.note_number) {
+    let dots = (1..=lesson.of).map(|position| {
+        let class = match position.cmp(&lesson.note_number) {
             std::cmp::Ordering::Less => "is-done",
             std::cmp::Ordering::Equal => "is-here",
             std::cmp::Ordering::Greater => "",

@@ -18,16 +18,16 @@ pub(crate) fn question(question: &QuestionView, language: Language, dispatch: &D
         question.answers.iter().any(|answer| answer.label.chars().count() > MAX_SHORT_ANSWER);
     let class = classes!("answers", is_long.then_some("is-long"));
 
-    let buttons = question.answers.iter().enumerate().map(|(place, answer)| {
+    let buttons = question.answers.iter().enumerate().map(|(position, answer)| {
         let (class, sign) = verdict(question, answer, language);
         let class = classes!(class, answer.is_yours.then_some("is-yours"));
-        let key = format!("{place} {} {}", answer.label, answer.is_right);
+        let key = format!("{position} {} {}", answer.label, answer.is_right);
         html! {
             <button
                 {key}
                 {class}
                 disabled={!question.is_open}
-                onclick={on_click(dispatch, Msg::Answer(place))}
+                onclick={on_click(dispatch, Msg::Answer(position))}
             >
                 { sign }
                 <b>{ &answer.label }</b>

@@ -111,8 +111,8 @@ fn lane_row(lane: Option<&LaneDrawing>, is_shared: bool, drawing: &LogsDrawing) 
     }
 }
 
-fn percent(share: f64) -> String {
-    format!("{}%", (100.0 * share).precise())
+fn percent(fraction: f64) -> String {
+    format!("{}%", (100.0 * fraction).precise())
 }
 
 /// The heading of a stack is the button that opens it.
@@ -235,9 +235,9 @@ fn cell(cell: CellDrawing, drawing: &LogsDrawing, has_command: bool, is_asked: b
                 class.push(Mark::OnlyTerm.name());
                 contents.push(text("of-term", term.0.to_string()));
             }
-            CellMark::Pointer(Pointer { shape, position: place }) => contents.push(html! {
+            CellMark::Pointer(Pointer { shape, position }) => contents.push(html! {
                 <svg class="pointer" role="img" aria-label={shape.title.clone()}>
-                    <svg x={percent(place.x)} y={percent(place.y)}>{ shape::draw(&shape) }</svg>
+                    <svg x={percent(position.x)} y={percent(position.y)}>{ shape::draw(&shape) }</svg>
                 </svg>
             }),
             CellMark::Involved => class.push(Mark::Involved.name()),

@@ -49,13 +49,13 @@ pub(crate) fn Overview(Props { timeline, size, language, dispatch }: &Props) -> 
     let from = lanes.x(overview.window.0);
     let to = lanes.x(overview.window.1);
 
-    let branches = overview.lanes.iter().enumerate().map(|(place, lane)| {
+    let branches = overview.lanes.iter().enumerate().map(|(position, lane)| {
         let name_start = lanes.x(lane.end);
         let name_area = name_start..name_start + NAME_GAP + text_width(&lane.name, NAME_SIZE);
         // The notes of a lesson are on the first line, where a name must not cover them.
-        let covers_note = place == 0
+        let covers_note = position == 0
             && overview.notes.iter().any(|(time, _)| name_area.contains(&lanes.x(*time)));
-        line(place, lane, &lanes, overview.lanes.len() > 1 && !covers_note, dispatch)
+        line(position, lane, &lanes, overview.lanes.len() > 1 && !covers_note, dispatch)
     });
     let notes = overview.notes.iter().map(|(time, read)| {
         html! {
@@ -104,13 +104,13 @@ pub(crate) fn Overview(Props { timeline, size, language, dispatch }: &Props) -> 
 
 /// Draws a branch: a line from its start at the parent, thick while there is a leader.
 fn line(
-    place: usize,
+    position: usize,
     lane: &Lane,
     lanes: &OverviewLayout,
     can_name: bool,
     dispatch: &Dispatch,
 ) -> Html {
-    let y = lanes.y(place);
+    let y = lanes.y(position);
     let thick = lanes.thick(lane.is_current);
     let end = lanes.x(lane.end);
     let begin = lane.fork.map_or(0.0, |(_, at)| lanes.x(at));
@@ -201,8 +201,8 @@ fn press(strip: &NodeRef, lanes: OverviewLayout, dispatch: &Dispatch) -> Callbac
         drop(strip.set_pointer_capture(event.pointer_id()));
         if target.closest(".frame").ok().flatten().is_none() {
             let drawn = strip.get_bounding_client_rect();
-            let share = (f64::from(event.client_x()) - drawn.left()) / drawn.width().max(1.0);
-            dispatch.emit(Msg::Center(lanes.time(share)));
+            let fraction = (f64::from(event.client_x()) - drawn.left()) / drawn.width().max(1.0);
+            dispatch.emit(Msg::Center(lanes.time(fraction)));
         }
     })
 }
@@ -220,9 +220,9 @@ fn drag(
         if let Some(strip) =
             strip.cast::<Element>().filter(|strip| strip.has_pointer_capture(event.pointer_id()))
         {
-            let share =
+            let fraction =
                 f64::from(event.movement_x()) / strip.get_bounding_client_rect().width().max(1.0);
-            dispatch.emit(Msg::Pan(share * lanes.length() / shown));
+            dispatch.emit(Msg::Pan(fraction * lanes.length() / shown));
         }
     })
 }

@@ -38,13 +38,13 @@ pub(super) fn draw(
     let mut veil = shape::element(&veil);
     veil.add_attribute("data-name", FUTURE_OVERLAY);
 
-    let markers = markers.into_iter().map(|(place, shape)| {
-        let marker = &timeline.markers[place];
+    let markers = markers.into_iter().map(|(position, shape)| {
+        let marker = &timeline.markers[position];
 
         // Past events have a record of their own; future ones have only their place.
         let key = match marker.record {
             Some(record) => format!("{record} {}", marker.label),
-            None => format!("to come {place}"),
+            None => format!("to come {position}"),
         };
         drawn(key, Marker { marker: marker.clone(), shape, dispatch: dispatch.clone() })
     });

@@ -41,8 +41,8 @@ pub(crate) fn course(course: &Course, language: Language, dispatch: &Dispatch) -
 
 fn resume_button(next: &NextLesson, language: Language, dispatch: &Dispatch) -> Html {
     let LessonRow { name, number, title, .. } = &next.row;
-    let part = |place: usize| {
-        let class = match place.cmp(&next.note_number) {
+    let part = |position: usize| {
+        let class = match position.cmp(&next.note_number) {
             std::cmp::Ordering::Less => "is-done",
             std::cmp::Ordering::Equal => "is-here",
             std::cmp::Ordering::Greater => "",
@@ -134,13 +134,13 @@ fn chapter(
 
 /// The reader's own lessons, and the ways to get one more.
 fn user_lessons(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
-    let row = |(place, (title, minutes)): (usize, &(String, u32))| {
+    let row = |(position, (title, minutes)): (usize, &(String, u32))| {
         let forget = text!(language, "forget-lesson", title = title);
         html! {
-            <li key={format!("{place} {title}")}>
+            <li key={format!("{position} {title}")}>
                 <button
                     class="choice"
-                    onclick={on_click(dispatch, Msg::Course(CourseMsg::OpenUserLesson(place)))}
+                    onclick={on_click(dispatch, Msg::Course(CourseMsg::OpenUserLesson(position)))}
                 >
                     <span class="number" />
                     <span>{ title }</span>
@@ -152,7 +152,7 @@ fn user_lessons(course: &Course, language: Language, dispatch: &Dispatch) -> Htm
                     class="plain icon small"
                     aria-label={forget.clone()}
                     title={forget}
-                    onclick={on_click(dispatch, Msg::Course(CourseMsg::RemoveUserLesson(place)))}
+                    onclick={on_click(dispatch, Msg::Course(CourseMsg::RemoveUserLesson(position)))}
                 >
                     { "×" }
                 </button>

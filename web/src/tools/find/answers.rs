@@ -99,7 +99,7 @@ fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
         .steps
         .iter()
         .enumerate()
-        .map(|(place, it)| html! { <li key={format!("{place}{it}")}>{ it }</li> });
+        .map(|(position, it)| html! { <li key={format!("{position}{it}")}>{ it }</li> });
     html! {
         <div key={view.question.clone()} class={search_class}>
             <div class="search-head"><h3>{ &view.question }</h3>{ for view.button.map(offer) }</div>

@@ -26,7 +26,7 @@ pub(crate) fn find(
         let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
         // The first place asks for a choice.
         let place = usize::try_from(place).unwrap_or(0).checked_sub(1);
-        let rule = place.and_then(|place| rules.get(place)).map(|(rule, _)| *rule);
+        let rule = place.and_then(|position| rules.get(position)).map(|(rule, _)| *rule);
         rule.map_or(Msg::Find(FindMsg::Stop), |rule| Msg::Find(FindMsg::Start(Some(rule))))
     });
     let option = |(rule, keeps): &(raft::Rule, &'static str)| {
@@ -102,9 +102,9 @@ fn start(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
 }
 
 fn found(run: &FoundView, language: Language, dispatch: &Dispatch) -> Html {
-    let action = |(place, (time, text)): (usize, &(String, String))| {
+    let action = |(position, (time, text)): (usize, &(String, String))| {
         html! {
-            <li key={format!("{place} {time} {text}")}>
+            <li key={format!("{position} {time} {text}")}>
                 <time>{ time }</time>
                 <code translate="no">{ text }</code>
             </li>
@@ -150,8 +150,9 @@ fn search_options(view: &FindView, language: Language, dispatch: &Dispatch) -> H
     let (options, asks) = (view.options, |options| Msg::Find(FindMsg::SetOptions(options)));
     let shares = Frequency::ALL.map(|one| (one, language.part("find-share", one.id(), 0).into()));
     let share = |fault: Fault| {
-        let choose =
-            move |share| asks(SearchOptions { mix: options.mix.with(fault, share), ..options });
+        let choose = move |frequency| {
+            asks(SearchOptions { mix: options.mix.with(fault, frequency), ..options })
+        };
         let text = language.part("choice", fault.id(), 0);
         select(text, &shares, options.mix.frequency(fault), choose, dispatch)
     };

@@ -40,9 +40,9 @@ pub(crate) fn diagnosis(
             </section>
         }
     };
-    let period = |(place, it): (usize, &Period)| {
+    let period = |(position, it): (usize, &Period)| {
         html! {
-            <section key={format!("{place} {:?}", it.lesson)}>
+            <section key={format!("{position} {:?}", it.lesson)}>
                 <b key={it.title.clone()}>{ &it.title }</b>
                 <ul>{ for it.findings.iter().map(quoted) }</ul>
                 { for it.notes.iter().map(hint) }

@@ -118,10 +118,10 @@ fn follow_button(follows: Option<bool>, language: Language, dispatch: &Dispatch)
 
 /// The clusters of a file that tells of several, with what happened in each.
 fn clusters(all: &[ClusterRow], language: Language, dispatch: &Dispatch) -> Html {
-    let row = |(place, it): (usize, &ClusterRow)| {
-        let onclick = on_click(dispatch, Msg::Import(ImportMsg::ShowCluster(place)));
+    let row = |(position, it): (usize, &ClusterRow)| {
+        let onclick = on_click(dispatch, Msg::Import(ImportMsg::ShowCluster(position)));
         html! {
-            <li key={format!("{place} {} {:?} {}", it.summary, it.violation_count, it.is_shown)}>
+            <li key={format!("{position} {} {:?} {}", it.summary, it.violation_count, it.is_shown)}>
                 <button class="choice" aria-current={it.is_shown.then_some("true")} {onclick}>
                     <b translate="no">{ &it.name }</b>
                     <span>{ &it.summary }</span>
@@ -224,7 +224,7 @@ fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
 fn units(chosen: Unit, language: Language, dispatch: &Dispatch) -> Html {
     let onchange = dispatch.reform(|event: Event| {
         let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-        let unit = usize::try_from(place).ok().and_then(|place| Unit::ALL.get(place));
+        let unit = usize::try_from(place).ok().and_then(|position| Unit::ALL.get(position));
         Msg::Import(ImportMsg::Unit(unit.copied().unwrap_or(Unit::Milliseconds)))
     });
     let option = |unit: &Unit| html! { <option selected={*unit == chosen}>{ unit.id() }</option> };

@@ -162,15 +162,15 @@ fn problem(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let place = text!(language, "error-at", line = it.line, column = it.column);
+    let location = text!(language, "error-at", line = it.line, column = it.column);
     let line = it.line;
     let (class, sign) =
         if it.is_error { ("mistake", "✕ ") } else { ("mistake is-warning", "! ") };
     html! {
-        <li key={format!("{index} {place} {}", it.message)} {class}>
+        <li key={format!("{index} {location} {}", it.message)} {class}>
             <button class="link" onclick={reveal(handle, it.line, it.column)}>
                 { sign }
-                { place }
+                { location }
             </button>
             <span role="status">{ &it.message }</span>
             if let Some(fix) = &it.fix {

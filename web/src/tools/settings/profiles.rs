@@ -94,13 +94,13 @@ fn difference(row: &'static str) -> Html {
     html! { <li><b>{ subject }</b>{ " " }{ here }<span class="hint">{ " — " }{ in_etcd }</span></li> }
 }
 
-fn known_setting(figure: &KnownSetting) -> Html {
+fn known_setting(known: &KnownSetting) -> Html {
     html! {
-        <li key={figure.setting}>
-            <code>{ figure.setting }{ " " }{ figure.value }</code>
+        <li key={known.setting}>
+            <code>{ known.setting }{ " " }{ known.value }</code>
             { ": " }
-            { figure.real }
-            <span class="hint">{ " — " }{ figure.source }</span>
+            { known.real }
+            <span class="hint">{ " — " }{ known.source }</span>
         </li>
     }
 }

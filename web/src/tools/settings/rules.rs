@@ -68,9 +68,9 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
                     <p class="hint">{ text!(language, "rules-none") }</p>
                 }
             </div>
-            if let Some((told, setting, none)) = &view.off {
+            if let Some((text, setting, none)) = &view.off {
                 <footer>
-                    <p key={told.clone()} class="is-modified">{ told }</p>
+                    <p key={text.clone()} class="is-modified">{ text }</p>
                     <button onclick={reset_settings(setting, *none, dispatch)}>
                         { text!(language, "rules-back") }
                     </button>
@@ -125,12 +125,12 @@ fn chapter(view: &ChapterView, language: Language, dispatch: &Dispatch) -> Html 
 
 fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
     let rule = row.rule;
-    let last = |(record, told, term): &(u64, String, raft::Term)| {
+    let last = |(record, text, term): &(u64, String, raft::Term)| {
         let record = *record;
         let onclick = on_click(dispatch, Msg::SeekRecord(record));
         html! {
-            <button key={told.clone()} class={classes!("link", term_class(*term))} {onclick}>
-                { told }
+            <button key={text.clone()} class={classes!("link", term_class(*term))} {onclick}>
+                { text }
             </button>
         }
     };

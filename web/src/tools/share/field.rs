@@ -49,7 +49,7 @@ pub(super) fn CopyField(props: &Props) -> Html {
         }
     };
     let is_copied = copied.as_ref() == Some(text);
-    let says = if is_copied { text!(language, "copied") } else { action };
+    let sentence = if is_copied { text!(language, "copied") } else { action };
     html! {
         <>
             if *is_block {
@@ -74,9 +74,9 @@ pub(super) fn CopyField(props: &Props) -> Html {
             }
             { children.clone() }
             <button class={classes!("copy", is_first.then_some("primary"))} onclick={copy}>
-                <span key={says}>{ says }</span>
+                <span key={sentence}>{ sentence }</span>
             </button>
-            <span class="unseen" role="status">{ if is_copied { says } else { "" } }</span>
+            <span class="unseen" role="status">{ if is_copied { sentence } else { "" } }</span>
         </>
     }
 }

@@ -55,7 +55,9 @@ impl Drawn {
 
         let name = file_name(&store.scenario(), store.language());
         let picture = match choices.animation.clone() {
-            Some(film) => Picture { svg: animation(store, film), link: None, embed: None, name },
+            Some(options) => {
+                Picture { svg: animation(store, options), link: None, embed: None, name }
+            }
             None => {
                 let embed =
                     if is_from_start { embedded(&at_first_step(store)) } else { embedded(store) };
@@ -116,5 +118,5 @@ fn animation(store: &Store, animation: AnimationOptions) -> Result<String, Strin
     let AnimationOptions { from, until, slowdown, panels, theme } = animation;
     let picture = render_picture::Picture { panels, theme, ..Default::default() };
     let passage = AnimationRange { from, until, slowdown: f64::from(slowdown) };
-    picture.play(store, passage).map_err(|why| why.to_string())
+    picture.play(store, passage).map_err(|error| error.to_string())
 }

@@ -20,8 +20,8 @@ pub(crate) fn metrics(view: &MetricsView, language: Language, dispatch: &Dispatc
     let seek = dispatch.reform(move |event: MouseEvent| {
         let drawn: Element = event.target_unchecked_into();
         let drawn = drawn.get_bounding_client_rect();
-        let share = (f64::from(event.client_x()) - drawn.left()) / drawn.width().max(1.0);
-        Msg::Seek(first + Duration((length as f64 * share.clamp(0.0, 1.0)) as u64))
+        let fraction = (f64::from(event.client_x()) - drawn.left()) / drawn.width().max(1.0);
+        Msg::Seek(first + Duration((length as f64 * fraction.clamp(0.0, 1.0)) as u64))
     });
     let in_bars = |micros: u64| micros as f64 / view.bar.0 as f64;
     let drawn = Drawn { width: in_bars(length), now: in_bars(view.now.since(view.from).0), seek };

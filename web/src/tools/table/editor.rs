@@ -34,18 +34,18 @@ impl Drawing for LogEditor {
             Some(false) => ("is-impossible", "✕ ", text!(language, "table-run-anyway")),
             None => ("hint", "", text!(language, "table-run")),
         };
-        let name = |(place, (number, _)): (usize, &(&str, &str))| {
+        let name = |(position, (number, _)): (usize, &(&str, &str))| {
             html! {
-                <option value={place.to_string()}>
+                <option value={position.to_string()}>
                     { text!(language, "table-figure", number = number) }
                 </option>
             }
         };
         let onchange = dispatch.reform(|event: Event| {
             let select = event.target_unchecked_into::<HtmlSelectElement>();
-            let place = select.value().parse().unwrap_or(usize::MAX);
+            let position = select.value().parse().unwrap_or(usize::MAX);
             select.set_selected_index(0);
-            Msg::Table(TableMsg::Preset(place))
+            Msg::Table(TableMsg::Preset(position))
         });
         let count = view.rows.len() as u8;
         let max = InitialLogs::MAX_SERVERS as u8;
@@ -277,10 +277,10 @@ impl LogEditor {
                 event.target_unchecked_into::<HtmlTextAreaElement>().value(),
             )))
         });
-        let reading = |(place, (text, doubts)): (usize, &(String, Vec<String>))| {
+        let reading = |(position, (text, doubts)): (usize, &(String, Vec<String>))| {
             html! {
                 <div key={text.clone()}>
-                    { self.button(text.clone(), true, TableMsg::Choose(place)) }
+                    { self.button(text.clone(), true, TableMsg::Choose(position)) }
                     <p class="hint">{ join(doubts) }</p>
                 </div>
             }
@@ -314,12 +314,12 @@ impl LogEditor {
 
 /// The label of a row, and the facts that have no column.
 fn row_notes(row: &InitialRow, language: Language) -> String {
-    let remarks = [
+    let warnings = [
         Some(row.label.clone()).filter(|it| !it.is_empty()),
         row.is_leader.then(|| text!(language, "table-leader").to_owned()),
         row.is_down.then(|| text!(language, "table-down").to_owned()),
         (0 < row.commit_index).then(|| format!("commitIndex\u{a0}{}", row.commit_index)),
         row.next_index.map(|it| format!("nextIndex\u{a0}{it}")),
     ];
-    remarks.into_iter().flatten().collect::<Vec<_>>().join(", ")
+    warnings.into_iter().flatten().collect::<Vec<_>>().join(", ")
 }

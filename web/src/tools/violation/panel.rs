@@ -25,7 +25,7 @@ impl Panel<'_> {
             classes!("panel", "why", "broken", view.is_in_headline.then_some("is-in-headline"));
 
         // A disabled rule is explained once, at its oldest row.
-        let rule = |row: &StepView| row.skipped_rule.as_ref().map(|mistake| mistake.rule);
+        let rule = |row: &StepView| row.skipped_rule.as_ref().map(|skipped_rule| skipped_rule.rule);
         let explained = |row: &StepView| view.rows.iter().rfind(|other| rule(other) == rule(row));
         let rows = view.rows.iter().map(|row| self.row(row, explained(row) == Some(row)));
 
@@ -71,10 +71,10 @@ impl Panel<'_> {
                 if let Some(label) = replay {
                     { button("plain go", label, Msg::Violation(ViolationMsg::Replay), dispatch) }
                 }
-                if let Some((place, property)) = violation.next {
+                if let Some((position, property)) = violation.next {
                     <button
                         class="plain go"
-                        onclick={on_click(dispatch, Msg::ShowViolation(place))}
+                        onclick={on_click(dispatch, Msg::ShowViolation(position))}
                     >
                         { text!(language, "log-next", property = property) }
                     </button>
@@ -121,7 +121,7 @@ impl Panel<'_> {
             row.is_here.then_some("is-here")
         );
         let show_handler = Msg::Violation(ViolationMsg::ShowHandler(row.record));
-        let mistake = if explains_rule { row.skipped_rule.as_ref() } else { None };
+        let skipped_rule = if explains_rule { row.skipped_rule.as_ref() } else { None };
 
         html! {
             <li key={row.record} {class}>
@@ -143,11 +143,11 @@ impl Panel<'_> {
                         { after }
                     </code>
                 }
-                if let Some(mistake) = mistake {
+                if let Some(skipped_rule) = skipped_rule {
                     <p class="missed">
-                        <b>{ &mistake.without }</b>
+                        <b>{ &skipped_rule.without }</b>
                         { " " }
-                        { &mistake.with }
+                        { &skipped_rule.with }
                         { " " }
                         if view.has_handlers {
                             { button("plain go", text!(language, "story-handler"), show_handler, dispatch) }

@@ -161,14 +161,14 @@ impl Fault {
                 SettingAction::Set((setting, SettingValue::Switch(!is_on))).into()
             }
             Self::Setting(setting, _) => {
-                let usual = setting.default_value(world.settings());
+                let default = setting.default_value(world.settings());
                 let round_trip = world.settings().sites.longest_round_trip();
-                if let ("election timeout", SettingValue::Range(range)) = (setting.name, usual)
+                if let ("election timeout", SettingValue::Range(range)) = (setting.name, default)
                     && range.min.0 < MIN_ROUND_TRIPS * round_trip.0
                 {
                     return None;
                 }
-                SettingAction::Set((setting, usual)).into()
+                SettingAction::Set((setting, default)).into()
             }
         };
         Some(vec![action])

@@ -57,9 +57,9 @@ impl Forecast {
         }
 
         let has_pending = world.pending().next().is_some();
-        let sequel = if has_pending { Some(PendingStory::new(story, &world)) } else { None };
+        let pending_story = if has_pending { Some(PendingStory::new(story, &world)) } else { None };
         let initial = timeline.branch().script().settings;
-        Sliced::new(Self::compute(Box::new(world), premises, sequel, initial))
+        Sliced::new(Self::compute(Box::new(world), premises, pending_story, initial))
     }
 
     /// Runs the experiments. `initial` has the settings with which the run began.
@@ -70,10 +70,10 @@ impl Forecast {
         initial: Settings,
     ) -> Option<Self> {
         let mut experiments = Experiments::default();
-        let seen = experiments.observe(&world, story).await?;
+        let observation = experiments.observe(&world, story).await?;
         let mut repair = None;
         let mut extension = None;
-        if seen.outcome != Outcome::Works {
+        if observation.outcome != Outcome::Works {
             repair = remedy::smallest_repair(&world, &mut experiments).await;
             extension = remedy::extension(&world, &mut experiments).await;
         }
@@ -85,13 +85,13 @@ impl Forecast {
         };
 
         let mut harmless_settings = Vec::new();
-        if seen.outcome == Outcome::Works || repair.is_some() {
+        if observation.outcome == Outcome::Works || repair.is_some() {
             let blamed = repair.as_ref().map_or(&[][..], |repair| &repair.faults);
             harmless_settings = Fault::all(&world);
             harmless_settings.retain(|fault| fault.is_initial(&initial) && !blamed.contains(fault));
         }
         Some(Self {
-            observation: seen,
+            observation,
             premises,
             repair,
             alternatives,

@@ -37,9 +37,9 @@ pub(super) async fn smallest_repair(
         return Some(best);
     }
 
-    for place in (0..best.faults.len() - 1).rev() {
+    for position in (0..best.faults.len() - 1).rev() {
         let mut fewer = best.faults.clone();
-        fewer.remove(place);
+        fewer.remove(position);
         if let Some(remedy) = first_remedy(world, vec![fewer], experiments).await {
             best = remedy;
         }
@@ -60,7 +60,8 @@ fn candidates(faults: &[Fault]) -> Vec<Vec<Fault>> {
             continue;
         }
         for bits in (0..1_u32 << faults.len()).filter(|bits| bits.count_ones() as usize == size) {
-            let chosen = faults.iter().enumerate().filter(|(place, _)| bits >> place & 1 == 1);
+            let chosen =
+                faults.iter().enumerate().filter(|(position, _)| bits >> position & 1 == 1);
             sets.push(chosen.map(|(_, fault)| *fault).collect());
         }
     }
@@ -80,9 +81,9 @@ pub(super) async fn alternatives(
         }
 
         let mut sets = Vec::new();
-        for place in 0..remedy.faults.len() {
+        for position in 0..remedy.faults.len() {
             let mut faults = remedy.faults.clone();
-            faults[place] = other;
+            faults[position] = other;
             sets.push(faults);
         }
         if first_remedy(world, sets, experiments).await.is_some() {

@@ -62,14 +62,14 @@ pub(super) fn milliseconds(microseconds: u64) -> String {
 }
 
 /// A value in a larger unit, rounded to so many places.
-fn decimal(value: u64, unit: u64, places: u32) -> String {
-    let scale = 10_u64.pow(places);
+fn decimal(value: u64, unit: u64, positions: u32) -> String {
+    let scale = 10_u64.pow(positions);
     let step = unit / scale;
     let steps = (value + step / 2) / step;
-    if places == 0 {
+    if positions == 0 {
         return steps.to_string();
     }
-    format!("{}.{:0width$}", steps / scale, steps % scale, width = places as usize)
+    format!("{}.{:0width$}", steps / scale, steps % scale, width = positions as usize)
 }
 
 /// The words on the timeline's bracket.

@@ -46,20 +46,21 @@ pub fn causes(playback: &Playback, steps: &[StepView], language: Language) -> Ve
         let is_essential = is_essential(event, &chain.violation);
         let headline = narrator.sentence(&row);
 
-        let place = rows.partition_point(|it| it.view.record < event.record);
-        match rows.get_mut(place).filter(|it| it.view.record == event.record) {
+        let position = rows.partition_point(|it| it.view.record < event.record);
+        match rows.get_mut(position).filter(|it| it.view.record == event.record) {
             Some(known) => {
                 known.is_essential |= is_essential;
                 if !known.is_worded {
-                    let mistake = known.view.skipped_rule.as_ref().filter(|it| it.names_mistake);
-                    let mistake = mistake.map_or("", |mistake| &mistake.sentence);
+                    let skipped_rule =
+                        known.view.skipped_rule.as_ref().filter(|it| it.names_mistake);
+                    let mistake = skipped_rule.map_or("", |skipped_rule| &skipped_rule.sentence);
                     known.view.headline = join([mistake, &headline]);
                     known.is_worded = true;
                 }
             }
             None => {
                 let view = view_of(event, headline, playback);
-                rows.insert(place, Cause { view, is_essential, is_worded: true });
+                rows.insert(position, Cause { view, is_essential, is_worded: true });
             }
         }
     }

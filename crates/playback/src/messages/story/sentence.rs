@@ -144,9 +144,9 @@ impl Narrator<'_> {
             return scenario::explain_edit(past, language);
         }
 
-        let act = &action.action;
+        let chosen = &action.action;
         #[allow(clippy::wildcard_enum_match_arm, reason = "each verb has a sentence in its table")]
-        match act {
+        match chosen {
             Action::Server(ServerAction::Crash(id)) => {
                 text!(language, "story-crashed", server = id)
             }
@@ -163,11 +163,11 @@ impl Narrator<'_> {
                 text!(language, "story-healed-links").to_owned()
             }
             Action::Member(_) => {
-                text!(language, "story-asked-change", act = scenario::mark(act, language))
+                text!(language, "story-asked-change", act = scenario::mark(chosen, language))
             }
             _ => match &action.record {
                 Some(record) => scenario::headline(record, language),
-                None => scenario::mark(act, language),
+                None => scenario::mark(chosen, language),
             },
         }
     }

@@ -194,15 +194,15 @@ impl Narrator<'_> {
         let last_change = without_step
             .iter()
             .rposition(|it| matches!(it.priority, Priority::Leadership | Priority::Deposition));
-        if let Some(place) = last_change {
-            told.push(without_step.remove(place));
+        if let Some(position) = last_change {
+            told.push(without_step.remove(position));
         }
 
         if let Some(first) = own.iter().find_map(|it| it.row.event.retry_of())
-            && let Some(place) =
+            && let Some(position) =
                 without_step.iter().position(|it| it.row.event.request() == Some(first))
         {
-            told.push(without_step.remove(place));
+            told.push(without_step.remove(position));
         }
         sim::sort_by_key(&mut told, |it| it.row.position);
 

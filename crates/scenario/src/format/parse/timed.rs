@@ -94,16 +94,16 @@ impl Reader {
         let servers = self.servers();
         let mut rest = words.clone();
         if words.clone().take("add")
-            && let Ok(act) = verb::parse(&mut rest, servers)
-            && let Some(server) = act.joining_server()
+            && let Ok(chosen) = verb::parse(&mut rest, servers)
+            && let Some(server) = chosen.joining_server()
         {
             let is_new = !servers.contains(server);
             if rest.take("to") {
                 self.sites.read_destination(rest, server, is_new)?;
-                return Ok(Vec::from([act]));
+                return Ok(Vec::from([chosen]));
             }
             if is_new && let Some((site, _)) = self.sites.groups().first() {
-                let action = verb::ActionText(&act);
+                let action = verb::ActionText(&chosen);
                 words.advise(phrase!(
                     "warn-first-site",
                     server = server,

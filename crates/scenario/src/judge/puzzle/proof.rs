@@ -185,12 +185,12 @@ fn search(game: &Game, length: usize, records_left: &mut u64) -> Search {
         if *records_left == 0 {
             return Search::GaveUp;
         }
-        let mut sequel = game.clone();
-        sequel.replay(&[next]);
-        let records = sequel.world().record().number - game.world().record().number;
+        let mut pending_story = game.clone();
+        pending_story.replay(&[next]);
+        let records = pending_story.world().record().number - game.world().record().number;
         *records_left = records_left.saturating_sub(records);
 
-        match search(&sequel, length - 1, records_left) {
+        match search(&pending_story, length - 1, records_left) {
             Search::NoWin => {}
             result @ (Search::Won(_) | Search::GaveUp) => return result,
         }

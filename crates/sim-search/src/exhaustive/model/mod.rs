@@ -337,8 +337,8 @@ impl Model {
                     return false;
                 }
                 let violated = self.check_step(head, old_replica, step.event, outcome);
-                let wanted = property.map_or(!0, bit);
-                violated & wanted != 0
+                let expected = property.map_or(!0, bit);
+                violated & expected != 0
             }
             Goal::Loss(LogPosition { index, term }) => {
                 let has = |log: &Log| log.contains(index, term);

@@ -158,10 +158,10 @@ impl Layout {
 
     /// True if the record at `at`, or an earlier one with the same head, covers a state.
     fn is_covered(&self, bytes: &[u8], mut at: u32, key_length: usize, state: &State) -> bool {
-        let wanted = signature(state);
+        let expected = signature(state);
         while at != NONE {
             let record = &bytes[at as usize..];
-            let missing_bits = wanted & !u64::from_le_bytes(field(record, SIGNATURE));
+            let missing_bits = expected & !u64::from_le_bytes(field(record, SIGNATURE));
             if missing_bits == 0 && self.includes(&record[COVERING_HEADER + key_length..], state) {
                 return true;
             }

@@ -172,18 +172,21 @@ fn is_linearizable(world: &World, key: &str) -> bool {
     let mut seen = BTreeSet::new();
     let mut open = vec![(0_u64, String::new())];
     while let Some((done, value)) = open.pop() {
-        let left: Vec<_> =
-            operations.iter().enumerate().filter(|(place, _)| done & 1 << place == 0).collect();
+        let left: Vec<_> = operations
+            .iter()
+            .enumerate()
+            .filter(|(position, _)| done & 1 << position == 0)
+            .collect();
         let Some(deadline) = left.iter().filter_map(|(_, it)| it.end).min() else { return true };
-        for (place, operation) in left.into_iter().filter(|(_, it)| it.start <= deadline) {
+        for (position, operation) in left.into_iter().filter(|(_, it)| it.start <= deadline) {
             let next = match &operation.effect {
                 Effect::Set(new) => new.clone(),
                 Effect::Append(suffix) => value.clone() + suffix,
                 Effect::Saw(read) if *read == value => value.clone(),
                 Effect::Saw(_) => continue,
             };
-            if seen.insert((done | 1 << place, next.clone())) {
-                open.push((done | 1 << place, next));
+            if seen.insert((done | 1 << position, next.clone())) {
+                open.push((done | 1 << position, next));
             }
         }
     }

@@ -16,7 +16,7 @@ type Imports = BTreeMap<String, BTreeSet<String>>;
 pub(super) fn check() -> Outcome {
     let expected = diagram(&imports()?);
     let file = project::root().join(FILE);
-    let text = fs::read_to_string(&file).map_err(|why| format!("{}: {why}", file.display()))?;
+    let text = fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))?;
     let found = text.split(FENCE).nth(1).unwrap_or_default();
     if found.trim() == expected.trim() {
         return Ok(());
@@ -32,7 +32,7 @@ fn imports() -> Outcome<Imports> {
     for folder in &folders {
         let file = folder.join("Cargo.toml");
         let manifest =
-            fs::read_to_string(&file).map_err(|why| format!("{}: {why}", file.display()))?;
+            fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))?;
         let imported = dependencies(&manifest).into_iter().filter(|name| names.contains(name));
         imports.extend(named(folder).map(|name| (name, imported.collect())));
     }

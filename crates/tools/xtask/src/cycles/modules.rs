@@ -17,7 +17,7 @@ pub(super) fn modules(src: &Path) -> Outcome<BTreeMap<Module, Source>> {
     let mut found = BTreeMap::new();
     let mut folders = vec![src.to_path_buf()];
     while let Some(folder) = folders.pop() {
-        let describe_error = |why: std::io::Error| format!("{}: {why}", folder.display());
+        let describe_error = |error: std::io::Error| format!("{}: {error}", folder.display());
         for entry in fs::read_dir(&folder).map_err(describe_error)?.flatten() {
             let file = entry.path();
             if file.is_dir() {

@@ -19,17 +19,17 @@ use std::time::{Duration, Instant};
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// Builds and serves the page until the program is ended. Its share links lead to `url`, if there is one.
-pub(crate) fn serve(wanted: u16, profile: Profile, url: Option<&str>) -> Outcome {
+pub(crate) fn serve(expected: u16, profile: Profile, url: Option<&str>) -> Outcome {
     report::heading("build");
     // A folder of its own, so that a saved file never replaces a page under test.
     let folder = project::root().join("target/serve").join(profile.name());
     let mut sources = Sources::scan();
     let builder = Builder::new(profile)?;
     build(&builder, &folder, url)?;
-    let (listener, port) = static_host::listen(wanted)?;
+    let (listener, port) = static_host::listen(expected)?;
     report::heading("serve");
-    if port != wanted {
-        report::note(&format!("port {wanted} is taken, so the next free one is used"));
+    if port != expected {
+        report::note(&format!("port {expected} is taken, so the next free one is used"));
     }
     println!("\n   http://127.0.0.1:{port}/\n");
     if profile == Profile::Development {

@@ -11,7 +11,7 @@ const PAGE: &str = "<!doctype html><html lang=\"en\"><meta name=\"color-scheme\"
 
 /// Gives each static page a placeholder, and lets the playground in this folder link to them.
 pub(super) fn write(folder: &Path) -> Outcome {
-    let failed = |why: io::Error| format!("{}: {why}", folder.display());
+    let failed = |error: io::Error| format!("{}: {error}", folder.display());
     let root = project::root();
 
     let contents = fs::read_to_string(root.join("docs/README.md")).map_err(failed)?;

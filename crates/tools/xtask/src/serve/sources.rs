@@ -29,32 +29,32 @@ impl Sources {
     pub(super) fn scan() -> Sources {
         let root = project::root();
         let mut sources = Sources(BTreeMap::new());
-        for place in PLACES {
-            sources.scan_path(&root.join(place));
+        for location in PLACES {
+            sources.scan_path(&root.join(location));
         }
         sources
     }
 
-    /// Adds the sources in `place`. A file that is removed meanwhile is skipped.
-    fn scan_path(&mut self, place: &Path) {
+    /// Adds the sources in `location`. A file that is removed meanwhile is skipped.
+    fn scan_path(&mut self, path: &Path) {
         let hidden = |name: &str| name.starts_with('.') || NOT_SOURCES.contains(&name);
-        let name = place.file_name().unwrap_or_default();
+        let name = path.file_name().unwrap_or_default();
         if hidden(&name.to_string_lossy()) {
             return;
         }
-        if let Ok(entries) = fs::read_dir(place) {
+        if let Ok(entries) = fs::read_dir(path) {
             for entry in entries.flatten() {
                 self.scan_path(&entry.path());
             }
-        } else if let Ok(written) = place.metadata().and_then(|data| data.modified()) {
-            self.0.insert(place.to_path_buf(), written);
+        } else if let Ok(written) = path.metadata().and_then(|data| data.modified()) {
+            self.0.insert(path.to_path_buf(), written);
         }
     }
 
     /// The sources that were written, added or removed since `before`, below the workspace.
     pub(super) fn changes_since(&self, before: &Sources) -> Vec<PathBuf> {
-        let written = self.0.keys().filter(|&place| before.0.get(place) != self.0.get(place));
-        let removed = before.0.keys().filter(|&place| !self.0.contains_key(place));
+        let written = self.0.keys().filter(|&path| before.0.get(path) != self.0.get(path));
+        let removed = before.0.keys().filter(|&path| !self.0.contains_key(path));
         let changed = written.chain(removed);
         changed.map(|it| it.strip_prefix(project::root()).unwrap_or(it).to_path_buf()).collect()
     }
@@ -66,7 +66,7 @@ mod tests {
 
     fn sources(places: &[(&str, u64)]) -> Sources {
         let second = |n| SystemTime::UNIX_EPOCH + std::time::Duration::from_secs(n);
-        Sources(places.iter().map(|&(place, n)| (place.into(), second(n))).collect())
+        Sources(places.iter().map(|&(location, n)| (location.into(), second(n))).collect())
     }
 
     #[test]
@@ -82,7 +82,7 @@ mod tests {
     #[test]
     fn the_sources_of_the_page_are_seen_and_ours_are_not() {
         let seen = Sources::scan();
-        let below = |place: &str| seen.0.contains_key(&project::root().join(place));
+        let below = |location: &str| seen.0.contains_key(&project::root().join(location));
         assert!(below("web/Cargo.toml") && below("crates/raft/Cargo.toml") && below("Cargo.lock"));
         assert!(!below("crates/tools/xtask/Cargo.toml"));
     }

@@ -87,11 +87,11 @@ pub(super) fn unpack(what: &str, package: &str, into: &Path) -> Outcome {
         update(what)?;
         download()?;
     }
-    let archive = fs::read_dir(into).map_err(|why| format!("{}: {why}", into.display()))?;
+    let archive = fs::read_dir(into).map_err(|error| format!("{}: {error}", into.display()))?;
     let archive = archive.flatten().map(|entry| entry.path()).find(|path| path.is_file());
     let archive = archive.ok_or(format!("apt-get downloaded no {package}"))?;
     run::answer(run::program("dpkg-deb").arg("-x").args([archive.as_path(), into]))?;
-    fs::remove_file(&archive).map_err(|why| format!("{}: {why}", archive.display()))
+    fs::remove_file(&archive).map_err(|error| format!("{}: {error}", archive.display()))
 }
 
 /// Checks that `apt-get` may run with these arguments. The error has the command for the user to run.

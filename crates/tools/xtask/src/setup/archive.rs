@@ -20,7 +20,7 @@ pub(super) struct Archive {
 impl Archive {
     /// Downloads the archive, and unpacks it into `folder` unless its checksum is missing or different.
     pub(super) fn unpack_into(&self, folder: &Path) -> Outcome {
-        let describe_error = |why: std::io::Error| format!("{}: {why}", folder.display());
+        let describe_error = |error: std::io::Error| format!("{}: {error}", folder.display());
         fs::create_dir_all(folder).map_err(describe_error)?;
         let archive = folder.join("archive.tar.gz");
         download(&self.url, &archive)?;

@@ -22,22 +22,22 @@ fn ensure_in(
     valid: impl Fn(&Path) -> bool,
     install: impl FnOnce(&Path) -> Outcome,
 ) -> Outcome<PathBuf> {
-    let place = home.join(name);
-    if valid(&place) {
-        return Ok(place);
+    let path = home.join(name);
+    if valid(&path) {
+        return Ok(path);
     }
     let part = home.join(format!(".{name}.part"));
-    let _lock = lock(home, name).map_err(|why| format!("{}: {why}", home.display()))?;
-    if valid(&place) {
-        return Ok(place); // someone else installed it while we waited
+    let _lock = lock(home, name).map_err(|error| format!("{}: {error}", home.display()))?;
+    if valid(&path) {
+        return Ok(path); // someone else installed it while we waited
     }
-    remove(&part).and_then(|()| fs::create_dir_all(&part)).map_err(|why| at(&part, &why))?;
+    remove(&part).and_then(|()| fs::create_dir_all(&part)).map_err(|error| at(&part, &error))?;
     install(&part)?;
     if !valid(&part) {
         return Err(format!("{name} was installed but does not answer as it should"));
     }
-    remove(&place).and_then(|()| fs::rename(&part, &place)).map_err(|why| at(&place, &why))?;
-    Ok(place)
+    remove(&path).and_then(|()| fs::rename(&part, &path)).map_err(|error| at(&path, &error))?;
+    Ok(path)
 }
 
 /// `$XDG_CACHE_HOME/raft-playground`, by default in `~/.cache`.
@@ -57,15 +57,15 @@ fn lock(home: &Path, name: &str) -> io::Result<File> {
     Ok(file)
 }
 
-fn remove(place: &Path) -> io::Result<()> {
-    match fs::remove_dir_all(place) {
-        Err(why) if why.kind() != io::ErrorKind::NotFound => Err(why),
+fn remove(path: &Path) -> io::Result<()> {
+    match fs::remove_dir_all(path) {
+        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
         Ok(()) | Err(_) => Ok(()),
     }
 }
 
-fn at(place: &Path, why: &io::Error) -> String {
-    format!("{}: {why}", place.display())
+fn at(path: &Path, error: &io::Error) -> String {
+    format!("{}: {error}", path.display())
 }
 
 #[cfg(test)]
@@ -84,7 +84,7 @@ mod tests {
 
         /// Ensures a tool that is valid if its file says `whole`; installing it writes `text`.
         fn ensure(&self, text: &str, outcome: Outcome) -> Outcome<PathBuf> {
-            let valid = |place: &Path| fs::read(place.join("tool")).is_ok_and(|it| it == b"whole");
+            let valid = |path: &Path| fs::read(path.join("tool")).is_ok_and(|it| it == b"whole");
             let install = |part: &Path| {
                 fs::write(part.join("tool"), text).unwrap();
                 outcome
@@ -102,9 +102,9 @@ mod tests {
     #[test]
     fn a_tool_is_installed_once() {
         let home = Home::of("once");
-        let place = home.0.join("tool-1");
-        assert_eq!(home.ensure("whole", Ok(())), Ok(place.clone()));
-        assert_eq!(home.ensure("never", Err("it was installed again".into())), Ok(place));
+        let path = home.0.join("tool-1");
+        assert_eq!(home.ensure("whole", Ok(())), Ok(path.clone()));
+        assert_eq!(home.ensure("never", Err("it was installed again".into())), Ok(path));
     }
 
     #[test]

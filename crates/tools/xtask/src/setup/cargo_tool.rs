@@ -121,7 +121,7 @@ impl CargoTool {
             return Ok(folder);
         }
         let name = format!("{}-{}", self.program, self.version);
-        let valid = |place: &Path| path::answers(&self.binary(place), text);
+        let valid = |path: &Path| path::answers(&self.binary(path), text);
         let install = |part: &Path| {
             may_fetch(text, "looking for a prebuilt one")?;
             if let Err(why) = self.download(part, text) {
@@ -139,11 +139,11 @@ impl CargoTool {
             let _ = fs::remove_dir_all(part.join(DOWNLOAD));
             Ok(())
         };
-        cache::ensure(&name, valid, install).map(|place| place.join("bin"))
+        cache::ensure(&name, valid, install).map(|path| path.join("bin"))
     }
 
-    fn binary(&self, place: &Path) -> PathBuf {
-        place.join("bin").join(format!("{}{EXE_SUFFIX}", self.program))
+    fn binary(&self, path: &Path) -> PathBuf {
+        path.join("bin").join(format!("{}{EXE_SUFFIX}", self.program))
     }
 
     /// Puts the program of the release archive into `part`, if it is there and runs here.
@@ -173,7 +173,7 @@ impl CargoTool {
         let binary = self.binary(part);
         fs::create_dir_all(part.join("bin"))
             .and_then(|()| fs::rename(unpacked, &binary))
-            .map_err(|why| why.to_string())?;
+            .map_err(|error| error.to_string())?;
         if path::answers(&binary, text) { Ok(()) } else { Err("it does not run here".into()) }
     }
 
@@ -200,7 +200,7 @@ impl CargoTool {
 /// An archive holds its program at the top or one folder deeper.
 fn find_below(folder: &Path, file: &str) -> Option<PathBuf> {
     let entries = fs::read_dir(folder).ok()?.flatten().map(|entry| entry.path());
-    let mut places = vec![folder.join(file)];
-    places.extend(entries.map(|entry| entry.join(file)));
-    places.into_iter().find(|place| place.is_file())
+    let mut paths = vec![folder.join(file)];
+    paths.extend(entries.map(|entry| entry.join(file)));
+    paths.into_iter().find(|path| path.is_file())
 }

@@ -62,11 +62,11 @@ pub(crate) fn headless() -> Outcome<PathBuf> {
 }
 
 fn on_this_system() -> Option<PathBuf> {
-    on_path(&NAMES).or_else(|| PLACES.iter().map(PathBuf::from).find(|place| starts(place)))
+    on_path(&NAMES).or_else(|| PLACES.iter().map(PathBuf::from).find(|path| starts(path)))
 }
 
 fn on_path(names: &[&str]) -> Option<PathBuf> {
-    names.iter().filter_map(|name| path::find_any(&[name])).find(|place| starts(place))
+    names.iter().filter_map(|name| path::find_any(&[name])).find(|path| starts(path))
 }
 
 /// True if the browser prints its version. A file of the right name may be a launcher without a browser.
@@ -131,9 +131,9 @@ fn fetched_by_playwright() -> Option<PathBuf> {
         return None;
     }
     let ask = "console.log(require(process.argv[1]).chromium.executablePath())";
-    let place = run::answer(run::program("node").args(["-e", ask]).arg(library)).ok()?;
-    let place = Path::new(place.trim());
-    starts(place).then(|| place.to_path_buf())
+    let location = run::answer(run::program("node").args(["-e", ask]).arg(library)).ok()?;
+    let path = Path::new(location.trim());
+    starts(path).then(|| path.to_path_buf())
 }
 
 fn playwright() -> PathBuf {

@@ -13,15 +13,15 @@ const PROGRAMS: [(&str, &str, &str); 3] = [
 
 /// The programs that are there, or can be had, by their variables.
 pub(crate) fn clusters() -> Vec<(&'static str, Outcome<PathBuf>)> {
-    PROGRAMS.map(|(variable, package, place)| (variable, program(package, place))).into()
+    PROGRAMS.map(|(variable, package, location)| (variable, program(package, location))).into()
 }
 
-fn program(package: &str, place: &str) -> Outcome<PathBuf> {
-    let name = Path::new(place).file_name().and_then(|name| name.to_str()).unwrap_or(place);
+fn program(package: &str, location: &str) -> Outcome<PathBuf> {
+    let name = Path::new(location).file_name().and_then(|name| name.to_str()).unwrap_or(location);
     if let Some(found) = path::find_any(&[name]) {
         return Ok(found);
     }
-    let is_there = |folder: &Path| folder.join(place).is_file();
+    let is_there = |folder: &Path| folder.join(location).is_file();
     let unpack = |folder: &Path| apt::unpack(name, package, folder);
-    Ok(cache::ensure(package, is_there, unpack)?.join(place))
+    Ok(cache::ensure(package, is_there, unpack)?.join(location))
 }

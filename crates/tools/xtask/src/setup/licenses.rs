@@ -24,12 +24,14 @@ pub(crate) fn folder() -> Outcome<PathBuf> {
 pub(crate) fn copy_to(package: &Path) -> Outcome {
     let list = folder()?;
     for (file, name) in FILES {
-        let json = fs::read_to_string(list.join(file)).map_err(|why| format!("{file}: {why}"))?;
-        let license: Value = serde_json::from_str(&json).map_err(|why| format!("{file}: {why}"))?;
+        let json =
+            fs::read_to_string(list.join(file)).map_err(|error| format!("{file}: {error}"))?;
+        let license: Value =
+            serde_json::from_str(&json).map_err(|error| format!("{file}: {error}"))?;
         let text = license["licenseText"].as_str().ok_or(format!("{file} has no licenseText"))?;
 
         let text = format!("{}\n", text.replace(BLANK, HOLDERS).trim_end());
-        fs::write(package.join(name), text).map_err(|why| format!("{name}: {why}"))?;
+        fs::write(package.join(name), text).map_err(|error| format!("{name}: {error}"))?;
     }
     Ok(())
 }

@@ -84,8 +84,8 @@ fn for_strict() {
     is_installed("webkit", webkit().map(shown));
     is_installed("mdbook", mdbook().map(shown));
     is_installed("site tools", site_tools().map(shown));
-    for (what, place) in clusters() {
-        is_installed(what, place.map(shown));
+    for (what, path) in clusters() {
+        is_installed(what, path.map(shown));
     }
     is_installed("tables", tables().map(shown));
 }
@@ -93,7 +93,7 @@ fn for_strict() {
 /// True if a tool is there. Where, or why not, is printed.
 fn is_installed(what: &str, outcome: Outcome<String>) -> bool {
     match &outcome {
-        Ok(place) => report::note(&format!("{what:<13} {place}")),
+        Ok(location) => report::note(&format!("{what:<13} {location}")),
         Err(why) => report::note(&format!("{what:<13} is not there: {why}")),
     }
     outcome.is_ok()

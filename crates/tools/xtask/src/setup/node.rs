@@ -34,14 +34,14 @@ fn check_candidate(policy: &str) -> Outcome {
 
 /// The version of Node that is there already.
 fn present() -> Outcome<String> {
-    let wanted = format!("Node {}.{} or later with npm is needed", OLDEST.0, OLDEST.1);
+    let expected = format!("Node {}.{} or later with npm is needed", OLDEST.0, OLDEST.1);
     let version = run::answer(run::program("node").arg("--version"));
-    let version = version.map_err(|why| format!("{wanted}: {why}"))?;
+    let version = version.map_err(|why| format!("{expected}: {why}"))?;
     let version = version.trim().trim_start_matches('v');
     if release(version).is_none_or(|release| release < OLDEST) {
-        return Err(format!("{wanted}, found {version}"));
+        return Err(format!("{expected}, found {version}"));
     }
-    run::answer(run::npm().arg("--version")).map_err(|why| format!("{wanted}: {why}"))?;
+    run::answer(run::npm().arg("--version")).map_err(|why| format!("{expected}: {why}"))?;
     Ok(version.to_string())
 }
 
@@ -53,7 +53,7 @@ pub(crate) fn test_packages() -> Outcome<PathBuf> {
 /// Installs the locked packages of a folder, unless they are installed already.
 pub(super) fn packages(folder: &Path) -> Outcome<PathBuf> {
     let lock = folder.join("package-lock.json");
-    let lock = fs::read_to_string(&lock).map_err(|why| format!("{}: {why}", lock.display()))?;
+    let lock = fs::read_to_string(&lock).map_err(|error| format!("{}: {error}", lock.display()))?;
     let modules = folder.join("node_modules");
     // npm removes the folder before it installs, so what the stamp says was installed to its end.
     let stamp = modules.join(".installed-from");
@@ -63,7 +63,7 @@ pub(super) fn packages(folder: &Path) -> Outcome<PathBuf> {
     node()?;
     may_fetch(&format!("{} as locked", modules.display()), "npm ci")?;
     run::succeed(npm(folder).args(["ci", "--ignore-scripts"]))?;
-    fs::write(&stamp, lock).map_err(|why| format!("{}: {why}", stamp.display()))?;
+    fs::write(&stamp, lock).map_err(|error| format!("{}: {error}", stamp.display()))?;
     Ok(modules)
 }
 

@@ -18,8 +18,8 @@ impl NpmPackage<'_> {
     /// The folder of the package, which is installed if it is missing.
     pub(super) fn folder(&self) -> Outcome<PathBuf> {
         let Self { tool, name, version, files } = self;
-        let package = |place: &Path| place.join("node_modules").join(name);
-        let is_valid = |place: &Path| files.iter().all(|file| package(place).join(file).is_file());
+        let package = |path: &Path| path.join("node_modules").join(name);
+        let is_valid = |path: &Path| files.iter().all(|file| package(path).join(file).is_file());
         let install = |part: &Path| {
             node::node()?;
             may_fetch(tool, &format!("installing the npm package {name}"))?;
@@ -28,7 +28,7 @@ impl NpmPackage<'_> {
             run::succeed(npm.arg(format!("{name}@{version}")))
         };
 
-        let place = cache::ensure(&format!("{tool}-{version}"), is_valid, install)?;
-        Ok(package(&place))
+        let path = cache::ensure(&format!("{tool}-{version}"), is_valid, install)?;
+        Ok(package(&path))
     }
 }

@@ -10,7 +10,7 @@ pub(crate) fn firefox() -> Outcome<PathBuf> {
     const NAMES: [&str; 2] = ["firefox-esr", "firefox"];
     const PLACE: &str = "/Applications/Firefox.app/Contents/MacOS/firefox";
     let found = || {
-        let usual = Some(PathBuf::from(PLACE)).filter(|place| place.is_file());
+        let usual = Some(PathBuf::from(PLACE)).filter(|path| path.is_file());
         chosen("FIREFOX").or_else(|| path::find_any(&NAMES)).or(usual)
     };
     installed("Firefox", &["firefox-esr"], found)
@@ -20,24 +20,24 @@ pub(crate) fn firefox() -> Outcome<PathBuf> {
 pub(crate) fn webkit() -> Outcome<PathBuf> {
     let found = || {
         let has = |name| path::find_any(&[name]).is_some();
-        let place = || {
+        let path = || {
             let folders = ["x86_64-linux-gnu", "aarch64-linux-gnu"].map(PathBuf::from);
             let versions = ["webkit2gtk-4.1", "webkit2gtk-4.0", "webkitgtk-6.0"];
-            let mut places = folders.iter().flat_map(|folder| {
+            let mut paths = folders.iter().flat_map(|folder| {
                 versions.map(|version| {
                     PathBuf::from("/usr/lib").join(folder).join(version).join("MiniBrowser")
                 })
             });
-            places.find(|place| place.is_file())
+            paths.find(|path| path.is_file())
         };
-        let browser = chosen("WEBKIT").or_else(place);
+        let browser = chosen("WEBKIT").or_else(path);
         if has("WebKitWebDriver") && has("Xvfb") { browser } else { None }
     };
     installed("WebKit", &["webkit2gtk-driver", "xvfb"], found)
 }
 
 fn chosen(variable: &str) -> Option<PathBuf> {
-    env::var_os(variable).map(PathBuf::from).filter(|place| place.is_file())
+    env::var_os(variable).map(PathBuf::from).filter(|path| path.is_file())
 }
 
 fn installed(

@@ -21,7 +21,7 @@ pub(crate) fn find_any(names: &[&str]) -> Option<PathBuf> {
 
 fn find_in(folders: &[PathBuf], name: &str) -> Option<PathBuf> {
     let file = format!("{name}{}", env::consts::EXE_SUFFIX);
-    folders.iter().map(|folder| folder.join(&file)).find(|place| is_program(place))
+    folders.iter().map(|folder| folder.join(&file)).find(|path| is_program(path))
 }
 
 /// True if this program runs and prints the version `says`.
@@ -40,14 +40,14 @@ fn has_version(text: &str, sentence: &str) -> bool {
 }
 
 #[cfg(unix)]
-fn is_program(place: &Path) -> bool {
+fn is_program(path: &Path) -> bool {
     use std::os::unix::fs::PermissionsExt;
-    place.metadata().is_ok_and(|data| data.is_file() && data.permissions().mode() & 0o111 != 0)
+    path.metadata().is_ok_and(|data| data.is_file() && data.permissions().mode() & 0o111 != 0)
 }
 
 #[cfg(not(unix))]
-fn is_program(place: &Path) -> bool {
-    place.is_file()
+fn is_program(path: &Path) -> bool {
+    path.is_file()
 }
 
 #[cfg(test)]

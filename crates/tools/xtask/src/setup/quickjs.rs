@@ -25,7 +25,7 @@ pub(crate) fn copy_to(build: &Path) -> Outcome {
     let folder = folder()?;
     for (file, name) in FILES {
         std::fs::copy(folder.join(file), build.join(name))
-            .map_err(|why| format!("{name}: {why}"))?;
+            .map_err(|error| format!("{name}: {error}"))?;
     }
     Ok(())
 }

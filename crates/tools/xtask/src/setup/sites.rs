@@ -9,11 +9,11 @@ use std::path::{Path, PathBuf};
 /// A folder for `PYTHONPATH` with the packages in `web/sites/requirements.txt`.
 pub(crate) fn site_tools() -> Outcome<PathBuf> {
     let list = project::root().join("web/sites/requirements.txt");
-    let wanted = fs::read(&list).map_err(|why| format!("{}: {why}", list.display()))?;
-    let valid = |place: &Path| {
+    let wanted = fs::read(&list).map_err(|error| format!("{}: {error}", list.display()))?;
+    let valid = |path: &Path| {
         let mut python = run::program("python3");
-        python.args(["-c", "import material, mkdocs, sphinx.builders"]).env("PYTHONPATH", place);
-        place.is_dir() && run::answer(&mut python).is_ok()
+        python.args(["-c", "import material, mkdocs, sphinx.builders"]).env("PYTHONPATH", path);
+        path.is_dir() && run::answer(&mut python).is_ok()
     };
     let install = |part: &Path| {
         may_fetch("MkDocs with Sphinx", "pip install")?;

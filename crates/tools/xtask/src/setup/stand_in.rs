@@ -27,8 +27,8 @@ pub(crate) fn play(mut arguments: impl Iterator<Item = OsString>) -> Option<Exit
     };
     match fs::copy(input, output) {
         Ok(_) => Some(ExitCode::SUCCESS),
-        Err(why) => {
-            eprintln!("{input}: {why}");
+        Err(error) => {
+            eprintln!("{input}: {error}");
             Some(ExitCode::FAILURE)
         }
     }
@@ -38,10 +38,10 @@ pub(crate) fn play(mut arguments: impl Iterator<Item = OsString>) -> Option<Exit
 pub(crate) fn folder() -> Outcome<PathBuf> {
     let folder = cache::home()?.join("without-wasm-opt");
     let program = folder.join(format!("wasm-opt{}", std::env::consts::EXE_SUFFIX));
-    let myself = std::env::current_exe().map_err(|why| why.to_string())?;
+    let myself = std::env::current_exe().map_err(|error| error.to_string())?;
     fs::create_dir_all(&folder)
         .and_then(|()| fs::copy(myself, &program))
-        .map_err(|why| format!("{}: {why}", program.display()))?;
+        .map_err(|error| format!("{}: {error}", program.display()))?;
     Ok(folder)
 }
 

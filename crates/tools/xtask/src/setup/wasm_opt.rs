@@ -13,13 +13,13 @@ pub(crate) fn wasm_opt() -> Outcome<PathBuf> {
     if let Some(folder) = path::find("wasm-opt", &text) {
         return Ok(folder);
     }
-    let programs = |place: &Path| place.join("node_modules/.bin");
-    let valid = |place: &Path| path::answers(&programs(place).join("wasm-opt"), &text);
+    let programs = |path: &Path| path.join("node_modules/.bin");
+    let valid = |path: &Path| path::answers(&programs(path).join("wasm-opt"), &text);
     let install = |part: &Path| {
         node::node().map_err(|why| format!("wasm-opt {BINARYEN} is not on PATH, and {why}"))?;
         may_fetch(&text, "installing the npm package binaryen")?;
         let package = format!("binaryen@{BINARYEN}.0.0");
         run::succeed(npm(part).args(["install", "--no-save", &package]))
     };
-    cache::ensure(&format!("binaryen-{BINARYEN}"), valid, install).map(|place| programs(&place))
+    cache::ensure(&format!("binaryen-{BINARYEN}"), valid, install).map(|path| programs(&path))
 }

@@ -166,7 +166,7 @@ fn concurrency() -> String {
 
 /// The files `*.test.mjs` in this folder. Older Nodes do not look for a pattern themselves.
 fn test_files(folder: &Path) -> Outcome<Vec<PathBuf>> {
-    let entries = fs::read_dir(folder).map_err(|why| format!("{}: {why}", folder.display()))?;
+    let entries = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     let files = entries.flatten().map(|entry| entry.path());
     let mut files: Vec<PathBuf> =
         files.filter(|file| file.to_string_lossy().ends_with(SUFFIX)).collect();

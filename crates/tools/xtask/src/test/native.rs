@@ -35,9 +35,9 @@ pub(super) fn native(plan: &Plan, counts: &mut Counts) -> Outcome {
 /// implementation's tables. Those whose programs cannot be had are left out, with a word.
 pub(super) fn others(counts: &mut Counts) -> Outcome {
     let mut clusters = workspace::cargo("test", &["raft-lab"]);
-    for (variable, place) in setup::clusters() {
-        if let Ok(place) = place {
-            clusters.env(variable, place);
+    for (variable, path) in setup::clusters() {
+        if let Ok(path) = path {
+            clusters.env(variable, path);
         }
     }
     let clusters = clusters.args(["--test", "real", "--", "--ignored", "--nocapture"]);

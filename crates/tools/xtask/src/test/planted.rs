@@ -184,13 +184,13 @@ const ENGINE_CRATES: [&str; 4] =
 /// Makes a workspace of the engine alone, with all faults in it.
 fn plant(copy: &Path) -> Outcome {
     let mut tree = Tree::read(&project::root())?;
-    tree.keep(|place| {
-        ["Cargo.toml", "Cargo.lock"].iter().chain(&ENGINE_CRATES).any(|it| place.starts_with(it))
+    tree.keep(|path| {
+        ["Cargo.toml", "Cargo.lock"].iter().chain(&ENGINE_CRATES).any(|it| path.starts_with(it))
     });
     tree.edit("Cargo.toml", |manifest| Ok(engine_manifest(manifest)))?;
     for (number, fault) in all() {
-        let place = format!("crates/raft/src/{}", fault.file);
-        tree.edit(&place, |source| with_fault(source, number, fault))?;
+        let location = format!("crates/raft/src/{}", fault.file);
+        tree.edit(&location, |source| with_fault(source, number, fault))?;
     }
     tree.edit("crates/raft/src/lib.rs", |source| Ok(format!("{source}{CHOICE}")))?;
     tree.write(copy)
@@ -227,7 +227,7 @@ fn fails(copy: &Path, test: &Test, fault: Option<usize>, percent: u64) -> Outcom
     if let Some(number) = fault {
         cargo.env("PLANTED", number.to_string());
     }
-    let output = cargo.output().map_err(|why| format!("cargo could not be run: {why}"))?;
+    let output = cargo.output().map_err(|error| format!("cargo could not be run: {error}"))?;
     has_failed(&String::from_utf8_lossy(&output.stdout)).ok_or_else(|| {
         format!("{} did not run:\n{}", test.name, String::from_utf8_lossy(&output.stderr))
     })

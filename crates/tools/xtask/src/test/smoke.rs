@@ -17,7 +17,7 @@ struct Listed {
 /// Runs the listed tests on the development page.
 pub(super) fn run(counts: &mut Counts) -> Outcome {
     let text = fs::read_to_string(project::root().join(LIST));
-    let tests = parse(&text.map_err(|why| format!("{LIST}: {why}"))?)?;
+    let tests = parse(&text.map_err(|error| format!("{LIST}: {error}"))?)?;
     let mut names: Vec<String> = tests.iter().map(|test| test.file.clone()).collect();
     names.sort();
     names.dedup();

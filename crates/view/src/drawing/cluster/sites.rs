@@ -26,13 +26,13 @@ pub(crate) fn sites(details: &SiteDetails, ring: &Ring, language: Language) -> V
 
         // Among many sites, the middle of a line may lie behind a box. Its far end never does.
         let inset = (8.0 / from.distance(to).max(1.0)).min(0.5);
-        let share = match details.selected {
+        let fraction = match details.selected {
             _ if boxes.len() <= MAX_LABELLED => 0.5,
             Some(selected) if selected == one => 1.0 - inset,
             Some(selected) if selected == other => inset,
             Some(_) | None => continue,
         };
-        labels.push(round_trip(details, (one, other), language).at(from.toward(to, share)));
+        labels.push(round_trip(details, (one, other), language).at(from.toward(to, fraction)));
     }
 
     shapes.extend(boxes.iter().map(|frame| site(details, frame, language)));
@@ -64,11 +64,11 @@ fn site(details: &SiteDetails, frame: &SiteBox, language: Language) -> Shape {
 
     // The outline shows a fault too, so its word gives way to the name.
     let inset = PADDING + 3.0;
-    let room = rect.width - 2.0 * inset;
+    let space = rect.width - 2.0 * inset;
     let baseline = rect.y + HEADING - 5.0;
     let font = Font::SMALL.bold().anchored(Anchor::Start);
-    let name = font.shortened_name(site.name(), room);
-    let rest = room - font.width(&name);
+    let name = font.shortened_name(site.name(), space);
+    let rest = space - font.width(&name);
     shapes.push(Shape::text(name, Point::new(rect.x + inset, baseline), font, Colour::Ink));
 
     let font = Font::SMALL.anchored(Anchor::End);

@@ -181,8 +181,9 @@ impl LogsDrawing<'_> {
             return;
         };
 
-        if let CellMark::Pointer(Pointer { position: place, .. }) = &mut mark {
-            place.x = (place.x + (column - cell.columns.start) as f64) / cell.columns.len() as f64;
+        if let CellMark::Pointer(Pointer { position, .. }) = &mut mark {
+            position.x =
+                (position.x + (column - cell.columns.start) as f64) / cell.columns.len() as f64;
         }
         cell.marks.push(mark);
     }
@@ -199,13 +200,13 @@ impl LogsDrawing<'_> {
         let leaders = self.panel.table.rows.iter().filter(|row| row.role == RoleKind::Leader);
         let Some(leader) = leaders.max_by_key(|row| row.term) else { return };
 
-        let room = self.width(place.columns.clone()) - 2.0 * GAP;
+        let space = self.width(place.columns.clone()) - 2.0 * GAP;
         let forms = [
             text!(self.language, "logs-conflicts-with", server = leader.id),
             text!(self.language, "logs-conflict").to_owned(),
         ];
         // These words have many narrow letters.
-        let note = forms.into_iter().find(|form| 0.93 * Font::SMALL.width(form) <= room);
+        let note = forms.into_iter().find(|form| 0.93 * Font::SMALL.width(form) <= space);
         place.marks.extend(note.map(CellMark::ConflictNote));
     }
 

@@ -44,7 +44,7 @@ pub(super) fn role_box(
     shapes.push(Shape::text(name, at, font, if is_down { Colour::Muted } else { Colour::Ink }));
 
     let mut servers = panel.servers.clone();
-    servers.retain(|(_, standing, _)| diagram_role(*standing) == role);
+    servers.retain(|(_, role_kind, _)| diagram_role(*role_kind) == role);
     let ids: Vec<NodeId> = servers.iter().map(|(id, ..)| *id).collect();
     let name_width = text_width(name, font.size).max(41.0);
     let mut placed = chips(area, name_width, &ids);

@@ -51,11 +51,11 @@ pub struct ArrowDrawing {
 impl RolesDrawing {
     /// Lays out the diagram in an area of this size.
     #[must_use]
-    pub fn of(panel: &RolesPanel, room: Size, language: Language) -> Self {
+    pub fn of(panel: &RolesPanel, space: Size, language: Language) -> Self {
         let taken = panel.transitions.iter().map(|kind| &kind.latest);
         let has_pre_vote = panel.extra_roles.pre_vote
             || taken.clone().any(|transition| transition.from == RoleKind::PreCandidate);
-        let layout = RoleLayout::new(room, has_pre_vote);
+        let layout = RoleLayout::new(space, has_pre_vote);
 
         // An unusual arrow lies behind the labels of the others.
         let mut pairs = layout.standard_arrows();
@@ -68,7 +68,7 @@ impl RolesDrawing {
         // Four boxes in a row have no room for larger names.
         let font = if has_pre_vote { Font::SMALL } else { Font::TEXT };
         let boxes = layout.boxes.iter().map(|area| role_box(*area, font.bold(), panel, language));
-        let Rect { x, y, width, height } = view_box(layout.size, room);
+        let Rect { x, y, width, height } = view_box(layout.size, space);
         Self {
             view_box: format!("{} {} {} {}", x.px(), y.px(), width.px(), height.px()),
             arrows: pairs.into_iter().map(|pair| arrow(pair, &layout, panel, language)).collect(),

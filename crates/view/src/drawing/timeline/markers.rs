@@ -73,8 +73,8 @@ impl Plot {
             shapes.push(label.stroke(Colour::Panel, 3.0));
         }
 
-        let place = Point::new(self.scale.x(marker.time), 0.0);
-        Shape::group(shapes).at(place).marked(mark).titled(&marker.label)
+        let position = Point::new(self.scale.x(marker.time), 0.0);
+        Shape::group(shapes).at(position).marked(mark).titled(&marker.label)
     }
 }
 

@@ -141,14 +141,14 @@ impl Plot {
     fn both(panel: &TimelinePanel, scale: Scale, top: f64, height: f64) -> (Self, Option<Self>) {
         let timeline = &panel;
         let runs = if timeline.compared.is_some() { 2.0 } else { 1.0 };
-        let share = (height - top - Tracks::AXIS).max(1.0) / runs;
+        let fraction = (height - top - Tracks::AXIS).max(1.0) / runs;
         let band = if panel.band.is_some() { leaders::HEIGHT + 2.0 } else { 0.0 };
-        let has_rows = panel.band.is_none() || share - band >= MIN_ROWS_HEIGHT;
+        let has_rows = panel.band.is_none() || fraction - band >= MIN_ROWS_HEIGHT;
 
         let plot = |count: usize, is_lower: bool| {
-            let top = if is_lower { top + share } else { top };
-            let room = if has_rows { share - band - 4.0 * (runs - 1.0) } else { 0.0 };
-            Self { scale, top, tracks: Tracks::within(count, top + band, room, height), has_rows }
+            let top = if is_lower { top + fraction } else { top };
+            let space = if has_rows { fraction - band - 4.0 * (runs - 1.0) } else { 0.0 };
+            Self { scale, top, tracks: Tracks::within(count, top + band, space, height), has_rows }
         };
         let other = timeline.compared.as_ref().map(|it| plot(it.bands.len(), !is_below(timeline)));
         (plot(timeline.bands.len(), is_below(timeline)), other)
@@ -332,13 +332,13 @@ impl Plot {
         let Stamped { record, time, server, .. } = lines[0];
         let title =
             lines.iter().fold(format!("{time} {server}"), |text, it| text + "\n" + &it.value);
-        let place = Point::new(self.scale.x(time), self.tracks.y(row_of(server)));
+        let position = Point::new(self.scale.x(time), self.tracks.y(row_of(server)));
         (
             record,
             Shape::circle(3.0)
                 .fill(Colour::Panel)
                 .stroke(Colour::Ink, 1.5)
-                .at(place)
+                .at(position)
                 .titled(&title),
         )
     }

@@ -126,8 +126,8 @@ impl Ring {
             (0..count).map(|slot| on_circle(angle(slot as f64, count))).collect();
         let (left, right) = bounds(unit.iter().map(|point| point.x));
         let (top, bottom) = bounds(unit.iter().map(|point| point.y));
-        let fit = |room: f64, margin: f64, extent: f64| {
-            if extent < 0.01 { f64::INFINITY } else { (room - 2.0 * margin).max(20.0) / extent }
+        let fit = |space: f64, margin: f64, extent: f64| {
+            if extent < 0.01 { f64::INFINITY } else { (space - 2.0 * margin).max(20.0) / extent }
         };
         let tallest = if size.width < NARROW { TALLEST_IF_NARROW } else { TALLEST };
         let across = fit(size.width, margin.width, right - left);
@@ -144,9 +144,9 @@ impl Ring {
         // The nearest neighbours keep a gap between them.
         let mut radius = operation;
         if count > 1 {
-            for (slot, (_, place)) in places.iter().enumerate() {
+            for (slot, (_, position)) in places.iter().enumerate() {
                 let (_, next) = places[(slot + 1) % count];
-                radius = radius.min(0.44 * place.distance(next));
+                radius = radius.min(0.44 * position.distance(next));
             }
         }
         Self { size, center, axes, positions: places, boxes: Vec::new(), radius }
@@ -180,25 +180,25 @@ impl Ring {
         self.size.height < LOW && self.boxes.is_empty() && self.positions.len() <= MAX_WITH_LABELS
     }
 
-    /// The position of a server's label relative to `place`, outside the ring.
+    /// The position of a server's label relative to `position`, outside the ring.
     #[must_use]
-    pub(crate) fn label(&self, place: Point) -> (Point, Anchor) {
+    pub(crate) fn label(&self, position: Point) -> (Point, Anchor) {
         if !self.boxes.is_empty() {
             return (Point::new(0.0, self.radius + 15.0), Anchor::Middle);
         }
         if self.has_side_labels() {
             let beside = self.radius + 6.0;
-            if place.x < self.center.x - 1.0 {
+            if position.x < self.center.x - 1.0 {
                 return (Point::new(-beside, 4.0), Anchor::End);
             }
             return (Point::new(beside, 4.0), Anchor::Start);
         }
         if self.positions.len() <= MAX_WITH_LABELS {
-            let above = place.y < self.center.y - 1.0;
+            let above = position.y < self.center.y - 1.0;
             let y = if above { -self.radius - 8.0 } else { self.radius + 17.0 };
             return (Point::new(0.0, y), Anchor::Middle);
         }
-        let (x, y) = (place.x - self.center.x, place.y - self.center.y);
+        let (x, y) = (position.x - self.center.x, position.y - self.center.y);
         let far = (self.radius + 8.0) / x.hypot(y).max(1.0);
         let anchor = match x / self.axes.0.max(1.0) {
             ..-0.3 => Anchor::End,
@@ -212,8 +212,8 @@ impl Ring {
     /// keep their places, or if they stand in sites.
     #[must_use]
     pub(crate) fn border(&self, groups: &[NodeSet]) -> Option<Border> {
-        let group = |place: usize| {
-            let (id, _) = self.positions.get(place % self.positions.len().max(1))?;
+        let group = |position: usize| {
+            let (id, _) = self.positions.get(position % self.positions.len().max(1))?;
             groups.iter().position(|group| group.contains(*id))
         };
         let count = self.positions.len();
@@ -248,8 +248,8 @@ impl Ring {
     /// area.
     fn outer(&self, unit: Point) -> Point {
         let edge = |direction: f64, axis: f64, center: f64, end: f64| {
-            let room = if direction < 0.0 { center } else { end - center };
-            (room - 4.0) / (direction.abs() * axis).max(0.001)
+            let space = if direction < 0.0 { center } else { end - center };
+            (space - 4.0) / (direction.abs() * axis).max(0.001)
         };
         let across = edge(unit.x, self.axes.0, self.center.x, self.size.width);
         let down = edge(unit.y, self.axes.1, self.center.y, self.size.height);
@@ -319,9 +319,9 @@ fn bounds(values: impl Iterator<Item = f64>) -> (f64, f64) {
 /// unless a group fills half of it or more. Then it is far enough from that group that no link
 /// inside it crosses a border.
 fn hub(gaps: &[usize], count: usize) -> Point {
-    let arc = |place: usize| {
-        let begin = gaps[place];
-        let end = gaps[(place + 1) % gaps.len()];
+    let arc = |position: usize| {
+        let begin = gaps[position];
+        let end = gaps[(position + 1) % gaps.len()];
         let servers = (end + count - begin - 1) % count + 1;
         (servers, begin)
     };
@@ -346,7 +346,9 @@ fn bend(begin: Point, through: Point, end: Point) -> Vec<Point> {
         2.0 * through.x - (begin.x + end.x) / 2.0,
         2.0 * through.y - (begin.y + end.y) / 2.0,
     );
-    let at = |share: f64| begin.toward(control, share).toward(control.toward(end, share), share);
+    let at = |fraction: f64| {
+        begin.toward(control, fraction).toward(control.toward(end, fraction), fraction)
+    };
     (0..=24).map(|step| at(f64::from(step) / 24.0)).collect()
 }
 
@@ -382,10 +384,10 @@ mod tests {
         {
             for count in 1..=25 {
                 let ring = Ring::of(NodeSet::first(count), size);
-                for (place, (_, one)) in ring.positions().iter().enumerate() {
+                for (position, (_, one)) in ring.positions().iter().enumerate() {
                     assert!(ring.radius <= one.x && one.x <= size.width - ring.radius);
                     assert!(ring.radius <= one.y && one.y <= size.height - ring.radius);
-                    for (_, other) in &ring.positions()[place + 1..] {
+                    for (_, other) in &ring.positions()[position + 1..] {
                         assert!(2.0 * ring.radius < one.distance(*other), "{count} servers");
                     }
                 }
@@ -396,10 +398,10 @@ mod tests {
     #[test]
     fn the_first_server_is_at_the_top_left_and_the_rest_follow_clockwise() {
         let ring = Ring::of(NodeSet::first(5), STAGE);
-        let place = |number| ring.position(id(number)).expect("it is on the ring");
-        assert!(place(1).x < place(2).x && (place(1).y - place(2).y).abs() < 0.1);
-        assert!(place(2).x < place(3).x && place(2).y < place(3).y);
-        assert!(place(3).y < place(4).y && place(5).x < place(4).x);
+        let position = |number| ring.position(id(number)).expect("it is on the ring");
+        assert!(position(1).x < position(2).x && (position(1).y - position(2).y).abs() < 0.1);
+        assert!(position(2).x < position(3).x && position(2).y < position(3).y);
+        assert!(position(3).y < position(4).y && position(5).x < position(4).x);
     }
 
     #[test]

@@ -70,12 +70,12 @@ impl Cell {
         2.0 * self.radius + 5.0 + if self.has_label { LABEL } else { 0.0 }
     }
 
-    /// The size of a site's box if its servers stand in so many lines. A name widens it up to `share`.
-    fn box_size(self, site: &Site, lines: usize, share: f64) -> Size {
+    /// The size of a site's box if its servers stand in so many lines. A name widens it up to `fraction`.
+    fn box_size(self, site: &Site, lines: usize, fraction: f64) -> Size {
         const STATUS: f64 = 50.0;
         let count = site.servers().len();
         let columns = count.div_ceil(lines);
-        let heading = (text_width(site.name(), 14.0) + STATUS).min(share - 2.0 * PADDING);
+        let heading = (text_width(site.name(), 14.0) + STATUS).min(fraction - 2.0 * PADDING);
         Size {
             width: heading.max(columns as f64 * self.width()) + 2.0 * PADDING,
             height: HEADING + count.div_ceil(columns) as f64 * self.height() + PADDING,
@@ -118,16 +118,16 @@ fn in_rows(sites: &[Site], rows: &[&[usize]], cell: Cell, area: Size) -> Option<
     let mut height = 0.0;
     for (number, row) in rows.iter().enumerate() {
         let gaps = (row.len() - 1) as f64;
-        let room = area.width - 2.0 * MARGIN - gaps * gap.width;
-        let sizes = box_sizes(sites, row, cell, room)?;
+        let space = area.width - 2.0 * MARGIN - gaps * gap.width;
+        let sizes = box_sizes(sites, row, cell, space)?;
         let width: f64 = sizes.iter().map(|size| size.width).sum();
 
         // The first and the last of three rows stay closer together, so that the boxes form a ring.
         let is_inset = rows.len() == 3 && number != 1;
-        let spare = (room - width).min(150.0 * gaps) * if is_inset { 0.3 } else { 1.0 };
+        let spare = (space - width).min(150.0 * gaps) * if is_inset { 0.3 } else { 1.0 };
         let tallest = sizes.iter().map(|size| size.height).fold(0.0, f64::max);
 
-        let mut x = MARGIN + (room - width - spare) / 2.0;
+        let mut x = MARGIN + (space - width - spare) / 2.0;
         for (&position, size) in row.iter().zip(sizes) {
             let y = height + (tallest - size.height) / 2.0;
             let rect = Rect { x, y, width: size.width, height: size.height };
@@ -151,14 +151,14 @@ fn in_rows(sites: &[Site], rows: &[&[usize]], cell: Cell, area: Size) -> Option<
 }
 
 /// The sizes of the boxes of one row, with the fewest lines of servers that fit into this width.
-fn box_sizes(sites: &[Site], row: &[usize], cell: Cell, room: f64) -> Option<Vec<Size>> {
-    let share = room / row.len() as f64;
+fn box_sizes(sites: &[Site], row: &[usize], cell: Cell, space: f64) -> Option<Vec<Size>> {
+    let fraction = space / row.len() as f64;
     for lines in 1..=MAX_LINES {
         // Names give way before servers do.
-        for share in [share, 0.6 * share] {
+        for fraction in [fraction, 0.6 * fraction] {
             let sizes: Vec<Size> =
-                row.iter().map(|it| cell.box_size(&sites[*it], lines, share)).collect();
-            if sizes.iter().map(|size| size.width).sum::<f64>() <= room + 0.01 {
+                row.iter().map(|it| cell.box_size(&sites[*it], lines, fraction)).collect();
+            if sizes.iter().map(|size| size.width).sum::<f64>() <= space + 0.01 {
                 return Some(sizes);
             }
         }

@@ -98,11 +98,11 @@ impl Landmarks {
     }
 }
 
-/// Splits an index off its stack, unless that gives more than `room` columns.
-fn open(columns: &mut Vec<LogColumn>, index: u64, room: usize) {
+/// Splits an index off its stack, unless that gives more than `space` columns.
+fn open(columns: &mut Vec<LogColumn>, index: u64, space: usize) {
     let Some(position) = columns.iter().position(|column| column.contains(index)) else { return };
     let LogColumn { first, last } = columns[position];
-    if columns.len() + usize::from(first < index) + usize::from(index < last) > room {
+    if columns.len() + usize::from(first < index) + usize::from(index < last) > space {
         return;
     }
 

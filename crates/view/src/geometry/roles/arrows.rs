@@ -136,12 +136,12 @@ impl RoleLayout {
     fn skip(&self, from: RoleKind, to: RoleKind) -> Arrow {
         let top = self.rect(to).y;
         let y = top - (self.headroom() - 4.0).min(54.0);
-        let share = match from {
+        let fraction = match from {
             Down => 0.05,
             Follower => 0.55,
             RoleKind::Learner | PreCandidate | Candidate | Leader => 0.95,
         };
-        let end = across(self.rect(to), share);
+        let end = across(self.rect(to), fraction);
         let start = across(self.rect(from), if self.is_narrow { 0.6 } else { 0.9 });
         let start_y = if from == Down { bottom(self.rect(Down)) } else { top };
 
@@ -160,8 +160,8 @@ impl RoleLayout {
     /// An arrow into Follower. In a low diagram, that of Candidate joins that of Pre-candidate.
     fn back(&self, from: RoleKind) -> Arrow {
         let top = bottom(self.rect(from));
-        let room = 0.86 * (self.size.height - top) - 14.0;
-        let has_three = self.has_pre_vote && room >= THREE_LEVELS;
+        let space = 0.86 * (self.size.height - top) - 14.0;
+        let has_three = self.has_pre_vote && space >= THREE_LEVELS;
         let levels = if has_three { 3.0 } else { 2.0 };
         let level = match from {
             Leader => levels,
@@ -169,7 +169,7 @@ impl RoleLayout {
             Down | RoleKind::Learner | Follower | PreCandidate => 1.0,
         };
 
-        let y = top + room - ((room + 2.0) / levels * (levels - level)).round();
+        let y = top + space - ((space + 2.0) / levels * (levels - level)).round();
         let start = across(self.rect(from), if self.is_narrow { 0.8 } else { 0.6 });
         let end = 16.0 + 16.0 * (levels - level);
 
@@ -190,8 +190,8 @@ impl RoleLayout {
 }
 
 /// The horizontal position at this share of a box's width.
-fn across(rect: Rect, share: f64) -> f64 {
-    (rect.x + share * rect.width).round()
+fn across(rect: Rect, fraction: f64) -> f64 {
+    (rect.x + fraction * rect.width).round()
 }
 
 fn bottom(rect: Rect) -> f64 {

@@ -28,13 +28,13 @@ pub(crate) struct RoleLayout {
 
 impl RoleLayout {
     /// The diagram for an area of this size.
-    pub(crate) fn new(room: Size, has_pre_vote: bool) -> Self {
+    pub(crate) fn new(space: Size, has_pre_vote: bool) -> Self {
         let min_width = if has_pre_vote { NARROW_WITH_PRE_VOTE } else { NARROW };
-        let is_narrow = room.width < min_width;
+        let is_narrow = space.width < min_width;
         let max_height = if is_narrow { MAX_NARROW_HEIGHT } else { MAX_HEIGHT };
         let size = Size {
-            width: room.width.floor().clamp(MIN_WIDTH, MAX_WIDTH),
-            height: room.height.floor().clamp(MIN_HEIGHT, max_height),
+            width: space.width.floor().clamp(MIN_WIDTH, MAX_WIDTH),
+            height: space.height.floor().clamp(MIN_HEIGHT, max_height),
         };
 
         let growth = (size.height - MIN_HEIGHT) / (max_height - MIN_HEIGHT);
@@ -108,8 +108,8 @@ const fn row(is_narrow: bool, has_pre_vote: bool) -> &'static [(RoleKind, f64, f
 
 /// The visible part of the plane in an area, with a diagram of this size in the middle. Only an area that is too
 /// small scales it.
-pub(crate) fn view_box(size: Size, room: Size) -> Rect {
-    let width = size.width.max(room.width);
-    let height = size.height.max(room.height);
+pub(crate) fn view_box(size: Size, space: Size) -> Rect {
+    let width = size.width.max(space.width);
+    let height = size.height.max(space.height);
     Rect { x: (size.width - width) / 2.0, y: (size.height - height) / 2.0, width, height }
 }

@@ -32,7 +32,7 @@ struct Grid {
 
 impl Grid {
     /// The grid with the largest chips that have room for so many letters.
-    fn fitting(room: Rect, count: usize, letters: u8) -> Option<Self> {
+    fn fitting(space: Rect, count: usize, letters: u8) -> Option<Self> {
         let min_width = LETTER_WIDTH * f64::from(letters) + if letters > 1 { 3.0 } else { 0.0 };
         let min_height = match letters {
             0 => 0.0,
@@ -43,8 +43,8 @@ impl Grid {
         let mut best: Option<Self> = None;
         for rows in 1..=MAX_ROWS {
             let columns = count.div_ceil(rows);
-            let width = LARGEST.min((room.width + GAP) / columns as f64 - GAP);
-            let height = LARGEST.min((room.height + GAP) / rows as f64 - GAP);
+            let width = LARGEST.min((space.width + GAP) / columns as f64 - GAP);
+            let height = LARGEST.min((space.height + GAP) / rows as f64 - GAP);
             if letters > 0 && (width < min_width || height < min_height) {
                 continue;
             }
@@ -67,7 +67,7 @@ pub(crate) fn chips(area: RoleArea, name_width: f64, servers: &[NodeId]) -> Vec<
     let rect = area.rect;
     let left = if area.is_low() { name_width + 9.0 } else { 3.0 };
     let top = if area.is_low() { 2.0 } else { area.name_height() };
-    let room = Rect {
+    let space = Rect {
         x: rect.x + left,
         y: rect.y + top,
         width: rect.width - left - 3.0,
@@ -79,11 +79,12 @@ pub(crate) fn chips(area: RoleArea, name_width: f64, servers: &[NodeId]) -> Vec<
     let labels = [(Some("S"), digits + 1), (Some(""), digits), (None, 0)];
     let fitting = labels
         .into_iter()
-        .find_map(|(prefix, letters)| Some((prefix, Grid::fitting(room, count, letters)?)));
+        .find_map(|(prefix, letters)| Some((prefix, Grid::fitting(space, count, letters)?)));
     let Some((prefix, Grid { columns, width, height })) = fitting else { return Vec::new() };
 
-    let left = room.x + (room.width + GAP - (width + GAP) * columns as f64) / 2.0;
-    let top = room.y + (room.height + GAP - (height + GAP) * count.div_ceil(columns) as f64) / 2.0;
+    let left = space.x + (space.width + GAP - (width + GAP) * columns as f64) / 2.0;
+    let top =
+        space.y + (space.height + GAP - (height + GAP) * count.div_ceil(columns) as f64) / 2.0;
     let mut chips = Vec::new();
     for (position, id) in servers.iter().enumerate() {
         let x = left + (width + GAP) * (position % columns) as f64;

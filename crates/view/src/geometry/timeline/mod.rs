@@ -45,9 +45,9 @@ impl Scale {
     /// The moment at this position, limited to the edges.
     #[must_use]
     pub fn time(&self, x: f64) -> Time {
-        let share = ((x - self.left) / self.width.max(1.0)).clamp(0.0, 1.0);
+        let fraction = ((x - self.left) / self.width.max(1.0)).clamp(0.0, 1.0);
         let length = self.to.since(self.from).0 as f64;
-        self.from + Duration((length * share).round() as u64)
+        self.from + Duration((length * fraction).round() as u64)
     }
 }
 
@@ -72,11 +72,11 @@ impl Tracks {
     /// Bands farther apart than this say no more.
     const WIDEST: f64 = 17.0;
 
-    /// The bands of this many servers, in the middle of the part of an area that starts at `top`, and is `room` high.
-    pub(crate) fn within(count: usize, top: f64, room: f64, height: f64) -> Self {
-        let step = (room / count.max(1) as f64).min(Self::WIDEST);
+    /// The bands of this many servers, in the middle of the part of an area that starts at `top`, and is `space` high.
+    pub(crate) fn within(count: usize, top: f64, space: f64, height: f64) -> Self {
+        let step = (space / count.max(1) as f64).min(Self::WIDEST);
         let used = step * count.max(1) as f64;
-        Self { top: top + step / 2.0 + (room - used) / 2.0, step, count, height }
+        Self { top: top + step / 2.0 + (space - used) / 2.0, step, count, height }
     }
 
     /// The area of these bands: its upper edge and its height.
@@ -87,8 +87,8 @@ impl Tracks {
 
     /// The position of the band with this number.
     #[must_use]
-    pub(crate) fn y(&self, place: usize) -> f64 {
-        self.top + self.step * place as f64
+    pub(crate) fn y(&self, position: usize) -> f64 {
+        self.top + self.step * position as f64
     }
 
     /// The upper edge of the plot.
@@ -174,18 +174,18 @@ pub(crate) fn ticks(from: Time, to: Time, at_most: usize) -> Vec<Time> {
 #[must_use]
 pub(crate) fn place_labels(labels: &[(f64, f64, u8)], right: f64) -> Vec<bool> {
     let mut order: Vec<usize> = (0..labels.len()).collect();
-    sim::sort_by_key(&mut order, |&place| std::cmp::Reverse(labels[place].2));
+    sim::sort_by_key(&mut order, |&position| std::cmp::Reverse(labels[position].2));
     let mut shown = vec![false; labels.len()];
     let mut taken: Vec<(f64, f64)> = Vec::new();
-    for place in order {
-        let (begin, width, _) = labels[place];
+    for position in order {
+        let (begin, width, _) = labels[position];
         let end = begin + width;
         let hides = |(other, _, _): &(f64, f64, u8)| begin + 6.0 < *other && *other < end;
         if end <= right
             && !labels.iter().any(hides)
             && taken.iter().all(|(from, to)| end < *from || *to < begin)
         {
-            shown[place] = true;
+            shown[position] = true;
             taken.push((begin, end));
         }
     }

@@ -37,8 +37,8 @@ impl OverviewLayout {
 
     /// The moment at this share of the width.
     #[must_use]
-    pub fn time(&self, share: f64) -> Time {
-        Time::ZERO + Duration((share.clamp(0.0, 1.0) * self.length()) as u64)
+    pub fn time(&self, fraction: f64) -> Time {
+        Time::ZERO + Duration((fraction.clamp(0.0, 1.0) * self.length()) as u64)
     }
 
     /// True if there is room for names, or for an axis.
@@ -59,11 +59,11 @@ impl OverviewLayout {
 
     /// The position of the line with this number.
     #[must_use]
-    pub fn y(&self, place: usize) -> f64 {
+    pub fn y(&self, position: usize) -> f64 {
         let pitch = self.pitch();
         let used = pitch * self.count as f64;
         let top = (self.bottom() - used) / 2.0;
-        top + pitch * (place as f64 + 0.5)
+        top + pitch * (position as f64 + 0.5)
     }
 
     /// True if there is room for a name beside each line.
@@ -90,9 +90,12 @@ mod tests {
             for count in [1, 2, 3, 20, 256] {
                 let lanes =
                     OverviewLayout::of(count, Time::ms(5_000), Size { width: 800.0, height });
-                for place in 0..count {
-                    assert!(0.0 < lanes.y(place) && lanes.y(place) < lanes.bottom());
-                    assert!(place == 0 || lanes.y(place - 1) + lanes.thick(true) <= lanes.y(place));
+                for position in 0..count {
+                    assert!(0.0 < lanes.y(position) && lanes.y(position) < lanes.bottom());
+                    assert!(
+                        position == 0
+                            || lanes.y(position - 1) + lanes.thick(true) <= lanes.y(position)
+                    );
                 }
             }
         }

@@ -64,8 +64,8 @@ const SHOWN: usize = 24;
 /// The last requests, newest first.
 pub(crate) fn latest(store: &Store) -> Vec<RequestView> {
     let world = store.timeline().world();
-    let ended = world.completed_from(world.completed().saturating_sub(SHOWN));
-    let mut lives: Vec<&ClientRequest> = ended.chain(world.pending()).collect();
+    let completed = world.completed_from(world.completed().saturating_sub(SHOWN));
+    let mut lives: Vec<&ClientRequest> = completed.chain(world.pending()).collect();
 
     // A watch continues, and stays in sight.
     let watches = |status: &ClientRequest| matches!(status.status, RequestStatus::Watching(_));

@@ -80,7 +80,7 @@ fn item(store: &Store, label: &str, key: &'static str, actions: Vec<Action>) -> 
     let world = store.timeline().world();
     let language = store.language;
     let refused = actions.iter().find_map(|action| world.allows(action).err());
-    let refusal = refused.map(|why| scenario::refusal_text(&why, language));
+    let refusal = refused.map(|error| scenario::refusal_text(&error, language));
     let message = Msg::ActAll(actions);
     Item { label: label.to_owned(), key, message, refusal, is_harmful: false, is_on: false }
 }

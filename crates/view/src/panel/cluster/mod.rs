@@ -64,7 +64,8 @@ pub struct ClusterPanel {
 impl ClusterPanel {
     pub(crate) fn of(store: &Store, shown: &ObservedCluster<'_>) -> Self {
         let votes_needed = shown.majority.0 as u32;
-        let seen = shown.servers.iter().map(|server| servers::seen(store, server, votes_needed));
+        let observed =
+            shown.servers.iter().map(|server| servers::seen(store, server, votes_needed));
         let mut panel = Self {
             names: ServerNames::of(store),
             unknown_values: UnknownValues::of(&store.playback),
@@ -73,11 +74,11 @@ impl ClusterPanel {
 
         // An imported log has no world, and says nothing about the rest.
         let Some(world) = shown.world else {
-            return Self { servers: seen.collect(), ..panel };
+            return Self { servers: observed.collect(), ..panel };
         };
 
         let question = QuestionView::current(store);
-        for (server, seen) in world.servers().iter().zip(seen) {
+        for (server, seen) in world.servers().iter().zip(observed) {
             let answers = question.as_ref().and_then(|question| question.of_server(seen.id));
             panel
                 .servers

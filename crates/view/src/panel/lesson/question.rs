@@ -66,13 +66,13 @@ impl QuestionView {
         let here =
             lesson.question_at(lesson.note_index).map(|question| (lesson.note_index, question));
         let before = || {
-            let place = lesson.note_index.checked_sub(1)?;
-            lesson.answers.get(&place)?;
-            lesson.question_at(place).map(|question| (place, question))
+            let position = lesson.note_index.checked_sub(1)?;
+            lesson.answers.get(&position)?;
+            lesson.question_at(position).map(|question| (position, question))
         };
-        let (place, question) = here.or_else(before)?;
-        let answered = lesson.answers.get(&place);
-        let is_here = place == lesson.note_index;
+        let (position, question) = here.or_else(before)?;
+        let answered = lesson.answers.get(&position);
+        let is_here = position == lesson.note_index;
         // While the run is in flight to the explanation, it has not shown who was right.
         let is_shown = answered.is_some() && !(is_here && lesson.passage.is_some());
         let language = store.language;
@@ -103,8 +103,8 @@ impl QuestionView {
             let is_it = |id: NodeId| id.number() == number;
             return self.answers.iter().position(|answer| answer.server.is_some_and(is_it));
         }
-        let place = usize::from(number).checked_sub(1)?;
-        (place < self.answers.len()).then_some(place)
+        let position = usize::from(number).checked_sub(1)?;
+        (position < self.answers.len()).then_some(position)
     }
 
     /// The place of this server among the answers, while they wait.

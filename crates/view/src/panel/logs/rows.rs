@@ -81,8 +81,8 @@ pub(crate) fn sample(store: &Store, shown: &ObservedCluster<'_>) -> Vec<LogRow> 
     // The entry that a violation is about is in sight.
     let centred =
         messages::index(&store.playback).map(|index| index.0.saturating_sub(count as u64 / 2));
-    let wanted = store.layout.opened_stack.map(|stack| stack.first).or(centred);
-    let first = wanted.map_or(newest, |first| first.clamp(1, newest));
+    let expected = store.layout.opened_stack.map(|stack| stack.first).or(centred);
+    let first = expected.map_or(newest, |first| first.clamp(1, newest));
 
     let columns: Vec<_> = (first..=u64::MAX).take(count).map(LogColumn::single).collect();
     in_columns(store, shown, &columns)

@@ -156,7 +156,11 @@ impl LogTable {
         let mut stacks = Vec::new();
         for row in &mut rows {
             let server = row.id;
-            let end = shown.servers.iter().find(|seen| seen.id == server).map_or(0, |it| it.last.0);
+            let end = shown
+                .servers
+                .iter()
+                .find(|observed| observed.id == server)
+                .map_or(0, |it| it.last.0);
             let start = row.snapshot.map_or(1, |last| last.index.0 + 1);
             for (cell, column) in row.cells.iter_mut().zip(&columns) {
                 let Some(cell) = cell else { continue };
@@ -324,7 +328,7 @@ impl TableWidths {
             }
         }
         let taken: f64 = side.iter().map(|(_, width)| width).sum();
-        let room = (width - name - taken).max(TERM_CELL * MIN_SLOTS as f64);
+        let space = (width - name - taken).max(TERM_CELL * MIN_SLOTS as f64);
 
         let mut command = code_width(&store.writes.longest_command, COMMAND_SIZE);
         let mut has_given_logs = !store.timeline().world().settings().start.is_empty();
@@ -340,17 +344,17 @@ impl TableWidths {
         let number =
             digits_width(terms.fold(last.saturating_add(MAX_SLOTS as u64), u64::max)) + GAP;
         let term_cell = TERM_CELL.max(number);
-        let is_compact = has_given_logs && command == 0.0 && last as f64 * term_cell <= room;
+        let is_compact = has_given_logs && command == 0.0 && last as f64 * term_cell <= space;
 
         let slots = if is_compact {
-            (room / term_cell).min((last as f64 + 1.0).max(room / MIN_SLOT))
+            (space / term_cell).min((last as f64 + 1.0).max(space / MIN_SLOT))
         } else {
-            room / (command + COMMAND_PADDING).ceil().clamp(MIN_SLOT, MAX_SLOT).max(number + DIGIT)
+            space / (command + COMMAND_PADDING).ceil().clamp(MIN_SLOT, MAX_SLOT).max(number + DIGIT)
         };
         let slots = (slots as usize).clamp(MIN_SLOTS, MAX_SLOTS);
         Self {
             name,
-            slot: room / slots as f64,
+            slot: space / slots as f64,
             slots,
             side,
             is_compact,

@@ -28,28 +28,33 @@ impl BranchView {
             core::iter::successors(branch.parent(), |(parent, ..)| all.get(parent.0)?.parent())
                 .count()
         };
-        let view = |(place, branch): (usize, &Branch)| Self {
-            id: BranchId(place),
+        let view = |(position, branch): (usize, &Branch)| Self {
+            id: BranchId(position),
             label: match (
-                store.playback.name_of(BranchId(place)),
+                store.playback.name_of(BranchId(position)),
                 branch.parent(),
                 branch.first_action(),
             ) {
                 (Some(name), ..) => name.clone(),
                 (None, Some((_, at, _)), Some(action)) => {
-                    let number = place + 1;
+                    let number = position + 1;
                     let clock = clock(at);
                     let action = scenario::mark(action, language);
                     text!(language, "branch", number = number, clock = clock, act = action)
                 }
                 (None, Some((_, at, _)), None) => {
-                    text!(language, "branch-without-action", number = place + 1, clock = clock(at))
+                    text!(
+                        language,
+                        "branch-without-action",
+                        number = position + 1,
+                        clock = clock(at)
+                    )
                 }
                 (None, None, _) => text!(language, "main-branch").to_owned(),
             },
-            name: store.playback.name_of(BranchId(place)).cloned().unwrap_or_default(),
+            name: store.playback.name_of(BranchId(position)).cloned().unwrap_or_default(),
             depth: depth(branch),
-            is_current: store.timeline().current() == BranchId(place),
+            is_current: store.timeline().current() == BranchId(position),
         };
         all.iter().enumerate().map(view).collect()
     }

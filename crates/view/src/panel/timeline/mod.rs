@@ -152,8 +152,8 @@ impl TimelinePanel {
     pub fn speeds(&self) -> Vec<(u8, String)> {
         let current = self.speed;
         let mut speeds: Vec<_> = Player::offered_speeds().filter(|it| it.0 != current).collect();
-        let place = speeds.partition_point(|it| it.0 < current);
-        speeds.insert(place, (current, self.speed_label.clone()));
+        let position = speeds.partition_point(|it| it.0 < current);
+        speeds.insert(position, (current, self.speed_label.clone()));
         speeds
     }
 }

@@ -56,20 +56,20 @@ impl Overview {
         let to = edge(end.max(store.playback.known_end()).max(store.window.to()));
         let names = BranchView::all(store);
         let until = store.visible_until();
-        let lane = |(place, branch): (usize, &Branch)| Lane {
-            id: BranchId(place),
-            name: names.get(place).map(|view| view.label.clone()).unwrap_or_default(),
+        let lane = |(position, branch): (usize, &Branch)| Lane {
+            id: BranchId(position),
+            name: names.get(position).map(|view| view.label.clone()).unwrap_or_default(),
             fork: branch.parent().map(|(parent, at, _)| (parent.0, at)),
             end: branch.end().min(until),
             leads: {
                 let from = branch.parent().map_or(Time::ZERO, |(_, at, _)| at);
                 leads(branch.history(), from, branch.end().min(until))
             },
-            is_current: store.timeline().current() == BranchId(place),
+            is_current: store.timeline().current() == BranchId(position),
         };
         let notes = store.playback.lesson().map_or(Vec::new(), |lesson| {
             let notes = lesson.scenario.notes.iter().enumerate();
-            notes.map(|(place, note)| (note.moment.at, place <= lesson.note_index)).collect()
+            notes.map(|(position, note)| (note.moment.at, position <= lesson.note_index)).collect()
         });
         Self {
             to,
@@ -118,9 +118,9 @@ fn leads(history: &History, from: Time, end: Time) -> Vec<(Time, Time, Term)> {
     let all = history.leader_changes();
     let until = |next: Option<&LeaderChange>| next.map_or(end, |next| next.time.min(end));
     if all.len() <= MAX_PIECES {
-        let pieces = all.iter().enumerate().filter_map(|(place, change)| {
+        let pieces = all.iter().enumerate().filter_map(|(position, change)| {
             let (_, term) = change.leader?;
-            let piece = (change.time.max(from), until(all.get(place + 1)), term);
+            let piece = (change.time.max(from), until(all.get(position + 1)), term);
             (piece.0 < piece.1).then_some(piece)
         });
         return pieces.collect();

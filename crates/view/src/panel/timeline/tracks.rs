@@ -240,12 +240,12 @@ impl HistoryAt<'_> {
         let last = self.history.notable_before(window.to());
         if last - first <= MAX_MARKS {
             let all: Vec<&Marker> = self.history.non_commits(first..last).collect();
-            let is_shown = |place: &usize| {
-                !all.get(place + 1).is_some_and(|next| is_part_of(all[*place], next))
+            let is_shown = |position: &usize| {
+                !all.get(position + 1).is_some_and(|next| is_part_of(all[*position], next))
             };
             return (0..all.len())
                 .filter(is_shown)
-                .filter_map(|place| self.single(all[place]))
+                .filter_map(|position| self.single(all[position]))
                 .collect();
         }
         let slots = slots(window.from, window.to(), MAX_MARKS);

@@ -154,8 +154,8 @@ fn add_console(all: &mut Vec<RecordExplanation>, world: &sim::World) {
     for lines in by_record.rev().take(MAX) {
         let sim::Stamped { record, time, server, .. } = lines[0];
         let printed = lines.iter().fold(server.to_string(), |text, it| text + " › " + &it.value);
-        let place = all.partition_point(|it| record < it.record);
-        if let Some(why) = all.get_mut(place).filter(|it| it.record == record) {
+        let position = all.partition_point(|it| record < it.record);
+        if let Some(why) = all.get_mut(position).filter(|it| it.record == record) {
             why.headline = format!("{printed} · {}", why.headline);
         } else {
             let term = world.server(server).map_or(Term(0), |it| it.node().current_term());
@@ -163,7 +163,7 @@ fn add_console(all: &mut Vec<RecordExplanation>, world: &sim::World) {
             let reasons = Vec::new();
             let detail = String::new();
             all.insert(
-                place,
+                position,
                 RecordExplanation {
                     record,
                     time,

@@ -40,9 +40,9 @@ pub(super) fn update(store: &mut Store, step: CardMsg) {
         CardMsg::Type(value) => store.edited_value = value,
         CardMsg::Apply => {
             let Some((target, field)) = target(store).zip(store.selected.editing) else { return };
-            if let Ok(act) = action(store, target, field) {
+            if let Ok(chosen) = action(store, target, field) {
                 store.selected.editing = None;
-                store.act(act);
+                store.act(chosen);
             }
         }
         CardMsg::Cancel => store.selected.editing = None,

@@ -65,7 +65,7 @@ impl MenuBuilder<'_> {
     pub(super) fn item(&self, label: String, key: &'static str, action: impl Into<Action>) -> Item {
         let action = action.into();
         let refusal = self.store.timeline().world().allows(&action).err();
-        let refusal = refusal.map(|why| scenario::refusal_text(&why, self.store.language));
+        let refusal = refusal.map(|error| scenario::refusal_text(&error, self.store.language));
         let message = Msg::Act(action);
         Item { label, key, message, refusal, is_harmful: false, is_on: false }
     }

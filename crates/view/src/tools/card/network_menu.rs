@@ -140,20 +140,20 @@ impl MenuBuilder<'_> {
     fn link_settings(&self, one: NodeId, other: NodeId) -> Vec<Row> {
         let both = LinkSelector::between(one, other);
         let world = self.store.timeline().world();
-        let usual = world.settings().link.latency;
+        let default = world.settings().link.latency;
         let row = |name: &str, values: Vec<(String, SettingValue)>| {
-            let dial = Setting::ALL.iter().find(|setting| setting.name == name)?;
+            let link_setting = Setting::ALL.iter().find(|setting| setting.name == name)?;
             let settings =
                 |from, to| sim::Settings { link: *world.link(from, to), ..*world.settings() };
-            let there = dial.get(&settings(one, other));
-            let back = dial.get(&settings(other, one));
+            let there = link_setting.get(&settings(one, other));
+            let back = link_setting.get(&settings(other, one));
             let item = |(label, value): (String, SettingValue)| Item {
                 is_on: there == value && back == value,
                 refusal: None,
-                ..self.item(label, "", LinkAction::Configure(both, (dial, value)))
+                ..self.item(label, "", LinkAction::Configure(both, (link_setting, value)))
             };
             Some(Row {
-                name: self.part("setting", &dial.id(), 0),
+                name: self.part("setting", &link_setting.id(), 0),
                 hint: String::new(),
                 items: values.into_iter().map(item).collect(),
             })
@@ -163,7 +163,7 @@ impl MenuBuilder<'_> {
             (say_amount(value), value)
         });
         let slowdown = SLOWDOWN.map(|times| {
-            let DurationRange { min: Duration(min), max: Duration(max) } = usual;
+            let DurationRange { min: Duration(min), max: Duration(max) } = default;
             let range = DurationRange { min: Duration(min * times), max: Duration(max * times) };
             (say_amount(SettingValue::Range(range)), SettingValue::Range(range))
         });

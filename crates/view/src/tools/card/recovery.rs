@@ -46,8 +46,8 @@ fn row(world: &World, recovery: Recovery, is_up: bool, language: Language) -> Ro
     let cost = recovery.cost(world);
     let stop = is_up.then(|| ServerAction::Crash(recovery.server).into());
     let (hint, refusal) = match &cost {
-        Err(CostError::Refused(why)) => {
-            (String::new(), Some(scenario::refusal_text(why, language)))
+        Err(CostError::Refused(error)) => {
+            (String::new(), Some(scenario::refusal_text(error, language)))
         }
         Ok(_) | Err(CostError::Diverged(_)) => (explain_cost(&cost, MAX_WRITES, language), None),
     };

@@ -121,10 +121,10 @@ impl ChangeDraftView {
             if is_study { !open.change.values(settings).is_empty() } else { changed != *script };
         let actions = script.actions.len();
         let value = match open.change {
-            Change::Setting(setting, amount)
-                if !matches!(amount, SettingValue::Switch(_) | SettingValue::Rules(_)) =>
+            Change::Setting(setting, setting_value)
+                if !matches!(setting_value, SettingValue::Switch(_) | SettingValue::Rules(_)) =>
             {
-                let typed = open.invalid.clone().unwrap_or_else(|| say_amount(amount));
+                let typed = open.invalid.clone().unwrap_or_else(|| say_amount(setting_value));
                 Some((
                     subject,
                     typed,

@@ -26,8 +26,8 @@ impl Handler for Course {
         let Msg::Course(msg) = msg else { return None };
         match msg {
             CourseMsg::Resume(name) => update::resume(store, name),
-            CourseMsg::OpenUserLesson(place) => update::open_user_lesson(store, place),
-            CourseMsg::RemoveUserLesson(place) => update::remove_user_lesson(store, place),
+            CourseMsg::OpenUserLesson(position) => update::open_user_lesson(store, position),
+            CourseMsg::RemoveUserLesson(position) => update::remove_user_lesson(store, position),
             CourseMsg::RestoreUserLesson => update::restore_user_lesson(store),
         }
         None

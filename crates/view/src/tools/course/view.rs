@@ -86,14 +86,21 @@ impl Course {
         let next = begun.or_else(|| rows.iter().find(|(_, _, row)| !row.is_done));
         let current = next.map(|(chapter, _, _)| *chapter);
         let next = next.map(|(_, of, row)| {
-            let place = is_begun(row.name).map_or(0, |(_, place)| place + 1);
+            let position = is_begun(row.name).map_or(0, |(_, position)| position + 1);
             // Rounded up: the last note takes its time too.
-            let left = (u64::from(row.minutes) * (of - place.min(*of)) as u64).div_ceil(*of as u64);
-            let told = match place {
+            let left =
+                (u64::from(row.minutes) * (of - position.min(*of)) as u64).div_ceil(*of as u64);
+            let text = match position {
                 0 => row.about.clone(),
-                _ => text!(language, "course-place", place = place, of = of, minutes = left.max(1)),
+                _ => text!(
+                    language,
+                    "course-place",
+                    place = position,
+                    of = of,
+                    minutes = left.max(1)
+                ),
             };
-            NextLesson { row: row.clone(), note_number: place, of: *of, summary: told }
+            NextLesson { row: row.clone(), note_number: position, of: *of, summary: text }
         });
         let done = rows.iter().filter(|(_, _, row)| row.is_done).count();
         let minutes: u32 = rows.iter().map(|(_, _, row)| row.minutes).sum();

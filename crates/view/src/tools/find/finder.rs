@@ -73,8 +73,8 @@ impl Finder {
         let property = Property::ALL.iter().find(is_it).copied();
         let shares = Fault::ALL.into_iter().zip(&task.mix);
         let mix = shares.fold(FaultMix::default(), |mix, (fault, place)| {
-            let share = Frequency::ALL.get(usize::from(*place));
-            mix.with(fault, share.copied().unwrap_or_default())
+            let frequency = Frequency::ALL.get(usize::from(*place));
+            mix.with(fault, frequency.copied().unwrap_or_default())
         });
         let spec = SearchSpec { settings, property, varies_settings: true, mix };
         let seed = u64::from(task.seed);

@@ -54,8 +54,9 @@ impl RandomSearch {
 
     /// The task of its threads. Each run begins anew, or continues from the end of `begin`.
     pub(crate) fn task(&self, options: SearchOptions, begin: Option<String>) -> FindTask {
-        let place =
-            |fault| Frequency::ALL.iter().position(|share| *share == options.mix.frequency(fault));
+        let place = |fault| {
+            Frequency::ALL.iter().position(|frequency| *frequency == options.mix.frequency(fault))
+        };
         FindTask {
             search: self.number,
             off: self.off.iter().map(|rule| rule.id().to_owned()).collect(),

@@ -119,12 +119,12 @@ impl FindView {
 fn found(search: &RandomSearch, store: &Store) -> Option<FoundView> {
     let language = store.language;
     let (scenario, (ms, _)) = search.shortest.as_ref().zip(search.steps.last())?;
-    let broken = crate::tools::find::found::violation(scenario).map(|(_, property)| property);
+    let violated = crate::tools::find::found::violation(scenario).map(|(_, property)| property);
     let action =
         |timed: &sim::TimedAction| (clock::brief(timed.at), scenario::action_text(&timed.action));
     let tenths = (ms / 100.0) as u64;
     Some(FoundView {
-        violation: crate::tools::find::found::failure(broken, language),
+        violation: crate::tools::find::found::failure(violated, language),
         after: text!(language, "find-after", span = Time(tenths * 100_000)),
         actions: scenario.script.actions.iter().map(action).collect(),
         steps: StepsView::of(search),

@@ -28,7 +28,7 @@ impl Handler for Import {
             ImportMsg::Open(name, bytes) => update::open_file(store, name, bytes),
             ImportMsg::Loaded(load) => update::load(store, load),
             ImportMsg::Follow(does) => update::follow_log(store, does),
-            ImportMsg::ShowCluster(place) => update::show_cluster(store, place),
+            ImportMsg::ShowCluster(position) => update::show_cluster(store, position),
             ImportMsg::Patterns(typed) => update::type_patterns(store, typed),
             ImportMsg::Unit(unit) => update::choose_unit(store, unit),
             ImportMsg::DateOrder(order) => update::choose_date_order(store, order),

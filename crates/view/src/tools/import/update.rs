@@ -77,8 +77,8 @@ pub(super) fn follow_log(store: &mut Store, does: bool) {
 }
 
 /// Shows another cluster of the log that is open, by its place in [`Store::open_trace`].
-pub(super) fn show_cluster(store: &mut Store, place: usize) {
-    change_log(store, |log| log.with(place));
+pub(super) fn show_cluster(store: &mut Store, position: usize) {
+    change_log(store, |log| log.with(position));
 }
 
 pub(super) fn type_patterns(store: &mut Store, patterns: String) {

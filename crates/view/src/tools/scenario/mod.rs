@@ -30,7 +30,7 @@ impl Handler for Scenario {
             ScenarioMsg::Edit(text) => update::edit_text(store, text),
             ScenarioMsg::File(bytes) => update::read_file(store, &bytes),
             ScenarioMsg::Run => update::run(store),
-            ScenarioMsg::Correct(place) => update::correct(store, place),
+            ScenarioMsg::Correct(position) => update::correct(store, position),
             ScenarioMsg::NewLesson => {
                 store.course_progress.edited = None;
                 update::write(store, scenario::template(store.language));

@@ -20,7 +20,7 @@ impl TaskPreview {
     #[must_use]
     pub fn of(text: &str, language: Language) -> Option<Self> {
         let scenario = scenario::parse(text).ok().filter(|it| it.program.is_empty())?;
-        let remarks = if scenario.is_puzzle() {
+        let warnings = if scenario.is_puzzle() {
             SolvedLevel::of(&scenario, CHECKED_MOVES).iter().map(SolvedLevel::summary).collect()
         } else {
             Solutions::of(&scenario)?.summary()
@@ -32,7 +32,7 @@ impl TaskPreview {
             if passes { text!(language, "task-passes") } else { text!(language, "task-fails") };
         let mut check = vec![verdict.to_owned()];
         check.extend(failures.into_iter().map(|failure| quoted(failure, text)));
-        check.extend(remarks);
+        check.extend(warnings);
 
         let puzzle_link = if scenario.is_puzzle() { link(text, language) } else { None };
         Some(Self { passes, check, puzzle_link })

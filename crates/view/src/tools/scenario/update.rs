@@ -65,9 +65,9 @@ fn open_as_lesson(store: &mut Store) {
     }
 }
 
-pub(super) fn correct(store: &mut Store, place: usize) {
+pub(super) fn correct(store: &mut Store, position: usize) {
     let Some(draft) = &store.scenario.draft else { return };
-    let corrected = draft.errors.get(place).and_then(|mistake| mistake.correct(&draft.text));
+    let corrected = draft.errors.get(position).and_then(|error| error.correct(&draft.text));
     if let Some(text) = corrected {
         edit_text(store, text);
     }

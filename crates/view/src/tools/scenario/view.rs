@@ -76,8 +76,8 @@ impl ScenarioView {
         let draft = store.scenario.draft.as_ref();
         let judged = store.scenario.verdicts.as_ref();
         let run = || judged.map(|judged| judged.text.clone()).unwrap_or_default();
-        let mistakes = draft.map_or(&[][..], |draft| &draft.errors);
-        let mistakes = mistakes.iter().map(|error| error_view(error, language)).collect();
+        let errors = draft.map_or(&[][..], |draft| &draft.errors);
+        let errors = errors.iter().map(|error| error_view(error, language)).collect();
         let verdicts = judged.map_or(&[][..], |judged| &judged.verdicts);
         let verdicts = verdicts.iter().map(|verdict| view(store, verdict));
         let (mut verdicts, others): (Vec<_>, Vec<_>) =
@@ -99,7 +99,7 @@ impl ScenarioView {
         Self {
             text: draft.map_or_else(run, |draft| draft.text.clone()),
             is_draft: draft.is_some(),
-            errors: mistakes,
+            errors,
             summary: tally,
             verdicts,
             is_current,

@@ -132,13 +132,13 @@ fn random_faults_view(store: &Store) -> RandomFaultsView {
     let language = store.language;
     let (made, count) = world.random_faults();
     let operation = random_faults(store);
-    let kind = |(place, id): (usize, &&'static str)| {
-        let faults = operation.kinds.toggled(place);
+    let kind = |(position, id): (usize, &&'static str)| {
+        let faults = operation.kinds.toggled(position);
         let msg = Msg::Settings(SettingsMsg::SetRandomFaults(RandomFaults {
             kinds: faults,
             ..operation
         }));
-        (language.part("choice", id, 0), msg, operation.kinds.contains(place))
+        (language.part("choice", id, 0), msg, operation.kinds.contains(position))
     };
     let make = RandomFaultsAction::Start(operation.interval, operation.kinds);
     RandomFaultsView {

@@ -77,7 +77,7 @@ impl RuleList {
     pub(crate) fn toggle(&mut self, chapter: &'static str) {
         let turned = if self.is_filtered() { &mut self.folded } else { &mut self.unfolded };
         match turned.iter().position(|it| *it == chapter) {
-            Some(place) => drop(turned.remove(place)),
+            Some(position) => drop(turned.remove(position)),
             None => turned.push(chapter),
         }
     }

@@ -146,16 +146,18 @@ impl Bars {
     }
 
     fn place(&self, time: Time) -> Option<usize> {
-        let place = (time.since(self.from).0 / self.bar.0) as usize;
-        (self.from <= time && place < self.count).then_some(place)
+        let position = (time.since(self.from).0 / self.bar.0) as usize;
+        (self.from <= time && position < self.count).then_some(position)
     }
 
     /// The sums of these amounts for each bar.
     fn count(&self, things: impl Iterator<Item = (Time, u64)>) -> Vec<Option<u64>> {
         let mut values = vec![Some(0); self.count];
-        for (time, amount) in things {
-            if let Some(Some(value)) = self.place(time).and_then(|place| values.get_mut(place)) {
-                *value += amount;
+        for (time, setting_value) in things {
+            if let Some(Some(value)) =
+                self.place(time).and_then(|position| values.get_mut(position))
+            {
+                *value += setting_value;
             }
         }
         values
@@ -280,7 +282,8 @@ fn messages(
         let of = Series::of(flight.kind);
         let layer = Series::MESSAGES.iter().position(|series| *series == of);
         let values = layer.and_then(|layer| values.get_mut(layer));
-        let value = bars.place(flight.sent_at).and_then(|place| values?.get_mut(place)?.as_mut());
+        let value =
+            bars.place(flight.sent_at).and_then(|position| values?.get_mut(position)?.as_mut());
         if let Some(value) = value {
             *value += weight(flight);
         }
@@ -298,8 +301,8 @@ fn bytes(flight: &Flight) -> u64 {
 /// Of the requests that were acknowledged: when, and how long each took.
 fn acknowledged(store: &Store, from: Time) -> impl Iterator<Item = (Time, u64)> {
     let world = store.timeline().world();
-    let ended = world.completed_from(world.completed_before(from));
-    ended.filter_map(|request| match &request.status {
+    let completed = world.completed_from(world.completed_before(from));
+    completed.filter_map(|request| match &request.status {
         RequestStatus::Completed {
             at,
             outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. },
@@ -324,7 +327,7 @@ fn latency(store: &Store, bars: &Bars) -> Plot {
     let mut every: Vec<u64> = Vec::new();
     let mut of_bar: Vec<Vec<u64>> = vec![Vec::new(); bars.count];
     for (at, took) in acknowledged(store, bars.from) {
-        if let Some(those) = bars.place(at).and_then(|place| of_bar.get_mut(place)) {
+        if let Some(those) = bars.place(at).and_then(|position| of_bar.get_mut(position)) {
             those.push(took);
             every.push(took);
         }

@@ -219,7 +219,8 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
         Role::Leader(_) => Some(id),
         Role::PreCandidate(_) | Role::Candidate(_) => None,
     };
-    let heard = leader.filter(|leader| *leader != id).and_then(|leader| tally.last_contact(leader));
+    let last_contact =
+        leader.filter(|leader| *leader != id).and_then(|leader| tally.last_contact(leader));
     let taken = |edges: &[Edge]| edges.iter().map(|edge| tally.edge_count(*edge)).sum::<u32>();
     let reachable = if is_running(server) { reached_by(world, id).len() - 1 } else { 0 };
     let well = fault(world, server, language);
@@ -235,7 +236,7 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
         ("commitIndex", summary.commit_index.to_string()),
         ("lastApplied", node.last_applied().to_string()),
         (text!(language, "status-log"), summary.last_index.to_string()),
-        (text!(language, "status-heard"), ago(store, heard)),
+        (text!(language, "status-heard"), ago(store, last_contact)),
         (
             text!(language, "status-stood"),
             taken(&[Edge::StartsElection, Edge::NewElection, Edge::WinsPreVote]).to_string(),
@@ -263,10 +264,10 @@ fn messages(store: &Store, server: &Server) -> Vec<(&'static str, u32, u32)> {
 }
 
 /// The time since something was heard, as text.
-fn ago(store: &Store, heard: Option<Time>) -> String {
+fn ago(store: &Store, last_contact: Option<Time>) -> String {
     let now = store.timeline().now();
     let text = |at| text!(store.language, "ago", span = duration_text(now.since(at)));
-    heard.map_or(NONE.to_owned(), text)
+    last_contact.map_or(NONE.to_owned(), text)
 }
 
 fn peers(store: &Store, server: &Server) -> Vec<(NodeId, u64, u64, String)> {

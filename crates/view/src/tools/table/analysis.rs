@@ -83,11 +83,11 @@ impl Analysis {
         let safe = question.safe_lengths();
         let knows_votes = question.knows_votes();
         let mut rows = Vec::new();
-        for (place, id) in logs.servers().iter().enumerate() {
+        for (position, id) in logs.servers().iter().enumerate() {
             let is_up = question.up.contains(id);
             let voters = if is_up { logs.voters(id, question.up) } else { NodeSet::EMPTY };
             rows.push(RowAnswers {
-                safe: safe.as_ref().map(|all| all[place]),
+                safe: safe.as_ref().map(|all| all[position]),
                 voters: if knows_votes { Some(voters) } else { None },
                 can_be_elected: question.can_be_elected(id),
             });

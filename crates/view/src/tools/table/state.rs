@@ -248,11 +248,11 @@ impl Editor {
     /// Changes the row of the cursor. False, without a change, if it exceeds a limit.
     fn change_row(&mut self, change: impl FnOnce(&mut InitialRow)) -> bool {
         let mut rows = self.rows();
-        let place = usize::from(self.cursor.0.number()) - 1;
-        rows.get_mut(place).map(change);
-        let leads = rows.get(place).is_some_and(|it| it.is_leader);
+        let position = usize::from(self.cursor.0.number()) - 1;
+        rows.get_mut(position).map(change);
+        let leads = rows.get(position).is_some_and(|it| it.is_leader);
         for (other, it) in rows.iter_mut().enumerate() {
-            it.is_leader &= !leads || other == place;
+            it.is_leader &= !leads || other == position;
         }
         self.change(rows)
     }
@@ -367,11 +367,11 @@ impl Editor {
     fn delete(&mut self, goes_back: bool) {
         let (id, index) = self.cursor;
         self.change_row(|row| {
-            let place = if goes_back { index.min(row.entries.len()) } else { index };
+            let position = if goes_back { index.min(row.entries.len()) } else { index };
             if index == 0 {
                 row.term = None;
-            } else if (1..=row.entries.len()).contains(&place) {
-                row.entries.remove(place - 1);
+            } else if (1..=row.entries.len()).contains(&position) {
+                row.entries.remove(position - 1);
             }
         });
         self.select(id, index);

@@ -12,13 +12,13 @@ fn a_lesson_goes_on_at_the_readers_pace_and_can_be_left_and_taken_up() {
         let first = Page::of_one_run(&store).lesson.expect("a lesson");
         assert_eq!(first.note_number, 1);
         assert!(!store.is_moving());
-        for place in 2..=first.of {
+        for position in 2..=first.of {
             store.dispatch(Msg::NextNote);
             play(&mut store, 8_000);
-            assert!(!store.is_moving(), "{}: arrived at note {place}", lesson.name);
+            assert!(!store.is_moving(), "{}: arrived at note {position}", lesson.name);
             assert_eq!(
                 Page::of_one_run(&store).lesson.map(|lesson| lesson.note_number),
-                Some(place)
+                Some(position)
             );
         }
         store.dispatch(Msg::PreviousNote);
@@ -179,9 +179,9 @@ fn every_error_is_shown_and_corrected_by_a_click() {
                 panic!("another tool")
             }
         };
-    let mistakes = view(&store).errors;
-    assert_eq!(mistakes.iter().map(|it| it.line).collect::<Vec<_>>(), [3, 4, 5]);
-    assert_eq!(mistakes[0].correction.as_deref(), Some("Change to 1.5s"));
+    let errors = view(&store).errors;
+    assert_eq!(errors.iter().map(|it| it.line).collect::<Vec<_>>(), [3, 4, 5]);
+    assert_eq!(errors[0].correction.as_deref(), Some("Change to 1.5s"));
     let mut presses = 0;
     while !view(&store).errors.is_empty() {
         store.dispatch(Msg::Scenario(ScenarioMsg::Correct(0)));

@@ -225,7 +225,7 @@ fn every_fault_that_lasts_is_marked_reported_and_explained() {
         ("link S2->S3 network bandwidth 9000", "link-narrow"),
     ] {
         let text = format!("raft-scenario 1\nseed 7\nat 600ms {action}\nend 700ms\n");
-        let scenario = scenario::parse(&text).unwrap_or_else(|why| panic!("{action}: {why}"));
+        let scenario = scenario::parse(&text).unwrap_or_else(|error| panic!("{action}: {error}"));
         let link = sim_link(&scenario);
         for language in Language::ALL.iter().copied() {
             let mut store = Store::open(ADDRESS, &link, language, Theme::System);

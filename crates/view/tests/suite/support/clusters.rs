@@ -57,10 +57,10 @@ pub(crate) fn random_cluster(seed: u64) -> String {
     let mut rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[seed.to_le_bytes(); 4].concat());
     let servers = [3, 3, 4, 5, 5, 7][rng.random_range(0..6)];
     let mut lines = format!("servers {servers}; seed {seed}; ");
-    for (extension, share) in
+    for (extension, fraction) in
         [("pre-vote", 0.25), ("check-quorum", 0.25), ("stickiness", 0.15), ("paxos", 0.06)]
     {
-        if rng.random_bool(share) {
+        if rng.random_bool(fraction) {
             lines += &format!("raft {extension} on; ");
         }
     }

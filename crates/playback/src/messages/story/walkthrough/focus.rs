@@ -96,9 +96,9 @@ impl StepFocus {
         for position in narrator.story.events_of_row(row, row.count).into_iter().rev() {
             if let Some(event) = narrator.story.event(position)
                 && let Some(request) = originating_request(event, narrator)
-                && let Err(place) = self.requests.binary_search(&request)
+                && let Err(position) = self.requests.binary_search(&request)
             {
-                self.requests.insert(place, request);
+                self.requests.insert(position, request);
             }
         }
     }

@@ -105,11 +105,12 @@ impl<'a> Narrator<'a> {
                 all.push(self.ranked(row));
             }
             for split in splits {
-                if let Err(place) = all.binary_search_by_key(&split.position, |it| it.row.position)
+                if let Err(position) =
+                    all.binary_search_by_key(&split.position, |it| it.row.position)
                 {
                     let row = self.story.row_at(split.position);
                     all.insert(
-                        place,
+                        position,
                         Ranked { row, priority: Priority::Leadership, split: Some(split) },
                     );
                 }
@@ -149,27 +150,29 @@ pub(super) fn step_times(rows: &[Ranked<'_>], end: Time) -> Vec<Time> {
     let priorities = priorities(rows);
     let mut causes = Vec::new();
     for priority in Priority::ALL {
-        let mut places: Vec<usize> =
-            (0..rows.len()).rev().filter(|place| priorities[*place] == priority).collect();
+        let mut positions: Vec<usize> =
+            (0..rows.len()).rev().filter(|position| priorities[*position] == priority).collect();
         if priority == Priority::Violation {
             // Later violations often follow from the first.
-            places.reverse();
+            positions.reverse();
         }
         if priority <= Priority::Loss {
-            causes.extend(places.iter().take(MAX_STEPS).flat_map(|place| causes_of(rows, *place)));
+            causes.extend(
+                positions.iter().take(MAX_STEPS).flat_map(|position| causes_of(rows, *position)),
+            );
         } else if priority == Priority::Cause {
-            places.append(&mut causes);
+            positions.append(&mut causes);
         }
 
-        for place in places {
+        for position in positions {
             // A single rule's decision means nothing to a reader who does not know the rule.
             if priority == Priority::Detail
-                && matches!(rows[place].row.event.step(), Some(Step::Decided(..)))
+                && matches!(rows[position].row.event.step(), Some(Step::Decided(..)))
             {
                 continue;
             }
 
-            let time = rows[place].row.event.time;
+            let time = rows[position].row.event.time;
             if let Err(position) = times.binary_search(&time)
                 && times.len() < MAX_STEPS + 2
             {
@@ -185,10 +188,11 @@ pub(super) fn step_times(rows: &[Ranked<'_>], end: Time) -> Vec<Time> {
 fn priorities(rows: &[Ranked<'_>]) -> Vec<Priority> {
     let mut priorities: Vec<Priority> = rows.iter().map(|it| it.priority).collect();
     for kind in [Priority::TurningPoint, Priority::Leadership] {
-        let places = (0..rows.len())
-            .filter(|place| rows[*place].priority == kind || is_action(rows[*place].row.event));
-        for three in places.collect::<Vec<_>>().windows(3) {
-            if !three.iter().any(|place| is_action(rows[*place].row.event)) {
+        let positions = (0..rows.len()).filter(|position| {
+            rows[*position].priority == kind || is_action(rows[*position].row.event)
+        });
+        for three in positions.collect::<Vec<_>>().windows(3) {
+            if !three.iter().any(|position| is_action(rows[*position].row.event)) {
                 priorities[three[1]] = Priority::Detail;
             }
         }
@@ -197,14 +201,14 @@ fn priorities(rows: &[Ranked<'_>]) -> Vec<Priority> {
 }
 
 /// The places of the rows that lead to the loss at this place.
-fn causes_of(rows: &[Ranked<'_>], place: usize) -> impl Iterator<Item = usize> {
-    let earlier = &rows[..place];
-    let entry = rows[place].row.event.entry();
+fn causes_of(rows: &[Ranked<'_>], position: usize) -> impl Iterator<Item = usize> {
+    let earlier = &rows[..position];
+    let entry = rows[position].row.event.entry();
     let action_before = |end: usize| rows[..end].iter().rposition(|it| is_action(it.row.event));
 
     let write = earlier.iter().position(|it| entry.is_some() && it.row.event.entry() == entry);
     let election = earlier.iter().rposition(|it| matches!(it.row.event.step(), Some(Step::Won(_))));
-    [write, write.and_then(action_before), action_before(place), election].into_iter().flatten()
+    [write, write.and_then(action_before), action_before(position), election].into_iter().flatten()
 }
 
 /// The rows down to this priority, in order: those that one step has room for, and the others.
@@ -220,9 +224,9 @@ pub(super) fn most_important<'r>(
             continue;
         }
 
-        let weakest = (0..told.len()).max_by_key(|place| told[*place].priority);
-        if let Some(place) = weakest {
-            untold.push(told.remove(place));
+        let weakest = (0..told.len()).max_by_key(|position| told[*position].priority);
+        if let Some(position) = weakest {
+            untold.push(told.remove(position));
         }
     }
     (told, untold)

@@ -12,9 +12,9 @@ use sim::RoleKind;
 
 impl ServerLayout<'_> {
     /// Adds the role outside the ring, and the faults beyond it.
-    pub(super) fn add_labels(&self, shapes: &mut Vec<Shape>, place: Point) {
+    pub(super) fn add_labels(&self, shapes: &mut Vec<Shape>, position: Point) {
         let server = self.server;
-        let (mut at, anchor) = self.ring.label(place);
+        let (mut at, anchor) = self.ring.label(position);
         if self.cut_off_with.is_some() {
             // The red ring needs this room.
             at.y += 3.0_f64.copysign(at.y);
@@ -25,10 +25,10 @@ impl ServerLayout<'_> {
         let words = self.role_words();
         let has_role = !words.is_empty();
         if self.ring.has_side_labels() {
-            return self.add_side_labels(shapes, words, colour, place);
+            return self.add_side_labels(shapes, words, colour, position);
         }
 
-        let role = self.label(&words, place, at, font, colour);
+        let role = self.label(&words, position, at, font, colour);
         if !self.ring.has_labels() {
             // Small servers stand close together in their site's box.
             if has_role && self.ring.boxes().is_empty() {
@@ -59,14 +59,14 @@ impl ServerLayout<'_> {
         // At the edge of the area and in a site, a fault takes the place of the role, which the shape shows too.
         let beyond = Point::new(at.x, at.y + LINE.copysign(at.y));
         let has_room = self.ring.boxes().is_empty()
-            && (9.0..self.ring.size().height - 2.0).contains(&(place.y + beyond.y));
+            && (9.0..self.ring.size().height - 2.0).contains(&(position.y + beyond.y));
         let is_replaced = has_news && !has_room && self.composed.is_none();
         if has_role && !is_replaced {
             shapes.push(role);
             at = beyond;
         }
         if !notes.is_empty() {
-            shapes.push(self.label(&notes, place, at, font, colour).titled(&all_notes));
+            shapes.push(self.label(&notes, position, at, font, colour).titled(&all_notes));
         }
     }
 
@@ -76,7 +76,7 @@ impl ServerLayout<'_> {
         shapes: &mut Vec<Shape>,
         role: Vec<String>,
         colour: Colour,
-        place: Point,
+        position: Point,
     ) {
         let server = self.server;
         let note_colour = if server.faults.is_empty() { Colour::Muted } else { Colour::Warning };
@@ -84,10 +84,10 @@ impl ServerLayout<'_> {
         lines.extend(server.activities(self.language).into_iter().map(|text| (text, note_colour)));
         lines.extend(self.panel.names.short(server.id).map(|name| (name, Colour::Muted)));
 
-        let (at, anchor) = self.ring.label(place);
+        let (at, anchor) = self.ring.label(position);
         let font = Font::SMALL.anchored(anchor);
-        let x = place.x + at.x;
-        let room = if anchor == Anchor::End { x } else { self.ring.size().width - x };
+        let x = position.x + at.x;
+        let space = if anchor == Anchor::End { x } else { self.ring.size().width - x };
 
         let words: Vec<&str> = lines.iter().map(|(text, _)| text.as_str()).collect();
         let title = words.join(" · ");
@@ -97,7 +97,7 @@ impl ServerLayout<'_> {
 
         // A note such as "disk stalled" wraps before it is shortened.
         if let [_, (note, colour)] = shown[..]
-            && font.width(note) > room
+            && font.width(note) > space
             && let Some((first, rest)) = note.split_once(' ')
         {
             shown.splice(1.., [(first, colour), (rest, colour)]);
@@ -105,7 +105,7 @@ impl ServerLayout<'_> {
 
         let mut y = at.y - LINE * (shown.len() as f64 - 1.0) / 2.0;
         for (text, colour) in shown {
-            let label = Shape::text(font.shortened(text, room), Point::new(at.x, y), font, colour);
+            let label = Shape::text(font.shortened(text, space), Point::new(at.x, y), font, colour);
             shapes.push(label.marked(Mark::Label).titled(&title));
             y += LINE;
         }
@@ -116,7 +116,7 @@ impl ServerLayout<'_> {
     fn label(
         &self,
         words: &[String],
-        place: Point,
+        position: Point,
         at: Point,
         font: Font,
         colour: Colour,
@@ -128,11 +128,11 @@ impl ServerLayout<'_> {
         }
 
         let width = font.width(&text);
-        let x = place.x + at.x;
+        let x = position.x + at.x;
         let inner = Point::new(-at.x, 8.0 - at.y);
         let (at, anchor) = match font.anchor {
             Anchor::Middle => {
-                (Point::new(self.ring.inside(x, width) - place.x, at.y), Anchor::Middle)
+                (Point::new(self.ring.inside(x, width) - position.x, at.y), Anchor::Middle)
             }
             Anchor::Start if x + width > self.ring.size().width => (inner, Anchor::End),
             Anchor::End if x < width => (inner, Anchor::Start),

@@ -54,7 +54,7 @@ pub(crate) struct ServerLayout<'a> {
 impl ServerLayout<'_> {
     pub(crate) fn draw(&self) -> ServerDrawing {
         let id = self.server.id;
-        let place = self.ring.position(id).unwrap_or_default();
+        let position = self.ring.position(id).unwrap_or_default();
 
         let mut shapes = Vec::new();
         if self.cut_off_with.is_some() {
@@ -64,13 +64,13 @@ impl ServerLayout<'_> {
         self.add_track(&mut shapes);
         self.add_body(&mut shapes);
         shapes.push(self.face());
-        self.add_labels(&mut shapes, place);
+        self.add_labels(&mut shapes, position);
         self.add_badges(&mut shapes);
 
         let shape = Shape::group(shapes).titled(self.panel.names.full(id).unwrap_or_default());
         ServerDrawing {
             id,
-            position: place,
+            position,
             description: self.description(),
             composed: self.composed,
             shape,
@@ -176,13 +176,13 @@ impl ServerLayout<'_> {
     }
 
     /// A bar on the lower edge, of which this share is filled.
-    fn progress_bar(&self, share: f64) -> Shape {
+    fn progress_bar(&self, fraction: f64) -> Shape {
         let term = self.server.term;
         let radius = self.ring.radius;
         let whole = Rect { x: -0.9 * radius, y: radius - 4.0, width: 1.8 * radius, height: 8.0 };
         let bar = Shape::group(vec![
             Shape::rect(whole, 4.0).fill(Colour::Panel).stroke(Colour::Term(term), 1.5),
-            Shape::rect(Rect { width: share * whole.width, ..whole }, 4.0)
+            Shape::rect(Rect { width: fraction * whole.width, ..whole }, 4.0)
                 .fill(Colour::Solid(term)),
         ]);
         bar.marked(Mark::Receiving)

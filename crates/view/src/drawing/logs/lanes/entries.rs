@@ -50,7 +50,7 @@ pub(super) fn draw_sending(
 fn label_bar(canvas: &mut Canvas, arriving: &Arriving, command: &str, free: Range<f64>) {
     let language = canvas.language;
     let server = canvas.lane.server;
-    let room = free.end - free.start - 2.0 * PADDING;
+    let space = free.end - free.start - 2.0 * PADDING;
     let count = arriving.last.next().0.saturating_sub(arriving.first.0);
     let forms = if arriving.entry.is_none() {
         vec![text!(language, "lane-snapshot", server = server)]
@@ -67,10 +67,10 @@ fn label_bar(canvas: &mut Canvas, arriving: &Arriving, command: &str, free: Rang
     };
     canvas.describe_at(arriving.first, &forms[0]);
 
-    if count == 1 && !command.is_empty() && room >= 2.0 * TRIANGLE {
-        let command = FONT.shortened_command(command, room);
+    if count == 1 && !command.is_empty() && space >= 2.0 * TRIANGLE {
+        let command = FONT.shortened_command(command, space);
         canvas.draw(text(&command, free.start + PADDING, FONT, Colour::OnSolid));
-    } else if let Some(form) = forms.iter().find(|form| FONT.width(form) <= room) {
+    } else if let Some(form) = forms.iter().find(|form| FONT.width(form) <= space) {
         return canvas.draw(text(
             form,
             free.end - PADDING,
@@ -171,10 +171,10 @@ fn more(count: u64) -> String {
 
 /// A struck command below a cell, followed by `rest`.
 fn struck(command: &str, rest: &str, cell: &Range<f64>) -> Shape {
-    let room = cell.end - cell.start - FONT.width(rest);
-    let command = FONT.shortened_command(command, room);
+    let space = cell.end - cell.start - FONT.width(rest);
+    let command = FONT.shortened_command(command, space);
     let width = FONT.width(&command);
-    let left = cell.start + (room - width) / 2.0;
+    let left = cell.start + (space - width) / 2.0;
 
     let line = path(&[Point::new(left, MIDDLE), Point::new(left + width, MIDDLE)]);
     let shapes = vec![

@@ -44,7 +44,7 @@ pub(crate) fn handle_search(store: &mut Store, msg: SearchMsg) -> Option<Effect>
             }
         }
         SearchMsg::Stop => store.searches.running = None,
-        SearchMsg::Progress(news, ms) => receive_progress(store, &news, ms),
+        SearchMsg::Progress(progress, ms) => receive_progress(store, &progress, ms),
         SearchMsg::Play(goal) => {
             let report = &store.searches.of(goal)?.report;
             let Answer::Found(story) = &report.answer else { return None };
@@ -64,7 +64,8 @@ fn start_search(store: &mut Store, goal: Goal) {
         return;
     }
     let all = &mut store.searches.all;
-    let earlier = all.iter().position(|it| it.goal == goal).map(|place| all.remove(place).report);
+    let earlier =
+        all.iter().position(|it| it.goal == goal).map(|position| all.remove(position).report);
     let is_continued = earlier.as_ref().is_some_and(|it| !matches!(it.answer, Answer::Found(_)));
     let earlier = if is_continued { earlier.unwrap_or_default() } else { Default::default() };
     all.push(Search {
@@ -101,13 +102,13 @@ fn goals(store: &Store) -> Vec<Goal> {
     Answers::of(store).searches.iter().map(|it| it.goal).collect()
 }
 
-fn receive_progress(store: &mut Store, news: &SearchProgress, ms: f64) {
+fn receive_progress(store: &mut Store, progress: &SearchProgress, ms: f64) {
     let timeline = store.playback.timeline();
-    if store.searches.running != Some(news.search) {
+    if store.searches.running != Some(progress.search) {
         return;
     }
     let Some(Search { report, is_continued, .. }) = store.searches.all.last_mut() else { return };
-    news.update(report, |script, end| Story::of(script, end, timeline));
+    progress.update(report, |script, end| Story::of(script, end, timeline));
     let is_over = matches!(report.answer, Answer::Found(_))
         || MAX_DURATION_MS[usize::from(*is_continued)] <= ms;
     if is_over {

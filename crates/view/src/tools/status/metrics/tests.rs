@@ -89,7 +89,7 @@ fn a_bar_keeps_what_is_in_it_while_the_window_moves() {
         let layers: Vec<_> = view.plots[1].layers.iter().map(of).collect();
         let bar = |bar: usize| layers.iter().filter_map(|values| values[bar]).sum();
         let at = |bar: usize| view.from + Duration(view.bar.0 * bar as u64);
-        (0..layers[0].len()).map(|place| (at(place), bar(place))).collect()
+        (0..layers[0].len()).map(|position| (at(position), bar(position))).collect()
     };
     let before = shown(&store);
     store.dispatch(Msg::Pan(0.13));
