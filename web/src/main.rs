@@ -2,8 +2,8 @@
 //!
 //! # Layout
 //!
-//! `Route::parse` (`view/src/route.rs`) chooses the first screen (`front`), the lab (`page`,
-//! `panel`) or an exercise (`exercises`). `root.rs` downloads and opens them; `shell.rs` gives each its
+//! `Route::parse` (`view/src/route.rs`) chooses the first screen (`first_screen`), the lab (`page`,
+//! `panel`) or an exercise (`exercises`). `root.rs` downloads and opens them; `event_loop.rs` gives each its
 //! keys and animation frames. Browser APIs are in `ports`. Searches and user servers run in one
 //! kind of worker pool (`workers.rs`, `web/thread.js`), whose watchdog ends code that hangs.
 //! `docs/layout.md` describes the layout.

@@ -143,7 +143,7 @@ impl Picture {
         let messages = scenes.flights.messages(pace, radius);
         let arcs = scenes.flights.arcs(pace);
         let moves =
-            scenes.parts.into_svg(pace, &[(cluster::FLIGHTS, &messages), (cluster::TIMERS, &arcs)]);
+            scenes.parts.to_svg(pace, &[(cluster::FLIGHTS, &messages), (cluster::TIMERS, &arcs)]);
         let captions = if has_captions { scenes.captions() } else { Vec::new() };
         let (text, below) = draw_captions(&captions, &scenes, palette, pace);
         let (first_caption, _) =
@@ -360,5 +360,5 @@ fn draw_captions(
         }
         parts.add(*at, svg.into_parts());
     }
-    (parts.into_svg(pace, &[]), 18.0 * max as f64 + 6.0)
+    (parts.to_svg(pace, &[]), 18.0 * max as f64 + 6.0)
 }

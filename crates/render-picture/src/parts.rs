@@ -117,7 +117,7 @@ impl Parts {
     }
 
     /// The drawing. Each of `replaced` is the name of a part, and the markup that stands in its place.
-    pub(crate) fn into_svg(&self, pace: Pace, replaced: &[(&str, &str)]) -> String {
+    pub(crate) fn to_svg(&self, pace: Pace, replaced: &[(&str, &str)]) -> String {
         let mut drawing = String::new();
         for part in &self.parts {
             if let Some((_, markup)) = replaced.iter().find(|(name, _)| part.name == *name) {
@@ -177,7 +177,7 @@ mod tests {
             parts.add(Time::ms(ms), drawing(style));
         }
         let pace = Pace::new(Time(0), Time::ms(3_000), 1.0);
-        let text = parts.into_svg(pace, &[]);
+        let text = parts.to_svg(pace, &[]);
         assert_eq!((text.matches("<x/>").count(), text.matches("<b/>").count()), (1, 1), "{text}");
         assert!(text.contains("values=\"visible;hidden;visible\" keyTimes=\"0;.2;.4\""), "{text}");
         assert!(text.contains("values=\"hidden;visible;hidden\" keyTimes=\"0;.2;.4\""), "{text}");

@@ -8,8 +8,8 @@
 //!
 //! From the top layer down: `page`, `run`, `host`, `update`, `tools`, `drawing`, `panel`, `state`, `geometry`,
 //! `text`. A layer imports only from lower ones, except that the store in `state` holds the tools' state and
-//! messages. A panel has the same name in each layer. `stage` is the simplified view of a lesson; `first_screen` and
-//! `puzzle` are screens with their own state and messages.
+//! messages. A panel has the same name in each layer. `stage` is the simplified view of a lesson; `first_screen`
+//! and `puzzle` are screens with their own state and messages.
 //!
 //! Other crates change a store only through its methods, nearly always `Store::dispatch`.
 //! `Msg::class` declares what each message requires and changes.

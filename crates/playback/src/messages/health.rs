@@ -2,6 +2,7 @@
 
 use crate::health::{Condition, Repair, ServerState, Wait};
 use raft::{NodeId, NodeSet, Term};
+use scenario::Line;
 use scenario::counts::{count_of, group};
 use scenario::typography::{comma, join};
 use scenario::{Language, key, text};
@@ -13,11 +14,6 @@ impl Condition {
     #[must_use]
     pub fn sentence(&self, language: Language) -> String {
         let list = |servers: &NodeSet| list(*servers, language);
-        let shortfall = |line, leader: &NodeId, count: &VoterCount| {
-            let share = count_of(*count, language);
-            language
-                .format(line, &[("leader", leader), ("count", &share), ("needed", &count.needed())])
-        };
 
         match self {
             Self::Violated { property, .. } => {
@@ -35,7 +31,7 @@ impl Condition {
             Self::NoQuorum(up) => no_quorum(*up, language),
             Self::Deposed { leader, term, stale } => deposed(*leader, *term, *stale, language),
             Self::CutOff { leader, reach, write: None } => {
-                shortfall(key!("health-cut-off"), leader, reach)
+                shortfall(key!("health-cut-off"), *leader, *reach, language)
             }
             Self::CutOff { leader, write: Some((command, copies)), .. } => text!(
                 language,
@@ -46,22 +42,24 @@ impl Condition {
                 needed = copies.needed()
             ),
             Self::NoMajority { leader, reach } => {
-                shortfall(key!("health-no-majority"), leader, reach)
+                shortfall(key!("health-no-majority"), *leader, *reach, language)
             }
             Self::NoAcknowledgements { leader, heard } => {
-                shortfall(key!("health-deaf"), leader, heard)
+                shortfall(key!("health-no-acknowledgements"), *leader, *heard, language)
             }
-            Self::HeartbeatsArrive => text!(language, "health-still-heard").to_owned(),
+            Self::HeartbeatsArrive => text!(language, "health-heartbeats-arrive").to_owned(),
             Self::NoConnectedMajority => text!(language, "health-split").to_owned(),
             Self::Stalled(servers) => text!(language, "health-stalled", servers = list(servers)),
             Self::LostEntries(servers) => {
-                text!(language, "health-emptied", servers = list(servers))
+                text!(language, "health-lost-entries", servers = list(servers))
             }
             Self::BackedOff { leader, servers, .. } => {
                 text!(language, "health-backed-off", leader = leader, servers = list(servers))
             }
             Self::Wiped(servers) => text!(language, "health-wiped", servers = list(servers)),
-            Self::StaleLogs(servers) => text!(language, "health-outdated", servers = list(servers)),
+            Self::StaleLogs(servers) => {
+                text!(language, "health-stale-logs", servers = list(servers))
+            }
             Self::DifferentMembers([(one, first), (other, second)]) => {
                 text!(
                     language,
@@ -84,10 +82,10 @@ impl Condition {
                 text!(language, "health-leaderless", count = count_of(*up, language))
             }
             Self::Unreachable { leader, servers } if servers.len() == 1 => {
-                text!(language, "health-apart-one", servers = list(servers), leader = leader)
+                text!(language, "health-unreachable-one", servers = list(servers), leader = leader)
             }
             Self::Unreachable { leader, servers } => {
-                text!(language, "health-apart", servers = list(servers), leader = leader)
+                text!(language, "health-unreachable", servers = list(servers), leader = leader)
             }
             Self::HasLeader { leader, term, up } if up.total == 1 => {
                 text!(language, "stage-leads", server = leader, term = term)
@@ -115,6 +113,12 @@ impl Condition {
             }
         }
     }
+}
+
+/// The sentence of a leader that has contact with too few voters.
+fn shortfall(line: Line, leader: NodeId, voters: VoterCount, language: Language) -> String {
+    let count = count_of(voters, language);
+    language.format(line, &[("leader", &leader), ("count", &count), ("needed", &voters.needed())])
 }
 
 impl ServerState {

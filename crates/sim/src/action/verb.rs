@@ -124,37 +124,37 @@ pub enum LikelyServer {
 /// An operand of a verb.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OperandValue {
-    /// See [`Kind::Server`].
+    /// See [`OperandKind::Server`].
     Server(NodeId),
-    /// See [`Kind::Message`].
+    /// See [`OperandKind::Message`].
     Message(MessageId),
-    /// See [`Kind::Groups`] and [`Kind::Members`].
+    /// See [`OperandKind::Groups`] and [`OperandKind::Members`].
     Groups(Vec<NodeSet>),
-    /// See [`Kind::Key`] and [`Kind::Content`].
+    /// See [`OperandKind::Key`] and [`OperandKind::Content`].
     Text(String),
-    /// See [`Kind::Target`].
+    /// See [`OperandKind::Target`].
     Target(Target),
-    /// See [`Kind::Setting`] and [`Kind::LinkSetting`].
+    /// See [`OperandKind::Setting`] and [`OperandKind::LinkSetting`].
     Setting((&'static Setting, SettingValue)),
-    /// See [`Kind::Messages`].
+    /// See [`OperandKind::Messages`].
     Messages(MessageSelector),
-    /// See [`Kind::Links`].
+    /// See [`OperandKind::Links`].
     Links(LinkSelector),
-    /// See [`Kind::Duration`].
+    /// See [`OperandKind::Duration`].
     Duration(Duration),
-    /// See [`Kind::Fraction`].
+    /// See [`OperandKind::Fraction`].
     Fraction(u32),
-    /// See [`Kind::Index`].
+    /// See [`OperandKind::Index`].
     Index(Index),
-    /// See [`Kind::Client`].
+    /// See [`OperandKind::Client`].
     Client(ClientId),
-    /// See [`Kind::Request`].
+    /// See [`OperandKind::Request`].
     Request(RequestId),
-    /// See [`Kind::Operation`]: another verb's number and operands.
+    /// See [`OperandKind::Operation`]: another verb's number and operands.
     Operation(u8, Vec<OperandValue>),
-    /// See [`Kind::Choice`].
+    /// See [`OperandKind::Choice`].
     Choice(&'static str),
-    /// See [`Kind::Choices`]: a bit for each, and the words.
+    /// See [`OperandKind::Choices`]: a bit for each, and the words.
     Choices(u32, &'static [&'static str]),
 }
 

@@ -5,7 +5,7 @@
 //! `Settings::longest_round_trip`.
 //!
 //! A run holds no action on a site: `SiteAction` (`sim/src/action/site.rs`) expands into other actions at one moment,
-//! and folds them back for the text, the story, the timeline and Undo. `RingKind::with_sites` places the servers in
+//! and folds them back for the text, the story, the timeline and Undo. `Ring::with_sites` places the servers in
 //! boxes.
 //!
 //! A write takes the round trip to a majority, and a distant cluster violates nothing (`raft-lab/tests/suite/sites.rs`).
