@@ -93,8 +93,8 @@ fn totals(checked: &[Checked], start: Instant) -> String {
 
 fn print_warnings<'a>(cases: impl Iterator<Item = &'a Checked>) -> Result<()> {
     for case in cases {
-        for remark in &case.warnings {
-            print(&format!("{}: {remark}\n", case.name))?;
+        for warning in &case.warnings {
+            print(&format!("{}: {warning}\n", case.name))?;
         }
     }
     Ok(())

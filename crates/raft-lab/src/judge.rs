@@ -160,13 +160,13 @@ pub(crate) fn examine(
     )?;
 
     let mut failures = failed_expectations(&scenario, &played);
-    let mut remarks = match until_exception {
+    let mut notes = match until_exception {
         None => user_server::with_server(server.as_ref(), &scenario, |scenario| {
             action_warnings(scenario, language)
         })?,
         Some(_) => Vec::new(),
     };
-    remarks.extend(text_warnings(source, &scenario, |text| {
+    notes.extend(text_warnings(source, &scenario, |text| {
         let mut warnings = line_warnings(text, language);
         if server.is_none() {
             warnings.extend(blind_spot(text, language));
@@ -175,9 +175,9 @@ pub(crate) fn examine(
     }));
 
     let solutions = user_server::with_server(server.as_ref(), &scenario, Solutions::of)?;
-    remarks.extend(solutions.iter().flat_map(Solutions::summary));
+    notes.extend(solutions.iter().flat_map(Solutions::summary));
     if let Ok(proof) = SolvedLevel::of(&scenario, CHECKED_MOVES) {
-        remarks.push(proof.summary());
+        notes.push(proof.summary());
     }
     let violations = match &solutions {
         Some(solutions) => unexpected_in_wins(&scenario, solutions, language),
@@ -186,12 +186,12 @@ pub(crate) fn examine(
     for UnexpectedViolation { property, sentence } in violations {
         failures.push(Failed::new(None, &format!("always {}", property.id()), sentence));
         if server.is_none() {
-            remarks.push(scenario::text!(language, "unlisted-violation", property = property.id()));
+            notes.push(scenario::text!(language, "unlisted-violation", property = property.id()));
         }
     }
-    remarks.extend(setting_warnings(&scenario, &played.world, language));
+    notes.extend(setting_warnings(&scenario, &played.world, language));
 
-    let mut examined = Examined { scenario, server, played, failures, warnings: remarks };
+    let mut examined = Examined { scenario, server, played, failures, warnings: notes };
     if let Some(judgement) = judgement {
         examined.apply_judgement(judgement, given.is_some(), language);
     }

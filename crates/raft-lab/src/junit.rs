@@ -33,8 +33,8 @@ pub(crate) fn report(checked: &[Checked], took: Duration) -> String {
 
         if !case.tested.is_empty() {
             let mut output = format!("tested: {}", case.tested);
-            for remark in &case.warnings {
-                output += &format!("\n{remark}");
+            for warning in &case.warnings {
+                output += &format!("\n{warning}");
             }
             let _ = write!(text, "<system-out>{}</system-out>", escaped(&output));
         }

@@ -33,8 +33,8 @@ pub(crate) fn run(args: &Run) -> Result<ExitCode> {
     if args.json {
         let json = serde_json::to_string_pretty(&state).map_err(|error| error.to_string())?;
         print(&format!("{json}\n"))?;
-        for remark in &examined.warnings {
-            note!("{remark}");
+        for note in &examined.warnings {
+            note!("{note}");
         }
         for failed in &examined.failures {
             note!("{}", failed.sentence());
@@ -208,6 +208,6 @@ fn server_line(server: &ServerState, simulated: &Server, world: &World) -> Strin
 
     // A server that has not learned of its removal keeps its role.
     let is_removed = removed_servers(world).contains(simulated.node().id());
-    let remark = if is_removed && role == *role_kind { ", removed" } else { "" };
-    format!("{start} committed {commit_index:<5} last index {last}{remark}")
+    let note = if is_removed && role == *role_kind { ", removed" } else { "" };
+    format!("{start} committed {commit_index:<5} last index {last}{note}")
 }

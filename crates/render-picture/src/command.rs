@@ -137,8 +137,8 @@ fn picture(args: &Arguments) -> Result<Picture, String> {
             "--theme: expected light or dark for a PNG, found auto; auto needs an SVG".into()
         );
     }
-    let usual = if moves { Theme::System } else { Theme::Light };
-    let theme = args.theme.unwrap_or(usual);
+    let default_theme = if moves { Theme::System } else { Theme::Light };
+    let theme = args.theme.unwrap_or(default_theme);
     Ok(Picture { panels: args.panels.clone(), theme, width: args.width })
 }
 

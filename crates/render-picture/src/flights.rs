@@ -269,8 +269,12 @@ impl Sprite<'_> {
             shown_during(&svg(&icons::lost(), palette), &crossed, pace)
         };
 
-        let MessageStyle { colour, label, path: way, .. } = &item.style;
-        let line = if way.is_empty() { String::new() } else { shown_during(way, &shown, pace) };
+        let MessageStyle { colour, label, path: path_markup, .. } = &item.style;
+        let line = if path_markup.is_empty() {
+            String::new()
+        } else {
+            shown_during(path_markup, &shown, pace)
+        };
         format!(
             "{line}<g color=\"{colour}\" visibility=\"hidden\"><g transform=\"scale({})\">{}{cross}</g>{label}{}<animateMotion path=\"{}\" keyPoints=\"{key_points};{rest}\" keyTimes=\"{key_times};1\" calcMode=\"linear\" {}/></g>",
             first.size.precise(),

@@ -124,7 +124,7 @@ pub use syntax::group::actions;
 pub use syntax::limits;
 pub use syntax::percent::{decoded, unescaped};
 pub use syntax::profile::{KnownSetting, Profile, etcd_differences};
-pub use syntax::setting::{print_value as say_amount, read as amount};
+pub use syntax::setting::{print_value, read as parse_value};
 pub use syntax::value::duration;
 pub use syntax::verb::{action_text, parse_action};
 pub use syntax::words::distance;

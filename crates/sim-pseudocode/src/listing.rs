@@ -105,8 +105,8 @@ impl Listing {
         let log = real.node.log();
         let logs = walk.first_written.map(|first| (first, [before.log.clone(), log.clone()]));
 
-        let mut told = real.rules;
-        told.retain(|fired| {
+        let mut fired_rules = real.rules;
+        fired_rules.retain(|fired| {
             !FOLLOWING.contains(&fired.rule())
                 || rows.iter().any(|row| row.fired == Some(fired.rule()))
         });
@@ -118,7 +118,7 @@ impl Listing {
             rows,
             changes,
             logs,
-            fired: told,
+            fired: fired_rules,
         };
         listing.add_compaction(&before.log, log);
         Ok(listing)

@@ -64,12 +64,12 @@ impl Frequency {
 
     /// The weight of an action whose usual weight is this.
     pub(crate) fn of(self, default: u8) -> usize {
-        let usual = usize::from(default);
+        let default_weight = usize::from(default);
         match self {
             Self::Never => 0,
-            Self::Rare => usual.div_ceil(4),
-            Self::Default => usual,
-            Self::Often => 3 * usual,
+            Self::Rare => default_weight.div_ceil(4),
+            Self::Default => default_weight,
+            Self::Often => 3 * default_weight,
         }
     }
 }

@@ -177,7 +177,7 @@ pub mod replay {
 /// The story of a run.
 pub mod story {
     pub use crate::play::observer::entries::holders;
-    pub use crate::play::observer::sequel::PendingStory;
+    pub use crate::play::observer::pending_story::PendingStory;
     pub use crate::records::story::attempts::Attempts;
     pub use crate::records::story::defeat::{Denials, ElectionLoss};
     pub use crate::records::story::event::{

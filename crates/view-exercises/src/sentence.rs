@@ -128,30 +128,30 @@ fn outcome_template(
     };
     let is_first_run = replay.is_some_and(|replay| replay.is_first);
 
-    let say = |line| language.text(line).to_owned();
+    let translate = |line| language.text(line).to_owned();
     match &report.outcome {
         Outcome::Passed if state.exercise.name == "1" && is_first_run && has_elected_first => {
-            say(key!("exercise.chose"))
+            translate(key!("exercise.chose"))
         }
         Outcome::Passed if leader.is_some() && is_first_run => {
             row(language, &format!("works-{}", state.exercise.name))
         }
-        Outcome::Passed => say(key!("exercise.works")),
+        Outcome::Passed => translate(key!("exercise.works")),
         Outcome::Error(kind, _)
             if ["loop", "limit", "flood", "silence", "unsteady", "unsupported"]
                 .contains(&kind.as_str()) =>
         {
             row(language, kind)
         }
-        Outcome::Error(..) if report.correction().is_some() => say(key!("exercise.misspelt")),
-        Outcome::Error(..) if blame.server == 0 => say(load_error_key),
-        Outcome::Error(..) => say(key!("exercise.error")),
+        Outcome::Error(..) if report.correction().is_some() => translate(key!("exercise.misspelt")),
+        Outcome::Error(..) if blame.server == 0 => translate(load_error_key),
+        Outcome::Error(..) => translate(key!("exercise.error")),
         Outcome::Stuck(key) => row(language, key),
         Outcome::Violated if blame.key.is_empty() || blame.line == 0 => {
-            say(key!("exercise.broken"))
+            translate(key!("exercise.broken"))
         }
         Outcome::Violated if reads_unrecorded_vote(&state.code, blame) => {
-            say(key!("exercise.unrecorded"))
+            translate(key!("exercise.unrecorded"))
         }
         Outcome::Violated => row(language, &blame.key),
     }

@@ -66,13 +66,13 @@ impl Component for ExerciseScreen {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let news = ctx.link().clone();
+        let link = ctx.link().clone();
         let keys = ctx.link().clone();
-        let on_news = move |msg| news.send_message(ExerciseMsg::Input(msg));
+        let on_worker_msg = move |msg| link.send_message(ExerciseMsg::Input(msg));
         let loaded = ctx.link().clone();
         let stored = ctx.link().clone();
         wasm_bindgen_futures::spawn_local(async move {
-            loaded.send_message(ExerciseMsg::Loaded(Engine::load(on_news).await))
+            loaded.send_message(ExerciseMsg::Loaded(Engine::load(on_worker_msg).await))
         });
         let on_key = move |event: KeyboardEvent| {
             if (event.ctrl_key() || event.meta_key()) && event.key() == "Enter" {

@@ -204,7 +204,7 @@ impl App {
         let tabindex = is_asking.then_some("0");
         // While a step plays, the text is about an earlier picture.
         let described = if lesson.is_advancing { None } else { Some(&narration.scene) };
-        let told = |text: &str, words: &[GlossaryTerm]| {
+        let with_terms = |text: &str, words: &[GlossaryTerm]| {
             let between = |plain: &str| with_servers(plain, described);
             with_glossary(&unbroken(text, language), words, language, &between)
         };
@@ -222,7 +222,7 @@ impl App {
                         class={classes!("telling-rest", setup)}
                         {tabindex}
                     >
-                        { told(&narration.remaining_text, &rest) }
+                        { with_terms(&narration.remaining_text, &rest) }
                     </p>
                 }
             }
@@ -246,7 +246,7 @@ impl App {
                     { note() }
                 }
                 <h2 key={narration.main_text.clone()} class={narration.is_long().then_some("is-long")}>
-                    { told(&narration.main_text, &large) }
+                    { with_terms(&narration.main_text, &large) }
                 </h2>
                 if let Some(goal) = &lesson.goal {
                     <div class="goal">

@@ -41,7 +41,7 @@ struct Layers {
 pub(crate) fn scene(view: &Scene, notify: &Callback<StageClick>) -> Html {
     let stage = &view.stage;
     let mut all = Layers::default();
-    let mut is_crowned = false;
+    let mut has_crown = false;
     let mut has_fallen = false;
     let mut notes = Classes::new();
     for mark in marks(view) {
@@ -54,7 +54,7 @@ pub(crate) fn scene(view: &Scene, notify: &Callback<StageClick>) -> Html {
                     Arrow::Campaigns => "front-edge stands",
                     Arrow::StepsDown => "front-edge falls",
                 };
-                is_crowned |= is_highlighted && arrow == Arrow::Wins;
+                has_crown |= is_highlighted && arrow == Arrow::Wins;
                 has_fallen |=
                     is_highlighted && arrow == Arrow::StepsDown && stage.leader().is_some();
                 all.arrows.push(html! {
@@ -100,7 +100,7 @@ pub(crate) fn scene(view: &Scene, notify: &Callback<StageClick>) -> Html {
         view.clusters.as_ref().map(|_| "has-clusters"),
         view.hides_candidate_lane.then_some("has-two-lanes"),
         (!view.commit_indexes.is_empty()).then_some("has-legend"),
-        is_crowned.then_some("is-crowned")
+        has_crown.then_some("is-crowned")
     );
     html! {
         <div class={scene_class}>

@@ -76,8 +76,9 @@ pub(crate) fn offsets(events: &[Event], reports: &[Report]) -> SortedMap<NameId,
     }
 
     // The majority of the clocks is right, although it need not include the reference.
-    let usual = median(from_reference.iter().map(|(_, offset)| *offset)).unwrap_or(0);
-    let from_majority = from_reference.into_iter().map(|(server, offset)| (server, offset - usual));
+    let median_offset = median(from_reference.iter().map(|(_, offset)| *offset)).unwrap_or(0);
+    let from_majority =
+        from_reference.into_iter().map(|(server, offset)| (server, offset - median_offset));
     from_majority.filter(|(_, offset)| (MIN_OFFSET..=MAX_OFFSET).contains(&offset.abs())).collect()
 }
 

@@ -22,13 +22,13 @@ pub(super) fn longest_election(world: &World, initial: &Settings) -> Duration {
 /// The longest time from a request to its reply, for each link between running servers.
 fn rounds(world: &World) -> Vec<Duration> {
     let default = world.broadcast_time();
-    let usual_latency = world.settings().link.latency.max;
+    let typical_latency = world.settings().link.latency.max;
     let running = servers_where(world, |server| server.running().is_some());
 
     let mut rounds = Vec::new();
     for from in running.iter() {
         for to in running.iter().filter(|to| *to != from && can_send(world, from, *to)) {
-            let extra = world.link(from, to).latency.max.0.saturating_sub(usual_latency.0);
+            let extra = world.link(from, to).latency.max.0.saturating_sub(typical_latency.0);
             rounds.push(Duration(default.0 + 2 * extra));
         }
     }

@@ -80,8 +80,8 @@ fn view(
     step: &Step,
     language: Language,
 ) -> StepView {
-    let told = step.rule.as_ref().zip(step.server);
-    let mut headline = match (told, step.sent) {
+    let decision = step.rule.as_ref().zip(step.server);
+    let mut headline = match (decision, step.sent) {
         (Some((fired, server)), _) => decision_in(&step.record, server, fired, language),
         (None, Some(Flight { id, kind, term, .. })) => {
             let message = language.part("message", kind.id(), 2);
@@ -113,7 +113,7 @@ fn view(
         term: step.term,
         kind: kind(chain, step),
         headline,
-        section: told.map_or("", |(fired, _)| fired.rule().section()),
+        section: decision.map_or("", |(fired, _)| fired.rule().section()),
         skipped_rule,
         line: None,
         is_here: playback.record() == step.record.number,

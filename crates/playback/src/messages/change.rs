@@ -1,7 +1,7 @@
 //! The difference between compared runs, in words.
 
 use raft::Rule;
-use scenario::{Change, Comparison, Language, Profile, say_amount, text};
+use scenario::{Change, Comparison, Language, Profile, print_value, text};
 use sim::{Schedule, Script, Setting, SettingValue, Settings, Time};
 
 /// The subject of a difference, and the names of the runs without and with it.
@@ -52,7 +52,7 @@ fn setting_names(setting: &Setting, mut schedules: [Schedule; 2], language: Lang
         | SettingValue::Fraction(_)
         | SettingValue::Duration(_)
         | SettingValue::Range(_)
-        | SettingValue::Rules(_) => say_amount(*value),
+        | SettingValue::Rules(_) => print_value(*value),
     };
     let names = schedules.map(|schedule| schedule.iter().map(name).collect::<Vec<_>>().join(" → "));
     (if is_paxos { "" } else { subject }, names)

@@ -5,7 +5,7 @@ use crate::health::Repair;
 use crate::health::forecast::{Fault, Remedy};
 use raft::{NodeId, NodeSet};
 use scenario::typography::comma;
-use scenario::{Language, say_amount, text};
+use scenario::{Language, print_value, text};
 use sim::{
     DiskState, Duration, LinkAction, LinkFault, LinkSelector, NetworkFault, ServerFault, Setting,
     SettingValue, Site, Sites, World,
@@ -30,7 +30,7 @@ pub fn fault_label(fault: ServerFault, language: Language) -> Option<String> {
         ServerFault::TornWrite => text!(language, "mark.disk-torn").to_owned(),
         ServerFault::WipedDisk => text!(language, "mark.disk-wiped").to_owned(),
         ServerFault::ClockRate(rate) => {
-            text!(language, "clock-rate", rate = say_amount(SettingValue::Fraction(rate)))
+            text!(language, "clock-rate", rate = print_value(SettingValue::Fraction(rate)))
         }
         ServerFault::ClockJump(by) => {
             text!(language, "clock-jump", sign = sign(by), by = Duration(by.unsigned_abs()))
@@ -41,7 +41,7 @@ pub fn fault_label(fault: ServerFault, language: Language) -> Option<String> {
 /// A setting of the network with its value: `Loss 30%`.
 #[must_use]
 pub fn setting_label(setting: &Setting, value: SettingValue, language: Language) -> String {
-    format!("{} {}", language.part("setting", &setting.id(), 0), say_amount(value))
+    format!("{} {}", language.part("setting", &setting.id(), 0), print_value(value))
 }
 
 /// Every fault of the network with its links, or only those that affect one server: `S1 ↔ S2 cut`.
@@ -190,7 +190,7 @@ fn server_phrase(id: NodeId, fault: ServerFault, language: Language) -> String {
                 language,
                 "fault-clock",
                 server = id,
-                rate = say_amount(SettingValue::Fraction(rate))
+                rate = print_value(SettingValue::Fraction(rate))
             )
         }
         ServerFault::ClockJump(by) => {

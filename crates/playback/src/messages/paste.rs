@@ -32,7 +32,7 @@ pub fn rows(rows: &[InitialRow]) -> String {
 /// Everything that a reading leaves out, guesses or adds.
 #[must_use]
 pub fn doubts(reading: &TableReading, language: Language) -> Vec<String> {
-    let say = |doubt: &Doubt| match doubt {
+    let describe = |doubt: &Doubt| match doubt {
         Doubt::Unclear(line) => text!(language, "table-paste-unclear", line = line),
         Doubt::Ignored(line, text) => {
             text!(language, "table-paste-ignored", line = line, text = text)
@@ -40,7 +40,7 @@ pub fn doubts(reading: &TableReading, language: Language) -> Vec<String> {
         Doubt::Padded(index) => text!(language, "table-paste-padded", index = index),
         Doubt::Renumbered(index) => text!(language, "table-paste-renumbered", index = index),
     };
-    reading.doubts.iter().map(say).collect()
+    reading.doubts.iter().map(describe).collect()
 }
 
 /// The reason why a text is no table, and the fix.

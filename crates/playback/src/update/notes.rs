@@ -109,7 +109,7 @@ impl Playback {
     pub fn write_note(&mut self, language: Language, text: &str) -> bool {
         let moment = self.note_here().map_or(Moment::new(self.timeline.now()), |it| it.moment);
         let mut scenario = self.scenario();
-        let had_usual_end =
+        let had_default_end =
             self.lesson.as_ref().is_none_or(|it| it.scenario.end == it.scenario.default_end());
         scenario.add_note(moment, language, "");
         let position = scenario.notes.partition_point(|it| it.moment < moment);
@@ -131,7 +131,7 @@ impl Playback {
             teaching.marks.splice(end..end, pins.map(|it| (moment, Highlight::Pin(it))));
             self.pins = None;
         }
-        scenario.end = if had_usual_end {
+        scenario.end = if had_default_end {
             scenario.default_end()
         } else {
             scenario.end.max(scenario.last_named())

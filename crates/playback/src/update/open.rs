@@ -134,10 +134,10 @@ impl Playback {
     pub fn open(opening: impl Into<OpenRequest>) -> OpenResult {
         let OpenRequest { timeline, lesson, start, notice } = opening.into();
         let mut playback = Self { lesson, ..Self::of(timeline) };
-        let comparison_remark = playback.begin_comparison();
+        let comparison_notice = playback.begin_comparison();
         let plays = matches!(start, StartAt::Plays);
 
-        let seek_remark = match start {
+        let seek_notice = match start {
             StartAt::Plays => None,
             StartAt::At(time) => playback.start_seek(time),
             StartAt::AtLink(link) => playback.start_seek_to_link(*link),
@@ -148,7 +148,7 @@ impl Playback {
         OpenResult {
             playback,
             should_play: plays,
-            notice: notice.or(seek_remark).or(comparison_remark),
+            notice: notice.or(seek_notice).or(comparison_notice),
         }
     }
 }

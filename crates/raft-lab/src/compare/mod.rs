@@ -181,11 +181,11 @@ fn check_for_user_server(change: Change, settings: &Settings) -> Result<()> {
         return Ok(());
     }
 
-    let remark = format!("a user server ignores {}", ignored.join(", "));
+    let warning = format!("a user server ignores {}", ignored.join(", "));
     if ignored.len() == changed.len() {
-        return Err(format!("{remark}; compare another setting, or remove the program"));
+        return Err(format!("{warning}; compare another setting, or remove the program"));
     }
-    note!("warning: {remark}");
+    note!("warning: {warning}");
 
     Ok(())
 }

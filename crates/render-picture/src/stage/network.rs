@@ -109,10 +109,10 @@ impl MessageStyle {
         }
         let line = path(&flight.ends.map(|end| layout.on_path(end)));
         let dashes = if is_lost { " stroke-dasharray=\"2 5\"" } else { "" };
-        let way = format!(
+        let path_markup = format!(
             "<path d=\"{line}\" stroke=\"{colour}\" stroke-width=\"1.4\" opacity=\".42\"{dashes}/>"
         );
-        Self { colour, is_lost, label: label.into_text(), path: way }
+        Self { colour, is_lost, label: label.into_text(), path: path_markup }
     }
 }
 
@@ -126,9 +126,11 @@ pub(super) fn message(
     let location = translate(layout.on_path(flight.position()));
     let shape =
         message_icon(flight.kind, (to.y - from.y).atan2(to.x - from.x).to_degrees(), svg.palette());
-    let MessageStyle { colour, is_lost, label, path: way } =
+    let MessageStyle { colour, is_lost, label, path: path_markup } =
         MessageStyle::of(svg, flight, details, layout);
-    svg.raw(&format!("{way}<g color=\"{colour}\" transform=\"{location}\">{shape}{label}</g>"));
+    svg.raw(&format!(
+        "{path_markup}<g color=\"{colour}\" transform=\"{location}\">{shape}{label}</g>"
+    ));
     if is_lost {
         svg.raw(&format!(
             "<path d=\"m-7-7 14 14m0-14L-7 7\" transform=\"{}\" stroke=\"{}\" stroke-width=\"3\" stroke-linecap=\"round\"/>",

@@ -49,7 +49,7 @@ mod tests {
     use alloc::borrow::ToOwned;
     use raft::RuleSet;
 
-    fn said(settings: &Settings) -> Vec<(bool, String)> {
+    fn non_default_settings(settings: &Settings) -> Vec<(bool, String)> {
         departures(settings).into_iter().map(|it| (it.is_of_raft, it.difference)).collect()
     }
 
@@ -62,13 +62,13 @@ mod tests {
         };
         settings.raft.batch = 1;
         assert_eq!(
-            said(&settings),
+            non_default_settings(&settings),
             [(false, "network loss 30%".to_owned()), (false, "batch 1".to_owned())]
         );
         settings = Settings::default();
         (settings.raft.eager_commit, settings.raft.pre_vote) = (true, true);
         assert_eq!(
-            said(&settings),
+            non_default_settings(&settings),
             [(false, "eager-commit on".to_owned()), (false, "pre-vote on".to_owned())]
         );
     }
@@ -78,7 +78,7 @@ mod tests {
         for rule in Rule::ALL.iter().filter(|rule| rule.can_be_off()) {
             let mut settings = Settings::default();
             settings.raft.off = RuleSet::NONE.with(*rule);
-            assert_eq!(said(&settings), [(true, format!("{} off", rule.id()))]);
+            assert_eq!(non_default_settings(&settings), [(true, format!("{} off", rule.id()))]);
         }
     }
 }

@@ -142,7 +142,7 @@ pub fn play(scenario: &Scenario) -> Played {
 fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
     let mut play = Play::new(&scenario.script, max);
     // The time of each violation, starting with those of the initial state.
-    let mut broke: Vec<(Time, Property)> = play
+    let mut first_violations: Vec<(Time, Property)> = play
         .world()
         .violations()
         .iter()
@@ -166,7 +166,7 @@ fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
         let verdict = &mut verdicts[position];
         while let Some(record) = play.step(verdict.at) {
             let time = record.time;
-            broke.extend(
+            first_violations.extend(
                 record.consequences.violations.iter().map(|violation| (time, violation.property)),
             );
         }
@@ -174,9 +174,10 @@ fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
             verdict.found = Some(format!("the limit of {max} events at {}", play.world().now()));
             continue;
         }
-        verdict.found = judge(claim, scenario, play.world(), &broke);
+        verdict.found = judge(claim, scenario, play.world(), &first_violations);
         if let (Claim::Always(property), Some(_)) = (claim, &verdict.found) {
-            let first = broke.iter().find(|(_, one)| property.is_none_or(|it| it == *one));
+            let first =
+                first_violations.iter().find(|(_, one)| property.is_none_or(|it| it == *one));
             verdict.at = first.map_or(verdict.at, |(time, _)| *time);
         }
     }

@@ -337,11 +337,12 @@ pub(crate) fn has_ambiguous_groups(line: &str) -> bool {
 /// `set x 1`, unless the key or the value looks like that of a setting.
 fn put(words: &[&str]) -> Option<Replacement> {
     let [verb, key, .., last] = words else { return None };
-    let is_amount = value::duration_range(last).is_some()
+    let is_setting_value = value::duration_range(last).is_some()
         || value::fraction(last).is_some()
         || ["on", "off"].contains(last);
     let is_setting = Setting::ALL.iter().any(|it| it.name.split(' ').any(|word| word == *key));
-    (verb.eq_ignore_ascii_case("set") && !is_amount && !is_setting).then(|| (1, "put".into()))
+    (verb.eq_ignore_ascii_case("set") && !is_setting_value && !is_setting)
+        .then(|| (1, "put".into()))
 }
 
 /// `crash 2` and `cut 1 -> 2`. This is a guess, because `crash 2` may also mean two servers.

@@ -104,9 +104,9 @@ impl Theme {
         });
 
         let kinds = self.action_kinds().iter().chain(wanted_by_mix);
-        let weighted = kinds.map(|&(kind, usual_weight)| match kind.fault() {
-            Some(fault) => (kind, mix.frequency(fault).of(usual_weight)),
-            None => (kind, usize::from(usual_weight)),
+        let weighted = kinds.map(|&(kind, default_weight)| match kind.fault() {
+            Some(fault) => (kind, mix.frequency(fault).of(default_weight)),
+            None => (kind, usize::from(default_weight)),
         });
 
         let mut drawn = rng.below(weighted.clone().map(|(_, weight)| weight).sum());

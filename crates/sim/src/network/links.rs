@@ -87,8 +87,8 @@ impl Links {
         settings: &Settings,
     ) {
         let all = Arc::make_mut(&mut self.overrides);
-        let usual = Overrides { settings: Vec::new(), link: settings.link };
-        let mut overrides = all.remove(&direction).unwrap_or(usual);
+        let shared = Overrides { settings: Vec::new(), link: settings.link };
+        let mut overrides = all.remove(&direction).unwrap_or(shared);
         overrides.settings.retain(|(other, _)| *other != setting);
         if setting.get(settings) != value {
             overrides.settings.push((setting, value));

@@ -76,7 +76,7 @@ pub(super) const fn injected_fault(record: &Record) -> Option<&Action> {
 
 impl Step {
     /// The current record as a cause, because of the rule `told`.
-    pub(super) fn of(world: &World, told: Option<Fired>) -> Self {
+    pub(super) fn of(world: &World, rule: Option<Fired>) -> Self {
         let record = world.record();
         let did = injected_fault(record).and_then(Action::server);
         let server = record.consequences.server.or(record.input.server()).or(did);
@@ -85,7 +85,7 @@ impl Step {
             record: record.clone(),
             server,
             term: node.map_or(Term(0), |server| server.node().current_term()),
-            rule: told,
+            rule,
             sent: None,
             skipped_rule: None,
             is_essential: false,

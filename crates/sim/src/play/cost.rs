@@ -37,10 +37,10 @@ impl RequestTrail {
     /// The mark of a request; none if it was refused or changed no log.
     fn of(request: &ClientRequest) -> Option<Self> {
         let has = NodeSet::EMPTY;
-        let said = NodeSet::EMPTY;
+        let acknowledged = NodeSet::EMPTY;
         match (&request.operation, request.entry) {
             (ClientOperation::Command(_) | ClientOperation::Session, Some(at)) => {
-                Some(Self::Entry { at, holders: has, acknowledged: said })
+                Some(Self::Entry { at, holders: has, acknowledged })
             }
             (ClientOperation::Read(..), _) => {
                 Some(Self::Read { id: request.id, leader: None, round: None })
@@ -84,14 +84,14 @@ impl RequestTrail {
                 (at.index.0 <= last && entry.term == at.term).then_some(entries.len() as u64)
             }
             (
-                Self::Entry { at, acknowledged: said, .. },
+                Self::Entry { at, acknowledged, .. },
                 Body::AppendEntriesResponse {
                     result: AppendResult::Success { match_index }, ..
                 },
             ) => {
-                let is_first = at.index <= *match_index && !said.contains(flight.id.from);
+                let is_first = at.index <= *match_index && !acknowledged.contains(flight.id.from);
                 if is_first {
-                    said.insert(flight.id.from);
+                    acknowledged.insert(flight.id.from);
                 }
                 is_first.then_some(0)
             }

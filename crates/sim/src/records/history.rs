@@ -299,7 +299,7 @@ impl History {
     pub(crate) fn up_to<'a>(
         &self,
         record: u64,
-        on_their_way: impl Iterator<Item = &'a InFlight>,
+        in_flight: impl Iterator<Item = &'a InFlight>,
         is_manual: bool,
     ) -> Self {
         let mut past = Self {
@@ -330,7 +330,7 @@ impl History {
         past.skipped_actions = left_out.cloned().collect();
         past.flights.retain(|flight| flight.record <= record);
         past.syncs.retain(|(_, at)| *at <= record);
-        past.plan(on_their_way, is_manual);
+        past.plan(in_flight, is_manual);
         past.longest_flight = past.flights.iter().map(Flight::length).max().unwrap_or_default();
         past
     }

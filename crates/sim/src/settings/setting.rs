@@ -139,7 +139,7 @@ macro_rules! settings {
             bounds: Bounds::$kind $(($($bound),+))?,
             default: SettingValue::$kind($default),
             get: |settings| SettingValue::$kind(settings.$($field).+.into()),
-            set: |settings, amount| match amount {
+            set: |settings, value| match value {
                 SettingValue::$kind(value) => match value.try_into() {
                     Ok(value) => {
                         settings.$($field).+ = value;

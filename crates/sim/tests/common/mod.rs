@@ -235,8 +235,8 @@ fn some_setting(settings: &Settings, dice: &mut Dice) -> (&'static Setting, Sett
 
 /// One in flight, or one that never was.
 fn some_message(world: &World, dice: &mut Dice) -> MessageId {
-    let on_their_way = world.messages().count() as u64;
-    let flight = world.messages().nth(dice.below(on_their_way.max(1)) as usize);
+    let in_flight = world.messages().count() as u64;
+    let flight = world.messages().nth(dice.below(in_flight.max(1)) as usize);
     flight.map_or(message(1, 2, u32::MAX), |flight| flight.id)
 }
 

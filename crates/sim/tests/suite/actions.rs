@@ -390,7 +390,7 @@ fn a_link_keeps_the_order_of_its_messages_and_every_message_ends_once() {
         let timeline = crate::common::lived(settings, seed, Time::ms(4_000), 60);
         let script = timeline.branch().script().clone();
         let mut run = Run::new(&script);
-        let (mut on_their_way, mut moved) = (BTreeSet::new(), BTreeSet::new());
+        let (mut in_flight, mut moved) = (BTreeSet::new(), BTreeSet::new());
         let mut last: BTreeMap<(NodeId, NodeId), u32> = BTreeMap::new();
         let mut shuffles = false;
         while let Some(record) = run.step(&script, Time::ms(4_000)) {
@@ -399,17 +399,17 @@ fn a_link_keeps_the_order_of_its_messages_and_every_message_ends_once() {
             shuffles |= set;
             match &record.input {
                 WorldInput::Event(Event::Deliver(id)) if moved.contains(id) => {
-                    assert!(on_their_way.remove(id), "seed {seed}: {id} arrived twice");
+                    assert!(in_flight.remove(id), "seed {seed}: {id} arrived twice");
                 }
                 WorldInput::Event(Event::Deliver(id)) => {
                     let before = last.insert((id.from, id.to), id.number);
                     let kept = shuffles || before < Some(id.number);
                     assert!(kept, "seed {seed}: {id} after {before:?}");
-                    assert!(on_their_way.remove(id), "seed {seed}: {id} arrived twice");
+                    assert!(in_flight.remove(id), "seed {seed}: {id} arrived twice");
                 }
                 WorldInput::Event(Event::Lose(id))
                 | WorldInput::Action(Action::Message(MessageAction::Drop(id))) => {
-                    assert!(on_their_way.remove(id), "seed {seed}: {id} ended twice");
+                    assert!(in_flight.remove(id), "seed {seed}: {id} ended twice");
                 }
                 WorldInput::Action(Action::Message(MessageAction::Deliver(id))) => {
                     delivered = Some(*id)
@@ -425,24 +425,24 @@ fn a_link_keeps_the_order_of_its_messages_and_every_message_ends_once() {
                 | WorldInput::Action(_) => {}
             }
             if let Some(Action::Message(MessageAction::Drop(id))) = &record.injected_fault {
-                assert!(on_their_way.remove(id), "seed {seed}: {id} ended twice");
+                assert!(in_flight.remove(id), "seed {seed}: {id} ended twice");
             }
             // Delayed and copied messages keep no order.
             moved.extend(record.consequences.rerouted.iter().map(|one| one.id));
             let copies = record.consequences.sent.iter().filter(|one| one.id.as_copy().is_some());
             moved.extend(copies.map(|one| one.id));
             for id in &record.consequences.dropped {
-                assert!(on_their_way.remove(id), "seed {seed}: {id} ended twice");
+                assert!(in_flight.remove(id), "seed {seed}: {id} ended twice");
             }
-            on_their_way.extend(record.consequences.sent.iter().map(|flight| flight.id));
+            in_flight.extend(record.consequences.sent.iter().map(|flight| flight.id));
             // At a server that is frozen it waits.
             let waits = |id: &MessageId| run.world().messages().any(|flight| flight.id == *id);
             if let Some(id) = delivered.filter(|id| !waits(id)) {
-                assert!(on_their_way.remove(&id), "seed {seed}: {id} arrived twice");
+                assert!(in_flight.remove(&id), "seed {seed}: {id} arrived twice");
             }
         }
         let left: BTreeSet<_> = run.world().messages().map(|flight| flight.id).collect();
-        assert_eq!(on_their_way, left, "seed {seed}");
+        assert_eq!(in_flight, left, "seed {seed}");
     }
 }
 

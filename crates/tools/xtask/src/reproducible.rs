@@ -22,13 +22,13 @@ impl SecondBuild {
         let copy = project::root().join("target/once-more");
         let describe_error = |error: std::io::Error| format!("{}: {error}", copy.display());
         Tree::read(&project::root())?.write(&copy)?;
-        let said = copy.with_extension("log");
-        let log = File::create(&said).map_err(describe_error)?;
+        let log_path = copy.with_extension("log");
+        let log = File::create(&log_path).map_err(describe_error)?;
         let errors = log.try_clone().map_err(describe_error)?;
         let mut build = run::cargo(&["xtask", "build"]);
         build.current_dir(&copy).env_remove("CARGO_TARGET_DIR").stdout(log).stderr(errors);
         let build = build.spawn().map_err(describe_error)?;
-        Ok(SecondBuild { copy, log: said, build })
+        Ok(SecondBuild { copy, log: log_path, build })
     }
 
     /// Waits for its end, and compares it with `dist/`.

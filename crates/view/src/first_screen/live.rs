@@ -92,9 +92,9 @@ impl LiveCluster {
                 return;
             }
             if self.playback.record() != record {
-                let said = self.caption;
+                let previous_caption = self.caption;
                 self.follow();
-                if said != self.caption {
+                if previous_caption != self.caption {
                     // The next event waits until this was read.
                     self.adjust_pace(language);
                     self.remainder = 0.0;

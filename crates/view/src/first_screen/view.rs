@@ -110,9 +110,9 @@ impl FirstScreenView {
         let place = leader.map_or(ButtonPosition::LeaderSlot, ButtonPosition::Beside);
         let is_of_cut = open_question.is_some_and(|open| open.number == 1 && !open.is_over);
         let place = if is_of_cut { ButtonPosition::Cut(CUT) } else { place };
-        let is_broken = open_question
+        let is_faulty = open_question
             .is_some_and(|open| open.is_over && matches!(open.run, QuestionRun::Free(_)));
-        let address = is_broken.then(|| format!("#{}", crate::site::PUZZLES));
+        let address = is_faulty.then(|| format!("#{}", crate::site::PUZZLES));
         let is_free = live.is_some() && !open_question.is_some_and(|open| open.is_over);
         Self {
             language,

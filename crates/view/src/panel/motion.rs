@@ -58,8 +58,8 @@ impl Motion {
             return of_manual(world, since);
         }
         // Messages that wait for a frozen server move no more; the server says how many they are.
-        let on_their_way = world.messages().filter(|flight| flight.delivery != Delivery::Held);
-        let messages = on_their_way.map(|flight| MovingMessage {
+        let in_flight = world.messages().filter(|flight| flight.delivery != Delivery::Held);
+        let messages = in_flight.map(|flight| MovingMessage {
             id: flight.id,
             kind: MessageKind::from(&flight.message.body),
             term: flight.message.term,

@@ -28,15 +28,15 @@ impl DecisiveStep {
             return None;
         }
 
-        let mut broken = Game::new(Rc::clone(&game.level));
+        let mut without_rule = Game::new(Rc::clone(&game.level));
         let mut correct = Game::with_all_rules(Rc::clone(&game.level));
         let mut diverged = None;
         let mut was_alike = true;
         for played in game.moves() {
-            broken.replay(&[played]);
+            without_rule.replay(&[played]);
             correct.replay(&[played]);
 
-            let is_alike = looks_alike(broken.world(), correct.world());
+            let is_alike = looks_alike(without_rule.world(), correct.world());
             if was_alike && !is_alike {
                 diverged = Some(correct.clone());
             }

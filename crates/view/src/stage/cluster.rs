@@ -132,13 +132,13 @@ impl Stage {
             stage.cuts.retain(|cut| stage.servers.split_at_checked(*cut).is_some_and(divides));
         }
         // Answers to heartbeats say nothing, and neither do messages to a crashed server.
-        let has_news = |id: NodeId| {
+        let has_change = |id: NodeId| {
             stage.servers.iter().any(|it| it.id == id && it.log.iter().any(|entry| !entry.is_safe))
         };
         let described = motion
             .messages
             .iter()
-            .filter(|it| it.kind != MessageKind::Acknowledgement || has_news(it.id.from))
+            .filter(|it| it.kind != MessageKind::Acknowledgement || has_change(it.id.from))
             .filter(|it| stage.servers.iter().any(|to| to.id == it.id.to && is_up(to)));
         stage.flights = described.filter_map(|moving| stage.flight(moving)).collect();
         stage

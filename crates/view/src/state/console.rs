@@ -175,25 +175,25 @@ fn usage(verb: &Verb) -> String {
     let mut named = if contents < 2 { &["VALUE"][..] } else { &["EXPECTED", "VALUE"] }.iter();
     let mut places = ["FIRST", "LAST"].iter();
     let mut text = verb.name.to_owned();
-    let mut say = |word: &str| {
+    let mut push_word = |word: &str| {
         text += " ";
         text += word;
     };
     for kind in verb.operands {
         if *kind == OperandKind::Key {
-            say("KEY");
+            push_word("KEY");
         } else if *kind == OperandKind::Content {
-            say(named.next().unwrap_or(&"VALUE"));
+            push_word(named.next().unwrap_or(&"VALUE"));
         } else if *kind == OperandKind::Index {
-            say(places.next().unwrap_or(&"LAST"));
+            push_word(places.next().unwrap_or(&"LAST"));
         } else if *kind == OperandKind::Client {
-            say("C2");
+            push_word("C2");
         } else if *kind == OperandKind::Request {
-            say("NUMBER");
+            push_word("NUMBER");
         } else if *kind == OperandKind::Operation {
-            say("…");
+            push_word("…");
         } else if let OperandKind::Choice(words) = kind {
-            say(&words.join("|"));
+            push_word(&words.join("|"));
         }
     }
     text

@@ -7,9 +7,9 @@ use playback::{Destination, record_of};
 impl Store {
     /// Explains the violated property at this place of the list.
     pub(crate) fn show_violation(&mut self, position: usize) {
-        let broken =
+        let violated =
             self.playback.log().and_then(|log| log.trace.violations().get(position)).map(record_of);
-        if let Some(record) = broken {
+        if let Some(record) = violated {
             self.seek_to(Destination::Record(record));
             self.drawer.tool = None;
             self.show_panel(Tab::Why);

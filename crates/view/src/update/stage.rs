@@ -67,9 +67,9 @@ impl Store {
     /// True if the stage can show the open lesson as it is now.
     pub(crate) fn fits_stage(&self) -> bool {
         let Some(lesson) = self.playback.lesson() else { return false };
-        let own_comparison = lesson.scenario.lesson.comparison;
+        let user_comparison = lesson.scenario.lesson.comparison;
         let has_other_comparison =
-            self.playback.pair().is_some_and(|pair| Some(pair.comparison) != own_comparison);
+            self.playback.pair().is_some_and(|pair| Some(pair.comparison) != user_comparison);
         // Next plays the lesson's own manual steps. Others are chosen in the lab.
         let needs_pending_list = self.playback.is_manual() && self.playback.lesson_is_left();
         self.stage.size.is_some()

@@ -128,10 +128,10 @@ async fn follow(lives: Rc<Cell<bool>>, dispatch: Dispatch) {
         if let Some(mut files) = shared.take() {
             let load = files.read(&mut failures).await;
             shared.set(Some(files));
-            let is_news =
+            let has_change =
                 |chunks: &[Chunk]| chunks.iter().any(|it| !it.bytes.is_empty() || it.is_restart);
             let is_idle = match &load {
-                LoadedFiles::Append(chunks, notes) => notes.is_empty() && !is_news(chunks),
+                LoadedFiles::Append(chunks, notes) => notes.is_empty() && !has_change(chunks),
                 _ => false,
             };
             // The bytes have been consumed, so they are delivered even if following was turned off meanwhile.

@@ -4,7 +4,7 @@ use super::switch::switch;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
 use crate::panel::shape;
-use scenario::{say_amount, text};
+use scenario::{print_value, text};
 use sim::{LinkAction, SettingValue};
 use view::drawing::icons;
 use view::msg::Msg;
@@ -133,19 +133,19 @@ fn cell(cell: Option<&LinkCell>, dispatch: &Dispatch) -> Html {
     }
 }
 
-fn link_settings(way: &LinkSettingsView, language: Language, dispatch: &Dispatch) -> Html {
+fn link_settings(link_view: &LinkSettingsView, language: Language, dispatch: &Dispatch) -> Html {
     let send = |msg: &Msg| on_click(dispatch, msg.clone());
-    let same = way.copy_targets.iter().map(|(label, msg)| {
+    let same = link_view.copy_targets.iter().map(|(label, msg)| {
         html! { <button key={label.clone()} class="small" onclick={send(msg)}>{ label }</button> }
     });
     html! {
-        <section class="way-dials" aria-label={way.title.clone()}>
+        <section class="way-dials" aria-label={link_view.title.clone()}>
             <p class="way-head">
-                <strong key={way.title.clone()} translate="no">{ &way.title }</strong>
-                { choice("small", language.part("menu", "open", 0), !way.is_cut, way.open.clone(), dispatch) }
-                { choice("small danger", language.part("menu", "cut", 0), way.is_cut, way.cut.clone(), dispatch) }
+                <strong key={link_view.title.clone()} translate="no">{ &link_view.title }</strong>
+                { choice("small", language.part("menu", "open", 0), !link_view.is_cut, link_view.open.clone(), dispatch) }
+                { choice("small danger", language.part("menu", "cut", 0), link_view.is_cut, link_view.cut.clone(), dispatch) }
             </p>
-            { for way.settings.iter().map(|it| link_setting(it, language, dispatch)) }
+            { for link_view.settings.iter().map(|it| link_setting(it, language, dispatch)) }
             <p class="same"><span>{ text!(language, "set-the-same") }</span>{ for same }</p>
         </section>
     }
@@ -164,7 +164,7 @@ fn link_setting(view: &LinkSettingView, language: Language, dispatch: &Dispatch)
             Msg::Settings(SettingsMsg::SetLinkSetting(
                 links,
                 setting,
-                say_amount(SettingValue::Switch(!on)),
+                print_value(SettingValue::Switch(!on)),
             ))
         });
         switch(on, view.name, language, onclick)

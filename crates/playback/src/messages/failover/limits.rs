@@ -10,14 +10,14 @@ use sim::{
 
 /// A sentence for each limit that affects some variant. It has that variant's name, unless it is the original.
 pub(super) fn limits(study: &Study, names: &[String], language: Language) -> Vec<String> {
-    let mut told = Vec::new();
+    let mut limits = Vec::new();
     let mut sentences = Vec::new();
     for (series, name) in study.variants().iter().zip(names) {
         for text in of_series(series, language) {
-            if told.contains(&text) {
+            if limits.contains(&text) {
                 continue;
             }
-            told.push(text);
+            limits.push(text);
             sentences.push(match series.change {
                 Some(_) => [name, colon(language), text].concat(),
                 None => text.to_owned(),
@@ -122,11 +122,11 @@ fn makes_link_lossy(action: &Action) -> bool {
 }
 
 const fn longest_sync(settings: &Settings, disk: DiskState) -> Duration {
-    let usual = settings.disk_sync.max.0;
+    let longest_normal = settings.disk_sync.max.0;
     let tail = if settings.disk_tail_ppm > 0 { settings.disk_tail.0 } else { 0 };
     match disk {
-        DiskState::Healthy | DiskState::Full => Duration(usual + tail),
-        DiskState::Slow => Duration(usual * DiskState::SLOWER + tail),
+        DiskState::Healthy | DiskState::Full => Duration(longest_normal + tail),
+        DiskState::Slow => Duration(longest_normal * DiskState::SLOWER + tail),
         DiskState::Stalled => Duration(u64::MAX),
     }
 }

@@ -43,8 +43,8 @@ impl Narrator<'_> {
                 later.split_at(later.partition_point(|it| it.row.event.time == time));
             rest = later;
 
-            let (told, untold) = most_important(here.iter(), Priority::Detail);
-            let mut sentences = self.sentences(&told);
+            let (included, omitted) = most_important(here.iter(), Priority::Detail);
+            let mut sentences = self.sentences(&included);
             if time == Time::ZERO {
                 sentences.insert(0, self.introduction(&branch.script().settings));
             }
@@ -52,18 +52,18 @@ impl Narrator<'_> {
                 sentences.push(text!(language, "watch-end", outcome = outcome));
                 sentences.extend(self.limit());
             } else {
-                sentences.extend(self.other_leaders(&told, branch.history()));
+                sentences.extend(self.other_leaders(&included, branch.history()));
             }
-            sentences.extend(self.explanation(&told, &mut explained));
+            sentences.extend(self.explanation(&included, &mut explained));
 
             // The outcome repeats the lost writes, which its own sentence does not show.
             let repeated = if time == end { earlier } else { &[] };
             let repeated = repeated.iter().filter(|it| it.row.event.step().is_some());
-            let without_step = skipped.iter().chain(untold).collect();
-            sentences.extend(self.look_back(&told, repeated, without_step, time));
+            let without_step = skipped.iter().chain(omitted).collect();
+            sentences.extend(self.look_back(&included, repeated, without_step, time));
 
             let mut focus = StepFocus::default();
-            for row in told {
+            for row in included {
                 focus.add(row, self);
             }
             steps.push(StoryStep { time, text: within_limit(join(sentences)), focus });
@@ -78,9 +78,9 @@ impl Narrator<'_> {
         let mut rows: Vec<_> = earlier.map(|row| self.ranked(row)).collect();
         rows.retain(|it| it.row.event.step().is_some() && it.priority == Priority::Violation);
 
-        let (told, untold) = most_important(rows.iter(), Priority::Loss);
-        let dated = told.into_iter().map(|it| self.dated_sentence(it));
-        dated.chain(self.more_losses(untold.len())).collect()
+        let (included, omitted) = most_important(rows.iter(), Priority::Loss);
+        let dated = included.into_iter().map(|it| self.dated_sentence(it));
+        dated.chain(self.more_losses(omitted.len())).collect()
     }
 
     fn introduction(&self, settings: &Settings) -> String {
@@ -189,25 +189,25 @@ impl Narrator<'_> {
         mut without_step: Vec<&'r Ranked<'r>>,
         now: Time,
     ) -> Vec<String> {
-        let (mut told, untold) =
+        let (mut included, omitted) =
             most_important(repeated.chain(without_step.iter().copied()), Priority::Loss);
         let last_change = without_step
             .iter()
             .rposition(|it| matches!(it.priority, Priority::Leadership | Priority::Deposition));
         if let Some(position) = last_change {
-            told.push(without_step.remove(position));
+            included.push(without_step.remove(position));
         }
 
         if let Some(first) = own.iter().find_map(|it| it.row.event.retry_of())
             && let Some(position) =
                 without_step.iter().position(|it| it.row.event.request() == Some(first))
         {
-            told.push(without_step.remove(position));
+            included.push(without_step.remove(position));
         }
-        sim::sort_by_key(&mut told, |it| it.row.position);
+        sim::sort_by_key(&mut included, |it| it.row.position);
 
         let mut sentences = Vec::new();
-        for ranked in told {
+        for ranked in included {
             let sentence = self.ranked_sentence(ranked);
             let time = ranked.row.event.time;
             sentences.push(if time < now {
@@ -221,7 +221,7 @@ impl Narrator<'_> {
                 sentence
             });
         }
-        sentences.extend(self.more_losses(untold.len()));
+        sentences.extend(self.more_losses(omitted.len()));
 
         without_step.retain(|it| it.priority > Priority::Loss && it.priority < Priority::Detail);
         let count: usize = without_step.iter().map(|it| it.row.count).sum();

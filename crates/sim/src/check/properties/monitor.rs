@@ -29,8 +29,8 @@ impl Hash for Monitor {
         for entry in recent {
             (entry.term, entry.learned_in).hash(state);
         }
-        for stretch in written {
-            (stretch.term, stretch.first, stretch.payloads.len()).hash(state);
+        for run in written {
+            (run.term, run.first, run.payloads.len()).hash(state);
         }
     }
 }

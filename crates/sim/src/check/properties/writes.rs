@@ -18,10 +18,10 @@ impl Checks {
 
     /// The payload that was first written with this term and index.
     pub(super) fn written_at(&self, term: Term, index: Index) -> Option<&Payload> {
-        let mut of_term = self.written.iter().filter(|stretch| stretch.term == term);
-        of_term.find_map(|stretch| {
-            let offset = index.0.checked_sub(stretch.first.0)?;
-            stretch.payloads.get(offset as usize)
+        let mut of_term = self.written.iter().filter(|run| run.term == term);
+        of_term.find_map(|run| {
+            let offset = index.0.checked_sub(run.first.0)?;
+            run.payloads.get(offset as usize)
         })
     }
 
@@ -61,24 +61,23 @@ impl Checks {
         previous_term: Term,
         payload: &Payload,
     ) -> bool {
-        let start = self.written.partition_point(|stretch| stretch.term < term);
-        let end = self.written.partition_point(|stretch| stretch.term <= term);
+        let start = self.written.partition_point(|run| run.term < term);
+        let end = self.written.partition_point(|run| run.term <= term);
         let of_term = &mut self.written[start..end];
-        for stretch in of_term.iter().filter(|stretch| stretch.first <= index) {
-            let offset = (index.0 - stretch.first.0) as usize;
-            if let Some(known) = stretch.payloads.get(offset) {
-                let known_previous_term = if offset == 0 { stretch.previous_term } else { term };
+        for run in of_term.iter().filter(|run| run.first <= index) {
+            let offset = (index.0 - run.first.0) as usize;
+            if let Some(known) = run.payloads.get(offset) {
+                let known_previous_term = if offset == 0 { run.previous_term } else { term };
                 return known == payload && (self.is_paxos || known_previous_term == previous_term);
             }
         }
 
         // This is the first write of the entry. It extends the stretch that ends just before it, or starts one.
         if previous_term == term
-            && let Some(stretch) = of_term
-                .iter_mut()
-                .find(|stretch| stretch.first.0 + stretch.payloads.len() as u64 == index.0)
+            && let Some(run) =
+                of_term.iter_mut().find(|run| run.first.0 + run.payloads.len() as u64 == index.0)
         {
-            stretch.payloads.push(payload.clone());
+            run.payloads.push(payload.clone());
             return true;
         }
 

@@ -8,10 +8,10 @@ mod duplicates;
 pub(crate) mod entries;
 mod exchanges;
 mod log;
+pub(crate) mod pending_story;
 mod previous;
 mod recovery;
 mod report;
-pub(crate) mod sequel;
 mod transitions;
 mod violation;
 

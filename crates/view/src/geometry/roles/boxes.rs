@@ -45,14 +45,14 @@ impl RoleLayout {
             (between(52.0, 108.0), between(48.0, 78.0), between(24.0, 38.0))
         };
 
-        let stretch = size.width / if is_narrow { NARROW_WIDTH } else { WIDTH };
+        let scale_x = size.width / if is_narrow { NARROW_WIDTH } else { WIDTH };
         let mut boxes = Vec::new();
         for &(role, x, width) in row(is_narrow, has_pre_vote) {
             boxes.push(RoleArea::new(
                 role,
-                (x * stretch).round(),
+                (x * scale_x).round(),
                 top,
-                (width * stretch).floor(),
+                (width * scale_x).floor(),
                 height,
             ));
         }

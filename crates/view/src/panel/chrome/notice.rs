@@ -62,8 +62,8 @@ impl NoticeView {
             Notice::Run(notice) => (true, notice.text(language)),
             Notice::LogRefused(limit) => (true, playback::messages::log_refusal(*limit, language)),
             Notice::NothingFound(jump, forward) => {
-                let way = if *forward { "later" } else { "before" };
-                let sentence = scenario::row_text(language, "nothing-found", jump.id(), way);
+                let direction = if *forward { "later" } else { "before" };
+                let sentence = scenario::row_text(language, "nothing-found", jump.id(), direction);
                 (false, sentence.to_owned())
             }
             Notice::Refused(why) => (true, text!(language, "not-done", why = why)),

@@ -200,18 +200,18 @@ impl Direction {
 
 /// The most important difference of a link from the default.
 pub(crate) fn kind(link: &Link, settings: &Settings) -> Option<FaultMark> {
-    let usual = &settings.link;
-    if link.loss_ppm != usual.loss_ppm {
+    let shared = &settings.link;
+    if link.loss_ppm != shared.loss_ppm {
         Some(FaultMark::LinkLossy)
-    } else if link.latency != usual.latency
-        || (link.tail_ppm, link.tail) != (usual.tail_ppm, usual.tail)
+    } else if link.latency != shared.latency
+        || (link.tail_ppm, link.tail) != (shared.tail_ppm, shared.tail)
     {
         Some(FaultMark::LinkSlow)
-    } else if link.bandwidth != usual.bandwidth {
+    } else if link.bandwidth != shared.bandwidth {
         Some(FaultMark::LinkNarrow)
-    } else if link.duplicate_ppm != usual.duplicate_ppm {
+    } else if link.duplicate_ppm != shared.duplicate_ppm {
         Some(FaultMark::LinkDuplicates)
-    } else if (link.in_order, link.reorder_ppm) != (usual.in_order, usual.reorder_ppm) {
+    } else if (link.in_order, link.reorder_ppm) != (shared.in_order, shared.reorder_ppm) {
         Some(FaultMark::LinkReorders)
     } else {
         None

@@ -73,8 +73,8 @@ impl RecordExplanation {
         let current = store.timeline().world().record();
         let is_stepped_to =
             !store.is_moving() && 0 < current.number && current.time == store.timeline().now();
-        let has_news = store.code().is_some() || !is_idle_timer(current);
-        let current = if is_stepped_to && has_news { Some(current) } else { None };
+        let has_change = store.code().is_some() || !is_idle_timer(current);
+        let current = if is_stepped_to && has_change { Some(current) } else { None };
         let is_earlier = |it: &&Record| current.is_none_or(|current| it.number < current.number);
         let records = current.into_iter().chain(listed(store).filter(is_earlier));
         let mut all = records.take(count).map(|record| why(store, record)).collect();

@@ -173,7 +173,7 @@ fn link(store: &Store, one: NodeId, other: NodeId) -> Inspector {
     let language = store.language;
     let world = store.timeline().world();
     let mut fields = Vec::new();
-    for (way, from, to) in [("→", one, other), ("←", other, one)] {
+    for (arrow, from, to) in [("→", one, other), ("←", other, one)] {
         let state = if world.is_cut(from, to) {
             text!(language, "menu.cut").to_owned()
         } else if world.connects(from, to) {
@@ -181,11 +181,12 @@ fn link(store: &Store, one: NodeId, other: NodeId) -> Inspector {
         } else {
             text!(language, "cut-off").to_owned()
         };
-        fields.push((way, state));
+        fields.push((arrow, state));
         let settings = world.link_settings(from, to).iter();
         let name = |setting: &sim::Setting| language.part("setting", &setting.id(), 0);
-        fields
-            .extend(settings.map(|(setting, value)| (name(setting), scenario::say_amount(*value))));
+        fields.extend(
+            settings.map(|(setting, value)| (name(setting), scenario::print_value(*value))),
+        );
     }
     Inspector {
         title: format!("{one} – {other}"),

@@ -9,7 +9,7 @@ use crate::state::store::Store;
 use crate::state::user_code::needs_reference_server;
 use playback::{ServerState, removed_servers};
 use raft::{Index, NodeId, Role, Timer};
-use scenario::{say_amount, text};
+use scenario::{print_value, text};
 use sim::{
     Action, Clock, ClockAction, DiskAction, DiskState, Duration, LinkAction, LinkSelector,
     MemberAction, Recovery, RecoveryStyle, RoleKind, ServerAction, SettingValue,
@@ -359,7 +359,7 @@ impl MenuBuilder<'_> {
         let jumped =
             if jumped == Duration::ZERO { String::new() } else { format!("{sign}{jumped}") };
         vec![
-            self.choice("rate", say_amount(SettingValue::Fraction(now)), rates),
+            self.choice("rate", print_value(SettingValue::Fraction(now)), rates),
             self.choice("jump", jumped, jumps),
         ]
     }

@@ -7,7 +7,7 @@ use crate::state::msg::Msg;
 use crate::text::fields::message_field_list;
 use crate::tools::settings::state::SettingsMsg;
 use raft::NodeId;
-use scenario::{say_amount, text};
+use scenario::{print_value, text};
 use sim::{
     Duration, DurationRange, InFlight, LinkAction, LinkSelector, MessageAction, MessageKind,
     MessageSelector, Setting, SettingValue,
@@ -160,12 +160,12 @@ impl MenuBuilder<'_> {
         };
         let shares = FRACTIONS.map(|hundredth| {
             let value = SettingValue::Fraction(hundredth * 10_000);
-            (say_amount(value), value)
+            (print_value(value), value)
         });
         let slowdown = SLOWDOWN.map(|times| {
             let DurationRange { min: Duration(min), max: Duration(max) } = default;
             let range = DurationRange { min: Duration(min * times), max: Duration(max * times) };
-            (say_amount(SettingValue::Range(range)), SettingValue::Range(range))
+            (print_value(SettingValue::Range(range)), SettingValue::Range(range))
         });
         let rows = [
             row("network latency", slowdown.into()),

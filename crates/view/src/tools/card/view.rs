@@ -16,7 +16,7 @@ use crate::state::store::Store;
 use crate::state::writes::NextWrite;
 use raft::{NodeId, Term};
 use scenario::typography::colon;
-use scenario::{Language, say_amount, text};
+use scenario::{Language, print_value, text};
 use sim::{
     Action, ClockAction, Delivery, Field, InFlight, LinkAction, MessageKind, RoleKind, Server,
     SettingValue,
@@ -205,7 +205,7 @@ impl CardView {
     fn of_server(store: &Store, server: &Server, subject: Subject) -> Self {
         let language = store.language;
         let disk = language.part("choice", server.disk().state().id(), 0);
-        let clock = say_amount(SettingValue::Fraction(server.clock().rate_ppm()));
+        let clock = print_value(SettingValue::Fraction(server.clock().rate_ppm()));
         let mut sections = Vec::new();
         for (section, state) in [(CardSection::Disk, disk), (CardSection::Clock, &clock)] {
             sections

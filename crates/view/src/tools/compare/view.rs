@@ -8,7 +8,7 @@ use crate::text::words::Language;
 use playback::messages::{change_names, run_names};
 use playback::{Pair, Playback};
 use raft::{Fired, Rule};
-use scenario::{Change, Profile, by_weight, explain_difference, say_amount, text};
+use scenario::{Change, Profile, by_weight, explain_difference, print_value, text};
 use sim::{
     Bounds, Difference, Disruptions, Duration, RunStats, Section, Setting, SettingValue, Settings,
 };
@@ -124,7 +124,7 @@ impl ChangeDraftView {
             Change::Setting(setting, setting_value)
                 if !matches!(setting_value, SettingValue::Switch(_) | SettingValue::Rules(_)) =>
             {
-                let typed = open.invalid.clone().unwrap_or_else(|| say_amount(setting_value));
+                let typed = open.invalid.clone().unwrap_or_else(|| print_value(setting_value));
                 Some((
                     subject,
                     typed,

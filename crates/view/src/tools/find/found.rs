@@ -119,9 +119,9 @@ impl Sentences {
             let mut violations = record.consequences.violations.iter();
             let violation =
                 violations.find(|it| Some(it.property) == property && record.time == until);
-            let broken = violation
+            let violation_text = violation
                 .map(|it| scenario::explain_violation_in(world, record.number, it, language));
-            sentences.violation = sentences.violation.or(broken);
+            sentences.violation = sentences.violation.or(violation_text);
         }
         sentences
     }

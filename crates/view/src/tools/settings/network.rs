@@ -5,7 +5,7 @@ use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::tools::settings::state::SettingsMsg;
 use raft::NodeId;
-use scenario::{say_amount, text};
+use scenario::{print_value, text};
 use sim::{
     Duration, FaultKinds, LinkAction, LinkSelector, RandomFaults, RandomFaultsAction, Section,
     Setting, SettingValue, Settings,
@@ -157,19 +157,20 @@ fn cell(store: &Store, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)
     let own = world.link_settings(from, to);
     let figure = own.first().map(|(_, value)| match value {
         // The table has no room for both ends.
-        SettingValue::Range(range) => say_amount(SettingValue::Duration(range.max)),
+        SettingValue::Range(range) => print_value(SettingValue::Duration(range.max)),
         SettingValue::Number(_)
         | SettingValue::Fraction(_)
         | SettingValue::Duration(_)
         | SettingValue::Switch(_)
-        | SettingValue::Rules(_) => say_amount(*value),
+        | SettingValue::Rules(_) => print_value(*value),
     });
     let figure = figure.unwrap_or_default();
     let mark = faults::kind(world.link(from, to), world.settings());
     let mut name = format!("{from} → {to}: ");
     name += language.part("menu", if is_cut { "cut" } else { "open" }, 0);
     for (setting, value) in own {
-        name += &format!(", {} {}", language.part("setting", &setting.id(), 0), say_amount(*value));
+        name +=
+            &format!(", {} {}", language.part("setting", &setting.id(), 0), print_value(*value));
     }
     LinkCell {
         link: (from, to),
@@ -195,7 +196,7 @@ fn link_settings(store: &Store, from: NodeId, to: NodeId) -> LinkSettingsView {
             links,
             name: language.part("setting", &setting.id(), 0),
             description: language.part("setting", &setting.id(), 1),
-            text: wrong.map_or_else(|| say_amount(value), |(_, typed)| typed.clone()),
+            text: wrong.map_or_else(|| print_value(value), |(_, typed)| typed.clone()),
             value,
             error: wrong.map(|_| scenario::bounds(setting.bounds, true, language)),
             is_overridden: world.link_settings(from, to).iter().any(|(own, _)| *own == setting),
@@ -234,7 +235,7 @@ pub(super) fn selected_link(store: &Store) -> Option<(NodeId, NodeId)> {
 
 /// The faults that happen by themselves, or would.
 pub(super) fn random_faults(store: &Store) -> RandomFaults {
-    let usual = RandomFaults { interval: Duration::ms(500), kinds: FaultKinds::DEFAULT };
+    let default_faults = RandomFaults { interval: Duration::ms(500), kinds: FaultKinds::DEFAULT };
     let (made, _) = store.timeline().world().random_faults();
-    made.or(store.settings.faults).unwrap_or(usual)
+    made.or(store.settings.faults).unwrap_or(default_faults)
 }

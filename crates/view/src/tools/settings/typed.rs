@@ -1,11 +1,11 @@
 //! The values that the user types into a setting's field.
 
-use scenario::amount;
+use scenario::parse_value;
 use sim::{Bounds, Setting, SettingValue};
 
 /// The value of a text, which may leave out the unit; none if it is invalid.
 pub(crate) fn read_value(setting: &'static Setting, typed: &str) -> Option<SettingValue> {
-    amount(setting, typed).or_else(|_| amount(setting, &with_unit(setting, typed))).ok()
+    parse_value(setting, typed).or_else(|_| parse_value(setting, &with_unit(setting, typed))).ok()
 }
 
 /// Adds the unit beside the control to a plain number, and normalizes ranges: `150-300`, `150 to

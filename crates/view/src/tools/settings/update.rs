@@ -35,9 +35,10 @@ pub(super) fn next_run(store: &Store) -> Script {
 
 /// Replaces the sites, with the number of servers and the default latency that follow from them.
 fn place_in_sites(settings: &mut Settings, sites: Sites) {
-    let usual: Vec<&Setting> = Setting::ALL.iter().filter(|row| row.is_default(settings)).collect();
+    let at_default: Vec<&Setting> =
+        Setting::ALL.iter().filter(|row| row.is_default(settings)).collect();
     settings.sites = sites;
-    for setting in usual {
+    for setting in at_default {
         setting.set(settings, setting.default_value(settings));
     }
 

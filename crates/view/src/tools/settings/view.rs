@@ -4,7 +4,7 @@ use crate::state::store::Store;
 use crate::state::user_code::is_reference_only;
 use crate::tools::compare::view::{ChangeDraftView, other_value};
 use crate::tools::settings::update::next_run;
-use scenario::{Change, Profile, say_amount, text};
+use scenario::{Change, Profile, print_value, text};
 use sim::{Bounds, Duration, DurationRange, Mutability, Section, Setting, SettingValue, Settings};
 
 /// The settings.
@@ -127,10 +127,10 @@ fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowVie
         section: language.part("setting", &id, 2),
         bounds: scenario::bounds(setting.bounds, wrong.is_some(), language),
         value,
-        text: wrong.map_or_else(|| say_amount(value), |(_, typed)| typed.clone()),
+        text: wrong.map_or_else(|| print_value(value), |(_, typed)| typed.clone()),
         is_invalid: wrong.is_some(),
         previous: (was != value && setting.bounds != Bounds::Rules)
-            .then(|| (was, text!(language, "was", value = say_amount(was)))),
+            .then(|| (was, text!(language, "was", value = print_value(was)))),
         needs_new_run: setting.mutability == Mutability::NewRun,
         hint: hint(store, setting, settings),
         comparable_change: Some(other_value(setting, store.timeline().world().settings())),
@@ -169,7 +169,7 @@ fn pending_changes(store: &Store) -> Vec<String> {
     let now = store.timeline().world().settings();
     let planned = store.settings.planned.iter().map(|(setting, value)| {
         let name = language.part("setting", &setting.id(), 0);
-        let (from, to) = (say_amount(setting.get(now)), say_amount(*value));
+        let (from, to) = (print_value(setting.get(now)), print_value(*value));
         text!(language, "waits", name = name, from = from, to = to)
     });
     let seed = store.settings.seed.map(|to| {

@@ -61,7 +61,7 @@ impl ShareView {
             && !store.is_asking()
             && store.playback.first_fragment().is_some();
         let has_screens = store.fits_stage() && !store.is_task();
-        let is_on_own_run =
+        let is_on_user_run =
             !store.playback.lesson_is_left() && store.code().is_none() && store.editor.is_none();
         let draft = store.scenario.draft.as_ref();
 
@@ -73,7 +73,7 @@ impl ShareView {
             in_lab: if has_screens { Some(store.shares_lab()) } else { None },
             has_draft: draft.is_some_and(|it| !it.is_applied || it.is_outdated),
             has_walkthrough: store.has_walkthrough(),
-            lesson: if is_on_own_run {
+            lesson: if is_on_user_run {
                 store.playback.lesson().and_then(|it| it.name)
             } else {
                 None

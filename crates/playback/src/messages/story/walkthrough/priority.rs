@@ -216,20 +216,20 @@ pub(super) fn most_important<'r>(
     rows: impl Iterator<Item = &'r Ranked<'r>>,
     lowest: Priority,
 ) -> (Vec<&'r Ranked<'r>>, Vec<&'r Ranked<'r>>) {
-    let mut told: Vec<&Ranked<'_>> = Vec::new();
-    let mut untold = Vec::new();
+    let mut included: Vec<&Ranked<'_>> = Vec::new();
+    let mut omitted = Vec::new();
     for row in rows.filter(|row| row.priority <= lowest) {
-        told.push(row);
-        if told.len() <= MAX_SENTENCES {
+        included.push(row);
+        if included.len() <= MAX_SENTENCES {
             continue;
         }
 
-        let weakest = (0..told.len()).max_by_key(|position| told[*position].priority);
+        let weakest = (0..included.len()).max_by_key(|position| included[*position].priority);
         if let Some(position) = weakest {
-            untold.push(told.remove(position));
+            omitted.push(included.remove(position));
         }
     }
-    (told, untold)
+    (included, omitted)
 }
 
 pub(super) const fn is_action(event: &Event) -> bool {

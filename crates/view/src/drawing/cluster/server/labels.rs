@@ -38,7 +38,7 @@ impl ServerLayout<'_> {
         }
 
         let mut notes = server.activities(self.language);
-        let has_news = !notes.is_empty();
+        let has_change = !notes.is_empty();
 
         // A list of faults would run into a neighbour's. Each fault also has its icon.
         let all_notes = notes.join(" · ");
@@ -60,7 +60,7 @@ impl ServerLayout<'_> {
         let beyond = Point::new(at.x, at.y + LINE.copysign(at.y));
         let has_room = self.ring.boxes().is_empty()
             && (9.0..self.ring.size().height - 2.0).contains(&(position.y + beyond.y));
-        let is_replaced = has_news && !has_room && self.composed.is_none();
+        let is_replaced = has_change && !has_room && self.composed.is_none();
         if has_role && !is_replaced {
             shapes.push(role);
             at = beyond;
@@ -156,7 +156,8 @@ impl ServerLayout<'_> {
             return words;
         }
 
-        let is_usual = self.panel.state(self.server) == ServerState::Role(RoleKind::Follower);
+        let is_plain_follower =
+            self.panel.state(self.server) == ServerState::Role(RoleKind::Follower);
         if self.is_retired() && !shows_future {
             words.insert(0, self.state_name().to_owned());
         } else if let Some(cut_off) = self.cut_off_words()
@@ -165,7 +166,7 @@ impl ServerLayout<'_> {
             && self.ring.has_labels()
         {
             words.insert(0, cut_off);
-        } else if self.is_unknown() || !is_usual && (!shows_future || words.is_empty()) {
+        } else if self.is_unknown() || !is_plain_follower && (!shows_future || words.is_empty()) {
             words.insert(0, self.state_name().to_owned());
         }
         words
