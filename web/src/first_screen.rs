@@ -8,7 +8,7 @@ use scenario::typography::{needs_space, period};
 use scenario::{key, text};
 use std::cell::RefCell;
 use view::first_screen::{FirstScreen, FirstScreenView, Msg, QuestionButton};
-use view::stage::{StageClick, unbroken};
+use view::stage::{StageClick, with_no_break_spaces};
 use view::{Section, shapes};
 use web_sys::Element;
 use yew::prelude::*;
@@ -77,7 +77,7 @@ impl Component for FirstScreenRoot {
         let mut start = kept.unwrap_or_else(|| {
             let mut start = FirstScreen::new(language, theme);
             if ports::prefers_reduced_motion() {
-                start.update(Msg::Pause);
+                start.update(Msg::TogglePause);
             } else if let Some((ms, now)) = ports::first_paint_time() {
                 start.update(Msg::Tick(ms));
                 event_loop.reset_clock(now);
@@ -131,7 +131,8 @@ impl Component for FirstScreenRoot {
         let language = view.language;
         let send = |msg: Msg| link.callback(move |_: MouseEvent| FirstScreenMsg::Input(msg));
         let [before, after] = &view.headline;
-        let [happened, matters] = &view.sentence.each_ref().map(|it| unbroken(it, view.language));
+        let [happened, matters] =
+            &view.sentence.each_ref().map(|it| with_no_break_spaces(it, view.language));
         let pause =
             language.text(if view.is_paused { key!("scene.play") } else { key!("scene.pause") });
         let [course, lessons] = view.course();
@@ -188,7 +189,7 @@ impl Component for FirstScreenRoot {
                         { scene(&view.scene(), &link.callback(pressed)) }
                         <footer>
                             if view.can_pause {
-                                <button class="plain" onclick={send(Msg::Pause)}>
+                                <button class="plain" onclick={send(Msg::TogglePause)}>
                                     { glyph(if view.is_paused { PLAY } else { PAUSE }) }
                                     { pause }
                                 </button>
@@ -254,7 +255,7 @@ const fn pressed(click: StageClick) -> FirstScreenMsg {
     FirstScreenMsg::Input(match click {
         StageClick::Button | StageClick::Answer(_) => Msg::Act,
         StageClick::Server(id) => Msg::Server(id),
-        StageClick::Between(columns) => Msg::Between(columns),
+        StageClick::AfterColumn(columns) => Msg::CutAfterColumn(columns),
     })
 }
 
@@ -264,7 +265,7 @@ fn key(event: &KeyboardEvent) -> Option<Msg> {
         return None;
     }
     match event.key().as_str() {
-        " " if !ports::focus_is_within("button, a, select") => Some(Msg::Pause),
+        " " if !ports::focus_is_within("button, a, select") => Some(Msg::TogglePause),
         "Escape" => Some(Msg::Leave),
         // A presenter's remote has no other key.
         "PageDown" if !ports::is_one_column() => Some(Msg::Act),

@@ -55,7 +55,7 @@ fn follow(megabytes: usize) {
     for it in count..count + 1_001 {
         let begins = Instant::now();
         log.push(0, &line(it));
-        assert_eq!(log.clusters()[0].records(), it);
+        assert_eq!(log.clusters()[0].record_count(), it);
         times.push(begins.elapsed().as_secs_f64() * 1e6);
     }
     times.sort_by(f64::total_cmp);
@@ -67,14 +67,14 @@ fn main() {
     follow(70);
     let text = service_log();
     let begins = Instant::now();
-    assert_eq!(Trace::read(text, &[], None).records(), LINES / 1_000);
+    assert_eq!(Trace::read(text, &[], None).record_count(), LINES / 1_000);
     println!("read {LINES} lines of a service: {:.2} s", begins.elapsed().as_secs_f64());
     let text = least_form();
     let megabytes = text.len() as f64 / 1e6;
     let begins = Instant::now();
     let trace = Trace::read(text, &[], None);
     let seconds = begins.elapsed().as_secs_f64();
-    assert_eq!(trace.records(), LINES);
+    assert_eq!(trace.record_count(), LINES);
     println!("read {LINES} lines, {megabytes:.0} MB: {seconds:.2} s");
     let begins = Instant::now();
     let mut found = 0;

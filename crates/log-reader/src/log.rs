@@ -435,7 +435,7 @@ pub fn most_notable<'a>(all: impl Iterator<Item = &'a Trace>) -> usize {
         (
             !trace.violations.is_empty(),
             !trace.leaders.is_empty(),
-            trace.records(),
+            trace.record_count(),
             usize::MAX - position,
         )
     };

@@ -27,7 +27,8 @@ fn read(text: &str, without: &str) -> String {
     let mut sentence = String::new();
     for trace in log.clusters() {
         sentence += &format!("  cluster {}: {:?}\n", trace.name().unwrap_or("-"), trace.status());
-        for moment in (1..=trace.records()).filter_map(|record| trace.state_at_record(record)) {
+        for moment in (1..=trace.record_count()).filter_map(|record| trace.state_at_record(record))
+        {
             let name = trace.server_name(moment.server).unwrap_or("?");
             let state = moment.state;
             sentence +=
@@ -44,7 +45,7 @@ fn read(text: &str, without: &str) -> String {
                 finding.peer.as_deref().unwrap_or("-")
             );
         }
-        assert_eq!(trace.suspects(), [], "{text}");
+        assert_eq!(trace.violations_and_warnings(), [], "{text}");
     }
     sentence
 }

@@ -17,11 +17,11 @@ pub(crate) struct Fence {
 fn marks(line: &str) -> Option<(usize, char, usize, &str)> {
     let rest = line.trim_start_matches(' ');
     let indent = line.len() - rest.len();
-    let sign = rest.chars().next().filter(|sign| matches!(sign, '`' | '~'))?;
-    let info = rest.trim_start_matches(sign);
+    let character = rest.chars().next().filter(|character| matches!(character, '`' | '~'))?;
+    let info = rest.trim_start_matches(character);
     let count = rest.len() - info.len();
-    let is_fence = indent < 4 && 3 <= count && (sign == '~' || !info.contains('`'));
-    is_fence.then_some((indent, sign, count, info.trim()))
+    let is_fence = indent < 4 && 3 <= count && (character == '~' || !info.contains('`'));
+    is_fence.then_some((indent, character, count, info.trim()))
 }
 
 /// HTML blocks that continue to their own end mark, as in CommonMark.
@@ -60,13 +60,13 @@ pub(crate) fn fences(text: &str) -> Vec<Fence> {
     let mut fences = Vec::new();
     let mut at = 0;
     while at < lines.len() {
-        let Some((indent, sign, count, info)) = marks(lines[at]) else {
+        let Some((indent, character, count, info)) = marks(lines[at]) else {
             at = raw_until(&lines, at).unwrap_or(at) + 1;
             continue;
         };
         let closes = |line: &&str| {
             marks(line).is_some_and(|(_, other, many, rest)| {
-                other == sign && count <= many && rest.is_empty()
+                other == character && count <= many && rest.is_empty()
             })
         };
         // A fence that is never closed goes to the end.

@@ -145,7 +145,7 @@ impl UnknownValues {
 fn is_unknown(log: &OpenLog, id: NodeId) -> bool {
     let trace = &log.trace;
     let has_ended = trace.states(id).last().is_some_and(|it| it.record <= log.record);
-    let is_gone = has_ended && trace.gone_since(id).is_some_and(|since| since <= log.now);
+    let is_gone = has_ended && trace.unknown_since(id).is_some_and(|since| since <= log.now);
     let fields = [Field::Role, Field::Term, Field::Vote, Field::Commit, Field::Applied, Field::Log];
     is_gone || !fields.into_iter().any(|it| trace.is_stated(id, it, log.record))
 }

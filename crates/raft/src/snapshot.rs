@@ -71,11 +71,11 @@ impl Node {
         }
 
         let tail = u64::from(self.config.snapshot_tail);
-        let compact = Index(index.0.saturating_sub(tail)).max(self.log().compacted().index);
-        out.fired(Fired::SavesSnapshot { last, compacted: compact });
+        let compact_through = Index(index.0.saturating_sub(tail)).max(self.log().compacted().index);
+        out.fired(Fired::SavesSnapshot { last, compacted: compact_through });
         let snapshot = Snapshot { last, configuration, configured_at, state };
         let keeps_log = true;
-        self.write_snapshot(snapshot, keeps_log, compact, out);
+        self.write_snapshot(snapshot, keeps_log, compact_through, out);
     }
 
     /// Adopts a snapshot and requests its write. If `keeps_log`, the log is compacted up to `compact`; otherwise it
@@ -84,11 +84,15 @@ impl Node {
         &mut self,
         snapshot: Snapshot,
         keeps_log: bool,
-        compact: Index,
+        compact_through: Index,
         out: &mut impl Out,
     ) {
         let id = WriteId::Snapshot { last: snapshot.last };
-        let write = Write::Snapshot { snapshot: Arc::new(snapshot), keeps: keeps_log, compact };
+        let write = Write::Snapshot {
+            snapshot: Arc::new(snapshot),
+            keeps: keeps_log,
+            compact: compact_through,
+        };
         if keeps_log {
             self.persist_entries(out);
         }

@@ -284,7 +284,7 @@ fn linked_fragment(run: &str, store: &Store) -> String {
         return run.to_owned();
     }
 
-    match (store.link(), store.algorithm_word()) {
+    match (store.link(), store.algorithm_option()) {
         (Ok(link), Some(word)) => format!("{link};{word}"),
         (Ok(link), None) => link,
         (Err(_), _) => run.to_owned(),
@@ -324,7 +324,7 @@ fn passage(
     store: &Store,
     embed: &EmbedOptions,
 ) -> Result<(Store, AnimationRange), String> {
-    if store.algorithm_word().is_some() {
+    if store.algorithm_option().is_some() {
         return Err(format!(
             "{MOVING}: expected why in an animation, found algorithm; remove one of them"
         ));

@@ -243,8 +243,8 @@ fn with_algorithm(args: &Arguments, mut store: Store) -> Result<Store, String> {
         return finish_seek(store).map_err(|why| format!("--line: {why}"));
     }
 
-    if args.panels.contains(&Panel::Algorithm) && store.algorithm_word().is_none() {
-        store.show_words(&[ALGORITHM.to_owned()]);
+    if args.panels.contains(&Panel::Algorithm) && store.algorithm_option().is_none() {
+        store.show_options(&[ALGORITHM.to_owned()]);
     }
     Ok(store)
 }

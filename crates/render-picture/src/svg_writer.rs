@@ -110,15 +110,16 @@ impl SvgWriter {
 /// Text escaped for markup, without the characters that XML forbids.
 pub(crate) fn escaped(text: &str) -> String {
     let mut safe = String::with_capacity(text.len());
-    for sign in text.chars() {
-        match sign {
+    for character in text.chars() {
+        match character {
             '&' => safe.push_str("&amp;"),
             '<' => safe.push_str("&lt;"),
             '>' => safe.push_str("&gt;"),
             '"' => safe.push_str("&quot;"),
             '\n' | '\t' => safe.push(' '),
-            sign if sign.is_control() || matches!(sign, '\u{fffe}' | '\u{ffff}') => {}
-            sign => safe.push(sign),
+            character if character.is_control() || matches!(character, '\u{fffe}' | '\u{ffff}') => {
+            }
+            character => safe.push(character),
         }
     }
     safe
@@ -165,7 +166,8 @@ pub(crate) fn shortened(text: &str, width: f64, font: Font) -> String {
 }
 
 fn fitting_prefix(text: &str, width: f64, font: Font) -> &str {
-    let mut ends = text.char_indices().map(|(start, sign)| (start, start + sign.len_utf8()));
+    let mut ends =
+        text.char_indices().map(|(start, character)| (start, start + character.len_utf8()));
     ends.find(|(_, end)| font.width(&text[..*end]) > width)
         .map_or(text, |(start, _)| &text[..start])
 }

@@ -69,14 +69,14 @@ fn mix(timeline: &Timeline) -> FaultMix {
 fn random_search(timeline: &Timeline, goal: Goal) -> Option<(Generator, SearchWork)> {
     let target = Target::new(goal, timeline.world());
     let begin = Attempt::towards(timeline.script_so_far(), timeline.now(), target)?;
-    let played =
+    let work =
         SearchWork { max_records: begin.max_records, target: Some(target), ..SearchWork::NONE };
 
     let settings = *timeline.world().settings();
     let spec = SearchSpec { settings, property: None, varies_settings: false, mix: mix(timeline) };
     let mut generator = Generator::new(spec, 1);
-    generator.begin = Some(begin);
-    Some((generator, played))
+    generator.base_attempt = Some(begin);
+    Some((generator, work))
 }
 
 impl CombinedSearch {
@@ -153,28 +153,28 @@ impl CombinedSearch {
 
     /// Plays random runs for one turn. Returns the first that reaches the goal, shortened and replayed.
     fn advance_random(&mut self) -> Option<Example> {
-        let (generator, played) = self.random.as_mut()?;
-        let turn_limit = played.records + RECORDS_PER_TURN;
+        let (generator, work) = self.random.as_mut()?;
+        let turn_limit = work.records + RECORDS_PER_TURN;
         let found = loop {
-            if played.records >= turn_limit {
+            if work.records >= turn_limit {
                 return None;
             }
 
             // Each run costs at least one record, so that the turn ends even if the runs are empty.
-            played.records += 1;
+            work.records += 1;
             self.report.random_runs += 1;
-            if let Some(found) = generator.play(played) {
+            if let Some(found) = generator.play(work) {
                 break found;
             }
         };
 
-        let mut shrinker = Shrinker::new(found, generator.past());
-        let shrink_limit = played.records + SHRINK_RECORDS;
-        while played.records < shrink_limit && shrinker.advance(played) {}
+        let mut shrinker = Shrinker::new(found, generator.shared_prefix());
+        let shrink_limit = work.records + SHRINK_RECORDS;
+        while work.records < shrink_limit && shrinker.advance(work) {}
 
         // The example ends with the first record that reaches the goal.
         let script = shrinker.best.script;
-        let target = played.target?;
+        let target = work.target?;
         let mut run = Run::new(&script);
         while !target.is_reached(run.world()) {
             run.step(&script, shrinker.best.at)?;

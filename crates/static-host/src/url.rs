@@ -8,7 +8,8 @@ pub fn folder_url(text: &str) -> Result<String, String> {
     let url = text.trim();
     let rest = url.strip_prefix("https://").or(url.strip_prefix("http://")).unwrap_or_default();
     let has_host = !rest.is_empty() && !rest.starts_with('/');
-    let is_folder = !rest.contains(|sign: char| sign.is_whitespace() || "?#\"<>".contains(sign));
+    let is_folder =
+        !rest.contains(|character: char| character.is_whitespace() || "?#\"<>".contains(character));
     if !has_host || !is_folder {
         return Err(format!(
             "expected the address of the published folder, such as https://example.org/raft/, found {url:?}"

@@ -43,7 +43,7 @@ fn store_for_lab(playback: Playback, code: UserCode) -> Box<Store> {
     // Back returns to the code, unless the address has asked for the lab itself.
     let words: Vec<String> =
         scenario::unescaped(&fragment).split(';').skip(1).map(str::to_owned).collect();
-    store.show_words(&words);
+    store.show_options(&words);
     if words.is_empty() {
         ports::push_visit(&store.visit());
     }

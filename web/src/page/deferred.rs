@@ -24,7 +24,7 @@ impl App {
         let was_unpainted = core::mem::take(&mut self.deferred.is_unpainted);
 
         let mut redraws = self.deferred.is_stale && self.refresh(ctx);
-        if self.store.needs_time() {
+        if self.store.needs_ticks() {
             redraws |= self.tick(ctx, elapsed);
         } else {
             self.event_loop.animate(false);

@@ -69,6 +69,6 @@ impl App {
             language: self.page.chrome.language,
         });
 
-        self.event_loop.animate(self.store.needs_time());
+        self.event_loop.animate(self.store.needs_ticks());
     }
 }

@@ -126,7 +126,7 @@ impl App {
             (servers > 5).then_some("has-long-table"),
             (servers > 9).then_some("has-many-servers"),
             run.why.violation.is_some().then_some("has-violation"),
-            run.cluster.composing.is_some().then_some("is-choosing"),
+            run.cluster.group_picker.is_some().then_some("is-choosing"),
             page.headline.is_some().then_some("has-headline"),
             run.pair.is_some().then_some("is-comparing"),
             page.lesson.is_some().then_some("has-lesson"),

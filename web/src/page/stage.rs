@@ -18,7 +18,7 @@ use view::choice::DialogKind;
 use view::msg::Msg;
 use view::panel::{AnswerView, LessonPanel, QuestionView};
 use view::sources::further_reading;
-use view::stage::{Screen, StagePanel, unbroken};
+use view::stage::{Screen, StagePanel, with_no_break_spaces};
 use view::tools::{TableMsg, ViolationMsg};
 use yew::prelude::*;
 
@@ -206,7 +206,7 @@ impl App {
         let described = if lesson.is_advancing { None } else { Some(&narration.scene) };
         let with_terms = |text: &str, words: &[GlossaryTerm]| {
             let between = |plain: &str| with_servers(plain, described);
-            with_glossary(&unbroken(text, language), words, language, &between)
+            with_glossary(&with_no_break_spaces(text, language), words, language, &between)
         };
         let note = || {
             html! {

@@ -1,6 +1,6 @@
 //! The window and the document: elements, media queries, time and randomness.
 
-use view::first_screen::PAINTED_MS;
+use view::first_screen::PRERENDERED_MS;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, Window};
 
@@ -58,7 +58,7 @@ pub(crate) fn first_paint_time() -> Option<(f64, f64)> {
     let since = document().document_element()?.get_attribute("data-since")?;
     let since = view::decimal(&since, 0)? as f64;
     let now = window().performance()?.now();
-    Some(((now - since).clamp(0.0, PAINTED_MS), now))
+    Some(((now - since).clamp(0.0, PRERENDERED_MS), now))
 }
 
 /// The number of CSS pixels in a tenth of the page's type size.

@@ -288,7 +288,7 @@ fn flight(number: usize, flight: &Flight, details: &[FlightMark<'_>]) -> Html {
 
 /// The place between two servers, where the network can be cut.
 fn between(view: &Scene, position: usize, notify: &Callback<StageClick>) -> Html {
-    let press = notify.reform(move |_: MouseEvent| StageClick::Between(position));
+    let press = notify.reform(move |_: MouseEvent| StageClick::AfterColumn(position));
     let label = view.language.text(if view.stage.cuts.is_empty() {
         key!("scene.cut-here")
     } else {

@@ -58,7 +58,7 @@ impl Appender {
         let start = if (0..=MAX_START).contains(&first) { 0 } else { first };
         trace.history = messages(reader, events, &builder.roster, start);
         trace.counts.messages = trace.history.flights().count();
-        trace.order.reserve(events.len());
+        trace.records.reserve(events.len());
 
         let mut appender = Self { builder, attribution, clock_offsets, start };
         for event in events {

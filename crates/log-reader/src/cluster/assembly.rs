@@ -91,7 +91,8 @@ impl Assembly {
             let status = trace.status();
             trace.is_leaderless = status == Status::NoLeader;
             // A simulated run omits no change.
-            trace.gone = if reader.is_simulated { Vec::new() } else { gone(trace, status) };
+            trace.unknown_since =
+                if reader.is_simulated { Vec::new() } else { gone(trace, status) };
         }
 
         file.unit = self.times.unit;
@@ -238,7 +239,7 @@ impl Assembly {
             if starts.len() > 1 {
                 number_run(&mut trace, index + 1);
             }
-            trace.has_file_names = attribution.has_file_names;
+            trace.names_servers_by_file = attribution.has_file_names;
             trace.entries.spare = *spare_entries;
 
             let mut builder = Builder::new(roster, reader.is_paxos);
@@ -250,7 +251,7 @@ impl Assembly {
             let appender =
                 Appender::build(&mut trace, context, builder, Rc::clone(&attribution), events);
             *spare_entries = trace.entries.spare;
-            if trace.records() > 0 {
+            if trace.record_count() > 0 {
                 self.traces.push(Rc::new(trace));
                 self.appenders.push(appender);
             }
@@ -337,7 +338,7 @@ fn run_starts(events: &mut [Event], reports: &[Report], follows_test: bool) -> V
 
 /// Marks a trace as one of several runs of its cluster.
 fn number_run(trace: &mut Trace, run: usize) {
-    trace.run = Some(run as u32);
+    trace.run_number = Some(run as u32);
     trace.name = Some(match &trace.name {
         Some(cluster) => alloc::format!("{cluster}, run {run}"),
         None => alloc::format!("run {run}"),

@@ -97,7 +97,7 @@ impl Builder {
         self.checks.check(&trace.entries, before.as_ref(), &now, &proof, report.line_kind);
         self.record_suspects(trace, context, &now);
 
-        trace.order.push((server, trace.states[number].len() as u32));
+        trace.records.push((server, trace.states[number].len() as u32));
         trace.states[number].push(now);
         record_origin(trace, context, report, naming);
         trace.stated.resize_with(self.servers.len(), Default::default);
@@ -115,7 +115,7 @@ impl Builder {
         server: NodeId,
         old: &State,
     ) -> (StateAt, Proof) {
-        let record = trace.records() + 1;
+        let record = trace.record_count() + 1;
         let (sources, log) = &mut self.servers[usize::from(server.number())];
 
         // A server that has logged a start would log the next one too.
@@ -233,7 +233,7 @@ impl Builder {
             now.server,
             quote,
         );
-        trace.leader = self.outages.leader.map(|leader| leader.leadership);
+        trace.last_leadership = self.outages.leader.map(|leader| leader.leadership);
     }
 
     /// Finds or adds the leadership that a line shows. Returns its position in `trace.leaders`, and its server
@@ -254,7 +254,7 @@ impl Builder {
             && report.symptom == Some(Symptom::NewLeader)
             && report.term.term().is_none()
         {
-            let lacks_leader = trace.leader.is_none() || trace.open_outage().is_some();
+            let lacks_leader = trace.last_leadership.is_none() || trace.open_outage().is_some();
             let name = context.reader.names.get(leader);
             let index = self.leaders.announce(&mut trace.leaders, name, now, lacks_leader)?;
             return Some((index, self.roster.id(leader)));
@@ -315,7 +315,7 @@ impl Builder {
         }
 
         for Suspect { violation, mut assumptions } in self.checks.found.drain(..) {
-            let earlier = EarlierSuspects::of(&trace.suspects, &violation.violation);
+            let earlier = EarlierSuspects::of(&trace.violations_and_warnings, &violation.violation);
             if earlier.has_violation_in_term || earlier.violations == MAX_SUSPECTS {
                 continue;
             }
@@ -338,7 +338,7 @@ impl Builder {
                 story::add_violation(trace, now, violation.violation);
                 trace.violations.push(violation.clone());
             }
-            trace.suspects.push(Suspect { violation, assumptions });
+            trace.violations_and_warnings.push(Suspect { violation, assumptions });
         }
     }
 }
@@ -383,11 +383,11 @@ fn only_denies_leadership(report: &Report) -> bool {
 
 /// Records how a line was read, which decides how far the trace can be trusted.
 fn record_origin(trace: &mut Trace, context: Context<'_>, report: &Report, naming: Naming) {
-    trace.has_word_names |=
+    trace.names_servers_by_word |=
         naming == Naming::PlainWord && !context.assumed.contains(&Assumption::Names);
     trace.has_prose |= report.origin == Origin::FreeForm;
     trace.has_guesses = trace.has_prose && !context.assumed.contains(&Assumption::Wording);
-    trace.has_product |= report.origin == Origin::Product;
+    trace.has_known_product |= report.origin == Origin::Product;
     trace.has_known_roles |=
         matches!(report.origin, Origin::Product | Origin::Format) && report.role.is_some();
 }
@@ -396,7 +396,7 @@ fn record_origin(trace: &mut Trace, context: Context<'_>, report: &Report, namin
 fn update_counts(counts: &mut Counts, report: &Report, starts: bool) {
     counts.roles += usize::from(report.role.is_some() || report.term.term().is_some());
     counts.votes += usize::from(report.vote.is_some());
-    counts.starts += usize::from(starts || report.role == Some(RoleKind::Down));
-    counts.logs += usize::from(report.log.is_some());
+    counts.starts_and_stops += usize::from(starts || report.role == Some(RoleKind::Down));
+    counts.entry_lines += usize::from(report.log.is_some());
     counts.commits += usize::from(report.commit.index().is_some());
 }

@@ -28,14 +28,14 @@ impl Trace {
 
     /// The violations and the warnings, in order. Each property has a limited number of both.
     #[must_use]
-    pub fn suspects(&self) -> &[Suspect] {
-        &self.suspects
+    pub fn violations_and_warnings(&self) -> &[Suspect] {
+        &self.violations_and_warnings
     }
 
     /// The number of the run from 1, if the reader split the log into runs.
     #[must_use]
-    pub fn run(&self) -> Option<u32> {
-        self.run
+    pub fn run_number(&self) -> Option<u32> {
+        self.run_number
     }
 
     /// True if the cluster has no leader at the end of the log. Unlike [`Self::status`], it computes nothing.
@@ -46,8 +46,8 @@ impl Trace {
 
     /// The time from which a server's state is unknown, after its last line.
     #[must_use]
-    pub fn gone_since(&self, server: NodeId) -> Option<Time> {
-        self.gone.iter().find(|(id, _)| *id == server).map(|(_, time)| *time)
+    pub fn unknown_since(&self, server: NodeId) -> Option<Time> {
+        self.unknown_since.iter().find(|(id, _)| *id == server).map(|(_, time)| *time)
     }
 
     /// True if a line of this server, up to this record, has stated or implied the field.
@@ -61,19 +61,19 @@ impl Trace {
     #[must_use]
     pub fn is_guessed(&self) -> bool {
         // A product's few other lines do not make its log a guess.
-        self.has_guesses && !(self.has_product && self.has_known_roles)
+        self.has_guesses && !(self.has_known_product && self.has_known_roles)
     }
 
     /// True if a server's name is that of its file.
     #[must_use]
-    pub fn has_file_names(&self) -> bool {
-        self.has_file_names
+    pub fn names_servers_by_file(&self) -> bool {
+        self.names_servers_by_file
     }
 
     /// True if a plain word was taken for a server's name.
     #[must_use]
-    pub fn has_word_names(&self) -> bool {
-        self.has_word_names
+    pub fn names_servers_by_word(&self) -> bool {
+        self.names_servers_by_word
     }
 
     /// The name of a server in the log.

@@ -64,8 +64,8 @@ impl Entries {
         }
     }
 
-    pub(crate) fn get(&self, place: EntryId) -> &StoredEntry {
-        &self.all[place.0 as usize]
+    pub(crate) fn get(&self, entry_id: EntryId) -> &StoredEntry {
+        &self.all[entry_id.0 as usize]
     }
 
     /// The last index of a log.
@@ -142,16 +142,16 @@ impl Entries {
             }
         }
 
-        let place = EntryId(self.all.len() as u32);
+        let entry_id = EntryId(self.all.len() as u32);
         let skip = self.skip(log);
         let holder = self.holder;
         self.all.push(StoredEntry { index, term, command, holder, before: log, skip });
         if first.is_none() {
-            self.first.insert((index, term), place);
+            self.first.insert((index, term), entry_id);
         } else {
-            self.others.entry((log, term), Vec::new).push(place);
+            self.others.entry((log, term), Vec::new).push(entry_id);
         }
-        place
+        entry_id
     }
 
     /// Like `append`, but if the preceding entries are unknown, adopts those of a server that has the same

@@ -129,7 +129,7 @@ impl Trace {
             return Status::Unknown;
         }
         let Some(open) = self.open_outage().filter(|outage| !outage.is_partial) else {
-            return self.leader.map_or(Status::Unknown, Status::Leader);
+            return self.last_leadership.map_or(Status::Unknown, Status::Leader);
         };
 
         let lacks_leader = self.is_still_campaigning(open) || keeps_failing(open);

@@ -40,7 +40,7 @@ impl Trace {
     /// The value of a line's time field. It follows up to two names, as in `"t":{"$date":"…"}`.
     fn time_field(&self, line: u32) -> Option<&str> {
         let text = self.line(line);
-        let field = &text[self.place_of(line, Field::Time)?];
+        let field = &text[self.field_range(line, Field::Time)?];
 
         let after_names = field.match_indices([':', '=']).map(|(at, _)| at + 1).take(2);
         for start in core::iter::once(0).chain(after_names) {

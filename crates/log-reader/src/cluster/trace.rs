@@ -25,12 +25,12 @@ use sim::{History, Property, RoleKind, Time};
 #[derive(Clone, Debug)]
 pub struct Trace {
     pub(crate) file: Arc<File>,
-    /// The code behind `place_of`. As a value, it keeps the log parsers out of the page's player: 7 KB with gzip.
+    /// The code behind `field_range`. As a value, it keeps the log parsers out of the page's player: 7 KB with gzip.
     pub(crate) find_place: fn(&Self, u32, Field) -> Option<Range<usize>>,
     /// The name of the cluster, where the file has one.
     pub(crate) name: Option<String>,
     /// The server of each record, and the number of its state.
-    pub(crate) order: Vec<(NodeId, u32)>,
+    pub(crate) records: Vec<(NodeId, u32)>,
     /// The states of each server, by its number.
     pub(crate) states: Vec<Vec<StateAt>>,
     pub(crate) entries: Entries,
@@ -41,31 +41,31 @@ pub struct Trace {
     pub(crate) checked_properties: Vec<Property>,
     pub(crate) counts: Counts,
     pub(crate) clock_offsets: Vec<(NodeId, i64)>,
-    pub(crate) suspects: Vec<Suspect>,
+    pub(crate) violations_and_warnings: Vec<Suspect>,
     pub(crate) outages: Vec<Outage>,
     /// The symptoms of the whole log.
     pub(crate) symptoms: Vec<Finding>,
     /// The position of the leadership that is in force, or was last.
-    pub(crate) leader: Option<usize>,
-    pub(crate) run: Option<u32>,
+    pub(crate) last_leadership: Option<usize>,
+    pub(crate) run_number: Option<u32>,
     /// True if a server of this cluster states its term.
     pub(crate) has_own_terms: bool,
-    pub(crate) has_file_names: bool,
+    pub(crate) names_servers_by_file: bool,
     /// True if a plain word was taken for a server's name.
-    pub(crate) has_word_names: bool,
+    pub(crate) names_servers_by_word: bool,
     /// True if the general reader of sentences has read a line.
     pub(crate) has_prose: bool,
     /// True if a line was guessed, and the user has not confirmed the wording.
     pub(crate) has_guesses: bool,
     /// True if a line identifies a known product.
-    pub(crate) has_product: bool,
+    pub(crate) has_known_product: bool,
     /// True if a built-in pattern has read a role.
     pub(crate) has_known_roles: bool,
     pub(crate) is_timeless: bool,
     /// True if the cluster has no leader at the end of the log.
     pub(crate) is_leaderless: bool,
     /// The servers whose state is unknown after their last line, each with the time from which it is.
-    pub(crate) gone: Vec<(NodeId, Time)>,
+    pub(crate) unknown_since: Vec<(NodeId, Time)>,
     /// The fields that each server has stated, by its number.
     pub(crate) stated: Vec<Stated>,
 }
@@ -82,9 +82,9 @@ pub struct Counts {
     /// Votes.
     pub votes: usize,
     /// Starts and stops.
-    pub starts: usize,
+    pub starts_and_stops: usize,
     /// Entries of logs, or how many there are.
-    pub logs: usize,
+    pub entry_lines: usize,
     /// Commit indexes.
     pub commits: usize,
     /// Messages whose sending and arrival are both known.
@@ -111,7 +111,7 @@ impl Trace {
             find_place: Self::parse_place,
             file: Arc::default(),
             name: None,
-            order: Vec::new(),
+            records: Vec::new(),
             states: Vec::new(),
             entries: Entries::new(),
             history: History::default(),
@@ -121,21 +121,21 @@ impl Trace {
             checked_properties: Vec::new(),
             counts: Counts::default(),
             clock_offsets: Vec::new(),
-            suspects: Vec::new(),
+            violations_and_warnings: Vec::new(),
             outages: Vec::new(),
             symptoms: Vec::new(),
-            leader: None,
-            run: None,
+            last_leadership: None,
+            run_number: None,
             has_own_terms: false,
-            has_file_names: false,
-            has_word_names: false,
+            names_servers_by_file: false,
+            names_servers_by_word: false,
             has_prose: false,
             has_guesses: false,
-            has_product: false,
+            has_known_product: false,
             has_known_roles: false,
             is_timeless: false,
             is_leaderless: false,
-            gone: Vec::new(),
+            unknown_since: Vec::new(),
             stated: Vec::new(),
         }
     }
@@ -161,15 +161,15 @@ impl Trace {
 
     /// The number of records. A record is a parsed line, and records are numbered in the order of time.
     #[must_use]
-    pub fn records(&self) -> u64 {
-        self.order.len() as u64
+    pub fn record_count(&self) -> u64 {
+        self.records.len() as u64
     }
 
     /// The state after this record, from 1, of the server that it is about.
     #[must_use]
     pub fn state_at_record(&self, record: u64) -> Option<&StateAt> {
         let position = usize::try_from(record.checked_sub(1)?).ok()?;
-        let (server, index) = *self.order.get(position)?;
+        let (server, index) = *self.records.get(position)?;
         self.states(server).get(index as usize)
     }
 
@@ -177,13 +177,13 @@ impl Trace {
     #[must_use]
     pub fn record_at(&self, time: Time) -> u64 {
         let time_of = |&(server, index): &(NodeId, u32)| self.states(server)[index as usize].time;
-        self.order.partition_point(|record| time_of(record) <= time) as u64
+        self.records.partition_point(|record| time_of(record) <= time) as u64
     }
 
     /// The time of the last record.
     #[must_use]
     pub fn end(&self) -> Time {
-        self.state_at_record(self.records()).map_or(Time::ZERO, |moment| moment.time)
+        self.state_at_record(self.record_count()).map_or(Time::ZERO, |moment| moment.time)
     }
 
     /// The servers, with their names in the file.
@@ -208,10 +208,10 @@ impl Trace {
     /// The entry of a log at this index.
     #[must_use]
     pub fn entry(&self, log: EntryId, index: Index) -> Option<Entry<'_>> {
-        let place = self.entries.at(log, index)?;
-        let entry = self.entries.get(place);
+        let entry_id = self.entries.at(log, index)?;
+        let entry = self.entries.get(entry_id);
         let command = &self.file.text[entry.command.start as usize..entry.command.end as usize];
-        Some(Entry { id: place, term: entry.term, command })
+        Some(Entry { id: entry_id, term: entry.term, command })
     }
 
     /// Roles, elections, faults and violations over time.
@@ -265,7 +265,7 @@ impl Trace {
     /// In a cluster without a known leader: the first line that names a role and was not understood, with a
     /// pattern for it. The pattern is empty unless it yields plausible servers and terms on all such lines.
     #[must_use]
-    pub fn closest_pattern(&self) -> Option<(u32, String)> {
+    pub fn suggested_pattern(&self) -> Option<(u32, String)> {
         if !self.leaders.is_empty() {
             return None;
         }
@@ -273,7 +273,7 @@ impl Trace {
         let unread = self.file.unread.iter();
         let lines: Vec<(u32, &str)> = unread.map(|line| (*line, self.line(*line))).collect();
         let about_leader = lines.iter().find(|(_, line)| role(line) == Some(RoleKind::Leader));
-        let has_records = !self.order.is_empty();
+        let has_records = !self.records.is_empty();
         if let Some(suggestion) = suggest(&lines, has_records) {
             return Some(suggestion);
         }
@@ -298,7 +298,7 @@ impl Trace {
 
     /// The place of a field's value in a line, with its name if it has one.
     #[must_use]
-    pub fn place_of(&self, line: u32, field: Field) -> Option<Range<usize>> {
+    pub fn field_range(&self, line: u32, field: Field) -> Option<Range<usize>> {
         (self.find_place)(self, line, field)
     }
 
@@ -328,7 +328,7 @@ impl Trace {
 
     /// The name of the current leader, or of the last one.
     pub(crate) fn leader_name(&self) -> Option<&String> {
-        Some(&self.leaders[self.leader?].server)
+        Some(&self.leaders[self.last_leadership?].server)
     }
 
     /// The leaderless period that continues at the end of the log.

@@ -91,7 +91,7 @@ fn row<'a>(trace: &'a Trace, name: &'a str, failures: &[&'a Finding]) -> ServerR
     let Some(id) = trace.id_of(name) else { return row };
     let states = trace.states(id);
     let Some(last) = states.last() else { return row };
-    row.is_gone = trace.gone.iter().any(|(gone, _)| *gone == id);
+    row.is_gone = trace.unknown_since.iter().any(|(gone, _)| *gone == id);
 
     let stated = &trace.stated[usize::from(id.number())];
     if stated.has(Field::Role, last.record) {

@@ -35,7 +35,7 @@ fn history(steps: &[(usize, bool)]) -> Vec<(usize, String)> {
 
 /// The results that do not depend on the order in which the lines arrived.
 fn summary(trace: &Trace) -> String {
-    let moments = (1..=trace.records()).filter_map(|record| trace.state_at_record(record));
+    let moments = (1..=trace.record_count()).filter_map(|record| trace.state_at_record(record));
     let moments: Vec<_> = moments
         .map(|it| (it.time, it.server, it.state, trace.origin(it.line), trace.line(it.line)))
         .collect();
@@ -48,7 +48,7 @@ fn summary(trace: &Trace) -> String {
         "{moments:?} {outages:?} {:?} {:?} {:?}",
         trace.leaders(),
         trace.status(),
-        trace.suspects()
+        trace.violations_and_warnings()
     )
 }
 
@@ -134,11 +134,11 @@ proptest! {
         for trace in Trace::read_all("a.log", text, &patterns, None) {
             let left_out: usize = trace.skipped_lines().iter().map(|it| it.count).sum();
             prop_assert_eq!(trace.counts().read + left_out, trace.counts().lines);
-            let _ = (trace.closest_pattern(), trace.status());
-            for moment in (1..=trace.records()).filter_map(|record| trace.state_at_record(record)) {
+            let _ = (trace.suggested_pattern(), trace.status());
+            for moment in (1..=trace.record_count()).filter_map(|record| trace.state_at_record(record)) {
                 let line = trace.line(moment.line);
                 prop_assert!(trace.timestamp(moment.line).is_none_or(|time| line.contains(time)));
-                prop_assert!(trace.place_of(moment.line, Field::Role).is_none_or(|place| line.get(place).is_some()));
+                prop_assert!(trace.field_range(moment.line, Field::Role).is_none_or(|place| line.get(place).is_some()));
             }
         }
     }

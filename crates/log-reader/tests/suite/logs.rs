@@ -14,7 +14,7 @@ fn server(number: u8) -> NodeId {
 
 /// The last state of a server.
 fn last(trace: &Trace, number: u8) -> State {
-    trace.state(server(number), trace.records()).expect("a state").state
+    trace.state(server(number), trace.record_count()).expect("a state").state
 }
 
 /// The violated properties, each with the lines that show it, from 1.
@@ -50,7 +50,7 @@ fn a_log_without_a_fault_is_read_whole() {
     let trace = read(WELL);
     assert_eq!(trace.violations(), []);
     assert_eq!(trace.skipped_lines(), []);
-    assert_eq!(trace.records(), 11);
+    assert_eq!(trace.record_count(), 11);
     assert_eq!(trace.end(), Time::ms(180));
     assert_eq!(trace.unit(), Some(Unit::Milliseconds));
     let leader = last(&trace, 2);
@@ -68,7 +68,7 @@ type Told = (Time, NodeId, RoleKind, Term, Option<NodeId>, Index, Index);
 
 /// The state of each server after each record, and the times.
 fn told(trace: &Trace) -> Vec<Told> {
-    let moments = (1..=trace.records()).filter_map(|record| trace.state_at_record(record));
+    let moments = (1..=trace.record_count()).filter_map(|record| trace.state_at_record(record));
     let told = moments.map(|it| {
         let State { role, term, vote, commit, last, .. } = it.state;
         (it.time, it.server, role, term, vote, commit, last)
@@ -124,7 +124,7 @@ fn a_vote_that_a_crash_made_forget_is_found_with_its_cause() {
         trace.violations()[0].evidence.iter().map(|evidence| evidence.fact).collect();
     assert_eq!(facts, [Fact::VotesFor(server(2)), Fact::Starts, Fact::Campaigns]);
     let line = trace.state_at_record(1).expect("a record").line;
-    let place = trace.place_of(line, facts[0].field()).expect("the vote");
+    let place = trace.field_range(line, facts[0].field()).expect("the vote");
     assert_eq!(&trace.line(line)[place], "vote\":2");
 }
 
@@ -202,7 +202,7 @@ fn plain_prints_are_read_by_a_guessed_pattern_or_by_ones_own() {
         2026/01/02 12:00:00.151 [S2] ready: follower @2\n";
     let trace = read(text);
     assert_eq!(trace.patterns().len(), 1);
-    assert_eq!((trace.records(), last(&trace, 1).role), (2, RoleKind::Leader));
+    assert_eq!((trace.record_count(), last(&trace, 1).role), (2, RoleKind::Leader));
     assert_eq!(trace.state_at_record(2).expect("a record").time, Time::ms(50));
     let left_out = &trace.skipped_lines()[0];
     assert_eq!(
@@ -214,7 +214,7 @@ fn plain_prints_are_read_by_a_guessed_pattern_or_by_ones_own() {
         Pattern::read("[{server}] ready: {role} @{term}").expect("one"),
     ];
     let trace = Trace::read(text.to_owned(), &own, None);
-    assert_eq!((trace.records(), last(&trace, 2).term), (3, Term(2)));
+    assert_eq!((trace.record_count(), last(&trace, 2).term), (3, Term(2)));
 }
 
 /// A date is no server, however a program writes it.
@@ -243,7 +243,7 @@ fn prints_are_read_alike_whatever_their_times_look_like() {
         let trace = read(&text);
         let names: Vec<&str> = trace.servers().iter().map(|(_, name)| name.as_str()).collect();
         assert_eq!(names, ["node1", "node2", "node3"], "{text}");
-        assert_eq!((trace.records(), trace.end()), (3, Time::ms(200)), "{text}");
+        assert_eq!((trace.record_count(), trace.end()), (3, Time::ms(200)), "{text}");
         assert_eq!(last(&trace, 3).role, RoleKind::Leader, "{text}");
     }
 }
@@ -297,7 +297,7 @@ fn the_prints_of_a_course_are_read_without_any_pattern() {
         000408 LEAD S2 Achieved Majority for T1 (2), converting to Leader\n";
     let trace = read(text);
     assert_eq!(
-        (trace.records(), trace.skipped_lines()[0].count, trace.end()),
+        (trace.record_count(), trace.skipped_lines()[0].count, trace.end()),
         (4, 1, Time::ms(408))
     );
     assert_eq!(trace.servers()[2], (server(3), "S0".to_owned()), "the others keep their numbers");
@@ -343,7 +343,7 @@ fn a_line_may_tell_of_all_servers() {
 {"time":5.5,"servers":[{"id":"S1","standing":"leader","term":1,"log":{"compacted":0,"entries":[{"term":1}]}},
 {"id":"S2","standing":"down","term":1}]}"#;
     let trace = read(&text.replace("},\n", "},"));
-    assert_eq!((trace.records(), trace.skipped_lines().len()), (4, 0));
+    assert_eq!((trace.record_count(), trace.skipped_lines().len()), (4, 0));
     assert_eq!((last(&trace, 1).last, last(&trace, 2).role), (Index(1), RoleKind::Down));
 }
 
@@ -384,7 +384,7 @@ fn a_file_that_tells_of_no_server_says_why() {
         ("{\"node\":1,\"color\":\"red\"}", LineSkipReason::NoFacts),
     ] {
         let trace = read(text);
-        assert_eq!((trace.records(), trace.skipped_lines()[0].reason), (0, why), "{text}");
+        assert_eq!((trace.record_count(), trace.skipped_lines()[0].reason), (0, why), "{text}");
         assert_eq!(trace.end(), Time::ZERO);
     }
     assert_eq!(read("").counts().lines, 0);
@@ -426,9 +426,9 @@ fn no_text_makes_it_panic() {
         let trace = read(&text);
         let left_out: usize = trace.skipped_lines().iter().map(|it| it.count).sum();
         assert_eq!(trace.counts().read + left_out, trace.counts().lines, "{text}");
-        for record in 1..=trace.records() {
+        for record in 1..=trace.record_count() {
             let moment = trace.state_at_record(record).expect("a record");
-            let _ = trace.place_of(moment.line, log_reader::Field::Log);
+            let _ = trace.field_range(moment.line, log_reader::Field::Log);
             let _ = trace.entry(moment.state.log, Index(2));
         }
     }

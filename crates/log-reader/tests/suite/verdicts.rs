@@ -9,7 +9,7 @@ fn verdicts(files: &[(&str, &str)], assumed: &[Assumption]) -> Vec<String> {
     files.iter().enumerate().for_each(|(input, (_, text))| log.push(input, text));
     let describe = |trace: &Trace| {
         let line = |record| trace.origin(trace.state_at_record(record).expect("a record").line).1;
-        let all = trace.suspects().iter().map(|it| {
+        let all = trace.violations_and_warnings().iter().map(|it| {
             let lines: Vec<u32> = it.violation.evidence.iter().map(|it| line(it.record)).collect();
             let assumes: String =
                 it.assumptions.iter().map(|it| format!(" if {}", it.id())).collect();
@@ -246,7 +246,7 @@ fn an_isolated_follower_is_no_outage_of_the_cluster() {
 #[test]
 fn a_pattern_is_suggested_only_if_it_yields_servers_and_terms() {
     let suggested = |text: &str| {
-        Trace::read(text.to_owned(), &[], None).closest_pattern().map(|(_, pattern)| pattern)
+        Trace::read(text.to_owned(), &[], None).suggested_pattern().map(|(_, pattern)| pattern)
     };
     let text = "10:00:01 unit 1 crowned LEADER, round 4\n10:00:02 unit 2 crowned LEADER, round 5\n";
     let pattern = suggested(text).expect("a line");
@@ -270,7 +270,7 @@ fn a_role_that_a_pattern_implies_has_no_place_in_its_line() {
     let pattern =
         Pattern::read("unit {server} rules round {term}{role=leader}").expect("a pattern");
     let trace = Trace::read("unit 1 rules round 4\n".to_owned(), &[pattern], None);
-    assert_eq!(trace.place_of(0, log_reader::Field::Role), None);
+    assert_eq!(trace.field_range(0, log_reader::Field::Role), None);
 }
 
 #[test]
@@ -387,7 +387,7 @@ fn leaders(files: &[(&str, &str)]) -> (Vec<String>, bool) {
     let mut log = Log::new(&paths, Options::default());
     files.iter().enumerate().for_each(|(input, (_, text))| log.push(input, text));
     let trace = &log.clusters()[0];
-    (trace.leaders().iter().map(|it| it.server.clone()).collect(), trace.has_file_names())
+    (trace.leaders().iter().map(|it| it.server.clone()).collect(), trace.names_servers_by_file())
 }
 
 #[test]

@@ -86,7 +86,7 @@ fn is_leaving(world: &World, id: NodeId) -> bool {
 
 /// True if check-quorum has just deposed a leader whose heartbeats still reached a majority, which therefore could
 /// not replace it earlier.
-pub(super) fn is_awaited_step_down(world: &World) -> bool {
+pub(super) fn is_late_step_down(world: &World) -> bool {
     let consequences = &world.record().consequences;
     let Some(change) = consequences.role_change else { return false };
     if !consequences.rules.iter().any(|fired| fired.rule() == Rule::LosesQuorum) {

@@ -3,7 +3,7 @@
 use super::catch_up::CatchUps;
 use super::client::{Acknowledgement, Client};
 use super::first_election::longest_election;
-use super::needless::{NeedlessElections, is_awaited_step_down};
+use super::needless::{NeedlessElections, is_late_step_down};
 use super::outages::{Wait, Waits, writes_around};
 use super::plan::{Plan, loses_most_round_trips, starts_with_leader, timed};
 use super::progress::Progress;
@@ -277,7 +277,7 @@ impl<'a> Runner<'a> {
         let world = self.run.world();
         self.needless.update(world);
         self.client.update(world);
-        self.has_waited_for_step_down |= is_awaited_step_down(world);
+        self.has_waited_for_step_down |= is_late_step_down(world);
         self.progress.update(world);
         self.catch_ups.update(world);
 

@@ -36,12 +36,12 @@ pub(super) fn label_after(
 }
 
 /// The name of a configuration if the one before it is unknown.
-pub const UNKNOWN: &str = "conf";
+pub const UNKNOWN_CONFIGURATION: &str = "conf";
 
 /// The changes of a configuration: `+S6`, `−S3`, `(S7)` for a learner; `joint` while both decide,
 /// and `new` once the new one alone does.
 fn configuration(new: &Configuration, before: Option<Configuration>) -> String {
-    let Some(before) = before else { return UNKNOWN.to_owned() };
+    let Some(before) = before else { return UNKNOWN_CONFIGURATION.to_owned() };
     if new.is_joint() {
         return "joint".to_owned();
     }
@@ -49,14 +49,14 @@ fn configuration(new: &Configuration, before: Option<Configuration>) -> String {
         return "new".to_owned();
     }
     let enter = new.voters.without(before.voters).iter().map(MemberChange::Voter);
-    let listen = new.learners.without(before.learners).iter().map(MemberChange::Learner);
+    let new_learners = new.learners.without(before.learners).iter().map(MemberChange::Learner);
     let leave = before.members().without(new.members()).iter().map(MemberChange::Remove);
-    members(enter.chain(listen).chain(leave))
+    members(enter.chain(new_learners).chain(leave))
 }
 
 /// A change of members as text: `+S6`, or for joint consensus the servers that enter and leave.
 #[must_use]
-pub fn changed(change: &Change) -> String {
+pub fn change_label(change: &Change) -> String {
     match change {
         Change::Simple(changes) | Change::EnterJoint { changes, .. } => {
             members(changes.iter().copied())

@@ -64,10 +64,10 @@ fn file(log: &OpenLog, language: Language) -> LogFile {
     let counts = log.trace.counts();
     let rows = [
         (text!(language, "log-roles"), counts.roles),
-        (text!(language, "log-entries"), counts.logs),
+        (text!(language, "log-entries"), counts.entry_lines),
         (text!(language, "log-votes"), counts.votes),
         (text!(language, "log-commits"), counts.commits),
-        (text!(language, "log-starts"), counts.starts),
+        (text!(language, "log-starts"), counts.starts_and_stops),
         (text!(language, "log-messages"), counts.messages),
     ];
     let violation_count = log.trace.violations().len();
@@ -176,7 +176,7 @@ pub fn summary(trace: &Trace, language: Language) -> String {
     if trace.is_leaderless() {
         parts.push(text!(language, "log-leaderless"));
     }
-    if !trace.is_leaderless() || !trace.suspects().is_empty() {
+    if !trace.is_leaderless() || !trace.violations_and_warnings().is_empty() {
         parts.push(&verdict);
     }
     if trace.is_guessed() {
@@ -187,7 +187,7 @@ pub fn summary(trace: &Trace, language: Language) -> String {
 
 fn verdict(trace: &Trace, language: Language) -> String {
     match (trace.violations().len(), warnings(trace).count()) {
-        _ if trace.records() == 0 => text!(language, "log-nothing").to_owned(),
+        _ if trace.record_count() == 0 => text!(language, "log-nothing").to_owned(),
         (0, 0) if trace.checked_properties().is_empty() => {
             text!(language, "log-unchecked").to_owned()
         }

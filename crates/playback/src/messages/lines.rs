@@ -86,7 +86,7 @@ const AROUND: usize = 60;
 
 fn line(trace: &Trace, number: u32, fact: Fact, language: Language) -> LineView {
     let text = trace.line(number);
-    let part = trace.place_of(number, fact.field()).unwrap_or(text.len()..text.len());
+    let part = trace.field_range(number, fact.field()).unwrap_or(text.len()..text.len());
     let before = &text[..part.start];
     let after = &text[part.end..];
     let skipped = before.chars().count().saturating_sub(AROUND);

@@ -78,7 +78,7 @@ pub fn warnings(trace: &Trace) -> impl Iterator<Item = &Suspect> {
     let first = |property: Property| {
         let is_violated = trace.violations().iter().any(|it| it.violation.property == property);
         trace
-            .suspects()
+            .violations_and_warnings()
             .iter()
             .find(|it| !is_violated && it.violation.violation.property == property)
     };
@@ -164,7 +164,9 @@ pub fn checked(trace: &Trace, language: Language) -> String {
 #[must_use]
 pub fn guesses(trace: &Trace, language: Language) -> Vec<String> {
     let mut notes = Vec::new();
-    if let Some((run, first)) = trace.run().filter(|run| 1 < *run).zip(trace.state_at_record(1)) {
+    if let Some((run, first)) =
+        trace.run_number().filter(|run| 1 < *run).zip(trace.state_at_record(1))
+    {
         let place = super::quote::location(trace, first.line, language);
         notes.push(text!(language, "log-new-run", run = run, place = place));
     }
@@ -177,10 +179,10 @@ pub fn guesses(trace: &Trace, language: Language) -> Vec<String> {
             text!(language, "log-behind", server = server, time = time)
         });
     }
-    if trace.has_word_names() {
+    if trace.names_servers_by_word() {
         notes.push(text!(language, "log-word-names").to_owned());
     }
-    if trace.has_file_names() {
+    if trace.names_servers_by_file() {
         notes.push(text!(language, "log-file-names").to_owned());
     }
     notes

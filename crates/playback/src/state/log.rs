@@ -87,7 +87,7 @@ impl OpenLog {
     fn of(name: String, clusters: Rc<[Rc<Trace>]>, cluster: usize) -> Self {
         let trace = Rc::clone(&clusters[cluster]);
         let patterns: Vec<String> = trace.patterns().iter().map(ToString::to_string).collect();
-        let record = trace.violations().first().map_or(trace.records(), record_of);
+        let record = trace.violations().first().map_or(trace.record_count(), record_of);
         let mut log = Self {
             name,
             clusters,
@@ -132,7 +132,7 @@ impl OpenLog {
 
     /// Goes to this record, and explains the property that was violated there.
     pub(crate) fn seek_record(&mut self, record: u64) {
-        self.record = record.min(self.trace.records());
+        self.record = record.min(self.trace.record_count());
         self.now = self.trace.state_at_record(self.record).map_or(Time::ZERO, |moment| moment.time);
         self.explained = self.trace.violations().iter().position(|it| record_of(it) == self.record);
     }
@@ -176,7 +176,7 @@ impl LogPosition {
         let cluster = log.clusters.iter().position(|it| Rc::ptr_eq(it, &log.trace));
         Self {
             cluster,
-            now: (log.record < log.trace.records()).then_some(log.now),
+            now: (log.record < log.trace.record_count()).then_some(log.now),
             violation_count: log.trace.violations().len(),
             clusters: log.clusters.len(),
             unit: log.unit,
@@ -189,12 +189,13 @@ impl LogPosition {
     #[must_use]
     pub fn restore(self, grown: OpenLog) -> OpenLog {
         let last = grown.clusters.len() - 1;
-        let is_rerun =
-            self.now.is_none() && self.clusters <= last && grown.clusters[last].run().is_some();
+        let is_rerun = self.now.is_none()
+            && self.clusters <= last
+            && grown.clusters[last].run_number().is_some();
         let mut log = grown.with(if is_rerun { last } else { self.cluster.unwrap_or(last) });
         match (self.now, log.trace.violations().get(self.violation_count).map(record_of)) {
             (Some(now), _) => log.seek(now),
-            (None, violation) => log.seek_record(violation.unwrap_or(log.trace.records())),
+            (None, violation) => log.seek_record(violation.unwrap_or(log.trace.record_count())),
         }
         let (patterns, error) = self.typed;
         OpenLog { unit: self.unit, patterns, pattern_error: error, ..log }

@@ -1,6 +1,6 @@
 //! The row of the summary about what the clients saw.
 
-use super::requests::value;
+use super::requests::response_text;
 use super::text::NAME_WIDTH;
 use scenario::{Departures, Language, described};
 use sim::{
@@ -83,5 +83,5 @@ fn request_line(request: &ClientRequest) -> String {
         return line;
     };
 
-    if *response == Response::Done { line } else { format!("{line}: {}", value(response)) }
+    if *response == Response::Done { line } else { format!("{line}: {}", response_text(response)) }
 }

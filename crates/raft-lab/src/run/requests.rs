@@ -72,7 +72,7 @@ impl Status {
             Outcome::Acknowledged { response, .. } if response.is_failure() => {
                 if request.retry_of.is_some() { Self::FailedRetry } else { Self::NoEffect }
             }
-            Outcome::Acknowledged { .. } if open_joint(request, world).is_some() => {
+            Outcome::Acknowledged { .. } if unfinished_joint(request, world).is_some() => {
                 Self::Unfinished
             }
             Outcome::Acknowledged { .. } if is_stale_get(request, world) => Self::Stale,
@@ -104,7 +104,7 @@ impl Status {
 }
 
 /// The joint configuration that a request has committed, if no later configuration is committed yet.
-fn open_joint(request: &ClientRequest, world: &World) -> Option<Configuration> {
+fn unfinished_joint(request: &ClientRequest, world: &World) -> Option<Configuration> {
     let RequestStatus::Completed { outcome: Outcome::Acknowledged { index, .. }, .. } =
         request.status
     else {
@@ -124,7 +124,7 @@ fn is_stale_get(request: &ClientRequest, world: &World) -> bool {
 }
 
 /// The deciding attempt of each request, in the order of the first attempts.
-fn requests(world: &World) -> Vec<(Kind, &ClientRequest)> {
+fn deciding_attempts(world: &World) -> Vec<(Kind, &ClientRequest)> {
     let mut deciding = BTreeMap::new();
     for attempt in world.completed_from(0).chain(world.pending()) {
         let best = deciding.entry(attempt.retry_of.unwrap_or(attempt.id).0).or_insert(attempt);
@@ -140,13 +140,13 @@ fn requests(world: &World) -> Vec<(Kind, &ClientRequest)> {
 
 /// True if a client has read or written.
 pub(super) fn has_clients(world: &World) -> bool {
-    requests(world).iter().any(|(kind, _)| matches!(kind, Kind::Read | Kind::Write))
+    deciding_attempts(world).iter().any(|(kind, _)| matches!(kind, Kind::Read | Kind::Write))
 }
 
 /// `2 writes and 1 read succeeded; 1 write is pending`, or `none`.
 pub(super) fn counts(world: &World) -> String {
     let mut counts: BTreeMap<Status, BTreeMap<Kind, usize>> = BTreeMap::new();
-    for (kind, request) in requests(world) {
+    for (kind, request) in deciding_attempts(world) {
         *counts.entry(Status::of(request, world)).or_default().entry(kind).or_default() += 1;
     }
     if counts.is_empty() {
@@ -162,7 +162,7 @@ pub(super) fn counts(world: &World) -> String {
 
 /// A row for each read, and for each other request that did not simply succeed.
 pub(super) fn results(world: &World, narrator: &Narrator<'_>, language: Language) -> String {
-    let requests = requests(world);
+    let requests = deciding_attempts(world);
     let mut text = String::new();
     for (kind, label) in [(Kind::Write, "write"), (Kind::Read, "read"), (Kind::Change, "change")] {
         let own = requests.iter().filter(|(it, _)| *it == kind);
@@ -211,7 +211,7 @@ fn result(
         return None;
     }
 
-    if let Some(joint) = open_joint(request, world) {
+    if let Some(joint) = unfinished_joint(request, world) {
         let sentence = format!(
             "the change to the voters {} is unfinished: only the joint membership is committed, \
              which also needs a majority of {}.",
@@ -250,10 +250,10 @@ fn result(
 fn reply(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Acknowledged { response, .. } if response.is_failure() => {
-            format!("failed: {}", value(response))
+            format!("failed: {}", response_text(response))
         }
         Outcome::Acknowledged { response, .. } | Outcome::Read { response, .. } => {
-            format!("returned {}", value(response))
+            format!("returned {}", response_text(response))
         }
         Outcome::Failed { leader: Some(leader) } => {
             format!("was rejected, and pointed to {leader}")
@@ -263,7 +263,7 @@ fn reply(outcome: &Outcome) -> String {
     }
 }
 
-pub(super) fn value(response: &Response) -> String {
+pub(super) fn response_text(response: &Response) -> String {
     if *response == Response::Value(None) {
         return "no value".to_owned();
     }

@@ -55,7 +55,7 @@ pub(crate) fn follow(args: &Show) -> Result<ExitCode> {
         if core::mem::take(&mut has_grown) || has_ended {
             let log = super::open(&mut reading, args)?;
             print(&reported.unreported_text(&log, args))?;
-            if has_ended && log.trace.records() == 0 {
+            if has_ended && log.trace.record_count() == 0 {
                 return Err(text::no_events_error(&log, args));
             } else if has_ended {
                 return Ok(super::exit_code(&log));
@@ -112,7 +112,7 @@ impl Reported {
 
         self.seen.resize(log.clusters.len(), Seen::default());
         for (number, trace) in log.clusters.iter().enumerate() {
-            if self.seen[number].records == trace.records() {
+            if self.seen[number].records == trace.record_count() {
                 continue;
             }
 
@@ -131,7 +131,7 @@ impl Reported {
         let all = trace.leaders();
         let server = self.seen[number];
         self.seen[number] = Seen {
-            records: trace.records(),
+            records: trace.record_count(),
             leaders: all.len(),
             last_line: leader_line(trace, all.len()),
         };
@@ -156,10 +156,10 @@ impl Reported {
             if leader_line(trace, server.leaders) == server.last_line { server.leaders } else { 0 };
 
         // The key identifies a cluster by its name, or a later run of a test by its first line.
-        let is_later_run = trace.run().is_some_and(|run| run > 1);
+        let is_later_run = trace.run_number().is_some_and(|run| run > 1);
         let first_of_run =
             if is_later_run { trace.state_at_record(1).map(|moment| moment.line) } else { None };
-        let name = if trace.run().is_none() { trace.name() } else { None };
+        let name = if trace.run_number().is_none() { trace.name() } else { None };
 
         for (position, leader) in all.iter().enumerate().skip(first) {
             // A leader may first be named by a follower, and then by itself.
@@ -178,7 +178,7 @@ impl Reported {
     /// The new violations and warnings, and the symptoms of an outage that continues.
     fn new_findings(&mut self, trace: &Trace, language: Language) -> Vec<String> {
         let mut lines = Vec::new();
-        for suspect in trace.suspects() {
+        for suspect in trace.violations_and_warnings() {
             let last = suspect
                 .violation
                 .evidence

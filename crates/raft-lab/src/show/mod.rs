@@ -22,7 +22,7 @@ pub(crate) fn show(args: &Show) -> Result<ExitCode> {
     let options = options(args)?;
     let found = files::read_all(&args.log, args.language.value)?;
     let log = open(&mut LogStream::new(found.chunks, &found.skipped, options), args)?;
-    if log.trace.records() == 0 {
+    if log.trace.record_count() == 0 {
         return Err(text::no_events_error(&log, args));
     }
 

@@ -86,7 +86,12 @@ fn priority(trace: &Trace) -> [bool; 4] {
     // The lines without a group are about all groups of their process.
     let is_named = trace.name().is_some();
     let is_routine = trace.status() != Status::NoLeader;
-    [trace.violations().is_empty(), trace.suspects().is_empty(), is_named, is_routine]
+    [
+        trace.violations().is_empty(),
+        trace.violations_and_warnings().is_empty(),
+        is_named,
+        is_routine,
+    ]
 }
 
 /// The patterns that were guessed, and the options that confirm or correct them.
@@ -113,7 +118,7 @@ pub(super) fn no_events_error(log: &OpenLog, args: &Show) -> String {
 
 /// The closest line that was not understood, and the command that reads it.
 fn hint(trace: &Trace, args: &Show) -> Vec<String> {
-    let Some((line, pattern)) = trace.closest_pattern() else { return Vec::new() };
+    let Some((line, pattern)) = trace.suggested_pattern() else { return Vec::new() };
     let language = args.language.value;
     let text: String = trace.line(line).trim().chars().take(260).collect();
     let mut lines =
@@ -122,7 +127,9 @@ fn hint(trace: &Trace, args: &Show) -> Vec<String> {
     if !pattern.is_empty() {
         let mut files = Vec::new();
         for file in &args.log {
-            let is_plain = file.chars().all(|sign| sign.is_alphanumeric() || "-_./".contains(sign));
+            let is_plain = file
+                .chars()
+                .all(|character| character.is_alphanumeric() || "-_./".contains(character));
             files.push(if is_plain { file.clone() } else { shell_quoted(file) });
         }
         let command =
@@ -173,7 +180,7 @@ fn cluster(trace: &Trace, args: &Show) -> String {
     summary.extend(guesses(trace, language));
     let mut blocks = vec![summary.join("\n"), aligned(&diagnosis.servers)];
 
-    let mut claims: Vec<&Suspect> = trace.suspects().iter().collect();
+    let mut claims: Vec<&Suspect> = trace.violations_and_warnings().iter().collect();
     if !args.verbose {
         claims.retain(|suspect| {
             suspect.assumptions.is_empty() && trace.violations().contains(&suspect.violation)
@@ -203,7 +210,7 @@ fn verdict(trace: &Trace, language: Language) -> String {
             "log-verdict-violated",
             properties = names.collect::<Vec<_>>().join(comma(language))
         ));
-    } else if !trace.checked_properties().is_empty() && trace.suspects().is_empty() {
+    } else if !trace.checked_properties().is_empty() && trace.violations_and_warnings().is_empty() {
         lines.push(text!(language, "log-verdict-clean").to_owned());
     }
 
@@ -222,8 +229,8 @@ fn quoted(quote: &Quoted) -> String {
 /// A violation or a warning, with its lines.
 pub(super) fn claim(trace: &Trace, suspect: &Suspect, language: Language) -> String {
     let claim = Claim::of(trace, suspect, language);
-    let sign = if claim.assumptions.is_empty() { '✗' } else { '?' };
-    let mut lines = vec![format!("{sign} {}", claim.title), claim.sentence];
+    let character = if claim.assumptions.is_empty() { '✗' } else { '?' };
+    let mut lines = vec![format!("{character} {}", claim.title), claim.sentence];
     lines.extend(claim.lines.iter().map(quoted));
 
     if claim.assumptions.is_empty()

@@ -45,7 +45,7 @@ fn check(output: Option<Output>) {
     assert!(output.status.success(), "{log}");
     let trace = Trace::read(log.clone(), &[], None);
     assert_eq!(
-        (trace.records(), trace.skipped_lines(), trace.violations()),
+        (trace.record_count(), trace.skipped_lines(), trace.violations()),
         (3, &[][..], &[][..]),
         "{log}"
     );

@@ -128,7 +128,7 @@ const TOLD: [Property; 3] =
 /// The run in the words of a program, with noise between.
 fn printed(log: &Trace, print: Print) -> String {
     let mut text = String::new();
-    for record in 1..=log.records() {
+    for record in 1..=log.record_count() {
         let now = log.state_at_record(record).unwrap();
         let before = log.state(now.server, record - 1).map(|before| before.state);
         let is_new = before.is_none_or(|it| (it.role, it.term) != (now.state.role, now.state.term));
@@ -174,7 +174,7 @@ fn a_run_is_judged_alike_in_the_words_of_any_program() {
         let own = told(&log);
         // A crash may forget a term that was not on the disk. Without a word of the crash it looks like a fault.
         let forgets =
-            (1..=log.records()).any(|it| log.state_at_record(it).is_some_and(|it| it.starts));
+            (1..=log.record_count()).any(|it| log.state_at_record(it).is_some_and(|it| it.starts));
         violation_count += usize::from(!own.is_empty());
         leaders += log.leaders().len();
         for (name, print) in PRINTS {

@@ -201,11 +201,11 @@ impl StableHash for Write {
                 previous.words(sink);
                 entries.words(sink);
             }
-            Self::Snapshot { snapshot, keeps, compact } => {
+            Self::Snapshot { snapshot, keeps, compact: compact_through } => {
                 sink(2);
                 snapshot.words(sink);
                 keeps.words(sink);
-                compact.words(sink);
+                compact_through.words(sink);
             }
         }
     }

@@ -56,9 +56,9 @@ impl Persistent {
             }
             Write::Entries { previous, entries } => self.log.replace_after(*previous, entries),
             Write::Places { previous, entries } => self.log.replace_in_place(*previous, entries),
-            Write::Snapshot { snapshot, keeps, compact } => {
+            Write::Snapshot { snapshot, keeps, compact: compact_through } => {
                 if *keeps {
-                    self.log.compact(*compact);
+                    self.log.compact(*compact_through);
                 } else {
                     self.log.restart_after(snapshot.last);
                 }

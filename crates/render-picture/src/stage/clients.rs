@@ -63,12 +63,12 @@ fn spans(cards: &[ClientCard], palette: Palette, layout: StageLayout) -> Vec<(f6
     let shrink = ((end - start) / total).min(1.0);
 
     let mut spans = Vec::new();
-    let mut free = start;
+    let mut next_x = start;
     for card in cards {
         let width = wanted(card) * shrink;
-        let left = (server_middle(card, layout) - width / 2.0).max(free);
+        let left = (server_middle(card, layout) - width / 2.0).max(next_x);
         spans.push((left, width));
-        free = left + width + GAP;
+        next_x = left + width + GAP;
     }
     let mut limit = end;
     for (left, width) in spans.iter_mut().rev() {

@@ -3,7 +3,7 @@
 use maud::{Markup, html};
 use scenario::typography::{reading_length, sentence_end};
 use view::shapes::TERM_COLOURS;
-use view::stage::{Lane, Scene, server_names, unbroken};
+use view::stage::{Lane, Scene, server_names, with_no_break_spaces};
 
 /// The first sentence, and the rest with the space before it.
 pub(super) fn first_sentence(note: &str) -> (&str, &str) {
@@ -25,7 +25,7 @@ pub(super) fn answer(note: &str) -> &str {
 /// A text in which each server's name looks like its circle in this scene.
 pub(super) fn with_servers(text: &str, scene: Option<&Scene>) -> Markup {
     let Some(scene) = scene else { return html! { (text) } };
-    let text = unbroken(text, scene.language);
+    let text = with_no_break_spaces(text, scene.language);
     let mut parts = Vec::new();
     let mut from = 0;
     for (place, id) in server_names(&text) {

@@ -299,8 +299,9 @@ fn describe_action(
             OperandValue::Operation(number, given) => {
                 let action =
                     Action::verb_by_number(*number).and_then(|verb| Action::of(verb, given));
-                let asks = action.map(|action| describe_action(&action, language, part, None));
-                values.add("asks", asks.unwrap_or_default());
+                let client_action =
+                    action.map(|action| describe_action(&action, language, part, None));
+                values.add("asks", client_action.unwrap_or_default());
             }
         }
     }

@@ -20,17 +20,17 @@ use sim::{
 use sim::{ClientOperation, Server, ServerAction, Time, WatchEvent, World};
 
 /// The width of the column of times, including brackets.
-const TIMES: usize = 14;
+const TIME_WIDTH: usize = 14;
 /// The column of the reasons, after the time and the server.
-const REASONS: usize = TIMES + 5;
+const REASON_INDENT: usize = TIME_WIDTH + 5;
 /// The maximum width of reasons and consequences.
-const REASON: usize = 50;
-const CONSEQUENCE: usize = 35;
+const REASON_WIDTH: usize = 50;
+const CONSEQUENCE_WIDTH: usize = 35;
 
 /// Writes a violation of the world's last record, or of its initial state.
 fn write_violation(text: &mut String, world: &World, violation: &sim::Violation) {
     let sentence = explain_violation_in(world, world.record().number, violation, Language::ENGLISH);
-    let _ = writeln!(text, "{:REASONS$}VIOLATED {}: {sentence}", "", violation.property.id());
+    let _ = writeln!(text, "{:REASON_INDENT$}VIOLATED {}: {sentence}", "", violation.property.id());
 }
 
 /// Plays a scenario to its end, and returns its trace.
@@ -73,7 +73,7 @@ pub fn trace(scenario: &Scenario) -> String {
             if let Some(fault) = &record.consequences.program_error {
                 let _ = writeln!(
                     text,
-                    "{:REASONS$}STOPPED in {}: {}",
+                    "{:REASON_INDENT$}STOPPED in {}: {}",
                     "", fault.handler, fault.message
                 );
             }
@@ -100,7 +100,7 @@ fn write_note(text: &mut String, note: &Note) {
 fn write_skipped(text: &mut String, quiet: &mut u64) {
     if 0 < *quiet {
         let records = if *quiet == 1 { "record" } else { "records" };
-        let _ = writeln!(text, "{:TIMES$} … {quiet} quiet {records}", "");
+        let _ = writeln!(text, "{:TIME_WIDTH$} … {quiet} quiet {records}", "");
     }
     *quiet = 0;
 }
@@ -131,41 +131,54 @@ fn clock(time: Time) -> String {
     let ms = time.0 / 1_000;
     let us = time.0 % 1_000;
     let clock = if us == 0 { alloc::format!("{ms}ms") } else { alloc::format!("{ms}.{us:03}ms") };
-    alloc::format!("[{clock:>width$}]", width = TIMES - 2)
+    alloc::format!("[{clock:>width$}]", width = TIME_WIDTH - 2)
 }
 
 /// Writes the last record of a world.
 fn write_record(f: &mut String, world: &World) -> fmt::Result {
     let record = world.record();
     write!(f, "{} ", clock(record.time))?;
-    write_action(f, world)?;
+    write_input(f, world)?;
     if record.refusal.is_some() {
         let text = crate::headline(record, Language::ENGLISH);
-        writeln!(f, "{:REASONS$} {text}", "")?;
+        writeln!(f, "{:REASON_INDENT$} {text}", "")?;
     }
     if record.consequences.is_edited {
-        writeln!(f, "{:REASONS$} {}", "", crate::text!(Language::ENGLISH, "edited-delivery"))?;
+        writeln!(
+            f,
+            "{:REASON_INDENT$} {}",
+            "",
+            crate::text!(Language::ENGLISH, "edited-delivery")
+        )?;
     }
     if record.consequences.corrupt.is_some() {
         let text = crate::headline(record, Language::ENGLISH);
-        writeln!(f, "{:REASONS$} {text}", "")?;
+        writeln!(f, "{:REASON_INDENT$} {text}", "")?;
     }
     for fired in &record.consequences.rules {
         let explained = explain_in(record, fired, Language::ENGLISH);
         let reason = explained.reason;
         let consequence = explained.consequence;
         let section = explained.section;
-        writeln!(f, "{:REASONS$}{reason:REASON$} -> {consequence:CONSEQUENCE$} {section}", "")?;
+        writeln!(
+            f,
+            "{:REASON_INDENT$}{reason:REASON_WIDTH$} -> {consequence:CONSEQUENCE_WIDTH$} {section}",
+            ""
+        )?;
     }
     if let Some(session) = record.consequences.session {
-        writeln!(f, "{:REASONS$}the client registers a session first, request {}", "", session.0)?;
+        writeln!(
+            f,
+            "{:REASON_INDENT$}the client registers a session first, request {}",
+            "", session.0
+        )?;
     }
     for (request, outcome) in &record.consequences.completed {
-        write!(f, "{:REASONS$}reply to request {}: ", "", request.0)?;
+        write!(f, "{:REASON_INDENT$}reply to request {}: ", "", request.0)?;
         write_outcome(f, outcome)?;
     }
     for (request, WatchEvent { index, key, value }) in &record.consequences.watch_events {
-        write!(f, "{:REASONS$}reply to request {}: ", "", request.0)?;
+        write!(f, "{:REASON_INDENT$}reply to request {}: ", "", request.0)?;
         match value {
             Some(value) => writeln!(f, "{key} is {value}, index {index}")?,
             None => writeln!(f, "{key} is deleted, index {index}")?,
@@ -173,7 +186,7 @@ fn write_record(f: &mut String, world: &World) -> fmt::Result {
     }
     if !record.consequences.dropped.is_empty() {
         let ids: Vec<_> = record.consequences.dropped.iter().map(ToString::to_string).collect();
-        writeln!(f, "{:REASONS$}lost in flight: {}", "", ids.join(", "))?;
+        writeln!(f, "{:REASON_INDENT$}lost in flight: {}", "", ids.join(", "))?;
     }
     Ok(())
 }
@@ -184,7 +197,7 @@ fn who(server: NodeId) -> String {
 }
 
 /// The line of the record: a server's begins with its name.
-fn write_action(f: &mut String, world: &World) -> fmt::Result {
+fn write_input(f: &mut String, world: &World) -> fmt::Result {
     let record = world.record();
     let message = record.consequences.message.as_ref();
     let lost = |f: &mut String, id: &MessageId, how: &str, lost: &Message| {
@@ -292,7 +305,7 @@ fn write_client_timeout(
 ) -> fmt::Result {
     write!(f, "{:4}the client of request {} times out", "", request.0)?;
     match consequences.request {
-        Some(again) => writeln!(f, ", and retries as request {}", again.0),
+        Some(original) => writeln!(f, ", and retries as request {}", original.0),
         None => writeln!(f),
     }
 }
@@ -300,26 +313,26 @@ fn write_client_timeout(
 fn write_request(
     f: &mut String,
     client: Option<ClientId>,
-    asks: &ClientAction,
+    client_action: &ClientAction,
     consequences: &Consequences,
 ) -> fmt::Result {
     let server = consequences.server.map_or("nobody".to_string(), |server| server.to_string());
     let number = consequences.request.map_or(0, |request| request.0);
     let client = client.map_or("a client".to_string(), |client| client.to_string());
     write!(f, "{server:<3} receives request {number} from {client}: ")?;
-    match asks.operation() {
-        ClientOperation::Read(_, by) => writeln!(f, "{}, {}", asks.command(), by.id()),
+    match client_action.operation() {
+        ClientOperation::Read(_, by) => writeln!(f, "{}, {}", client_action.command(), by.id()),
         ClientOperation::Watch(key) => writeln!(f, "watch {key}"),
         ClientOperation::Command(_) | ClientOperation::Session | ClientOperation::Change(_) => {
-            writeln!(f, "{}", asks.command())
+            writeln!(f, "{}", client_action.command())
         }
     }
 }
 
-fn write_retry(f: &mut String, again: RequestId, consequences: &Consequences) -> fmt::Result {
+fn write_retry(f: &mut String, original: RequestId, consequences: &Consequences) -> fmt::Result {
     let server = consequences.server.map_or("nobody".to_string(), |server| server.to_string());
     let number = consequences.request.map_or(0, |request| request.0);
-    writeln!(f, "{server:<3} receives request {number}, a retry of request {}", again.0)
+    writeln!(f, "{server:<3} receives request {number}, a retry of request {}", original.0)
 }
 
 fn write_change(f: &mut String, action: &Action, consequences: &Consequences) -> fmt::Result {

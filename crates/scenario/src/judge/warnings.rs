@@ -137,9 +137,9 @@ fn ambiguity(action: &Action, world: &World, language: Language) -> Option<Strin
 pub(super) fn punctuation_in(action: &Action, language: Language) -> Option<String> {
     let texts = texts(action.to_parts().1);
     if let [key, value] = &texts[..]
-        && let Some(sign) = operator(key, value)
+        && let Some(character) = operator(key, value)
     {
-        return Some(text!(language, "warn-punctuation", text = key, sign = sign));
+        return Some(text!(language, "warn-punctuation", text = key, sign = character));
     }
     texts.iter().find_map(|text| punctuation(text, language))
 }

@@ -22,7 +22,7 @@ pub fn duration(word: &str) -> Option<Duration> {
     let mut total = 0_u64;
     let mut last = u64::MAX;
     while !rest.is_empty() {
-        let (number, after) = rest.split_at(rest.find(|sign| !is_of_number(sign))?);
+        let (number, after) = rest.split_at(rest.find(|character| !is_of_number(character))?);
         let (name, after) = after.split_at(after.find(is_of_number).unwrap_or(after.len()));
         let (_, unit) = UNITS
             .iter()
@@ -37,8 +37,8 @@ pub fn duration(word: &str) -> Option<Duration> {
     (!word.is_empty()).then_some(Duration(total))
 }
 
-const fn is_of_number(sign: char) -> bool {
-    sign.is_ascii_digit() || sign == '.'
+const fn is_of_number(character: char) -> bool {
+    character.is_ascii_digit() || character == '.'
 }
 
 /// `10ms..20ms`, or `10ms` for always the same. In `10-20ms` the unit belongs to both.

@@ -101,8 +101,9 @@ impl<'a> Words<'a> {
 
     /// The line with spaces for control characters, as a text keeps it.
     pub(crate) fn without_controls(&self) -> String {
-        let plain =
-            |sign: char| if sign.is_control() { " ".repeat(sign.len_utf8()) } else { sign.into() };
+        let plain = |character: char| {
+            if character.is_control() { " ".repeat(character.len_utf8()) } else { character.into() }
+        };
         self.text.chars().map(plain).collect()
     }
 

@@ -90,9 +90,9 @@ fn of_a_stale_read_it_is_reported_who_committed_and_when_it_was_asked() {
         let chain = timeline.causal_chain(record).unwrap();
         let (last, before) = chain.steps.split_last().unwrap();
         let ended: Vec<_> = last.record.consequences.completed.iter().map(|(id, _)| *id).collect();
-        let asks =
+        let client_action =
             |step: &Step| step.record.consequences.request.is_some_and(|id| ended.contains(&id));
-        assert!(chain.steps.iter().any(asks), "{}: nobody asks", rule.id());
+        assert!(chain.steps.iter().any(client_action), "{}: nobody asks", rule.id());
         let commits = |step: &Step| matches!(step.rule, Some(Fired::Commits { .. }));
         assert!(before.iter().any(commits), "{}: nobody commits", rule.id());
     }

@@ -23,15 +23,15 @@ const MAX_MOMENTS: usize = 64;
 pub(crate) struct Generator {
     spec: SearchSpec,
     /// The run from whose end each one continues; none if each starts from scratch.
-    pub(crate) begin: Option<Attempt>,
+    pub(crate) base_attempt: Option<Attempt>,
     rng: Rng,
     /// Runs up to moments at which a disabled rule would have fired. Most runs resume from one.
-    moments: Vec<(Attempt, Theme)>,
+    resume_points: Vec<(Attempt, Theme)>,
     /// The place of the moment that the next one replaces.
     oldest: usize,
     pub(crate) coverage: RuleCoverage,
     /// The last script for a user server, and its highest term while faults lasted.
-    pub(crate) last: Option<(Script, Term)>,
+    pub(crate) last_user_run: Option<(Script, Term)>,
     /// True if a user server reached a limit in the last run.
     pub(crate) is_at_limit: bool,
 }
@@ -50,12 +50,12 @@ impl Generator {
         let reached = RuleCoverage::NONE;
         Self {
             spec,
-            begin: None,
+            base_attempt: None,
             rng,
-            moments: Vec::new(),
+            resume_points: Vec::new(),
             oldest: 0,
             coverage: reached,
-            last: None,
+            last_user_run: None,
             is_at_limit: false,
         }
     }
@@ -66,22 +66,22 @@ impl Generator {
     }
 
     /// The part that every run has in common; none if each starts from scratch.
-    pub(crate) fn past(&self) -> Option<Prefix> {
-        let begin = self.begin.as_ref()?;
+    pub(crate) fn shared_prefix(&self) -> Option<Prefix> {
+        let begin = self.base_attempt.as_ref()?;
         Some(Prefix { actions: begin.script.actions.len(), end: begin.run.world().now() })
     }
 
     /// Plays a random run until it violates a wanted property, or ends.
-    pub(crate) fn play(&mut self, played: &mut SearchWork) -> Option<Counterexample> {
+    pub(crate) fn play(&mut self, work: &mut SearchWork) -> Option<Counterexample> {
         if self.spec.settings.user_servers.is_some() {
-            return self.play_user_server(played);
+            return self.play_user_server(work);
         }
 
-        let resumes = !self.moments.is_empty() && !self.rng.once_in(4);
+        let resumes = !self.resume_points.is_empty() && !self.rng.once_in(4);
         let Opening { mut attempt, theme, awaits_agreement } =
             if resumes { self.resumed() } else { self.fresh() };
         let records_before = attempt.records;
-        played.worlds += 1;
+        work.worlds += 1;
 
         // Half of the runs towards a target first heal the cluster, as the exhaustive search does.
         if !resumes && attempt.target.is_some() && self.rng.once_in(2) {
@@ -98,17 +98,17 @@ impl Generator {
         if awaits_agreement {
             heal(&mut attempt);
             // The wait consumes the attempt, so its records are estimated.
-            played.records += attempt.records - records_before + 1_000;
+            work.records += attempt.records - records_before + 1_000;
             return attempt.wait_for_agreement();
         }
 
         attempt.play(attempt.end);
-        played.records += attempt.records - records_before;
+        work.records += attempt.records - records_before;
         attempt.found()
     }
 
     /// Plays a schedule of short terms or random faults, and then checks progress.
-    fn play_user_server(&mut self, played: &mut SearchWork) -> Option<Counterexample> {
+    fn play_user_server(&mut self, work: &mut SearchWork) -> Option<Counterexample> {
         self.spec.mix = self.spec.mix.with(Fault::Members, Frequency::Never);
         let SearchSpec { mut settings, property, varies_settings, mix } = self.spec;
         let Opening { mut attempt, theme, awaits_agreement } = self.fresh();
@@ -116,7 +116,7 @@ impl Generator {
 
         let follows_schedule = !self.rng.once_in(3);
         if follows_schedule {
-            if varies_settings && self.begin.is_none() {
+            if varies_settings && self.base_attempt.is_none() {
                 schedule::configure(&mut settings, &mut self.rng);
                 attempt = Attempt::new(Script { settings, ..attempt.script }, property);
             }
@@ -142,11 +142,11 @@ impl Generator {
             attempt.play(attempt.end);
         }
 
-        self.last = Some((attempt.script.clone(), highest_term));
-        played.worlds += 1;
+        self.last_user_run = Some((attempt.script.clone(), highest_term));
+        work.worlds += 1;
 
         // Each run costs at least one record, so that a slice of work always ends.
-        played.records = played.records + attempt.records - records_before + 1;
+        work.records = work.records + attempt.records - records_before + 1;
 
         self.is_at_limit = attempt.is_at_limit();
         if self.is_at_limit {
@@ -174,7 +174,7 @@ impl Generator {
 
     /// A copy of one of the kept moments. There must be one.
     fn resumed(&mut self) -> Opening {
-        let (attempt, theme) = &self.moments[self.rng.below(self.moments.len())];
+        let (attempt, theme) = &self.resume_points[self.rng.below(self.resume_points.len())];
         Opening { attempt: attempt.clone(), theme: *theme, awaits_agreement: false }
     }
 
@@ -189,7 +189,7 @@ impl Generator {
         } else {
             Theme::of(settings.raft.off, &mut self.rng)
         };
-        if let Some(begin) = &self.begin {
+        if let Some(begin) = &self.base_attempt {
             let awaits_agreement = property.is_some_and(Property::is_liveness);
             return Opening { attempt: begin.clone(), theme, awaits_agreement };
         }
@@ -275,10 +275,10 @@ impl Generator {
     /// Keeps a moment to continue from.
     fn keep(&mut self, attempt: &Attempt, theme: Theme) {
         let moment = (attempt.clone(), theme);
-        if self.moments.len() < MAX_MOMENTS {
-            self.moments.push(moment);
+        if self.resume_points.len() < MAX_MOMENTS {
+            self.resume_points.push(moment);
         } else {
-            self.moments[self.oldest] = moment;
+            self.resume_points[self.oldest] = moment;
             self.oldest = (self.oldest + 1) % MAX_MOMENTS;
         }
     }

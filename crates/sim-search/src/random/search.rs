@@ -48,8 +48,8 @@ impl Search {
         // The search needs messages and timers that happen by themselves.
         spec.settings.manual = false;
         let generator = Generator::new(spec, seed);
-        let played = SearchWork::NONE;
-        Self { generator, shrinker: None, shortest: None, played }
+        let work = SearchWork::NONE;
+        Self { generator, shrinker: None, shortest: None, played: work }
     }
 
     /// Creates a search that continues a run from this moment, and never changes its past.
@@ -61,7 +61,7 @@ impl Search {
         let begin = Attempt::after(script, at, spec.settings.raft.off, spec.property)?;
         let mut search = Self::new(spec, seed);
         search.played.max_records = begin.max_records;
-        search.generator.begin = Some(begin);
+        search.generator.base_attempt = Some(begin);
         Some(search)
     }
 
@@ -102,7 +102,7 @@ impl Search {
 
     /// Takes the last script that ran a user server, with its highest term at its last fault.
     pub const fn take_last(&mut self) -> Option<(Script, raft::Term)> {
-        self.generator.last.take()
+        self.generator.last_user_run.take()
     }
 
     /// The rules that have fired so far.
@@ -125,7 +125,7 @@ impl Search {
 
         // Each replay of a run that reaches a limit can take seconds.
         if !is_at_limit(self) {
-            self.shrinker = Some(Shrinker::new(found, self.generator.past()));
+            self.shrinker = Some(Shrinker::new(found, self.generator.shared_prefix()));
         }
         is_first
     }

@@ -100,18 +100,18 @@ impl Shrinker {
     }
 
     /// Tries one candidate. False if there are no more.
-    pub(crate) fn advance(&mut self, played: &mut SearchWork) -> bool {
+    pub(crate) fn advance(&mut self, work: &mut SearchWork) -> bool {
         let Some(candidate) = self.candidate() else { return self.next_pass() };
 
         // A run that breaks later than this is no simpler.
         let end = self.best.at + Duration::ms(400);
-        let Some((failure, at)) = played.fails_like(&candidate, &self.best.failure, end) else {
+        let Some((failure, at)) = work.fails_like(&candidate, &self.best.failure, end) else {
             self.rejected += 1;
             return true;
         };
 
         let found = Counterexample { script: without_later(candidate, at), failure, at };
-        if played.is_safe_with_rules(&found) {
+        if work.is_safe_with_rules(&found) {
             debug_assert!(found.script.actions.len() <= self.best.script.actions.len());
             self.best = found;
             self.is_shorter = true;
@@ -218,9 +218,9 @@ fn without_later(mut script: Script, at: Time) -> Script {
 #[must_use]
 pub fn shrink(found: Counterexample, records: u64) -> (Counterexample, Vec<u32>) {
     let mut lengths = alloc::vec![found.script.actions.len() as u32];
-    let mut played = SearchWork::NONE;
+    let mut work = SearchWork::NONE;
     let mut shrinker = Shrinker::new(found, None);
-    while played.records < records && shrinker.advance(&mut played) {
+    while work.records < records && shrinker.advance(&mut work) {
         lengths.push(shrinker.best.script.actions.len() as u32);
     }
     lengths.dedup();

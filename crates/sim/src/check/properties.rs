@@ -64,7 +64,7 @@ pub(crate) struct Checks {
     /// The last second vote of each server that was reported.
     second_votes: SortedMap<NodeId, SentVote>,
     /// True once a server has voted in a lower term than before.
-    has_revisited_term: bool,
+    has_voted_in_lower_term: bool,
     conflicts: Vec<Conflict>,
     lineages: Lineages,
     /// True for each property that an earlier record has violated.
@@ -74,7 +74,7 @@ pub(crate) struct Checks {
     has_diverged: bool,
     /// The violations in the current record that only a comparison of every operation shows. Digests do not count
     /// them, because they are older than that comparison.
-    pub(crate) unhashed: usize,
+    pub(crate) unhashed_violations: usize,
     /// The check of exactly-once requests.
     pub(crate) exactly_once: ExactlyOnce,
 }
@@ -268,7 +268,7 @@ impl Checks {
         };
         if missing.is_none() && self.has_diverged && !self.is_paxos {
             missing = self.first_missing(term, log);
-            self.unhashed += usize::from(missing.is_some());
+            self.unhashed_violations += usize::from(missing.is_some());
         }
 
         if let Some((index, by)) = missing {
@@ -321,7 +321,7 @@ impl Checks {
         servers: &[Server],
         violations: &mut Vec<Violation>,
     ) {
-        let unhashed_before = self.unhashed;
+        let unhashed_before = self.unhashed_violations;
         let known_conflicts = self.conflicts.len();
 
         let matching_prefix = self.committed_prefix(node.log(), last);
@@ -329,7 +329,7 @@ impl Checks {
         for index in matching_prefix.next().0..=last.0 {
             self.on_applied(node, Index(index), servers, &mut found);
         }
-        let unhashed_found = self.unhashed - unhashed_before;
+        let unhashed_found = self.unhashed_violations - unhashed_before;
         let has_hashed_violation = found.len() > unhashed_found;
 
         // After a divergence, even entries with the committed terms can hold other operations.
@@ -345,7 +345,8 @@ impl Checks {
                 distinct.push(violation);
             }
         }
-        self.unhashed = unhashed_before + distinct.len() - usize::from(has_hashed_violation);
+        self.unhashed_violations =
+            unhashed_before + distinct.len() - usize::from(has_hashed_violation);
         violations.extend(distinct);
 
         // The survivor commits these entries as the only voter.
@@ -381,7 +382,7 @@ impl Checks {
                 known.term == term
             };
             if !is_same_entry || known.differs_from(log, index) {
-                self.unhashed += usize::from(is_same_entry);
+                self.unhashed_violations += usize::from(is_same_entry);
                 self.has_diverged = true;
 
                 let property = Property::StateMachineSafety;
@@ -409,7 +410,7 @@ impl Checks {
         for leader in later_leaders {
             let has_entry = self.has_committed_entry(leader.node().log(), index, &committed);
             if !has_entry || committed.differs_from(leader.node().log(), index) {
-                self.unhashed += usize::from(has_entry);
+                self.unhashed_violations += usize::from(has_entry);
                 violations.push(Violation {
                     property: Property::LeaderCompleteness,
                     server: leader.node().id(),

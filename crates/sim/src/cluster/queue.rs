@@ -107,7 +107,7 @@ impl Queue {
 
     /// Adds a message in flight.
     pub(crate) fn send(&mut self, flight: InFlight) {
-        let key = self.next_key(flight.happens_at());
+        let key = self.next_key(flight.next_event_at());
         let position = match self.free.pop() {
             Some(position) => {
                 self.flights[position] = Some(flight);

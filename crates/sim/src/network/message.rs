@@ -20,20 +20,20 @@ pub struct MessageId {
 impl MessageId {
     /// The first number of copies. They have numbers of their own, so that a copy shifts no other
     /// message's number.
-    const COPIES: u32 = 1 << 31;
+    const COPY_BIT: u32 = 1 << 31;
     /// The number in an identifier that names only a link, and so means its oldest message.
     pub const UNNUMBERED: u32 = 0;
 
     /// The identifier of the n-th copy on this link, counted from 1.
     #[must_use]
     pub const fn copy(from: NodeId, to: NodeId, number: u32) -> Self {
-        Self { from, to, number: Self::COPIES | number }
+        Self { from, to, number: Self::COPY_BIT | number }
     }
 
     /// The number of the copy on its link, if this is a copy.
     #[must_use]
     pub const fn as_copy(self) -> Option<u32> {
-        if self.number & Self::COPIES == 0 { None } else { Some(self.number & !Self::COPIES) }
+        if self.number & Self::COPY_BIT == 0 { None } else { Some(self.number & !Self::COPY_BIT) }
     }
 }
 
@@ -92,7 +92,7 @@ pub enum Delivery {
 
 impl InFlight {
     /// The time of its next event; never while it waits for a frozen server.
-    pub(crate) const fn happens_at(&self) -> Time {
+    pub(crate) const fn next_event_at(&self) -> Time {
         match self.delivery {
             Delivery::Held => Time::NEVER,
             Delivery::Arrives | Delivery::LostHalfway => self.ends_at(),

@@ -50,7 +50,7 @@ enum Topic {
 }
 
 impl Topic {
-    const fn is_repeatable(self) -> bool {
+    const fn keeps_first_record(self) -> bool {
         matches!(self, Self::Acknowledged(_) | Self::Committed(_))
     }
 }
@@ -60,9 +60,9 @@ impl Topic {
 struct Scope {
     violation: Violation,
     /// True if votes matter.
-    votes: bool,
+    includes_votes: bool,
     /// True if leaders matter.
-    has_leaders: bool,
+    includes_elections: bool,
 }
 
 impl Scope {
@@ -83,12 +83,12 @@ impl Scope {
             | Property::IndexesInOrder
             | Property::CommitDurability => (false, false),
         };
-        Self { violation, votes, has_leaders: leads }
+        Self { violation, includes_votes: votes, includes_elections: leads }
     }
 
     /// The subject of a rule that fired on this server.
     fn topic(&self, id: NodeId, fired: &Fired) -> Option<Topic> {
-        let in_term = |term: Term| self.votes && term == self.violation.term;
+        let in_term = |term: Term| self.includes_votes && term == self.violation.term;
         if let Fired::VotesForItself { term } = *fired {
             return in_term(term).then_some(Topic::Vote(id, id));
         } else if let Fired::GrantsVote { term, candidate } = *fired {
@@ -96,10 +96,10 @@ impl Scope {
         } else if let Fired::WinsElection { term, .. } = fired {
             // A stale read is one that a later leader's write should have been in.
             let is_earlier = *term <= self.violation.term || self.is_of_reads();
-            return (self.has_leaders && is_earlier).then_some(Topic::Elected(id));
+            return (self.includes_elections && is_earlier).then_some(Topic::Elected(id));
         }
         let index = self.violation.index;
-        of_entry(id, fired)
+        entry_range_and_topic(id, fired)
             .filter(|(from, through, _)| Index::ZERO < index && *from <= index && index <= *through)
             .map(|(_, _, topic)| topic)
     }
@@ -124,7 +124,8 @@ impl Scope {
         }
 
         let Unsynced { vote, first_entry } = step.record.consequences.unsynced;
-        let is_vote = self.votes && vote.is_some_and(|(term, _)| term == self.violation.term);
+        let is_vote =
+            self.includes_votes && vote.is_some_and(|(term, _)| term == self.violation.term);
         is_vote || first_entry.is_some_and(|first| first <= self.violation.index)
     }
 
@@ -135,7 +136,7 @@ impl Scope {
 }
 
 /// The entries that a rule is about, and its topic.
-fn of_entry(id: NodeId, fired: &Fired) -> Option<(Index, Index, Topic)> {
+fn entry_range_and_topic(id: NodeId, fired: &Fired) -> Option<(Index, Index, Topic)> {
     if let Fired::AppendsNoop { index, .. }
     | Fired::AppendsCommand { index, .. }
     | Fired::AppendsConfiguration { index, .. } = *fired
@@ -203,7 +204,7 @@ impl Search {
         let Some(id) = record.consequences.server else { return };
         for fired in &record.consequences.rules {
             let Some(topic) = self.scope.topic(id, fired) else { continue };
-            if !topic.is_repeatable() || self.found.get(&topic).is_none() {
+            if !topic.keeps_first_record() || self.found.get(&topic).is_none() {
                 self.found.insert(topic, Step::of(world, Some(*fired)));
             }
         }
@@ -230,7 +231,7 @@ impl Search {
     fn faults_among(&self, steps: &[Step]) -> Vec<Step> {
         let first = steps.iter().map(|step| step.record.number).min().unwrap_or(0);
         let takes_part = |id| self.scope.names(id) || steps.iter().any(|it| it.server == Some(id));
-        let mistaken_messages: Vec<MessageId> = steps
+        let with_skipped_rule: Vec<MessageId> = steps
             .iter()
             .filter(|step| step.skipped_rule.is_some())
             .filter_map(|step| step.record.delivered())
@@ -241,7 +242,7 @@ impl Search {
             let is_of_participant = fault.server.is_none_or(takes_part);
             let is_essential = fault.is_essential
                 || is_of_participant && self.scope.is_relevant_loss(fault)
-                || mistaken_messages.iter().any(|id| fault.holds_back(*id));
+                || with_skipped_rule.iter().any(|id| fault.holds_back(*id));
             if is_essential || is_of_participant && fault.record.number > first {
                 faults.push(Step { is_essential, ..fault.clone() });
             }
@@ -294,7 +295,8 @@ impl CausalChain {
         let scope = Scope::of(self.violation);
         let about = |step: &&Step| {
             let fired = step.server.zip(step.rule.as_ref());
-            scope.is_of_commits() && fired.is_some_and(|(id, fired)| of_entry(id, fired).is_some())
+            scope.is_of_commits()
+                && fired.is_some_and(|(id, fired)| entry_range_and_topic(id, fired).is_some())
         };
         let steps = self.steps.iter().filter(about).filter_map(|step| step.server);
         [Some(server), other].into_iter().flatten().chain(steps).collect()

@@ -99,7 +99,7 @@ impl World {
         let Record { number, input, refusal: refused, injected_fault, consequences, .. } =
             &mut self.record;
         self.cluster.record_number = *number;
-        self.cluster.checks.unhashed = 0;
+        self.cluster.checks.unhashed_violations = 0;
 
         let result = match input {
             WorldInput::Event(event) => {
@@ -121,7 +121,7 @@ impl World {
         }
 
         self.count_rules();
-        self.digest.record(&self.record, self.cluster.checks.unhashed);
+        self.digest.record(&self.record, self.cluster.checks.unhashed_violations);
         if !self.record.consequences.violations.is_empty() {
             self.list_violations();
         }

@@ -2,7 +2,7 @@
 //!
 //! Each record adds its time, action, delivered message, fired rules, the fate of its sent messages, the outcomes
 //! of requests and any refusal to a 64-bit digest. It also adds the number of its violations, apart from those of
-//! later properties (`Property::is_hashed`) and those that only later checks find (`Checks::unhashed`).
+//! later properties (`Property::is_hashed`) and those that only later checks find (`Checks::unhashed_violations`).
 //!
 //! The values are encoded by `raft::StableHash`, which is implemented explicitly so that no compiler or target can
 //! change them. `sim::ENGINE_VERSION` increases when a script's digest changes on purpose.

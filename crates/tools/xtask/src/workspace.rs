@@ -11,7 +11,7 @@ pub(crate) const BUILD_TOOLS: [&str; 2] = ["bindgen", "splitter"];
 /// The comparison with other implementations. Like the build tools, it has large dependencies of its own.
 const PEERS: &str = "peers";
 /// The package that gives a smaller selection the features of the whole one.
-const FEATURES: &str = "shared-features";
+const SHARED_FEATURES: &str = "shared-features";
 
 const ARTICLES_LOCK: &str = "articles";
 const WAITING_FOR_ARTICLES: &str = "waiting for `cargo xtask serve` or `build`, which is compiling the \
@@ -21,7 +21,7 @@ const WAITING_FOR_ARTICLES: &str = "waiting for `cargo xtask serve` or `build`, 
 pub(crate) fn cargo(subcommand: &str, packages: &[&str]) -> Command {
     let mut cargo = run::cargo(&[subcommand]);
     if !packages.is_empty() {
-        for package in packages.iter().chain(&[FEATURES]) {
+        for package in packages.iter().chain(&[SHARED_FEATURES]) {
             cargo.args(["--package", package]);
         }
     }
@@ -75,7 +75,7 @@ fn tested_crates() -> Outcome<Vec<Crate>> {
     let mut crates = Vec::new();
     for member in metadata["packages"].as_array().into_iter().flatten() {
         let package = member["name"].as_str().unwrap_or_default();
-        if package == PEERS || BUILD_TOOLS.contains(&package) || package == FEATURES {
+        if package == PEERS || BUILD_TOOLS.contains(&package) || package == SHARED_FEATURES {
             continue;
         }
         let manifest = project::root().join(member["manifest_path"].as_str().unwrap_or_default());

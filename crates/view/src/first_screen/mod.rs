@@ -21,7 +21,7 @@ use sim::{Action, ClientAction, Command, Script, Target, Time, TimedAction};
 /// The fragment of the address.
 pub const ADDRESS: &str = "start";
 /// The milliseconds for which the first paint moves before the program is there.
-pub const PAINTED_MS: f64 = 4_400.0;
+pub const PRERENDERED_MS: f64 = 4_400.0;
 
 /// Something that the user did, or the time that passed.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -33,11 +33,11 @@ pub enum Msg {
     /// A server was clicked.
     Server(NodeId),
     /// The place right of so many columns was clicked.
-    Between(usize),
+    CutAfterColumn(usize),
     /// The value in the headline was clicked.
     Write,
     /// Pause or Play.
-    Pause,
+    TogglePause,
     /// From the beginning.
     Restart,
     /// Open a question, by its number from 0.
@@ -76,7 +76,7 @@ enum QuestionRun {
 }
 
 /// Five servers that remember x = 1.
-fn greeting(seed: u64) -> LiveCluster {
+fn initial_cluster(seed: u64) -> LiveCluster {
     let command = Command::Put { key: "x".into(), value: "1".into() };
     let action = Action::from(ClientAction::from_operation(Target::Leader, command));
     let actions = vec![TimedAction { at: Time::ms(400), events_before: 0, action }];
@@ -101,7 +101,7 @@ impl FirstScreen {
     /// The screen from its beginning.
     #[must_use]
     pub fn new(language: Language, theme: Theme) -> Self {
-        let live = greeting(SEED);
+        let live = initial_cluster(SEED);
         Self { live, question: None, answered: [false; 4], is_paused: false, language, theme }
     }
 
@@ -116,7 +116,7 @@ impl FirstScreen {
                     live.toggle_server(id, language);
                 }
             }
-            Msg::Between(columns) => {
+            Msg::CutAfterColumn(columns) => {
                 if let Some(OpenQuestion { run: QuestionRun::Free(live), is_over: false, .. }) =
                     &mut self.question
                 {
@@ -128,17 +128,18 @@ impl FirstScreen {
                     live.write(language);
                 }
             }
-            Msg::Pause => self.is_paused = !self.is_paused,
+            Msg::TogglePause => self.is_paused = !self.is_paused,
             Msg::Restart => match self.question.as_ref().map(|question| question.number) {
                 Some(number) => self.open(number),
-                None => self.live = greeting(SEED),
+                None => self.live = initial_cluster(SEED),
             },
             Msg::OpenQuestion(number) => self.open(number),
             Msg::Leave => self.question = None,
             Msg::SetLanguage(language) => self.language = language,
             Msg::SetTheme(theme) => self.theme = theme,
         }
-        if !matches!(msg, Msg::Tick(_) | Msg::Pause | Msg::SetLanguage(_) | Msg::SetTheme(_)) {
+        if !matches!(msg, Msg::Tick(_) | Msg::TogglePause | Msg::SetLanguage(_) | Msg::SetTheme(_))
+        {
             self.is_paused = false;
         }
     }
@@ -159,11 +160,11 @@ impl FirstScreen {
         match &mut self.question {
             None => self.live.tick(ms, self.language),
             Some(OpenQuestion { run: QuestionRun::Free(live), .. }) => live.tick(ms, self.language),
-            Some(OpenQuestion { run: QuestionRun::Guided(played), number, is_over }) => {
+            Some(OpenQuestion { run: QuestionRun::Guided(guided), number, is_over }) => {
                 let Some((passages, _)) = QUESTIONS.get(*number) else { return };
-                let was_playing = played.is_playing;
-                played.tick(ms, passages);
-                if was_playing && !played.is_playing && played.done == passages.len() {
+                let was_playing = guided.is_playing;
+                guided.tick(ms, passages);
+                if was_playing && !guided.is_playing && guided.done == passages.len() {
                     *is_over = true;
                     if let Some(answered) = self.answered.get_mut(*number) {
                         *answered = true;
@@ -190,9 +191,9 @@ impl FirstScreen {
                     *answered = true;
                 }
             }
-            QuestionRun::Guided(played) => {
+            QuestionRun::Guided(guided) => {
                 if let Some((passages, _)) = QUESTIONS.get(question.number) {
-                    played.play_next(passages);
+                    guided.play_next(passages);
                 }
             }
         }
@@ -200,11 +201,11 @@ impl FirstScreen {
 
     fn open(&mut self, number: usize) {
         let Some((passages, _)) = QUESTIONS.get(number) else { return };
-        let room = match GuidedRun::open(passages) {
-            Some(played) => QuestionRun::Guided(Box::new(played)),
-            None => QuestionRun::Free(Box::new(greeting(FREE_SEED))),
+        let run = match GuidedRun::open(passages) {
+            Some(guided) => QuestionRun::Guided(Box::new(guided)),
+            None => QuestionRun::Free(Box::new(initial_cluster(FREE_SEED))),
         };
-        self.question = Some(OpenQuestion { number, is_over: false, run: room });
+        self.question = Some(OpenQuestion { number, is_over: false, run });
     }
 
     /// The address of the screen: `start`, or `start/2` for the second question.
@@ -230,7 +231,7 @@ impl FirstScreen {
     pub fn playback(&self) -> &Playback {
         match &self.question {
             None => &self.live.playback,
-            Some(OpenQuestion { run: QuestionRun::Guided(played), .. }) => &played.playback,
+            Some(OpenQuestion { run: QuestionRun::Guided(guided), .. }) => &guided.playback,
             Some(OpenQuestion { run: QuestionRun::Free(live), .. }) => &live.playback,
         }
     }
@@ -253,7 +254,7 @@ impl FirstScreen {
         !self.is_paused
             && match &self.question {
                 None => true,
-                Some(OpenQuestion { run: QuestionRun::Guided(played), .. }) => played.is_playing,
+                Some(OpenQuestion { run: QuestionRun::Guided(guided), .. }) => guided.is_playing,
                 Some(OpenQuestion { is_over, .. }) => !is_over,
             }
     }

@@ -170,7 +170,7 @@ fn question_text(number: usize, language: Language) -> &'static str {
 
 const fn is_playing(open: &OpenQuestion) -> bool {
     match &open.run {
-        QuestionRun::Guided(played) => played.is_playing,
+        QuestionRun::Guided(guided) => guided.is_playing,
         QuestionRun::Free(_) => false,
     }
 }
@@ -178,7 +178,7 @@ const fn is_playing(open: &OpenQuestion) -> bool {
 /// True if the click heals the network.
 const fn heals(open: &OpenQuestion) -> bool {
     match &open.run {
-        QuestionRun::Guided(played) => open.number == 1 && played.done == 1,
+        QuestionRun::Guided(guided) => open.number == 1 && guided.done == 1,
         QuestionRun::Free(_) => false,
     }
 }
@@ -200,9 +200,9 @@ fn sentence_parts(open: &OpenQuestion, language: Language) -> [String; 3] {
             [happened, matters, label]
         }
         QuestionRun::Guided(_) if open.is_over => parts(language.text(*end)),
-        QuestionRun::Guided(played) => {
-            let position = if played.is_playing { played.done - 1 } else { played.done };
-            let line = |it: &Passage| if played.is_playing { it.during } else { it.before };
+        QuestionRun::Guided(guided) => {
+            let position = if guided.is_playing { guided.done - 1 } else { guided.done };
+            let line = |it: &Passage| if guided.is_playing { it.during } else { it.before };
             parts(language.text(passages.get(position).map_or(*end, line)))
         }
     }

@@ -198,6 +198,6 @@ impl Store {
             self.player.choose_speed(speed);
         }
         self.follow_embed();
-        self.window_shows_now();
+        self.scroll_window_to_now();
     }
 }

@@ -10,7 +10,7 @@ pub struct ServerNames(Vec<(NodeId, String)>);
 
 impl ServerNames {
     pub(super) fn of(store: &Store) -> Self {
-        let Some(trace) = store.open_trace() else { return Self::default() };
+        let Some(trace) = store.imported_trace() else { return Self::default() };
         let unusual = trace.servers().iter().filter(|(id, name)| !is_named_by_number(*id, name));
         Self(unusual.cloned().collect())
     }

@@ -2,7 +2,7 @@
 
 use crate::geometry::code_width;
 use crate::state::stage_size::StageSize;
-use playback::messages::entry::{UNKNOWN, label, short};
+use playback::messages::entry::{UNKNOWN_CONFIGURATION, label, short};
 use playback::{Playback, founder};
 use raft::{Entry, Index, LogPosition, Node, Payload, Term};
 use sim::{Command, EntryContent, World};
@@ -138,7 +138,9 @@ fn text(
         .filter(|it| it.log().contains(index, entry.term));
     let mut texts =
         [node].into_iter().chain(others).map(|it| label(it, index, &entry.payload, describe));
-    texts.find(|text| text != UNKNOWN).unwrap_or_else(|| UNKNOWN.to_owned())
+    texts
+        .find(|text| text != UNKNOWN_CONFIGURATION)
+        .unwrap_or_else(|| UNKNOWN_CONFIGURATION.to_owned())
 }
 
 /// The function that writes a command. Narrow columns have no room for spaces.

@@ -12,7 +12,7 @@ use sim::{Command, MessageKind, World};
 /// Frames the entries that the sentence names, and gives a refusal its word.
 pub(super) fn light(stage: &mut Stage, sentence: &str, language: Language) {
     let names = |text: &str| {
-        let is_part = |sign: char| sign.is_ascii_alphanumeric();
+        let is_part = |character: char| character.is_ascii_alphanumeric();
         let mut positions = sentence.match_indices(text).map(|(at, _)| at);
         positions.any(|at| {
             !sentence[..at].ends_with(is_part) && !sentence[at + text.len()..].starts_with(is_part)

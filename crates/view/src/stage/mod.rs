@@ -48,4 +48,4 @@ pub(crate) use narration::wanted_write;
 pub use panel::StagePanel;
 pub use runs::RunTab;
 pub use scene::{Button, ButtonKind, ButtonPosition, Scene};
-pub use texts::{server_names, unbroken};
+pub use texts::{server_names, with_no_break_spaces};

@@ -28,7 +28,7 @@ impl StagePanel {
             narration,
             modifications: stage_modifications(store),
             note_lines: note_lines(store),
-            walkthrough: store.story.pace.map(|_| store.needs_time()),
+            walkthrough: store.story.pace.map(|_| store.needs_ticks()),
         })
     }
 }

@@ -7,7 +7,7 @@ use scenario::text;
 
 /// The text with `x = 1` and `3 of 5` each kept on one line.
 #[must_use]
-pub fn unbroken(text: &str, language: Language) -> String {
+pub fn with_no_break_spaces(text: &str, language: Language) -> String {
     let of = text!(language, "scene.of");
     let words = text.split(' ').collect::<Vec<_>>();
     let is_number = |at: usize| {
@@ -29,11 +29,11 @@ pub fn unbroken(text: &str, language: Language) -> String {
 /// The servers that a text names, such as `S3`, each with its place in the text.
 #[must_use]
 pub fn server_names(text: &str) -> Vec<(Range<usize>, NodeId)> {
-    let is_part_of_word = |sign: char| sign.is_ascii_alphanumeric();
+    let is_part_of_word = |character: char| character.is_ascii_alphanumeric();
     let mut names = Vec::new();
     for (start, _) in text.match_indices('S') {
         let rest = &text[start + 1..];
-        let number = rest.split(|sign| !is_part_of_word(sign)).next().unwrap_or_default();
+        let number = rest.split(|character| !is_part_of_word(character)).next().unwrap_or_default();
         if let Some(id) = number.parse().ok().and_then(NodeId::new)
             && !text[..start].ends_with(is_part_of_word)
         {
@@ -54,7 +54,8 @@ mod tests {
 
     #[test]
     fn a_value_and_a_share_stay_on_one_line() {
-        let bound = |text, language| super::unbroken(text, language).replace('\u{a0}', "~");
+        let bound =
+            |text, language| super::with_no_break_spaces(text, language).replace('\u{a0}', "~");
         assert_eq!(
             bound("of x = 2 on 3 of 5 of them", super::Language::ENGLISH),
             "of x~=~2 on 3~of~5 of them"

@@ -5,7 +5,7 @@ use raft::{Configuration, NodeId, NodeSet};
 
 /// The selection that is being composed.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Composing {
+pub(crate) enum GroupDraft {
     /// The groups of a partition.
     Partition(Groups),
     /// New members: voters, learners, and other servers.
@@ -14,7 +14,7 @@ pub(crate) enum Composing {
     Servers(FixedGroups<2>),
 }
 
-impl Composing {
+impl GroupDraft {
     pub(crate) const fn of(&self) -> ComposeKind {
         match self {
             Self::Partition(_) => ComposeKind::Partition,

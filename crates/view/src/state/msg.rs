@@ -420,7 +420,7 @@ pub enum StageClick {
     /// A server.
     Server(NodeId),
     /// The place right of so many columns.
-    Between(usize),
+    AfterColumn(usize),
     /// An index beside the logs, by its place among the answers.
     Answer(usize),
 }

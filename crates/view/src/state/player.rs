@@ -124,7 +124,7 @@ impl Player {
     }
 
     /// Adapts the speed to a run's long timeout, or to the lack of one, unless the user has chosen another.
-    pub(crate) fn follow_timeout(&mut self, timeout: Option<Duration>) {
+    pub(crate) fn adapt_to_election_timeout(&mut self, timeout: Option<Duration>) {
         let rate = |timeout: Duration| timeout.0 as f64 / (1_000.0 * Self::LONG_TIMEOUT_MS);
         let default = timeout.map_or(Self::DEFAULT, |timeout| Self::nearest(rate(timeout)));
         if self.speed == self.default_speed {

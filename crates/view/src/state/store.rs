@@ -11,7 +11,7 @@ use crate::state::dialogs::Dialogs;
 use crate::state::drawer::Drawer;
 use crate::state::effect::Effect;
 use crate::state::embed::EmbedState;
-use crate::state::groups::Composing;
+use crate::state::groups::GroupDraft;
 use crate::state::headline::DisplayedHealth;
 use crate::state::layout::Layout;
 use crate::state::msg::Msg;
@@ -65,13 +65,13 @@ pub struct Store {
     pub(crate) log_columns_record: Option<u64>,
     pub(crate) forecasts: Forecasts,
     /// The answers of the log editor that were computed last.
-    pub(crate) table_answers: Option<Rc<Analysis>>,
+    pub(crate) table_analysis: Option<Rc<Analysis>>,
     pub(crate) window: Window,
     pub(crate) selected: SelectionState,
     /// The new value of the field that the card edits.
     pub(crate) edited_value: String,
     /// The selection of servers that is being composed.
-    pub(crate) composing: Option<Composing>,
+    pub(crate) group_draft: Option<GroupDraft>,
     pub(crate) console: Console,
     /// The request that is open in the client's list.
     pub(crate) open_request: Option<OpenRequest>,
@@ -95,7 +95,7 @@ pub struct Store {
     /// The log editor, while it is open.
     pub(crate) editor: Option<Box<Editor>>,
     /// The entry that was asked about at this moment, by its server and its index.
-    pub(crate) entry: Option<(NodeId, usize)>,
+    pub(crate) queried_entry: Option<(NodeId, usize)>,
     /// The searches about this moment.
     pub(crate) searches: Searches,
     /// True if the run's initial logs cannot occur.
@@ -141,7 +141,7 @@ pub(crate) trait Handler: Debug {
     fn resume_work(&self, _: &mut Store) {}
 
     /// The word of an address that restores the tool, if its state alone does not tell.
-    fn save(&self, _: &Store) -> Option<String> {
+    fn view_option(&self, _: &Store) -> Option<String> {
         None
     }
 }
@@ -190,12 +190,12 @@ impl Store {
     ) -> Self {
         let long_timeout = long_timeout(&playback);
         let mut player = Player::default();
-        player.follow_timeout(long_timeout);
+        player.adapt_to_election_timeout(long_timeout);
         let writes = Writes::of(playback.timeline().branch().script());
         Self {
             is_start_impossible: is_start_impossible(&playback),
             editor: None,
-            entry: None,
+            queried_entry: None,
             searches: Searches::default(),
             playback,
             player,
@@ -203,11 +203,11 @@ impl Store {
             displayed_health: None,
             action_count: 0,
             forecasts: Forecasts::default(),
-            table_answers: None,
+            table_analysis: None,
             window: Window { from: Time::ZERO, length: Window::default_length(long_timeout) },
             selected: SelectionState::default(),
             edited_value: String::new(),
-            composing: None,
+            group_draft: None,
             console: Console { input: writes.suggestion(), ..Console::default() },
             writes,
             step_focuses: Vec::new(),
@@ -265,12 +265,12 @@ impl Store {
 
     /// True if it changes with time: the run moves, the compared one catches up, or a walkthrough plays.
     #[must_use]
-    pub fn needs_time(&self) -> bool {
+    pub fn needs_ticks(&self) -> bool {
         self.is_moving()
             || self.is_seeking()
             || self.playback.pair().is_some_and(|pair| pair.is_behind)
             || self.story.pace.is_some_and(|pace| pace.is_automatic)
-            || self.walkthrough.as_ref().is_some_and(|it| it.needs_time())
+            || self.walkthrough.as_ref().is_some_and(|it| it.needs_ticks())
     }
 
     /// True if the run is seeking a distant moment, or searching for one.
@@ -293,7 +293,7 @@ impl Store {
 
     /// The log of another cluster, if one is shown.
     #[must_use]
-    pub(crate) fn open_trace(&self) -> Option<&log_reader::Trace> {
+    pub(crate) fn imported_trace(&self) -> Option<&log_reader::Trace> {
         self.playback.log().map(|log| &*log.trace)
     }
 
@@ -317,21 +317,21 @@ impl Store {
 
     /// True if a question about this moment has been asked.
     pub(crate) fn is_asking(&self) -> bool {
-        self.entry.is_some() || self.search_word().is_some()
+        self.queried_entry.is_some() || self.search_option().is_some()
     }
 
     /// Adapts the speed and the window to a change of the election timeout, unless the user has chosen others.
-    pub(crate) fn follow_timeout(&mut self) {
+    pub(crate) fn adapt_to_election_timeout(&mut self) {
         let timeout = long_timeout(&self.playback);
         if self.window.length == Window::default_length(self.long_timeout) {
             self.window.length = Window::default_length(timeout);
         }
-        self.player.follow_timeout(timeout);
+        self.player.adapt_to_election_timeout(timeout);
         self.long_timeout = timeout;
     }
 
     /// The timeline shows the part where the moment is.
-    pub(crate) fn window_shows_now(&mut self) {
+    pub(crate) fn scroll_window_to_now(&mut self) {
         let since = self.timeline().world().manual_since().unwrap_or_default();
         // A run that has just become manual keeps showing its past, until there is a step to show.
         let awaits_first_step =
@@ -345,7 +345,7 @@ impl Store {
             };
         }
         match self.embed_window() {
-            Some(reach) => self.window = reach,
+            Some(window) => self.window = window,
             None => self.window.show(self.playback.now()),
         }
     }

@@ -11,7 +11,7 @@ use words::Language;
 /// The name of a file with this run, by its title: `a-cut-off-leader`.
 #[must_use]
 pub fn file_name(scenario: &Scenario, language: Language) -> String {
-    let plain = |sign: char| if sign.is_alphanumeric() { sign } else { '-' };
+    let plain = |character: char| if character.is_alphanumeric() { character } else { '-' };
     let name: String = scenario.title.read(language).to_lowercase().chars().map(plain).collect();
     let parts = name.split('-').filter(|part| !part.is_empty()).collect::<Vec<_>>();
     if parts.is_empty() { "run".to_owned() } else { parts.join("-") }

@@ -12,7 +12,8 @@ pub fn split(line: &str) -> impl Iterator<Item = &str> {
 pub fn name(source: &str, language: Language) -> String {
     if let Some(section) = source.strip_prefix("thesis ") {
         text!(language, "source-thesis", section = section)
-    } else if source.starts_with(|sign: char| sign == '§' || sign.is_ascii_digit()) {
+    } else if source.starts_with(|character: char| character == '§' || character.is_ascii_digit())
+    {
         text!(language, "source-paper", section = source)
     } else {
         source.to_owned()

@@ -26,7 +26,7 @@ fn with_value(option: ViewOption, value: impl Display) -> String {
     format!("{}.{value}", option.name())
 }
 
-fn with_words(mut link: String, words: &[String]) -> String {
+fn with_options(mut link: String, words: &[String]) -> String {
     for word in words {
         link.push(BETWEEN);
         link.push_str(word);
@@ -40,7 +40,7 @@ impl Store {
     /// # Errors
     /// What of it no link can hold.
     pub fn shared_link(&self) -> Result<String, LinkError> {
-        Ok(with_words(self.link()?, &self.shown()))
+        Ok(with_options(self.link()?, &self.shown()))
     }
 
     /// `lesson/NAME;step.3`, if the lesson view shows a later step of a built-in lesson as it was written.
@@ -56,7 +56,7 @@ impl Store {
 
     /// The link to the beginning of the open lesson, on the chosen screen.
     pub(crate) fn link_to_beginning(&self) -> Option<String> {
-        if self.editor.is_some() || self.is_asking() || !self.trial_words().is_empty() {
+        if self.editor.is_some() || self.is_asking() || !self.trial_options().is_empty() {
             return None;
         }
         // Any option would open the lab in the place of the task.
@@ -64,11 +64,11 @@ impl Store {
             return self.playback.first_fragment();
         }
 
-        let mut words = self.pin_words();
+        let mut words = self.pin_options();
         if self.fits_stage() && self.shares_lab() {
             words.insert(0, ViewOption::Lab.name().to_owned());
         }
-        Some(with_words(self.playback.first_fragment()?, &words))
+        Some(with_options(self.playback.first_fragment()?, &words))
     }
 
     /// True if a shared link leads to the beginning of the open lesson. Unless the user has chosen, it does only if
@@ -103,7 +103,7 @@ impl Store {
         !self.fits_stage() || chosen.unwrap_or(self.screen() == Screen::Lab && !is_author)
     }
 
-    fn pin_words(&self) -> Vec<String> {
+    fn pin_options(&self) -> Vec<String> {
         match self.playback.chosen_pins() {
             Some([]) => vec![with_value(ViewOption::Pin, NO_PINS)],
             pins => {
@@ -126,7 +126,7 @@ impl Store {
         let run_word =
             if is_second_run { Some(ViewOption::SecondRun.name().to_owned()) } else { None };
         if !self.shares_lab() {
-            return self.pin_words().into_iter().chain(run_word).collect();
+            return self.pin_options().into_iter().chain(run_word).collect();
         }
         let selected = match self.selected.selection {
             Some(Selection::Server(id)) => Some(id.to_string()),
@@ -155,7 +155,7 @@ impl Store {
             .map(|tool| tool.id().to_owned());
 
         // The algorithm's word opens Why.
-        let algorithm = self.algorithm_word();
+        let algorithm = self.algorithm_option();
         let tab = if algorithm.is_some() { None } else { tab };
         let mut words: Vec<String> =
             selected.into_iter().chain(algorithm).chain(tab).chain(tool).collect();
@@ -163,19 +163,19 @@ impl Store {
         if words.is_empty() && has_other_screen {
             words.push(ViewOption::Lab.name().to_owned());
         }
-        if let Some((id, index)) = self.entry {
+        if let Some((id, index)) = self.queried_entry {
             words.push(with_value(ViewOption::Entry, format!("{id}.{index}")));
         }
-        words.extend(self.search_word());
-        words.extend(self.trial_words());
-        words.extend(self.pin_words());
+        words.extend(self.search_option());
+        words.extend(self.trial_options());
+        words.extend(self.pin_options());
         words.extend(run_word);
         words
     }
 
     /// Shows the panels and selections that the words name. Unknown words are reported. Without
     /// words a lesson is on the stage.
-    pub fn show_words(&mut self, words: &[String]) {
+    pub fn show_options(&mut self, words: &[String]) {
         let fits_stage = |word: &String| {
             let options = [ViewOption::Pin, ViewOption::Step, ViewOption::SecondRun];
             options.iter().any(|option| option.matches(word))
@@ -183,7 +183,7 @@ impl Store {
         if words.iter().all(fits_stage) {
             self.enter(Screen::Stage);
         }
-        self.show_trial_words(words);
+        self.show_trial_options(words);
         self.stage.figure = None;
 
         // A step brings its own pins, so those of the address are set last.
@@ -205,7 +205,7 @@ impl Store {
         let is_embedded = self.embedded.is_some();
 
         match option {
-            // These decide the screen and the study, which `show_words` has done.
+            // These decide the screen and the study, which `show_options` has done.
             ViewOption::Lab | ViewOption::Study => {}
             ViewOption::Edit | ViewOption::Entry | ViewOption::Search if is_embedded => {}
             ViewOption::Lessons if is_embedded => return None,

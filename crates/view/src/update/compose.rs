@@ -1,7 +1,7 @@
 //! The selection of several servers, while it is being composed.
 
 use crate::state::choice::{ComposeKind, MenuTarget};
-use crate::state::groups::{Composing, FixedGroups, Groups};
+use crate::state::groups::{FixedGroups, GroupDraft, Groups};
 use crate::state::store::Store;
 use raft::NodeId;
 use sim::Action;
@@ -11,15 +11,15 @@ impl Store {
     /// meanwhile.
     pub(crate) fn compose(&mut self, composed: ComposeKind) {
         let world = self.timeline().world();
-        self.composing = Some(match composed {
-            ComposeKind::Partition => Composing::Partition(Groups::of(world.all_servers())),
-            ComposeKind::Members => Composing::Members(FixedGroups::of_members(
+        self.group_draft = Some(match composed {
+            ComposeKind::Partition => GroupDraft::Partition(Groups::of(world.all_servers())),
+            ComposeKind::Members => GroupDraft::Members(FixedGroups::of_members(
                 world.all_servers(),
                 &world.configuration().0,
             )),
             ComposeKind::Servers => {
                 let chosen = self.selected.server().into_iter().collect();
-                Composing::Servers(FixedGroups::of_chosen(world.all_servers(), chosen))
+                GroupDraft::Servers(FixedGroups::of_chosen(world.all_servers(), chosen))
             }
         });
         self.player.interrupt();
@@ -27,29 +27,29 @@ impl Store {
     }
 
     pub(crate) fn end_composing(&mut self) {
-        self.composing = None;
+        self.group_draft = None;
         self.player.resume();
     }
 
     pub(crate) fn move_to_next_group(&mut self, id: NodeId) {
-        if let Some(composing) = &mut self.composing {
-            composing.move_to_next_group(id);
+        if let Some(draft) = &mut self.group_draft {
+            draft.move_to_next_group(id);
         }
     }
 
     /// The first digit of two has switched a server of its own.
     pub(crate) fn replace_last_move(&mut self, id: NodeId) {
-        if let Some(composing) = &mut self.composing {
-            composing.replace_last_move(id);
+        if let Some(draft) = &mut self.group_draft {
+            draft.replace_last_move(id);
         }
     }
 
     /// Handles a dragged server: it joins another one's group, or leaves all.
     pub(crate) fn drag(&mut self, id: NodeId, to: Option<NodeId>) {
-        if self.composing.is_none() {
+        if self.group_draft.is_none() {
             self.compose(ComposeKind::Partition);
         }
-        let Some(Composing::Partition(groups)) = &mut self.composing else { return };
+        let Some(GroupDraft::Partition(groups)) = &mut self.group_draft else { return };
         let joined = to.map(|to| groups.place(to));
         let position = match joined {
             // Out of the one group that there is, two go together.

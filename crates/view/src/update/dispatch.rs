@@ -125,7 +125,7 @@ impl Store {
         let old_revision = self.undo_history.revision;
         let old_position = self.paused_position();
         let old_moment = self.shown_moment();
-        let old_entry = self.entry;
+        let old_entry = self.queried_entry;
         let old_selection = self.selected.selection;
         let keeps_line = keeps_line(&msg);
         let old_preferences = (self.language, self.theme);
@@ -178,16 +178,17 @@ impl Store {
         self.update_health(elapsed, is_background);
         // Panning looks elsewhere on purpose; the window comes back when the moment moves.
         if self.shown_moment() != old_moment {
-            self.window_shows_now();
+            self.scroll_window_to_now();
             self.update_embed_note();
         }
 
         // The question about a log entry is about one event. It closes at another, unless this message has just asked it.
         let position = self.paused_position();
         let is_other_event = position.map(Position::event) != old_position.map(Position::event);
-        let is_question_outdated = is_other_event && self.entry == old_entry && !is_navigation;
+        let is_question_outdated =
+            is_other_event && self.queried_entry == old_entry && !is_navigation;
         if is_question_outdated || self.drawer.tool != Some(Tool::Find) {
-            self.entry = None;
+            self.queried_entry = None;
         }
         let has_paused_elsewhere = position.is_some() && position != old_position;
         if self.undo_history.revision != old_revision || has_paused_elsewhere {
@@ -231,7 +232,7 @@ impl Store {
             self.playback.sync_pair();
         }
 
-        self.follow_timeout();
+        self.adapt_to_election_timeout();
         self.selected.deselect_missing_message(self.playback.timeline().world());
         if self.attempt().is_none() && self.playback.reaches_goal() {
             self.player.pause();

@@ -154,7 +154,7 @@ impl Store {
         } else {
             self.player.pause();
         }
-        self.window_shows_now();
+        self.scroll_window_to_now();
         self.update_embed_link();
     }
 
@@ -180,7 +180,7 @@ impl Store {
             let end = *embed.end.get_or_insert(end);
             self.seek(end.max(self.playback.now()));
             self.update_embed_note();
-            self.window_shows_now();
+            self.scroll_window_to_now();
             self.update_embed_link();
         }
     }
@@ -305,7 +305,7 @@ impl Store {
             return;
         }
         let mut link = self.playback.fragment();
-        if let Some(word) = self.algorithm_word() {
+        if let Some(word) = self.algorithm_option() {
             link = format!("{link};{word}");
         }
         if let Some(embedded) = &mut self.embedded {

@@ -267,8 +267,8 @@ impl Store {
             visit.fragment = address;
         }
         visit.table = self.editor.as_deref().and_then(|it| self.saved_table(it));
-        visit.entry = self.entry.map(|(id, index)| (id.number(), index));
-        visit.search = self.search_word();
+        visit.entry = self.queried_entry.map(|(id, index)| (id.number(), index));
+        visit.search = self.search_option();
         visit.is_on_stage = self.screen() != Screen::Lab;
         visit.view = Some(self.saved_view());
         visit
@@ -382,7 +382,7 @@ impl Store {
         if visit.is_on_stage && self.drawer.tool.is_none() {
             self.enter(Screen::Stage);
         }
-        self.window_shows_now();
+        self.scroll_window_to_now();
         let Some(view) = &visit.view else { return };
         if self.tab().id() != view.tab {
             self.layout.tab =
@@ -412,9 +412,9 @@ impl Store {
 
     /// Opens the views of a visit, and closes all others.
     fn restore_views(&mut self, visit: &Visit) {
-        self.entry = visit.entry.and_then(|(id, index)| Some((NodeId::new(id)?, index)));
+        self.queried_entry = visit.entry.and_then(|(id, index)| Some((NodeId::new(id)?, index)));
         if let Some(word) = visit.search.as_ref()
-            && visit.search != self.search_word()
+            && visit.search != self.search_option()
         {
             self.resume_search(word, false);
         }

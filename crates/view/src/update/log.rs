@@ -24,7 +24,7 @@ impl Store {
             self.playback.close_log();
             self.leave_run();
             self.drawer.tool = self.drawer.tool.filter(|tool| *tool != Tool::Import);
-            self.window_shows_now();
+            self.scroll_window_to_now();
         }
     }
 

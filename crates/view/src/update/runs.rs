@@ -61,8 +61,8 @@ impl Store {
         store.notices.show_notice(notice);
         store.receive();
         store.keep_unreal_profile(opened.text);
-        store.show_words(&opened.view_options);
-        store.window_shows_now();
+        store.show_options(&opened.view_options);
+        store.scroll_window_to_now();
         store
     }
 
@@ -129,7 +129,7 @@ impl Store {
                 self.open_run(run);
                 self.keep_unreal_profile(text);
                 self.receive();
-                self.show_words(&shown);
+                self.show_options(&shown);
             }
             Err(error) => {
                 self.open_run(OpenRequest::default_cluster(DEFAULT_SEED));

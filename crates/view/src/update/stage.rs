@@ -93,7 +93,7 @@ impl Store {
         self.stage.screen = if self.fits_stage() { screen } else { Screen::Lab };
         if self.stage.screen != Screen::Lab {
             self.drawer.tool = None;
-            self.composing = None;
+            self.group_draft = None;
             self.layout.tab = Some(Tab::Lesson);
             self.selected.clear();
         }
@@ -102,7 +102,7 @@ impl Store {
     /// Goes to the lab when something is open that only that has.
     pub(crate) fn leave_stage_if_needed(&mut self) {
         let needs_lab = self.drawer.tool.is_some()
-            || self.composing.is_some()
+            || self.group_draft.is_some()
             || self.note.is_some()
             || self.editor.is_some()
             || self.selected.selection.is_some()
@@ -151,7 +151,7 @@ impl Store {
                 )
             }
             StageClick::Server(id) => self.server_click_msg(id),
-            StageClick::Between(_) => None,
+            StageClick::AfterColumn(_) => None,
             StageClick::Answer(position) => Some(Msg::Answer(position)),
         }
     }

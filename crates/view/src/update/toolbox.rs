@@ -115,7 +115,7 @@ impl Store {
             self.selected = Default::default();
         }
         if self.toolbox.get(ToolId::Find).is_none() {
-            self.entry = None;
+            self.queried_entry = None;
             self.dialogs.close();
         }
     }
@@ -132,17 +132,20 @@ impl Store {
 
     /// Starts the search that a word of an address names.
     pub(crate) fn resume_search(&mut self, word: &str, is_typed: bool) {
-        let msg = SearchMsg::Resume { word: word.to_owned(), is_typed };
+        let msg =
+            SearchMsg::StartFromAddress { option: word.to_owned(), is_from_address_bar: is_typed };
         self.delegate(ToolId::Find, Msg::Search(msg));
     }
 
     /// The word of the search that is shown, or that waits for its tool.
-    pub(crate) fn search_word(&self) -> Option<String> {
+    pub(crate) fn search_option(&self) -> Option<String> {
         let waiting = self.toolbox.waiting.iter().find_map(|(_, msg)| {
-            let Msg::Search(SearchMsg::Resume { word, .. }) = msg else { return None };
+            let Msg::Search(SearchMsg::StartFromAddress { option: word, .. }) = msg else {
+                return None;
+            };
             Some(word.clone())
         });
-        waiting.or_else(|| self.toolbox.get(ToolId::Find)?.save(self))
+        waiting.or_else(|| self.toolbox.get(ToolId::Find)?.view_option(self))
     }
 }
 

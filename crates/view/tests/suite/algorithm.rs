@@ -135,9 +135,9 @@ fn a_search_without_a_hit_takes_many_frames_stays_and_says_so() {
     assert_eq!(store.link().unwrap(), moment);
 
     send(store, AlgorithmMsg::Find("restart.load".into(), Purpose::RunTo));
-    assert!(store.needs_time());
+    assert!(store.needs_ticks());
     store.dispatch(Msg::PlayOrPause);
-    assert!(!store.needs_time());
+    assert!(!store.needs_ticks());
 }
 
 #[test]

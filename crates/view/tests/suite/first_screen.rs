@@ -150,7 +150,7 @@ fn every_sentence_about_a_random_run_is_true() {
                     }
                     Msg::Tick(0.0)
                 }
-                2 => Msg::Between(1 + below(4) as usize),
+                2 => Msg::CutAfterColumn(1 + below(4) as usize),
                 3..=5 => Msg::Server(NodeId::new(1 + below(5) as u8).unwrap()),
                 _ if run % 4 == 0 => Msg::Tick(0.0),
                 _ => Msg::Act,
@@ -281,7 +281,7 @@ fn each_question_has_an_address_and_healing_is_no_fault() {
     let mut start = start();
     start.open_address("start/4?utm_source=mail");
     assert_eq!(start.address(), "start/4");
-    for msg in [Msg::Between(2), Msg::Between(2), Msg::Act] {
+    for msg in [Msg::CutAfterColumn(2), Msg::CutAfterColumn(2), Msg::Act] {
         start.update(msg);
     }
     start.open_address("start/4");

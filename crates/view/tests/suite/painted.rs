@@ -4,7 +4,7 @@
 use raft::{NodeId, Timer};
 use sim::{Duration, MessageKind, RoleKind, Time, Timeline};
 use view::choice::Theme;
-use view::first_screen::{FirstScreen, PAINTED_MS};
+use view::first_screen::{FirstScreen, PRERENDERED_MS};
 use view::shapes::shape_id;
 use view::words::Language;
 
@@ -40,7 +40,7 @@ fn watch(mut timeline: Timeline) -> (NodeId, Vec<(NodeId, Waits)>) {
     let is_follower = |it: &&sim::Server| it.role() == RoleKind::Follower;
     let followers = timeline.world().servers().iter().filter(is_follower);
     let mut all: Vec<_> = followers.map(|it| (it.node().id(), Waits::default())).collect();
-    let end = from + Duration(PAINTED_MS as u64 * PACE as u64);
+    let end = from + Duration(PRERENDERED_MS as u64 * PACE as u64);
     while timeline.now() < end {
         for (id, waits) in &mut all {
             let server = timeline.world().server(*id).expect("it is there");

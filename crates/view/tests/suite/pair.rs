@@ -36,7 +36,7 @@ fn tell(store: &mut Store, msgs: impl IntoIterator<Item = Msg>) {
         for _ in 0..100 {
             store.dispatch(Msg::Tick(0.0));
         }
-        assert!(!store.needs_time());
+        assert!(!store.needs_ticks());
     }
 }
 

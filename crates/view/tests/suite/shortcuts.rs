@@ -29,7 +29,7 @@ fn a_key_in_a_menu_has_no_other_meaning_outside_it() {
     store.dispatch(Msg::OpenMenu(MenuTarget::Nothing));
     store.dispatch(Msg::Compose(ComposeKind::Servers));
     items.extend(
-        Page::of_one_run(&store).run.cluster.composing.clone().expect("a composer").actions,
+        Page::of_one_run(&store).run.cluster.group_picker.clone().expect("a composer").actions,
     );
 
     let same = [

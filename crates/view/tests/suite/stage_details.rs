@@ -302,7 +302,7 @@ fn no_note_tells_the_reader_to_press_a_key() {
         for note in lesson.scenario().notes {
             for language in Language::ALL {
                 let text = note.text.read(*language);
-                let mut words = text.split(|sign: char| !sign.is_ascii_alphanumeric());
+                let mut words = text.split(|character: char| !character.is_ascii_alphanumeric());
                 assert!(!words.any(|word| word == "v"), "{text}");
             }
         }

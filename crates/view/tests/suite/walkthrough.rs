@@ -40,7 +40,7 @@ fn watch(store: &mut Store) -> Vec<String> {
     store.dispatch(Msg::Story(StoryMsg::Watch(true)));
     let mut notes = vec![note(store)];
     for _ in 0..1_000 {
-        if !store.needs_time() {
+        if !store.needs_ticks() {
             notes.dedup();
             return notes;
         }

@@ -28,7 +28,7 @@ pub(crate) fn dock(
         (_, Some(joint)) if !is_selected => joint_quorums(joint, language),
         (Some(card), _) => tools.view(Slot::Card(card, legend), language, dispatch),
         // The head of the panel says what to select then.
-        (None, _) if cluster.composing.is_some() => Html::default(),
+        (None, _) if cluster.group_picker.is_some() => Html::default(),
         (None, _) if is_log => html! { <p class="hint">{ text!(language, "log-hint") }</p> },
         (None, _) => html! { <p class="hint">{ text!(language, "cluster-hint") }</p> },
     };

@@ -38,7 +38,7 @@ pub(crate) const STAGE: &str = "stage";
 /// The button of the cluster's menu.
 pub(crate) const MENU_BUTTON: &str = "cluster-menu";
 /// The line of a selection of several servers.
-pub(crate) const COMPOSER: &str = "composer";
+pub(crate) const GROUP_PICKER: &str = "composer";
 /// The layer that messages are drawn into.
 pub(crate) const MESSAGES: &str = "messages";
 
@@ -70,7 +70,7 @@ impl Drawing for Cluster {
 
         let cluster = &panel;
         let Size { width, height } = *size;
-        let composing = cluster.composing.as_ref();
+        let composing = cluster.group_picker.as_ref();
 
         // The timers are moved by their handles.
         let ClusterDrawing { network, servers } = ClusterDrawing::of(panel, ring, &[], *language);
@@ -160,8 +160,8 @@ fn head(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    if let Some(composer) = &cluster.composing {
-        return compose(composer, language, dispatch);
+    if let Some(picker) = &cluster.group_picker {
+        return compose(picker, language, dispatch);
     }
     if cluster.awaits_answer {
         return html! { <p key="asks" class="asks">{ text!(language, "click-server") }</p> };
@@ -212,17 +212,17 @@ fn head(
 }
 
 /// The selection that is being composed, and the possible actions. Impossible ones give their reason.
-fn compose(composer: &view::panel::Composer, language: Language, dispatch: &Dispatch) -> Html {
-    let name = match composer.kind {
+fn compose(picker: &view::panel::GroupPicker, language: Language, dispatch: &Dispatch) -> Html {
+    let name = match picker.kind {
         ComposeKind::Partition => language.part("action", "partition", 0),
         ComposeKind::Members => language.part("action", "members", 0),
         ComposeKind::Servers => text!(language, "select-servers"),
     };
 
     html! {
-        <div key="composing" data-name={COMPOSER} class="composer" tabindex="-1" role="group" aria-label={name}>
-            <span role="status">{ composer.hint }</span>
-            { for composer.actions.iter().map(|item| composed_action(item, dispatch)) }
+        <div key="composing" data-name={GROUP_PICKER} class="composer" tabindex="-1" role="group" aria-label={name}>
+            <span role="status">{ picker.hint }</span>
+            { for picker.actions.iter().map(|item| composed_action(item, dispatch)) }
             { button("small", text!(language, "cancel"), Msg::CancelComposing, dispatch) }
         </div>
     }

@@ -44,26 +44,26 @@ impl PartialEq for Props {
 #[component]
 pub(crate) fn Overview(Props { timeline, size, language, dispatch }: &Props) -> Html {
     let overview = &timeline.overview;
-    let lanes = OverviewLayout::of(overview.lanes.len(), overview.to, *size);
+    let layout = OverviewLayout::of(overview.lanes.len(), overview.to, *size);
     let strip = use_node_ref();
-    let from = lanes.x(overview.window.0);
-    let to = lanes.x(overview.window.1);
+    let from = layout.x(overview.window.0);
+    let to = layout.x(overview.window.1);
 
     let branches = overview.lanes.iter().enumerate().map(|(position, lane)| {
-        let name_start = lanes.x(lane.end);
+        let name_start = layout.x(lane.end);
         let name_area = name_start..name_start + NAME_GAP + text_width(&lane.name, NAME_SIZE);
         // The notes of a lesson are on the first line, where a name must not cover them.
         let covers_note = position == 0
-            && overview.notes.iter().any(|(time, _)| name_area.contains(&lanes.x(*time)));
-        line(position, lane, &lanes, overview.lanes.len() > 1 && !covers_note, dispatch)
+            && overview.notes.iter().any(|(time, _)| name_area.contains(&layout.x(*time)));
+        branch_lane(position, lane, &layout, overview.lanes.len() > 1 && !covers_note, dispatch)
     });
     let notes = overview.notes.iter().map(|(time, read)| {
         html! {
             <circle
                 class={classes!("note", read.then_some("is-read"))}
                 r="2.6"
-                cx={lanes.x(*time).px().to_string()}
-                cy={lanes.y(0).px().to_string()}
+                cx={layout.x(*time).px().to_string()}
+                cy={layout.y(0).px().to_string()}
             />
         }
     });
@@ -76,8 +76,8 @@ pub(crate) fn Overview(Props { timeline, size, language, dispatch }: &Props) -> 
                 preserveAspectRatio="none"
                 role="group"
                 aria-label={text!(language, "overview")}
-                onpointerdown={press(&strip, lanes, dispatch)}
-                onpointermove={drag(&strip, lanes, overview, dispatch)}
+                onpointerdown={press(&strip, layout, dispatch)}
+                onpointermove={drag(&strip, layout, overview, dispatch)}
             >
                 <rect class="surface" width="100%" height="100%" />
                 <rect
@@ -86,13 +86,13 @@ pub(crate) fn Overview(Props { timeline, size, language, dispatch }: &Props) -> 
                     y="0.5"
                     rx="3"
                     width={(to - from).max(3.0).px().to_string()}
-                    height={(lanes.bottom() - 1.0).max(1.0).px().to_string()}
+                    height={(layout.bottom() - 1.0).max(1.0).px().to_string()}
                 />
                 { for branches }
                 { for notes }
-                <line data-name={NOW} class="now" y1="0" y2={lanes.bottom().px().to_string()} />
+                <line data-name={NOW} class="now" y1="0" y2={layout.bottom().px().to_string()} />
                 if let Some(time) = overview.question_time {
-                    <g class="asks" transform={translate(Point::new(lanes.x(time), lanes.y(0)))}>
+                    <g class="asks" transform={translate(Point::new(layout.x(time), layout.y(0)))}>
                         <circle r="7" />
                         <text y="4">{ "?" }</text>
                     </g>
@@ -103,21 +103,21 @@ pub(crate) fn Overview(Props { timeline, size, language, dispatch }: &Props) -> 
 }
 
 /// Draws a branch: a line from its start at the parent, thick while there is a leader.
-fn line(
+fn branch_lane(
     position: usize,
     lane: &Lane,
-    lanes: &OverviewLayout,
+    layout: &OverviewLayout,
     can_name: bool,
     dispatch: &Dispatch,
 ) -> Html {
-    let y = lanes.y(position);
-    let thick = lanes.thick(lane.is_current);
-    let end = lanes.x(lane.end);
-    let begin = lane.fork.map_or(0.0, |(_, at)| lanes.x(at));
+    let y = layout.y(position);
+    let thick = layout.thick(lane.is_current);
+    let end = layout.x(lane.end);
+    let begin = lane.fork.map_or(0.0, |(_, at)| layout.x(at));
 
     let fork = lane.fork.map(|(parent, at)| {
-        let x = lanes.x(at);
-        let above = lanes.y(parent);
+        let x = layout.x(at);
+        let above = layout.y(parent);
         html! {
             <>
                 <path
@@ -134,7 +134,7 @@ fn line(
     for (from, to, term) in &lane.leads {
         let data = leads.entry(term_class(*term), String::new);
         // Writing into a string cannot fail.
-        let _ = write!(data, "M{} {}H{}", lanes.x(*from).px(), y.px(), lanes.x(*to).px());
+        let _ = write!(data, "M{} {}H{}", layout.x(*from).px(), y.px(), layout.x(*to).px());
     }
     let leaderships = leads.iter().map(|(term, data)| {
         html! {
@@ -149,15 +149,15 @@ fn line(
     let id = lane.id;
     let onkeydown = on_key_press(dispatch, Msg::SwitchBranch(id));
     let onclick = on_click(dispatch, Msg::SwitchBranch(id));
-    let can_go = !lane.is_current;
+    let can_switch = !lane.is_current;
     let lane_class = classes!("lane", lane.is_current.then_some("is-current"));
 
     html! {
         <g
             key={id.0}
             class={lane_class}
-            role={if can_go { "button" } else { "img" }}
-            tabindex={can_go.then_some("0")}
+            role={if can_switch { "button" } else { "img" }}
+            tabindex={can_switch.then_some("0")}
             aria-label={lane.name.clone()}
             {onclick}
             {onkeydown}
@@ -171,7 +171,7 @@ fn line(
                 class="hit"
                 d={format!("M{} {}H{}", begin.px(), y.px(), end.max(begin + 24.0).px())}
             />
-            if lanes.has_names() && can_name {
+            if layout.has_names() && can_name {
                 <text
                     class="name"
                     x={(end + NAME_GAP).px().to_string()}
@@ -185,7 +185,7 @@ fn line(
 }
 
 /// A click beside the frame moves the window there; from then on it follows the pointer.
-fn press(strip: &NodeRef, lanes: OverviewLayout, dispatch: &Dispatch) -> Callback<PointerEvent> {
+fn press(strip: &NodeRef, layout: OverviewLayout, dispatch: &Dispatch) -> Callback<PointerEvent> {
     let strip = strip.clone();
     let dispatch = dispatch.clone();
     Callback::from(move |event: PointerEvent| {
@@ -202,14 +202,14 @@ fn press(strip: &NodeRef, lanes: OverviewLayout, dispatch: &Dispatch) -> Callbac
         if target.closest(".frame").ok().flatten().is_none() {
             let drawn = strip.get_bounding_client_rect();
             let fraction = (f64::from(event.client_x()) - drawn.left()) / drawn.width().max(1.0);
-            dispatch.emit(Msg::Center(lanes.time(fraction)));
+            dispatch.emit(Msg::Center(layout.time(fraction)));
         }
     })
 }
 
 fn drag(
     strip: &NodeRef,
-    lanes: OverviewLayout,
+    layout: OverviewLayout,
     overview: &view::panel::Overview,
     dispatch: &Dispatch,
 ) -> Callback<PointerEvent> {
@@ -222,7 +222,7 @@ fn drag(
         {
             let fraction =
                 f64::from(event.movement_x()) / strip.get_bounding_client_rect().width().max(1.0);
-            dispatch.emit(Msg::Pan(fraction * lanes.length() / shown));
+            dispatch.emit(Msg::Pan(fraction * layout.length() / shown));
         }
     })
 }

@@ -92,7 +92,7 @@ fn whole_run(store: &Store) -> Option<String> {
 fn at_first_step(store: &Store) -> Store {
     let mut store = store.for_picture();
     store.dispatch(Msg::Story(StoryMsg::ShowRecords(false)));
-    store.show_words(&["step.1".to_owned()]);
+    store.show_options(&["step.1".to_owned()]);
     while store.is_seeking() {
         store.dispatch(Msg::Tick(0.0));
     }
@@ -104,7 +104,7 @@ fn embedded(store: &Store) -> Option<String> {
     let stage = StageSize::of(&store.scenario());
     let mut picture =
         render_picture::Picture { theme: Chrome::of(store).theme, ..Default::default() };
-    if store.algorithm_word().is_some() {
+    if store.algorithm_option().is_some() {
         picture.panels = vec![Panel::Tab(Tab::Why), Panel::Tab(Tab::Logs)];
         return picture.draw(store).ok();
     }

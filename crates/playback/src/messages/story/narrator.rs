@@ -154,7 +154,7 @@ impl<'a> Narrator<'a> {
     #[must_use]
     pub fn request(&self, operation: &ClientOperation) -> String {
         if let ClientOperation::Change(change) = operation {
-            return text!(self.language, "story-change", change = entry::changed(change));
+            return text!(self.language, "story-change", change = entry::change_label(change));
         }
         if let ClientOperation::Read(key, _) = operation
             && !self.names_read_methods

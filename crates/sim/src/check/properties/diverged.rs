@@ -42,7 +42,7 @@ impl Checks {
             return;
         }
 
-        self.unhashed += usize::from(violation.property.is_hashed());
+        self.unhashed_violations += usize::from(violation.property.is_hashed());
         violations.push(violation);
     }
 

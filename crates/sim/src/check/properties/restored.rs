@@ -34,7 +34,7 @@ impl Checks {
         if knows_all_entries
             && restored != replay(last.index, disabled_rules, &|index| self.committed_entry(index))
         {
-            self.unhashed += 1;
+            self.unhashed_violations += 1;
             violations.push(violation_by(node, Property::StateMachineSafety, last.index));
         }
     }

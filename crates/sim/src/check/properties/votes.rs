@@ -17,8 +17,8 @@ impl Checks {
         violations.extend(second_vote(server, Some(last), vote));
 
         // A server whose term has fallen can also contradict a vote before its last one.
-        self.has_revisited_term |= vote.0 < last.0;
-        if self.has_revisited_term {
+        self.has_voted_in_lower_term |= vote.0 < last.0;
+        if self.has_voted_in_lower_term {
             let own_votes = self.earlier_votes.iter_from(0).filter(|(voter, _)| *voter == server);
             let second = own_votes
                 .into_iter()

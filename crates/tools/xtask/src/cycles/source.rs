@@ -173,7 +173,7 @@ fn words(text: &str) -> Vec<String> {
                 found.push(word);
             }
             letter if letter.is_whitespace() => {}
-            sign => found.push(sign.into()),
+            character => found.push(character.into()),
         }
     }
     found

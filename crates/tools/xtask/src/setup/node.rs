@@ -11,13 +11,13 @@ const OLDEST: (u32, u32) = (20, 19);
 
 /// The version of Node, which is installed if the system can.
 pub(crate) fn node() -> Outcome<String> {
-    present().or_else(|why| {
+    installed_version().or_else(|why| {
         let mut policy = run::program("apt-cache");
         policy.env("LC_ALL", "C").args(["policy", "nodejs"]);
         let check = || check_candidate(&run::answer(&mut policy)?);
         apt::install_if("Node", &["nodejs", "npm"], check)
             .map_err(|apt| format!("{why}; {apt}. Install it from https://nodejs.org"))?;
-        present()
+        installed_version()
     })
 }
 
@@ -26,19 +26,19 @@ fn check_candidate(policy: &str) -> Outcome {
     let candidate = policy.lines().find_map(|it| it.trim().strip_prefix("Candidate: "));
     let candidate = candidate.unwrap_or("(none)");
     let version = candidate.split_once(':').map_or(candidate, |(_epoch, version)| version);
-    match release(version) {
+    match major_minor(version) {
         Some(release) if OLDEST <= release => Ok(()),
         Some(_) | None => Err(format!("apt-get offers only version {version}")),
     }
 }
 
 /// The version of Node that is there already.
-fn present() -> Outcome<String> {
+fn installed_version() -> Outcome<String> {
     let expected = format!("Node {}.{} or later with npm is needed", OLDEST.0, OLDEST.1);
     let version = run::answer(run::program("node").arg("--version"));
     let version = version.map_err(|why| format!("{expected}: {why}"))?;
     let version = version.trim().trim_start_matches('v');
-    if release(version).is_none_or(|release| release < OLDEST) {
+    if major_minor(version).is_none_or(|release| release < OLDEST) {
         return Err(format!("{expected}, found {version}"));
     }
     run::answer(run::npm().arg("--version")).map_err(|why| format!("{expected}: {why}"))?;
@@ -75,7 +75,7 @@ pub(super) fn npm(folder: &Path) -> Command {
 }
 
 /// `20.11` of `20.11.1`.
-fn release(version: &str) -> Option<(u32, u32)> {
+fn major_minor(version: &str) -> Option<(u32, u32)> {
     let mut numbers = version.split('.').map(|number| number.parse().ok());
     Some((numbers.next()??, numbers.next()??))
 }
@@ -95,9 +95,9 @@ mod tests {
 
     #[test]
     fn a_release_is_compared_by_its_numbers() {
-        assert_eq!(release("20.9.0"), Some((20, 9)));
-        assert!(release("20.9.0") < release("20.11.1"));
-        assert!(release("20.11.1") < release("22.0.0"));
-        assert_eq!(release("next"), None);
+        assert_eq!(major_minor("20.9.0"), Some((20, 9)));
+        assert!(major_minor("20.9.0") < major_minor("20.11.1"));
+        assert!(major_minor("20.11.1") < major_minor("22.0.0"));
+        assert_eq!(major_minor("next"), None);
     }
 }

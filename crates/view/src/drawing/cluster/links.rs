@@ -17,8 +17,8 @@ const MAX_WITH_ALL_LINKS: usize = 9;
 /// All links. Those without a fault of their own share two paths, or the lines between their sites.
 pub(crate) fn links(panel: &ClusterPanel, ring: &Ring) -> Vec<Shape> {
     let cluster = &panel;
-    let planned = match &cluster.composing {
-        Some(composer) if composer.kind == ComposeKind::Partition => composer.parts.as_slice(),
+    let planned = match &cluster.group_picker {
+        Some(picker) if picker.kind == ComposeKind::Partition => picker.parts.as_slice(),
         Some(_) | None => &[],
     };
     let has_all_links = ring.positions().len() <= MAX_WITH_ALL_LINKS && ring.boxes().is_empty();

@@ -61,17 +61,17 @@ impl ClusterDrawing {
                 }
             }
         }
-        if let Some(composer) = &cluster.composing
-            && composer.kind == ComposeKind::Partition
-            && composer.parts.len() > 1
+        if let Some(picker) = &cluster.group_picker
+            && picker.kind == ComposeKind::Partition
+            && picker.parts.len() > 1
         {
-            lettered = &composer.parts;
+            lettered = &picker.parts;
         }
 
         let servers = cluster.servers.iter().map(|server| {
-            let composed = cluster.composing.as_ref().map(|composer| {
-                let before = composer.parts.iter().take_while(|part| !part.contains(server.id));
-                (composer.kind, before.count())
+            let composed = cluster.group_picker.as_ref().map(|picker| {
+                let before = picker.parts.iter().take_while(|part| !part.contains(server.id));
+                (picker.kind, before.count())
             });
             let group = lettered.iter().position(|group| group.contains(server.id));
             let timer = timers.iter().find(|(id, _)| *id == server.id).map_or(0.0, |it| it.1);

@@ -43,29 +43,30 @@ impl Label {
 
     /// The whole label on one line.
     pub(super) fn full(&self) -> String {
-        unbroken(&self.0[0])
+        with_no_break_spaces(&self.0[0])
     }
 
     /// The lines of the longest wording that fits, or else of the shortest.
     pub(super) fn lines(&self, area: LabelArea, font: Font) -> Vec<String> {
         for wording in &self.0 {
-            let one_line = unbroken(wording);
+            let one_line = with_no_break_spaces(wording);
             if font.width(&one_line) <= area.width {
                 return vec![one_line];
             }
 
             for (position, sign) in wording.rmatch_indices(BREAK) {
-                let lines = [&wording[..position], &wording[position + sign.len()..]].map(unbroken);
+                let lines = [&wording[..position], &wording[position + sign.len()..]]
+                    .map(with_no_break_spaces);
                 if area.lines > 1 && lines.iter().all(|line| font.width(line) <= area.width) {
                     return lines.into();
                 }
             }
         }
-        vec![unbroken(&self.0[self.0.len() - 1])]
+        vec![with_no_break_spaces(&self.0[self.0.len() - 1])]
     }
 }
 
-fn unbroken(text: &str) -> String {
+fn with_no_break_spaces(text: &str) -> String {
     join(text.split(BREAK).filter(|piece| !piece.is_empty()))
 }
 

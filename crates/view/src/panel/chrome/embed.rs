@@ -35,13 +35,13 @@ pub struct EmbedView {
 impl EmbedView {
     pub(crate) fn of(store: &Store) -> Option<Self> {
         let embedded = store.embedded.as_ref()?;
-        let mut reach = store.embed_window()?;
+        let mut window = store.embed_window()?;
         if let (Some(start), Some(end)) = (embedded.embed.start(), embedded.embed.end)
             && start < end
             && start <= store.playback.now()
         {
-            reach.from = start;
-            reach.length = end.since(start);
+            window.from = start;
+            window.length = end.since(start);
         }
 
         let mut panels: Vec<_> =
@@ -55,9 +55,9 @@ impl EmbedView {
             panels,
             has_controls: embedded.embed.has_controls,
             is_readonly: embedded.embed.is_readonly,
-            from: reach.from,
-            to: reach.to(),
-            markers: markers(store, reach),
+            from: window.from,
+            to: window.to(),
+            markers: markers(store, window),
             link: format!("{}#{}", store.address, embedded.link),
             has_no_run: store.embed_error().is_some(),
             has_task: store.attempt().is_some(),

@@ -146,7 +146,7 @@ fn of_log(log: &OpenLog, language: Language) -> Header {
     Header {
         title: title(log, language),
         undo: None,
-        is_standard: log.trace.suspects().is_empty() && !log.trace.is_leaderless(),
+        is_standard: log.trace.violations_and_warnings().is_empty() && !log.trace.is_leaderless(),
         is_paxos: false,
         raft: summary(&log.trace, language),
         servers: log.trace.servers().len() as u8,

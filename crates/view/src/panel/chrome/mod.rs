@@ -68,7 +68,7 @@ impl Chrome {
             header: Rc::new(Header::of(store)),
             can_redo: store.can_redo(),
             has_user_code: store.code().is_some(),
-            is_violated: store.open_trace().is_some_and(|trace| !trace.violations().is_empty()),
+            is_violated: store.imported_trace().is_some_and(|trace| !trace.violations().is_empty()),
             offers_walkthrough: store.offers_walkthrough(),
             notice,
             note: store.note.clone().map(|text| (text, Motion::of(store).clock)),

@@ -5,7 +5,7 @@ use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::Wait;
 use playback::messages::Narrator;
-use playback::messages::entry::{changed, short};
+use playback::messages::entry::{change_label, short};
 use raft::{LogPosition, NodeId, RequestId};
 use scenario::text;
 use sim::quorum::servers_where;
@@ -205,7 +205,7 @@ fn operation_text(request: &ClientRequest, language: Language) -> String {
         ClientOperation::Command(command) => command.to_string(),
         ClientOperation::Read(key, _) => short(&Command::Get { key: key.clone() }),
         ClientOperation::Watch(key) => format!("watch {key}"),
-        ClientOperation::Change(change) => changed(change),
+        ClientOperation::Change(change) => change_label(change),
         ClientOperation::Session => text!(language, "wants-session").to_owned(),
     };
     if request.client != ClientId::FIRST {

@@ -1,7 +1,7 @@
 //! The panel with the ring of servers.
 
-pub(crate) mod composer;
 pub(crate) mod faults;
+pub(crate) mod group_picker;
 pub(crate) mod servers;
 pub(crate) mod sites;
 
@@ -10,8 +10,8 @@ use super::names::ServerNames;
 use crate::geometry::{Ring, Size};
 use crate::state::selection::Selection;
 use crate::state::store::Store;
-use composer::Composer;
 use faults::{FaultMark, LinkView, isolated, network_faults};
+use group_picker::GroupPicker;
 use playback::{ObservedCluster, ServerState, UnknownValues, clusters, deciding_configuration};
 use raft::{NodeId, NodeSet};
 use scenario::Language;
@@ -38,7 +38,7 @@ pub struct ClusterPanel {
     /// The groups of a partition; empty while the network is whole.
     pub groups: Vec<NodeSet>,
     /// The selection of servers that is being composed.
-    pub composing: Option<Composer>,
+    pub group_picker: Option<GroupPicker>,
     /// The server that would join next.
     pub next: Option<NodeId>,
     /// Both quorums, while they decide together.
@@ -94,7 +94,7 @@ impl ClusterPanel {
         if let Some(Selection::Link(one, other)) = store.selected.selection {
             panel.selected = Some((one, other));
         }
-        panel.composing = store.composing.as_ref().and_then(|_| Composer::kind(store));
+        panel.group_picker = store.group_draft.as_ref().and_then(|_| GroupPicker::of(store));
 
         panel.links = faults::links(store);
         panel.can_heal = world.allows(&LinkAction::Heal().into()).is_ok();

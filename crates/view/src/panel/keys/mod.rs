@@ -5,7 +5,7 @@ mod table;
 
 pub use table::{FASTEST, Row, TABLE, ZOOM};
 
-use super::cluster::composer::Composer;
+use super::cluster::group_picker::GroupPicker;
 use crate::state::msg::Msg;
 use crate::text::words::Language;
 use modes::Keystroke;
@@ -28,7 +28,7 @@ impl Keystroke<'_> {
         // A dialog, a menu and a selection of several servers have keys of their own.
         let selects_next = matches!(key, ";" | ":");
         let is_for_menu = store.selected.is_menu_open && !selects_next;
-        if store.dialogs.open.is_some() || is_for_menu || store.composing.is_some() {
+        if store.dialogs.open.is_some() || is_for_menu || store.group_draft.is_some() {
             return None;
         }
 
@@ -52,7 +52,7 @@ impl Keystroke<'_> {
         }
 
         let of_menu = menu.and_then(|menu| menu.key_msg(key));
-        let of_composer = Composer::kind(store).and_then(|composer| composer.key_msg(key));
+        let of_composer = GroupPicker::of(store).and_then(|picker| picker.key_msg(key));
         if let Some(msg) = of_menu.or(of_composer) {
             return Some(msg);
         }

@@ -103,7 +103,7 @@ pub(crate) fn note(Keystroke { key, store, .. }: Keystroke<'_>) -> Option<Msg> {
 
 /// Opens the questions. With a server selected, it asks about the last entry, and then about each one before it.
 pub(crate) fn ask(Keystroke { store, .. }: Keystroke<'_>) -> Option<Msg> {
-    if let Some((id, index)) = store.entry {
+    if let Some((id, index)) = store.queried_entry {
         return Some(Msg::Table(TableMsg::Select(id, index.saturating_sub(1))));
     }
     let Some(id) = store.selected.server() else {

@@ -329,7 +329,7 @@ pub(super) fn number(Keystroke { key, store, .. }: Keystroke<'_>) -> Option<Msg>
 
     let id = NodeId::new(number)?;
     let is_selected = selected_server(store).is_some_and(|server| server.node().id() == id);
-    Some(match (store.composing.is_some(), key.as_bytes()) {
+    Some(match (store.group_draft.is_some(), key.as_bytes()) {
         (false, _) if is_selected => Msg::OpenMenu(MenuTarget::Server(id)),
         (false, _) => Msg::Select(id),
         // The first digit has switched a server of its own.
@@ -342,7 +342,7 @@ pub(super) fn number(Keystroke { key, store, .. }: Keystroke<'_>) -> Option<Msg>
 fn escape(Keystroke { store, menu, .. }: Keystroke<'_>) -> Option<Msg> {
     if store.dialogs.open.is_some() {
         Some(Msg::CloseDialog)
-    } else if store.composing.is_some() {
+    } else if store.group_draft.is_some() {
         Some(Msg::CancelComposing)
     } else if menu.is_some() {
         Some(Msg::OpenMenu(MenuTarget::Nothing))
@@ -359,5 +359,5 @@ fn escape(Keystroke { store, menu, .. }: Keystroke<'_>) -> Option<Msg> {
 
 /// Starts a selection of several servers, or cancels the current one.
 pub(super) fn composed(store: &Store, composed: ComposeKind) -> Msg {
-    if store.composing.is_some() { Msg::CancelComposing } else { Msg::Compose(composed) }
+    if store.group_draft.is_some() { Msg::CancelComposing } else { Msg::Compose(composed) }
 }

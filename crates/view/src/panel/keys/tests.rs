@@ -47,9 +47,9 @@ fn a_digit_selects_a_server_and_switches_its_side_while_composing() {
     let selected = after(&[Msg::Select(id(3))]);
     assert_eq!(message("3", &selected), Some(Msg::OpenMenu(MenuTarget::Server(id(3)))));
 
-    let composing = after(&[Msg::Compose(ComposeKind::Partition)]);
-    assert_eq!(message("3", &composing), Some(Msg::MoveToNextGroup(id(3))));
-    assert_eq!(message("12", &composing), Some(Msg::ReplaceLastMove(id(12))));
+    let draft = after(&[Msg::Compose(ComposeKind::Partition)]);
+    assert_eq!(message("3", &draft), Some(Msg::MoveToNextGroup(id(3))));
+    assert_eq!(message("12", &draft), Some(Msg::ReplaceLastMove(id(12))));
 }
 
 #[test]

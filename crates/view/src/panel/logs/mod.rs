@@ -56,7 +56,7 @@ impl LogControls {
         let is_built_in = store.playback.log().is_none() && store.code().is_none();
         Self {
             can_select: is_built_in && store.embedded.is_none(),
-            selected_entry: store.entry,
+            selected_entry: store.queried_entry,
             next_write: store.next_write(),
         }
     }
@@ -86,7 +86,7 @@ impl LogsPanel {
             table,
             names: ServerNames::of(store),
             unknown_values: UnknownValues::of(&store.playback),
-            badges: PropertyBadges::of(shown, store.open_trace(), &narrator),
+            badges: PropertyBadges::of(shown, store.imported_trace(), &narrator),
             exception,
             selected: store.selected.server(),
             highlighted_cells: pointed_cells,

@@ -116,12 +116,12 @@ pub(crate) fn in_columns(
 /// Gives a configuration the same name on every server. One that joined later does not know the
 /// members before it, and so not what it changed.
 fn name_configurations(rows: &mut [LogRow]) {
-    let known = |cell: &&Cell| cell.is_configuration && cell.label != entry::UNKNOWN;
+    let known = |cell: &&Cell| cell.is_configuration && cell.label != entry::UNKNOWN_CONFIGURATION;
     for column in 0..rows.first().map_or(0, |row| row.cells.len()) {
         let cells = rows.iter().filter_map(|row| row.cells.get(column)?.as_ref());
         let named: Vec<Cell> = cells.filter(known).cloned().collect();
         let cells = rows.iter_mut().filter_map(|row| row.cells.get_mut(column)?.as_mut());
-        for cell in cells.filter(|cell| cell.label == entry::UNKNOWN) {
+        for cell in cells.filter(|cell| cell.label == entry::UNKNOWN_CONFIGURATION) {
             if let Some(same) = named.iter().find(|named| named.term == cell.term) {
                 cell.label = same.label.clone();
                 cell.brief = same.brief.clone();

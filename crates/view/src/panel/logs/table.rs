@@ -247,7 +247,7 @@ fn landmarks(store: &Store, shown: &ObservedCluster<'_>) -> (Landmarks, Vec<(Nod
     let mut diverged = Vec::new();
     let Some(reference) = reference(store, shown) else { return (landmarks, diverged) };
 
-    let selected = store.entry.map(|(_, index)| index as u64);
+    let selected = store.queried_entry.map(|(_, index)| index as u64);
     let notable = checked_index(store, shown).or(messages::index(&store.playback));
     landmarks.focus = selected.or(notable.map(|index| index.0));
 
@@ -308,7 +308,7 @@ impl TableWidths {
     /// The widths for the run's longest command. In an imported log, that is the longest among the recent ones.
     fn new(store: &Store, shown: &ObservedCluster<'_>, width: f64) -> Self {
         // The names of an imported log take the place of its store.
-        let names = store.open_trace().map_or(&[][..], |trace| trace.servers());
+        let names = store.imported_trace().map_or(&[][..], |trace| trace.servers());
         let has_names = names.iter().any(|(id, name)| !is_named_by_number(*id, name));
         let name = if has_names {
             IMPORTED_NAME.min(width / 4.0)

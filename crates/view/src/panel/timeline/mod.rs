@@ -101,7 +101,7 @@ impl TimelinePanel {
         };
         let is_run = shown.world.is_some();
         let known_until = |id| {
-            let gone = store.open_trace().and_then(|it| it.gone_since(id));
+            let gone = store.imported_trace().and_then(|it| it.unknown_since(id));
             gone.map_or(seen, |it| it.min(seen))
         };
         let markers = if is_run { markers(store, window) } else { past.markers(window) };

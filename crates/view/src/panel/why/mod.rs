@@ -47,7 +47,7 @@ impl WhyPanel {
             hint: hint(store),
             shows_records: store.shows_records(),
             shows_losses: has_losses.then_some(store.layout.shows_losses),
-            wants_algorithm: store.algorithm_word().is_some(),
+            wants_algorithm: store.algorithm_option().is_some(),
             has_handlers: store.has_handlers(),
             violation,
         }

@@ -41,7 +41,7 @@ impl Store {
 
     /// `algorithm` or `algorithm.HANDLER.LINE`, unless a link opens with the same view anyway.
     #[must_use]
-    pub fn algorithm_word(&self) -> Option<String> {
+    pub fn algorithm_option(&self) -> Option<String> {
         let has_stepped = self.story.is_stepping && !self.playback.is_manual() && self.has_why();
         if !self.has_handlers() || !(has_stepped || self.story.wants_records == Some(true)) {
             return None;

@@ -58,7 +58,7 @@ impl AlgorithmView {
     /// The algorithm for a picture; none unless the user has turned to it.
     #[must_use]
     pub fn of_picture(store: &Store) -> Option<Self> {
-        store.algorithm_word()?;
+        store.algorithm_option()?;
         Some(Self::of(store)).filter(|view| !view.listings.is_empty())
     }
 

@@ -130,7 +130,7 @@ impl CardView {
                 });
             }
             (None, Some(menu)) => return Some(Self::of_cluster(store, menu)),
-            (None, None) if store.embedded.is_some() || store.composing.is_some() => return None,
+            (None, None) if store.embedded.is_some() || store.group_draft.is_some() => return None,
             (None, None) => Self::of_server(store, world.server(world.leader()?)?, Subject::Leader),
         };
         if let Some(menu) = menu

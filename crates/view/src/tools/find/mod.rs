@@ -50,8 +50,8 @@ impl Handler for Find {
         question::update::search_effect(store)
     }
 
-    fn save(&self, store: &Store) -> Option<String> {
-        question::update::latest_search_word(store)
+    fn view_option(&self, store: &Store) -> Option<String> {
+        question::update::latest_search_option(store)
     }
 }
 

@@ -76,7 +76,7 @@ pub(super) fn follow_log(store: &mut Store, does: bool) {
     }
 }
 
-/// Shows another cluster of the log that is open, by its place in [`Store::open_trace`].
+/// Shows another cluster of the log that is open, by its place in [`Store::imported_trace`].
 pub(super) fn show_cluster(store: &mut Store, position: usize) {
     change_log(store, |log| log.with(position));
 }

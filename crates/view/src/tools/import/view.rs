@@ -94,9 +94,9 @@ pub struct LogReport {
 
 impl LogReport {
     fn of(store: &Store) -> Option<Self> {
-        let trace = store.open_trace()?;
+        let trace = store.imported_trace()?;
         let language = store.language;
-        (0 < trace.records()).then(|| Self {
+        (0 < trace.record_count()).then(|| Self {
             is_guessed: trace.is_guessed(),
             diagnosis: Diagnosis::of(trace, language),
             leaders: LeaderRow::short_list(trace, language),

@@ -17,7 +17,9 @@ fn with_unit(setting: &Setting, typed: &str) -> String {
         Bounds::Duration(..) => format!("{typed}ms"),
         Bounds::Range(..) => {
             let typed = typed.replace(" to ", "..").replace(['-', '–', '~'], "..").replace(' ', "");
-            let unit = typed.trim_start_matches(|sign: char| sign.is_ascii_digit() || sign == '.');
+            let unit = typed.trim_start_matches(|character: char| {
+                character.is_ascii_digit() || character == '.'
+            });
             let unit = if unit.is_empty() { "ms" } else { unit };
             let part = |part: &str| {
                 let has_unit = part.ends_with(|last: char| last.is_ascii_alphabetic());

@@ -140,11 +140,11 @@ fn picture_file(store: &Store) -> String {
 /// A text that Markdown takes for nothing but text between its brackets.
 fn in_brackets(text: &str) -> String {
     let mut escaped = String::new();
-    for sign in text.chars() {
-        if r"\[]<>*_`~&|$".contains(sign) {
+    for character in text.chars() {
+        if r"\[]<>*_`~&|$".contains(character) {
             escaped.push('\\');
         }
-        escaped.push(sign);
+        escaped.push(character);
     }
     escaped
 }
@@ -188,7 +188,7 @@ impl Exports {
 
         // The preview draws the algorithm if that is open, or else the stage if that can show the run.
         let mut options = vec![("speed", "auto")];
-        if has_moment && store.algorithm_word().is_some() {
+        if has_moment && store.algorithm_option().is_some() {
             options.insert(0, ("panels", "algorithm,logs"));
         } else if StageSize::of(&store.scenario()).is_some() {
             options.insert(0, ("panels", "stage"));

@@ -146,7 +146,7 @@ impl Store {
 
     /// Pauses, or continues at once. After the last step, it starts again.
     fn toggle_pace(&mut self) {
-        let was_playing = self.needs_time();
+        let was_playing = self.needs_ticks();
         let Some(pace) = &mut self.story.pace else { return };
         pace.is_automatic = !was_playing;
         pace.read_ms = 0.0;

@@ -18,7 +18,7 @@ const MAX_ENTRIES_AT_ONCE: usize = 80;
 impl Analysis {
     /// The answers to show now. If the store defers its work, a large table has only those that the last key left true.
     pub(super) fn shown(store: &Store, editor: &Editor) -> Option<Rc<Self>> {
-        match &store.table_answers {
+        match &store.table_analysis {
             Some(last) if last.is_for(editor, store.language) => Some(Rc::clone(last)),
             Some(last) if Self::is_deferred(store, editor) => {
                 Some(Rc::new(last.interim(editor, store.language)))
@@ -29,7 +29,7 @@ impl Analysis {
 
     /// True if the answers are outdated, and the new ones wait for the paint.
     pub(super) fn is_deferred(store: &Store, editor: &Editor) -> bool {
-        let Some(last) = &store.table_answers else { return false };
+        let Some(last) = &store.table_analysis else { return false };
         let entries: usize = editor.rows().iter().map(|row| row.entries.len()).sum();
         store.toolbox.defers_work
             && entries > MAX_ENTRIES_AT_ONCE

@@ -28,12 +28,12 @@ impl Handler for Table {
         // An entry that is asked about opens a tool, which takes the focus.
         let was_open = store.drawer.tool == Some(Tool::Find);
         update::edit(store, edit);
-        (!was_open && store.entry.is_some()).then_some(Effect::Focus(FocusTarget::Drawer))
+        (!was_open && store.queried_entry.is_some()).then_some(Effect::Focus(FocusTarget::Drawer))
     }
 
     fn after_message(&self, store: &mut Store) -> Option<Effect> {
         if !self.has_work(store) {
-            store.table_answers = store.editor.as_ref().and_then(|it| Analysis::shown(store, it));
+            store.table_analysis = store.editor.as_ref().and_then(|it| Analysis::shown(store, it));
         }
         None
     }
@@ -44,7 +44,7 @@ impl Handler for Table {
 
     fn resume_work(&self, store: &mut Store) {
         let analysis = store.editor.as_ref().and_then(|editor| Analysis::of(store, editor));
-        store.table_answers = analysis.map(Rc::new);
+        store.table_analysis = analysis.map(Rc::new);
     }
 }
 

@@ -151,8 +151,8 @@ fn open_editor(store: &mut Store) {
     store.player.pause();
     store.dialogs.close();
     store.selected.clear();
-    store.entry = None;
-    store.composing = None;
+    store.queried_entry = None;
+    store.group_draft = None;
     store.drawer.tool = None;
 }
 
@@ -161,8 +161,8 @@ fn ask_about(store: &mut Store, server: NodeId, index: usize) {
     let world = store.timeline().world();
     let length = world.server(server).map_or(0, |it| it.node().log().last_index().0 as usize);
     let is_valid = if length == 0 { index == 0 } else { (1..=length).contains(&index) };
-    let is_selected = store.entry == Some((server, index));
-    store.entry = if is_valid && !is_selected { Some((server, index)) } else { None };
+    let is_selected = store.queried_entry == Some((server, index));
+    store.queried_entry = if is_valid && !is_selected { Some((server, index)) } else { None };
     store.open_questions();
 }
 
@@ -172,7 +172,7 @@ fn show_claim(store: &mut Store, claim: Claim) {
     let Ok(question) = LogQuestions::of(edited.as_ref().unwrap_or(store.timeline())) else {
         return;
     };
-    let entry = store.editor.as_ref().map(|it| it.cursor).or(store.entry);
+    let entry = store.editor.as_ref().map(|it| it.cursor).or(store.queried_entry);
     let Some(entry) = entry else { return };
     let Some(scenario) = witness_scenario(store, &question, claim, entry) else { return };
     // The history of a table starts from empty logs, and an edited table is another start.

@@ -111,5 +111,5 @@ fn replay_moment(store: &mut Store) {
     let mut playback = store.playback.corrected(correction);
     playback.seek_at_once(store.playback.now());
     store.replace(playback);
-    store.window_shows_now();
+    store.scroll_window_to_now();
 }

@@ -38,7 +38,7 @@ fn a_partition_needs_a_server_on_each_side() {
     make(&mut store);
     let page = Page::of_one_run(&store);
     assert_eq!(page.run.cluster.groups.len(), 2);
-    assert_eq!(page.run.cluster.composing, None);
+    assert_eq!(page.run.cluster.group_picker, None);
     store.dispatch(Msg::Act(LinkAction::Heal().into()));
     assert!(Page::of_one_run(&store).run.cluster.groups.is_empty());
 }
@@ -144,9 +144,9 @@ fn servers_are_put_into_any_number_of_groups() {
     let mut store = led();
     store.dispatch(Msg::Compose(ComposeKind::Partition));
     let groups = |store: &Store| -> Vec<String> {
-        let composing =
-            Page::of_one_run(store).run.cluster.composing.clone().map_or(vec![], |it| it.parts);
-        composing.iter().map(ToString::to_string).collect()
+        let draft =
+            Page::of_one_run(store).run.cluster.group_picker.clone().map_or(vec![], |it| it.parts);
+        draft.iter().map(ToString::to_string).collect()
     };
     let press = |store: &mut Store, number| store.dispatch(Msg::MoveToNextGroup(server(number)));
     press(&mut store, 4);
@@ -162,7 +162,7 @@ fn servers_are_put_into_any_number_of_groups() {
     assert_eq!(groups(&store), ["S1 S2", "S4 S5", "S3"]);
     make(&mut store);
     let page = Page::of_one_run(&store);
-    assert_eq!((page.run.cluster.groups.len(), page.run.cluster.composing.clone()), (3, None));
+    assert_eq!((page.run.cluster.groups.len(), page.run.cluster.group_picker.clone()), (3, None));
     // Without a partition, what is dragged begins one.
     store.dispatch(Msg::Act(LinkAction::Heal().into()));
     store.dispatch(Msg::Drag(server(2), Some(server(1))));
@@ -181,8 +181,8 @@ fn the_second_digit_of_two_takes_back_what_the_first_did() {
     store.dispatch(Msg::MoveToNextGroup(server(2)));
     store.dispatch(Msg::MoveToNextGroup(server(1)));
     store.dispatch(Msg::ReplaceLastMove(server(12)));
-    let composing = Page::of_one_run(&store).run.cluster.composing.clone().unwrap();
-    assert_eq!(composing.parts[1].to_string(), "S2 S12");
+    let draft = Page::of_one_run(&store).run.cluster.group_picker.clone().unwrap();
+    assert_eq!(draft.parts[1].to_string(), "S2 S12");
 }
 
 #[test]
@@ -203,7 +203,7 @@ fn a_server_goes_from_voting_to_listening_to_no_member_and_back_while_members_ar
     let mut store = led();
     store.dispatch(Msg::Compose(ComposeKind::Members));
     let parts =
-        |store: &Store| Page::of_one_run(store).run.cluster.composing.clone().map(|it| it.parts);
+        |store: &Store| Page::of_one_run(store).run.cluster.group_picker.clone().map(|it| it.parts);
     let told = |store: &Store| {
         parts(store).unwrap().iter().map(ToString::to_string).collect::<Vec<_>>().join(" | ")
     };

@@ -61,7 +61,14 @@ fn visited_again(store: &Store) -> Store {
 
 /// The only action that the selection allows.
 fn made(store: &Store) -> view::panel::Item {
-    Page::of_one_run(store).run.cluster.composing.clone().expect("it is composed").actions.remove(0)
+    Page::of_one_run(store)
+        .run
+        .cluster
+        .group_picker
+        .clone()
+        .expect("it is composed")
+        .actions
+        .remove(0)
 }
 
 fn can_make(store: &Store) -> bool {

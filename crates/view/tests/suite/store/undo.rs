@@ -105,8 +105,8 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
         down.map(|one| one.id.to_string()).collect::<Vec<_>>().join(" ")
     };
     let item = |store: &Store, key: &str| {
-        let composer = Page::of_one_run(store).run.cluster.composing.clone().unwrap();
-        composer.actions.into_iter().find(|item| item.key == key)
+        let picker = Page::of_one_run(store).run.cluster.group_picker.clone().unwrap();
+        picker.actions.into_iter().find(|item| item.key == key)
     };
     store.dispatch(Msg::Compose(ComposeKind::Servers));
     assert_eq!(item(&store, "c"), None, "nobody is chosen");
@@ -121,7 +121,7 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
     let before = Page::of_one_run(&store).chrome.header.engine.clone();
     store.dispatch(item(&store, "c").unwrap().message);
     assert_eq!(downs(&store), "S2 S4");
-    assert_eq!(Page::of_one_run(&store).run.cluster.composing, None);
+    assert_eq!(Page::of_one_run(&store).run.cluster.group_picker, None);
 
     // An action that is impossible for some servers is done to the others.
     store.dispatch(Msg::Compose(ComposeKind::Servers));

@@ -12,7 +12,7 @@ use scenario::text;
 use sim::RoleKind;
 
 /// The radius from which the name is set as a heading.
-const LARGE: f64 = 34.0;
+const MIN_LARGE_RADIUS: f64 = 34.0;
 /// The radius from which the term has room below the name.
 const MIN_RADIUS_WITH_TERM: f64 = 15.0;
 /// The most servers that show their terms.
@@ -41,11 +41,11 @@ impl ServerLayout<'_> {
         let server = self.server;
         let scale = self.ring.radius / BASE_RADIUS;
         let is_candidate = matches!(server.role, RoleKind::Candidate | RoleKind::PreCandidate);
-        let font = if self.ring.radius >= LARGE { Font::HEADING } else { Font::TEXT };
+        let font = if self.ring.radius >= MIN_LARGE_RADIUS { Font::HEADING } else { Font::TEXT };
 
         let mut shapes = Vec::new();
         let mut baseline = if is_candidate { -4.0 } else { -1.0 };
-        if let Some(sign) = self.sign() {
+        if let Some(sign) = self.status_icon() {
             baseline = 3.0 * scale.min(1.0) - 1.0;
             let y = baseline - font.size - 3.0 * scale;
             shapes.push(sign.at(Point::new(0.0, y)).scaled(0.7 * scale));
@@ -60,7 +60,7 @@ impl ServerLayout<'_> {
     }
 
     /// The sign above the name, around the origin.
-    fn sign(&self) -> Option<Shape> {
+    fn status_icon(&self) -> Option<Shape> {
         let server = self.server;
         if server.refuses_to_start {
             Some(Shape::path("M-5-5h10v10h-10Z").fill(Colour::Danger).marked(Mark::Stopped))

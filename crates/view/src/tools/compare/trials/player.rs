@@ -12,7 +12,7 @@ use sim::{Duration, Time};
 
 impl Store {
     /// Opens the Compare tool with many runs, if some of these words of an address are its options.
-    pub(crate) fn show_trial_words(&mut self, words: &[String]) {
+    pub(crate) fn show_trial_options(&mut self, words: &[String]) {
         let mut options = words.to_vec();
         options.retain(|word| ViewOption::Study.matches(word));
 
@@ -37,7 +37,7 @@ impl Store {
     }
 
     /// The words of a shared link. That of an open trial shows the trial, and not a study of it.
-    pub(crate) fn trial_words(&self) -> Vec<String> {
+    pub(crate) fn trial_options(&self) -> Vec<String> {
         let trials = &self.compare.trials;
         let mut words = Vec::new();
         if self.drawer.tool == Some(Tool::Compare) && trials.origin.is_none() {

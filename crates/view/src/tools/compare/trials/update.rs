@@ -172,7 +172,7 @@ fn return_to_origin(store: &mut Store) {
         Some(playback) => {
             store.replace(playback);
             store.show_notes();
-            store.window_shows_now();
+            store.scroll_window_to_now();
         }
         None => store.open_fragment(&origin.fragment),
     }

@@ -9,7 +9,7 @@ use sim::Timeline;
 use sim_search::{Goal, LogQuestions, LossAnswer, Unsupported, is_safely_committed};
 
 fn selected_command(store: &Store) -> Option<String> {
-    let (id, index) = store.entry?;
+    let (id, index) = store.queried_entry?;
     let index = Index(index as u64);
     let node = store.timeline().world().server(id)?.node();
     Some(entry::label(node, index, &node.log().entry(index)?.payload, ToString::to_string))
@@ -27,7 +27,7 @@ impl Answers {
         }
 
         let about = |entry| Self::in_run(store.timeline(), entry, store.language);
-        let (answers, goals) = store.entry.map(about).unwrap_or_default();
+        let (answers, goals) = store.queried_entry.map(about).unwrap_or_default();
         let searches = goals.into_iter().chain([SAFETY]).map(|it| SearchView::of(store, it));
         Self { searches: searches.collect(), command: selected_command(store), ..answers }
     }

@@ -13,12 +13,12 @@ pub enum SearchMsg {
     Open,
     /// Starts a search, or continues it with more time.
     Start(Goal),
-    /// Starts the search that a word of an address names. With `is_typed`, a word that names none is an error.
-    Resume {
+    /// Starts the search that a word of an address names. With `is_from_address_bar`, a word that names none is an error.
+    StartFromAddress {
         /// The word, such as `search.loss`.
-        word: String,
+        option: String,
         /// True if the word comes from an address, and not from the browser's history.
-        is_typed: bool,
+        is_from_address_bar: bool,
     },
     /// Stops the search, also if its thread has died.
     Stop,
@@ -33,7 +33,7 @@ pub enum SearchMsg {
 impl SearchMsg {
     pub(crate) const fn class(&self) -> MsgClass {
         match self {
-            Self::Resume { .. } | Self::Stop => RUN,
+            Self::StartFromAddress { .. } | Self::Stop => RUN,
             Self::Open | Self::Start(_) => RUN.draft(),
             Self::Progress(..) => RUN.background(),
             Self::Play(_) | Self::Figure8(_) => OPENS,
@@ -66,14 +66,14 @@ pub(crate) struct Searches {
     /// The number of the latest search, while it runs.
     pub(crate) running: Option<u32>,
     /// The number of the search that the browser runs.
-    pub(crate) sent: Option<u32>,
+    pub(crate) worker_search: Option<u32>,
     /// The number of searches so far.
     pub(crate) count: u32,
 }
 
 impl Searches {
     /// Forgets the answers unless they are about this moment.
-    pub(crate) fn follow(&mut self, moment: Moment) {
+    pub(crate) fn reset_if_moved(&mut self, moment: Moment) {
         if self.moment.replace(moment) != Some(moment) {
             self.all.clear();
             self.running = None;
@@ -82,7 +82,7 @@ impl Searches {
 
     /// The state for another run.
     pub(crate) fn for_another_run(self) -> Self {
-        Self { sent: self.sent, count: self.count, ..Self::default() }
+        Self { worker_search: self.worker_search, count: self.count, ..Self::default() }
     }
 
     pub(crate) fn of(&self, goal: Goal) -> Option<&Search> {

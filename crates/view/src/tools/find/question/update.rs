@@ -38,7 +38,7 @@ pub(crate) fn handle_search(store: &mut Store, msg: SearchMsg) -> Option<Effect>
             return Some(Effect::Focus(FocusTarget::Drawer));
         }
         SearchMsg::Start(goal) => start_search(store, goal),
-        SearchMsg::Resume { word, is_typed } => {
+        SearchMsg::StartFromAddress { option: word, is_from_address_bar: is_typed } => {
             if !start_named(store, &word) && is_typed {
                 store.notices.show(Notice::BadViewOption(word));
             }
@@ -79,11 +79,15 @@ fn start_search(store: &mut Store, goal: Goal) {
 
 fn follow_searches(store: &mut Store) {
     let timeline = store.timeline();
-    store.searches.follow((store.undo_history.revision, timeline.current(), timeline.record()));
+    store.searches.reset_if_moved((
+        store.undo_history.revision,
+        timeline.current(),
+        timeline.record(),
+    ));
 }
 
 /// The word of the latest search that the tool shows.
-pub(crate) fn latest_search_word(store: &Store) -> Option<String> {
+pub(crate) fn latest_search_option(store: &Store) -> Option<String> {
     if store.drawer.tool != Some(Tool::Find) {
         return None;
     }
@@ -121,7 +125,8 @@ pub(crate) fn search_effect(store: &mut Store) -> Option<Effect> {
     follow_searches(store);
     store.searches.running.take_if(|_| store.drawer.tool != Some(Tool::Find));
     let running = store.searches.running;
-    (core::mem::replace(&mut store.searches.sent, running) != running).then(|| search_task(store))
+    (core::mem::replace(&mut store.searches.worker_search, running) != running)
+        .then(|| search_task(store))
 }
 
 fn search_task(store: &Store) -> Effect {
@@ -142,7 +147,7 @@ fn search_figure_8(store: &mut Store, is_later: bool) {
     store.open_run(OpenRequest::scenario(Scenario { title, script, end, ..Scenario::default() }));
     store.enter(Screen::Lab);
     store.seek(end);
-    store.entry = NodeId::new(1).map(|id| (id, 2));
+    store.queried_entry = NodeId::new(1).map(|id| (id, 2));
     store.open_questions();
     // The logs decide at (c). At (e) the leader does not know yet that the entry is safe.
     start_named(store, "search.loss");

@@ -2,7 +2,7 @@
 
 use crate::panel::menu::Item;
 use crate::state::choice::ComposeKind;
-use crate::state::groups::Composing;
+use crate::state::groups::GroupDraft;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use raft::{NodeId, NodeSet};
@@ -11,7 +11,7 @@ use sim::{Action, LinkAction, MemberAction, ServerAction};
 
 /// A selection of several servers.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Composer {
+pub struct GroupPicker {
     /// The purpose of the selection.
     pub kind: ComposeKind,
     /// The parts, of which a server is in one.
@@ -22,10 +22,10 @@ pub struct Composer {
     pub actions: Vec<Item>,
 }
 
-type OfServer = fn(NodeId) -> ServerAction;
+type MakeAction = fn(NodeId) -> ServerAction;
 
 /// The actions on several servers at once: the key, the verb, the action, and whether it does harm.
-const GROUP_ACTIONS: [(&str, &str, OfServer, bool); 5] = [
+const GROUP_ACTIONS: [(&str, &str, MakeAction, bool); 5] = [
     ("c", "crash", ServerAction::Crash, true),
     ("r", "restart", ServerAction::Restart, false),
     ("z", "pause", ServerAction::Pause, false),
@@ -33,26 +33,26 @@ const GROUP_ACTIONS: [(&str, &str, OfServer, bool); 5] = [
     ("W", "wipe", ServerAction::Wipe, true),
 ];
 
-impl Composer {
-    pub(crate) fn kind(store: &Store) -> Option<Self> {
-        let composing = store.composing.as_ref()?;
+impl GroupPicker {
+    pub(crate) fn of(store: &Store) -> Option<Self> {
+        let draft = store.group_draft.as_ref()?;
         let language = store.language;
-        let (hint, makes) = match composing {
-            Composing::Partition(groups) => {
+        let (hint, items) = match draft {
+            GroupDraft::Partition(groups) => {
                 let action = LinkAction::Partition(groups.groups().to_vec()).into();
                 let cut = item(store, text!(language, "cut"), "Enter", vec![action]);
                 (text!(language, "partition-hint"), vec![Item { is_harmful: true, ..cut }])
             }
-            Composing::Members(groups) => {
+            GroupDraft::Members(groups) => {
                 let action = MemberAction::SetMembers(groups.members()).into();
                 let change = item(store, text!(language, "change"), "Enter", vec![action]);
                 (text!(language, "members-hint"), vec![change])
             }
-            Composing::Servers(groups) => {
+            GroupDraft::Servers(groups) => {
                 (text!(language, "selection-hint"), group_actions(store, groups.selected()))
             }
         };
-        Some(Self { kind: composing.of(), parts: composing.parts(), hint, actions: makes })
+        Some(Self { kind: draft.of(), parts: draft.parts(), hint, actions: items })
     }
 
     /// The message for this key.
@@ -67,7 +67,7 @@ impl Composer {
 /// five reasons have no room.
 fn group_actions(store: &Store, chosen: NodeSet) -> Vec<Item> {
     let world = store.timeline().world();
-    let offer = |&(key, id, action, is_harm): &(&'static str, &str, OfServer, bool)| {
+    let offer = |&(key, id, action, is_harm): &(&'static str, &str, MakeAction, bool)| {
         let actions = chosen.iter().map(|id| action(id).into());
         let can: Vec<Action> = actions.filter(|one| world.allows(one).is_ok()).collect();
         let label = store.language.part("action", id, 0);
