@@ -32,7 +32,7 @@
 //! or run was guessed. A check that depends on a guess (an `Assumption`) yields only a warning.
 //!
 //! The diagnosis starts from `findings.rs`, which groups the symptoms that lines state, with or without
-//! roles. `outage.rs` adds the leaderless periods, and `status.rs` combines the servers' last reports.
+//! roles. `outages.rs` adds the leaderless periods, and `status.rs` combines the servers' last reports.
 //! `diagnosis` then ranks the causes, and lists the servers.
 //!
 //! `export` reduces a log to the lines that were read, for others to open.

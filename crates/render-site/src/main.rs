@@ -1,5 +1,5 @@
-//! `course FOLDER [URL]` adds the course's static pages to a built playground, and `course FOLDER --only NAME` writes
-//! one article again. `cargo xtask build` and `cargo xtask serve` run it.
+//! `render-site FOLDER [URL]` adds the course's static pages to a built playground, and `render-site FOLDER --only NAME`
+//! writes one article again. `cargo xtask build` and `cargo xtask serve` run it.
 
 use render_site::{build, rebuild};
 use std::path::Path;

@@ -213,6 +213,29 @@ fn a_field_on_disk_survives_a_crash_once_its_event_is_synced_and_a_variable_neve
 }
 
 #[test]
+fn an_object_on_disk_gets_its_class_again_if_that_is_declared_at_the_top_level() {
+    let class = "class Counter { count = 0; next() { return ++this.count } }";
+    let restart = |declaration: &str, value: &str| {
+        let field = format!("disk: {{ counter: {value},");
+        let code = format!("{declaration}\n{}", edited(SERVER, "disk: {", &field));
+        let code =
+            edited(&code, "this.votes = [", "console.log(this.counter.next()); this.votes = [");
+        let run = run(
+            "at 10ms timeout S1\nat 30ms crash S1\nat 31ms restart S1\nat 32ms timeout S1\nend 32ms",
+        );
+        let session = Session::new(&code).unwrap();
+        scenario::play(&Scenario { script: session.script(&run.script), ..run }).world
+    };
+
+    let world = restart(class, "new Counter()");
+    assert_eq!(&*world.console()[1].value, "2");
+
+    let world = restart(&format!("const make = () => new ({class})()"), "make()");
+    let error = &world.program_faults()[0].value.message;
+    assert!(error.starts_with("Cannot read a Counter from disk."), "{error}");
+}
+
+#[test]
 fn a_branch_from_the_past_is_the_run_that_its_script_gives() {
     let names = ["private-fields.js", "top-level-state.js", "factory-closure.js", "store-map.js"];
     for (name, code) in files("servers").iter().filter(|it| names.contains(&it.0.as_str())) {

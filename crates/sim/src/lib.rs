@@ -27,14 +27,14 @@
 //! Its folders, from the top layer down:
 //!
 //! - `table` decides whether initial logs can occur.
-//! - `play` runs scripts, and seeks in them.
+//! - `play` has the world and its step, runs scripts, and seeks in them.
 //! - `records` derives the history and the story of a run.
-//! - `act` defines the user's actions.
-//! - `cluster` has the world and its step.
+//! - `action` defines the user's actions.
+//! - `cluster` has the state of a world, and performs the effects of its servers.
 //! - `check` checks the safety properties.
 //! - `server` and `client` are the simulated processes.
 //! - `network` has the links, and `machine` the replicated state machine.
-//! - `settings` has the settings and the profiles.
+//! - `settings` has the settings, the sites and the initial logs.
 //!
 //! # Invariants
 //!

@@ -48,8 +48,17 @@ fn the_runs_reach_every_action_every_setting_and_both_targets() {
         assert_eq!(run.actions_done(), script.actions.len());
         between += script.actions.iter().filter(|action| 0 < action.events_before).count();
     }
-    assert!(10 < between, "{between} acts between two things at one microsecond");
-    let events = ["Deliver", "Hold", "Lose", "Sync", "Timeout", "Trouble", "Patience", "Batch"];
+    assert!(10 < between, "{between} actions between two things at one microsecond");
+    let events = [
+        "Deliver",
+        "Hold",
+        "Lose",
+        "Sync",
+        "Timeout",
+        "RandomFault",
+        "ClientTimeout",
+        "BatchTimeout",
+    ];
     let targets =
         Action::verbs().filter(|verb| verb.operands.contains(&OperandKind::Target)).count();
     assert_eq!(reached.len(), events.len() + Action::verbs().count() + targets, "{reached:?}");
@@ -63,7 +72,7 @@ fn name(input: &WorldInput) -> String {
         let name = format!("{input:?}");
         return name.split(['(', ')']).nth(1).unwrap_or_default().to_owned();
     };
-    let (verb, values) = action.verb_and_operands().expect("every act has a verb");
+    let (verb, values) = action.verb_and_operands().expect("every action has a verb");
     let to =
         if values.contains(&OperandValue::Target(Target::Leader)) { " to the leader" } else { "" };
     format!("{}{to}", verb.id())

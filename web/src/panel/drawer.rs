@@ -29,11 +29,11 @@ pub(crate) const fn button_of(tool: Tool) -> &'static str {
 
 /// The tools as buttons of the bar.
 ///
-/// `refusal_text` is the reason why none can be used.
+/// `refusal` is the reason why none can be used.
 pub(crate) fn tools(
     offered: &[Tool],
     open: Option<Tool>,
-    why_not: Option<&'static str>,
+    refusal: Option<&'static str>,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
@@ -51,8 +51,8 @@ pub(crate) fn tools(
                 data-name={button_of(first)}
                 class={classes!("plain", "tool", shown.map(|_| "is-open"))}
                 aria-pressed={shown.is_some().to_string()}
-                disabled={why_not.is_some()}
-                title={why_not}
+                disabled={refusal.is_some()}
+                title={refusal}
                 onclick={on_click(dispatch, Msg::OpenTool(shown.unwrap_or(first)))}
             >
                 { name }

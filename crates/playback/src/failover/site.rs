@@ -65,7 +65,7 @@ impl Plan {
                 continue;
             }
 
-            // In the user's run, `all_servers` did not include the servers that were added later.
+            // In the user's run, `all` did not include the servers that were added later.
             for from in initial.iter() {
                 for to in initial.iter().filter(|to| *to != from && links.covers(from, *to)) {
                     actions.push(timed(

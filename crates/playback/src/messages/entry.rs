@@ -3,7 +3,7 @@
 use raft::{Change, Configuration, Index, MemberChange, Node, Payload};
 use sim::{Command, EntryContent};
 
-/// The content of the entry at this index; `texts` formats commands.
+/// The content of the entry at this index; `describe` formats commands.
 #[must_use]
 pub fn label(
     node: &Node,

@@ -160,7 +160,7 @@ pub(super) fn counts(world: &World) -> String {
     clauses.collect::<Vec<_>>().join("; ")
 }
 
-/// A row for each read, and for each other request that did not simply succeed.
+/// A row for each read, and for each completed write or change that did not simply succeed.
 pub(super) fn results(world: &World, narrator: &Narrator<'_>, language: Language) -> String {
     let requests = deciding_attempts(world);
     let mut text = String::new();

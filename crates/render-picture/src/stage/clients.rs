@@ -11,8 +11,9 @@ use view::stage::measures::figure::CLIENTS_HEIGHT;
 use view::stage::{ClientCard, Clients};
 
 const CARD_HEIGHT: f64 = 36.0;
-/// The space between a card's border and its text, and between two cards.
+/// The space between a card's border and its text.
 const PADDING: f64 = 8.0;
+/// The space between two cards.
 const GAP: f64 = 3.0;
 /// The room for the sign of a client.
 const ICON: f64 = 22.0;

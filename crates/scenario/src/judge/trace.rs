@@ -23,7 +23,7 @@ use sim::{ClientOperation, Server, ServerAction, Time, WatchEvent, World};
 const TIME_WIDTH: usize = 14;
 /// The column of the reasons, after the time and the server.
 const REASON_INDENT: usize = TIME_WIDTH + 5;
-/// The maximum width of reasons and consequences.
+/// The widths to which reasons and consequences are padded.
 const REASON_WIDTH: usize = 50;
 const CONSEQUENCE_WIDTH: usize = 35;
 

@@ -4,7 +4,7 @@
 //! where a line may break. All languages and lessons are compiled in, except in the page, which enables the feature
 //! `fetched-texts`. There, an English text that code names is in the download of that code.
 //!
-//! A missing text cannot ship. The compiler checks each key in `add_text!` and `key!`, and `build.rs` that all languages
+//! A missing text cannot ship. The compiler checks each key in `text!` and `key!`, and `build.rs` that all languages
 //! have the same keys and parts, with no empty text. Texts that belong to a table row, such as a rule or an
 //! exercise step, are looked up by the row's id. An unknown id fails the native tests (the feature
 //! `checked-texts`), and gives a placeholder that fails the browser tests.

@@ -118,7 +118,7 @@ impl Names<'_> {
             .with_hint(phrase!("hint-sites", sites = sites.join(", ")))
     }
 
-    /// `home S5` or `all_servers`, up to the end of the line.
+    /// `home S5` or `all`, up to the end of the line.
     fn list(self, words: &mut Words<'_>) -> Result<NodeSet, ParseError> {
         let servers = if words.take("all") { self.servers } else { self.group(words)? };
         words.end().map(|()| servers)
@@ -217,7 +217,7 @@ impl Names<'_> {
             .collect())
     }
 
-    /// The servers at both ends of `home->all`, and true for both directions. `all_servers` is every other server.
+    /// The servers at both ends of `home->all`, and true for both directions. `all` is every other server.
     fn ends(self, text: &str) -> Option<(NodeSet, NodeSet, bool)> {
         let text: String = text.replace('↔', "<->").replace('→', "->");
         let both = text.contains("<->");

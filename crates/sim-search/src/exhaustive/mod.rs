@@ -4,10 +4,10 @@
 //! delivered. From the top layer down:
 //!
 //! - `search` tries the bounds that the `bound_schedule` chooses, and has `replay` confirm each path in the simulator;
-//! - `pass` searches within fixed `bounds`, and keeps its states in a `store`;
+//! - `pass` searches within fixed `bounds`, and keeps its states in `model/store`;
 //! - `model` has the states and their steps, and applies the `reductions`;
-//! - `tables` numbers servers and messages, so that the core runs once for each server state and input;
-//! - `replica` is one server with its disk and timers, and `start` prepares them from a moment of a run.
+//! - `model/tables` numbers servers and messages, so that the core runs once for each server state and input;
+//! - `model/replica` is one server with its disk and timers, and `start` prepares them from a moment of a run.
 
 pub(crate) mod bound_schedule;
 pub(crate) mod bounds;

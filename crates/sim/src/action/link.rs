@@ -107,9 +107,13 @@ impl LinkAction {
     }
 }
 
-/// True if `fact_holds` holds for any of these links.
-fn any(cluster: &Cluster, links: LinkSelector, is_so: impl Fn((NodeId, NodeId)) -> bool) -> bool {
-    links.among(cluster.all_servers()).any(is_so)
+/// True if `predicate` holds for any of these links.
+fn any(
+    cluster: &Cluster,
+    links: LinkSelector,
+    predicate: impl Fn((NodeId, NodeId)) -> bool,
+) -> bool {
+    links.among(cluster.all_servers()).any(predicate)
 }
 
 fn partition_of(cluster: &Cluster, groups: &[NodeSet]) -> Result<Partition, Refusal> {

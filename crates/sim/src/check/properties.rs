@@ -28,7 +28,7 @@ struct Committed {
     /// The operation, unless a snapshot had replaced it. In Paxos, a later leader writes the same one again in its
     /// own term.
     operation: Option<Payload>,
-    /// The term of `by` when it applied the entry.
+    /// The term of `server` when it applied the entry.
     learned_in: Term,
     /// The first server that applied the entry.
     server: NodeId,

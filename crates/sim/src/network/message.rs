@@ -37,7 +37,6 @@ impl MessageId {
     }
 }
 
-/// `S1->S2 #12`, or of a copy `S1->S2 copy#3`. The number 0, for the oldest message, is not written.
 impl MessageId {
     /// The name with this arrow between its servers: `S1 → S2 #3`.
     #[must_use]
@@ -51,6 +50,7 @@ impl MessageId {
     }
 }
 
+/// `S1->S2 #12`, or of a copy `S1->S2 copy#3`. The number 0, for the oldest message, is not written.
 impl fmt::Display for MessageId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.with_arrow("->").fmt(f)
@@ -115,7 +115,7 @@ impl InFlight {
 /// Into which groups the network has fallen apart.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Partition {
-    /// None while it is whole.
+    /// Empty while it is whole.
     groups: Vec<NodeSet>,
 }
 

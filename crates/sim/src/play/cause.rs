@@ -284,7 +284,7 @@ impl CausalChain {
     /// The maximum number of steps in an explanation, apart from forced recoveries and edits. Routine ones are dropped
     /// first, and then the earliest, but no essential one.
     pub const MAX_STEPS: usize = 12;
-    /// The maximum number of records before the break that are searched.
+    /// The maximum number of records before the violation that are searched.
     pub(crate) const MAX_RECORDS: u64 = 200_000;
 
     /// The servers whose entries matter: those that the violation names, and for a property about

@@ -40,7 +40,7 @@ pub struct TimedAction {
 }
 
 impl Script {
-    /// Adds `cue` where its moment puts it, after those of the same moment.
+    /// Adds the action where its moment puts it, after those of the same moment.
     pub fn insert(&mut self, timed: TimedAction) {
         let position = self.actions.partition_point(|other| {
             (other.at, other.events_before) <= (timed.at, timed.events_before)
@@ -109,7 +109,7 @@ impl Run {
         self.wait_until(time.min(next_event).min(action));
     }
 
-    /// True if `cue` comes before the world's next event at `next_event`.
+    /// True if the action comes before the world's next event, which is at this time.
     fn is_before(&self, timed: &TimedAction, next_event: Time) -> bool {
         let ties = if self.world.now() == next_event { self.ties } else { 0 };
         timed.at < next_event || timed.at == next_event && timed.events_before <= ties

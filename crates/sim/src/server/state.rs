@@ -78,7 +78,7 @@ pub struct Running {
 }
 
 /// A stopped process that still exists. Messages wait on the network
-/// ([`LossAnswer::Held`](crate::Fate::Waits)), and timers expire when it resumes.
+/// ([`Delivery::Held`](crate::Delivery::Held)), and timers expire when it resumes.
 #[derive(Clone, Debug)]
 pub struct Frozen {
     /// Since when.

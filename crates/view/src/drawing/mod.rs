@@ -11,7 +11,7 @@
 //! | log table | `panel/logs`, `drawing/logs` | the indexes of each column, and the `CellMark`s of each cell | `panel/logs/table.rs` | `logs` |
 //! | its lanes | `panel/logs/lanes.rs`, `drawing/logs/lanes` | a line of `Shape`s below each row | `panel/shape.rs` | `shape.rs` |
 //! | algorithm | `panel/listing.rs`, `drawing/listing.rs` | its lines and values, and for pictures their `Shape`s | `tools/algorithm` | `shape.rs` |
-//! | stage | `stage/drawing.rs` | closed lists of marks | `scene.rs` | `stage` |
+//! | stage | `stage/drawing.rs` | closed lists of marks | `scene` | `stage` |
 //!
 //! Invariant: the page and its picture paint the same shapes (`web/tests/pictures.test.mjs`).
 

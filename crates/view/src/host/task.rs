@@ -38,7 +38,7 @@ pub struct TaskView {
     pub status: String,
     /// True from the end of a winning turn to the next click.
     pub won: bool,
-    /// True if `sentence` is about a wrong choice or a dead end.
+    /// True if `status` is about a wrong choice or a dead end.
     pub missed: bool,
     /// True if no three further clicks win, so that the reader should start again.
     pub stuck: bool,

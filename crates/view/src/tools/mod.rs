@@ -1,7 +1,8 @@
 //! The tools: everything that the first frame of a link, a lesson or an embed does not need.
 //!
-//! Each has a folder with its state, its messages, its update and its view model. The player may use a tool's `state.rs`,
-//! its `player.rs` and its types; it reaches the rest only through the tool's `Handler` and its function `add_view`.
+//! Each has a folder with its view model and, if it has any, its state, messages and update. The player may use a
+//! tool's `state.rs`, its `player.rs` and its types; it reaches the rest only through the tool's `Handler` and its
+//! function `add_view`.
 //!
 //! The constructors of `Store` install all tools. The page starts with none: a message for an absent tool
 //! waits, `Store::missing_tools` names the download, and `Store::install` returns the waiting messages.

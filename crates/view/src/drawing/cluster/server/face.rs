@@ -1,4 +1,4 @@
-//! The inside of a server: the sign of its role, its name, its term, and a candidate's votes.
+//! The inside of a server: the icon of its role or status, its name, its term, and a candidate's votes.
 //!
 //! Text keeps its size. A smaller server drops the word "term", then the term, then the letter of its name.
 
