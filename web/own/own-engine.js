@@ -1,4 +1,4 @@
-// QuickJS in WebAssembly, for `crates/sim-js/src/engine/browser.rs`. A program in it has no function of the browser:
+// QuickJS in WebAssembly, for `crates/sim-user-server/src/engine/browser.rs`. A program in it has no function of the browser:
 // texts go in, and texts come out.
 
 /** All built-ins: no selection includes BigInt. The runtime removes those that would break replay. */

@@ -60,7 +60,7 @@ export default [
     },
   },
   {
-    files: ['crates/sim-js/{exercises/*,src/server,tests/servers/*}.js'],
+    files: ['crates/sim-user-server/{exercises/*,src/server,tests/servers/*}.js'],
     languageOptions: {
       globals: { each: 'readonly', restartElectionTimer: 'readonly', send: 'readonly', server: 'readonly', structuredClone: 'readonly', module: 'readonly' },
     },

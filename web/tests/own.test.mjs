@@ -287,7 +287,7 @@ test('console output and an exception show in the exercise and in the lab', asyn
 test('the built-ins that raft-lab has work in the page too', async (t) => {
   const { page, press, says } = await open(t, '#own/all');
   for (const name of ['private-fields', 'top-level-state', 'commit-on-all', 'durable-commit', 'factory-closure', 'immutable-log', 'sticky-follower']) {
-    await page.locator('[type=file]').setInputFiles(fileURLToPath(new URL(`../../crates/sim-js/tests/servers/${name}.js`, import.meta.url)));
+    await page.locator('[type=file]').setInputFiles(fileURLToPath(new URL(`../../crates/sim-user-server/tests/servers/${name}.js`, import.meta.url)));
     await says('But that was only one run');
     await press('Start over');
   }

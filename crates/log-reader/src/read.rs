@@ -10,10 +10,10 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 impl Trace {
-    /// Reads a log, and returns its [most notable](Self::most) cluster. `patterns` are for free-form lines, and
+    /// Reads a log, and returns its [most notable](Self::most_notable) cluster. `patterns` are for free-form lines, and
     /// `unit` is that of numeric timestamps. Both are guessed if they are not given.
     ///
-    /// A text without any line about a server gives an empty trace, whose [`Self::left_out`] says why.
+    /// A text without any line about a server gives an empty trace, whose [`Self::skipped_lines`] says why.
     #[must_use]
     pub fn read(text: String, patterns: &[Pattern], unit: Option<Unit>) -> Self {
         let mut traces = Self::read_all("", text, patterns, unit);

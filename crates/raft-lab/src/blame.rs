@@ -2,8 +2,8 @@
 
 use raft::Rule;
 use scenario::Language;
-use sim_js::{Blame, Part};
 use sim_search::Stall;
+use sim_user_server::{Blame, Part};
 
 /// The reason why a cluster makes no progress.
 pub(crate) const fn stall_sentence(stall: Stall) -> &'static str {

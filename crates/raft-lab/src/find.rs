@@ -123,7 +123,7 @@ fn check_start(campaign: &Campaign, has_user_server: bool) -> Result<()> {
 
     if has_user_server
         && let Some((script, _)) = &campaign.continues_from
-        && let Some(feature) = sim_js::unsupported(script)
+        && let Some(feature) = sim_user_server::unsupported(script)
     {
         return Err(format!(
             "--at: user servers do not support {feature}; choose an earlier moment"

@@ -9,8 +9,8 @@ use scenario::{
     blind_spot, has_expectation_for, line_warnings,
 };
 use sim::{Property, World};
-use sim_js::{Judgement, Outcome, unsupported};
 use sim_search::is_limit;
+use sim_user_server::{Judgement, Outcome, unsupported};
 use std::time::Duration;
 
 /// A failed expectation or a violated property.

@@ -3,13 +3,15 @@
 use crate::arguments::New;
 use crate::{Result, print};
 use output_files::{File, Replaces};
-use sim_js::COURSE;
+use sim_user_server::COURSE;
 use std::process::ExitCode;
 
 pub(crate) fn new(args: &New) -> Result<ExitCode> {
     let exercise = COURSE.iter().find(|files| Some(files.name) == args.server.as_deref());
     let text = match exercise {
-        Some(exercise) if exercise.code == sim_js::SERVER => sim_js::standalone_server(),
+        Some(exercise) if exercise.code == sim_user_server::SERVER => {
+            sim_user_server::standalone_server()
+        }
         Some(exercise) => exercise.code.to_owned(),
         None => scenario::template(args.language.value),
     };

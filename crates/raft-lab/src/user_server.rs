@@ -5,7 +5,7 @@ use crate::{Context, Result};
 use raft::NodeId;
 use scenario::{HANDLERS, Scenario};
 use sim::{ProgramError, Time};
-use sim_js::{Definition, Judgement, ScriptError, Session};
+use sim_user_server::{Definition, Judgement, ScriptError, Session};
 use std::fs;
 use std::path::Path;
 
@@ -58,7 +58,8 @@ impl Server {
         end: Time,
         max_records: u64,
     ) -> Result<Judgement> {
-        sim_js::judge(&self.code, script, end, max_records).map_err(|error| self.load_error(&error))
+        sim_user_server::judge(&self.code, script, end, max_records)
+            .map_err(|error| self.load_error(&error))
     }
 
     /// The location of an exception, such as `line 4, requestVote`. Line 0 is unknown.

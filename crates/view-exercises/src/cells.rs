@@ -113,7 +113,8 @@ pub(crate) fn provided_code(template: &str) -> String {
         defines(line, name) && template.lines().any(|written| defines(written, name))
     };
 
-    let functions = sim_js::SERVER.trim_end().trim_end_matches("})").split(SEPARATOR).skip(1);
+    let functions =
+        sim_user_server::SERVER.trim_end().trim_end_matches("})").split(SEPARATOR).skip(1);
     functions
         .filter(|function| !function.lines().any(is_written))
         .collect::<Vec<_>>()

@@ -2,8 +2,8 @@
 
 use crate::dots::Dots;
 use crate::state::{Effect, ExerciseState, Phase};
-use sim_js::normalized;
-use sim_js::tokens::tokens;
+use sim_user_server::normalized;
+use sim_user_server::tokens::tokens;
 
 /// The cell position in `Msg::TypeRequest` that stands for the whole file.
 pub const WHOLE_FILE: usize = usize::MAX;

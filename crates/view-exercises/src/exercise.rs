@@ -2,7 +2,7 @@
 
 use scenario::Scenario;
 use sim::Time;
-use sim_js::COURSE;
+use sim_user_server::COURSE;
 
 /// An exercise.
 #[derive(Debug, PartialEq, Eq)]

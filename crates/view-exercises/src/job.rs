@@ -5,8 +5,8 @@ use crate::trial::{play_to_end, printed, report, trial};
 use scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use sim::{Duration, Script};
-use sim_js::{ScriptError, Session, first_failure};
 use sim_search::{FaultMix, Phase, Search, SearchSpec, is_at_limit, shrink};
+use sim_user_server::{ScriptError, Session, first_failure};
 
 /// The task of one worker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

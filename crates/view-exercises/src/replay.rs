@@ -5,7 +5,7 @@ use playback::{Destination, Playback};
 use raft::NodeId;
 use scenario::Scenario;
 use sim::{Duration, Time, Violation};
-use sim_js::UserServer;
+use sim_user_server::UserServer;
 
 /// A run that plays to its stop.
 #[derive(Debug)]

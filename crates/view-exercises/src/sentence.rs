@@ -160,15 +160,16 @@ fn outcome_template(
 /// True if the line that granted a second vote did check `votedFor`, and found that no vote was recorded.
 fn reads_unrecorded_vote(code: &str, blame: &Blame) -> bool {
     let line = code.lines().nth(blame.line.saturating_sub(1) as usize).unwrap_or_default();
-    let reads_vote = sim_js::tokens::tokens(line).any(|(_, token)| token == "votedFor");
+    let reads_vote = sim_user_server::tokens::tokens(line).any(|(_, token)| token == "votedFor");
     let is_null = blame.knew.iter().any(|(name, value)| name == "this.votedFor" && value == "null");
     blame.key == "twice" && reads_vote && is_null
 }
 
 /// The key of the text for a closing bracket that is missing or surplus, and that bracket.
 fn unmatched_bracket(code: &str) -> Option<(Line, &'static str)> {
-    let count =
-        |sign: &str| sim_js::tokens::tokens(code).filter(|(_, token)| *token == sign).count();
+    let count = |sign: &str| {
+        sim_user_server::tokens::tokens(code).filter(|(_, token)| *token == sign).count()
+    };
     for (opening, closing) in [("(", ")"), ("{", "}"), ("[", "]")] {
         match count(closing).cmp(&count(opening)) {
             Ordering::Less => return Some((key!("exercise.bracket"), closing)),

@@ -60,6 +60,6 @@ mod tests {
             assert_eq!(apply_diff("a\nb\nc\n", &diff("a\nb\nc\n", code)).as_deref(), Some(code));
         }
         assert_eq!(apply_diff("a", "0 2"), None);
-        assert_eq!(apply_diff(sim_js::SERVER, &vec!["0 90"; 99].join("\n")), None);
+        assert_eq!(apply_diff(sim_user_server::SERVER, &vec!["0 90"; 99].join("\n")), None);
     }
 }

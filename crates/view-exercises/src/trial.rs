@@ -4,8 +4,10 @@ use crate::report::{Blame, Outcome, Reply, Report, VoteReply};
 use raft::{Body, NodeId, NodeSet, Rule};
 use scenario::Scenario;
 use sim::{Run, Script, Time};
-use sim_js::{Ballot, Judgement, Outcome as Judged, Part, ScriptError, Session, UserServer};
 use sim_search::Stall;
+use sim_user_server::{
+    Ballot, Judgement, Outcome as Judged, Part, ScriptError, Session, UserServer,
+};
 
 /// The script with this program on all servers.
 pub(crate) fn with_server(script: &Script, server: &'static UserServer) -> Script {
@@ -22,7 +24,7 @@ pub(crate) fn printed(mut script: Script, end: Time) -> String {
 
 /// Judges one run.
 pub(crate) fn trial(code: &str, run: &Scenario) -> Result<Report, ScriptError> {
-    let judgement = sim_js::judge(code, &run.script, run.end, sim_search::MAX_RECORDS)?;
+    let judgement = sim_user_server::judge(code, &run.script, run.end, sim_search::MAX_RECORDS)?;
 
     let ballots = judgement.contested_ballots.into_iter().flatten();
     let replies = ballots.filter_map(|ballot| reply_to(ballot, code, &run.script)).collect();
@@ -32,7 +34,7 @@ pub(crate) fn trial(code: &str, run: &Scenario) -> Result<Report, ScriptError> {
 /// The answer to a vote request, with the line that sent it; none if the request was not answered.
 fn reply_to(ballot: Ballot, code: &str, script: &Script) -> Option<Reply> {
     let Ballot { record, candidate, answer, .. } = ballot;
-    let (trail, _) = sim_js::execution_path(code, script, record, "answer")?;
+    let (trail, _) = sim_user_server::execution_path(code, script, record, "answer")?;
     let line = *trail.lines.last()?;
     Some(Reply { record, line, candidate: candidate.number(), is_yes: answer? })
 }
@@ -84,7 +86,10 @@ fn vote_reply(ballot: &Ballot) -> VoteReply {
 }
 
 /// The blame with the key of its text, if the exercises have one for this mistake and number of votes.
-fn keyed_blame(sim_js::Blame { suspect, line, variables }: sim_js::Blame, votes: usize) -> Blame {
+fn keyed_blame(
+    sim_user_server::Blame { suspect, line, variables }: sim_user_server::Blame,
+    votes: usize,
+) -> Blame {
     let difference = suspect.difference;
     let key = match (difference.part, difference.rule, votes) {
         (Part::Answer, Rule::VotedForAnother, 2) => "twice",
@@ -125,7 +130,7 @@ pub(crate) fn play_to_end(
 /// The lines that record a vote and that refuse a stale log, with the keys of their labels. They are
 /// taken from the staged runs of the first exercise, which the code must have passed.
 pub(crate) fn proven_lines(code: &str) -> Vec<(u32, scenario::Line)> {
-    let runs = sim_js::COURSE[0].staged;
+    let runs = sim_user_server::COURSE[0].staged;
     let granted = runs.first().and_then(|run| vote_path(code, run, 1));
     let denied = runs.last().and_then(|run| vote_path(code, run, 2));
 
@@ -140,7 +145,7 @@ pub(crate) fn proven_lines(code: &str) -> Vec<(u32, scenario::Line)> {
 }
 
 /// The lines that handle a candidate's first vote request in a scenario, with the one that changes `votedFor`.
-fn vote_path(code: &str, scenario: &str, candidate: u8) -> Option<sim_js::ExecutionPath> {
+fn vote_path(code: &str, scenario: &str, candidate: u8) -> Option<sim_user_server::ExecutionPath> {
     let scenario = scenario::parse(scenario).ok()?;
     let session = Session::new(code).ok()?;
     let script = session.script(&scenario.script);
@@ -154,7 +159,8 @@ fn vote_path(code: &str, scenario: &str, candidate: u8) -> Option<sim_js::Execut
             && message.from.number() == candidate
             && matches!(message.body, Body::RequestVoteRequest { .. })
         {
-            let (trail, _) = sim_js::execution_path(code, &script, record.number, "votedFor")?;
+            let (trail, _) =
+                sim_user_server::execution_path(code, &script, record.number, "votedFor")?;
             return Some(trail);
         }
     }

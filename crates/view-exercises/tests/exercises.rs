@@ -357,8 +357,9 @@ fn a_top_level_variable_is_lost_in_a_crash() {
 
 #[test]
 fn a_whole_server_that_differs_only_in_its_timer_is_not_accused() {
-    let code = sim_js::SERVER.replace("candidate\n    restartElectionTimer()", "candidate");
-    assert_ne!(code, sim_js::SERVER);
+    let code =
+        sim_user_server::SERVER.replace("candidate\n    restartElectionTimer()", "candidate");
+    assert_ne!(code, sim_user_server::SERVER);
     let mut page = Page::open("own/all", Some(&code));
     page.clusters = 20;
     page.says(Msg::Search, "20 clusters");
@@ -390,8 +391,8 @@ fn a_cell_keeps_its_borders_while_somebody_types_and_a_pasted_file_replaces_all_
     assert_eq!(page.sheet().cells[1].text, "  dis \"");
     let typed = page.workshop.code().to_owned();
     assert!(typed.starts_with("server({") && typed.ends_with("},\n\n  dis \""));
-    page.tell(Msg::Type(0, sim_js::SERVER.into()));
-    assert_eq!(page.workshop.code(), sim_js::SERVER);
+    page.tell(Msg::Type(0, sim_user_server::SERVER.into()));
+    assert_eq!(page.workshop.code(), sim_user_server::SERVER);
     page.tell(Msg::Undo);
     assert_eq!(page.workshop.code(), typed);
 }

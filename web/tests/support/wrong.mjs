@@ -1,4 +1,4 @@
-// How soon the page finds each wrong line of `crates/sim-js/examples/wrong.rs`, and ends code that does not end.
+// How soon the page finds each wrong line of `crates/sim-user-server/examples/wrong.rs`, and ends code that does not end.
 
 import { execFileSync } from 'node:child_process';
 import { openPage } from './browser.mjs';

@@ -29,7 +29,7 @@ pub struct Suspect {
 /// One line of the evidence for a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Evidence {
-    /// The record; see [`StateAt::record`].
+    /// The record; see `StateAt::record`.
     pub record: u64,
     /// The fact that the line states.
     pub fact: Fact,

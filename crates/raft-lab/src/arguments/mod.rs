@@ -400,7 +400,7 @@ pub(crate) struct New {
     pub(crate) language: LanguageOption,
     /// Create a JavaScript server instead: the reference server (whole), or an exercise with its tests.
     #[arg(long, value_name = "EXERCISE", num_args = 0..=1, default_missing_value = "whole",
-        value_parser = sim_js::COURSE.map(|exercise| exercise.name))]
+        value_parser = sim_user_server::COURSE.map(|exercise| exercise.name))]
     pub(crate) server: Option<String>,
 }
 

@@ -4,8 +4,8 @@ use crate::user_server::Server;
 use crate::{Result, blame};
 use scenario::Language;
 use sim::Property;
-use sim_js::{Blame, FailedRun, Judgement, Outcome, first_failure};
 use sim_search::{Counterexample, Failure, MAX_RECORDS, is_limit};
+use sim_user_server::{Blame, FailedRun, Judgement, Outcome, first_failure};
 
 /// A run that does not pass.
 #[derive(Debug)]

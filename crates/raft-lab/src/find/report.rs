@@ -6,8 +6,8 @@ use raft::Rule;
 use scenario::{Claim, Expectation, Language, SourceLine};
 use serde::Serialize;
 use sim::Run;
-use sim_js::Session;
 use sim_search::{Counterexample, Failure};
+use sim_user_server::Session;
 use std::collections::BTreeMap;
 use std::time::Duration;
 

@@ -110,8 +110,8 @@ fn a_slow_disk_may_complete_its_next_write_late() {
 
 #[test]
 fn a_counterexample_for_a_user_server_replays_and_a_refusal_names_its_cause() {
-    let wrong = sim_js::SERVER.replace("this.votedFor = candidate", "");
-    assert_ne!(wrong, sim_js::SERVER);
+    let wrong = sim_user_server::SERVER.replace("this.votedFor = candidate", "");
+    assert_ne!(wrong, sim_user_server::SERVER);
     let lines = format!("servers 3\nlog S1 1 1 2\nlog S2 1 1\nlog S3 1 1 2\nprogram\n{wrong}");
     let words = ["find", "-", "--records", "20000", "-j", "1"];
     let (code, found, errors) = lab(&words, &format!("raft-scenario 1\n{lines}"));
@@ -120,7 +120,7 @@ fn a_counterexample_for_a_user_server_replays_and_a_refusal_names_its_cause() {
 
     let wipes = "servers 3\nat 0ms timeout S1\nat 100ms put x 1\nat 300ms crash S2\nat 300ms crash S3\n\
                  at 310ms wipe S2\nat 310ms wipe S3";
-    let lines = format!("{wipes}\nprogram\n{}", sim_js::SERVER);
+    let lines = format!("{wipes}\nprogram\n{}", sim_user_server::SERVER);
     let (code, text) = on(&["find", "-", "--at", "1s", "--records", "100"], &lines);
     assert!(code == 2 && text.contains("replaced disks"), "{text}");
 }

@@ -119,7 +119,7 @@ fn scenario(modes: &[&Mode]) -> String {
     actions.iter().for_each(|(at, action)| text += &format!("at {at}ms {action}\n"));
     text += &format!("expect at {MOMENT} S2 has x = 2\nend 1.3s\n");
     if modes.iter().any(|it| it.name == USER_SERVER) {
-        text += &format!("program\n{}", sim_js::SERVER);
+        text += &format!("program\n{}", sim_user_server::SERVER);
     }
     text
 }

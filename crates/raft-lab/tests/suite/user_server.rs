@@ -1,7 +1,7 @@
 //! A user server, from `new` to the run that breaks it and the server that holds.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-#[path = "../../../sim-js/tests/bugs/mod.rs"]
+#[path = "../../../sim-user-server/tests/bugs/mod.rs"]
 mod bugs;
 
 use std::fs;
@@ -70,7 +70,7 @@ fn a_server_that_reaches_a_limit_gets_no_verdict() {
     ] {
         fs::write(
             folder.join("s.js"),
-            sim_js::SERVER.replacen(location, &format!("{more}\n{location}"), 1),
+            sim_user_server::SERVER.replacen(location, &format!("{more}\n{location}"), 1),
         )
         .unwrap();
         let (code, text, _) = lab(&folder, &["check", "a.raft", "--server", "s.js"]);
@@ -106,7 +106,7 @@ fn an_absent_or_stopped_server_never_passes_in_the_terminal_or_in_junit() {
             "<failure",
             "the handler `requestVote`",
         ),
-        (sim_js::SERVER, "at 500ms add S4", 1, "<error", "membership changes"),
+        (sim_user_server::SERVER, "at 500ms add S4", 1, "<error", "membership changes"),
     ] {
         let folder = prepared("absent", code, lines);
         let (code, told, why) =
@@ -120,7 +120,7 @@ fn an_absent_or_stopped_server_never_passes_in_the_terminal_or_in_junit() {
 
 #[test]
 fn a_pass_names_the_handlers_and_a_required_server_must_be_given() {
-    let folder = prepared("tested", sim_js::COURSE[1].code, "require server");
+    let folder = prepared("tested", sim_user_server::COURSE[1].code, "require server");
     let (code, text, _) = lab(&folder, &["check", "a.raft", "--server", "s.js"]);
     assert!(
         code == 0

@@ -344,7 +344,7 @@ fn a_group_commit_that_is_slower_than_an_election_violates_no_liveness() {
 
 #[test]
 fn a_missing_feature_gives_no_verdict_however_a_scenario_asks_for_it() {
-    let server = sim_js::standalone_server();
+    let server = sim_user_server::standalone_server();
     for (action, feature) in [
         ("read x lease", Some("reads that bypass the log")),
         ("as C2 read x read-index", Some("reads that bypass the log")),

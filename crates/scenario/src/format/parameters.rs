@@ -55,7 +55,7 @@ impl ParameterError {
 /// Parses the parameters of a URL into a new cluster.
 ///
 /// # Errors
-/// The text is too long, or a parameter lacks its `=`; otherwise as for [`fresh`].
+/// The text is too long, or a parameter lacks its `=`; otherwise as for [`fresh_cluster`].
 pub fn parameters(text: &str) -> Result<FreshCluster, ParameterError> {
     if text.len() > MAX_LINK_BYTES {
         let expected = phrase!("wants-text", max = MAX_LINK_BYTES);

@@ -105,7 +105,7 @@ pub enum Refusal {
     MultipleKeys,
     /// The range begins before the first line, or ends before it begins.
     InvalidRange,
-    /// The key or the value is longer than [`Command::MAX_BYTES`](crate::Command::LONGEST), or the key
+    /// The key or the value is longer than [`Command::MAX_BYTES`](crate::Command::MAX_BYTES), or the key
     /// is empty.
     BadCommand,
     /// A disk sync blocks the server, so it cannot be resumed.

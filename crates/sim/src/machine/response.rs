@@ -30,7 +30,7 @@ pub enum Response {
     /// The session is unknown or has expired, or its response was discarded. Nothing was executed
     /// (thesis §6.3).
     NoSession,
-    /// The value would become longer than [`KeyValues::MAX_VALUE_BYTES`](crate::KeyValues::LONGEST_VALUE), so
+    /// The value would become longer than [`KeyValues::MAX_VALUE_BYTES`](crate::KeyValues::MAX_VALUE_BYTES), so
     /// it stays unchanged.
     TooLong,
 }

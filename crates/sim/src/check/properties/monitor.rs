@@ -119,7 +119,7 @@ impl Monitor {
         self.0.committed = committed;
     }
 
-    /// Forgets which entries were written. [`Self::know`] adds those that still exist.
+    /// Forgets which entries were written. [`Self::record_log`] adds those that still exist.
     pub fn forget_writes(&mut self) {
         self.0.written.clear();
     }

@@ -4,12 +4,12 @@
 
 use raft::{NodeId, NodeSet};
 use sim::{ClientAction, Command, Run, Script, Target, Time, TimedAction, UserServers};
-use sim_js::{SERVER, UserServer};
+use sim_user_server::{SERVER, UserServer};
 use std::time::Instant;
 
 fn main() {
     let all = NodeSet::first(NodeId::MAX);
-    let told = |error: sim_js::LoadError| panic!("{error}");
+    let told = |error: sim_user_server::LoadError| panic!("{error}");
     let compared = UserServer::load(SERVER).unwrap_or_else(told).on_servers(all);
     let blind = UserServer::load_blind(SERVER).unwrap_or_else(told).on_servers(all);
     let kinds = [("ours", None), ("compared with ours", Some(compared)), ("alone", Some(blind))];

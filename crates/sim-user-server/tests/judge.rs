@@ -3,10 +3,10 @@
 
 use scenario::Scenario;
 use sim::{Run, Script, ServerAction, Time, Timeline};
-use sim_js::{
+use sim_search::{FaultMix, MAX_RECORDS, Search, SearchSpec, Stall};
+use sim_user_server::{
     COURSE, Judgement, Outcome, SERVER, Session, first_failure, judge, standalone_server,
 };
-use sim_search::{FaultMix, MAX_RECORDS, Search, SearchSpec, Stall};
 use std::fs;
 
 fn files(folder: &str) -> Vec<(String, String)> {
@@ -389,7 +389,7 @@ fn a_change_anywhere_in_a_long_log_is_noticed_at_once() {
 #[test]
 fn a_user_server_refuses_an_edit_with_its_remedy() {
     let edited = run("servers 3\nat 400ms edit S2 currentTerm 9");
-    let session = Session::new(sim_js::SERVER).unwrap();
+    let session = Session::new(sim_user_server::SERVER).unwrap();
     let scenario = Scenario { script: session.script(&edited.script), ..edited };
 
     assert!(scenario::play(&scenario).world.edits().is_empty());

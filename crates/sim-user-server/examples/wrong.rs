@@ -1,14 +1,14 @@
 //! Measures how soon each planted bug is found, and how often the expected rule and line are blamed.
 //!
-//! `cargo run --release -p sim-js --example wrong -- 5` searches from five seeds, on one core. With `print`
+//! `cargo run --release -p sim-user-server --example wrong -- 5` searches from five seeds, on one core. With `print`
 //! it prints the servers instead, each after a form feed, for the measurement in the page.
 
 #[path = "../tests/bugs/mod.rs"]
 mod bugs;
 
 use sim::Script;
-use sim_js::{Judgement, Session, first_failure, judge};
 use sim_search::{FaultMix, MAX_RECORDS, Search, SearchSpec};
+use sim_user_server::{Judgement, Session, first_failure, judge};
 use std::time::Instant;
 
 const MAX_CLUSTERS: u64 = 10_000;

@@ -4,7 +4,7 @@
 use raft::{NodeId, NodeSet};
 use scenario::Scenario;
 use sim::{ProgramError, Run, Script, Settings, Time, UserServers};
-use sim_js::{SERVER, UserServer};
+use sim_user_server::{SERVER, UserServer};
 
 fn own(code: &str) -> UserServers {
     UserServer::load(code).unwrap().on_servers(NodeSet::first(NodeId::MAX))

@@ -20,7 +20,11 @@ pub(crate) fn all() -> Vec<Bug> {
     };
     let read = |bug: &Value| Bug {
         name: text(&bug["name"]).expect("a name"),
-        code: bug["edits"].as_array().expect("edits").iter().fold(sim_js::SERVER.into(), plant),
+        code: bug["edits"]
+            .as_array()
+            .expect("edits")
+            .iter()
+            .fold(sim_user_server::SERVER.into(), plant),
         blame: text(&bug["rule"]).zip(text(&bug["line"])),
     };
     bugs.iter().map(read).collect()
