@@ -189,7 +189,7 @@ test('no sentence and no question moves the picture, at any width', async (t) =>
   const jumps = [];
   for (const locale of CODES) {
     const texts = readFileSync(`${LANGUAGES}/${locale}/scene.txt`, 'utf8').replace(/^scene\./gm, '').replace(/\{(server|gone|other).*?\}/g, 'S4').replace(/\{.*?\}/g, '3');
-    const rows = [...texts.slice(texts.indexOf('\ncalm:')).matchAll(/^([\w-]+): (.*?) \| (.*?)(?: \| .*)?$/gm)].map((row) => row.slice(1));
+    const rows = [...texts.slice(texts.indexOf('\nhealthy:')).matchAll(/^([\w-]+): (.*?) \| (.*?)(?: \| .*)?$/gm)].map((row) => row.slice(1));
     const { page } = await front(t, { locale, reducedMotion: 'reduce' });
     // A question plays even with reduced motion, which only costs time here.
     await page.evaluate(() => { window.requestAnimationFrame = () => 0; });
