@@ -91,7 +91,7 @@ test('the first screen leads to the failure of a site, and to an example of a lo
 });
 
 test('each link from a tool has its section in the manual', () => {
-  const code = ['panel/drawer.rs', 'page/dialog.rs', 'own/screen.rs'].map((file) => source(`../src/${file}`)).join();
+  const code = ['panel/drawer.rs', 'page/dialog.rs', 'exercises/screen.rs'].map((file) => source(`../src/${file}`)).join();
   const links = [...code.matchAll(/"([a-z-]+\.html)(?:#([a-z-]+))?"/g)];
   assert.equal(links.length, 10);
   for (const [, file, id] of links) assert.ok(read(`manual/${file}`).includes(id ? `id="${id}"` : '<h1>'), `${file}#${id}`);
