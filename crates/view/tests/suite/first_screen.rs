@@ -293,7 +293,7 @@ fn each_question_has_an_address_and_healing_is_no_fault() {
 #[test]
 fn each_guided_question_plays_its_scenario_of_the_corpus() {
     let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR"));
-    let files = std::fs::read_dir(root.join("src/start/runs")).unwrap();
+    let files = std::fs::read_dir(root.join("src/first_screen/runs")).unwrap();
     let paths: Vec<_> = files.map(|file| file.unwrap().path()).collect();
     assert!(!paths.is_empty());
     for path in paths {
