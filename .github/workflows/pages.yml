@@ -46,7 +46,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: cargo xtask build --url "$SITE_URL"
         env:
           SITE_URL: ${{ needs.configure.outputs.url }}

@@ -6,7 +6,7 @@ runs:
   steps:
     - uses: actions/setup-node@v5
       with:
-        node-version: 24
+        node-version: 26
     - uses: actions/setup-go@v6
       with:
         go-version: stable

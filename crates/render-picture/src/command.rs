@@ -97,7 +97,6 @@ type Panels = Vec<Panel>;
 
 /// Runs the command with these arguments, under the `name` by which its help calls it. It fails with 2 if
 /// it cannot read them or the run, or cannot write.
-#[must_use]
 pub fn command(name: &str, words: &[String]) -> ExitCode {
     let words = [name].into_iter().chain(words.iter().map(String::as_str));
     let command = Arguments::command().bin_name(name);

@@ -2,8 +2,7 @@
 
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::fontdb::{Database, Family, ID, Query};
-use resvg::usvg::{FontResolver, Options, Tree};
-use std::sync::Arc;
+use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree};
 
 /// The fonts, in order of preference.
 const SANS: [&str; 6] =
@@ -25,8 +24,7 @@ const MAX: f32 = 8_192.0;
 /// # Errors
 /// That it would be too large, that this machine lacks the fonts, or that it is no picture of ours.
 pub(crate) fn png(svg: &str, scale: f32) -> Result<Vec<u8>, String> {
-    let mut options = Options::default();
-    let fonts = Arc::make_mut(&mut options.fontdb);
+    let mut fonts = Database::new();
     fonts.load_system_fonts();
     if fonts.is_empty() {
         let advice = "install one, such as DejaVu Sans, or write an SVG";
@@ -38,32 +36,36 @@ pub(crate) fn png(svg: &str, scale: f32) -> Result<Vec<u8>, String> {
     let sans = SANS.into_iter().find(has);
     let mono = MONO.into_iter().find(has);
 
-    if svg.contains(" lang=\"zh\"") && first_font(fonts, &CHINESE).is_none() {
+    if svg.contains(" lang=\"zh\"") && first_font(&fonts, &CHINESE).is_none() {
         let advice = "install Noto Sans CJK, or write an SVG";
         return Err(format!("expected a Chinese font on this machine, found none: {advice}"));
     }
 
-    // The library gives up after a fallback that lacks a character of the line, so the largest fonts come first.
-    let scripts: [&[&str]; 3] = [&CHINESE, &KOREAN, &SIGNS];
-    let preferred = scripts.map(|names| first_font(fonts, names));
-    let any_font = FontResolver::default_fallback_selector();
-    options.font_resolver.select_fallback = Box::new(move |character, tried, fonts| {
-        let with_character = preferred.into_iter().flatten().find(|font| {
-            let others = fonts.faces().map(|face| face.id).filter(|id| id != font);
-            let excluded: Vec<ID> = tried.iter().copied().chain(others).collect();
-            any_font(character, &excluded, fonts).is_some()
-        });
-        with_character.or_else(|| any_font(character, tried, fonts))
-    });
-
+    let mut fonts = in_fallback_order(&fonts);
+    let mut options = Options::default();
     if let Some(sans) = sans {
         fonts.set_sans_serif_family(sans);
         sans.clone_into(&mut options.font_family);
     }
     if let Some(mono) = mono {
-        Arc::make_mut(&mut options.fontdb).set_monospace_family(mono);
+        fonts.set_monospace_family(mono);
     }
-    render(svg, scale, &options)
+    render(svg, scale, &options, fonts)
+}
+
+/// The same fonts, with the preferred fallbacks first: the library tries them in order. It gives up
+/// after a fallback that lacks a character of the line, so the largest fonts lead.
+fn in_fallback_order(fonts: &Database) -> Database {
+    let scripts: [&[&str]; 3] = [&CHINESE, &KOREAN, &SIGNS];
+    let preferred: Vec<ID> = scripts.iter().filter_map(|names| first_font(fonts, names)).collect();
+    let first = preferred.iter().filter_map(|&id| fonts.face(id));
+    let others = fonts.faces().filter(|face| !preferred.contains(&face.id));
+
+    let mut ordered = Database::new();
+    for face in first.chain(others) {
+        ordered.push_face_info(face.clone());
+    }
+    ordered
 }
 
 /// The first of these fonts that the machine has.
@@ -89,18 +91,19 @@ pub struct Fonts<'a> {
 /// # Errors
 /// That it would be too large, or that it is no SVG.
 pub fn png_with_fonts(svg: &str, fonts: Fonts<'_>) -> Result<Vec<u8>, String> {
-    let mut options = Options::default();
-    let known = Arc::make_mut(&mut options.fontdb);
+    let mut known = Database::new();
     for file in fonts.files {
         known.load_font_data(file.to_vec());
     }
     known.set_sans_serif_family(fonts.sans);
     known.set_monospace_family(fonts.code);
-    render(svg, 1.0, &options)
+    render(svg, 1.0, &Options::default(), known)
 }
 
-fn render(svg: &str, scale: f32, options: &Options) -> Result<Vec<u8>, String> {
-    let tree = Tree::from_str(svg, options).map_err(|error| error.to_string())?;
+fn render(svg: &str, scale: f32, options: &Options, fonts: Database) -> Result<Vec<u8>, String> {
+    let font = FontdbResolver::new(move || fonts);
+    let resolvers = Resolvers { font: &font, ..Resolvers::default() };
+    let tree = Tree::from_str(svg, options, &resolvers).map_err(|error| error.to_string())?;
     let (width, height) = (tree.size().width() * scale, tree.size().height() * scale);
     if !(1.0..=MAX).contains(&width) || !(1.0..=MAX).contains(&height) {
         return Err(format!("expected at most {MAX} × {MAX} pixels, found {width} × {height}"));

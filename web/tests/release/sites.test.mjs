@@ -62,7 +62,6 @@ async function checkSlides(page) {
 for (const name of SITES.split(',')) {
   const { copy, pages, build, output, isPython, isDeck, reloads, validates } = ALL[name];
   const skip = isPython && !SITE_TOOLS && 'MkDocs and Sphinx are not installed'
-    || name === 'starlight' && Number.parseInt(process.versions.node, 10) < 22 && 'Astro needs Node.js 22'
     || name === 'hugo' && Boolean(spawnSync('hugo', ['version']).error) && 'hugo is not on PATH';
   test(`${name} shows the run that raft-lab plays, from a code block and from a file`, { skip }, async (t) => {
     const folder = await project(t, name);

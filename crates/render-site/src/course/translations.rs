@@ -58,7 +58,7 @@ fn drift(english: &Article, translation: &Article) -> Option<String> {
         }
     }
 
-    let checksum = format!("{:x}", Sha256::digest(read_text(english.path()).unwrap()));
+    let checksum = hex::encode(Sha256::digest(read_text(english.path()).unwrap()));
     let source = format!("source: {}", &checksum[..12]);
     if read_text(translation.path()).unwrap().lines().any(|line| line == source) {
         return None;

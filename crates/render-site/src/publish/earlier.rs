@@ -58,7 +58,7 @@ pub(super) fn identity(lesson: &Path) -> Markup {
 
     html! {
         meta name="raft-lesson" content=(lesson.file_stem().unwrap_or_default().to_string_lossy());
-        meta name="raft-source" content=(format!("{:.16x}", hash.finalize()));
+        meta name="raft-source" content=(hex::encode(&hash.finalize()[..8]));
     }
 }
 

@@ -50,8 +50,11 @@ pub(crate) fn opened(text: &str) -> Vec<u8> {
     let bits =
         text.bytes().flat_map(|letter| (0..6).map(move |bit| value(letter) >> (5 - bit) & 1));
     let bits: Vec<usize> = bits.collect();
-    let bytes =
-        bits.chunks_exact(8).map(|byte| byte.iter().fold(0, |value, bit| value << 1 | bit) as u8);
+    let bytes = bits
+        .as_chunks::<8>()
+        .0
+        .iter()
+        .map(|byte| byte.iter().fold(0, |value, bit| value << 1 | bit) as u8);
     let mut bytes: Vec<u8> = bytes.collect();
     bytes.truncate(bytes.len() - 2);
     bytes

@@ -49,38 +49,22 @@ pub(crate) fn answer(command: &mut Command) -> Outcome<String> {
 }
 
 /// Runs a program to its end. Each line of its standard output is passed to `read`, and shown.
-pub(crate) fn read(command: &mut Command, read: impl FnMut(&str)) -> Outcome {
-    read_only(command, |_| true, read)
-}
-
-/// Like [`read`], but drops the lines that are not wanted.
-pub(crate) fn read_only(
-    command: &mut Command,
-    is_wanted: fn(&str) -> bool,
-    mut read: impl FnMut(&str),
-) -> Outcome {
+pub(crate) fn read(command: &mut Command, mut read: impl FnMut(&str)) -> Outcome {
     let started = command.stdout(Stdio::piped()).spawn();
     let mut child = started.map_err(|error| not_started(command, &error))?;
     let pipe = child.stdout.take().expect("standard output was piped");
-    copy_lines(BufReader::new(pipe), std::io::stdout(), is_wanted, &mut read);
+    copy_lines(BufReader::new(pipe), std::io::stdout(), &mut read);
     let status = child.wait().map_err(|error| not_started(command, &error))?;
     check_status(command, status)
 }
 
-/// Copies the wanted lines as they come, and shows each to `read`.
-fn copy_lines(
-    from: impl BufRead,
-    mut to: impl Write,
-    is_wanted: fn(&str) -> bool,
-    read: &mut impl FnMut(&str),
-) {
+/// Copies the lines as they come, and shows each to `read`.
+fn copy_lines(from: impl BufRead, mut to: impl Write, read: &mut impl FnMut(&str)) {
     for line in from.split(b'\n').map_while(Result::ok) {
         let line = String::from_utf8_lossy(&line);
-        if is_wanted(&line) {
-            // The reader of the output may have gone away; the tests still run to their end.
-            let _ = writeln!(to, "{line}").and_then(|()| to.flush());
-            read(line.trim_end());
-        }
+        // The reader of the output may have gone away; the tests still run to their end.
+        let _ = writeln!(to, "{line}").and_then(|()| to.flush());
+        read(line.trim_end());
     }
 }
 
@@ -103,10 +87,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn wanted_lines_are_read_and_copied_and_the_last_one_is_ended() {
+    fn lines_are_read_and_copied_and_the_last_one_is_ended() {
         let (mut lines, mut copy) = (Vec::new(), Vec::new());
         let mut read = |line: &str| lines.push(line.to_string());
-        copy_lines(&b"one\nnoise\ntwo"[..], &mut copy, |line| line != "noise", &mut read);
+        copy_lines(&b"one\ntwo"[..], &mut copy, &mut read);
         assert_eq!(lines, ["one", "two"]);
         assert_eq!(copy, b"one\ntwo\n");
     }

@@ -55,7 +55,7 @@ fn download(url: &str, file: &Path) -> Outcome {
 /// Compares the bytes with a checksum file, whose first word is the sum. A file name may follow it.
 fn verify(bytes: &[u8], published: &str) -> Outcome {
     let expected = published.split_whitespace().next().unwrap_or_default();
-    let found = format!("{:x}", Sha256::digest(bytes));
+    let found = hex::encode(Sha256::digest(bytes));
     if !found.eq_ignore_ascii_case(expected) {
         return Err(format!("expected the SHA-256 checksum {expected:?}, found {found:?}"));
     }
@@ -91,7 +91,7 @@ mod tests {
         let mut tar = run::program("tar");
         run::answer(tar.current_dir(&folder).args(["-czf", "a.tar.gz", "tool"])).unwrap();
         let sum = Sha256::digest(fs::read(folder.join("a.tar.gz")).unwrap());
-        fs::write(folder.join("a.tar.gz.right"), format!("{sum:x}")).unwrap();
+        fs::write(folder.join("a.tar.gz.right"), hex::encode(sum)).unwrap();
         fs::write(folder.join("a.tar.gz.wrong"), ABC).unwrap();
 
         for (ending, is_accepted) in [(".right", true), (".wrong", false), (".absent", false)] {

@@ -7,10 +7,10 @@ use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Later ones need a later rustc.
+/// The latest version that conda-forge has built. Compiling Trunk takes longer than the page.
 const TRUNK: &str = "0.21.14";
 /// The version of mdBook, for the tests of the preprocessor.
-const MDBOOK: &str = "0.4.52";
+const MDBOOK: &str = "0.5.4";
 /// The profile for a tool that is built from source: it runs for seconds, and people wait for its
 /// build.
 const QUICK_BUILD: [(&str, &str); 4] = [

@@ -6,8 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The oldest version that all locked packages support.
-const OLDEST: (u32, u32) = (20, 19);
+/// The oldest supported major version.
+const OLDEST: u32 = 26;
 
 /// The version of Node, which is installed if the system can.
 pub(crate) fn node() -> Outcome<String> {
@@ -26,19 +26,19 @@ fn check_candidate(policy: &str) -> Outcome {
     let candidate = policy.lines().find_map(|it| it.trim().strip_prefix("Candidate: "));
     let candidate = candidate.unwrap_or("(none)");
     let version = candidate.split_once(':').map_or(candidate, |(_epoch, version)| version);
-    match major_minor(version) {
-        Some(release) if OLDEST <= release => Ok(()),
+    match major_version(version) {
+        Some(major) if major >= OLDEST => Ok(()),
         Some(_) | None => Err(format!("apt-get offers only version {version}")),
     }
 }
 
 /// The version of Node that is there already.
 fn installed_version() -> Outcome<String> {
-    let expected = format!("Node {}.{} or later with npm is needed", OLDEST.0, OLDEST.1);
+    let expected = format!("Node {OLDEST} or later with npm is needed");
     let version = run::answer(run::program("node").arg("--version"));
     let version = version.map_err(|why| format!("{expected}: {why}"))?;
     let version = version.trim().trim_start_matches('v');
-    if major_minor(version).is_none_or(|release| release < OLDEST) {
+    if major_version(version).is_none_or(|major| major < OLDEST) {
         return Err(format!("{expected}, found {version}"));
     }
     run::answer(run::npm().arg("--version")).map_err(|why| format!("{expected}: {why}"))?;
@@ -74,10 +74,9 @@ pub(super) fn npm(folder: &Path) -> Command {
     npm
 }
 
-/// `20.11` of `20.11.1`.
-fn major_minor(version: &str) -> Option<(u32, u32)> {
-    let mut numbers = version.split('.').map(|number| number.parse().ok());
-    Some((numbers.next()??, numbers.next()??))
+/// `26` of `26.1.0`.
+fn major_version(version: &str) -> Option<u32> {
+    version.split('.').next()?.parse().ok()
 }
 
 #[cfg(test)]
@@ -88,16 +87,8 @@ mod tests {
     fn only_a_recent_candidate_is_installed() {
         let check =
             |it| check_candidate(&format!("nodejs:\n  Installed: (none)\n  Candidate: {it}\n"));
-        assert_eq!(check("20.19.2+dfsg-1").and(check("1:22.1.0-1nodesource1")), Ok(()));
-        assert!(check("18.20.4+dfsg-1~deb12u1").is_err_and(|it| it.contains("18.20.4")));
+        assert_eq!(check("26.1.0+dfsg-1").and(check("1:100.1.0-1nodesource1")), Ok(()));
+        assert!(check("24.20.4+dfsg-1~deb12u1").is_err_and(|it| it.contains("24.20.4")));
         assert!(check("(none)").is_err() && check_candidate("").is_err());
-    }
-
-    #[test]
-    fn a_release_is_compared_by_its_numbers() {
-        assert_eq!(major_minor("20.9.0"), Some((20, 9)));
-        assert!(major_minor("20.9.0") < major_minor("20.11.1"));
-        assert!(major_minor("20.11.1") < major_minor("22.0.0"));
-        assert_eq!(major_minor("next"), None);
     }
 }

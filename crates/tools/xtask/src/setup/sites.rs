@@ -21,5 +21,5 @@ pub(crate) fn site_tools() -> Outcome<PathBuf> {
         pip.args(["-m", "pip", "install", "--requirement"]).arg(&list).arg("--target").arg(part);
         run::answer(&mut pip).map(drop)
     };
-    cache::ensure(&format!("site-tools-{:.8x}", Sha256::digest(wanted)), valid, install)
+    cache::ensure(&format!("site-tools-{:.8}", hex::encode(Sha256::digest(wanted))), valid, install)
 }

@@ -27,7 +27,7 @@ pub(super) fn run(counts: &mut Counts) -> Outcome {
         node.arg(format!("--test-name-pattern=^{}$", escape(&test.name)));
     }
     let mut output = Vec::new();
-    run::read_only(node.args(&files), is_about_listed_tests, |line| {
+    run::read(node.args(&files), |line| {
         counts.read_node(line);
         output.push(line.to_owned());
     })?;
@@ -58,12 +58,6 @@ fn escape(text: &str) -> String {
         pattern.push(character);
     }
     pattern
-}
-
-/// True unless the line counts or names the unlisted tests, which Node 20 reports as skipped.
-fn is_about_listed_tests(line: &str) -> bool {
-    let is_total = line.starts_with("ℹ skipped ") || line.starts_with("ℹ tests ");
-    !is_total && !line.contains("# test name does not match pattern")
 }
 
 /// Fails if a listed test did not run, so that a renamed one does not drop out in silence.
