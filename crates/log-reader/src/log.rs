@@ -20,7 +20,7 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use sim::SortedMap;
+use litemap::LiteMap;
 
 /// A log of one or more files.
 ///
@@ -36,7 +36,7 @@ pub struct Log {
     lines: usize,
     skipped_lines: Vec<SkippedLines>,
     /// The sources below headings, by their input and path.
-    parts: SortedMap<(usize, String), usize>,
+    parts: LiteMap<(usize, String), usize>,
     /// The source of the last line that was stored.
     last_source: Option<usize>,
     /// True if the clusters refer to `file`.
@@ -81,7 +81,7 @@ impl Log {
             assembly: Assembly::default(),
             lines: 0,
             skipped_lines: Vec::new(),
-            parts: SortedMap::new(),
+            parts: LiteMap::new(),
             last_source: None,
             is_shared: false,
         }

@@ -201,10 +201,11 @@ impl JsPlayground {
         Ok(result)
     }
 
-    /// Runs the next event and returns its record, or `undefined` if no event is pending.
+    /// Runs the next event and returns its record, or `undefined` if no event is pending. Throws an `Error`
+    /// at the limit of waiting messages.
     #[wasm_bindgen(unchecked_return_type = "RunRecord | undefined")]
     pub fn step(&self) -> Result<JsValue, JsValue> {
-        let Some(record) = self.playground.borrow_mut().step() else {
+        let Some(record) = self.playground.borrow_mut().step().map_err(js_error)? else {
             return Ok(JsValue::UNDEFINED);
         };
         let result = to_js(&record)?;
@@ -214,7 +215,7 @@ impl JsPlayground {
 
     /// Runs until `time` in milliseconds, until the condition `fact` holds, such as `S1 is leader`, or until a
     /// property is violated. Returns true if `fact` holds or, without `fact`, if `time` was reached. Throws an
-    /// `Error` for an invalid argument, or at the limit of records.
+    /// `Error` for an invalid argument, or at the limit of records or of waiting messages.
     #[wasm_bindgen(js_name = runUntil)]
     pub fn run_until(&self, time: f64, fact: Option<String>) -> Result<bool, JsValue> {
         // Listeners must see the state after each record.

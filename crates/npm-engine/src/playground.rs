@@ -4,6 +4,7 @@ use crate::options::{InitialRun, Options};
 use crate::time::{ms, time};
 use json_types::{ClusterState, RunRecord};
 use playback::{OpenResult, Playback, RunNotice};
+use scenario::limits::RunLimit;
 use scenario::link::ShareLink;
 use scenario::{Language, RunSource, Scenario, described};
 use serde::Serialize;
@@ -142,9 +143,13 @@ impl Playground {
     }
 
     /// Runs the next event and returns its record; none if no event is pending.
-    pub fn step(&mut self) -> Option<RunRecord> {
+    ///
+    /// # Errors
+    /// Too many messages wait.
+    pub fn step(&mut self) -> Result<Option<RunRecord>, String> {
+        self.check_message_limit()?;
         let has_advanced = self.advance(Time::NEVER);
-        if has_advanced { Some(self.last()) } else { None }
+        Ok(if has_advanced { Some(self.last()) } else { None })
     }
 
     /// Plays the next record, unless it is later than `until`. True if there was one.
@@ -207,6 +212,7 @@ impl Playground {
 
             let has_advanced = self.advance(until);
             if !has_advanced {
+                self.check_message_limit()?;
                 return Ok(StopReason::Time);
             }
             if self.last_record_violated() {
@@ -222,6 +228,15 @@ impl Playground {
     /// The time is out of range.
     pub fn seek(&mut self, to: f64) -> Result<(), String> {
         self.timeline.seek(time(to)?);
+        self.check_message_limit()
+    }
+
+    /// Fails if the run has stopped at the limit of waiting messages.
+    fn check_message_limit(&self) -> Result<(), String> {
+        let world = self.timeline.world();
+        if world.has_too_many_messages() {
+            return Err(format!("{} was reached at {}", RunLimit::Messages, world.now()));
+        }
         Ok(())
     }
 

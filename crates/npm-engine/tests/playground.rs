@@ -73,7 +73,7 @@ fn a_link_and_a_text_lead_to_the_same_run() {
 fn records_are_those_of_the_run() {
     let mut playground = fresh();
     let mut all = Vec::new();
-    while let Some(record) = playground.step().filter(|record| record.time <= 400.0) {
+    while let Some(record) = playground.step().unwrap().filter(|record| record.time <= 400.0) {
         all.push(record);
     }
     assert!(20 < all.len(), "{}", all.len());

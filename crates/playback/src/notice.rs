@@ -16,6 +16,8 @@ pub enum RunNotice {
     LessonGone(String),
     /// The moment is beyond the limit of a run.
     TooFar,
+    /// The run has stopped at the limit of waiting messages.
+    TooManyMessages,
     /// No such event was found.
     NoSuchEvent,
     /// The servers of the scenario run a program of their own, which only `raft-lab` plays.
@@ -34,6 +36,7 @@ impl RunNotice {
             }
             Self::LessonGone(name) => text!(language, "lesson-gone", name = name),
             Self::TooFar => text!(language, "too-far", max = MAX_RECORDS),
+            Self::TooManyMessages => refusal(&Refusal::TooManyMessages, language),
             Self::NoSuchEvent => String::new(),
             Self::HoldsProgram => text!(language, "holds-program").to_owned(),
             Self::ActionFailed(ActionError::Refused(error)) => refusal(error, language),

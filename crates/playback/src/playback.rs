@@ -7,9 +7,10 @@ use crate::state::log::OpenLog;
 use crate::state::pair::Pair;
 use crate::state::seek_target::SeekTarget;
 use crate::state::undo::UndoStack;
+use litemap::LiteMap;
 use scenario::link::{LinkError, ShareLink};
 use scenario::{Moment, Pin, Scenario};
-use sim::{BranchId, CausalChain, History, Script, SortedMap, Time, Timeline};
+use sim::{BranchId, CausalChain, History, Script, Time, Timeline};
 use std::borrow::Cow;
 
 /// A run at a moment, with its branches, its lesson and the compared run; or the log of another
@@ -27,11 +28,11 @@ pub struct Playback {
     /// The branch that the lesson's notes are about.
     pub(crate) lesson_branch: BranchId,
     /// The notes that other branches show; none for a branch that shows no notes.
-    pub(crate) other_lessons: SortedMap<BranchId, Option<Lesson>>,
+    pub(crate) other_lessons: LiteMap<BranchId, Option<Lesson>>,
     /// The pins that the user chose, with the moment of the `pin` line that they replace.
     pub(crate) pins: Option<(Option<Moment>, Vec<Pin>)>,
     pub(crate) explanation: Explanation,
-    pub(crate) names: SortedMap<BranchId, String>,
+    pub(crate) names: LiteMap<BranchId, String>,
     pub(crate) undo_stack: UndoStack,
 }
 
@@ -51,10 +52,10 @@ impl Playback {
             heading: None,
             lesson: None,
             lesson_branch: BranchId::default(),
-            other_lessons: SortedMap::new(),
+            other_lessons: LiteMap::new(),
             pins: None,
             explanation: Explanation::default(),
-            names: SortedMap::new(),
+            names: LiteMap::new(),
             undo_stack: UndoStack::default(),
         }
     }

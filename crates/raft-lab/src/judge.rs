@@ -303,13 +303,9 @@ fn failed_expectations(scenario: &Scenario, played: &Played) -> Vec<Failed> {
         }
     }
 
-    if !played.is_complete {
+    if let Some(limit) = played.limit {
         let expected = format!("its end, {}", scenario.end);
-        let found = format!(
-            "the limit of {} events was reached at {}; shorten the run",
-            played.world.record().number,
-            played.world.now()
-        );
+        let found = format!("{limit} was reached at {}; {}", played.world.now(), limit.advice());
         failed.push(Failed::no_verdict(&expected, &found));
     }
     failed

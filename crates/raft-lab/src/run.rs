@@ -57,7 +57,7 @@ fn print_text(
     let title = if title.is_empty() { String::new() } else { format!("{title}\n\n") };
 
     // Only a finished run of the built-in Raft can be played ahead for a forecast.
-    let (forecast, history) = if played.is_complete && server.is_none() {
+    let (forecast, history) = if played.limit.is_none() && server.is_none() {
         let playback = replay(source, played)?;
         let origin = playback.forecast_origin();
         let forecast = origin.and_then(|origin| Forecast::at(playback.timeline(), origin));

@@ -2,13 +2,12 @@
 
 use crate::arguments::Trace;
 use crate::input::Source;
-use crate::records::too_long;
+use crate::records::{check_limit, seek_within_limit};
 use crate::{Result, algorithm, print, shiviz, tla, user_server};
 use json_types::{LogChange, RunRecord};
 use playback::clock;
 use playback::messages::Narrator;
 use raft::{Log, NodeId};
-use scenario::limits::MAX_RECORDS;
 use scenario::{Language, Scenario, described};
 use serde::Serialize;
 use sim::replay::step_run;
@@ -81,7 +80,7 @@ pub(crate) fn trace(args: &Trace) -> Result<ExitCode> {
 /// Prints the rows that Why has at the end of the run, the oldest first.
 fn print_story(scenario: &Scenario, language: Language) -> Result<()> {
     let mut timeline = Timeline::new(scenario.script.clone());
-    let has_ended = timeline.seek_within(scenario.end, u64::MAX, MAX_RECORDS as usize);
+    let played = seek_within_limit(&mut timeline, scenario.end);
 
     let narrator = Narrator::of_run(&timeline, language);
     for row in narrator.rows(usize::MAX).iter().rev() {
@@ -100,7 +99,7 @@ fn print_story(scenario: &Scenario, language: Language) -> Result<()> {
     if let Some(limit) = narrator.limit() {
         note!("{limit}");
     }
-    if has_ended { Ok(()) } else { Err(too_long()) }
+    played
 }
 
 fn print_json(scenario: &Scenario, args: &Trace, line: Option<LineId>) -> Result<()> {
@@ -166,10 +165,7 @@ fn for_each_record(
         let is_hit = line.is_none_or(|line| listings.iter().any(|listing| listing.executes(line)));
         has_hit |= is_hit;
         visit(run.world(), &listings, is_hit)?;
-
-        if run.world().record().number >= MAX_RECORDS {
-            return Err(too_long());
-        }
+        check_limit(run.world())?;
     }
 
     if let Some(line) = line

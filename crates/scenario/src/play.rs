@@ -18,9 +18,9 @@ impl<'a> Play<'a> {
         if self.is_exhausted() { None } else { self.run.step(self.script, until) }
     }
 
-    /// True if the run was stopped because it has too many records.
+    /// True if the run was stopped because it has too many records or waiting messages.
     pub(crate) fn is_exhausted(&self) -> bool {
-        self.max <= self.world().record().number
+        self.world().record().number >= self.max || self.world().has_too_many_messages()
     }
 
     pub(crate) const fn world(&self) -> &World {

@@ -7,9 +7,10 @@
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use sim::{
     ClientOperation, ClientRequest, Command, Keys, Outcome, ReadMethod, RequestStatus, Response,
-    SortedMap, Time, World,
+    Time, World,
 };
 
 /// An operation on one key, as its client saw it.
@@ -276,10 +277,10 @@ pub fn contradiction(world: &World, steps: usize) -> Vec<u64> {
 
 /// The operations of each key.
 fn by_key(world: &World) -> Result<Vec<Vec<Operation>>, MultipleKeys> {
-    let mut keys: SortedMap<String, Vec<Operation>> = SortedMap::new();
+    let mut keys: LiteMap<String, Vec<Operation>> = LiteMap::new();
     for status in world.completed_from(0).chain(world.pending()) {
         if let Some((key, operation)) = operation(world, status)? {
-            keys.entry(key, Vec::new).push(operation);
+            keys.entry(key).or_default().push(operation);
         }
     }
 

@@ -238,7 +238,7 @@ fn is_stable(script: &Script, world: &World) -> bool {
 
 /// The time by which the messages and timers that began under earlier conditions are over.
 fn stable_from(world: &World) -> Time {
-    let arrivals = world.messages().map(|flight| flight.arrives_at);
+    let arrivals = world.messages_unordered().map(|flight| flight.arrives_at);
     let heartbeats =
         running(world).filter_map(|server| server.running()?.deadline(Timer::Heartbeat));
     let heartbeat_ends = heartbeats.map(|(_, end)| end);

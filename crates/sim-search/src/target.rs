@@ -78,7 +78,9 @@ impl Target {
         };
 
         world.servers().iter().any(Server::is_frozen)
-            || world.messages().any(|flight| restores(world, &flight.message, position, &is_entry))
+            || world
+                .messages_unordered()
+                .any(|flight| restores(world, &flight.message, position, &is_entry))
     }
 
     /// True if the last record reaches the goal.

@@ -77,7 +77,7 @@ mod program;
 mod records;
 mod server;
 mod settings;
-mod sorted;
+mod sort;
 pub mod table;
 mod time;
 
@@ -150,7 +150,7 @@ pub use settings::link::{ALL_LOST_PPM, Link, LinkSelector};
 pub use settings::setting::{Bounds, Mutability, OutOfBounds, Section, Setting, SettingValue};
 pub use settings::sites::{Site, Sites};
 pub use settings::values::{ClientSettings, Settings};
-pub use sorted::{SortedMap, sort_by_key};
+pub use sort::sort_by_key;
 pub use time::{Duration, DurationRange, Time};
 
 /// The exchanges in the lanes of the log table.

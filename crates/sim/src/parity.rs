@@ -204,7 +204,7 @@ fn act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Action {
         5 => ServerAction::ElectionTimeout(server).into(),
         6 => ServerAction::HeartbeatTimeout(world.leader().unwrap_or(server)).into(),
         7 | 8 => {
-            let position = place(draw(7), world.messages().count());
+            let position = place(draw(7), world.message_count());
             let flight = world.messages().nth(position);
             flight.map_or(LinkAction::Heal().into(), |flight| MessageAction::Drop(flight.id).into())
         }
@@ -334,7 +334,7 @@ fn any_action(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Ac
             }
             OperandKind::Server(_) => OperandValue::Server(server),
             OperandKind::Message => OperandValue::Message(
-                world.messages().nth(place(draw(7), world.messages().count()))?.id,
+                world.messages().nth(place(draw(7), world.message_count()))?.id,
             ),
             OperandKind::Groups => {
                 let group = (draw(6) % (1 << servers.len())) << 1;

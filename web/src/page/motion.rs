@@ -6,7 +6,8 @@ use crate::panel::handle::{Handle, Handles};
 use crate::panel::{cluster, scrubber, shape, timeline};
 use crate::ports;
 use core::f64::consts::TAU;
-use sim::{MessageId, SortedMap};
+use litemap::LiteMap;
+use sim::MessageId;
 use view::drawing::{MessageDrawing, timer_offset};
 use view::geometry::{OverviewLayout, Point, Ring, Round, Scale, translate};
 use view::panel::Motion;
@@ -17,7 +18,7 @@ use web_sys::Element;
 pub(crate) struct Animator {
     playground: Element,
     handles: Handles,
-    messages: SortedMap<MessageId, Drawn>,
+    messages: LiteMap<MessageId, Drawn>,
 }
 
 /// The positions and scales of one animation frame.
@@ -37,7 +38,7 @@ impl Animator {
     /// The moving parts of this playground.
     pub(crate) fn new(playground: Element) -> Self {
         let handles = Handles::new(playground.clone());
-        Self { playground, handles, messages: SortedMap::new() }
+        Self { playground, handles, messages: LiteMap::new() }
     }
 
     /// Draws one animation frame.
@@ -82,7 +83,10 @@ impl Animator {
 
         for moving in &motion.messages {
             let Some(drawing) = MessageDrawing::of(moving, ring) else { continue };
-            let drawn = self.messages.entry(moving.id, || Drawn::new(&layer, moving, language));
+            let drawn = self
+                .messages
+                .entry(moving.id)
+                .or_insert_with(|| Drawn::new(&layer, moving, language));
             let is_selected = selected == Some(moving.id);
             drawn.show(drawing, is_selected, are_targets);
         }

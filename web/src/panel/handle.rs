@@ -2,7 +2,7 @@
 //! them from the document is slow.
 
 use crate::ports;
-use sim::SortedMap;
+use litemap::LiteMap;
 use web_sys::Element;
 
 /// The attribute that names an element.
@@ -19,7 +19,7 @@ pub(crate) struct Handle {
 /// Elements that components draw in a playground, by their names.
 pub(crate) struct Handles {
     playground: Element,
-    by_name: SortedMap<String, Handle>,
+    by_name: LiteMap<String, Handle>,
 }
 
 impl Handle {
@@ -78,7 +78,7 @@ impl Handle {
 impl Handles {
     /// Of this playground.
     pub(crate) const fn new(playground: Element) -> Self {
-        Self { playground, by_name: SortedMap::new() }
+        Self { playground, by_name: LiteMap::new() }
     }
 
     /// The handle on the element of this name, if the element is there.

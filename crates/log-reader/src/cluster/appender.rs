@@ -12,8 +12,9 @@ use crate::line::report::Report;
 use crate::text::stamp::{Timestamp, Unit};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use raft::NodeId;
-use sim::{History, SortedMap, Time};
+use sim::{History, Time};
 
 /// The state needed to append events to a trace.
 #[derive(Clone, Debug)]
@@ -21,7 +22,7 @@ pub(super) struct Appender {
     builder: Builder,
     attribution: Rc<Attribution>,
     /// The offset of each server's clock.
-    clock_offsets: SortedMap<NameId, i64>,
+    clock_offsets: LiteMap<NameId, i64>,
     /// The time that is displayed as 0.
     start: i64,
 }
@@ -105,7 +106,7 @@ impl Appender {
 }
 
 /// The microseconds by which a server's clock is ahead of the others.
-fn clock_offset(offsets: &SortedMap<NameId, i64>, server: Option<NameId>) -> i64 {
+fn clock_offset(offsets: &LiteMap<NameId, i64>, server: Option<NameId>) -> i64 {
     server.and_then(|server| offsets.get(&server)).copied().unwrap_or(0)
 }
 

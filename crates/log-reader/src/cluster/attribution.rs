@@ -16,7 +16,8 @@ use crate::line::names::{NameId, Names, Roster};
 use crate::line::report::{LineKind, Number, Origin, Report};
 use crate::line::{Reader, SilentWriter};
 use alloc::vec::Vec;
-use sim::{RoleKind, SortedMap};
+use litemap::LiteMap;
+use sim::RoleKind;
 
 /// The most servers that are remembered although they have no line of their own.
 const MAX_MENTIONED_SERVERS: usize = 8_192;
@@ -34,11 +35,11 @@ struct Resolved {
 /// The rules by which each line of a cluster gets its server.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Attribution {
-    combinations: SortedMap<LineNames, ()>,
+    combinations: LiteMap<LineNames, ()>,
     /// The relation of each writer, and true if it is a file.
-    writers: SortedMap<NameId, (Writer, bool)>,
+    writers: LiteMap<NameId, (Writer, bool)>,
     /// The other names of a server, such as its address.
-    aliases: SortedMap<NameId, NameId>,
+    aliases: LiteMap<NameId, NameId>,
     /// The files whose names would be those of other servers than their own, as `3.log` with the lines of server 2.
     misnamed: Vec<NameId>,
     /// The other hosts and files, which report only symptoms.
@@ -79,11 +80,11 @@ impl Attribution {
     }
 
     /// The servers that each writer's lines are about.
-    fn subjects_by_writer(&self, combinations: &[LineNames]) -> SortedMap<NameId, Subjects> {
+    fn subjects_by_writer(&self, combinations: &[LineNames]) -> LiteMap<NameId, Subjects> {
         // An anonymous symptom makes its writer a server only if the log has no other lines.
         let has_other_lines = combinations.iter().any(|line| !line.is_anonymous_symptom());
 
-        let mut by_writer = SortedMap::new();
+        let mut by_writer: LiteMap<NameId, Subjects> = LiteMap::new();
         for line in combinations {
             if line.is_anonymous_symptom() && has_other_lines {
                 continue;
@@ -91,14 +92,14 @@ impl Attribution {
 
             let line = self.without_false_name(*line);
             if let Some(writer) = line.writer {
-                by_writer.entry(writer, Subjects::default).add(line);
+                by_writer.entry(writer).or_default().add(line);
             }
         }
         by_writer
     }
 
     /// Decides for each writer whether it is one server or holds the lines of several.
-    fn relate(&mut self, subjects_by_writer: &SortedMap<NameId, Subjects>, reader: &Reader) {
+    fn relate(&mut self, subjects_by_writer: &LiteMap<NameId, Subjects>, reader: &Reader) {
         let names = &reader.names;
         let is_only_writer = subjects_by_writer.len() == 1;
 
@@ -323,8 +324,8 @@ impl Attribution {
     }
 
     /// The servers that these events name, each with true if it has a line of its own. The number of those without one is limited.
-    fn mentioned_servers(&self, reader: &Reader, events: &[Event]) -> SortedMap<NameId, bool> {
-        let mut servers = SortedMap::new();
+    fn mentioned_servers(&self, reader: &Reader, events: &[Event]) -> LiteMap<NameId, bool> {
+        let mut servers = LiteMap::new_vec();
         for event in events {
             let report = event.report(&reader.reports);
             if let Some(server) = event.server.or_else(|| self.resolve(report).author) {

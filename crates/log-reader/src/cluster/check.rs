@@ -10,8 +10,9 @@ use crate::cluster::proof::{Proof, Support};
 use crate::cluster::state::{State, StateAt};
 use crate::line::report::LineKind;
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use raft::{Index, NodeId, Term};
-use sim::{Property, RoleKind, SortedMap, Violation, sort_by_key};
+use sim::{Property, RoleKind, Violation, sort_by_key};
 
 /// A committed entry.
 #[derive(Clone, Copy, Debug)]
@@ -44,7 +45,7 @@ pub(crate) struct Checks {
     /// The committed entries; the first has index 1.
     committed: Vec<Committed>,
     /// The last start of each server.
-    starts: SortedMap<NodeId, u64>,
+    starts: LiteMap<NodeId, u64>,
     /// True if leaders are elected as in Paxos: a new leader gives the entries that it finds its own
     /// term, so terms do not tell whether two entries are equal.
     is_paxos: bool,

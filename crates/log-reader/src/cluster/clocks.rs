@@ -8,7 +8,8 @@ use crate::line::names::NameId;
 use crate::line::report::{LineKind, Report};
 use alloc::collections::BinaryHeap;
 use alloc::vec::Vec;
-use sim::{RoleKind, SortedMap};
+use litemap::LiteMap;
+use sim::RoleKind;
 
 /// Smaller offsets, in microseconds, are not corrected: a follower learns of a commit only with the next
 /// heartbeat.
@@ -56,17 +57,17 @@ fn push_if_greater(firsts: &mut Firsts, value: u64, time: i64) {
 }
 
 /// Returns the servers whose clocks are wrong, and by how many microseconds they are ahead of most others.
-pub(crate) fn offsets(events: &[Event], reports: &[Report]) -> SortedMap<NameId, i64> {
-    let mut milestones: SortedMap<NameId, Milestones> = SortedMap::new();
+pub(crate) fn offsets(events: &[Event], reports: &[Report]) -> LiteMap<NameId, i64> {
+    let mut milestones: LiteMap<NameId, Milestones> = LiteMap::new();
     for event in events {
         if let Some(server) = event.server {
-            milestones.entry(server, Milestones::default).add(event.report(reports), event.time);
+            milestones.entry(server).or_default().add(event.report(reports), event.time);
         }
     }
 
     // The server with the most milestones is the reference.
     let Some(reference) = milestones.values().max_by_key(|own| own.len()) else {
-        return SortedMap::new();
+        return LiteMap::new();
     };
     let mut from_reference = Vec::new();
     for (server, own) in milestones.iter() {

@@ -6,7 +6,7 @@ use crate::line::report::Report;
 use crate::text::calendar::{DateDoubt, DateOrder, NumericDate};
 use crate::text::stamp::Timestamp;
 use alloc::vec::Vec;
-use sim::SortedMap;
+use litemap::LiteMap;
 
 /// The meaning of the numeric dates in a log.
 ///
@@ -14,7 +14,7 @@ use sim::SortedMap;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Calendar {
     /// The day since 1970 that each date stands for, by the stream that has it.
-    days: SortedMap<(NameId, NumericDate), u64>,
+    days: LiteMap<(NameId, NumericDate), u64>,
     /// The reason to tell the user about the order, if there is one.
     pub(crate) doubt: Option<DateDoubt>,
 }
@@ -26,8 +26,8 @@ impl Calendar {
         reports: impl Iterator<Item = &'a Report>,
         chosen: Option<DateOrder>,
     ) -> Self {
-        let mut dates = SortedMap::new();
-        let mut other_days = SortedMap::new();
+        let mut dates = LiteMap::new_vec();
+        let mut other_days = LiteMap::new_vec();
         for report in reports {
             match report.stamp {
                 Some(Timestamp::Numeric(_, date)) => {

@@ -12,8 +12,9 @@ use crate::cluster::runs::{LONG_PAUSE, first_term};
 use crate::line::names::NameId;
 use crate::line::report::{LineKind, Origin, Report};
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use raft::Term;
-use sim::{Property, SortedMap};
+use sim::Property;
 
 /// The source of a server's name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,11 +55,11 @@ pub(crate) struct Doubts {
     /// The last record in a first term that follows a long pause.
     after_pause: u64,
     /// The stream of each server; none if it has several.
-    streams: SortedMap<NameId, Option<NameId>>,
+    streams: LiteMap<NameId, Option<NameId>>,
     /// The greatest term of each server.
-    terms: SortedMap<NameId, Term>,
+    terms: LiteMap<NameId, Term>,
     /// The pairs of servers of which one has mentioned the other.
-    mentions: SortedMap<(NameId, NameId), ()>,
+    mentions: LiteMap<(NameId, NameId), ()>,
     /// The number of files or headings that name a server.
     pub(crate) files: usize,
     /// The last leader of the preceding test, if there is one; its servers may still be printing.
@@ -109,10 +110,10 @@ impl Doubts {
             self.after_pause = record;
         }
 
-        let term = self.terms.entry(server, Term::default);
+        let term = self.terms.entry(server).or_default();
         *term = report.own_term().unwrap_or_default().max(*term);
 
-        let only_stream = self.streams.entry(server, || Some(stream));
+        let only_stream = self.streams.entry(server).or_insert_with(|| Some(stream));
         if *only_stream != Some(stream) {
             *only_stream = None;
         }

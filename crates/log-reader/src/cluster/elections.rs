@@ -5,12 +5,13 @@
 use crate::cluster::state::{State, Update};
 use crate::format::symptom::Symptom;
 use crate::line::report::{LineKind, Report};
+use litemap::LiteMap;
 use raft::{NodeId, Term};
-use sim::{RoleKind, SortedMap, Time};
+use sim::{RoleKind, Time};
 
 /// The last attempts of all servers.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Elections(SortedMap<NodeId, Attempt>);
+pub(super) struct Elections(LiteMap<NodeId, Attempt>);
 
 /// The last attempt of one server.
 #[derive(Clone, Copy, Debug, Default)]
@@ -52,7 +53,7 @@ impl Elections {
             return false;
         }
 
-        let attempt = self.0.entry(now.server, Attempt::default);
+        let attempt = self.0.entry(now.server).or_default();
         attempt.has_expired |= expires;
         let mut is_new = false;
         if is_announcement {

@@ -5,8 +5,8 @@
 
 use alloc::vec::Vec;
 use core::ops::Range;
+use litemap::LiteMap;
 use raft::{Index, NodeId, Term};
-use sim::SortedMap;
 
 /// The position of a stored entry. It also identifies the log that ends with this entry.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -39,9 +39,9 @@ pub(crate) type Holder = (Option<NodeId>, u64);
 pub(crate) struct Entries {
     all: Vec<StoredEntry>,
     /// The first entry of each index and term, in the order of appearance.
-    first: SortedMap<(Index, Term), EntryId>,
+    first: LiteMap<(Index, Term), EntryId>,
     /// The entries that have the index and the term of another, by the entry before them.
-    others: SortedMap<(EntryId, Term), Vec<EntryId>>,
+    others: LiteMap<(EntryId, Term), Vec<EntryId>>,
     /// The server whose entries are read.
     pub(crate) holder: Holder,
     /// The number of unknown entries that may still be inserted before known ones.
@@ -57,8 +57,8 @@ impl Entries {
             StoredEntry { index: Index(0), term: Term(0), command: 0..0, holder, before, skip };
         Self {
             all: Vec::from([none]),
-            first: SortedMap::new(),
-            others: SortedMap::new(),
+            first: LiteMap::new(),
+            others: LiteMap::new(),
             holder,
             spare: 0,
         }
@@ -149,7 +149,7 @@ impl Entries {
         if first.is_none() {
             self.first.insert((index, term), entry_id);
         } else {
-            self.others.entry((log, term), Vec::new).push(entry_id);
+            self.others.entry((log, term)).or_default().push(entry_id);
         }
         entry_id
     }

@@ -5,7 +5,7 @@ use crate::line::names::NameId;
 use crate::line::report::Report;
 use crate::text::stamp::Timestamp;
 use alloc::vec::Vec;
-use sim::SortedMap;
+use litemap::LiteMap;
 
 /// A report with its server and its position in the merged log.
 #[derive(Clone, Copy, Debug)]
@@ -75,10 +75,10 @@ pub(crate) fn has_several_streams(events: &[Event], reader: &Reader) -> bool {
 
 /// Gives each event the greatest term so far in its file.
 fn rank_by_term(events: &mut [Event], reader: &Reader) {
-    let mut greatest_terms: SortedMap<NameId, u32> = SortedMap::new();
+    let mut greatest_terms: LiteMap<NameId, u32> = LiteMap::new();
     for event in events {
         let term = event.report(&reader.reports).own_term().unwrap_or_default();
-        let greatest = greatest_terms.entry(event.stream(reader), || 0);
+        let greatest = greatest_terms.entry(event.stream(reader)).or_default();
         *greatest = u32::try_from(term.0).unwrap_or(u32::MAX).max(*greatest);
         event.rank = *greatest;
     }
@@ -104,14 +104,14 @@ pub(crate) fn sort(events: &mut [Event]) {
 /// Keeps the lines of each server in the order of its file where its clock was set back.
 fn keep_own_order(events: &mut [Event], reader: &Reader) {
     // The last timestamp of each server, and the last one that was not set back.
-    let mut clocks: SortedMap<(u32, Option<NameId>), (i64, i64)> = SortedMap::new();
+    let mut clocks: LiteMap<(u32, Option<NameId>), (i64, i64)> = LiteMap::new();
     let mut corrections = Vec::new();
     let mut steps_back = 0;
 
     for (position, event) in events.iter().enumerate() {
         let report = event.report(&reader.reports);
         let (previous_time, time_before_step_back) =
-            clocks.entry((report.source, event.server), || (event.time, event.time));
+            clocks.entry((report.source, event.server)).or_insert((event.time, event.time));
 
         let is_date = !matches!(report.stamp, Some(Timestamp::Number(_)));
         if is_date && (1..MAX_STEP_BACK).contains(&(*time_before_step_back - event.time)) {

@@ -7,8 +7,9 @@ use crate::cluster::state::StateAt;
 use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use raft::{NodeId, Term};
-use sim::{RoleKind, SortedMap, Time};
+use sim::{RoleKind, Time};
 
 /// The leadership that is in force, or was last.
 #[derive(Clone, Copy, Debug)]
@@ -43,7 +44,7 @@ pub(crate) struct Leaders {
     /// The source of each leadership.
     sources: Vec<Source>,
     /// The leadership of each server, while it leads.
-    of_server: SortedMap<NodeId, usize>,
+    of_server: LiteMap<NodeId, usize>,
     /// The server and the time of the line that added the last leadership.
     last_added: Option<(NodeId, Time)>,
     /// The name in the last announcement.

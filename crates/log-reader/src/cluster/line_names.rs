@@ -7,7 +7,7 @@ use crate::line::names::{NameId, Names};
 use crate::line::report::{LineKind, Origin, Report};
 use crate::text::words::has_digit;
 use alloc::vec::Vec;
-use sim::SortedMap;
+use litemap::LiteMap;
 
 /// The names in a line, and how it uses them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -56,7 +56,7 @@ pub(super) fn distinct_line_names<'a>(
     const MAX_SCANNED: usize = 8;
 
     let mut combinations = Vec::new();
-    let mut seen = SortedMap::new();
+    let mut seen = LiteMap::new_vec();
     for line in reports.map(LineNames::of) {
         if combinations.len() <= MAX_SCANNED && combinations.contains(&line) {
             continue;

@@ -11,8 +11,9 @@ use crate::line::names::{NameId, numbered};
 use crate::line::report::{LineKind, Origin, Report};
 use alloc::string::String;
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use raft::Term;
-use sim::{RoleKind, SortedMap};
+use sim::RoleKind;
 
 /// The files and the servers in which a product was recognized.
 ///
@@ -114,7 +115,7 @@ pub(crate) fn group_by_cluster(
         }
     }
     let grouped = nonempty_clusters.iter().filter(|cluster| cluster.group.is_some());
-    let tests_with_groups: SortedMap<u32, ()> = grouped.map(|cluster| (cluster.test, ())).collect();
+    let tests_with_groups: LiteMap<u32, ()> = grouped.map(|cluster| (cluster.test, ())).collect();
     let first_test = nonempty_clusters.first().map(|cluster| cluster.test);
     let has_tests = nonempty_clusters.iter().any(|cluster| cluster.test > 0);
 
@@ -250,9 +251,9 @@ fn split_by_file<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
         return None;
     }
 
-    let mut split: SortedMap<NameId, Vec<Event>> = SortedMap::new();
+    let mut split: LiteMap<NameId, Vec<Event>> = LiteMap::new();
     for event in events {
-        split.entry(event.stream(reader), Vec::new).push(*event);
+        split.entry(event.stream(reader)).or_default().push(*event);
     }
     Some(split.iter().map(|(name, events)| (reader.names.get(*name), events.clone())).collect())
 }
@@ -273,8 +274,8 @@ impl FileSummary {
 }
 
 /// The summary of each file, by the name of its stream.
-fn file_summaries(reader: &Reader, events: &[Event]) -> SortedMap<NameId, FileSummary> {
-    let mut files = SortedMap::new();
+fn file_summaries(reader: &Reader, events: &[Event]) -> LiteMap<NameId, FileSummary> {
+    let mut files = LiteMap::new_vec();
     for event in events {
         let report = event.report(&reader.reports);
         let has_own_role =
@@ -285,7 +286,8 @@ fn file_summaries(reader: &Reader, events: &[Event]) -> SortedMap<NameId, FileSu
         let (Some(server), Some(term)) = (report.server, report.own_term()) else { continue };
 
         let file = files
-            .entry(event.stream(reader), || FileSummary { first_term: term, servers: Vec::new() });
+            .entry(event.stream(reader))
+            .or_insert_with(|| FileSummary { first_term: term, servers: Vec::new() });
         if file.servers.len() < MAX_PAIRS && !file.servers.contains(&server) {
             file.servers.push(server);
         }

@@ -12,8 +12,9 @@ use crate::format::symptom::Symptom;
 use crate::line::names::NameId;
 use crate::line::report::{LineKind, Origin, Report};
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use raft::Term;
-use sim::{RoleKind, SortedMap};
+use sim::RoleKind;
 
 /// The most events after a possible boundary that are examined.
 const LOOKAHEAD: usize = 2_000;
@@ -33,14 +34,14 @@ pub(crate) fn first_term(report: &Report) -> Term {
 #[derive(Default)]
 struct Run {
     /// The last term of each server.
-    last: SortedMap<NameId, Term>,
+    last: LiteMap<NameId, Term>,
     highest_term: Term,
     /// The first leaders.
     leaders: Vec<(Term, NameId)>,
     /// True if a truncation or a deletion came after the last line with a term.
     follows_truncation: bool,
     /// The servers that may have restarted since their last line with a term.
-    restarts: SortedMap<NameId, Restart>,
+    restarts: LiteMap<NameId, Restart>,
 }
 
 /// The evidence that a server has restarted.
@@ -64,9 +65,9 @@ impl Restart {
     }
 
     /// Notes the evidence in a line of this server.
-    fn note(all: &mut SortedMap<NameId, Self>, server: NameId, report: &Report) {
+    fn note(all: &mut LiteMap<NameId, Self>, server: NameId, report: &Report) {
         if let Some(new) = Self::of(report) {
-            let known = all.entry(server, || new);
+            let known = all.entry(server).or_insert(new);
             *known = new.max(*known);
         }
     }
@@ -84,7 +85,7 @@ struct Lookahead {
     /// True if that term had another leader.
     has_rival: bool,
     /// The servers that may have restarted before their next line with a term.
-    restarts: SortedMap<NameId, Restart>,
+    restarts: LiteMap<NameId, Restart>,
 }
 
 /// The meaning of a line at which the terms seem to start again.
@@ -215,7 +216,7 @@ fn start_of_run(events: &[Event], first_with_term: usize, reports: &[Report]) ->
     let mut start = after_pause.unwrap_or(first_with_term);
 
     // A server's second start from the end belongs to an earlier run.
-    let mut started = SortedMap::new();
+    let mut started = LiteMap::new_vec();
     for index in candidates.rev() {
         if Restart::of(events[index].report(reports)) != Some(Restart::Stated) {
             continue;
@@ -233,7 +234,7 @@ impl Run {
     /// Notes a server's line with this term.
     fn note(&mut self, server: NameId, term: Term, report: &Report) {
         // Term 0 may be printed before the disk is read.
-        let last = self.last.entry(server, || term);
+        let last = self.last.entry(server).or_insert(term);
         if term > Term(0) {
             *last = term;
 
@@ -299,8 +300,8 @@ impl Run {
         budget: &mut usize,
     ) -> Option<Lookahead> {
         let mut ahead = Lookahead { restarts: self.restarts.clone(), ..Lookahead::default() };
-        let mut with_next_term: SortedMap<NameId, ()> = SortedMap::new();
-        let mut in_term_zero: SortedMap<NameId, ()> = SortedMap::new();
+        let mut with_next_term: LiteMap<NameId, ()> = LiteMap::new();
+        let mut in_term_zero: LiteMap<NameId, ()> = LiteMap::new();
 
         for event in events {
             *budget -= 1;

@@ -30,8 +30,8 @@ use crate::text::stamp::Unit;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use selection::Selection;
-use sim::SortedMap;
 
 /// The reasons for which only a part of a file is read, with their names in the format.
 const PARTLY_SKIPPED: [(FileSkipReason, &str); 4] = [
@@ -104,7 +104,7 @@ impl Export {
         }
 
         let mut log = Log::new(&[], options);
-        let mut inputs = SortedMap::new();
+        let mut inputs = LiteMap::new_vec();
         let mut current = None;
         for (kind, value) in records {
             if let (Ok(number), Some(source)) = (kind.parse::<u32>(), current) {
@@ -114,7 +114,7 @@ impl Export {
                     ("original", counts) => log.set_original(read_counts(counts)?),
                     ("alias", [name, alias]) => log.reader.note_alias(name, alias),
                     ("file", &[input, path, label]) if inputs.len() < Limit::Clusters.max() => {
-                        let input = *inputs.entry(input, || log.add_input(input));
+                        let input = *inputs.entry(input).or_insert_with(|| log.add_input(input));
                         current = Some(log.select_part(input, path, label.into()));
                     }
                     ("skipped", [path, reason]) => {
@@ -135,15 +135,15 @@ impl Export {
 
 /// The relative paths of the exported files, by their positions.
 struct FileNames {
-    inputs: SortedMap<usize, String>,
+    inputs: LiteMap<usize, String>,
     /// The sources that a heading or a prefix in an input names.
-    parts: SortedMap<usize, String>,
+    parts: LiteMap<usize, String>,
 }
 
 impl FileNames {
     fn of(file: &File, sources: &[usize]) -> Self {
-        let mut inputs = SortedMap::new();
-        let mut parts = SortedMap::new();
+        let mut inputs = LiteMap::new_vec();
+        let mut parts = LiteMap::new_vec();
         for &position in sources {
             let source = &file.sources[position];
             let input = &file.inputs[source.input];
@@ -156,7 +156,7 @@ impl FileNames {
     }
 }
 
-fn relative_paths(paths: &SortedMap<usize, &str>) -> SortedMap<usize, String> {
+fn relative_paths(paths: &LiteMap<usize, &str>) -> LiteMap<usize, String> {
     let names = relative(&paths.values().copied().collect::<Vec<_>>());
     paths.iter().map(|(position, _)| *position).zip(names).collect()
 }

@@ -20,7 +20,7 @@ use crate::text::syslog::{Prefix, boot_marker, may_be_of_systemd};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::SortedMap;
+use litemap::LiteMap;
 
 /// The part of a log that is exported.
 pub(super) struct Selection {
@@ -111,7 +111,7 @@ struct Selector<'a> {
     /// The lines by their numbers in the whole log; none for a heading that the reader has added.
     lines: Vec<Option<Line<'a>>>,
     /// The first line of each silent writer, with the number of its cluster.
-    silent: SortedMap<usize, (u32, SilentWriter)>,
+    silent: LiteMap<usize, (u32, SilentWriter)>,
 }
 
 impl Selection {
@@ -139,7 +139,7 @@ impl Selection {
 impl<'a> Selector<'a> {
     fn parse(file: &'a File, options: Options) -> Self {
         let log = Log::with_files_of(file, options);
-        let mut selector = Self { log, lines: Vec::new(), silent: SortedMap::new() };
+        let mut selector = Self { log, lines: Vec::new(), silent: LiteMap::new() };
         for passage in file.passages() {
             for (number, text) in (passage.number..).zip(passage.text.split_inclusive('\n')) {
                 let follows_reset = passage.follows_reset && number == passage.number;
@@ -215,7 +215,7 @@ impl<'a> Selector<'a> {
     /// Keeps the headings of the tests and the writers that have reports. Any comment may look like a heading.
     fn keep_headings(&mut self) {
         // For each source, the last heading of a writer and of a test.
-        let mut open = SortedMap::<(usize, bool), usize>::new();
+        let mut open = LiteMap::<(usize, bool), usize>::new();
         for position in 0..self.lines.len() {
             let Some(Line { source, text, has_report, .. }) = self.lines[position] else {
                 continue;
@@ -251,7 +251,7 @@ impl<'a> Selector<'a> {
         }
 
         let reports = self.lines.iter().flatten().filter(|line| line.has_report);
-        let programs: SortedMap<&str, ()> =
+        let programs: LiteMap<&str, ()> =
             reports.filter_map(|line| Some((Prefix::of(line.text)?.program, ()))).collect();
         for line in self.lines.iter_mut().flatten() {
             if may_be_of_systemd(line.text)
@@ -281,8 +281,8 @@ impl<'a> Selector<'a> {
     /// Keeps the lines from which a report below them takes its time, its writer or its group.
     fn keep_lines_above(&mut self) {
         // For each source: the last line that is not indented, and the lines that have made its context.
-        let mut above = SortedMap::<usize, usize>::new();
-        let mut contexts = SortedMap::<usize, Vec<usize>>::new();
+        let mut above = LiteMap::<usize, usize>::new();
+        let mut contexts = LiteMap::<usize, Vec<usize>>::new();
         for position in 0..self.lines.len() {
             let Some(Line { source, text, has_report, sets_context, inherits_context, .. }) =
                 self.lines[position]
@@ -290,7 +290,7 @@ impl<'a> Selector<'a> {
                 continue;
             };
 
-            let context = contexts.entry(source, Vec::new);
+            let context = contexts.entry(source).or_default();
             if sets_context && !inherits_context {
                 context.clear();
             }
@@ -317,7 +317,7 @@ impl<'a> Selector<'a> {
 
     /// Keeps the distances between the reports of each source, which stand for time in a log without timestamps.
     fn keep_positions(&mut self) {
-        let mut has_later_report = SortedMap::new();
+        let mut has_later_report = LiteMap::new_vec();
         for line in self.lines.iter_mut().flatten().rev() {
             if line.has_report {
                 has_later_report.insert(line.source, ());
@@ -329,7 +329,7 @@ impl<'a> Selector<'a> {
 
     fn exported_lines(&self) -> Vec<ExportedLine> {
         let formats = Formats::known();
-        let mut reset_sources = SortedMap::new();
+        let mut reset_sources = LiteMap::new_vec();
         let mut exported = Vec::new();
         for (position, line) in self.lines.iter().enumerate() {
             let Some(Line { source, number, text, follows_reset, need, .. }) = *line else {
@@ -370,9 +370,9 @@ impl<'a> Selector<'a> {
 
     fn sources(&self, lines: &[ExportedLine]) -> Vec<usize> {
         // A peer counts as a server if a file is named after it.
-        let peers: SortedMap<_, ()> =
+        let peers: LiteMap<_, ()> =
             self.log.counted_reports().filter_map(|report| Some((report.peer?, ()))).collect();
-        let with_lines: SortedMap<usize, ()> = lines.iter().map(|line| (line.source, ())).collect();
+        let with_lines: LiteMap<usize, ()> = lines.iter().map(|line| (line.source, ())).collect();
 
         let parts = &self.log.reader.sources;
         let is_needed = |source: &usize| {

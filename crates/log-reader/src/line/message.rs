@@ -6,8 +6,9 @@ use crate::text::scan::Value;
 use crate::text::stamp::{Timestamp, Unit};
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use raft::{NodeId, Term};
-use sim::{Duration, Flight, MessageId, MessageKind, SortedMap, Time};
+use sim::{Duration, Flight, MessageId, MessageKind, Time};
 
 /// A message that a line reports.
 #[derive(Clone, Debug)]
@@ -142,9 +143,9 @@ pub(crate) fn flights(
     convert: impl Fn(Timestamp) -> Option<Time>,
 ) -> Vec<Flight> {
     let mut flights: Vec<Flight> = Vec::new();
-    let mut counts: SortedMap<(NodeId, NodeId), u32> = SortedMap::new();
+    let mut counts: LiteMap<(NodeId, NodeId), u32> = LiteMap::new();
     // The positions of the messages in flight, by link and kind.
-    let mut waiting: SortedMap<(NodeId, NodeId, MessageKind), VecDeque<usize>> = SortedMap::new();
+    let mut waiting: LiteMap<(NodeId, NodeId, MessageKind), VecDeque<usize>> = LiteMap::new();
 
     for &(now, message) in messages {
         let ends = roster.id(message.from).zip(roster.id(message.to));
@@ -159,12 +160,12 @@ pub(crate) fn flights(
             continue;
         }
 
-        let number = counts.entry((from, to), || 0);
+        let number = counts.entry((from, to)).or_default();
         *number += 1;
         let (ended_at, arrived) = match message.delivery {
             Delivery::Ends { at, arrives } => (convert(at).unwrap_or(now).max(now), arrives),
             Delivery::Sent | Delivery::Received => {
-                waiting.entry((from, to, message.kind), VecDeque::new).push_back(flights.len());
+                waiting.entry((from, to, message.kind)).or_default().push_back(flights.len());
                 (Time::NEVER, false)
             }
         };

@@ -35,7 +35,8 @@ use crate::text::scan::{Pairs, Value};
 use crate::text::stamp::Unit;
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::{RoleKind, SortedMap};
+use litemap::LiteMap;
+use sim::RoleKind;
 
 /// The reason why a line was left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -71,13 +72,13 @@ pub(crate) struct Reader {
     /// The last role and term of each server, indexed by the id of its name.
     last_states: Vec<(Option<RoleKind>, Number)>,
     /// The silent writers of each cluster.
-    pub(crate) silent_writers: SortedMap<u32, Vec<SilentWriter>>,
+    pub(crate) silent_writers: LiteMap<u32, Vec<SilentWriter>>,
     /// The writer that was added to those last, with the number of its cluster.
     pub(crate) last_silent: Option<(u32, SilentWriter)>,
     /// The number of lines that were searched for silent writers.
     lines_searched: u32,
     /// The address of each server id, where a line has both.
-    pub(crate) addresses: SortedMap<NameId, NameId>,
+    pub(crate) addresses: LiteMap<NameId, NameId>,
     /// The pairs of names that a line ties to one server. They are only shown.
     pub(crate) aliases: Vec<(String, String)>,
     pub(crate) messages: Vec<Message>,
@@ -315,7 +316,7 @@ impl Reader {
         let Some(server) = name.or(self.sources.writer()) else { return };
         let writer = SilentWriter { name: server, is_named_by_file: is_file };
         let cluster = self.sources.cluster(group);
-        let silent = self.silent_writers.entry(cluster, Vec::new);
+        let silent = self.silent_writers.entry(cluster).or_default();
         if silent.len() < MAX_SILENT && !silent.contains(&writer) {
             silent.push(writer);
             self.last_silent = Some((cluster, writer));

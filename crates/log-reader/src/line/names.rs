@@ -7,8 +7,9 @@ use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::num::NonZeroU32;
+use litemap::LiteMap;
 use raft::NodeId;
-use sim::{SortedMap, sort_by_key};
+use sim::sort_by_key;
 
 /// The position of a name in [`Names`], counted from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -88,7 +89,7 @@ pub(crate) fn numbered(name: &str) -> (&str, Option<u64>) {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Roster {
     /// The server of each name that the cluster mentions; none if the name has no number here.
-    ids: SortedMap<NameId, Option<NodeId>>,
+    ids: LiteMap<NameId, Option<NodeId>>,
     /// The servers that have lines of their own, with their names.
     pub(crate) named: Vec<(NodeId, String)>,
 }
@@ -103,7 +104,7 @@ impl Roster {
             servers.iter().map(|(name_id, has_lines)| (names.get(*name_id), *has_lines)).collect();
         let numbers = by_number(&all).unwrap_or_else(|| in_order(&all));
 
-        let mut ids = SortedMap::new();
+        let mut ids = LiteMap::new_vec();
         let mut named: Vec<(NodeId, String)> = Vec::new();
         for (&id, &(name_id, has_lines)) in numbers.iter().zip(servers) {
             ids.insert(name_id, id);

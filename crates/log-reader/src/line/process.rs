@@ -5,7 +5,7 @@ use crate::format::symptom::{Exit, Symptom};
 use crate::text::syslog::Prefix;
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::SortedMap;
+use litemap::LiteMap;
 
 /// The most processes that are remembered.
 const MAX_PROCESSES: usize = 256;
@@ -21,7 +21,7 @@ pub(crate) struct ProcessLog {
     /// A boot marker. It has no time or host, so it waits for the next line.
     pub(crate) boot: Option<BootMarker>,
     /// The last boot id of each host, by the stream that has it.
-    boot_ids: SortedMap<(usize, String), String>,
+    boot_ids: LiteMap<(usize, String), String>,
     /// The number of processes with doubtful stops.
     pub(crate) doubts: usize,
     /// The services that systemd has started, and that have not ended.
@@ -90,7 +90,7 @@ pub(crate) struct Process {
     /// The services that may have started it; empty if the journal begins later.
     services: Vec<Service>,
     /// The position of its last report in each cluster.
-    pub(crate) reports: SortedMap<u32, usize>,
+    pub(crate) reports: LiteMap<u32, usize>,
     /// The most telling report of its end so far.
     pub(crate) exit: Option<Exit>,
     /// The positions of its stops, if they rest on a line that may be about another process of its unit.
@@ -271,7 +271,7 @@ impl ProcessLog {
                 program: prefix.program.into(),
                 pid: prefix.pid.into(),
                 services,
-                reports: SortedMap::new(),
+                reports: LiteMap::new(),
                 exit: None,
                 doubtful_stops: Vec::new(),
             });

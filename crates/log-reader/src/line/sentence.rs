@@ -282,7 +282,7 @@ impl Reader {
         if !is_full {
             let id = self.names.intern(id);
             let address = self.names.intern(address);
-            self.addresses.entry(id, || address);
+            self.addresses.entry(id).or_insert(address);
         }
     }
 

@@ -5,7 +5,7 @@ use crate::line::report::{Number, Report};
 use crate::text::heading::Heading;
 use crate::text::stamp::Timestamp;
 use alloc::vec::Vec;
-use sim::SortedMap;
+use litemap::LiteMap;
 
 /// The files, tests and groups seen so far.
 #[derive(Clone, Debug, Default)]
@@ -20,7 +20,7 @@ pub(crate) struct Sources {
     tests: Vec<Option<NameId>>,
     /// The clusters, by their numbers.
     clusters: Vec<Cluster>,
-    numbers: SortedMap<(u32, Option<NameId>), u32>,
+    numbers: LiteMap<(u32, Option<NameId>), u32>,
     /// The index of the report at which each test after the first begins.
     boundaries: Vec<usize>,
     /// True if the log was exported from several files, of which it may have only one.
@@ -216,7 +216,7 @@ impl Sources {
 
     /// The number of a cluster, which is added if it is new.
     fn number(&mut self, cluster: Cluster) -> u32 {
-        *self.numbers.entry((cluster.test, cluster.group), || {
+        *self.numbers.entry((cluster.test, cluster.group)).or_insert_with(|| {
             self.clusters.push(cluster);
             self.clusters.len() as u32 - 1
         })

@@ -3,7 +3,8 @@
 use crate::text::words::is_one_of;
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::{SortedMap, sort_by_key};
+use litemap::LiteMap;
+use sim::sort_by_key;
 
 /// The extensions of log files.
 const EXTENSIONS: [&str; 9] = ["log", "txt", "out", "err", "json", "jsonl", "ndjson", "csv", "tsv"];
@@ -91,11 +92,11 @@ pub(crate) fn is_log_path(text: &str) -> bool {
 #[must_use]
 pub fn oldest_first(paths: &[&str]) -> Vec<usize> {
     let parts: Vec<Parts<'_>> = paths.iter().map(|path| Parts::of(path)).collect();
-    let mut first = SortedMap::new();
+    let mut first = LiteMap::new_vec();
     let mut keys = Vec::new();
     for (position, parts) in parts.iter().enumerate() {
         // The logs stay in the order in which their first files were given.
-        let first_of_stream = *first.entry(parts.stream, || position);
+        let first_of_stream = *first.entry(parts.stream).or_insert(position);
         keys.push((first_of_stream, parts.age(), position));
     }
 
@@ -109,7 +110,7 @@ pub(crate) fn relative(paths: &[&str]) -> Vec<String> {
     let (absolute, others): (Vec<&str>, Vec<&str>) =
         paths.iter().partition(|path| is_absolute(path));
     let folder_of_others = common_folder(&others);
-    let taken: SortedMap<&str, ()> =
+    let taken: LiteMap<&str, ()> =
         others.iter().map(|path| (Parts::of(&path[folder_of_others.len()..]).stream, ())).collect();
 
     let mut folder = common_folder(&absolute);
@@ -152,10 +153,10 @@ pub(crate) fn labels(paths: &[&str]) -> Vec<String> {
     let streams: Vec<Vec<&str>> =
         paths.iter().map(|path| Parts::of(path).stream.split(['/', '\\']).collect()).collect();
 
-    let mut by_name = SortedMap::new();
+    let mut by_name = LiteMap::new_vec();
     let mut is_unique = true;
     for (stream, position) in streams.iter().zip(0..) {
-        let first: usize = *by_name.entry(*stream.last().unwrap_or(&""), || position);
+        let first: usize = *by_name.entry(*stream.last().unwrap_or(&"")).or_insert(position);
         is_unique &= streams[first] == *stream;
     }
     if is_unique {

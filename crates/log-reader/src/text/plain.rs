@@ -11,7 +11,7 @@ use alloc::borrow::ToOwned;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::SortedMap;
+use litemap::LiteMap;
 
 /// The wrapper around the lines of one file. The first text of the file decides which one it is.
 #[derive(Clone, Debug, Default)]
@@ -20,7 +20,7 @@ pub(crate) struct Decoder {
     /// The pieces of a long line that a container runtime has split.
     pieces: String,
     /// The boot id of each host's last entry in the journal.
-    boots: SortedMap<String, String>,
+    boots: LiteMap<String, String>,
 }
 
 #[derive(Clone, Debug)]
@@ -90,7 +90,7 @@ impl Wrapper {
 }
 
 /// True if a journal's entry has another boot id than the last one of the same host. Updates `boots`.
-fn has_rebooted(line: &str, boots: &mut SortedMap<String, String>) -> bool {
+fn has_rebooted(line: &str, boots: &mut LiteMap<String, String>) -> bool {
     if !line.contains("\"_BOOT_ID\"") {
         return false;
     }

@@ -8,7 +8,7 @@ use super::outages::{Wait, Waits, writes_around};
 use super::plan::{Plan, loses_most_round_trips, starts_with_leader, timed};
 use super::progress::Progress;
 use super::trial::{Outage, Outcome, Skip, Trial};
-use scenario::limits::{MAX_ACTIONS, MAX_RECORDS, MAX_TIME};
+use scenario::limits::{MAX_ACTIONS, MAX_TIME, RunLimit};
 use scenario::link::{self, ShareLink};
 use sim::{
     Action, Duration, Property, Refusal, Run, Script, ServerAction, SettingValue, Time, TimedAction,
@@ -169,7 +169,7 @@ impl<'a> Runner<'a> {
     }
 
     fn is_at_limit(&self) -> bool {
-        self.run.world().record().number >= MAX_RECORDS
+        RunLimit::reached_by(self.run.world()).is_some()
             || self.script.actions.len() >= MAX_ACTIONS
             || self.now() > MAX_TIME
     }

@@ -73,7 +73,7 @@ impl Repair {
             Condition::Unavailable { .. } => [revive(), None],
             Condition::Stalled(servers) => [servers.iter().next().map(Self::Disk), None],
             Condition::Manual(_) => {
-                let oldest = world.messages().min_by_key(|it| (it.sent_at, it.id));
+                let oldest = world.messages_unordered().min_by_key(|it| (it.sent_at, it.id));
                 [oldest.map(|it| Self::Deliver(it.id)), None]
             }
             Condition::Clusters(_)

@@ -233,7 +233,7 @@ impl<'a> Survey<'a> {
             conditions.push(Condition::Joint { old: outgoing.len(), new: voters.len() });
         }
         if self.world.settings().manual {
-            conditions.push(Condition::Manual(self.world.messages().count()));
+            conditions.push(Condition::Manual(self.world.message_count()));
         }
         conditions
     }

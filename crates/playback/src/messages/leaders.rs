@@ -1,10 +1,10 @@
 //! The leaders of an imported log, in the log's own names and times.
 
 use super::quote::{Nouns, when};
+use litemap::LiteMap;
 use log_reader::{Leadership, Trace};
 use scenario::typography::comma;
 use scenario::{Language, text};
-use sim::SortedMap;
 
 /// The most leaders that a short list has.
 const MAX_LEADERS: usize = 12;
@@ -56,9 +56,9 @@ impl LeaderRow {
 
         let (first, rest) = all.split_at(MAX_LEADERS / 3);
         let (omitted, last) = rest.split_at(rest.len() - MAX_LEADERS / 3);
-        let mut counts: SortedMap<&str, usize> = SortedMap::new();
+        let mut counts: LiteMap<&str, usize> = LiteMap::new();
         for leader in omitted {
-            *counts.entry(&leader.server, || 0) += 1;
+            *counts.entry(&leader.server).or_default() += 1;
         }
         let servers: Vec<String> = counts
             .iter()

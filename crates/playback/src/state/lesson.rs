@@ -1,9 +1,10 @@
 //! An open lesson.
 
+use litemap::LiteMap;
 use scenario::link::{LessonPosition, RunPosition};
 use scenario::{Answer, Choice, Goal, Moment, Question, Scenario};
 use serde::{Deserialize, Serialize};
-use sim::{BranchId, BranchScript, Duration, Script, Settings, SortedMap, Time, Timeline};
+use sim::{BranchId, BranchScript, Duration, Script, Settings, Time, Timeline};
 
 /// An open lesson.
 #[derive(Clone, Debug)]
@@ -20,7 +21,7 @@ pub struct Lesson {
     /// browser's history keep its title, notes and expectations.
     pub is_closed: bool,
     /// The reader's answers, by the number of the note that has the question.
-    pub answers: SortedMap<usize, GivenAnswer>,
+    pub answers: LiteMap<usize, GivenAnswer>,
     /// The number of faults with which the goal of this note was reached.
     pub goal_faults: Option<usize>,
 }
@@ -84,7 +85,7 @@ impl Lesson {
             note_index: position,
             passage: None,
             is_closed: false,
-            answers: SortedMap::new(),
+            answers: LiteMap::new(),
             goal_faults: None,
         }
     }

@@ -59,9 +59,9 @@ impl LogStream {
         }
 
         // A browser does not say from which folders the files came.
-        let mut names = sim::SortedMap::<String, usize>::new();
+        let mut names = litemap::LiteMap::<String, usize>::new();
         for chunk in &chunks {
-            *names.entry(chunk.path.clone(), || 0) += 1;
+            *names.entry(chunk.path.clone()).or_default() += 1;
         }
         for (number, chunk) in
             (1..).zip(&mut chunks).filter(|(_, it)| names.get(&it.path) != Some(&1))

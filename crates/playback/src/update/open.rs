@@ -64,7 +64,7 @@ impl OpenRequest {
     #[must_use]
     pub fn default_cluster(seed: u64) -> Self {
         let mut timeline = Timeline::new(Script { seed, ..Script::default() });
-        while timeline.world().messages().next().is_none() && timeline.record() < 1_000 {
+        while timeline.world().message_count() == 0 && timeline.record() < 1_000 {
             timeline.step_forward();
         }
         Self::starting_at(timeline, StartAt::Plays)

@@ -46,7 +46,10 @@ impl Playback {
                 self.explanation.reopen();
                 self.timeline.seek_record(record);
             }
-            Destination::Next => self.step_forward(),
+            Destination::Next => {
+                self.step_forward();
+                return self.message_limit_notice();
+            }
             Destination::Previous => self.step_back(),
             Destination::Event(kind, is_forward) => {
                 let here = self.timeline.record();
@@ -123,9 +126,21 @@ impl Playback {
         self.heading.take().is_some()
     }
 
+    /// The notice that the run has stopped at the limit of waiting messages, if it has.
+    #[must_use]
+    pub fn message_limit_notice(&self) -> Option<RunNotice> {
+        let has_stopped = self.log.is_none() && self.timeline.world().has_too_many_messages();
+        if has_stopped { Some(RunNotice::TooManyMessages) } else { None }
+    }
+
     fn advance_seek(&mut self, max: usize) -> Option<RunNotice> {
         let heading = self.heading.as_ref()?;
-        if !self.timeline.seek_within(heading.time, heading.record, max) {
+        let has_arrived = self.timeline.seek_within(heading.time, heading.record, max);
+        if let Some(notice) = self.message_limit_notice() {
+            self.heading = None;
+            return Some(notice);
+        }
+        if !has_arrived {
             let is_too_far = MAX_RECORDS <= self.timeline.record();
             return is_too_far.then(|| {
                 self.heading = None;

@@ -122,7 +122,7 @@ impl Behaviour {
     /// Takes the steps that send the messages of `i` in this record.
     fn send(&mut self, i: Id, record: &Record, world: &World) {
         for flight in &record.consequences.sent {
-            let Some(sent) = world.messages().find(|message| message.id == flight.id) else {
+            let Some(sent) = world.message(flight.id) else {
                 continue;
             };
             let j = spec_id(sent.id.to);

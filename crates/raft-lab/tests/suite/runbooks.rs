@@ -346,9 +346,9 @@ fn every_command_stops_at_the_limit_of_events() {
     for arguments in [&with[..], &[&with[..], &["--from", "20h"]].concat()] {
         let (code, _, errors) = lab(arguments, day);
         assert_eq!(code, 2, "{arguments:?}");
-        assert_says(&errors, &["more than 2000000 records"], &[]);
+        assert_says(&errors, &["the limit of 2000000 events"], &[]);
     }
 
     let (_, out, _) = lab(&["compare", "-", "--seeds", "1"], day);
-    assert_says(&out, &["reached its limit", "more than 2000000 records"], &[]);
+    assert_says(&out, &["reached its limit", "the limit of 2000000 events"], &[]);
 }

@@ -52,6 +52,7 @@ pub fn refusal_text(refusal: &Refusal, language: Language) -> String {
             values.add("from", from);
             values.add("to", to);
         }
+        Refusal::TooManyMessages => values.add("max", sim::World::MAX_MESSAGES),
         Refusal::MessageHeld(id) => values.add("server", id.to),
         Refusal::OnlyForANewRun(setting)
         | Refusal::SameSetting(setting)

@@ -9,7 +9,7 @@ use crate::model::expect::{Claim, Expectation};
 use crate::model::scenario::Scenario;
 use crate::play::Play;
 use crate::syntax::error::ParseError;
-use crate::syntax::limits::MAX_RECORDS;
+use crate::syntax::limits::{MAX_RECORDS, RunLimit};
 use crate::syntax::words::Words;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -126,8 +126,8 @@ pub struct Played {
     pub verdicts: Vec<Verdict>,
     /// The cluster at the end.
     pub world: World,
-    /// True if the end was reached within the [limit](crate::limits::MAX_RECORDS) of records.
-    pub is_complete: bool,
+    /// The limit at which the run stopped before its end, if any.
+    pub limit: Option<RunLimit>,
 }
 
 /// Plays the scenario to its end, and judges its expectations.
@@ -136,7 +136,7 @@ pub fn play(scenario: &Scenario) -> Played {
     let (verdicts, mut play) = verdicts_within(scenario, MAX_RECORDS);
     while play.step(scenario.end).is_some() {}
     let verdicts = verdicts_after_wins(scenario).unwrap_or(verdicts);
-    Played { verdicts, is_complete: !play.is_exhausted(), world: play.world().clone() }
+    Played { verdicts, limit: RunLimit::reached_by(play.world()), world: play.world().clone() }
 }
 
 fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
@@ -171,7 +171,8 @@ fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
             );
         }
         if play.is_exhausted() {
-            verdict.found = Some(format!("the limit of {max} events at {}", play.world().now()));
+            let limit = RunLimit::reached_by(play.world()).unwrap_or(RunLimit::Records(max));
+            verdict.found = Some(format!("{limit} at {}", play.world().now()));
             continue;
         }
         verdict.found = judge(claim, scenario, play.world(), &first_violations);

@@ -6,7 +6,7 @@ use crate::language::Language;
 use crate::model::moment::Moment;
 use crate::model::scenario::{Note, Scenario};
 use crate::play::Play;
-use crate::syntax::limits::MAX_RECORDS;
+use crate::syntax::limits::{MAX_RECORDS, RunLimit};
 use crate::syntax::verb::ActionText;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -83,8 +83,8 @@ pub fn trace(scenario: &Scenario) -> String {
     for note in notes {
         write_note(&mut text, note);
     }
-    if play.is_exhausted() {
-        let _ = writeln!(text, "stopped at the record limit, before {}", scenario.end);
+    if let Some(limit) = RunLimit::reached_by(play.world()) {
+        let _ = writeln!(text, "stopped at {limit}, before {}", scenario.end);
     }
     let digest = play.world().digest();
     let number = play.world().record().number;

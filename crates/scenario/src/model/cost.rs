@@ -2,7 +2,7 @@
 
 use crate::play::Play;
 use crate::syntax::error::ParseError;
-use crate::syntax::limits::MAX_RECORDS;
+use crate::syntax::limits::{MAX_RECORDS, RunLimit};
 use crate::syntax::setting::{self, ValueText};
 use crate::syntax::value;
 use crate::syntax::words::Words;
@@ -120,8 +120,8 @@ impl Cost {
         self.setting.set(&mut script.settings, self.value);
         let mut other = Play::new(&script, MAX_RECORDS);
         while other.step(end).is_some() {}
-        if other.is_exhausted() {
-            return Some(format!("no end after {MAX_RECORDS} records"));
+        if let Some(limit) = RunLimit::reached_by(other.world()) {
+            return Some(format!("no end within {limit}"));
         }
         let none = || Some(String::from("that nothing was acknowledged"));
         let Some(own) = self.metric.of(world) else { return none() };

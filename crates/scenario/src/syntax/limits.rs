@@ -1,6 +1,7 @@
 //! The limits of scenarios and links. Reaching one is an error that names it.
 
-use sim::Time;
+use core::fmt;
+use sim::{Time, World};
 
 /// The longest scenario, in bytes of text.
 pub const MAX_BYTES: usize = 1 << 20;
@@ -31,3 +32,45 @@ pub const MAX_RECORDS: u64 = 2_000_000;
 pub(crate) const MAX_BUTTONS: usize = 3;
 /// The maximum number of actions of one button: enough to cut every link between two large sites.
 pub(crate) const MAX_BUTTON_ACTIONS: usize = 200;
+
+/// A limit at which a run stops without a verdict.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RunLimit {
+    /// The maximum number of records, which is [`MAX_RECORDS`] for a whole scenario.
+    Records(u64),
+    /// [`World::MAX_MESSAGES`].
+    Messages,
+}
+
+impl RunLimit {
+    /// The limit that this world has reached, if any.
+    #[must_use]
+    pub fn reached_by(world: &World) -> Option<Self> {
+        if world.has_too_many_messages() {
+            Some(Self::Messages)
+        } else if world.record().number >= MAX_RECORDS {
+            Some(Self::Records(MAX_RECORDS))
+        } else {
+            None
+        }
+    }
+
+    /// The change to a scenario that keeps it within this limit.
+    #[must_use]
+    pub const fn advice(self) -> &'static str {
+        match self {
+            Self::Records(_) => "shorten the run",
+            Self::Messages => "shorten the run or its pauses, or use less latency or duplication",
+        }
+    }
+}
+
+/// `the limit of 2000000 events`.
+impl fmt::Display for RunLimit {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Records(max) => write!(f, "the limit of {max} events"),
+            Self::Messages => write!(f, "the limit of {} waiting messages", World::MAX_MESSAGES),
+        }
+    }
+}

@@ -155,7 +155,7 @@ fn members(world: &World, all: &[NodeId], rng: &mut Rng) -> Option<Action> {
 fn message(world: &World, rng: &mut Rng) -> Option<Action> {
     let delay = Duration::ms(rng.choose(&[50, 100, 200, 500])?);
     let all_of_kind = MessageSelector::Kind(rng.choose(&MessageKind::ALL)?);
-    let flights = world.messages().count();
+    let flights = world.message_count();
     let flight = world.messages().nth(rng.below(flights));
 
     // A link and a kind survive shrinking better than a message's number, which changes with every earlier action.

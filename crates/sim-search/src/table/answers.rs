@@ -239,7 +239,7 @@ impl<'a> LogQuestions<'a> {
     fn has_nothing_pending(&self) -> bool {
         let world = self.timeline.world();
         let is_done = |server: &Server| server.disk().waiting() == 0 && !server.is_frozen();
-        world.messages().next().is_none() && world.servers().iter().all(is_done)
+        world.message_count() == 0 && world.servers().iter().all(is_done)
     }
 
     /// True if the log of every server that does not stay down is known.

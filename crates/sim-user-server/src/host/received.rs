@@ -1,8 +1,8 @@
 //! The votes and acknowledgements that a user server has really received.
 
+use litemap::LiteMap;
 use raft::simulation::quorum_index;
 use raft::{AppendResult, Body, Index, Input, Message, Node, NodeId, NodeSet, Term};
-use sim::SortedMap;
 
 /// The replies that a server has received to the requests of its current term.
 #[derive(Clone, Debug, Default)]
@@ -11,7 +11,7 @@ pub(crate) struct Received {
     pub(super) votes: NodeSet,
     /// The senders of votes for an earlier term.
     pub(super) stale_votes: NodeSet,
-    acknowledged: SortedMap<NodeId, Index>,
+    acknowledged: LiteMap<NodeId, Index>,
     /// True if the last event was a message of another term, or a reply to one.
     pub(super) is_stale: bool,
 }

@@ -147,7 +147,7 @@ impl Trial<'_> {
                 }
                 return (failure, at);
             }
-            if self.record_number() > max_records {
+            if self.record_number() > max_records || self.run.world().has_too_many_messages() {
                 return (Outcome::TooLong, at);
             }
         }

@@ -98,7 +98,7 @@ fn waiting(cluster: &Cluster) -> Vec<(Time, NodeId)> {
         Some((ends_at, server.node.id()))
     };
     let mut all: Vec<(Time, NodeId)> = cluster.servers.iter().filter_map(waits).collect();
-    crate::sorted::sort_by_key(&mut all, |one| *one);
+    crate::sort::sort_by_key(&mut all, |one| *one);
     all
 }
 

@@ -3,7 +3,6 @@
 use super::event::Event;
 use crate::cluster::queue::Alarm;
 use crate::cluster::state::Cluster;
-use crate::network::message::Delivery;
 use crate::server::state::Server;
 
 impl Cluster {
@@ -14,13 +13,15 @@ impl Cluster {
             let sync = self.queue.is_set(id, Alarm::Sync).then_some(Event::Sync(id));
             sync.or(self.queue.is_set(id, Alarm::Batch).then_some(Event::BatchTimeout(id)))
         });
-        let lost = || self.queue.messages().find(|it| it.delivery == Delivery::LostHalfway);
-        let released = || {
-            let mut all = self.manual.released.iter().filter_map(|id| self.queue.find(*id));
-            let id = all.find(|it| it.delivery == Delivery::Arrives)?.id;
-            let is_frozen = self.server(id.to).is_some_and(Server::is_frozen);
-            Some(if is_frozen { Event::Hold(id) } else { Event::Deliver(id) })
-        };
-        local.or_else(|| lost().map(|it| Event::Lose(it.id))).or_else(released)
+        if local.is_some() {
+            return local;
+        }
+        if let Some(lost) = self.queue.messages.first_loss() {
+            return Some(Event::Lose(lost.id));
+        }
+
+        let id = *self.manual.released.get(self.manual.next_release)?;
+        let is_frozen = self.server(id.to).is_some_and(Server::is_frozen);
+        Some(if is_frozen { Event::Hold(id) } else { Event::Deliver(id) })
     }
 }

@@ -7,6 +7,7 @@ use crate::cluster::consequences::{Consequences, Rerouted};
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::{Cluster, can_reach};
 use crate::network::message::{Delivery, InFlight, MessageId};
+use crate::network::waiting::ids;
 use crate::server::state::Server;
 use crate::time::Duration;
 use alloc::vec::Vec;
@@ -104,7 +105,7 @@ impl MessageAction {
                 cluster.duplicate(&flight, consequences);
             }
             Self::Delay(id, by) => {
-                let flight = cluster.queue.take(*id).ok_or(Refusal::NoSuchMessage(*id))?;
+                let flight = cluster.queue.messages.take(*id).ok_or(Refusal::NoSuchMessage(*id))?;
                 consequences.message = Some(flight.message.clone());
                 delay(cluster, flight, *by, consequences);
             }
@@ -122,33 +123,31 @@ impl MessageAction {
                 }?;
             }
             Self::DropAll(selector) => {
-                consequences.dropped = cluster.queue.drop_all(&|flight| selector.matches(flight));
+                consequences.dropped =
+                    ids(&cluster.queue.messages.take_all(&|flight| selector.matches(flight)));
             }
             Self::DuplicateAll(selector) => {
                 let has = |flight: &&InFlight| selector.matches(flight);
-                let all: Vec<InFlight> = cluster.queue.messages().filter(has).cloned().collect();
+                let all: Vec<InFlight> =
+                    cluster.queue.messages.ordered().filter(has).cloned().collect();
                 for flight in &all {
                     cluster.duplicate(flight, consequences);
                 }
             }
             Self::DelayAll(selector, by) => {
-                let has = |flight: &InFlight| {
-                    selector.matches(flight) && require_in_flight(flight).is_ok()
-                };
-                for flight in cluster.queue.take_all(&has) {
+                for flight in cluster.queue.messages.take_in_flight(&|it| selector.matches(it)) {
                     delay(cluster, flight, *by, consequences);
                 }
             }
             Self::DeliverAll(selector) => {
                 let now = cluster.now;
                 let Cluster { queue, partition, links, manual, settings, .. } = cluster;
-                manual.released.retain(|id| queue.find(*id).is_some());
                 let has = |one: &InFlight| {
                     let InFlight { id, .. } = one;
                     let connects = can_reach(partition, links, id.from, id.to);
-                    selector.matches(one) && require_in_flight(one).is_ok() && connects
+                    selector.matches(one) && connects
                 };
-                for flight in queue.take_all(&has) {
+                for flight in queue.messages.take_in_flight(&has) {
                     let id = flight.id;
                     consequences.rerouted.push(Rerouted { id, ends_at: now, arrives: true });
                     manual.released.extend(settings.manual.then_some(id));
@@ -174,7 +173,7 @@ fn can_deliver(cluster: &Cluster, flight: &InFlight) -> bool {
 }
 
 fn require_any(cluster: &Cluster, is_one: &dyn Fn(&InFlight) -> bool) -> Result<(), Refusal> {
-    let is_any = cluster.queue.messages().any(is_one);
+    let is_any = cluster.queue.messages.unordered().any(is_one);
     if is_any { Ok(()) } else { Err(Refusal::NoneInFlight) }
 }
 

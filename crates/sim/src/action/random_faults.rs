@@ -132,7 +132,7 @@ impl Picker<'_> {
             }
             2 => LinkAction::Restore(LinkSelector::ALL).into(),
             3 => {
-                let flight = nth(self.cluster.queue.messages(), draw(4))?;
+                let flight = nth(self.cluster.queue.messages.ordered(), draw(4))?;
                 message(flight, time, draw(5)).into()
             }
             4 if breaks => {

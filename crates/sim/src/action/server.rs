@@ -8,7 +8,7 @@ use crate::cluster::consequences::{Consequences, Unsynced};
 use crate::cluster::queue::Alarm;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
-use crate::network::message::Delivery;
+use crate::network::waiting::ids;
 use crate::server::cached::CachedMachine;
 use crate::server::state::{Running, Server, Status};
 use alloc::vec::Vec;
@@ -197,8 +197,7 @@ fn crash(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     server.status = Status::Down;
 
     // Messages that waited for a frozen server are lost with its process.
-    consequences.dropped =
-        cluster.queue.drop_all(&|flight| flight.delivery == Delivery::Held && flight.id.to == id);
+    consequences.dropped = ids(&cluster.queue.messages.take_held(&|flight| flight.id.to == id));
     cluster.queue.stop(id, Alarm::Sync);
     cluster.queue.stop(id, Alarm::Batch);
     cluster.abort_requests_at(id, consequences);

@@ -1,6 +1,6 @@
 //! The checks' record of histories that differ from the one that was committed first.
 
-use crate::sorted::SortedMap;
+use litemap::LiteMap;
 use raft::{Chunked, Configuration, Entry, Index, LogPosition, NodeId, Term};
 
 /// A further commit at an index: of another entry, or in an initial state also in an earlier term.
@@ -26,7 +26,7 @@ pub(super) struct Lineage {
 /// The lineages that are not simply the committed entries.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lineages {
-    pub(super) machines: SortedMap<NodeId, Lineage>,
+    pub(super) machines: LiteMap<NodeId, Lineage>,
     /// Older snapshots stay, because they may still be on a disk or in flight.
-    pub(super) snapshots: SortedMap<(NodeId, LogPosition), Lineage>,
+    pub(super) snapshots: LiteMap<(NodeId, LogPosition), Lineage>,
 }

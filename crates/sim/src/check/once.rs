@@ -4,8 +4,8 @@
 
 use crate::machine::session::Serial;
 use crate::machine::state::EntryContent;
-use crate::sorted::SortedMap;
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use raft::{Chunked, Index};
 
 /// An entry with a request, as the first server applied it.
@@ -26,9 +26,9 @@ pub(crate) struct ExactlyOnce {
     diverged: Vec<Execution>,
     /// For each session, the index at which each request took effect, by the request's number from 1 on.
     /// A request that a later one has overtaken has index 0.
-    effects: SortedMap<Index, Chunked<Index>>,
+    effects: LiteMap<Index, Chunked<Index>>,
     /// The indexes of overtaken requests that took effect after all, by session and number.
-    late: SortedMap<(Index, u64), Index>,
+    late: LiteMap<(Index, u64), Index>,
 }
 
 impl ExactlyOnce {
@@ -80,7 +80,7 @@ impl ExactlyOnce {
 
     /// Records the effect of a request. True if it had taken effect before.
     fn record_effect(&mut self, index: Index, serial: Serial) -> bool {
-        let effects = self.effects.entry(serial.session, Chunked::default);
+        let effects = self.effects.entry(serial.session).or_default();
         let position = serial.number.saturating_sub(1) as usize;
         if let Some(earlier_effect) = effects.get(position) {
             if *earlier_effect > Index::ZERO {

@@ -7,8 +7,8 @@ use crate::check::violation::{Property, Violation};
 use crate::machine::state::EntryContent;
 use crate::server::role_kind::RoleKind;
 use crate::server::state::{Server, Summary};
-use crate::sorted::SortedMap;
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use raft::{Chunked, Configuration, Index, Log, LogPosition, Node, NodeId, Payload, Term};
 
 /// An unbroken run of entries of one term, as some server first wrote them.
@@ -58,11 +58,11 @@ pub(crate) struct Checks {
     /// The configurations among those entries, with their indexes.
     pub(crate) configurations: Vec<(Index, Configuration)>,
     /// The last vote of each server, as it was sent to others.
-    votes: SortedMap<NodeId, (Term, NodeId)>,
+    votes: LiteMap<NodeId, (Term, NodeId)>,
     /// The votes that were sent before those.
     earlier_votes: Chunked<(NodeId, SentVote)>,
     /// The last second vote of each server that was reported.
-    second_votes: SortedMap<NodeId, SentVote>,
+    second_votes: LiteMap<NodeId, SentVote>,
     /// True once a server has voted in a lower term than before.
     has_voted_in_lower_term: bool,
     conflicts: Vec<Conflict>,

@@ -4,12 +4,12 @@ use crate::machine::command::{Command, Keys};
 use crate::machine::response::Response;
 use crate::machine::session::Serial;
 use crate::machine::watch::WatchState;
-use crate::sorted::SortedMap;
 use crate::time::Time;
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::string::String;
 use core::fmt;
+use litemap::LiteMap;
 use raft::{Change, Chunked, Index, LogPosition, NodeId, RequestId, StableHash};
 
 /// A client, from C1 on. Requests that name no client come from C1.
@@ -212,7 +212,7 @@ pub(crate) struct Requests {
     /// The number of active watches.
     pub(crate) watching: u64,
     /// Of those that were asked again, the last time.
-    latest_retries: SortedMap<RequestId, RequestId>,
+    latest_retries: LiteMap<RequestId, RequestId>,
 }
 
 impl Requests {

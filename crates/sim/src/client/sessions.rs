@@ -3,17 +3,17 @@
 
 use crate::client::request::ClientId;
 use crate::machine::session::Serial;
-use crate::sorted::SortedMap;
 use crate::time::Time;
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use raft::{Index, RequestId};
 
 /// All clients that ever asked for something that needs a session, or that do not wait for ever.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ClientSessions {
-    clients: SortedMap<ClientId, Client>,
+    clients: LiteMap<ClientId, Client>,
     /// The client timeouts, by time.
-    due: SortedMap<(Time, RequestId), ClientTimeout>,
+    due: LiteMap<(Time, RequestId), ClientTimeout>,
 }
 
 /// The client timeout of a request.
@@ -61,7 +61,7 @@ pub(crate) enum NextStep {
 impl ClientSessions {
     /// A client wants to send this, for the first time.
     pub(crate) fn begin_request(&mut self, client: ClientId, request: RequestId) -> NextStep {
-        let client = self.clients.entry(client, Client::default);
+        let client = self.clients.entry(client).or_default();
         match client.session {
             ClientSession::Open(session) => {
                 client.last += 1;
@@ -82,7 +82,7 @@ impl ClientSessions {
     /// Repeats a request under its old number. If its session has expired, the state machine will
     /// not know it.
     pub(crate) fn retry_serial(&mut self, client: ClientId, serial: Serial) -> Serial {
-        let client = self.clients.entry(client, Client::default);
+        let client = self.clients.entry(client).or_default();
         let is_current = client.session == ClientSession::Open(serial.session);
         if is_current { client.serial(serial.session, serial.number) } else { serial }
     }
@@ -98,7 +98,7 @@ impl ClientSessions {
 
     /// A client asks for a session by this request.
     pub(crate) fn start_registration(&mut self, client: ClientId, request: RequestId) {
-        self.clients.entry(client, Client::default).session = ClientSession::Requested(request);
+        self.clients.entry(client).or_default().session = ClientSession::Requested(request);
     }
 
     /// Ends a client's request for a session, and returns the requests that waited for it. Does
@@ -109,7 +109,7 @@ impl ClientSessions {
         request: RequestId,
         session: Option<Index>,
     ) -> Vec<RequestId> {
-        let client = self.clients.entry(client, Client::default);
+        let client = self.clients.entry(client).or_default();
         if client.session != ClientSession::Requested(request) {
             return Vec::new();
         }

@@ -6,6 +6,7 @@ use crate::cluster::results::StepResults;
 use crate::cluster::state::{Cluster, can_reach};
 use crate::network::flight::MessageKind;
 use crate::network::message::{Delivery, InFlight, MessageId};
+use crate::network::waiting::ids;
 use raft::Input;
 
 impl Cluster {
@@ -15,7 +16,7 @@ impl Cluster {
         id: MessageId,
         consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
-        let flight = self.queue.take(id).ok_or(Refusal::NoSuchMessage(id))?;
+        let flight = self.queue.messages.take(id).ok_or(Refusal::NoSuchMessage(id))?;
         consequences.message = Some(flight.message.clone());
 
         if self.running_mut(id.to).is_some() {
@@ -41,7 +42,7 @@ impl Cluster {
         id: MessageId,
         consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
-        let flight = self.queue.take(id).ok_or(Refusal::NoSuchMessage(id))?;
+        let flight = self.queue.messages.take(id).ok_or(Refusal::NoSuchMessage(id))?;
         consequences.message = Some(flight.message.clone());
         self.queue.send(InFlight { delivery: Delivery::Held, ..flight });
         Ok(())
@@ -51,10 +52,8 @@ impl Cluster {
     /// have left the network.
     pub(crate) fn drop_disconnected_messages(&mut self, consequences: &mut Consequences) {
         let Self { partition, links, queue, .. } = self;
-        consequences.dropped = queue.drop_all(&|flight| {
-            flight.delivery != Delivery::Held
-                && !can_reach(partition, links, flight.id.from, flight.id.to)
-        });
+        let is_cut = |it: &InFlight| !can_reach(partition, links, it.id.from, it.id.to);
+        consequences.dropped = ids(&queue.messages.take_in_flight(&is_cut));
     }
 
     /// Removes a message from the network without delivering it.
@@ -63,7 +62,7 @@ impl Cluster {
         id: MessageId,
         consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
-        let flight = self.queue.take(id).ok_or(Refusal::NoSuchMessage(id))?;
+        let flight = self.queue.messages.take(id).ok_or(Refusal::NoSuchMessage(id))?;
         consequences.message = Some(flight.message);
         Ok(())
     }

@@ -30,9 +30,11 @@ impl Cluster {
 
         let mut promotes_members = false;
         let old = match edit.target {
-            EditTarget::Message(id) => {
-                self.queue.find(id).and_then(|flight| edit.field.of_message(&flight.message))
-            }
+            EditTarget::Message(id) => self
+                .queue
+                .messages
+                .find(id)
+                .and_then(|flight| edit.field.of_message(&flight.message)),
             EditTarget::Server(id) => {
                 let server = self.server(id).ok_or(EditRefusal::NoServer(id))?;
                 // The value comes first, because no change of state would make it valid.
@@ -91,9 +93,10 @@ impl Cluster {
         self.edits.past.push(PastEdit { record: self.record_number, time: self.now, edit, old });
         match edit.target {
             EditTarget::Message(id) => {
-                let message = self.queue.message_mut(id).expect("the edit is allowed");
+                let mut message = self.flight(id).expect("the edit is allowed").message.clone();
                 consequences.message = Some(message.clone());
-                edit.apply_to(message);
+                edit.apply_to(&mut message);
+                self.queue.messages.replace(id, &message);
             }
             EditTarget::Server(id) => self.edit_server(id, edit, consequences),
         }

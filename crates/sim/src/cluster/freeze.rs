@@ -100,6 +100,7 @@ impl Cluster {
         }
 
         self.queue.release(id, now);
+        self.manual.next_release = 0;
         for timer in TIMERS {
             let countdown = self.running_mut(id).and_then(|running| *running.timer(timer));
             if let Some(countdown) = countdown {

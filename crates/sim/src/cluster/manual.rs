@@ -4,10 +4,9 @@
 //! ends, every message and timer gets back the time that it had left.
 
 use crate::cluster::state::{Cluster, Manual};
-use crate::network::message::{Delivery, InFlight, MessageId};
+use crate::network::message::{InFlight, MessageId};
 use crate::server::state::Countdown;
 use crate::time::{Duration, Time};
-use alloc::vec::Vec;
 use raft::Timer;
 
 /// The time between two steps. Steps have distinct times, so that notes and links can address them.
@@ -25,17 +24,30 @@ impl Cluster {
             return None;
         }
 
-        let on_link = self.queue.messages().filter(|flight| {
-            flight.id.from == id.from && flight.id.to == id.to && is_eligible(flight)
-        });
-        let oldest = on_link.min_by_key(|flight| (flight.sent_at, flight.id.number))?;
+        let oldest = self.queue.messages.oldest(id.from, id.to, is_eligible)?;
         Some(oldest.id)
+    }
+
+    /// Passes over the released messages that have left the network.
+    pub(crate) fn skip_delivered_releases(&mut self) {
+        let Manual { released, next_release, .. } = &mut self.manual;
+        while let Some(id) = released.get(*next_release)
+            && self.queue.messages.find_in_flight(*id).is_none()
+        {
+            *next_release += 1;
+        }
+
+        // A held message stays released, and is delivered when its receiver resumes.
+        if *next_release == released.len() && self.queue.messages.held_count() == 0 {
+            released.clear();
+            *next_release = 0;
+        }
     }
 
     /// Handles a change of the setting `manual`. When the mode ends, messages and timers get their time back.
     pub(crate) fn on_manual_changed(&mut self) {
         let since = self.manual.since;
-        self.manual = Manual { since: self.now, released: Vec::new() };
+        self.manual = Manual { since: self.now, ..Manual::default() };
         if !self.settings.manual {
             self.postpone_messages(since);
             self.postpone_timers(since);
@@ -44,8 +56,8 @@ impl Cluster {
 
     /// Delays each message in flight by the time that it has spent in manual mode.
     fn postpone_messages(&mut self, manual_since: Time) {
-        let mut flights = self.queue.take_all(&|flight| flight.delivery != Delivery::Held);
-        crate::sorted::sort_by_key(&mut flights, |flight| (flight.sent_at, flight.id.number));
+        let mut flights = self.queue.messages.take_in_flight(&|_| true);
+        crate::sort::sort_by_key(&mut flights, |flight| (flight.sent_at, flight.id.number));
 
         for flight in flights {
             let MessageId { from, to, .. } = flight.id;

@@ -57,6 +57,8 @@ pub enum Refusal {
     NotLinkSetting(&'static Setting),
     /// No such message is in flight.
     NoneInFlight,
+    /// The run has stopped at the limit of waiting messages.
+    TooManyMessages,
     /// The link is cut, so no message arrives on it.
     LinkIsCut(NodeId, NodeId),
     /// The message is there, and waits for a server that is frozen.
@@ -169,6 +171,7 @@ impl Refusal {
             Self::SameLinkSetting(_) => "same-dial",
             Self::NotLinkSetting(_) => "not-a-dial",
             Self::NoneInFlight => "none-on-their-way",
+            Self::TooManyMessages => "too-many-messages",
             Self::LinkIsCut(..) => "way-is-cut",
             Self::MessageHeld(_) => "waits",
             Self::SameDisk(_) => "same-disk",

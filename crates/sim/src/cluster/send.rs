@@ -91,13 +91,10 @@ impl Cluster {
         // From revision 1 on, a message that is no longer in flight does not hold this one up.
         if self.settings.revision > 0 && earliest < traffic.last_arrival {
             traffic.last_arrival =
-                self.queue.last_arrival(id, traffic.last_arrival, traffic.last_position);
+                self.queue.messages.last_arrival(id.from, id.to, traffic.last_arrival);
         }
         let arrives_at = if link.in_order { earliest.max(traffic.last_arrival) } else { earliest };
-        if arrives_at >= traffic.last_arrival {
-            traffic.last_arrival = arrives_at;
-            traffic.last_position = self.queue.next_position();
-        }
+        traffic.last_arrival = traffic.last_arrival.max(arrives_at);
         arrives_at
     }
 
@@ -130,8 +127,10 @@ impl Cluster {
     }
 
     fn attach_annotation(&mut self, id: MessageId, note: Annotation) {
-        let Self { annotations: notes, queue, .. } = self;
-        notes.add(id, note, |id| queue.find(id).is_some());
+        let Self { annotations, queue, servers, .. } = self;
+        let is_frozen = |id| servers.iter().any(|it| it.node.id() == id && it.is_frozen());
+        let may_arrive = |id| queue.messages.find_in_flight(id).is_some() || is_frozen(id.to);
+        annotations.add(id, note, may_arrive);
     }
 
     #[inline]

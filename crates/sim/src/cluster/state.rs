@@ -75,6 +75,8 @@ pub(crate) struct Manual {
     pub(crate) since: Time,
     /// The messages that `deliver-all` has released, in order.
     pub(crate) released: Vec<MessageId>,
+    /// The position in `released` of the first message that is still in flight.
+    pub(crate) next_release: usize,
 }
 
 impl Cluster {
@@ -188,7 +190,7 @@ impl Cluster {
 
     /// The message with this identifier, if it is in flight.
     pub(crate) fn flight(&self, id: MessageId) -> Result<&InFlight, Refusal> {
-        self.queue.find(id).ok_or(Refusal::NoSuchMessage(id))
+        self.queue.messages.find(id).ok_or(Refusal::NoSuchMessage(id))
     }
 
     /// True if messages from one server can reach the other.

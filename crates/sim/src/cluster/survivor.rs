@@ -4,6 +4,7 @@ use crate::cluster::consequences::Consequences;
 use crate::cluster::recovery::{PastRecovery, Recovery, RecoveryStyle, replay};
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
+use crate::network::waiting::ids;
 use crate::server::state::Server;
 use alloc::sync::Arc;
 use raft::{Body, Configuration, Index, Message, NodeId, Snapshot};
@@ -72,7 +73,8 @@ impl Cluster {
         server.commit_at_crash = last;
 
         // A real recovery takes longer than any message is in flight.
-        consequences.dropped = self.queue.drop_all(&|flight| flight.id.to == recovery.server);
+        consequences.dropped =
+            ids(&self.queue.messages.take_all(&|flight| flight.id.to == recovery.server));
 
         let record = self.record_number;
         let time = self.now;

@@ -4,16 +4,17 @@ use crate::bytes::{read_prefixed, write_prefixed};
 use crate::machine::command::{Command, Keys};
 use crate::machine::journal::Journal;
 use crate::machine::response::Response;
-use crate::sorted::SortedMap;
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use core::ops::Bound;
+use rpds::RedBlackTreeMapSync;
 
 /// A server's keys and values, and its journal: two state machines that one log replicates. A copy of
-/// them shares the contents until one is changed.
+/// them shares the contents, and a write copies only the path to its key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KeyValues {
-    values: Arc<SortedMap<Arc<str>, Arc<str>>>,
+    values: RedBlackTreeMapSync<Arc<str>, Arc<str>>,
     pub(crate) journal: Journal,
 }
 
@@ -60,12 +61,12 @@ impl KeyValues {
             }
             Command::Get { key } => self.read(key),
             Command::Delete { key } => {
-                let keys = Keys::of(key);
-                let had = self.values.iter().any(|(key, _)| keys.contains(key));
-                if had {
-                    Arc::make_mut(&mut self.values).retain(|key, _| !keys.contains(key));
+                let deleted: Vec<Arc<str>> =
+                    self.matching(Keys::of(key)).map(|(key, _)| Arc::clone(key)).collect();
+                for key in &deleted {
+                    self.values.remove_mut(&**key);
                 }
-                Response::Deleted(had)
+                Response::Deleted(!deleted.is_empty())
             }
             Command::Push { line } => Response::Line(self.journal.push(line)),
             Command::Query { first, last } => self.journal.query(*first, *last),
@@ -78,14 +79,24 @@ impl KeyValues {
         match Keys::of(key) {
             Keys::One(key) => Response::Value(self.get(key)),
             keys @ Keys::Prefix(_) => {
-                let theirs = self.values.iter().filter(|(key, _)| keys.contains(key));
+                let theirs = self.matching(keys);
                 Response::found(theirs.map(|(key, value)| (Arc::clone(key), Arc::clone(value))))
             }
         }
     }
 
+    /// These keys with their values, sorted by key.
+    fn matching<'a>(
+        &'a self,
+        keys: Keys<'a>,
+    ) -> impl Iterator<Item = (&'a Arc<str>, &'a Arc<str>)> {
+        let (Keys::One(first) | Keys::Prefix(first)) = keys;
+        let from_first = self.values.range::<str, _>((Bound::Included(first), Bound::Unbounded));
+        from_first.take_while(move |(key, _)| keys.contains(key))
+    }
+
     fn set(&mut self, key: &str, value: Arc<str>) {
-        Arc::make_mut(&mut self.values).insert(key.into(), value);
+        self.values.insert_mut(key.into(), value);
     }
 
     /// The value of this key.
@@ -104,16 +115,16 @@ impl KeyValues {
 
     /// Reads keys and values off the front, up to the end or to an empty key, which ends them.
     pub(crate) fn decode_from(bytes: &mut &[u8]) -> Option<Self> {
-        let mut values = SortedMap::new();
+        let mut values = RedBlackTreeMapSync::new_sync();
         while !bytes.is_empty() {
             let mut text = || core::str::from_utf8(read_prefixed(bytes)?).ok().map(Arc::from);
             let key: Arc<str> = text()?;
             if key.is_empty() {
                 break;
             }
-            values.insert(key, text()?);
+            values.insert_mut(key, text()?);
         }
-        Some(Self { values: Arc::new(values), journal: Journal::default() })
+        Some(Self { values, journal: Journal::default() })
     }
 
     /// The lines that were added.

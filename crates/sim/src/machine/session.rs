@@ -4,9 +4,9 @@
 //! a session is named by the index of the entry that opened it, and used when an entry of it is applied.
 
 use crate::bytes::{read_varint, write_varint};
-use crate::sorted::SortedMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use raft::Index;
 
 /// Names a request of a client, however often it is sent.
@@ -57,7 +57,7 @@ pub struct Session<R> {
     /// See [`Serial::lowest_open`].
     lowest_open: u64,
     /// The responses that the client may not have, by their numbers, with where they were given.
-    responses: SortedMap<u64, (Index, R)>,
+    responses: LiteMap<u64, (Index, R)>,
 }
 
 impl<R> Session<R> {
@@ -70,7 +70,7 @@ impl<R> Session<R> {
 /// The clients that a state machine knows, by their sessions. A copy shares the contents until one is
 /// changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sessions<R>(Arc<SortedMap<Index, Session<R>>>);
+pub struct Sessions<R>(Arc<LiteMap<Index, Session<R>>>);
 
 impl<R> Default for Sessions<R> {
     fn default() -> Self {
@@ -83,7 +83,7 @@ impl<R: Clone> Sessions<R> {
     /// goes, and is named.
     pub(crate) fn open(&mut self, at: Index, max: u32) -> Vec<Index> {
         let sessions = Arc::make_mut(&mut self.0);
-        let new = Session { used_at: at, lowest_open: 1, responses: SortedMap::new() };
+        let new = Session { used_at: at, lowest_open: 1, responses: LiteMap::new() };
         sessions.insert(at, new);
         let mut expired = Vec::new();
         while (max.max(1) as usize) < sessions.iter().count() {
@@ -154,13 +154,13 @@ impl<R: Clone> Sessions<R> {
         mut bytes: &[u8],
         response: impl Fn(&mut &[u8]) -> Option<R>,
     ) -> Option<Self> {
-        let mut sessions = SortedMap::new();
+        let mut sessions = LiteMap::new_vec();
         while !bytes.is_empty() {
             let at = Index(read_varint(&mut bytes)?);
             let used_at = Index(read_varint(&mut bytes)?);
             let lowest_open = read_varint(&mut bytes)?;
             let count = read_varint(&mut bytes)?;
-            let mut responses = SortedMap::new();
+            let mut responses = LiteMap::new_vec();
             for _ in 0..count {
                 let serial = read_varint(&mut bytes)?;
                 let done_at = Index(read_varint(&mut bytes)?);

@@ -2,11 +2,15 @@
 
 use crate::network::message::MessageId;
 use crate::program::Annotation;
-use alloc::vec::Vec;
+use litemap::LiteMap;
 
 /// The notes of the messages in flight. Clusters that run our program have none.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Annotations(Vec<(MessageId, Annotation)>);
+pub(crate) struct Annotations {
+    notes: LiteMap<MessageId, Annotation>,
+    /// The number of notes that remained when those of lost messages were last removed.
+    remained: usize,
+}
 
 impl Annotations {
     /// The number from which on the notes of lost messages are removed.
@@ -16,20 +20,20 @@ impl Annotations {
         &mut self,
         id: MessageId,
         note: Annotation,
-        is_there: impl Fn(MessageId) -> bool,
+        may_arrive: impl Fn(MessageId) -> bool,
     ) {
-        if self.0.len() == self.0.capacity() && Self::MANY <= self.0.len() {
-            self.0.retain(|(id, _)| is_there(*id));
+        if self.notes.len() >= Self::MANY.max(2 * self.remained) {
+            self.notes.retain(|id, _| may_arrive(*id));
+            self.remained = self.notes.len();
         }
-        self.0.push((id, note));
+        self.notes.insert(id, note);
     }
 
     pub(crate) fn of(&self, id: MessageId) -> Option<&Annotation> {
-        self.0.iter().find(|(other, _)| *other == id).map(|(_, note)| note)
+        self.notes.get(&id)
     }
 
     pub(crate) fn take(&mut self, id: MessageId) -> Option<Annotation> {
-        let position = self.0.iter().position(|(other, _)| *other == id)?;
-        Some(self.0.swap_remove(position).1)
+        self.notes.remove(&id)
     }
 }

@@ -3,9 +3,9 @@
 use crate::settings::link::Link;
 use crate::settings::setting::{Setting, SettingValue};
 use crate::settings::values::Settings;
-use crate::sorted::SortedMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use raft::{NodeId, NodeSet};
 
 /// A link that differs from the default.
@@ -31,8 +31,8 @@ impl Overrides {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Links {
     /// For each server the ones that it cannot reach because the link is cut.
-    cut: SortedMap<NodeId, NodeSet>,
-    overrides: Arc<SortedMap<(NodeId, NodeId), Overrides>>,
+    cut: LiteMap<NodeId, NodeSet>,
+    overrides: Arc<LiteMap<(NodeId, NodeId), Overrides>>,
 }
 
 impl Links {
@@ -92,7 +92,7 @@ impl Links {
         overrides.settings.retain(|(other, _)| *other != setting);
         if setting.get(settings) != value {
             overrides.settings.push((setting, value));
-            crate::sorted::sort_by_key(&mut overrides.settings, |(setting, _)| setting.number);
+            crate::sort::sort_by_key(&mut overrides.settings, |(setting, _)| setting.number);
         }
         overrides.read(settings);
         if !overrides.settings.is_empty() {
@@ -103,7 +103,7 @@ impl Links {
     /// Applies changed defaults to the links that have settings of their own.
     pub(crate) fn read(&mut self, settings: &Settings) {
         if !self.overrides.is_empty() {
-            for overrides in Arc::make_mut(&mut self.overrides).values_mut() {
+            for (_, overrides) in Arc::make_mut(&mut self.overrides).iter_mut() {
                 overrides.read(settings);
             }
         }

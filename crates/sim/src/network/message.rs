@@ -91,14 +91,6 @@ pub enum Delivery {
 }
 
 impl InFlight {
-    /// The time of its next event; never while it waits for a frozen server.
-    pub(crate) const fn next_event_at(&self) -> Time {
-        match self.delivery {
-            Delivery::Held => Time::NEVER,
-            Delivery::Arrives | Delivery::LostHalfway => self.ends_at(),
-        }
-    }
-
     /// The time at which it leaves the network. A message that waits for a frozen server has left
     /// it.
     #[must_use]
@@ -137,7 +129,7 @@ impl Partition {
         if !rest.is_empty() {
             groups.push(rest);
         }
-        crate::sorted::sort_by_key(&mut groups, |group| *group);
+        crate::sort::sort_by_key(&mut groups, |group| *group);
         (2 <= groups.len()).then_some(Self { groups })
     }
 
@@ -148,7 +140,7 @@ impl Partition {
         if let Some(group) = self.groups.get_mut(position) {
             group.insert(id);
         }
-        crate::sorted::sort_by_key(&mut self.groups, |group| *group);
+        crate::sort::sort_by_key(&mut self.groups, |group| *group);
     }
 
     pub(crate) fn is_healed(&self) -> bool {

@@ -3,6 +3,8 @@
 pub(crate) mod annotations;
 pub(crate) mod fault;
 pub(crate) mod flight;
+pub(crate) mod index;
 pub(crate) mod links;
 pub(crate) mod message;
 pub(crate) mod traffic;
+pub(crate) mod waiting;

@@ -13,8 +13,6 @@ pub(crate) struct LinkTraffic {
     pub(crate) copies: u32,
     /// The arrival time of the last message, for links that keep the order.
     pub(crate) last_arrival: Time,
-    /// The position in the queue at which the message with that arrival was stored.
-    pub(crate) last_position: usize,
     /// The time until which earlier messages occupy the link.
     pub(crate) busy_until: Time,
 }

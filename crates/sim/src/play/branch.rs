@@ -89,12 +89,13 @@ impl Branch {
     pub(super) fn save_keyframe_if_due(&mut self, run: &Run, recent: &VecDeque<Record>) {
         let number = run.world().record().number;
         let last = self.keyframes.last().map_or(0, |last| last.run.world().record().number);
-        // A keyframe copies every open request, so many of them make keyframes rarer.
-        let open_requests = run.world().cluster.requests.open_count() as u64;
-        if number < last + self.interval.max(open_requests) {
+        // A keyframe copies every open request and message in flight, so many of them make keyframes rarer.
+        let cluster = &run.world().cluster;
+        let copied = cluster.requests.open_count() + cluster.queue.messages.in_flight_count();
+        if number < last + self.interval.max(copied as u64) {
             return;
         }
-        self.keyframes.push(Arc::new(Keyframe { run: copy_of(run), recent: recent.clone() }));
+        self.keyframes.push(Arc::new(Keyframe { run: run.clone(), recent: recent.clone() }));
         if Self::MAX_KEYFRAMES < self.keyframes.len() {
             let mut position = 0;
             self.keyframes.retain(|_| {
@@ -147,10 +148,4 @@ impl Branch {
     pub const fn end(&self) -> Time {
         self.end
     }
-}
-
-/// One copy of the code that copies: it is ten kilobytes wherever it is inlined.
-#[inline(never)]
-pub(super) fn copy_of(run: &Run) -> Run {
-    run.clone()
 }

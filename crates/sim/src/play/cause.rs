@@ -14,10 +14,10 @@ use crate::play::replay::run_before;
 use crate::play::timeline::Timeline;
 use crate::play::world::World;
 use crate::records::record::Record;
-use crate::sorted::SortedMap;
 use crate::time::Time;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use raft::{Fired, Index, NodeId, NodeSet, RequestId, Rule, RuleSet, Term};
 
 /// The causes of a violated property.
@@ -158,14 +158,14 @@ fn entry_range_and_topic(id: NodeId, fired: &Fired) -> Option<(Index, Index, Top
 /// The causes found while the run is replayed.
 struct Search {
     scope: Scope,
-    found: SortedMap<Topic, Step>,
+    found: LiteMap<Topic, Step>,
     faults: VecDeque<Step>,
     /// The reads that were asked, the last ones.
     reads: VecDeque<(RequestId, Step)>,
     /// The records in which a disabled rule changed a step.
     skips: Vec<(u64, RuleSet)>,
     /// The last of those for each server and rule.
-    last_skips: SortedMap<(NodeId, Rule), u64>,
+    last_skips: LiteMap<(NodeId, Rule), u64>,
 }
 
 /// The number of faults and reads that are remembered.
@@ -260,7 +260,7 @@ impl Search {
 
 /// Orders the steps, joins those of one record, and drops some until few are left.
 fn condense(steps: &mut Vec<Step>) {
-    crate::sorted::sort_by_key(steps, |step| step.record.number);
+    crate::sort::sort_by_key(steps, |step| step.record.number);
     steps.dedup_by(|step, kept| {
         let is_same = step.record.number == kept.record.number;
         if is_same {
@@ -319,11 +319,11 @@ impl Timeline {
         let mut run = self.run_before(record_number.saturating_sub(CausalChain::MAX_RECORDS));
         let mut search = Search {
             scope: Scope::of(violation),
-            found: SortedMap::new(),
+            found: LiteMap::new(),
             faults: VecDeque::new(),
             reads: VecDeque::new(),
             skips: Vec::new(),
-            last_skips: SortedMap::new(),
+            last_skips: LiteMap::new(),
         };
         while run.world().record().number < record_number {
             run.step(self.branch().script(), Time::NEVER)?;

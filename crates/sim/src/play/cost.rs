@@ -148,7 +148,7 @@ impl Timeline {
             left = left.checked_sub(1)?;
             trail.follow(&record);
             for flight in record.consequences.sent.iter().filter(|it| it.id.as_copy().is_none()) {
-                let message = run.world().messages().find(|message| message.id == flight.id);
+                let message = run.world().message(flight.id);
                 if let Some(entries) = message.and_then(|message| trail.entry_count(message)) {
                     spent.messages += 1;
                     spent.bytes += u64::from(flight.bytes);

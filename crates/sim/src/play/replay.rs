@@ -53,7 +53,7 @@ impl Timeline {
     /// The contents of a message that was sent in this record, which is replayed for that.
     #[must_use]
     pub fn sent_message(&self, record: u64, id: MessageId) -> Option<raft::Message> {
-        self.world_after(record).cluster.queue.find(id).map(|it| it.message.clone())
+        self.world_after(record).cluster.queue.messages.find(id).map(|it| it.message.clone())
     }
 
     /// The world right after this record of the current branch, which is replayed for that.

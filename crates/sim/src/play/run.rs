@@ -75,8 +75,13 @@ impl Run {
     }
 
     /// Does the next thing, the script's or the world's own, unless it is later than `until`.
-    /// Then the clock shows `until`, and there is no record.
+    /// Then the clock shows `until`, and there is no record. A world that
+    /// [has too many messages](World::has_too_many_messages) has no further record, and its clock stays.
     pub fn step(&mut self, script: &Script, until: Time) -> Option<&Record> {
+        if self.world.has_too_many_messages() {
+            return None;
+        }
+
         let next_event = self.world.next_at();
         let timed = script.actions.get(self.actions_done);
         match timed
@@ -104,6 +109,10 @@ impl Run {
 
     /// Moves the clock to `time`, at most to the next event or action.
     pub(crate) fn wait(&mut self, script: &Script, time: Time) {
+        if self.world.has_too_many_messages() {
+            return;
+        }
+
         let next_event = self.world.next_at().unwrap_or(Time::NEVER);
         let action = script.actions.get(self.actions_done).map_or(Time::NEVER, |timed| timed.at);
         self.wait_until(time.min(next_event).min(action));

@@ -3,7 +3,7 @@
 mod branching;
 
 use crate::cluster::refusal::Refusal;
-use crate::play::branch::{Branch, BranchId, BranchScript, ComparedPosition, copy_of};
+use crate::play::branch::{Branch, BranchId, BranchScript, ComparedPosition};
 use crate::play::observer::Observer;
 use crate::play::run::{Run, Script};
 use crate::play::world::World;
@@ -129,6 +129,7 @@ impl Timeline {
     fn advance(&mut self, until: Time) -> Option<&Record> {
         let branch = &mut self.branches[self.current.0];
         let was_manual = self.run.world().settings().manual;
+        let held_before = self.run.world().cluster.queue.messages.held_count();
         let stepped = self.run.step(&branch.script, until).is_some();
         branch.end = branch.end.max(self.run.world().now());
         if !stepped {
@@ -139,7 +140,12 @@ impl Timeline {
         let record = world.record();
         match [was_manual, world.settings().manual] {
             [false, false] => branch.history.add_record(record),
-            modes => branch.history.add_manual_record(record, modes, world.messages()),
+            // A resumed server's messages are back in flight, although no record names them.
+            modes @ [true, true] if world.cluster.queue.messages.held_count() >= held_before => {
+                let changed = record.changed_messages().filter_map(|id| world.message(id));
+                branch.history.add_manual_record(record, modes, changed);
+            }
+            modes => branch.history.add_manual_record(record, modes, world.messages_unordered()),
         }
 
         if record.is_notable() {
@@ -213,7 +219,7 @@ impl Timeline {
         let keyframe = &keyframes[earlier.saturating_sub(1)];
 
         if is_back || self.record() < keyframe.run.world().record().number {
-            self.run = copy_of(&keyframe.run);
+            self.run = keyframe.run.clone();
             self.recent = keyframe.recent.clone();
         }
     }
@@ -223,14 +229,14 @@ impl Timeline {
         let keyframes = &self.branch().keyframes;
         let earlier =
             keyframes.partition_point(|keyframe| keyframe.run.world().record().number <= record);
-        copy_of(&keyframes[earlier.saturating_sub(1)].run)
+        keyframes[earlier.saturating_sub(1)].run.clone()
     }
 
     /// A copy of the run at the last keyframe before this time.
     pub(crate) fn run_at_keyframe_before(&self, time: Time) -> Run {
         let keyframes = &self.branch().keyframes;
         let earlier = keyframes.partition_point(|keyframe| keyframe.run.world().now() < time);
-        copy_of(&keyframes[earlier.saturating_sub(1)].run)
+        keyframes[earlier.saturating_sub(1)].run.clone()
     }
 
     /// The records of the branch that is played, of times from `from` to `until`: `max` at most, and
@@ -254,7 +260,7 @@ impl Timeline {
     /// does not move.
     #[must_use]
     pub fn look_ahead(&self, horizon: Time, is_wanted: impl Fn(&Marker) -> bool) -> Option<u64> {
-        let mut run = copy_of(&self.run);
+        let mut run = self.run.clone();
         let mut history = History::default();
         let mut observer = Observer::new(run.world());
 

@@ -12,6 +12,7 @@ use crate::cluster::faults::RandomFaults;
 use crate::cluster::queue::{Alarm, Next};
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
+use crate::network::message::MessageId;
 use crate::network::message::{Delivery, InFlight};
 use crate::play::departures::Reversible;
 use crate::records::digest::Digest;
@@ -118,6 +119,9 @@ impl World {
         *refused = result.err();
         if self.cluster.settings.disk_blocking {
             self.cluster.block_servers();
+        }
+        if self.cluster.settings.manual {
+            self.cluster.skip_delivered_releases();
         }
 
         self.count_rules();
@@ -253,6 +257,9 @@ impl World {
     /// # Errors
     /// The reason, if not.
     pub fn allows(&self, action: &Action) -> Result<(), Refusal> {
+        if self.has_too_many_messages() {
+            return Err(Refusal::TooManyMessages);
+        }
         self.resolve(action).as_ref().unwrap_or(action).allows(&self.cluster)
     }
 
@@ -331,7 +338,34 @@ impl World {
 
     /// The messages in flight, in the order in which they arrive or are lost.
     pub fn messages(&self) -> impl Iterator<Item = &InFlight> {
-        self.cluster.queue.messages()
+        self.cluster.queue.messages.ordered()
+    }
+
+    /// The same messages in no particular order, which is faster.
+    pub fn messages_unordered(&self) -> impl Iterator<Item = &InFlight> {
+        self.cluster.queue.messages.unordered()
+    }
+
+    /// The message with this identifier, if it is in flight or waits for a frozen server.
+    #[must_use]
+    pub fn message(&self, id: MessageId) -> Option<&InFlight> {
+        self.cluster.queue.messages.find(id)
+    }
+
+    /// The number of messages that are in flight or wait for a frozen server.
+    #[must_use]
+    pub fn message_count(&self) -> usize {
+        let messages = &self.cluster.queue.messages;
+        messages.in_flight_count() + messages.held_count()
+    }
+
+    /// The maximum number of waiting messages. A run with more stops, before it exhausts the memory.
+    pub const MAX_MESSAGES: usize = 200_000;
+
+    /// True if more than [`Self::MAX_MESSAGES`] messages wait.
+    #[must_use]
+    pub fn has_too_many_messages(&self) -> bool {
+        self.message_count() > Self::MAX_MESSAGES
     }
 
     /// The groups of the current partition; empty without one.

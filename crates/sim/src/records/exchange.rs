@@ -2,8 +2,8 @@
 //! digest.
 
 use crate::records::record::Record;
-use crate::sorted::SortedMap;
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use raft::{Body, Fired, Index, LogPosition, NodeId, Rule, Term};
 
 /// The consistency check of AppendEntries (§5.3).
@@ -112,13 +112,13 @@ pub enum Denial {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Exchanges {
     /// For each follower, the records that began, changed or ended its repair.
-    repairs: SortedMap<NodeId, Vec<(u64, Option<LogRepair>)>>,
+    repairs: LiteMap<NodeId, Vec<(u64, Option<LogRepair>)>>,
     pub(crate) ballots: Vec<Ballot>,
 }
 
 impl Exchanges {
     pub(crate) fn set_repair(&mut self, follower: NodeId, record: u64, repair: Option<LogRepair>) {
-        self.repairs.entry(follower, Vec::new).push((record, repair));
+        self.repairs.entry(follower).or_default().push((record, repair));
     }
 
     /// The stage of a follower's repair by this leader, after this record.

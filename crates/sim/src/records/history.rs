@@ -7,7 +7,8 @@ use crate::cluster::consequences::Rerouted;
 use crate::cluster::edit::PastEdit;
 use crate::cluster::refusal::Refusal;
 use crate::network::flight::Flight;
-use crate::network::message::{Delivery, InFlight};
+use crate::network::index::MessageIndex;
+use crate::network::message::{Delivery, InFlight, MessageId};
 use crate::records::exchange::Exchanges;
 use crate::records::mark::{Mark, MarkKind, Marker, is_routine};
 use crate::records::record::Record;
@@ -67,6 +68,10 @@ pub struct History {
     /// Places in `markers` of all that is no commit.
     pub(super) non_commits: Vec<u32>,
     pub(super) flights: VecDeque<Flight>,
+    /// The position of each simulated flight, counting the forgotten ones.
+    flight_positions: MessageIndex,
+    /// The number of flights that were dropped from the front of `flights`.
+    forgotten_flights: usize,
     /// The longest time of a message in flight.
     longest_flight: Duration,
     /// The completed disk syncs, with their records.
@@ -140,11 +145,7 @@ impl History {
             self.reroute(*rerouted);
         }
         for flight in &record.consequences.sent {
-            self.longest_flight = self.longest_flight.max(flight.length());
-            self.flights.push_back(*flight);
-        }
-        while Self::MAX_FLIGHTS < self.flights.len() {
-            self.flights.pop_front();
+            self.add_flight(*flight);
         }
         if let WorldInput::Event(Event::Sync(_)) = record.input {
             self.syncs.push_back((record.time, record.number));
@@ -155,18 +156,37 @@ impl History {
         self.note_refusal(record);
     }
 
+    /// Appends a flight, and forgets the oldest if there are too many.
+    fn add_flight(&mut self, flight: Flight) {
+        self.longest_flight = self.longest_flight.max(flight.length());
+        self.flight_positions.insert(flight.id, self.forgotten_flights + self.flights.len());
+        self.flights.push_back(flight);
+
+        if self.flights.len() > Self::MAX_FLIGHTS
+            && let Some(oldest) = self.flights.pop_front()
+        {
+            self.flight_positions.remove(oldest.id);
+            self.forgotten_flights += 1;
+        }
+    }
+
+    fn flight_mut(&mut self, id: MessageId) -> Option<&mut Flight> {
+        let position = self.flight_positions.get(id)?;
+        self.flights.get_mut(position - self.forgotten_flights)
+    }
+
     /// Adds an edit, with the message as it is now.
     pub(crate) fn add_edit(&mut self, past: PastEdit, edited: Option<&InFlight>) {
         self.edits.push(past);
         let Some(edited) = edited else { return };
-        if let Some(flight) = self.flights.iter_mut().rev().find(|it| it.id == edited.id) {
+        if let Some(flight) = self.flight_mut(edited.id) {
             flight.kind = (&edited.message.body).into();
             flight.term = edited.message.term;
         }
     }
 
     /// Takes in a record that begins or ends in manual mode, as [`History::add_record`] does.
-    #[inline(never)]
+    /// `in_flight` has the waiting messages that the record may have changed.
     pub(crate) fn add_manual_record<'a>(
         &mut self,
         record: &Record,
@@ -192,7 +212,7 @@ impl History {
     /// Gives messages in flight their planned end. In manual mode they have none: see [`Flight::is_held`].
     fn plan<'a>(&mut self, in_flight: impl Iterator<Item = &'a InFlight>, is_manual: bool) {
         for planned in in_flight {
-            let Some(flight) = self.flights.iter_mut().rev().find(|it| it.id == planned.id) else {
+            let Some(flight) = self.flight_mut(planned.id) else {
                 continue;
             };
             // An edit can have changed these, in this branch or after the moment at which it forks.
@@ -206,7 +226,8 @@ impl History {
                 flight.ended_at = planned.ends_at();
                 flight.arrived = planned.delivery != Delivery::LostHalfway;
             }
-            self.longest_flight = self.longest_flight.max(flight.length());
+            let length = flight.length();
+            self.longest_flight = self.longest_flight.max(length);
         }
     }
 
@@ -257,14 +278,15 @@ impl History {
 
     /// Updates the end of a message in flight.
     fn reroute(&mut self, Rerouted { id, ends_at, arrives }: Rerouted) {
-        if let Some(flight) = self.flights.iter_mut().rev().find(|flight| flight.id == id) {
+        if let Some(flight) = self.flight_mut(id) {
             if flight.is_held() && !arrives {
                 // A lost message gets halfway.
                 flight.arrives_at = ends_at + Duration(ends_at.since(flight.sent_at).0.max(1));
             }
             flight.ended_at = ends_at;
             flight.arrived = arrives;
-            self.longest_flight = self.longest_flight.max(flight.length());
+            let length = flight.length();
+            self.longest_flight = self.longest_flight.max(length);
         }
     }
 
@@ -303,7 +325,6 @@ impl History {
         is_manual: bool,
     ) -> Self {
         let mut past = Self {
-            flights: self.flights.clone(),
             syncs: self.syncs.clone(),
             steps: self.steps.iter().copied().take_while(|it| it.1 <= record).collect(),
             edits: self.edits[..self.edits.partition_point(|it| it.record <= record)].to_vec(),
@@ -328,7 +349,9 @@ impl History {
         }
         let left_out = self.skipped_actions.iter().take_while(|left_out| left_out.record <= record);
         past.skipped_actions = left_out.cloned().collect();
-        past.flights.retain(|flight| flight.record <= record);
+        for flight in self.flights.iter().take_while(|flight| flight.record <= record) {
+            past.add_flight(*flight);
+        }
         past.syncs.retain(|(_, at)| *at <= record);
         past.plan(in_flight, is_manual);
         past.longest_flight = past.flights.iter().map(Flight::length).max().unwrap_or_default();

@@ -50,6 +50,15 @@ impl Record {
         self.consequences.clear();
     }
 
+    /// The messages that this record has sent, rerouted, or queued at a frozen server.
+    pub(crate) fn changed_messages(&self) -> impl Iterator<Item = MessageId> {
+        let sent = self.consequences.sent.iter().map(|flight| flight.id);
+        let rerouted = self.consequences.rerouted.iter().map(|rerouted| rerouted.id);
+        let held =
+            if let WorldInput::Event(Event::Hold(id)) = self.input { Some(id) } else { None };
+        sent.chain(rerouted).chain(held)
+    }
+
     /// The action of the user, if it could be done.
     #[must_use]
     pub const fn action(&self) -> Option<&Action> {

@@ -2,9 +2,9 @@
 
 use crate::network::flight::MessageKind;
 use crate::server::role_kind::Edge;
-use crate::sorted::SortedMap;
 use crate::time::{Duration, Time};
 use alloc::collections::VecDeque;
+use litemap::LiteMap;
 use raft::{Index, NodeId};
 
 /// The numbers of one server.
@@ -21,7 +21,7 @@ pub struct ServerStats {
     /// The same for received messages.
     inbound_latency: (u64, u32),
     /// The time at which it last heard from each other server.
-    last_contact: SortedMap<NodeId, Time>,
+    last_contact: LiteMap<NodeId, Time>,
     /// The last entries that it appended, and when.
     appended: VecDeque<(Index, Time)>,
 }

@@ -11,7 +11,7 @@ use sim::{Delivery, Duration, InFlight, MessageId, MessageKind, Time, World};
 /// The part that moves between two records: a component sets it by hand, without a redraw.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Motion {
-    /// The messages in flight.
+    /// The messages in flight, up to [`Motion::MAX_MESSAGES`].
     pub messages: Vec<MovingMessage>,
     /// Each running timer: its server, and the share of its time that has passed.
     pub timers: Vec<(NodeId, f32)>,
@@ -37,6 +37,9 @@ pub struct MovingMessage {
 }
 
 impl Motion {
+    /// The maximum number of messages that are drawn. More would only cover each other.
+    pub const MAX_MESSAGES: usize = 300;
+
     /// The current positions.
     #[must_use]
     pub fn of(store: &Store) -> Self {
@@ -58,8 +61,8 @@ impl Motion {
             return of_manual(world, since);
         }
         // Messages that wait for a frozen server move no more; the server says how many they are.
-        let in_flight = world.messages().filter(|flight| flight.delivery != Delivery::Held);
-        let messages = in_flight.map(|flight| MovingMessage {
+        let in_flight = world.messages().take_while(|flight| flight.delivery != Delivery::Held);
+        let messages = in_flight.take(Self::MAX_MESSAGES).map(|flight| MovingMessage {
             id: flight.id,
             kind: MessageKind::from(&flight.message.body),
             term: flight.message.term,
@@ -81,6 +84,13 @@ impl Motion {
 fn of_manual(world: &World, since: Time) -> Motion {
     let mut all = oldest_first(world);
     all.retain(|it| it.delivery != Delivery::Held);
+
+    // The oldest are delivered next, and the newest show the effect of the last step.
+    let half = Motion::MAX_MESSAGES / 2;
+    if all.len() > Motion::MAX_MESSAGES {
+        all.drain(half..all.len() - half);
+    }
+
     let messages = all.iter().enumerate().map(|(position, flight)| {
         let is_on_link = |it: &&&InFlight| (it.id.from, it.id.to) == (flight.id.from, flight.id.to);
         let ahead = all[..position].iter().filter(is_on_link).count();
@@ -113,13 +123,16 @@ fn of_log(log: &OpenLog) -> Motion {
     let now = log.now;
     let begins = Time(now.since(Time::ZERO + history.longest_flight()).0);
     let flights = history.sent(history.sent_before(begins)..sent);
-    let messages = flights.filter(|flight| now < flight.ended_at).map(|flight| MovingMessage {
-        id: flight.id,
-        kind: flight.kind,
-        term: flight.term,
-        progress: share(flight.sent_at, flight.arrives_at, now),
-        will_be_lost: !flight.arrived,
-    });
+    let messages =
+        flights.filter(|flight| now < flight.ended_at).take(Motion::MAX_MESSAGES).map(|flight| {
+            MovingMessage {
+                id: flight.id,
+                kind: flight.kind,
+                term: flight.term,
+                progress: share(flight.sent_at, flight.arrives_at, now),
+                will_be_lost: !flight.arrived,
+            }
+        });
     let timers = log.trace.servers().iter().map(|(id, _)| (*id, 0.0)).collect();
     Motion { messages: messages.collect(), timers, now, clock: clock(now) }
 }

@@ -57,7 +57,7 @@ const MAX: usize = 60;
 
 /// The messages in flight, the oldest first.
 pub(crate) fn oldest_first(world: &World) -> Vec<&InFlight> {
-    let mut all: Vec<&InFlight> = world.messages().collect();
+    let mut all: Vec<&InFlight> = world.messages_unordered().collect();
     sim::sort_by_key(&mut all, |it| (it.sent_at, it.id));
     all
 }

@@ -117,7 +117,7 @@ fn message(store: &Store, id: MessageId) -> PinnedCard {
     let history = timeline.branch().history();
     let mut flights = history.sent(0..history.sent_before(sim::Time::NEVER));
     let flight = flights.find(|it| it.id == id && it.record <= timeline.record());
-    let flying = timeline.world().messages().find(|it| it.id == id).map(|it| it.message.clone());
+    let flying = timeline.world().message(id).map(|it| it.message.clone());
     let state = match (&flying, flight) {
         (Some(_), _) => text!(language, "pin-in-flight"),
         (None, Some(flight)) if flight.arrived => text!(language, "pin-delivered"),

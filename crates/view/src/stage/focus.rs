@@ -20,7 +20,7 @@ pub(super) fn current(store: &Store) -> Option<&StepFocus> {
 /// Shows a step's event, and hides the messages that it has not caused.
 pub(super) fn apply(focus: &StepFocus, stage: &mut Stage, world: &World, language: Language) {
     stage.flights.retain(|flight| {
-        let is_new = world.messages().any(|it| it.id == flight.id && it.sent_at == world.now());
+        let is_new = world.message(flight.id).is_some_and(|it| it.sent_at == world.now());
         is_new && focus.servers.contains(flight.id.from)
     });
     scroll_to(focus, stage, world);

@@ -64,7 +64,7 @@ impl SelectionState {
     /// Clears the selection of a message that has arrived, was lost, or is not sent yet.
     pub(crate) fn deselect_missing_message(&mut self, world: &World) {
         if let Some(id) = self.message()
-            && !world.messages().any(|flight| flight.id == id)
+            && world.message(id).is_none()
         {
             self.clear();
         }

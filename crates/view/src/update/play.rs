@@ -77,6 +77,10 @@ impl Store {
         if stops && !self.plays_whole_span() {
             self.player.pause();
         }
+        if let Some(notice) = self.playback.message_limit_notice() {
+            self.player.pause();
+            self.notices.show_notice(Some(notice));
+        }
         self.end_of_embed();
     }
 

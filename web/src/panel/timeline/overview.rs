@@ -3,8 +3,8 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, on_key_press};
 use crate::panel::term_class;
+use litemap::LiteMap;
 use scenario::text;
-use sim::SortedMap;
 use std::fmt::Write as _;
 use std::rc::Rc;
 use view::choice::DialogKind;
@@ -130,9 +130,9 @@ fn branch_lane(
     });
 
     // As few paths as there are colours.
-    let mut leads: SortedMap<&str, String> = SortedMap::new();
+    let mut leads: LiteMap<&str, String> = LiteMap::new();
     for (from, to, term) in &lane.leads {
-        let data = leads.entry(term_class(*term), String::new);
+        let data = leads.entry(term_class(*term)).or_default();
         // Writing into a string cannot fail.
         let _ = write!(data, "M{} {}H{}", layout.x(*from).px(), y.px(), layout.x(*to).px());
     }

@@ -5,11 +5,11 @@
 
 use super::{Checks, committed_position};
 use crate::check::histories::Lineage;
-use crate::sorted::SortedMap;
+use litemap::LiteMap;
 use raft::{Entry, Index, Log, LogPosition, Node, NodeId, Persistent};
 
 /// Stores a lineage, or removes the old one if there is none.
-fn assign<K: Ord>(lineages: &mut SortedMap<K, Lineage>, key: K, lineage: Option<Lineage>) {
+fn assign<K: Ord>(lineages: &mut LiteMap<K, Lineage>, key: K, lineage: Option<Lineage>) {
     match lineage {
         Some(lineage) => lineages.insert(key, lineage),
         None => lineages.remove(&key),
@@ -48,7 +48,7 @@ impl Checks {
 
         for (index, entry) in entries.take_while(|(index, _)| *index <= last) {
             if self.committed_entry(index).is_some_and(|first| !self.is_same(&first, entry)) {
-                let lineage = self.lineages.machines.entry(node.id(), Lineage::default);
+                let lineage = self.lineages.machines.entry(node.id()).or_default();
                 lineage.deviations.push((index, entry.clone()));
             }
         }

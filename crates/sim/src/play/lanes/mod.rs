@@ -42,7 +42,7 @@ impl Lanes<'_> {
     pub fn marks(&self) -> Vec<(NodeId, LaneMark)> {
         let world = self.world;
         let mut marks = Vec::new();
-        if let Some(flight) = world.messages().find(|flight| Some(flight.id) == self.selected) {
+        if let Some(flight) = self.selected.and_then(|id| world.message(id)) {
             replication::mark_request(&flight.message, &mut marks);
             election::mark_request(world, &flight.message, &mut marks);
             if !marks.is_empty() {

@@ -125,7 +125,7 @@ fn carried_by(request: &Message) -> Option<Arriving> {
 
 /// The entries of pipelined requests as one range. It ends at the first gap, beyond which the follower rejects them.
 fn merged(mut parts: Vec<Arriving>) -> Option<Arriving> {
-    crate::sorted::sort_by_key(&mut parts, |part| part.first);
+    crate::sort::sort_by_key(&mut parts, |part| part.first);
     let mut parts = parts.into_iter();
     let mut whole = parts.next()?;
     for part in parts {

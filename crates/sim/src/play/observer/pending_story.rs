@@ -6,7 +6,7 @@ use crate::records::history::History;
 use crate::records::story::event::Topic;
 use crate::records::story::rows::Story;
 use crate::records::story::write::WriteHistory;
-use crate::sorted::sort_by_key;
+use crate::sort::sort_by_key;
 use alloc::vec::Vec;
 use raft::RequestId;
 

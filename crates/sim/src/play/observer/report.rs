@@ -90,7 +90,7 @@ impl Report<'_> {
         let edit = self.edit();
         if let Some(past) = edit {
             let message = match past.edit.target {
-                EditTarget::Message(id) => self.world.cluster.queue.find(id),
+                EditTarget::Message(id) => self.world.cluster.queue.messages.find(id),
                 EditTarget::Server(_) => None,
             };
             self.history.add_edit(past, message);

@@ -222,7 +222,7 @@ impl Timeline {
             interval: old.interval,
             history: old.history.up_to(
                 record,
-                self.world().messages(),
+                self.world().messages_unordered(),
                 self.world().settings().manual,
             ),
             observer: Observer::new(self.world()),

@@ -3,8 +3,8 @@
 use super::event::{Event, EventKind, Step, Topic};
 use super::lane::RowKind;
 use crate::client::request::{ClientOperation, Outcome};
-use crate::sorted::SortedMap;
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use raft::{Index, NodeSet, Term};
 
 /// The maximum number of events in a story. Later ones are dropped.
@@ -21,9 +21,9 @@ pub(crate) struct Events {
     /// The indexes at which an entry has been overwritten or lost, in ascending order.
     pub(super) removed_indexes: Vec<Index>,
     /// The positions by each kind of subject.
-    subjects: [SortedMap<u64, Vec<usize>>; 5],
+    subjects: [LiteMap<u64, Vec<usize>>; 5],
     /// For the position of a violation, those of the violations that repeat it.
-    repetitions: SortedMap<u64, Vec<usize>>,
+    repetitions: LiteMap<u64, Vec<usize>>,
 }
 
 /// An event with its relations to others.
@@ -59,7 +59,7 @@ impl Events {
 
         let repeated = self.repeated_by(&event);
         if let Some(first) = repeated {
-            self.repetitions.entry(first as u64, Vec::new).push(position);
+            self.repetitions.entry(first as u64).or_default().push(position);
         }
 
         let has_row = repeated.is_none() && !self.is_in_other_row(&event);
@@ -95,7 +95,7 @@ impl Events {
             if is_overwrite { event.server().map(Topic::Overwrites) } else { None },
         ];
         for (map, key) in subjects.into_iter().flatten().map(slot) {
-            self.subjects[map].entry(key, Vec::new).push(position);
+            self.subjects[map].entry(key).or_default().push(position);
         }
         self.all.push(Indexed { event, lane, next: None, servers, terms });
     }

@@ -5,10 +5,10 @@ use crate::drawing::paint::{Colour, Font};
 use crate::drawing::shape::Shape;
 use crate::geometry::{Point, Rect, Round, Scale};
 use crate::panel::timeline::leadership::Leadership;
+use litemap::LiteMap;
 use playback::clock::duration_text;
 use raft::Term;
 use scenario::{Language, text};
-use sim::SortedMap;
 use std::fmt::Write as _;
 
 /// The height of the band.
@@ -33,7 +33,7 @@ impl Band {
         let whole = Rect { x: scale.left, y: top, width: scale.width, height: HEIGHT };
         let mut shapes = vec![Shape::rect(whole, 4.0).fill(Colour::Tint(Term(0)))];
 
-        let mut narrow: SortedMap<Term, String> = SortedMap::new();
+        let mut narrow: LiteMap<Term, String> = LiteMap::new();
         for period in periods {
             let left = scale.x(period.from).max(scale.left);
             let right = scale.x(period.to).min(scale.right());
@@ -41,7 +41,7 @@ impl Band {
             if area.width >= MIN_WIDTH {
                 shapes.push(self.period(period, area));
             } else if let Some((_, term)) = period.leader {
-                let data = narrow.entry(first_of_colour(term), String::new);
+                let data = narrow.entry(first_of_colour(term)).or_default();
                 // Writing into a string cannot fail.
                 let _ = write!(data, "M{} {}H{}", left.px(), (top + HEIGHT / 2.0).px(), right.px());
             }

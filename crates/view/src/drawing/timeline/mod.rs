@@ -13,10 +13,11 @@ use crate::geometry::{Anchor, Point, Rect, Round, Scale, Size, Tracks, path};
 use crate::panel::timeline::TimelinePanel;
 use crate::panel::timeline::leadership::Leadership;
 use crate::panel::{Band, FlightView};
+use litemap::LiteMap;
 use playback::failover::Period;
 use raft::{NodeId, Term};
 use scenario::Language;
-use sim::{Annotation, RoleKind, SortedMap, Stamped, Time};
+use sim::{Annotation, RoleKind, Stamped, Time};
 use std::fmt::Write as _;
 use traffic::Traffic;
 
@@ -273,9 +274,9 @@ impl Plot {
         }
 
         // Pieces that look alike share a path, because a band can have hundreds.
-        let mut paths: SortedMap<(Term, RoleKind), String> = SortedMap::new();
+        let mut paths: LiteMap<(Term, RoleKind), String> = LiteMap::new();
         for piece in &band.pieces {
-            let data = paths.entry((first_of_colour(piece.term), piece.role), String::new);
+            let data = paths.entry((first_of_colour(piece.term), piece.role)).or_default();
             add_line(
                 data,
                 Point::new(self.scale.x(piece.from), y),
@@ -298,7 +299,7 @@ impl Plot {
 
     /// The messages, as one path for each colour and strength. Heartbeats are faint, and their loss has no cross.
     fn flights(&self, flights: &[FlightView], has_heartbeats: bool) -> Shape {
-        let mut paths: SortedMap<(Term, bool), String> = SortedMap::new();
+        let mut paths: LiteMap<(Term, bool), String> = LiteMap::new();
         let mut crosses = String::new();
         let mut traffic = Traffic::default();
         for flight in flights {
@@ -309,7 +310,7 @@ impl Plot {
             if is_idle && !has_heartbeats {
                 continue;
             }
-            add_line(paths.entry((first_of_colour(term), is_idle), String::new), start, end);
+            add_line(paths.entry((first_of_colour(term), is_idle)).or_default(), start, end);
             if lost && !is_idle {
                 crosses += &path(&[end]);
                 crosses += "m-3-3l6 6m0-6l-6 6";

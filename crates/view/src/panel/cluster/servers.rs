@@ -97,7 +97,7 @@ impl ServerView {
 pub(crate) fn waiting_for(world: &World, server: &Server) -> Option<usize> {
     let id = server.node().id();
     let waits = |flight: &&InFlight| flight.delivery == Delivery::Held && flight.id.to == id;
-    server.is_frozen().then(|| world.messages().filter(waits).count())
+    server.is_frozen().then(|| world.messages_unordered().filter(waits).count())
 }
 
 /// The next chunk of the snapshot that this server receives, and the number of chunks.

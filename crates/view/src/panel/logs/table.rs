@@ -288,7 +288,7 @@ fn counted_index(shown: &ObservedCluster<'_>, leader: &ObservedServer) -> Index 
 /// The `prevLogIndex` of the selected message.
 fn checked_index(store: &Store, shown: &ObservedCluster<'_>) -> Option<Index> {
     let id = store.selected.message()?;
-    let flight = shown.world?.messages().find(|flight| flight.id == id)?;
+    let flight = shown.world?.message(id)?;
     let Body::AppendEntriesRequest { previous, .. } = flight.message.body else { return None };
     Some(previous.index)
 }

@@ -93,9 +93,7 @@ pub(super) fn editable(store: &Store) -> Vec<Editable> {
 fn present(world: &World, target: EditTarget, field: Field) -> Option<Editable> {
     let number = match target {
         EditTarget::Server(id) => field.of_server(world.server(id)?)?,
-        EditTarget::Message(id) => {
-            field.of_message(&world.messages().find(|it| it.id == id)?.message)?
-        }
+        EditTarget::Message(id) => field.of_message(&world.message(id)?.message)?,
     };
     let value = match (field, target) {
         (Field::Role, EditTarget::Server(id)) => {

@@ -51,7 +51,7 @@ impl Inspector {
             Selection::Site(position) => Some(site(sites(store).get(position)?, store.language)),
             Selection::Server(id) => Some(server(store, world.server(id)?)),
             Selection::Message(id) => {
-                let flight = world.messages().find(|flight| flight.id == id)?;
+                let flight = world.message(id)?;
                 Some(message(store, flight))
             }
         }

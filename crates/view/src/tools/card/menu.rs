@@ -28,7 +28,7 @@ impl MenuView {
                 super::recovery::menu(world, id, store.language)
             }
             Selection::Server(id) => offer.server(world.server(id)?),
-            Selection::Message(id) => offer.message(world.messages().find(|one| one.id == id)?),
+            Selection::Message(id) => offer.message(world.message(id)?),
             Selection::Link(one, other) => offer.link(one, other),
             Selection::Site(_) => return None,
         })

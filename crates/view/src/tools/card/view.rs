@@ -113,7 +113,7 @@ impl CardView {
                 Self::of_server(store, world.server(id)?, Subject::Server)
             }
             (Some(Selection::Message(id)), _) => {
-                Self::of_message(store, world.messages().find(|it| it.id == id)?, state?)
+                Self::of_message(store, world.message(id)?, state?)
             }
             (Some(Selection::Link(one, other)), _) => {
                 return Some(Self::of_link(store, one, other));
