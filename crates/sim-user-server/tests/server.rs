@@ -195,3 +195,14 @@ fn a_field_that_nobody_declared_is_refused_whatever_its_name() {
         assert!(fault.message.contains(&name) && 0 < fault.line, "{}", fault.message);
     }
 }
+
+#[test]
+fn the_limit_of_steps_holds_inside_the_methods_of_arrays() {
+    let huge = "const huge = []; huge[(0 - 2) >>> 0] = 1";
+    for call in
+        ["huge.slice(1)", "huge.sort()", "huge.reverse()", "huge.join('')", "[].concat(huge)"]
+    {
+        let fault = fault("    const mine = this.lastEntry()\n", &format!("    {huge}; {call}\n"));
+        assert!(fault.message.contains("did not return within"), "{call}: {}", fault.message);
+    }
+}

@@ -13,8 +13,9 @@ use scenario::HANDLERS;
 pub const SERVER: &str = include_str!("../server.js");
 
 /// The modules of the runtime, each after those that it imports.
-const RUNTIME: [&str; 7] = [
+const RUNTIME: [&str; 8] = [
     include_str!("../runtime/errors.js"),
+    include_str!("../runtime/arrays.js"),
     include_str!("../runtime/disk.js"),
     include_str!("../runtime/builtins.js"),
     include_str!("../runtime/definition.js"),

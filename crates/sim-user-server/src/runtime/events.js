@@ -2,6 +2,7 @@
 //
 // This code runs once per event, so its normal path avoids closures and temporary objects.
 
+import "./arrays.js"
 import { printed } from "./builtins.js"
 import { PERSISTENT, instantiate, rejectField, undeclared } from "./definition.js"
 import { decode, encode } from "./disk.js"
