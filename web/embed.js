@@ -56,8 +56,13 @@
   }));
   const viewport = new IntersectionObserver((entries) => entries.forEach((it) => it.target.intersects(it.isIntersecting)));
 
-  /** The promise of `show` in `embed-task.js`, which only a page with a task downloads. */
-  let tasks;
+  /** The promise of each script that only some pages need, by its name. */
+  const loaded = {};
+  /** The element of such a script, on which it leaves its function. After a failure, the next call tries again. */
+  const loadScript = (name) => (loaded[name] ??= new Promise((onload, onerror) => document.head.append(create('script', { src: HOME + name, onload, onerror }))).then((event) => event.target, (error) => {
+    delete loaded[name];
+    throw error;
+  }));
 
   class RaftPlayground extends HTMLElement {
     static observedAttributes = ['src', 'height', 'load', ...Object.keys(OPTIONS)];
@@ -211,7 +216,7 @@
     /** True unless `src` names a scenario file that has yet to arrive. Starts its download. */
     #hasFile() {
       const src = this.getAttribute('src');
-      if (!/^(?!scenario\/)[^#?]*\.raft(\?[^#]*)?$/i.test(src)) return true;
+      if (!HOME || !/^(?!scenario\/)[^#?]*\.raft(\?[^#]*)?$/i.test(src)) return true;
       if (this.#file?.src === src) return 'text' in this.#file;
       const file = (this.#file = { src });
       download(src).then((text) => {
@@ -337,9 +342,9 @@
       if (!this.#hasFile()) return;
       const url = this.#address();
       const problem = this.dataset.error
-        ?? (!url && 'Expected the address of a playground in src, because another script imported embed.js.'
-        || url.protocol === 'file:' && 'The player cannot run from disk. Serve this site over HTTP.'
-        || this.#isMangled() && 'This scenario lacks its first line, or Markdown moved a part of it. Use a raft code block, or a file in src.');
+        ?? (!url && 'Expected the address of a playground in src, such as "https://HOST/#lab", because embed.js was imported by another script.'
+        || url.protocol === 'file:' && 'The player cannot run from disk. Serve this site over HTTP, as with "python3 -m http.server".'
+        || this.#isMangled() && 'This scenario is incomplete: it lacks its first line, or Markdown moved a part of it. Use a raft code block, or a file in src.');
       if (problem) {
         this.#refuse(problem);
         return;
@@ -461,7 +466,7 @@
         return;
       }
       if (data.raftPlayground !== VERSION) {
-        this.#fail(`Expected version ${VERSION} of the player, found ${data.raftPlayground}.`);
+        this.#fail(`This page's embed.js speaks version ${VERSION}, the player ${data.raftPlayground}.`);
         return;
       }
       if (data.failed) {
@@ -512,12 +517,10 @@
 
     #showTask(task) {
       this.#button.hidden = this.#hasTask = task?.goal !== '';
-      tasks ??= new Promise((onload, onerror) => document.head.append(create('script', { src: `${HOME}embed-task.js`, onload, onerror }))).then((event) => event.target.show);
-      tasks.then((show) => {
+      loadScript('embed-task.js').then(({ show }) => {
         show(this, task);
         this.#taskAlert.remove();
       }).catch(() => {
-        tasks = undefined;
         this.#offerRetry(this.#taskAlert, 'embed-task.js did not load. Check the network.', () => this.#showTask(task));
       });
     }
@@ -547,15 +550,10 @@
 
   /** The text of a scenario file. Rejects with a message for the page's author. */
   async function download(src) {
-    const response = await fetch(src).catch(() => {
-      const fix = location.protocol === 'file:' ? 'Serve this site over HTTP.' : 'Check the network, and that this page may fetch it.';
-      throw new Error(`${src} did not load. ${fix}`);
+    const { read } = await loadScript('embed-file.js').catch(() => {
+      throw new Error('embed-file.js did not load. Check the network.');
     });
-    const bytes = new Uint8Array(await response.arrayBuffer());
-    const text = new TextDecoder({ 255: 'utf-16le', 254: 'utf-16be' }[bytes[0]]).decode(bytes);
-    if (response.ok && HEADER.test(text) && !/^\s*</.test(text)) return text;
-    const found = response.ok ? 'does not start with "raft-scenario 1"' : `returned HTTP ${response.status}`;
-    throw new Error(`${response.url} ${found}. Check that src is relative to this page, and that the site publishes the file.`);
+    return read(src);
   }
 
   /** The text of a code block, without what highlighters add. */
@@ -587,7 +585,7 @@
     }
     if (text.replace(line, '').trim()) {
       if (element.hasAttribute('src')) element.dataset.error = 'Expected src or a scenario, found both.';
-      if (!HEADER.test(text)) element.dataset.error = 'Expected "raft-scenario 1" as the first line.';
+      if (!HEADER.test(text)) element.dataset.error = 'Expected "raft-scenario 1" as the first line of this code block.';
       element.setAttribute('src', `scenario/${encodeURIComponent(text)}`);
     }
     return element;

@@ -216,12 +216,24 @@ async function installWorker(script) {
   else if (!savesData()) await workers.register(script);
 }
 
-/** The download that the address needs beside the first, if any. `view/src/route.rs` decides; this only saves a round trip. */
+/** The download that the address needs beside the first. `view/src/route.rs` decides; this only saves a round trip. */
 function firstDownload() {
   if (/^#own\b/.test(location.hash)) return 'exercises';
   if (/^#puzzle\b/.test(location.hash)) return 'puzzles';
   const isFront = !isFramed && !query.has('embed') && /^#start\b/.test(location.hash);
-  return 'waits' in root.dataset && !isFront ? 'player' : undefined;
+  return 'waits' in root.dataset && !isFront ? 'player' : 'front';
+}
+
+/** Repeats a click on the prerendered first screen, once the program has replaced that. */
+function repeatEarlyClick() {
+  const painted = find('.is-painted');
+  const observer = new window.MutationObserver(() => {
+    if (painted.isConnected) return;
+    observer.disconnect();
+    const { pressed } = root.dataset;
+    if (pressed) /** @type {HTMLElement | undefined} */ (document.querySelectorAll('.front button')[Number(pressed)])?.click();
+  });
+  observer.observe(document.body, { childList: true, subtree: true });
 }
 
 const { js = '', wasm = '' } = find('script[data-wasm]').dataset;
@@ -241,15 +253,14 @@ try {
   painted?.ready.then(() => { root.dataset.since = String(painted.startTime); }, () => {});
   const screen = firstDownload();
   // `web/src/root.rs` decides; this only saves a round trip.
-  const needsLessons = screen && (history.state || /^#(lesson|own|continue)\b/.test(location.hash));
+  const needsLessons = screen !== 'front' && (history.state || /^#(lesson|own|continue)\b/.test(location.hash));
   const [{ default: start }, program] = await Promise.all([
-    import(url(js)), fetchFile(url(wasm)), screen && download(screen), needsLessons && download('lessons'),
+    import(url(js)), fetchFile(url(wasm)), download(screen), needsLessons && download('lessons'),
     download(language).catch(() => {}), texts.then(translate),
   ]);
+  repeatEarlyClick();
   await start({ module_or_path: program });
   window.setTimeout(() => { hasSettled = true; }, SETTLING_MS);
-  const { pressed } = root.dataset;
-  if (pressed) /** @type {HTMLElement | undefined} */ (document.querySelectorAll('.front button')[Number(pressed)])?.click();
   // Without HTTPS only a loopback address allows a worker. Its ports serve other applications too, so a test opts in
   // by setting `offlineWorker` to `worker.js?offline`.
   const worker = location.protocol === 'https:' ? 'worker.js' : Reflect.get(globalThis, 'offlineWorker');

@@ -21,6 +21,7 @@ const loader = (name) => async (/** @type {number} */ callback, /** @type {numbe
   /** @type {WebAssembly.Table} */ (program.__indirect_function_table).get(callback)(argument, isLoaded);
 };
 
+export const __wasm_split_load_front = loader('front');
 export const __wasm_split_load_player = loader('player');
 export const __wasm_split_load_card = loader('card');
 export const __wasm_split_load_algorithm = loader('algorithm');

@@ -53,7 +53,7 @@ function nameOf(url) {
 async function keepFile(cache, name) {
   const answer = await fetch(new URL(name, scope), { cache: 'no-cache' });
   const bytes = new Uint8Array(await answer.arrayBuffer());
-  if (!answer.ok || !matches(bytes, FILES[name])) {
+  if (!answer.ok || !await matches(bytes, FILES[name])) {
     throw Object.assign(new Error(`${name} is of another build`), { isMismatch: answer.status < 500 });
   }
   // As it was received, it might say that it came by another address: a page may not be that.
@@ -77,8 +77,8 @@ async function keep() {
 }
 
 /** True if a download is the file that the build describes. */
-function matches(bytes, expected) {
-  if (!expected.names) return bytes.length === expected[0] && sumOf(bytes) === expected[1];
+async function matches(bytes, expected) {
+  if (!expected.names) return bytes.length === expected[0] && await sumOf(bytes) === expected[1];
   const text = new TextDecoder().decode(bytes);
   return expected.names.every((name) => text.includes(name));
 }
@@ -138,9 +138,7 @@ async function answer(name, isPage, request) {
   return kept ?? fetch(request);
 }
 
-/** FNV-1a: it tells builds apart, and keeps nobody out. */
-function sumOf(bytes) {
-  let sum = 0x811c9dc5;
-  for (const byte of bytes) sum = Math.imul(sum ^ byte, 0x01000193);
-  return sum >>> 0;
+/** The first 32 bits of SHA-256: they tell builds apart, and keep nobody out. */
+async function sumOf(bytes) {
+  return new DataView(await crypto.subtle.digest('SHA-256', bytes)).getUint32(0);
 }

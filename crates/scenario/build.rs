@@ -3,8 +3,6 @@
 
 extern crate alloc;
 
-#[path = "src/language/anchor.rs"]
-mod anchor;
 #[path = "src/library/merge.rs"]
 mod merge;
 #[path = "src/language/tables.rs"]
@@ -51,7 +49,7 @@ fn write_languages(
     is_fetched: bool,
 ) -> Result<(), Box<dyn Error>> {
     let english = entries("en")?;
-    fs::write(output.join("keys.rs"), tables::keys(&english, is_fetched))?;
+    fs::write(output.join("keys.rs"), tables::keys(&english))?;
 
     let mut list = String::new();
     for code in codes {

@@ -3,21 +3,46 @@
 use crate::event_loop::EventLoop;
 use crate::preferences::{colours, languages};
 use crate::scene::{PAUSE, PLAY, RESTART, glyph, scene};
+use crate::screen::Screen;
 use crate::{ports, site};
 use scenario::typography::{needs_space, period};
 use scenario::{key, text};
 use std::cell::RefCell;
 use view::first_screen::{FirstScreen, FirstScreenView, Msg, QuestionButton};
 use view::stage::{StageClick, with_no_break_spaces};
-use view::{Section, shapes};
+use view::{Route, Section, shapes};
 use web_sys::Element;
 use yew::prelude::*;
+use yew::{AppHandle, Renderer};
 
 /// The outline of a pencil.
 const PENCIL: &str = "M1 11l.8-3L8.600 1.200a1 1 0 0 1 1.400 0l.8.8a1 1 0 0 1 0 1.400L4 10.200Z";
 
 /// The failover times of etcd in three regions, as in `docs/deployment.md`.
 const DEPLOYMENT: &str = "#AQ-i71GzB2yoOJLjrVZjadX7oRybsjd64bhZHb9K4iFoyXi1ZIDyglDMo1WgUI552G3gn13AF34PsieoD_0sjWOxoIyG;compare;seeds.1000;until.4800000";
+
+/// The type of [`open`].
+pub(crate) type Entry = fn(&Element, Callback<()>) -> Box<dyn Screen>;
+
+/// Draws the first screen into an element. It calls `leave` when the address is the lab's.
+pub(crate) fn open(element: &Element, leave: Callback<()>) -> Box<dyn Screen> {
+    let renderer =
+        Renderer::<FirstScreenRoot>::with_root_and_props(element.clone(), Props { leave });
+    Box::new(renderer.render())
+}
+
+impl Screen for AppHandle<FirstScreenRoot> {
+    fn follow(&self, route: Route) -> bool {
+        if route == Route::FirstScreen {
+            self.send_message(FirstScreenMsg::Address);
+        }
+        route == Route::FirstScreen
+    }
+
+    fn close(self: Box<Self>) {
+        self.destroy();
+    }
+}
 
 /// The place to which the lab is called.
 #[derive(Properties, PartialEq)]

@@ -1,7 +1,6 @@
 //! The choice between the first screen, the lab, a task, the puzzles and the exercises, by the address.
 
 use crate::downloads::{Failure, Request};
-use crate::first_screen::FirstScreenRoot;
 use crate::ports::Listener;
 use crate::screen::{DroppedFile, Entry, OpenScreen, Screen};
 use crate::split::split;
@@ -16,8 +15,14 @@ use std::rc::Rc;
 use view::Route;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, Event};
-use yew::{AppHandle, Callback, Renderer};
+use yew::Callback;
 
+split!(
+    front,
+    fn front() -> first_screen::Entry {
+        first_screen::open
+    }
+);
 split!(
     player,
     fn lab() -> Entry {
@@ -80,6 +85,7 @@ pub fn run() {
         let root = Rc::new(Root {
             element,
             screen: RefCell::default(),
+            front: Cell::default(),
             lab: Cell::default(),
             exercises: Cell::default(),
             puzzles: Cell::default(),
@@ -102,6 +108,7 @@ struct Root {
     element: Element,
     screen: RefCell<Option<Box<dyn Screen>>>,
     /// The screens that have been downloaded.
+    front: Cell<Option<first_screen::Entry>>,
     lab: Cell<Option<Entry>>,
     exercises: Cell<Option<Entry>>,
     puzzles: Cell<Option<Entry>>,
@@ -150,7 +157,10 @@ impl Root {
             return;
         }
         let entry = match route {
-            Route::FirstScreen => return self.show(self.show_first_screen()),
+            Route::FirstScreen => match self.front.get() {
+                Some(open) => return self.show(self.show_first_screen(open)),
+                None => None,
+            },
             Route::Lab if self.screen.borrow().is_some() && !has_lessons() => None,
             Route::Lab => self.lab.get(),
             Route::Exercise => self.exercises.get(),
@@ -179,8 +189,8 @@ impl Root {
         let is_first_screen = self.screen.borrow().is_none();
         let needs_lessons = match route {
             Route::Lab if is_first_screen => lab_needs_lessons().await?,
-            Route::FirstScreen | Route::Lab | Route::Exercise => true,
-            Route::Puzzle | Route::Task => false,
+            Route::Lab | Route::Exercise => true,
+            Route::FirstScreen | Route::Puzzle | Route::Task => false,
         };
         if needs_lessons {
             // The lessons arrive together with the program, not after it.
@@ -189,7 +199,7 @@ impl Root {
         }
 
         match route {
-            Route::FirstScreen => {}
+            Route::FirstScreen => self.front.set(Some(front().await?)),
             Route::Lab => {
                 self.route.set(router().await?);
                 self.lab.set(Some(lab().await?));
@@ -224,7 +234,7 @@ impl Root {
     }
 
     /// The first screen. The lab is prefetched behind it.
-    fn show_first_screen(self: &Rc<Self>) -> OpenScreen {
+    fn show_first_screen(self: &Rc<Self>, open: first_screen::Entry) -> OpenScreen {
         ports::save_last_screen(false);
         if !downloads::saves_data() {
             let loader = Rc::clone(self);
@@ -234,33 +244,15 @@ impl Root {
         let root = Rc::clone(self);
         let leave = Callback::from(move |()| {
             let root = Rc::clone(&root);
-            let open = move || {
+            let open_lab = move || {
                 if root.lab.get().is_some() {
                     transition::begin();
                 }
                 root.follow_address();
             };
             // The screen is still handling its message.
-            Timeout::new(0, open).forget();
+            Timeout::new(0, open_lab).forget();
         });
-        Box::new(|element| {
-            let props = first_screen::Props { leave };
-            Box::new(
-                Renderer::<FirstScreenRoot>::with_root_and_props(element.clone(), props).render(),
-            )
-        })
-    }
-}
-
-impl Screen for AppHandle<FirstScreenRoot> {
-    fn follow(&self, route: Route) -> bool {
-        if route == Route::FirstScreen {
-            self.send_message(first_screen::FirstScreenMsg::Address);
-        }
-        route == Route::FirstScreen
-    }
-
-    fn close(self: Box<Self>) {
-        self.destroy();
+        Box::new(move |element| open(element, leave))
     }
 }

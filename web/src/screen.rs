@@ -1,4 +1,4 @@
-//! The interface between the root and the screens, of which only the first is in the first download.
+//! The interface between the root and the screens, each of which is a download of its own.
 
 use view::Route;
 use wasm_bindgen::JsValue;

@@ -2,9 +2,10 @@
 //!
 //! | Download | Contents | Loaded |
 //! | --- | --- | --- |
-//! | first | the simulator, the first screen and the English texts of table rows | always |
+//! | first | Yew, and the choice of the screen | always |
+//! | `front` | the first screen, and the simulator, which the other downloads share | for the first screen |
 //! | `player` | the lab's panels, the stage and the embed | for a link; behind the first screen |
-//! | `card` | the card, the lanes of the logs, the story's rows and the forecast: the part of the player that its first frame does not need | right after the player, also by an embed |
+//! | `card` | the card, the lanes of the logs, the story's rows, the forecast and the small dialogs: the part of the player that its first frame does not need | right after the player, also by an embed |
 //! | `algorithm` | the handlers in Why, and their styles (`web/styles/algorithm`) | on demand; the lab prefetches it |
 //! | `violation` | the story of a violation, and its replay | on demand; the lab prefetches it |
 //! | `lessons` | the English lessons, as text | for a run that names a lesson; otherwise with the tools |

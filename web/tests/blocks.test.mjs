@@ -45,6 +45,7 @@ test('code blocks and files in any encoding show the same run', async (t) => {
 test('a missing file, a mangled scenario and a bad block show an error instead of a run', async (t) => {
   const cases = [
     ['<raft-playground src="gone.raft"></raft-playground>', /gone\.raft returned HTTP 404/],
+    ['<raft-playground src="latin.raft"></raft-playground>', /latin\.raft is not valid text\. Save it as UTF-8/],
     ['<raft-playground src="page.raft"></raft-playground>', /does not start with "raft-scenario 1"/],
     [`<p><raft-playground></p>\n<script type="text/plain">${SCENARIO}</script><p></raft-playground></p>`, /Markdown moved/],
     ['<p><raft-playground>raft-scenario 1\nservers 3</p>\n<p>at 700ms crash S2</raft-playground></p>', /Markdown moved/],
@@ -55,7 +56,7 @@ test('a missing file, a mangled scenario and a bad block show an error instead o
     [`<pre class="raft"># embed: src=lesson/snapshots\n${SCENARIO}</pre>`, /found both/],
     ['<raft-playground src="nowhere/#lesson/snapshots" height="20"></raft-playground>', /no player at \/nowhere\//],
   ];
-  const { embeds, state, error } = await site(t, cases.map(([markup]) => `<div>${markup}</div>`).join(''), { 'page.raft': '<!doctype html>', 'a.raft': SCENARIO });
+  const { embeds, state, error } = await site(t, cases.map(([markup]) => `<div>${markup}</div>`).join(''), { 'page.raft': '<!doctype html>', 'latin.raft': Buffer.from('raft-scenario 1\ntitle Café\n', 'latin1'), 'a.raft': SCENARIO });
   for (const [place, [, expected]] of cases.entries()) {
     assert.match(await error(place), expected);
     await assert.rejects(state(place), expected);

@@ -51,7 +51,7 @@ export default [
     linterOptions: { reportUnusedDisableDirectives: 'error' },
   },
   {
-    files: ['web/{own,editor,course}/*.js', 'web/{embed-task,loader,parts,thread}.js'],
+    files: ['web/{own,editor,course}/*.js', 'web/{embed-file,embed-task,loader,parts,thread}.js'],
     languageOptions: {
       globals: Object.fromEntries([
         'CSSStyleSheet', 'HTMLElement', 'NodeFilter', 'TextEncoder', 'URLSearchParams', 'WebAssembly',

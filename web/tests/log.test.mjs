@@ -146,6 +146,33 @@ test('a log is followed while it grows, unless one looks back', async (t) => {
   await watched.assertClean();
 });
 
+test('a followed log is the same in UTF-8 and UTF-16, also if a write ends inside a character', async (t) => {
+  const text = 'node=서버1 role=leader term=1\nnode=서버2 role=leader term=2\n';
+  for (const encoding of ['utf8', 'utf16le']) {
+    const bytes = [...Buffer.from(`\uFEFF${text}`, encoding)];
+    const cut = Buffer.byteLength(`\uFEFF${text.slice(0, text.lastIndexOf('서'))}`, encoding) + 1;
+    const watched = await open(t);
+    const { page } = watched;
+    const write = (position, part) => page.evaluate(async ([position, part]) => {
+      const folder = await window.navigator.storage.getDirectory();
+      const handle = await folder.getFileHandle('split.log', { create: true });
+      const file = await handle.createWritable({ keepExistingData: position > 0 });
+      await file.write({ type: 'write', position, data: new Uint8Array(part) });
+      await file.close();
+      window.showOpenFilePicker = async () => [handle];
+    }, [position, part]);
+
+    await write(0, bytes.slice(0, cut));
+    await choose(page, 'Import logs');
+    await page.getByRole('button', { name: 'Choose and follow…' }).click();
+    await page.locator('.trace').getByText(/1 of 1 line/).waitFor();
+    await write(cut, bytes.slice(cut));
+    await page.locator('.trace').getByText(/2 of 2 lines/).waitFor();
+    assert.deepEqual(await page.locator('.logs .log-name').allTextContents(), ['서버1', '서버2'], encoding);
+    await watched.assertClean();
+  }
+});
+
 /** Writes files into a temporary folder, and returns it. */
 function folderOf(t, files) {
   const folder = mkdtempSync(join(tmpdir(), 'raft-logs-'));

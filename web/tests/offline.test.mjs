@@ -1,6 +1,7 @@
 // The service worker: the page without a network, and never two builds in one.
 
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import { createServer } from 'node:http';
 import { cp, mkdtemp, readFile, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -43,12 +44,11 @@ async function publish(folder, word, { whole = true } = {}) {
   const loader = join(folder, name);
   const before = await readFile(loader);
   const after = Buffer.concat([before, Buffer.from(`\ndocument.documentElement.dataset.build = '${word}';\n`)]);
-  let sum = 0x811c9dc5;
-  for (const byte of after) sum = Math.imul(sum ^ byte, 0x01000193);
+  const sum = createHash('sha256').update(after).digest().readUInt32BE();
   const worker = join(folder, 'worker.js');
   const text = (await readFile(worker, 'utf8'))
     .replace(/VERSION = '\w+'/, `VERSION = '${word}'`)
-    .replace(/'loader-\w+\.js': \[\d+, \d+\]/, `'${name}': [${after.length}, ${sum >>> 0}]`);
+    .replace(/'loader-\w+\.js': \[\d+, \d+\]/, `'${name}': [${after.length}, ${sum}]`);
   if (whole) await writeFile(loader, after);
   // A page may check for an update at any time, and must not find a half-written worker.
   await writeFile(`${worker}.new`, text);

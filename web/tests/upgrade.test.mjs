@@ -62,7 +62,7 @@ async function open(t, build, cached) {
 test('only the entry points, the typeface and the licences have an address without a version', () => {
   const fixed = [...filesIn(DIST).keys()].filter((name) => !VERSION.test(name));
   assert.deepEqual(fixed.sort(), [
-    'embed-task.js', 'embed.d.ts', 'embed.js', 'gallery.html', 'index.htm', 'index.html', 'inter.txt', 'inter.woff2', 'licenses.txt',
+    'embed-file.js', 'embed-task.js', 'embed.d.ts', 'embed.js', 'gallery.html', 'index.htm', 'index.html', 'inter.txt', 'inter.woff2', 'licenses.txt',
     'own-editor.txt', 'quickjs.txt', 'worker.js',
   ]);
 });

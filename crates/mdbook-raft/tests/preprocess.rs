@@ -156,7 +156,8 @@ fn a_playground_beside_the_book_is_found_from_every_page() {
 
 #[test]
 fn a_mistake_below_an_include_is_reported_with_the_line_that_was_written() {
-    let root = std::env::temp_dir().join(format!("raft-book-{}", std::process::id()));
+    let temporary = tempfile::tempdir().unwrap();
+    let root = temporary.path().to_owned();
     std::fs::create_dir_all(root.join("text/deep")).unwrap();
     let fence = "```raft\nraft-scenario 1\nat noon heal\n```\n";
     let written = format!("{{{{#include long.md}}}}\n{{{{#include run.md}}}}\n{fence}");
@@ -179,7 +180,8 @@ fn a_mistake_below_an_include_is_reported_with_the_line_that_was_written() {
 
 #[test]
 fn a_file_and_an_options_line_show_the_same_as_an_inline_scenario() {
-    let root = std::env::temp_dir().join(format!("raft-book-files-{}", std::process::id()));
+    let temporary = tempfile::tempdir().unwrap();
+    let root = temporary.path().to_owned();
     std::fs::create_dir_all(root.join("text/deep")).unwrap();
     let scenario = "raft-scenario 1\nservers 3\nat 700ms put x 5\n";
     std::fs::write(root.join("text/run.raft"), scenario).unwrap();
@@ -195,5 +197,4 @@ fn a_file_and_an_options_line_show_the_same_as_an_inline_scenario() {
     assert_eq!(build("start=1s", "# embed: src=../run.raft\n").unwrap(), inline);
     assert!(build("src=bad.raft", "").unwrap_err()[0].contains("text/deep/bad.raft:2:4: expected"));
     assert!(build("src=gone.raft", "").unwrap_err()[0].contains("cannot read text/deep/gone.raft"));
-    std::fs::remove_dir_all(&root).unwrap();
 }

@@ -98,7 +98,7 @@ impl Options {
 }
 
 fn open_link(link: &str) -> Result<InitialRun, String> {
-    let opened = scenario::open_built_in(link.as_bytes());
+    let opened = scenario::open_built_in(link);
     let opened = opened.map_err(|error| error.text(Language::ENGLISH))?;
 
     match opened.run {

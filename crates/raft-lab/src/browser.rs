@@ -1,10 +1,8 @@
 //! Showing the page in the user's browser.
 
 use crate::{Result, print};
-use std::env;
 use std::ffi::OsStr;
 use std::path::Path;
-use std::process::{Command, Stdio};
 
 /// The preferred port of the page.
 const PORT: u16 = 8080;
@@ -24,15 +22,7 @@ pub(crate) fn serve_and_open(folder: &Path, fragment: &str) -> Result<()> {
 
 /// Opens an address or a file in the default browser, or else asks the user to.
 pub(crate) fn open(address: impl AsRef<OsStr>) {
-    let (program, options): (&str, &[&str]) = match env::consts::OS {
-        "macos" => ("open", &[]),
-        "windows" => ("rundll32", &["url.dll,FileProtocolHandler"]),
-        _ => ("xdg-open", &[]),
-    };
-
-    let mut command = Command::new(program);
-    command.args(options).arg(address).stdout(Stdio::null()).stderr(Stdio::null());
-    if let Err(error) = command.spawn() {
-        note!("{program}: {error}; open the address yourself");
+    if let Err(error) = open::that_detached(address) {
+        note!("no browser could be started ({error}); open the address yourself");
     }
 }

@@ -20,17 +20,21 @@ pub(crate) fn check(args: &Check) -> Result<ExitCode> {
         Ok(server) => server,
         Err(why) => {
             // A file that does not load must not leave the report of an earlier one in place.
+            let names =
+                sources.iter().map(|it| it.as_ref().map_or_else(|it| &it.name, |it| &it.name));
             let unreadable: Vec<_> =
-                sources.iter().map(|source| Checked::unreadable(source, why.clone())).collect();
+                names.map(|name| Checked::unreadable(name, why.clone())).collect();
             write_junit(args, &unreadable, start)?;
             return Err(why);
         }
     };
 
     let jobs = args.jobs.map_or_else(processors, usize::from).min(sources.len()).max(1);
-    let workers = Workers::new(jobs, sources.len());
-    let checked =
-        workers.map(sources.len(), |position| check_source(&sources[position], server.as_ref()));
+    let workers = Workers::new(jobs, sources.len())?;
+    let checked = workers.map(sources.len(), |position| match &sources[position] {
+        Ok(source) => check_source(source, server.as_ref()),
+        Err(file) => Checked::unreadable(&file.name, file.why.clone()),
+    });
     // This clears the line of progress.
     drop(workers);
 
@@ -103,7 +107,7 @@ fn print_warnings<'a>(cases: impl Iterator<Item = &'a Checked>) -> Result<()> {
 fn check_source(source: &Source, server: Option<&Server>) -> Checked {
     let start = Instant::now();
     match examine(source, server, Language::ENGLISH) {
-        Err(why) => Checked::unreadable(source, why),
+        Err(why) => Checked::unreadable(&source.name, why),
         Ok(examined) => Checked {
             name: source.name.clone(),
             result: Ok(examined.failures),

@@ -2,9 +2,8 @@
 
 use crate::arguments::Fmt;
 use crate::input::Source;
-use crate::{Context, FAILED, Result, print};
+use crate::{FAILED, Result, print};
 use output_files::{File, Replaces};
-use scenario::Language;
 use std::process::ExitCode;
 
 pub(crate) fn format(args: &Fmt) -> Result<ExitCode> {
@@ -14,6 +13,13 @@ pub(crate) fn format(args: &Fmt) -> Result<ExitCode> {
     let mut unformatted = 0;
     let mut errors = Vec::new();
     for source in &sources {
+        let source = match source {
+            Ok(source) => source,
+            Err(file) => {
+                errors.push(file.why.clone());
+                continue;
+            }
+        };
         source.print_warnings();
         let formatted = match tidied(source) {
             Ok(formatted) => formatted,
@@ -23,7 +29,7 @@ pub(crate) fn format(args: &Fmt) -> Result<ExitCode> {
             }
         };
 
-        let is_formatted = formatted.as_bytes() == source.bytes;
+        let is_formatted = formatted == source.text;
         if args.check {
             if !is_formatted {
                 print(&format!("{}: not formatted\n", source.name))?;
@@ -46,11 +52,7 @@ pub(crate) fn format(args: &Fmt) -> Result<ExitCode> {
 
 fn tidied(source: &Source) -> Result<String> {
     let name = &source.name;
-    let text = scenario::decode(&source.bytes)
-        .map_err(|error| error.full_text(Language::ENGLISH))
-        .context(name)?;
-
-    scenario::tidy(&text).map_err(|errors| {
+    scenario::tidy(&source.text).map_err(|errors| {
         let lines: Vec<String> = errors.iter().map(|error| format!("{name}: {error}")).collect();
         lines.join("\n")
     })

@@ -2,30 +2,36 @@
 
 use crate::{Context, Result};
 use playback::{OpenResult, Playback};
-use scenario::limits::MAX_BYTES;
 use scenario::{Language, OpenError, OpenedRun, RunSource, Scenario};
 use std::fs;
-use std::io::{Read, stdin};
+use std::io::stdin;
 use std::path::{Path, PathBuf};
 use view::puzzle::Address;
+use walkdir::WalkDir;
 
 /// The contents of a file, the standard input or a link.
 #[derive(Clone, Debug)]
 pub(crate) struct Source {
     /// The name of the file, `-`, or the link itself.
     pub(crate) name: String,
-    pub(crate) bytes: Vec<u8>,
+    pub(crate) text: String,
     /// The path, if it is a file.
     pub(crate) file: Option<PathBuf>,
+}
+
+/// A file among several that cannot be read as text.
+#[derive(Clone, Debug)]
+pub(crate) struct Unreadable {
+    pub(crate) name: String,
+    pub(crate) why: String,
 }
 
 impl Source {
     /// The source that an argument names. One that is no existing file is itself the run, such as a link.
     pub(crate) fn of(argument: &str) -> Result<Self> {
         if argument == "-" {
-            let bytes =
-                read_limited(stdin()).map_err(|error| format!("standard input: {error}"))?;
-            return Ok(Self { name: "-".to_owned(), bytes, file: None });
+            let text = input_files::read_scenario(stdin()).context("standard input")?;
+            return Ok(Self { name: "-".to_owned(), text, file: None });
         }
 
         match fs::metadata(argument) {
@@ -38,7 +44,7 @@ impl Source {
                     Some(address) => address.text(Language::ENGLISH)?,
                     None => argument.to_owned(),
                 };
-                Ok(Self { name: argument.to_owned(), bytes: run.into(), file: None })
+                Ok(Self { name: argument.to_owned(), text: run, file: None })
             }
         }
     }
@@ -52,22 +58,20 @@ impl Source {
 
     /// Prints the warnings about its lines to the standard error.
     pub(crate) fn print_warnings(&self) {
-        let Ok(text) = scenario::decode(&self.bytes) else { return };
-        for (line, why) in scenario::static_warnings(&text, Language::ENGLISH) {
+        for (line, why) in scenario::static_warnings(&self.text, Language::ENGLISH) {
             note!("warning: {}: line {line}: {why}", self.name);
         }
     }
 
     fn file(path: &Path) -> Result<Self> {
         let name = path.display().to_string();
-        let bytes = fs::File::open(path)
-            .and_then(read_limited)
-            .map_err(|error| format!("{name}: {error}"))?;
-        Ok(Self { name, bytes, file: Some(path.to_owned()) })
+        let text = input_files::read_scenario_file(path)
+            .map_err(|why| if is_log(path) { found_log(&name) } else { why })?;
+        Ok(Self { name, text, file: Some(path.to_owned()) })
     }
 
     /// The sources of several arguments. A folder stands for the `.raft` files in it.
-    pub(crate) fn all(arguments: &[String]) -> Result<Vec<Self>> {
+    pub(crate) fn all(arguments: &[String]) -> Result<Vec<std::result::Result<Self, Unreadable>>> {
         let mut found = Vec::new();
         for argument in arguments {
             if Path::new(argument).is_dir() {
@@ -78,10 +82,12 @@ impl Source {
                     ));
                 }
                 for file in files {
-                    found.push(Self::file(&file)?);
+                    let name = file.display().to_string();
+                    found.push(Self::file(&file).map_err(|why| Unreadable { name, why }));
                 }
             } else {
-                found.push(Self::of(argument)?);
+                let name = argument.clone();
+                found.push(Self::of(argument).map_err(|why| Unreadable { name, why }));
             }
         }
         Ok(found)
@@ -89,21 +95,15 @@ impl Source {
 
     /// The run in it.
     pub(crate) fn open(&self) -> Result<OpenedRun> {
-        match scenario::open(&self.bytes) {
+        match scenario::open(&self.text) {
             // The addresses in a log pass for a link without a run.
-            Ok(OpenedRun { run: RunSource::Default, .. }) | Err(_) if self.is_log() => {
-                Err(format!(
-                    "{0}: expected a run, found a log; `raft-lab show {0}` reads it",
-                    self.name
-                ))
+            Ok(OpenedRun { run: RunSource::Default, .. }) | Err(_)
+                if self.file.as_deref().is_some_and(is_log) =>
+            {
+                Err(found_log(&self.name))
             }
             result => result.map_err(|error| self.describe_error(&error)),
         }
-    }
-
-    fn is_log(&self) -> bool {
-        let extension = self.file.as_deref().and_then(Path::extension);
-        extension.is_some_and(|extension| extension.eq_ignore_ascii_case("log"))
     }
 
     /// The run in it as a scenario.
@@ -123,7 +123,7 @@ impl Source {
 
     /// All mistakes, each with the name of the source and its place.
     fn describe_error(&self, error: &OpenError) -> String {
-        let is_inline = self.file.is_none() && self.name.as_bytes() == self.bytes;
+        let is_inline = self.file.is_none() && self.name == self.text;
         if is_inline && matches!(error, OpenError::Link(_)) && !resembles_link(&self.name) {
             return format!("{}: expected a file or a link, found no such file", self.name);
         }
@@ -159,36 +159,22 @@ pub(crate) fn open_at_moment(run: RunSource) -> Result<Playback> {
     }
 }
 
-/// Reads an input, unless it is too long for a scenario in any encoding.
-fn read_limited(input: impl Read) -> std::io::Result<Vec<u8>> {
-    const MAX_INPUT_BYTES: u64 = 8 * MAX_BYTES as u64;
-    let mut bytes = Vec::new();
-    input.take(MAX_INPUT_BYTES).read_to_end(&mut bytes)?;
-    if bytes.len() as u64 == MAX_INPUT_BYTES {
-        let why = format!(
-            "expected a scenario of at most {MAX_BYTES} bytes, found more; `raft-lab show` reads logs"
-        );
-        return Err(std::io::Error::other(why));
-    }
-    Ok(bytes)
+fn is_log(path: &Path) -> bool {
+    path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("log"))
+}
+
+fn found_log(name: &str) -> String {
+    format!("{name}: expected a run, found a log; `raft-lab show {name}` reads it")
 }
 
 /// The `.raft` files below a folder, sorted by their paths.
 fn scenarios_in(folder: &Path) -> Result<Vec<PathBuf>> {
-    let mut entries = Vec::new();
-    for entry in fs::read_dir(folder).context(folder.display())? {
-        entries.push(entry.context(folder.display())?);
-    }
-    entries.sort_by_key(std::fs::DirEntry::path);
-
     let mut found = Vec::new();
-    for entry in entries {
-        let path = entry.path();
-        // `file_type` does not follow symbolic links, so a cycle of links cannot recurse.
-        if entry.file_type().context(folder.display())?.is_dir() {
-            found.extend(scenarios_in(&path)?);
-        } else if path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("raft")) {
-            found.push(path);
+    for entry in WalkDir::new(folder).sort_by_file_name() {
+        let entry = entry.map_err(|error| error.to_string())?;
+        let extension = entry.path().extension().unwrap_or_default();
+        if !entry.file_type().is_dir() && extension.eq_ignore_ascii_case("raft") {
+            found.push(entry.into_path());
         }
     }
     Ok(found)

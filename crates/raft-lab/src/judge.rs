@@ -57,10 +57,11 @@ fn text_warnings(
     scenario: &Scenario,
     find: impl Fn(&str) -> Vec<LineWarning>,
 ) -> Vec<String> {
-    if let Ok(text) = scenario::decode(&source.bytes)
-        && scenario::parse(&text).is_ok()
-    {
-        return find(&text).into_iter().map(|(line, why)| format!("line {line}: {why}")).collect();
+    if scenario::parse(&source.text).is_ok() {
+        return find(&source.text)
+            .into_iter()
+            .map(|(line, why)| format!("line {line}: {why}"))
+            .collect();
     }
     find(&scenario::print(scenario)).into_iter().map(|(_, why)| why).collect()
 }
@@ -94,8 +95,8 @@ pub(crate) struct Checked {
 }
 
 impl Checked {
-    pub(crate) fn unreadable(source: &Source, why: String) -> Self {
-        let name = source.name.clone();
+    pub(crate) fn unreadable(name: &str, why: String) -> Self {
+        let name = name.to_owned();
         let took = Duration::ZERO;
         Self {
             name,
@@ -273,9 +274,8 @@ fn setting_warnings(scenario: &Scenario, world: &World, language: Language) -> V
 
 /// The `require` lines that this server does not meet.
 fn unmet_requirements(source: &Source, server: Option<&Server>) -> Vec<Failed> {
-    let text = scenario::decode(&source.bytes).unwrap_or_default();
     let mut failures = Vec::new();
-    for requirement in scenario::requirements(&text) {
+    for requirement in scenario::requirements(&source.text) {
         let line = Some(requirement.line);
         let Some(server) = server else {
             let found = "the built-in Raft; pass your file with --server FILE";

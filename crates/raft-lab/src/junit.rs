@@ -1,74 +1,54 @@
 //! A report in JUnit's XML, as CI servers read it.
 
 use crate::judge::{Checked, Failed};
-use std::fmt::Write;
+use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
 use std::time::Duration;
 
 /// One test case for each scenario.
 pub(crate) fn report(checked: &[Checked], took: Duration) -> String {
-    let errors =
-        checked.iter().filter(|case| case.result.is_err() || case.has_no_verdict()).count();
-    let failures = checked.iter().filter(|case| !case.has_passed()).count() - errors;
-    let tests = checked.len();
-    let time = took.as_secs_f64();
-    let counts = format!("tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\"");
+    let mut suite = TestSuite::new("raft-lab");
+    suite.set_time(took).add_test_cases(checked.iter().map(test_case));
 
-    let mut text = format!(
-        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites {counts} time=\"{time:.3}\">\n\
-         <testsuite name=\"raft-lab\" {counts} time=\"{time:.3}\">\n"
-    );
+    let mut report = Report::new("raft-lab");
+    report.set_time(took).add_test_suite(suite);
+    report.to_string().expect("a string takes any text")
+}
 
-    for case in checked {
-        let name = escaped(&case.name);
-        let time = case.took.as_secs_f64();
-        // Writing into a String cannot fail.
-        let _ =
-            write!(text, "<testcase classname=\"raft-lab\" name=\"{name}\" time=\"{time:.3}\">");
-        text += &match &case.result {
-            Ok(failures) if failures.is_empty() => String::new(),
-            Ok(failures) if case.has_no_verdict() => element("error", &lines(failures)),
-            Ok(failures) => element("failure", &lines(failures)),
-            Err(errors) => element("error", errors),
-        };
+fn test_case(case: &Checked) -> TestCase {
+    let status = match &case.result {
+        Ok(failures) if failures.is_empty() => TestCaseStatus::success(),
+        Ok(failures) if case.has_no_verdict() => problem(NonSuccessKind::Error, &lines(failures)),
+        Ok(failures) => problem(NonSuccessKind::Failure, &lines(failures)),
+        Err(errors) => problem(NonSuccessKind::Error, errors),
+    };
+    let mut test = TestCase::new(printable(&case.name), status);
+    test.set_classname("raft-lab").set_time(case.took);
 
-        if !case.tested.is_empty() {
-            let mut output = format!("tested: {}", case.tested);
-            for warning in &case.warnings {
-                output += &format!("\n{warning}");
-            }
-            let _ = write!(text, "<system-out>{}</system-out>", escaped(&output));
+    if !case.tested.is_empty() {
+        let mut output = format!("tested: {}", case.tested);
+        for warning in &case.warnings {
+            output += &format!("\n{warning}");
         }
-        text += "</testcase>\n";
+        test.set_system_out(printable(&output));
     }
-    text + "</testsuite>\n</testsuites>\n"
+    test
 }
 
 fn lines(failures: &[Failed]) -> String {
     failures.iter().map(Failed::sentence).collect::<Vec<_>>().join("\n")
 }
 
-/// A failure inside its test case, with the first line as its message.
-fn element(kind: &str, text: &str) -> String {
-    let message = escaped(text.lines().next().unwrap_or_default());
-    format!("<{kind} message=\"{message}\">{}</{kind}>", escaped(text))
+/// A failure or an error, with its first line as the message.
+fn problem(kind: NonSuccessKind, text: &str) -> TestCaseStatus {
+    let text = printable(text);
+    let mut status = TestCaseStatus::non_success(kind);
+    status.set_message(text.lines().next().unwrap_or_default()).set_description(&text);
+    status
 }
 
-/// Text for XML, without the characters that XML cannot hold.
-fn escaped(text: &str) -> String {
-    let mut safe = String::new();
-    for character in text.chars() {
-        match character {
-            '&' => safe += "&amp;",
-            '<' => safe += "&lt;",
-            '>' => safe += "&gt;",
-            '"' => safe += "&quot;",
-            '\n' | '\t' => safe.push(character),
-            '\u{fffe}' | '\u{ffff}' => safe.push('\u{fffd}'),
-            character if character.is_control() => safe.push('\u{fffd}'),
-            character => safe.push(character),
-        }
-    }
-    safe
+/// A text without the characters that XML cannot hold.
+fn printable(text: &str) -> String {
+    text.replace(render_picture::is_forbidden_in_xml, "\u{fffd}")
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use crate::input::Source;
 use crate::table::aligned;
 use crate::{Context, Result, print};
 use scenario::typography::join;
-use scenario::{Game, Language, Level, Move, text};
+use scenario::{Game, Language, Level, Move, rows, text};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::ExitCode;
@@ -90,7 +90,7 @@ fn as_text(game: &Game, language: Language) -> String {
         row("rule off", rule),
         row(
             "effect",
-            text!(language, "algorithm-without", instead = language.part("off", rule, 0)),
+            text!(language, "algorithm-without", instead = language.part(rows!("off"), rule, 0)),
         ),
         row("par", level.par()),
     ];

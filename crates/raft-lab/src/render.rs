@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use walkdir::{DirEntry, WalkDir};
 
 /// Renders all pages, and writes them only if none has an error.
 pub(crate) fn render(args: &Render) -> Result<ExitCode> {
@@ -15,7 +16,7 @@ pub(crate) fn render(args: &Render) -> Result<ExitCode> {
         let folder = args.site.parent().filter(|folder| *folder != Path::new(""));
         (folder.unwrap_or(Path::new(".")), Vec::from_iter(args.site.file_name().map(PathBuf::from)))
     } else {
-        (args.site.as_path(), html_files(&args.site, Path::new(""))?)
+        (args.site.as_path(), html_files(&args.site)?)
     };
 
     let site = root.display().to_string();
@@ -62,22 +63,22 @@ pub(crate) fn render(args: &Render) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// The HTML files below `folder`, relative to `root`. Links, hidden folders and `node_modules` are skipped.
-fn html_files(root: &Path, folder: &Path) -> Result<Vec<PathBuf>> {
-    let full_path = root.join(folder);
-    let mut found = Vec::new();
-    for entry in fs::read_dir(&full_path).context(full_path.display())? {
-        let entry = entry.context(full_path.display())?;
-        let kind = entry.file_type().context(full_path.display())?;
+/// The HTML files below `root`, relative to it. Links, hidden folders and `node_modules` are skipped.
+fn html_files(root: &Path) -> Result<Vec<PathBuf>> {
+    let name = |entry: &DirEntry| entry.file_name().to_string_lossy().to_lowercase();
+    let is_skipped = |entry: &DirEntry| {
+        entry.file_type().is_dir()
+            && (name(entry).starts_with('.') || name(entry) == "node_modules")
+    };
 
-        let path = folder.join(entry.file_name());
-        let name = entry.file_name().to_string_lossy().to_lowercase();
-        if kind.is_dir() && !name.starts_with('.') && name != "node_modules" {
-            found.extend(html_files(root, &path)?);
-        } else if kind.is_file() && (name.ends_with(".html") || name.ends_with(".htm")) {
-            found.push(path);
+    let mut found = Vec::new();
+    let walk = WalkDir::new(root).min_depth(1).sort_by_file_name().into_iter();
+    for entry in walk.filter_entry(|entry| !is_skipped(entry)) {
+        let entry = entry.map_err(|error| error.to_string())?;
+        let is_html = name(&entry).ends_with(".html") || name(&entry).ends_with(".htm");
+        if entry.file_type().is_file() && is_html {
+            found.push(entry.path().strip_prefix(root).context(root.display())?.to_owned());
         }
     }
-    found.sort();
     Ok(found)
 }

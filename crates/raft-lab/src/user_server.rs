@@ -1,12 +1,11 @@
 //! A user's server in the place of the built-in Raft.
 
+use crate::Result;
 use crate::input::Source;
-use crate::{Context, Result};
 use raft::NodeId;
 use scenario::{HANDLERS, Scenario};
 use sim::{ProgramError, Time};
 use sim_user_server::{Definition, Judgement, ScriptError, Session};
-use std::fs;
 use std::path::Path;
 
 /// A file that loads as a server.
@@ -18,6 +17,9 @@ pub(crate) struct Server {
 }
 
 impl Server {
+    /// The largest file of `--server`, in MiB.
+    const MAX_FILE_MIB: u64 = 4;
+
     fn new(name: String, code: String) -> Result<Self> {
         let session = Session::new(&code).map_err(|error| format!("{name}: {}", error.error))?;
         Ok(Self { name, code, definition: session.definition() })
@@ -27,9 +29,8 @@ impl Server {
     pub(crate) fn load(file: Option<&Path>) -> Result<Option<Self>> {
         let Some(file) = file else { return Ok(None) };
         let name = file.display().to_string();
-        let bytes = fs::read(file).context(&name)?;
-        let code = scenario::decode(&bytes).context(&name)?;
-        Self::new(name, code.into_owned()).map(Some)
+        let code = input_files::read_file(file, Self::MAX_FILE_MIB)?;
+        Self::new(name, code).map(Some)
     }
 
     /// The server that runs a scenario: the given one, or its own `program`.

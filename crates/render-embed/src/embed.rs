@@ -230,7 +230,7 @@ impl Figure {
             return Ok(None);
         };
 
-        let text = scenario::decode(&bytes).map_err(|error| vec![Error::from(&error)]);
+        let text = input_files::decode(&bytes).map_err(|error| vec![Error::from(&error)]);
         let in_file = |error: &Error| Error::of_block(error.located(&name, 0));
         text.and_then(|text| validated(&text)).map_err(|all| all.iter().flat_map(in_file).collect())
     }

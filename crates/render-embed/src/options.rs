@@ -99,5 +99,5 @@ pub fn percent_encode(text: &str) -> String {
 /// A text as the contents of an HTML element, or as the value of an attribute.
 #[must_use]
 pub fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('\n', " ")
+    html_escape::encode_double_quoted_attribute(text).replace('\n', " ")
 }

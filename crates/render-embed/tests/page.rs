@@ -32,7 +32,7 @@ fn the_markup_of_each_generator_gives_the_same_figure() {
     let expected = render(&format!("<pre class=raft>{SCENARIO}</pre>"), None);
     assert!(expected.starts_with("<raft-playground src=\"scenario/raft-scenario%201%0A"));
     assert!(
-        expected.contains("load=\"click\" title=\"A &lt;b> &amp; &#54620;\"><svg "),
+        expected.contains("load=\"click\" title=\"A &lt;b&gt; &amp; &#54620;\"><svg "),
         "{expected}"
     );
     assert!(
@@ -308,6 +308,6 @@ fn a_task_follows_its_picture_once_however_often_it_is_rendered() {
     for html in [&inline, "<raft-playground src=\"../my run.raft\"></raft-playground>"] {
         let page = String::from_utf8(render_with(html.as_bytes(), None, task.as_bytes()).unwrap())
             .unwrap();
-        assert_eq!(page.matches(">&lt;b>Go</button>").count(), 1, "{page}");
+        assert_eq!(page.matches(">&lt;b&gt;Go</button>").count(), 1, "{page}");
     }
 }

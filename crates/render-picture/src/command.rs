@@ -7,7 +7,7 @@ use output_files::{File, Replaces};
 use scenario::{OpenError, OpenedRun, RunSource};
 use sim::Time;
 use std::fs;
-use std::io::{Read, Write, stdin, stdout};
+use std::io::{Write, stdin, stdout};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use view::choice::{Panel, Theme};
@@ -147,19 +147,16 @@ fn scale_of(args: &Arguments) -> Option<f32> {
     args.png.or_else(|| args.output.as_ref().filter(|file| is_png(file)).map(|_| 2.0))
 }
 
-/// The contents of a file, the standard input or an address.
-fn run(word: &str) -> Result<Vec<u8>, String> {
-    let named = |error: std::io::Error| format!("{word}: {error}");
+/// The text of a file, the standard input or an address.
+fn run(word: &str) -> Result<String, String> {
     if word == "-" {
-        let mut bytes = Vec::new();
-        stdin().read_to_end(&mut bytes).map_err(named)?;
-        return Ok(bytes);
+        return input_files::read_scenario(stdin()).map_err(|why| format!("{word}: {why}"));
     }
     match fs::metadata(word) {
         Ok(it) if it.is_dir() => Err(format!("{word}: expected a file, found a folder")),
         // A pipe is read like a file.
-        Ok(_) => fs::read(word).map_err(named),
-        Err(_) => Ok(word.as_bytes().to_vec()),
+        Ok(_) => input_files::read_scenario_file(word.as_ref()),
+        Err(_) => Ok(word.to_owned()),
     }
 }
 
@@ -170,14 +167,12 @@ fn is_file_name(word: &str) -> bool {
 }
 
 fn opened(name: &str, language: Language) -> Result<OpenedRun, String> {
-    let bytes = run(name)?;
-    if let Ok(text) = scenario::decode(&bytes) {
-        for (line, why) in scenario::static_warnings(&text, language) {
-            eprintln!("warning: {name}: line {line}: {why}");
-        }
+    let text = run(name)?;
+    for (line, why) in scenario::static_warnings(&text, language) {
+        eprintln!("warning: {name}: line {line}: {why}");
     }
-    scenario::open_built_in(&bytes).map_err(|error| {
-        if name.as_bytes() != bytes {
+    scenario::open_built_in(&text).map_err(|error| {
+        if name != text {
             let lines = error.texts(language);
             lines.iter().map(|text| format!("{name}: {text}")).collect::<Vec<_>>().join("\n")
         } else if matches!(error, OpenError::Link(_)) && is_file_name(name) {

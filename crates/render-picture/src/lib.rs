@@ -52,6 +52,7 @@ pub(crate) use png::png;
 pub use png::{Fonts, png_with_fonts};
 pub use puzzle::responsive_puzzle;
 pub use responsive::{FIGURE_CLASS, FigureOptions, responsive_svg};
+pub use svg_writer::is_forbidden_in_xml;
 
 use stage::StageAt;
 use std::fmt;

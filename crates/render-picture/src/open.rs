@@ -11,7 +11,7 @@ use view::words::Language;
 /// # Errors
 /// What the page would say of it.
 pub fn open(
-    run: impl AsRef<[u8]>,
+    run: impl AsRef<str>,
     at: Option<sim::Time>,
     language: Language,
 ) -> Result<Store, String> {

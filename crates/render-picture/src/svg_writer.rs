@@ -107,22 +107,17 @@ impl SvgWriter {
     }
 }
 
+/// True if XML cannot hold this character, or should not.
+#[must_use]
+pub fn is_forbidden_in_xml(character: char) -> bool {
+    let is_control = character.is_control() && !matches!(character, '\n' | '\t');
+    is_control || matches!(character, '\u{fffe}' | '\u{ffff}')
+}
+
 /// Text escaped for markup, without the characters that XML forbids.
 pub(crate) fn escaped(text: &str) -> String {
-    let mut safe = String::with_capacity(text.len());
-    for character in text.chars() {
-        match character {
-            '&' => safe.push_str("&amp;"),
-            '<' => safe.push_str("&lt;"),
-            '>' => safe.push_str("&gt;"),
-            '"' => safe.push_str("&quot;"),
-            '\n' | '\t' => safe.push(' '),
-            character if character.is_control() || matches!(character, '\u{fffe}' | '\u{ffff}') => {
-            }
-            character => safe.push(character),
-        }
-    }
-    safe
+    let allowed = text.replace(['\n', '\t'], " ").replace(is_forbidden_in_xml, "");
+    html_escape::encode_double_quoted_attribute(&allowed).into_owned()
 }
 
 /// A sentence in lines of at most this width.

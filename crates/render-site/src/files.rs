@@ -9,13 +9,13 @@ pub(crate) fn read(file: &Path) -> Outcome<Vec<u8>> {
     fs::read(file).map_err(|error| format!("{}: {error}", file.display()))
 }
 
-/// The text of a file in UTF-8 or UTF-16, without a byte order mark and with plain line breaks.
+/// The text of a file, with plain line breaks.
 pub(crate) fn read_text(file: &Path) -> Outcome<String> {
     let bytes = read(file)?;
-    let text = scenario::decode(&bytes).map_err(|error| {
+    let text = input_files::decode(&bytes).map_err(|error| {
         render_embed::Error::from(&error).located(&file.display().to_string(), 0)
     })?;
-    Ok(text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n"))
+    Ok(text.replace("\r\n", "\n").replace('\r', "\n"))
 }
 
 /// Parses a scenario that follows the line `start` of a file, and checks its expectations.

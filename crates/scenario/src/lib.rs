@@ -92,7 +92,10 @@ pub use judge::trace::{response_text, trace};
 pub use judge::warnings::{Warning, stays_silent, warnings};
 pub use language::glossary::GlossaryTerm;
 pub use language::text::Text;
-pub use language::{Language, Line, exercise_text, fill, line, missing_text, row_text, typography};
+pub use language::{
+    Language, Line, Rows, exercise_text, fill, line, missing_text, row_text, rows_of_kind,
+    typography,
+};
 #[cfg(feature = "fetched-texts")]
 pub use language::{install_language, is_installed};
 pub use library::corpus;
@@ -118,7 +121,7 @@ pub use open::{
     OpenError, OpenedRun, RunSource, ends_address, is_task, open, open_built_in, puzzle_in,
 };
 pub use paste::{Doubt, Pasted, TableError, TableReading, read as read_table};
-pub use syntax::encoding::decode;
+pub use syntax::encoding::check_decoded;
 pub use syntax::error::{Correction, ParseError, Severity};
 pub use syntax::group::actions;
 pub use syntax::limits;

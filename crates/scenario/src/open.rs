@@ -10,7 +10,6 @@ use crate::language::Language;
 use crate::library::lessons::{self, Lesson};
 use crate::link::{self, LinkError, ShareLink};
 use crate::model::scenario::Scenario;
-use crate::syntax::encoding::decode;
 use crate::syntax::error::ParseError;
 use crate::syntax::percent::unescaped;
 use crate::syntax::words::is_invisible;
@@ -101,21 +100,21 @@ impl From<ParseError> for OpenError {
     }
 }
 
-/// Opens a run: a scenario's text in any Unicode encoding; a link, a lesson or parameters; or a
+/// Opens a run: a scenario's text; a link, a lesson or parameters; or a
 /// whole address with one of them after `#`.
 ///
 /// # Errors
 /// The input is none of these, or has mistakes.
-pub fn open(bytes: &[u8]) -> Result<OpenedRun, OpenError> {
-    open_with(bytes, parse_all)
+pub fn open(text: &str) -> Result<OpenedRun, OpenError> {
+    open_with(text, parse_all)
 }
 
 /// Opens a run like [`open`], for a player that has only the built-in Raft.
 ///
 /// # Errors
 /// Those of [`open`], or the scenario has its own server.
-pub fn open_built_in(bytes: &[u8]) -> Result<OpenedRun, OpenError> {
-    open_with(bytes, parse_built_in)
+pub fn open_built_in(text: &str) -> Result<OpenedRun, OpenError> {
+    open_with(text, parse_built_in)
 }
 
 /// The scenario of a run that is a puzzle, as text or in a share link.
@@ -149,19 +148,18 @@ fn embedded_scenario(run: RunSource) -> Option<Scenario> {
 /// A reader of scenario text.
 type Parser = fn(&str) -> Result<Scenario, ParseErrors>;
 
-fn open_with(bytes: &[u8], parse: Parser) -> Result<OpenedRun, OpenError> {
-    let text = decode(bytes)?;
-    if is_scenario(&text) {
-        return open_scenario(&text, parse);
+fn open_with(text: &str, parse: Parser) -> Result<OpenedRun, OpenError> {
+    if is_scenario(text) {
+        return open_scenario(text, parse);
     }
 
     // Words and lines that are no address get the errors of a scenario, not those of a link.
     let has_words = text.lines().any(|line| line.split_whitespace().count() > 1);
     let is_text = has_words && !text.contains("://");
-    open_address(&text, parse).or_else(|error| match error {
-        OpenError::Link(_) if is_text => open_scenario(&text, parse),
+    open_address(text, parse).or_else(|error| match error {
+        OpenError::Link(_) if is_text => open_scenario(text, parse),
         OpenError::Parameter(_) if is_text && text.trim().contains('\n') => {
-            open_scenario(&text, parse)
+            open_scenario(text, parse)
         }
         OpenError::Link(_)
         | OpenError::Parameter(_)

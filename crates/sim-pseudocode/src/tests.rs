@@ -72,7 +72,7 @@ fn random_steps(level: Level, seed: u64) -> Vec<ServerStep> {
         Level::Broken => &[],
     };
     let verbs: Vec<_> = Action::verbs().collect();
-    let dice = &mut Dice(seed);
+    let dice = &mut Dice::new(seed);
     let mut timeline =
         Timeline::new(Script { settings: settings(level, seed, dice), seed, actions: Vec::new() });
     for count in 0..120 {

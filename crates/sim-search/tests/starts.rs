@@ -35,7 +35,7 @@ fn servers_converge_and_reads_are_linearizable_from_every_start_that_can_occur()
     let seeds = test_scale::count(2_000);
     let mut played = 0;
     for seed in 0..seeds {
-        let dice = &mut Dice(seed);
+        let dice = &mut Dice::new(seed);
         let rows = rows(dice);
         let start = InitialLogs::from_rows(&rows).expect("it fits");
         let settings = Settings { servers: rows.len() as u8, start, ..Settings::default() };

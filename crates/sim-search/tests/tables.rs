@@ -348,7 +348,7 @@ fn a_leader_can_occur_exactly_if_brute_force_elects_it_in_its_term() {
 fn random_runs_are_never_impossible_and_keep_what_is_called_safe() {
     let (mut asked, mut lost) = (0, 0);
     for seed in 0..test_scale::count(150) {
-        let (dice, servers) = (&mut Dice(seed), [3, 4, 5, 7][seed as usize % 4]);
+        let (dice, servers) = (&mut Dice::new(seed), [3, 4, 5, 7][seed as usize % 4]);
         let mut settings = Settings { servers, ..Settings::default() };
         settings.raft.leader_noop = seed % 3 != 0;
         let mut timeline = Timeline::new(Script { settings, seed, actions: Vec::new() });
@@ -416,7 +416,7 @@ fn nothing_uncommitted_is_called_safe_while_a_leader_may_exist() {
 #[test]
 #[ignore = "slow"]
 fn tables_with_stated_terms_occur_exactly_if_brute_force_reaches_them() {
-    let (dice, mut counts) = (&mut Dice(7), [0; 3]);
+    let (dice, mut counts) = (&mut Dice::new(7), [0; 3]);
     for (servers, longest, highest, rounds) in [(3, 2, 4, 60), (4, 2, 3, 20), (5, 1, 4, 20)] {
         let terms = (1..=highest + 2).map(|term| (term, if term <= highest { longest } else { 0 }));
         // The tables that only their stated terms can rule out.

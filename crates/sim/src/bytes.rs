@@ -1,29 +1,18 @@
 //! Numbers and texts in bytes, as entries and snapshots hold them.
 
 use alloc::vec::Vec;
+use unsigned_varint::{decode, encode};
 
 /// Adds a number, seven bits in a byte, the lowest first.
-pub(crate) fn write_varint(bytes: &mut Vec<u8>, mut number: u64) {
-    while 0x7f < number {
-        bytes.push(number as u8 | 0x80);
-        number >>= 7;
-    }
-    bytes.push(number as u8);
+pub(crate) fn write_varint(bytes: &mut Vec<u8>, number: u64) {
+    bytes.extend_from_slice(encode::u64(number, &mut encode::u64_buffer()));
 }
 
 /// Reads one off the front.
 pub(crate) fn read_varint(bytes: &mut &[u8]) -> Option<u64> {
-    let mut number = 0_u64;
-    let mut shift = 0;
-    loop {
-        let (byte, rest) = bytes.split_first()?;
-        *bytes = rest;
-        number |= u64::from(byte & 0x7f).checked_shl(shift)?;
-        if byte & 0x80 == 0 {
-            return Some(number);
-        }
-        shift += 7;
-    }
+    let (number, rest) = decode::u64(bytes).ok()?;
+    *bytes = rest;
+    Some(number)
 }
 
 /// Adds a part of at most 255 bytes, and before it how long it is.

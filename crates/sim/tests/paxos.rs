@@ -151,7 +151,7 @@ fn agrees(world: &World) -> bool {
 /// Plays a storm, heals the cluster, and waits until it agrees. The number of committed operations, and
 /// of leaders that took over entries.
 fn storm(seed: u64, off: &[Rule]) -> Judged<(usize, u32)> {
-    let dice = &mut Dice(seed);
+    let dice = &mut Dice::new(seed);
     let mut script = Script { settings: settings(dice), seed, actions: vec![] };
     script.settings.raft.off = off.iter().copied().collect();
     let mut storm = Storm { run: Run::new(&script), script, committed: vec![] };

@@ -6,6 +6,7 @@ mod url;
 
 pub use url::folder_url;
 
+use percent_encoding::percent_decode_str;
 use std::fs;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
@@ -128,7 +129,7 @@ impl Response {
 
 /// The file or folder that a path names, if it is there and lies in `folder`.
 fn place(path: &str, folder: &Path) -> Option<PathBuf> {
-    let below = decode(path.strip_prefix('/')?)?;
+    let below = percent_decode_str(path.strip_prefix('/')?).decode_utf8().ok()?.into_owned();
     if below.contains(['\\', '\0', ':']) {
         return None;
     }
@@ -139,24 +140,6 @@ fn place(path: &str, folder: &Path) -> Option<PathBuf> {
     // A symbolic link may lead out of the folder.
     let path = folder.join(below).canonicalize().ok()?;
     path.starts_with(folder.canonicalize().ok()?).then_some(path)
-}
-
-/// Undoes the percent encoding of a path.
-fn decode(path: &str) -> Option<String> {
-    let mut bytes = Vec::new();
-    let mut rest = path.bytes();
-    while let Some(byte) = rest.next() {
-        bytes.push(if byte == b'%' {
-            16 * digit(rest.next()?)? + digit(rest.next()?)?
-        } else {
-            byte
-        });
-    }
-    String::from_utf8(bytes).ok()
-}
-
-fn digit(byte: u8) -> Option<u8> {
-    u8::try_from(char::from(byte).to_digit(16)?).ok()
 }
 
 fn kind(path: &Path) -> &'static str {
@@ -190,8 +173,9 @@ mod tests {
     use std::net::Ipv4Addr;
 
     /// The response of a server of a small folder to this request line.
-    fn ask(name: &str, request: &str) -> String {
-        let folder = std::env::temp_dir().join(format!("xtask-http-{name}-{}", std::process::id()));
+    fn ask(request: &str) -> String {
+        let temporary = tempfile::tempdir().unwrap();
+        let folder = temporary.path();
         fs::create_dir_all(folder.join("site/sub dir")).unwrap();
         fs::write(folder.join("secret"), "secret").unwrap();
         fs::write(folder.join("site/index.html"), "<p>home").unwrap();
@@ -205,13 +189,12 @@ mod tests {
         write!(connection, "{request} HTTP/1.1\r\nHost: here\r\n\r\n").unwrap();
         let mut answer = String::new();
         connection.read_to_string(&mut answer).unwrap();
-        fs::remove_dir_all(folder).unwrap();
         answer
     }
 
     #[test]
     fn a_file_has_its_type_and_its_length() {
-        let answer = ask("wasm", "GET /a.wasm?v=1");
+        let answer = ask("GET /a.wasm?v=1");
         assert!(answer.starts_with("HTTP/1.1 200 OK\r\n"), "{answer}");
         assert!(answer.contains("Content-Type: application/wasm\r\n"), "{answer}");
         assert!(answer.contains("Content-Length: 4\r\n"), "{answer}");
@@ -220,14 +203,14 @@ mod tests {
 
     #[test]
     fn a_folder_is_its_index_and_its_path_ends_in_a_slash() {
-        assert!(ask("index", "GET /").ends_with("<p>home"));
-        assert!(ask("sub", "GET /sub%20dir/").ends_with("<p>sub"));
-        assert!(ask("moved", "GET /sub%20dir").contains("Location: /sub%20dir/\r\n"));
+        assert!(ask("GET /").ends_with("<p>home"));
+        assert!(ask("GET /sub%20dir/").ends_with("<p>sub"));
+        assert!(ask("GET /sub%20dir").contains("Location: /sub%20dir/\r\n"));
     }
 
     #[test]
     fn head_answers_without_the_body() {
-        let answer = ask("head", "HEAD /");
+        let answer = ask("HEAD /");
         assert!(
             answer.contains("Content-Length: 7\r\n") && answer.ends_with("\r\n\r\n"),
             "{answer}"
@@ -243,15 +226,15 @@ mod tests {
             "//etc/passwd",
             "/..%5csecret",
         ];
-        for (n, path) in paths.iter().enumerate() {
-            let answer = ask(&format!("out{n}"), &format!("GET {path}"));
+        for path in paths.iter() {
+            let answer = ask(&format!("GET {path}"));
             assert!(answer.starts_with("HTTP/1.1 404 "), "{path}: {answer}");
         }
     }
 
     #[test]
     fn what_is_not_asked_for_with_get_is_refused() {
-        assert!(ask("post", "POST /").starts_with("HTTP/1.1 405 "));
-        assert!(ask("bad", "").starts_with("HTTP/1.1 40"));
+        assert!(ask("POST /").starts_with("HTTP/1.1 405 "));
+        assert!(ask("").starts_with("HTTP/1.1 40"));
     }
 }

@@ -71,7 +71,7 @@ impl ExerciseState {
 
     /// Takes over the code of a share link, and starts to play its run.
     fn open_link(&mut self, text: &str, out: &mut Vec<Effect>) -> Result<(), LinkError> {
-        let (link, shown) = match scenario::open(text.as_bytes()) {
+        let (link, shown) = match scenario::open(text) {
             Ok(OpenedRun { run: RunSource::Link(link), view_options: shown, .. }) => (link, shown),
             Err(OpenError::Link(error)) => return Err(error),
             Ok(_) | Err(_) => return Err(LinkError::Typo),

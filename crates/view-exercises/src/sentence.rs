@@ -7,7 +7,7 @@ use crate::texts::row;
 use core::fmt::Display;
 use playback::messages::search::grouped;
 use raft::Rule;
-use scenario::{Language, Line, fill, key, text};
+use scenario::{Language, Line, fill, key, rows, text};
 use sim::Property;
 use std::cmp::Ordering;
 
@@ -57,7 +57,7 @@ fn result_text(state: &ExerciseState, report: &Report, language: Language) -> St
     let mut consequence = key!("exercise.two-votes");
     if let Some(violation) = replay.and_then(|replay| replay.violation) {
         term = violation.term.0;
-        property = language.part("property", violation.property.id(), 0);
+        property = language.part(rows!("property"), violation.property.id(), 0);
         explanation = scenario::explain_violation(&violation, language);
         if violation.property == Property::ElectionSafety {
             consequence = key!("exercise.two-leaders");

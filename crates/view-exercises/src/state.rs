@@ -112,7 +112,7 @@ pub enum Msg {
     /// Nothing was typed for a second.
     Idle,
     /// The contents of a file, which replace the code.
-    Open(Vec<u8>),
+    Open(String),
     /// Try the code.
     Run,
     /// Search for a cluster in which it fails.

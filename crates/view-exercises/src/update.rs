@@ -35,16 +35,15 @@ impl ExerciseState {
             }
             Msg::Idle if self.code == self.tried_code => {}
             Msg::Idle => out.push(Effect::StartWorkers(vec![self.job(Work::Read)])),
-            Msg::Open(bytes) => match scenario::decode(&bytes) {
-                Ok(code) if code.len() <= MAX_CODE_BYTES => {
+            Msg::Open(code) => {
+                if code.len() > MAX_CODE_BYTES || scenario::check_decoded(&code).is_err() {
+                    self.notice = Some(Notice::Text(scenario::key!("exercise.no-code")));
+                } else {
                     self.replace_and_run(&code, out);
                     // A file is the user's own, so the next replacement must archive it.
                     self.inserted_code.clear();
                 }
-                Ok(_) | Err(_) => {
-                    self.notice = Some(Notice::Text(scenario::key!("exercise.no-code")))
-                }
-            },
+            }
             Msg::Run => self.run(out),
             Msg::Search => self.search(out),
             Msg::Resume => self.resume(out),

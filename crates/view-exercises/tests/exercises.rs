@@ -270,7 +270,7 @@ fn the_lab_shows_the_same_run_links_to_it_and_offers_no_action_that_the_code_lac
 fn a_file_from_windows_is_the_same_code() {
     let mut page = Page::open("own", Some("mine"));
     let text = format!("\u{feff}{}", EXERCISES[0].template.replace('\n', "\r\n").replace('"', "”"));
-    page.tell(Msg::Open(text.encode_utf16().flat_map(u16::to_le_bytes).collect()));
+    page.tell(Msg::Open(text));
     assert_eq!(page.workshop.code(), EXERCISES[0].template);
     page.tell(Msg::Undo);
     assert_eq!(page.workshop.code(), "mine");
@@ -282,7 +282,7 @@ fn every_opened_file_comes_back_after_a_button_has_replaced_it() {
     let files: BTreeSet<String> =
         (0..12).map(|number| format!("// {number}\n{}", EXERCISES[0].template)).collect();
     for file in &files {
-        page.tell(Msg::Open(file.clone().into_bytes()));
+        page.tell(Msg::Open(file.clone()));
         page.tell(Msg::StartOver);
     }
 

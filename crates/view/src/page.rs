@@ -101,7 +101,7 @@ impl Page {
         Self {
             stage: StagePanel::of(store, sources),
             drawer: DrawerPanel::of(store, tools.drawer).map(Rc::new),
-            dialog: tools.dialog.or_else(|| Dialog::of(store)).map(Rc::new),
+            dialog: tools.dialog.map(Rc::new),
             editor: tools.editor,
             chrome,
             run,

@@ -108,7 +108,7 @@ fn value(page: &str, attribute: &str) -> String {
 fn with_attribute(page: String, attribute: &str, value: &str) -> String {
     let Some((before, after)) = page.split_once(attribute) else { return page };
     let after = after.split_once('"').map_or(after, |(_, after)| after);
-    let value = value.replace('&', "&amp;").replace('"', "&quot;").replace('\r', "&#13;");
+    let value = html_escape::encode_double_quoted_attribute(value).replace('\r', "&#13;");
     [before, attribute, &value, "\"", after].concat()
 }
 
@@ -151,7 +151,8 @@ mod tests {
             "a.log",
             "{\"t\":1}\n<b>&amp;",
         );
-        let text = "<html data-log=\"{&quot;t&quot;:1}\n<b>&amp;amp;\" data-log-name=\"a.log\">";
+        let text =
+            "<html data-log=\"{&quot;t&quot;:1}\n&lt;b&gt;&amp;amp;\" data-log-name=\"a.log\">";
         assert_eq!(page, text);
     }
 

@@ -70,7 +70,7 @@ impl Route {
             return route;
         }
 
-        let Ok(opened) = open_built_in(location.fragment.as_bytes()) else { return route };
+        let Ok(opened) = open_built_in(location.fragment) else { return route };
         if opened.view_options.is_empty() && is_task(opened.run) { Self::Task } else { route }
     }
 }
@@ -78,7 +78,7 @@ impl Route {
 /// The fragment on the puzzle screen, if this one opens a teacher's level.
 #[must_use]
 pub fn puzzle_fragment(fragment: &str) -> Option<String> {
-    puzzle_in(open_built_in(fragment.as_bytes()).ok()?.run)?;
+    puzzle_in(open_built_in(fragment).ok()?.run)?;
 
     // A slash would start the moves.
     Some(match fragment.strip_prefix("scenario/") {

@@ -150,7 +150,7 @@ fn foot(
         let input = event.target_unchecked_into::<HtmlInputElement>();
         let notify = opened.clone();
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            ports::read(&file, move |bytes| notify.emit(Msg::Open(bytes)));
+            ports::read(&file, move |code| notify.emit(Msg::Open(code)));
         }
         // So that the same file can be opened again.
         input.set_value("");

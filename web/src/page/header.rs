@@ -1,11 +1,11 @@
 //! The bar on top.
 
-use super::learn::learn_link;
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use crate::panel::drawer::{button_of, tools};
 use crate::panel::drawing::Drawing;
 use crate::panel::headline::watch_button;
+use crate::panel::learn::learn_link;
 use crate::panel::undo::Undo;
 use crate::preferences::{colours, languages};
 use crate::{ports, site};

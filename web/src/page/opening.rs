@@ -64,7 +64,7 @@ pub(super) fn names_puzzle(fragment: &str) -> bool {
 
 /// True if a run is a lesson of the course, or a share link into one.
 pub(super) fn names_lesson(run: &str) -> bool {
-    let Ok(opened) = scenario::open_built_in(run.as_bytes()) else { return false };
+    let Ok(opened) = scenario::open_built_in(run) else { return false };
     match opened.run {
         RunSource::Lesson(_) => true,
         RunSource::Link(link) => link.lesson.is_some_and(|reading| !reading.name.is_empty()),
@@ -87,7 +87,7 @@ pub(super) fn store(is_embedded: bool) -> Store {
     let tools = Toolbox::default();
     let mut store = match embed {
         Some(embed) => Store::embedded_with(&address, fragment, embed, language, tools),
-        None => Store::open_with(&address, fragment.as_bytes(), language, ports::theme(), tools)
+        None => Store::open_with(&address, fragment, language, ports::theme(), tools)
             .with_course_progress(ports::course_progress()),
     };
 
@@ -103,7 +103,7 @@ pub(super) fn store(is_embedded: bool) -> Store {
     if let Some((name, log)) = single_file::log()
         && !is_lesson
     {
-        store.dispatch(Msg::Import(ImportMsg::Open(name, log.into_bytes())));
+        store.dispatch(Msg::Import(ImportMsg::Open(name, log)));
     }
 
     if store.is_moving() && ports::prefers_reduced_motion() {

@@ -14,6 +14,7 @@ use crate::panel::timeline::Timeline;
 use crate::panel::undo::Undo;
 use crate::panel::why::{Contents, Why};
 use crate::ports;
+use crate::tools::tool::DialogContext;
 use crate::tools::tool::Slot;
 use std::rc::Rc;
 use view::choice::{Panel, Tab};
@@ -193,17 +194,20 @@ impl App {
     pub(super) fn dialog(&self) -> Html {
         let page = &self.page;
         let language = page.chrome.language;
+        let context = DialogContext {
+            branches: page.run.timeline.branches.clone(),
+            header: Rc::clone(&page.chrome.header),
+            theme: page.chrome.theme,
+            is_log: page.run.is_log,
+            has_user_code: page.chrome.has_user_code,
+            is_manual: page.pending.is_some(),
+        };
         html! {
             <DialogHost
                 key={format!("{} dialog", language.code())}
                 panel={page.dialog.clone()}
-                branches={page.run.timeline.branches.clone()}
-                header={Rc::clone(&page.chrome.header)}
-                has_user_code={page.chrome.has_user_code}
-                is_manual={page.pending.is_some()}
                 tools={self.tools.clone()}
-                is_log={page.run.is_log}
-                theme={page.chrome.theme}
+                {context}
                 {language}
                 dispatch={self.dispatch.clone()}
             />

@@ -12,7 +12,7 @@ use crate::panel::pins::pinned;
 use crate::scene::{RESTART, glyph, scene};
 use crate::site;
 use scenario::typography::colon;
-use scenario::{GlossaryTerm, text};
+use scenario::{GlossaryTerm, rows, text};
 use view::Section;
 use view::choice::DialogKind;
 use view::msg::Msg;
@@ -141,7 +141,7 @@ impl App {
     fn article_title(&self) -> Option<&str> {
         let language = self.page.chrome.language;
         crate::ports::reachable_course(language)?;
-        language.find("article", self.store.playback().lesson()?.name?, "")
+        language.find(rows!("article"), self.store.playback().lesson()?.name?, "")
     }
 
     /// The link to this step in the lesson's article, if the site has one.

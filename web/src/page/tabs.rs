@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
-use scenario::text;
+use scenario::{rows, text};
 use view::Page;
 use view::choice::Tab;
 use view::msg::Msg;
@@ -19,7 +19,7 @@ pub(crate) fn tabs(page: &Page, why: Option<&'static str>, dispatch: &Dispatch) 
     let tab = |tab: &Tab| {
         let tab = *tab;
         let class = classes!("tab", class(tab));
-        let name = language.part("panel", tab.id(), 0);
+        let name = language.part(rows!("panel"), tab.id(), 0);
         let name = if tab == Tab::Why { why.unwrap_or(name) } else { name };
         html! {
             <button

@@ -2,7 +2,7 @@
 
 use super::button::on_click;
 use crate::dispatch::Dispatch;
-use scenario::text;
+use scenario::{rows, text};
 use sim::Property;
 use view::msg::Msg;
 use view::panel::PropertyBadge;
@@ -34,7 +34,7 @@ pub(crate) fn badges(
 
 fn violated_badge(badge: &PropertyBadge, language: Language, dispatch: &Dispatch) -> Option<Html> {
     let (record, text) = badge.violation.as_ref()?;
-    let name = language.part("property", badge.property.id(), 0);
+    let name = language.part(rows!("property"), badge.property.id(), 0);
     Some(html! {
         <li>
             <button
@@ -44,7 +44,7 @@ fn violated_badge(badge: &PropertyBadge, language: Language, dispatch: &Dispatch
             >
                 <span class="brief" aria-hidden="true">
                     { "✗ " }
-                    { language.part("property", badge.property.id(), 1) }
+                    { language.part(rows!("property"), badge.property.id(), 1) }
                 </span>
                 <span class="unseen">
                     { format!("{name}: {}. {text}", text!(language, "violated")) }
@@ -56,7 +56,7 @@ fn violated_badge(badge: &PropertyBadge, language: Language, dispatch: &Dispatch
 
 /// The properties that hold: a click lists them. Beside the buttons of a crowded table there is only their number.
 fn holding_badge(holding: &[Property], is_crowded: bool, language: Language) -> Html {
-    let names = holding.iter().map(|property| language.part("property", property.id(), 0));
+    let names = holding.iter().map(|property| language.part(rows!("property"), property.id(), 0));
     let count = match holding.len() {
         1 => text!(language, "property-holds").to_owned(),
         count => text!(language, "properties-hold", count = count),

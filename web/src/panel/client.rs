@@ -5,7 +5,7 @@ use super::drawing::Drawing;
 use crate::dispatch::Dispatch;
 use crate::panel::button::button;
 use raft::{NodeId, NodeSet};
-use scenario::{Pin, text};
+use scenario::{Pin, rows, text};
 use sim::{Action, ReadMethod};
 use std::rc::Rc;
 use view::msg::Msg;
@@ -110,7 +110,7 @@ fn reads(chosen: Option<ReadMethod>, language: Language, dispatch: &Dispatch) ->
     let methods = [None].into_iter().chain(ReadMethod::ALL.map(Some));
     let buttons = methods.map(|method| {
         let label = match method {
-            Some(method) => language.part("choice", method.id(), 0),
+            Some(method) => language.part(rows!("choice"), method.id(), 0),
             None => text!(language, "through-log"),
         };
         choice("", label, method == chosen, Msg::SetReadMethod(method), dispatch)

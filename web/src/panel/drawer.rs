@@ -5,7 +5,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, sign_button};
 use crate::site;
 use crate::tools::tool::{Slot, Tools};
-use scenario::text;
+use scenario::{rows, text};
 use std::rc::Rc;
 use view::choice::Tool;
 use view::msg::Msg;
@@ -44,7 +44,7 @@ pub(crate) fn tools(
         let name = if group.contains(&Tool::Find) {
             text!(language, "analyze")
         } else {
-            language.part("panel", group[0].id(), 0)
+            language.part(rows!("panel"), group[0].id(), 0)
         };
         Some(html! {
             <button
@@ -89,8 +89,8 @@ fn siblings(open: Tool, offered: &[Tool], language: Language, dispatch: &Dispatc
 }
 
 fn tab(tool: Tool, open: Tool, language: Language, dispatch: &Dispatch) -> Html {
-    let label = language.part("panel", tool.id(), 0);
-    let tooltip = language.part("panel", tool.id(), 1);
+    let label = language.part(rows!("panel"), tool.id(), 0);
+    let tooltip = language.part(rows!("panel"), tool.id(), 1);
 
     // `Open` closes a tool that is open, so that tab has no handler.
     let is_open = tool == open;
@@ -130,12 +130,12 @@ impl Drawing for Drawer {
         html! {
             <section
                 class="panel drawer"
-                aria-label={language.part("panel", tool.id(), 0)}
+                aria-label={language.part(rows!("panel"), tool.id(), 0)}
                 key={button_of(tool)}
             >
                 <header>
                     <h2 data-name={HEADING} tabindex="-1">
-                        { language.part("panel", tool.id(), 0) }
+                        { language.part(rows!("panel"), tool.id(), 0) }
                     </h2>
                     { siblings(tool, panel.offered, *language, dispatch) }
                     <span class="filler" />

@@ -13,6 +13,7 @@ pub(crate) mod entries;
 pub(crate) mod glossary;
 pub(crate) mod handle;
 pub(crate) mod headline;
+pub(crate) mod learn;
 pub(crate) mod lesson;
 pub(crate) mod listing;
 pub(crate) mod logs;

@@ -7,7 +7,7 @@ use super::term_class;
 use crate::dispatch::Dispatch;
 use crate::tools::tool::{Slot, Tools};
 use raft::{NodeId, Timer};
-use scenario::{Pin, text};
+use scenario::{Pin, rows, text};
 use sim::{MessageAction, ServerAction};
 use std::rc::Rc;
 use view::msg::Msg;
@@ -65,7 +65,7 @@ impl Drawing for PendingList {
                         { button("plain small", text!(language, "pending-deliver-all"), Msg::ActAll(pending.deliver_all.clone()), dispatch) }
                     }
                     if !pending.drop_all.is_empty() {
-                        { button("plain small", language.part("action", "drop-all", 0), Msg::ActAll(pending.drop_all.clone()), dispatch) }
+                        { button("plain small", language.part(rows!("action"), "drop-all", 0), Msg::ActAll(pending.drop_all.clone()), dispatch) }
                     }
                 </div>
                 <div
@@ -143,14 +143,14 @@ impl PendingList {
                     </svg>
                     <b translate="no">{ id.with_arrow(" → ").to_string() }</b>
                     <span>
-                        { language.part("message", message.kind.id(), 1) }
+                        { language.part(rows!("message"), message.kind.id(), 1) }
                         { entries(&message.entries) }
                     </span>
                 </button>
                 <span class="acts">
                     if message.is_deliverable { { self.action("small", text!(language, "pending-deliver"), MessageAction::Deliver(id)) } }
-                    { self.action("plain small", language.part("action", "drop", 0), MessageAction::Drop(id)) }
-                    { self.action("plain small", language.part("action", "duplicate", 0), MessageAction::Duplicate(id)) }
+                    { self.action("plain small", language.part(rows!("action"), "drop", 0), MessageAction::Drop(id)) }
+                    { self.action("plain small", language.part(rows!("action"), "duplicate", 0), MessageAction::Duplicate(id)) }
                 </span>
                 <p class="fields" translate="no">{ &message.fields }</p>
                 if let Some(text) = preview {

@@ -1,10 +1,11 @@
 //! Files and the clipboard.
 
 use super::document::{document, window};
-use js_sys::Uint8Array;
+use js_sys::Promise;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Blob, BlobPropertyBag, DragEvent, Event, File, HtmlElement, Url};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{Blob, BlobPropertyBag, DragEvent, Event, File, FileReader, HtmlElement, Url};
 
 /// The address of a picture that is there already.
 pub(crate) fn svg_address(svg: &str) -> String {
@@ -55,14 +56,25 @@ pub(crate) fn copy(text: &str, done: impl Fn() + 'static, refused: impl Fn() + '
     }));
 }
 
-/// Reads a file's bytes, and then calls `done`. A file that cannot be read is as if none had been
+/// The text of a file; none if it cannot be read. The browser honours a byte-order mark, and otherwise
+/// assumes UTF-8.
+pub(crate) async fn read_text(file: &Blob) -> Option<String> {
+    let reader = FileReader::new().ok()?;
+    let ended = Promise::new(&mut |resolve, _| reader.set_onloadend(Some(&resolve)));
+    reader.read_as_text(file).ok()?;
+    JsFuture::from(ended).await.ok()?;
+    reader.result().ok()?.as_string()
+}
+
+/// Reads a file's text, and then calls `done`. A file that cannot be read is as if none had been
 /// chosen.
-pub(crate) fn read(file: &File, done: impl Fn(Vec<u8>) + 'static) {
-    let done = Closure::once(move |buffer: JsValue| done(Uint8Array::new(&buffer).to_vec()));
-    let read = file.array_buffer().then(&done);
-    // The function is called once, whenever that is.
-    done.forget();
-    drop(read);
+pub(crate) fn read(file: &File, done: impl FnOnce(String) + 'static) {
+    let file = file.clone();
+    spawn_local(async move {
+        if let Some(text) = read_text(&file).await {
+            done(text);
+        }
+    });
 }
 
 /// The files of a drop, each with its entry in the file system. They can be read only while the event is handled.

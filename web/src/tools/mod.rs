@@ -6,6 +6,7 @@ mod algorithm;
 mod card;
 mod compare;
 mod course;
+mod dialogs;
 mod find;
 mod import;
 mod scenario;
@@ -28,8 +29,9 @@ use wasm_bindgen::JsValue;
 /// A function that creates a group of tools: their code for the store, and their components.
 pub(crate) type Factory = fn() -> (ToolSet, Vec<Rc<dyn Tool>>);
 
-pub(crate) const CARD: Factory =
-    || (ToolSet::card(), vec![Rc::new(card::Card), Rc::new(story::Story)]);
+pub(crate) const CARD: Factory = || {
+    (ToolSet::card(), vec![Rc::new(card::Card), Rc::new(story::Story), Rc::new(dialogs::Dialogs)])
+};
 
 split!(
     card,

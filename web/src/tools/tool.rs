@@ -3,7 +3,8 @@
 use crate::dispatch::Dispatch;
 use crate::screen::DroppedFile;
 use std::rc::Rc;
-use view::panel::MenuView;
+use view::choice::Theme;
+use view::panel::{BranchView, Header, MenuView};
 use view::store::Store;
 use view::tools::{AlgorithmView, CardView, EditorView, StoryView, ViolationView};
 use view::tools::{Dialog, DrawerPanel};
@@ -15,11 +16,7 @@ use yew::Html;
 #[derive(Clone, Copy)]
 pub(crate) enum Slot<'a> {
     Drawer(&'a DrawerPanel),
-    Dialog {
-        panel: &'a Dialog,
-        engine: &'a str,
-        has_user_code: bool,
-    },
+    Dialog(&'a Dialog, &'a DialogContext),
     Card(&'a Rc<CardView>, &'a Html),
     /// The rows of Why, and the text above them.
     Story(&'a StoryView, &'a Html),
@@ -29,6 +26,18 @@ pub(crate) enum Slot<'a> {
     Recoveries(&'a MenuView),
     /// The whole page below the header.
     Editor(&'a Rc<EditorView>),
+}
+
+/// The parts of the page that dialogs show.
+#[derive(PartialEq)]
+pub(crate) struct DialogContext {
+    pub(crate) branches: Vec<BranchView>,
+    pub(crate) header: Rc<Header>,
+    pub(crate) theme: Theme,
+    /// True if the log of another cluster is shown, to which nothing can be done.
+    pub(crate) is_log: bool,
+    pub(crate) has_user_code: bool,
+    pub(crate) is_manual: bool,
 }
 
 /// The browser's side of a tool. The lab calls it only through this trait, so that it can be downloaded later.

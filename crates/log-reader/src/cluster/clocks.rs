@@ -6,7 +6,6 @@
 use crate::cluster::event::Event;
 use crate::line::names::NameId;
 use crate::line::report::{LineKind, Report};
-use alloc::collections::BinaryHeap;
 use alloc::vec::Vec;
 use litemap::LiteMap;
 use sim::RoleKind;
@@ -111,7 +110,7 @@ fn delays_between(ours: &Firsts, theirs: &Firsts) -> Vec<i64> {
 }
 
 fn median(values: impl Iterator<Item = i64>) -> Option<i64> {
-    // A heap adds less code to the page than a sort.
-    let values = values.collect::<BinaryHeap<_>>().into_sorted_vec();
+    let mut values: Vec<i64> = values.collect();
+    values.sort_unstable();
     values.get(values.len() / 2).copied()
 }

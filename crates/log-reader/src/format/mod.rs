@@ -11,6 +11,8 @@ pub(crate) mod symptom;
 use crate::format::pattern::{Captured, MAX_MATCHED, Pattern};
 use crate::text::words::start;
 use alloc::vec::Vec;
+use core::hash::Hasher;
+use fnv::FnvHasher;
 use shape::{MAX_CONTEXT_PATTERNS, Reading};
 
 /// The files, in the order in which their patterns are tried.
@@ -93,18 +95,11 @@ impl Formats {
     }
 
     pub(crate) fn of(patterns: impl Iterator<Item = Pattern>) -> Self {
-        let (around, sentences): (Vec<_>, Vec<_>) = patterns.partition(Pattern::is_context);
+        let (around, mut sentences): (Vec<_>, Vec<_>) = patterns.partition(Pattern::is_context);
 
         // A pattern that names the server or a symptom says more than one that fits the same words without it.
-        // The patterns are grouped by hand, because the standard stable sort costs the page some kilobytes.
-        let mut ranks: [Vec<Pattern>; 4] = Default::default();
-        for pattern in sentences {
-            let rank =
-                2 * usize::from(!pattern.names_server()) + usize::from(!pattern.has_symptom());
-            ranks[rank].push(pattern);
-        }
+        sim::sort_by_key(&mut sentences, |it| (!it.names_server(), !it.has_symptom()));
 
-        let sentences = ranks.into_iter().flatten().collect();
         Self { sentences: Patterns::of(sentences), context: Patterns::of(around) }
     }
 
@@ -212,12 +207,9 @@ impl Anchor {
 
 impl Patterns {
     fn of(all: Vec<Pattern>) -> Self {
-        // Each type that the standard library sorts costs the page some kilobytes.
-        let mut anchors: Vec<Anchor> = Vec::new();
-        for (pattern, index) in all.iter().zip(0..) {
-            let anchor = Anchor::of(pattern, index);
-            anchors.insert(anchors.partition_point(|other| *other < anchor), anchor);
-        }
+        let mut anchors: Vec<Anchor> =
+            all.iter().zip(0..).map(|(pattern, index)| Anchor::of(pattern, index)).collect();
+        anchors.sort();
         Self { all, anchors }
     }
 
@@ -276,13 +268,13 @@ impl Patterns {
     }
 }
 
-/// The FNV-1a hash of a word, in any case.
+/// The hash of a word, in any case.
 fn hash(word: &str) -> u32 {
-    let mut hash: u32 = 0x811c_9dc5;
+    let mut hasher = FnvHasher::default();
     for byte in word.bytes() {
-        hash = (hash ^ u32::from(byte.to_ascii_lowercase())).wrapping_mul(0x0100_0193);
+        hasher.write_u8(byte.to_ascii_lowercase());
     }
-    hash
+    hasher.finish() as u32
 }
 
 /// The bit of a word's hash in a Bloom filter of 64 bits.

@@ -2,6 +2,8 @@
 //! compared with all patterns again.
 
 use alloc::vec::Vec;
+use core::hash::Hasher;
+use fnv::FnvHasher;
 
 /// A hash of a line that ignores its numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -9,7 +11,7 @@ pub(crate) struct Shape(u64);
 
 impl Shape {
     pub(crate) fn of(line: &str) -> Self {
-        let mut shape = 0xcbf2_9ce4_8422_2325_u64;
+        let mut hasher = FnvHasher::default();
         let mut is_in_number = false;
         for byte in line.bytes() {
             if is_in_number && byte.is_ascii_alphanumeric() {
@@ -17,9 +19,9 @@ impl Shape {
             }
             is_in_number = byte.is_ascii_digit();
             let character = if is_in_number { b'0' } else { byte };
-            shape = (shape ^ u64::from(character)).wrapping_mul(0x0100_0000_01b3);
+            hasher.write_u8(character);
         }
-        Self(shape)
+        Self(hasher.finish())
     }
 }
 

@@ -1,6 +1,10 @@
 //! Days since 1970, and dates such as `04/03/2026`, whose numbers do not say which of them is the day.
 
 use alloc::vec::Vec;
+use jiff::SignedDuration;
+use jiff::civil::{Date, date};
+
+const EPOCH: Date = date(1970, 1, 1);
 
 /// The order of the numbers in a date.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -80,25 +84,16 @@ impl NumericDate {
     }
 }
 
-/// The days from 1970 to this one.
+/// The days from 1970 to this one; none if there is no such day.
 pub(crate) fn days(year: u64, month: u64, day: u64) -> Option<u64> {
-    if !(1..=12).contains(&month) || !(1..=31).contains(&day) || !(1970..10_000).contains(&year) {
-        return None;
-    }
-    // The calendar repeats every 400 years; a year that begins in March has its leap day last.
-    let (year, month) = if month < 3 { (year - 1, month + 9) } else { (year, month - 3) };
-    let days = year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day;
-    days.checked_sub(719_469)
+    let date = Date::new(year.try_into().ok()?, month.try_into().ok()?, day.try_into().ok()?);
+    (date.ok()?.duration_since(EPOCH).as_hours() / 24).try_into().ok()
 }
 
-/// Returns the year, month and day that lie so many days after 1970 began. It inverts [`days`].
-pub(crate) const fn civil(days: u64) -> (u64, u64, u64) {
-    let era = (days + 719_468) / 146_097;
-    let day = (days + 719_468) % 146_097;
-    let year = (day - day / 1_460 + day / 36_524 - day / 146_096) / 365;
-    let day = day - (365 * year + year / 4 - year / 100);
-    let month = (5 * day + 2) / 153;
-    let year = era * 400 + year;
-    let day = day - (153 * month + 2) / 5 + 1;
-    if month < 10 { (year, month + 3, day) } else { (year + 1, month - 9, day) }
+/// Returns the year, month and day that lie so many days after 1970 began, at most in the year 9999.
+/// It inverts [`days`].
+pub(crate) fn civil(days: u64) -> (u64, u64, u64) {
+    let days = u32::try_from(days).unwrap_or(u32::MAX);
+    let date = EPOCH.saturating_add(SignedDuration::from_hours(i64::from(days) * 24));
+    (date.year() as u64, date.month() as u64, date.day() as u64)
 }

@@ -1,8 +1,10 @@
 //! CSV and TSV tables, rewritten as lines of a log.
 
 use crate::text::field::Field;
+use alloc::boxed::Box;
 use alloc::string::String;
 use alloc::vec::Vec;
+use csv_core::{ReadFieldResult, Reader, ReaderBuilder};
 
 /// The names of the columns and labels that identify a line's writer.
 pub(super) const SOURCES: [&str; 6] =
@@ -11,7 +13,7 @@ pub(super) const SOURCES: [&str; 6] =
 /// A table with a name for each column, as viewers of logs and spreadsheets export it.
 #[derive(Clone, Debug)]
 pub(super) struct Table {
-    separator: char,
+    reader: Box<Reader>,
     names: Vec<String>,
     /// The number of lines above the names that are still to be skipped.
     titles: usize,
@@ -32,16 +34,16 @@ impl Table {
                 continue;
             }
 
-            for separator in [',', ';', '\t'] {
-                let names: Vec<String> =
-                    cells(line, separator).into_iter().map(String::from).collect();
+            for separator in *b",;\t" {
+                let mut reader = Box::new(ReaderBuilder::new().delimiter(separator).build());
+                let names = cells(line, &mut reader);
 
                 // Titles may stand above the names, but a row follows them.
                 let mut next_lines = sample.iter().skip(position + 1).take(3);
                 if are_column_names(&names)
-                    && next_lines.any(|(_, row)| cells(row, separator).len() == names.len())
+                    && next_lines.any(|(_, row)| cells(row, &mut reader).len() == names.len())
                 {
-                    return Some(Self { separator, names, titles: number });
+                    return Some(Self { reader, names, titles: number });
                 }
             }
         }
@@ -58,7 +60,8 @@ impl Table {
         }
 
         let names = self.names.iter().map(String::as_str);
-        let row: Vec<(&str, &str)> = names.zip(cells(line, self.separator)).collect();
+        let cells = cells(line, &mut self.reader);
+        let row: Vec<(&str, &str)> = names.zip(cells.iter().map(String::as_str)).collect();
 
         let is_header = row.iter().all(|(name, cell)| name == cell);
         if is_header {
@@ -82,7 +85,7 @@ fn are_column_names(names: &[String]) -> bool {
 /// The text of a row's first cell whose column is wanted.
 fn column(row: &[(&str, &str)], is_wanted: fn(&str) -> bool) -> Option<String> {
     let (_, cell) = row.iter().find(|(name, _)| is_wanted(name))?;
-    Some(cell.replace("\"\"", "\""))
+    Some(String::from(*cell))
 }
 
 /// A row as a JSON object, without its empty cells.
@@ -111,31 +114,24 @@ fn is_message(name: &str) -> bool {
 }
 
 /// The cells of a row, without the quotes and spaces around them.
-fn cells(line: &str, separator: char) -> Vec<&str> {
+fn cells(line: &str, reader: &mut Reader) -> Vec<String> {
+    reader.reset();
     let mut cells = Vec::new();
-    let mut rest = line;
+    let mut rest = line.as_bytes();
+    let mut cell = alloc::vec![0; line.len() + 1];
+    let mut length = 0;
     loop {
-        let (cell, after) = match rest.strip_prefix('"') {
-            Some(quoted) => split_at_closing_quote(quoted),
-            None => rest.split_at(rest.find(separator).unwrap_or(rest.len())),
-        };
-        cells.push(cell.trim());
-
-        let Some((_, more)) = after.split_once(separator) else { return cells };
-        rest = more;
-    }
-}
-
-/// The text before and after the first quote that is not doubled.
-fn split_at_closing_quote(text: &str) -> (&str, &str) {
-    let mut from = 0;
-    while let Some(found) = text[from..].find('"') {
-        let quote = from + found;
-        let after = &text[quote + 1..];
-        if !after.starts_with('"') {
-            return (&text[..quote], after);
+        let (result, read, written) = reader.read_field(rest, &mut cell[length..]);
+        rest = &rest[read..];
+        length += written;
+        match result {
+            ReadFieldResult::Field { .. } => {
+                cells.push(String::from_utf8_lossy(&cell[..length]).trim().into());
+                length = 0;
+            }
+            // The next call has no input, which ends the row.
+            ReadFieldResult::InputEmpty => {}
+            ReadFieldResult::OutputFull | ReadFieldResult::End => return cells,
         }
-        from = quote + 2;
     }
-    (text, "")
 }

@@ -6,7 +6,7 @@ use super::{entry, lines, record, table};
 use crate::clock;
 use crate::playback::Playback;
 use raft::{Fired, Index, NodeId, Term};
-use scenario::{Language, decision, decision_in, explain_difference, text};
+use scenario::{Language, decision, decision_in, explain_difference, rows, text};
 use sim::table::{impossible_start, needs_unknown_logs};
 use sim::{Action, CausalChain, Difference, Flight, PastDeparture, SkippedRule, Step};
 
@@ -19,7 +19,7 @@ impl ViolationSummary {
         }
         let chain = playback.causal_chain()?;
         let id = chain.violation.property.id();
-        let name = language.part("property", id, 0);
+        let name = language.part(rows!("property"), id, 0);
         let steps: Vec<StepView> = (1..)
             .zip(&chain.steps)
             .map(|(number, step)| view(playback, chain, number, step, language))
@@ -43,7 +43,7 @@ impl ViolationSummary {
         Some(Self {
             title: text!(language, "violation-at", property = name, time = time),
             text,
-            sentence: language.part("property", id, 3),
+            sentence: language.part(rows!("property"), id, 3),
             section: chain.violation.property.section(),
             entries: entries.unwrap_or_default(),
             summary: text!(
@@ -84,7 +84,7 @@ fn view(
     let mut headline = match (decision, step.sent) {
         (Some((fired, server)), _) => decision_in(&step.record, server, fired, language),
         (None, Some(Flight { id, kind, term, .. })) => {
-            let message = language.part("message", kind.id(), 2);
+            let message = language.part(rows!("message"), kind.id(), 2);
             text!(
                 language,
                 "story-sent",
@@ -136,7 +136,7 @@ fn skipped_rule_view(step: &Step, language: Language) -> Option<SkippedRuleView>
     if !difference.decisions_only_in(1).is_empty() {
         with = text!(language, "violation-with-rule", sentence = with_rule);
     }
-    let instead = language.part("off", rule.id(), 0);
+    let instead = language.part(rows!("off"), rule.id(), 0);
     Some(SkippedRuleView {
         rule: *rule,
         names_mistake: telling.is_some(),

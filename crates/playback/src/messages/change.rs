@@ -1,7 +1,7 @@
 //! The difference between compared runs, in words.
 
 use raft::Rule;
-use scenario::{Change, Comparison, Language, Profile, print_value, text};
+use scenario::{Change, Comparison, Language, Profile, print_value, rows, text};
 use sim::{Schedule, Script, Setting, SettingValue, Settings, Time};
 
 /// The subject of a difference, and the names of the runs without and with it.
@@ -25,9 +25,9 @@ pub fn run_names(comparison: &Comparison, scripts: [&Script; 2], language: Langu
 }
 
 fn setting_names(setting: &Setting, mut schedules: [Schedule; 2], language: Language) -> Names {
-    let mut subject = language.part("setting", &setting.id(), 0);
+    let mut subject = language.part(rows!("setting"), &setting.id(), 0);
     if setting == Setting::rules() {
-        subject = language.part("panel", "rules", 0);
+        subject = language.part(rows!("panel"), "rules", 0);
 
         // A single rule is named like a switch.
         let of_rule =
@@ -95,7 +95,7 @@ pub fn change_names(change: Change, settings: &Settings, language: Language) -> 
 #[must_use]
 pub fn profile_name(profile: &Profile, language: Language) -> String {
     if profile.successor.is_none() {
-        language.part("profile", profile.id, 0).to_owned()
+        language.part(rows!("profile"), profile.id, 0).to_owned()
     } else {
         let timeout = profile.known_settings().find(|known| known.setting == "election timeout");
         text!(language, "profile-unnamed", range = timeout.map_or("", |known| known.value))

@@ -5,7 +5,7 @@ use crate::health::Repair;
 use crate::health::forecast::{Fault, Remedy};
 use raft::{NodeId, NodeSet};
 use scenario::typography::comma;
-use scenario::{Language, print_value, text};
+use scenario::{Language, print_value, rows, text};
 use sim::{
     DiskState, Duration, LinkAction, LinkFault, LinkSelector, NetworkFault, ServerFault, Setting,
     SettingValue, Site, Sites, World,
@@ -41,7 +41,7 @@ pub fn fault_label(fault: ServerFault, language: Language) -> Option<String> {
 /// A setting of the network with its value: `Loss 30%`.
 #[must_use]
 pub fn setting_label(setting: &Setting, value: SettingValue, language: Language) -> String {
-    format!("{} {}", language.part("setting", &setting.id(), 0), print_value(value))
+    format!("{} {}", language.part(rows!("setting"), &setting.id(), 0), print_value(value))
 }
 
 /// Every fault of the network with its links, or only those that affect one server: `S1 ↔ S2 cut`.
@@ -206,7 +206,12 @@ fn server_phrase(id: NodeId, fault: ServerFault, language: Language) -> String {
 }
 
 fn disk_phrase(id: NodeId, state: DiskState, language: Language) -> String {
-    text!(language, "fault-disk", server = id, state = language.part("choice", state.id(), 0))
+    text!(
+        language,
+        "fault-disk",
+        server = id,
+        state = language.part(rows!("choice"), state.id(), 0)
+    )
 }
 
 const fn sign(number: i64) -> &'static str {
@@ -267,5 +272,5 @@ fn server_remedy_label(id: NodeId, fault: ServerFault, language: Language) -> St
 }
 
 fn setting_name(setting: &Setting, language: Language) -> String {
-    language.part("setting", &setting.id(), 0).to_ascii_lowercase()
+    language.part(rows!("setting"), &setting.id(), 0).to_ascii_lowercase()
 }

@@ -7,7 +7,7 @@ use log_reader::{
 };
 use raft::NodeId;
 use scenario::typography::{comma, period};
-use scenario::{Language, text};
+use scenario::{Language, rows, text};
 
 /// A file that was read.
 #[derive(Clone, Debug, PartialEq)]
@@ -131,7 +131,7 @@ fn skipped_lines(log: &OpenLog, it: &SkippedLines, language: Language) -> Skippe
     let first = it.first.first().copied().unwrap_or_default();
     SkippedLinesView {
         count: it.count,
-        reason: language.part("unread", id, 0),
+        reason: language.part(rows!("unread"), id, 0),
         from: text!(language, "log-from-line", line = log.trace.origin(first).1),
         example: log.trace.line(first).chars().take(MAX_LETTERS).collect(),
     }

@@ -3,7 +3,7 @@
 use super::quote::{Nouns, Quoted, range};
 use log_reader::{Exit, Finding, Outage, OutageStart, Symptom, Trace};
 use scenario::typography::{comma, join};
-use scenario::{Language, key, text};
+use scenario::{Language, key, rows, text};
 
 /// The server that reports a finding, as the subject of a sentence.
 pub(super) fn reporter(finding: &Finding, nouns: &Nouns<'_>) -> String {
@@ -70,7 +70,7 @@ pub(super) fn sentence_for(finding: &Finding, peer: Option<String>, nouns: &Noun
     if finding.lost_leader().is_some() {
         return text!(language, "finding-lost-named", server = server, leader = peer);
     }
-    let text = language.part("finding", symptom.id(), 0);
+    let text = language.part(rows!("finding"), symptom.id(), 0);
     let text =
         scenario::fill(text, &[("server", &server), ("peer", &peer), ("count", &finding.count)]);
     with_errors(text, &[finding], language)
@@ -80,7 +80,7 @@ pub(super) fn sentence_for(finding: &Finding, peer: Option<String>, nouns: &Noun
 pub(super) fn with_errors(text: String, findings: &[&Finding], language: Language) -> String {
     let mut errors: Vec<&str> = Vec::new();
     for error in findings.iter().filter_map(|it| it.error) {
-        let name = language.part("connection-error", error.id(), 0);
+        let name = language.part(rows!("connection-error"), error.id(), 0);
         errors.extend((!errors.contains(&name)).then_some(name));
     }
     if errors.is_empty() {

@@ -5,7 +5,7 @@ use raft::{NodeId, NodeSet, Term};
 use scenario::Line;
 use scenario::counts::{count_of, group};
 use scenario::typography::{comma, join};
-use scenario::{Language, key, text};
+use scenario::{Language, key, rows, text};
 use sim::Site;
 use sim::quorum::{VoterCount, VoterGroup};
 
@@ -17,7 +17,7 @@ impl Condition {
 
         match self {
             Self::Violated { property, .. } => {
-                let property = language.part("property", property.id(), 0);
+                let property = language.part(rows!("property"), property.id(), 0);
                 text!(language, "health-violated", property = property)
             }
             Self::SeparateClusters { leaders } if 1 < leaders.len() => {
@@ -125,7 +125,7 @@ impl ServerState {
     /// The state in a word or two.
     #[must_use]
     pub fn name(self, language: Language) -> &'static str {
-        language.part("role", self.id(), 0)
+        language.part(rows!("role"), self.id(), 0)
     }
 }
 

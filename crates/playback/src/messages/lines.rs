@@ -8,7 +8,7 @@ use crate::clock;
 use crate::state::log::OpenLog;
 use log_reader::{Evidence, Fact, Field, StateAt, Trace};
 use raft::NodeId;
-use scenario::{Language, text};
+use scenario::{Language, rows, text};
 use sim::RoleKind;
 
 /// The explanation of the violation at the log's current position.
@@ -16,7 +16,7 @@ use sim::RoleKind;
 pub(crate) fn causal_chain(log: &OpenLog, language: Language) -> Option<ViolationSummary> {
     let found = log.causal_chain()?;
     let id = found.violation.property.id();
-    let name = language.part("property", id, 0);
+    let name = language.part(rows!("property"), id, 0);
     let when = found.evidence.last().and_then(|last| log.trace.state_at_record(last.record));
     let time = format!("{} s", when.map(|moment| clock::brief(moment.time)).unwrap_or_default());
     let steps = (1..).zip(&found.evidence);
@@ -26,14 +26,14 @@ pub(crate) fn causal_chain(log: &OpenLog, language: Language) -> Option<Violatio
     Some(ViolationSummary {
         title: text!(language, "violation-at", property = name, time = time),
         text: violation(&log.trace, found, &|id| server_name(&log.trace, id), language),
-        sentence: language.part("property", id, 3),
+        sentence: language.part(rows!("property"), id, 3),
         section: found.violation.property.section(),
         entries: Vec::new(),
         summary: text!(language, "log-shown-by").to_owned(),
         steps: steps.filter_map(|(number, it)| step(log, number, it, language)).collect(),
         can_replay: false,
-        cause: found.cause.map(|it| (language.part("cause", it.id(), 0), it.section())),
-        next: next.map(|(position, id)| (position, language.part("property", id, 0))),
+        cause: found.cause.map(|it| (language.part(rows!("cause"), it.id(), 0), it.section())),
+        next: next.map(|(position, id)| (position, language.part(rows!("property"), id, 0))),
     })
 }
 
@@ -141,7 +141,7 @@ pub fn notable_fact(log: &OpenLog, now: &StateAt, language: Language) -> String 
     };
     let is_role = matches!(fact, Fact::Leads | Fact::Campaigns | Fact::Follows | Fact::VotesFor(_));
     if is_role && !is_stated(Field::Term) || fact == Fact::Follows && !is_stated(Field::Role) {
-        let role = language.part("role", new.role.id(), 0);
+        let role = language.part(rows!("role"), new.role.id(), 0);
         return match (is_stated(Field::Role), is_stated(Field::Term)) {
             (true, _) => text!(language, "tells.role", server = server, role = role),
             (false, true) => text!(language, "tells.in-term", server = server, term = new.term),

@@ -1,7 +1,7 @@
 //! The answers of the searches from a moment, in words.
 
 use scenario::typography::comma;
-use scenario::{Language, key, text};
+use scenario::{Language, key, rows, text};
 use sim::World;
 use sim_search::{Answer, Bound, Bounds, Goal, Obstacle, Report, StopReason, requirement};
 
@@ -19,7 +19,7 @@ pub fn grouped(count: usize) -> String {
 #[must_use]
 pub(crate) fn bounds(bounds: Bounds, language: Language) -> String {
     let name = |bound: Bound| {
-        let text = language.part("bound", bound.id(), bounds[bound].min(2).into());
+        let text = language.part(rows!("bound"), bound.id(), bounds[bound].min(2).into());
         scenario::fill(text, &[("count", &bounds[bound])])
     };
     // Without pre-votes and quorum checks, timeouts have no bound of their own.
@@ -95,7 +95,7 @@ pub fn is_writing(world: &World) -> bool {
 pub fn hints(world: &World, language: Language) -> Vec<String> {
     let settings = world.settings();
     let hint = |rule: raft::Rule| {
-        let instead = language.part("off", rule.id(), 0);
+        let instead = language.part(rows!("off"), rule.id(), 0);
         let unmet = requirement(rule).filter(|it| !it.is_met(settings));
         let unmet =
             unmet.map(|it| text!(language, "search-hint", rule = rule.id(), line = it.line()));
@@ -109,7 +109,7 @@ pub fn hints(world: &World, language: Language) -> Vec<String> {
 /// The reason why there is no exhaustive search, and true if the random search can help.
 #[must_use]
 pub fn obstacle(obstacle: Obstacle, language: Language) -> (String, bool) {
-    let name = |it: sim::Property| language.part("property", it.id(), 0);
+    let name = |it: sim::Property| language.part(rows!("property"), it.id(), 0);
     let feature = match obstacle {
         Obstacle::Membership => key!("search-no-membership"),
         Obstacle::Snapshots => key!("search-no-snapshots"),

@@ -4,7 +4,7 @@ use super::quote::{Nouns, when};
 use log_reader::Trace;
 use log_reader::diagnosis::{ServerRow, servers};
 use scenario::typography::{comma, parenthesized};
-use scenario::{Language, text};
+use scenario::{Language, rows, text};
 
 /// The text in the place of a value that no line states.
 const NONE: &str = "–";
@@ -27,7 +27,8 @@ fn cells(trace: &Trace, row: &ServerRow<'_>, language: Language) -> [String; 4] 
     if !row.aliases.is_empty() {
         name = parenthesized(&name, &row.aliases.join(comma(language)), language);
     }
-    let mut parts = Vec::from_iter(row.role.map(|it| language.part("role", it.id(), 0).to_owned()));
+    let mut parts =
+        Vec::from_iter(row.role.map(|it| language.part(rows!("role"), it.id(), 0).to_owned()));
     parts.extend(row.term.map(|it| text!(language, "term", term = it.0)));
     if row.is_gone {
         parts.push(text!(language, "log-then-unknown").to_owned());

@@ -9,7 +9,7 @@ use log_reader::{
 };
 use raft::NodeId;
 use scenario::typography::comma;
-use scenario::{Language, text};
+use scenario::{Language, rows, text};
 use sim::{Duration, Property};
 
 /// The properties that a log can show.
@@ -44,7 +44,7 @@ impl Claim {
         let Suspect { violation: found, assumptions } = suspect;
         let name = |server| named(trace, server, language);
         let nouns = Nouns::of(trace, language);
-        let property = language.part("property", found.violation.property.id(), 0);
+        let property = language.part(rows!("property"), found.violation.property.id(), 0);
         let last = found.evidence.last().and_then(|it| trace.state_at_record(it.record));
         let time = when(trace, last.map_or(0, |it| it.line), language);
         let line = |it: &log_reader::Evidence| {
@@ -67,7 +67,7 @@ impl Claim {
             lines: found.evidence.iter().filter_map(line).collect(),
             assumptions: assumptions
                 .iter()
-                .map(|it| language.part("assume", it.id(), 0).to_owned())
+                .map(|it| language.part(rows!("assume"), it.id(), 0).to_owned())
                 .collect(),
         }
     }
@@ -149,7 +149,7 @@ pub fn checked(trace: &Trace, language: Language) -> String {
     let names = |is_judged: bool| {
         let all =
             PROPERTIES.iter().filter(|it| trace.checked_properties().contains(it) == is_judged);
-        all.map(|it| language.part("property", it.id(), 0))
+        all.map(|it| language.part(rows!("property"), it.id(), 0))
             .collect::<Vec<_>>()
             .join(comma(language))
     };
@@ -220,7 +220,7 @@ pub fn skipped_files(mut all: Vec<SkippedFile>, max: usize, language: Language) 
             files = text!(language, "log-and-more", files = files, count = paths.len() - max);
         }
         notes.push(scenario::fill(
-            language.part("skipped", skipped_id(why), 0),
+            language.part(rows!("skipped"), skipped_id(why), 0),
             &[("files", &files)],
         ));
         all.retain(|it| it.reason != why);
@@ -244,7 +244,7 @@ pub const fn skipped_id(why: FileSkipReason) -> &'static str {
 }
 
 fn date_doubt(doubt: &DateDoubt, language: Language) -> String {
-    let name = |order: &DateOrder| language.part("date-order", order.id(), 0);
+    let name = |order: &DateOrder| language.part(rows!("date-order"), order.id(), 0);
     match doubt {
         DateDoubt::Guess { order, others } => {
             let flags = others.iter().map(|other| format!("--dates {}", other.id()));

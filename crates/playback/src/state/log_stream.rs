@@ -1,27 +1,26 @@
-//! Log files as bytes, which may still be written.
+//! Log files that may still be written.
 
 use crate::state::log::{OpenLog, title};
 use log_reader::{Export, FileSkipReason, Limit, Log, Options, SkippedFile, Trace, oldest_first};
-use std::borrow::Cow;
 
-/// New bytes of a log file.
+/// New text of a log file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Chunk {
     /// The path of the file.
     pub path: String,
-    /// The bytes, decompressed.
-    pub bytes: Vec<u8>,
-    /// True if they start a new file of this name, after rotation or truncation.
+    /// The text, with replacement characters for invalid bytes.
+    pub text: String,
+    /// True if it starts a new file of this name, after rotation or truncation.
     pub is_restart: bool,
-    /// True if no more bytes can follow, so that a last line without a line break is complete.
+    /// True if no more text can follow, so that a last line without a line break is complete.
     pub is_last: bool,
 }
 
 impl Chunk {
     /// A complete file.
     #[must_use]
-    pub const fn complete(path: String, bytes: Vec<u8>) -> Self {
-        Self { path, bytes, is_restart: false, is_last: true }
+    pub const fn complete(path: String, text: String) -> Self {
+        Self { path, text, is_restart: false, is_last: true }
     }
 }
 
@@ -39,21 +38,19 @@ pub struct LogStream {
 struct Tail {
     input: usize,
     /// The incomplete last line: `term=1` may be the start of `term=12`.
-    bytes: Vec<u8>,
-    /// The byte order mark if the file is in UTF-16, and otherwise empty; none before the first line.
-    mark: Option<&'static [u8]>,
+    text: String,
 }
 
 /// The longest line that is waited for. What follows is read as another line.
-const MAX_WAITING: usize = 16 << 20;
+const MAX_LINE_BYTES: usize = 16 << 20;
 
 impl LogStream {
     /// Reads the first chunk of each file. `skipped` are the files that the caller has left out.
     #[must_use]
     pub fn new(mut chunks: Vec<Chunk>, skipped: &[SkippedFile], options: Options) -> Self {
-        if let [Chunk { path, bytes, .. }] = chunks.as_slice()
-            && bytes.starts_with(Export::HEADER.as_bytes())
-            && let Some(log) = Export::open(&String::from_utf8_lossy(bytes), options.clone())
+        if let [Chunk { path, text, .. }] = chunks.as_slice()
+            && text.starts_with(Export::HEADER)
+            && let Some(log) = Export::open(text, options.clone())
         {
             return Self { name: title(&[path]), log, files: Vec::new() };
         }
@@ -69,7 +66,7 @@ impl LogStream {
             chunk.path = format!("{number}/{}", chunk.path);
         }
         let refusals: Vec<Option<FileSkipReason>> =
-            chunks.iter().map(|it| refusal(&it.bytes)).collect();
+            chunks.iter().map(|it| refusal(&it.text)).collect();
         let kept = chunks.iter().zip(&refusals).filter(|(_, refusal)| refusal.is_none());
         let paths: Vec<&str> = kept.map(|(chunk, _)| chunk.path.as_str()).collect();
         let name = title(&paths);
@@ -95,28 +92,27 @@ impl LogStream {
     }
 
     /// Reads more of the file at this position.
-    pub fn push(&mut self, file: usize, mut chunk: Chunk) {
+    pub fn push(&mut self, file: usize, chunk: Chunk) {
         let Some(Some(tail)) = self.files.get_mut(file) else { return };
         if chunk.is_restart {
             *tail = Tail { input: tail.input, ..Tail::default() };
             self.log.restart(tail.input);
         }
-        if tail.bytes.is_empty() {
-            tail.bytes = chunk.bytes;
+        if tail.text.is_empty() {
+            tail.text = chunk.text;
         } else {
-            tail.bytes.append(&mut chunk.bytes);
+            tail.text += &chunk.text;
         }
-        let mark = tail.mark.unwrap_or_else(|| byte_order(&tail.bytes));
-        let is_whole =
-            chunk.is_last || MAX_WAITING < tail.bytes.len() && end_of_lines(&tail.bytes, mark) == 0;
-        let end = if is_whole { tail.bytes.len() } else { end_of_lines(&tail.bytes, mark) };
-        if 0 < end {
-            let rest = tail.bytes.split_off(end);
-            let mut bytes = core::mem::replace(&mut tail.bytes, rest);
-            if tail.mark.replace(mark).is_some() {
-                bytes.splice(..0, mark.iter().copied());
-            }
-            self.log.push(tail.input, &decode(&bytes, mark));
+
+        let end = match tail.text.rfind('\n') {
+            _ if chunk.is_last => tail.text.len(),
+            Some(last_break) => last_break + 1,
+            None if tail.text.len() > MAX_LINE_BYTES => tail.text.len(),
+            None => 0,
+        };
+        if end > 0 {
+            self.log.push(tail.input, &tail.text[..end]);
+            tail.text = tail.text[end..].to_owned();
         }
     }
 
@@ -140,18 +136,18 @@ impl LogStream {
     }
 }
 
-/// The reason why these bytes are no log, if there is one.
-fn refusal(bytes: &[u8]) -> Option<FileSkipReason> {
-    // zip, xz, zstd, bzip2 and gzip.
-    const ARCHIVES: [&[u8]; 5] =
-        [b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh9", b"\x1f\x8b"];
-    if ARCHIVES.iter().any(|magic| bytes.starts_with(magic)) || is_tar(bytes) {
+/// The reason why this text is no log, if there is one.
+fn refusal(text: &str) -> Option<FileSkipReason> {
+    // The starts of zip, xz, zstd, bzip2 and gzip, read as text.
+    const ARCHIVES: [&str; 5] =
+        ["PK\x03\x04", "\u{fffd}7zXZ", "(\u{fffd}/\u{fffd}", "BZh9", "\x1f\u{fffd}"];
+    if ARCHIVES.iter().any(|magic| text.starts_with(magic)) || is_tar(text.as_bytes()) {
         return Some(FileSkipReason::Archive);
     }
-    let start = &bytes[..bytes.len().min(1_024)];
-    let controls = start.iter().filter(|it| matches!(it, 1..=6 | 14..=26 | 28..=31)).count();
-    (byte_order(bytes).is_empty() && 8 + start.len() / 32 < controls)
-        .then_some(FileSkipReason::Binary)
+
+    let start = text.chars().take(1_024).map(u32::from);
+    let controls = start.clone().filter(|it| matches!(it, 1..=6 | 14..=26 | 28..=31)).count();
+    if controls > 8 + start.count() / 32 { Some(FileSkipReason::Binary) } else { None }
 }
 
 /// True if the bytes are a tar archive.
@@ -160,60 +156,25 @@ pub fn is_tar(bytes: &[u8]) -> bool {
     bytes.get(257..262).is_some_and(|magic| magic == b"ustar")
 }
 
-/// The byte order mark that a text in UTF-16 has or would have; empty for other texts.
-const fn byte_order(bytes: &[u8]) -> &'static [u8] {
-    match bytes {
-        [0xff, 0xfe, ..] | [1..=0x7f, 0, 1..=0x7f, 0, ..] => &[0xff, 0xfe],
-        [0xfe, 0xff, ..] | [0, 1..=0x7f, 0, 1..=0x7f, ..] => &[0xfe, 0xff],
-        _ => &[],
-    }
-}
-
-/// The length of the complete lines.
-fn end_of_lines(bytes: &[u8], mark: &[u8]) -> usize {
-    let (width, feed): (usize, &[u8]) = match mark {
-        [] => (1, b"\n"),
-        [0xff, ..] => (2, b"\n\0"),
-        _ => (2, b"\0\n"),
-    };
-    bytes.chunks_exact(width).rposition(|unit| unit == feed).map_or(0, |at| (at + 1) * width)
-}
-
-/// Decodes text. A single byte in another encoding does not spoil a log.
-fn decode<'a>(bytes: &'a [u8], mark: &[u8]) -> Cow<'a, str> {
-    if !mark.is_empty() {
-        return scenario::decode(bytes).unwrap_or_default();
-    }
-    let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
-    str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn a_log_is_the_same_in_every_encoding_however_it_is_split() {
+    fn a_log_is_the_same_however_it_is_split() {
         let text =
             "node=1 role=leader term=1\nnode=서버2 role=leader term=12\nnode=3 role=leader term=1";
-        let wide = |unit: fn(u16) -> [u8; 2]| {
-            format!("\u{feff}{text}").encode_utf16().flat_map(unit).collect()
-        };
-        for bytes in [text.as_bytes().to_vec(), wide(u16::to_le_bytes), wide(u16::to_be_bytes)] {
-            for size in [1, 3, 40, 1_000] {
-                let mut reading = LogStream::new(vec![Chunk::default()], &[], Options::default());
-                for bytes in bytes.chunks(size) {
-                    reading.push(0, Chunk { bytes: bytes.to_vec(), ..Chunk::default() });
-                }
-                let log = reading.open().unwrap();
-                let leaders: Vec<_> = log
-                    .trace
-                    .leaders()
-                    .iter()
-                    .map(|it| (it.server.as_str(), it.term.unwrap().0))
-                    .collect();
-                assert_eq!(leaders, [("1", 1), ("서버2", 12)], "the last line is not complete");
+        let characters: Vec<char> = text.chars().collect();
+        for size in [1, 3, 40, 1_000] {
+            let mut reading = LogStream::new(vec![Chunk::default()], &[], Options::default());
+            for piece in characters.chunks(size) {
+                reading.push(0, Chunk { text: piece.iter().collect(), ..Chunk::default() });
             }
+            let log = reading.open().unwrap();
+            let leaders = log.trace.leaders().iter();
+            let leaders: Vec<_> =
+                leaders.map(|it| (it.server.as_str(), it.term.unwrap().0)).collect();
+            assert_eq!(leaders, [("1", 1), ("서버2", 12)], "the last line is not complete");
         }
     }
 }

@@ -272,25 +272,52 @@ impl Playback {
     /// the fragment is empty rather than outdated.
     #[must_use]
     pub fn visit(&self) -> Visit {
+        let mut visit = self.visit_of_run(self.fragment());
+        for (position, branch) in visit.branches.iter_mut().enumerate() {
+            let lesson = self.other_lessons.get(&BranchId(position));
+            branch.notes =
+                lesson.map(|it| it.as_ref().map(Lesson::text_without_actions).unwrap_or_default());
+        }
+
+        if let Some(lesson) = &self.lesson {
+            match lesson.name {
+                Some(name) => visit.lesson = Some((name.to_owned(), lesson.note_index)),
+                None => {
+                    visit.lesson_text = Some((lesson.text_without_actions(), lesson.note_index))
+                }
+            }
+            visit.progress = lesson.progress();
+        }
+        visit.pair = self.saved_pair();
+        visit
+    }
+
+    /// Like [`Self::visit`], but without a lesson, notes or a comparison. The first screen has none of
+    /// these, and so does not download the code that saves them.
+    #[must_use]
+    pub fn visit_without_texts(&self) -> Visit {
+        let link = ShareLink::to(self.timeline.branch().script().clone(), self.timeline.world());
+        self.visit_of_run(link::encode(&link).unwrap_or_default())
+    }
+
+    fn visit_of_run(&self, fragment: String) -> Visit {
         let branches = self.timeline.branches().iter().enumerate();
         let branches: Option<Vec<SavedBranch>> = branches
             .map(|(position, branch)| self.save_branch(BranchId(position), branch))
             .collect();
-        let lesson = self.lesson.as_ref();
-        let written = lesson.filter(|lesson| lesson.name.is_none());
         Visit {
-            fragment: self.fragment(),
+            fragment,
             engine: ENGINE_VERSION,
             branches: branches.unwrap_or_default(),
             current: self.timeline.current().0,
             time: self.timeline.now().0,
             record: self.timeline.record(),
-            lesson: lesson.and_then(|lesson| Some((lesson.name?.to_owned(), lesson.note_index))),
-            lesson_text: written.map(|lesson| (lesson.text_without_actions(), lesson.note_index)),
+            lesson: None,
+            lesson_text: None,
             selected: None,
             is_on_stage: false,
             undoable_actions: self.undo_stack.save(),
-            pair: self.saved_pair(),
+            pair: None,
             has_user_code: self.timeline.world().settings().user_servers.is_some(),
             lesson_branch: self.lesson_branch.0,
             pins: self.chosen_pins().map(|pins| pins.iter().map(|it| it.option()).collect()),
@@ -301,7 +328,7 @@ impl Playback {
             entry: None,
             search: None,
             old_drafts: Vec::new(),
-            progress: lesson.map(Lesson::progress).unwrap_or_default(),
+            progress: SavedProgress::default(),
             is_playing: false,
             view: None,
             undo: Vec::new(),
@@ -337,10 +364,11 @@ impl Playback {
         }
         let max = Timeline::MAX_RESTORED as usize;
         playback.timeline.seek_within(Time(visit.time), visit.record, max);
-        let names = visit.branches.iter().zip(0..);
-        playback.names = names
-            .filter_map(|(branch, position)| Some((BranchId(position), branch.name.clone()?)))
-            .collect();
+        for (position, branch) in visit.branches.iter().enumerate() {
+            if let Some(name) = &branch.name {
+                playback.names.insert(BranchId(position), name.clone());
+            }
+        }
         let named = visit.lesson.as_ref().and_then(|(name, position)| {
             Lesson::open_for(name, playback.timeline.branch().script(), *position)
         });
@@ -388,10 +416,7 @@ impl Playback {
             link: link::encode(&link).ok()?,
             parent: parent.map(|(id, shared)| (id.0, shared)),
             name: self.names.get(&id).cloned(),
-            notes: self
-                .other_lessons
-                .get(&id)
-                .map(|it| it.as_ref().map(Lesson::text_without_actions).unwrap_or_default()),
+            notes: None,
         })
     }
 }

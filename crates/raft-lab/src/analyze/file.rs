@@ -14,14 +14,14 @@ pub(super) fn read(
     language: Language,
 ) -> Result<Option<Script>> {
     let is_text = source.file.is_some() || source.name == "-";
-    let Ok(text) = scenario::decode(&source.bytes) else { return Ok(None) };
+    let text = &source.text;
     if !is_text || text.contains("raft-scenario") {
         return Ok(None);
     }
 
     let name = &source.name;
-    let table = read_table(&text);
-    if !matches!(table, Pasted::Certain(_)) && is_cluster_log(&text) {
+    let table = read_table(text);
+    if !matches!(table, Pasted::Certain(_)) && is_cluster_log(text) {
         return Err(format!(
             "{name}: expected a table of logs or a run, found the log of a cluster; \
              `raft-lab show` reads that"

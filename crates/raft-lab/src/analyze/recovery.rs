@@ -1,7 +1,7 @@
 //! `analyze --recovery`: the cost of a forced recovery, for each survivor and style.
 
 use scenario::typography::{colon, join, period};
-use scenario::{Language, explain_cost, text};
+use scenario::{Language, explain_cost, rows, text};
 use serde::Serialize;
 use sim::{AffectedWrite, CostError, Recovery, RecoveryStyle, Refusal, World};
 
@@ -97,7 +97,7 @@ pub(super) fn text(world: &World, costs: &[RecoveryRow], language: Language) -> 
     let description = text!(language, "recovery-means");
     let mut lines = vec![join([&format!("{title}{}", period(language)), description])];
     for id in RecoveryStyle::IDS {
-        lines.push(format!("  {id}{}{}", colon(language), language.part("choice", id, 1)));
+        lines.push(format!("  {id}{}{}", colon(language), language.part(rows!("choice"), id, 1)));
     }
 
     if !world.settings().start.is_empty() {

@@ -34,8 +34,7 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> R
     let replay_count = if args.is_text() { seeds } else { 0 };
     let check = args.max_outage.map(|limit| Check::new(scenario, Duration(limit.0)));
     let check_count = if check.is_some() { study.variants().len() * seeds } else { 0 };
-    let workers =
-        Workers::new(jobs(args, scenario), trial_count + replay_count + check_count).logging();
+    let workers = Workers::new(jobs(args, scenario), trial_count + replay_count + check_count)?;
     let needs_links = args.json || args.csv;
     for series in &mut study.series {
         series.trials = workers.map(seeds, |position| series.plan.play(position, needs_links));
@@ -118,7 +117,7 @@ fn without_trials(
         return Err(format!("{}: {reason}", args.run));
     }
 
-    let workers = Workers::new(jobs(args, scenario), options.seeds as usize).logging();
+    let workers = Workers::new(jobs(args, scenario), options.seeds as usize)?;
     let end = options.until.unwrap_or(scenario.end);
     let replays = Replays::play(scenario, options, end, &workers)?;
     let mut lines = vec![format!("{reason}\n"), replays.table()];

@@ -1,6 +1,6 @@
 //! Merges the results of the parts of a larger search.
 
-use crate::{Context, FAILED, Result, print};
+use crate::{FAILED, Result, print};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -19,6 +19,9 @@ struct Line {
     worlds: Option<u64>,
 }
 
+/// The largest file of `--merge`, in MiB.
+const MAX_FILE_MIB: u64 = 64;
+
 /// Prints the shortest run for each set of rules that are off. Finding nothing needs every part's summary.
 pub(crate) fn merge(files: &[PathBuf]) -> Result<ExitCode> {
     let mut shortest: BTreeMap<Vec<String>, (usize, String)> = BTreeMap::new();
@@ -26,7 +29,7 @@ pub(crate) fn merge(files: &[PathBuf]) -> Result<ExitCode> {
     let mut unfinished = Vec::new();
     for file in files {
         let mut has_summary = false;
-        let text = std::fs::read_to_string(file).context(file.display())?;
+        let text = input_files::read_file(file, MAX_FILE_MIB)?;
         let lines = text.lines().zip(1..).filter(|(line, _)| !line.trim().is_empty());
         let is_last_line_complete = text.ends_with('\n');
         let last_number = text.lines().count();

@@ -1,6 +1,6 @@
 //! Log files as people have them: several, in folders, compressed, or from the standard input.
 
-use crate::{Context, Result};
+use crate::Result;
 use flate2::read::MultiGzDecoder;
 use log_reader::{FileSkipReason, Limit, SkippedFile, is_log};
 use playback::messages::log_refusal;
@@ -10,6 +10,7 @@ use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{ErrorKind, Read, stdin};
 use std::path::{Path, PathBuf};
+use walkdir::{DirEntry, WalkDir};
 
 /// The files that were read, and those that were not.
 pub(super) struct LogFiles {
@@ -92,23 +93,25 @@ impl LogFiles {
     /// Adds the readable files below a folder to `paths`, if their names suggest a log or an archive. Hidden
     /// entries are ignored, and all others are recorded as skipped.
     fn list_folder(&mut self, folder: &Path, paths: &mut Vec<String>) -> Result<()> {
-        let mut entries = Vec::new();
-        for entry in fs::read_dir(folder).context(folder.display())? {
-            entries.push(entry.context(folder.display())?);
-        }
-        entries.retain(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
-        entries.sort_by_key(fs::DirEntry::path);
-
-        for entry in entries {
+        let is_visible = |entry: &DirEntry| !entry.file_name().to_string_lossy().starts_with('.');
+        let walk = WalkDir::new(folder).min_depth(1).sort_by_file_name().into_iter();
+        for entry in walk.filter_entry(is_visible) {
+            let entry = match entry {
+                Ok(entry) => entry,
+                Err(error) if error.depth() == 0 => return Err(error.to_string()),
+                Err(error) => {
+                    let path = error.path().unwrap_or(folder).display().to_string();
+                    self.skip(&path, FileSkipReason::Unreadable);
+                    continue;
+                }
+            };
             let path = entry.path();
             let path_text = path.display().to_string();
 
-            // `file_type` does not follow symbolic links, so a cycle of links cannot recurse.
-            if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
-                if self.list_folder(&path, paths).is_err() {
-                    self.skip(&path_text, FileSkipReason::Unreadable);
-                }
-            } else if !is_log(&path_text) {
+            if entry.file_type().is_dir() {
+                continue;
+            }
+            if !is_log(&path_text) {
                 self.skip(&path_text, FileSkipReason::Name);
             } else if path.is_file() && File::open(&path_text).is_ok() {
                 // A name that is not Unicode cannot be opened by its text, and is skipped below.
@@ -163,7 +166,7 @@ impl LogFiles {
     fn add(&mut self, path: &str, bytes: Vec<u8>, depth: usize) -> Result<()> {
         let is_archive = is_gzip(&bytes) || is_tar(&bytes);
         if !is_archive || depth == 2 * MAX_NESTED {
-            self.chunks.push(Chunk::complete(path.to_owned(), bytes));
+            self.chunks.push(Chunk::complete(path.to_owned(), input_files::decode_log(&bytes)));
             return Ok(());
         }
 

@@ -46,8 +46,8 @@ pub(crate) fn follow(args: &Show) -> Result<ExitCode> {
         for (file, tail) in &mut tails {
             let chunk = tail.read()?;
             // After more than a megabyte, more is likely to be waiting.
-            is_behind |= chunk.bytes.len() > 1 << 20;
-            has_grown |= !chunk.bytes.is_empty() || chunk.is_last;
+            is_behind |= chunk.text.len() > 1 << 20;
+            has_grown |= !chunk.text.is_empty() || chunk.is_last;
             reading.push(*file, chunk);
         }
 

@@ -14,7 +14,6 @@ use log_reader::{Assumption, DateOrder, Options, Pattern, Unit};
 use output_files::{File, Replaces};
 use playback::messages::{log_refusal, pattern_error};
 use playback::{LogStream, OpenLog};
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -72,6 +71,9 @@ fn write_page(args: &Show, log: &OpenLog) -> Result<()> {
     Ok(())
 }
 
+/// The largest file of `--patterns`, in MiB.
+const MAX_PATTERNS_MIB: u64 = 1;
+
 fn options(args: &Show) -> Result<Options> {
     let language = args.language.value;
     let mut patterns = Vec::new();
@@ -82,8 +84,7 @@ fn options(args: &Show) -> Result<Options> {
 
     for path in &args.patterns {
         let name = path.display();
-        let bytes = fs::read(path).context(&name)?;
-        let text = scenario::decode(&bytes).context(&name)?;
+        let text = input_files::read_file(path, MAX_PATTERNS_MIB)?;
         for (number, line) in (1..).zip(text.lines()) {
             for pattern in log_reader::pattern_lines(line) {
                 let pattern = log_reader::Pattern::read_with_optional_captures(pattern)

@@ -2,6 +2,7 @@
 
 use super::files::open;
 use crate::{Context, Result};
+use input_files::LogDecoder;
 use playback::Chunk;
 use std::fs::{File, Metadata};
 use std::io::{Read, Seek, SeekFrom, stdin};
@@ -12,6 +13,17 @@ use std::{fs, thread};
 pub(super) struct Tail {
     path: String,
     source: Source,
+    decoder: LogDecoder,
+}
+
+/// The bytes of one call of [`Tail::read`].
+#[derive(Default)]
+struct Piece {
+    bytes: Vec<u8>,
+    /// True if they start a new file.
+    is_restart: bool,
+    /// True if no more can follow.
+    is_last: bool,
 }
 
 enum Source {
@@ -40,7 +52,7 @@ impl Tail {
             path != "-" && fs::metadata(path).ok().is_none_or(|metadata| metadata.is_file());
         let source =
             if is_file { Source::File(OpenFile::of(path)?, None) } else { spawn_pipe_reader(path) };
-        Ok(Self { path: path.to_owned(), source })
+        Ok(Self { path: path.to_owned(), source, decoder: LogDecoder::default() })
     }
 
     /// True if nothing more can come.
@@ -50,20 +62,20 @@ impl Tail {
 
     /// Returns what was written since the last call.
     pub(super) fn read(&mut self) -> Result<Chunk> {
-        let mut chunk = Chunk { path: self.path.clone(), ..Chunk::default() };
+        let mut piece = Piece::default();
         match &mut self.source {
             Source::Ended => {}
             Source::Pipe(pipe) => {
-                while chunk.bytes.len() < MAX_READ_BYTES && !chunk.is_last {
+                while piece.bytes.len() < MAX_READ_BYTES && !piece.is_last {
                     match pipe.try_recv() {
-                        Ok(mut bytes) => chunk.bytes.append(&mut bytes),
+                        Ok(mut bytes) => piece.bytes.append(&mut bytes),
                         Err(TryRecvError::Empty) => break,
-                        Err(TryRecvError::Disconnected) => chunk.is_last = true,
+                        Err(TryRecvError::Disconnected) => piece.is_last = true,
                     }
                 }
             }
             Source::File(current, next) => {
-                current.read(&mut chunk).context(&self.path)?;
+                current.read(&mut piece).context(&self.path)?;
 
                 // During a rotation, the path may briefly name no file.
                 let known = next.as_ref().unwrap_or(current).identity;
@@ -72,26 +84,31 @@ impl Tail {
                 }
 
                 // The writer has moved on once the new file has contents.
-                let has_moved_on = chunk.bytes.is_empty()
+                let has_moved_on = piece.bytes.is_empty()
                     && next
                         .as_ref()
                         .is_some_and(|next| next.file.metadata().is_ok_and(|file| file.len() > 0));
                 if has_moved_on && let Some(next) = next.take() {
                     // The old file may have got its last lines just now. The switch then waits for a later call.
-                    current.read(&mut chunk).context(&self.path)?;
-                    if chunk.bytes.is_empty() {
+                    current.read(&mut piece).context(&self.path)?;
+                    if piece.bytes.is_empty() {
                         *current = next;
-                        chunk.is_restart = true;
-                        current.read(&mut chunk).context(&self.path)?;
+                        piece.is_restart = true;
+                        current.read(&mut piece).context(&self.path)?;
                     }
                 }
             }
         }
 
-        if chunk.is_last {
+        let Piece { bytes, is_restart, is_last } = piece;
+        if is_last {
             self.source = Source::Ended;
         }
-        Ok(chunk)
+        if is_restart {
+            self.decoder = LogDecoder::default();
+        }
+        let text = self.decoder.decode(&bytes);
+        Ok(Chunk { path: self.path.clone(), text, is_restart, is_last })
     }
 }
 
@@ -102,22 +119,22 @@ impl OpenFile {
         Ok(Self { file, identity, offset: 0, last: Vec::new() })
     }
 
-    /// Appends the new bytes to `chunk`. A file that was truncated is read again from its start.
-    fn read(&mut self, chunk: &mut Chunk) -> std::io::Result<()> {
+    /// Appends the new bytes to `piece`. A file that was truncated is read again from its start.
+    fn read(&mut self, piece: &mut Piece) -> std::io::Result<()> {
         let mut last = vec![0; self.last.len()];
         self.file.seek(SeekFrom::Start(self.offset - last.len() as u64))?;
         if self.file.read_exact(&mut last).is_err() || last != self.last {
             self.offset = 0;
             self.last = Vec::new();
-            chunk.is_restart = true;
+            piece.is_restart = true;
             self.file.rewind()?;
         }
 
-        let count = (&self.file).take(MAX_READ_BYTES as u64).read_to_end(&mut chunk.bytes)?;
+        let count = (&self.file).take(MAX_READ_BYTES as u64).read_to_end(&mut piece.bytes)?;
         self.offset += count as u64;
 
-        let suffix_start = chunk.bytes.len().saturating_sub(COMPARED_SUFFIX_BYTES);
-        self.last.extend_from_slice(&chunk.bytes[suffix_start..]);
+        let suffix_start = piece.bytes.len().saturating_sub(COMPARED_SUFFIX_BYTES);
+        self.last.extend_from_slice(&piece.bytes[suffix_start..]);
         self.last.drain(..self.last.len().saturating_sub(COMPARED_SUFFIX_BYTES));
         Ok(())
     }
@@ -135,9 +152,9 @@ const fn identity(_: &Metadata) -> u64 {
 }
 
 fn spawn_pipe_reader(path: &str) -> Source {
-    const PIECE: usize = 1 << 16;
+    const BUFFER_BYTES: usize = 1 << 16;
     // The bound makes a fast writer wait.
-    let (sender, receiver) = sync_channel(MAX_READ_BYTES / PIECE);
+    let (sender, receiver) = sync_channel(MAX_READ_BYTES / BUFFER_BYTES);
     let path = path.to_owned();
 
     thread::spawn(move || {
@@ -149,9 +166,9 @@ fn spawn_pipe_reader(path: &str) -> Source {
             Box::new(file)
         };
 
-        let mut piece = vec![0; PIECE];
-        while let Ok(count @ 1..) = source.read(&mut piece) {
-            if sender.send(piece[..count].to_vec()).is_err() {
+        let mut buffer = vec![0; BUFFER_BYTES];
+        while let Ok(count @ 1..) = source.read(&mut buffer) {
+            if sender.send(buffer[..count].to_vec()).is_err() {
                 break;
             }
         }

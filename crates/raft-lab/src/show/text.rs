@@ -9,7 +9,7 @@ use playback::messages::{
     warnings,
 };
 use scenario::typography::{comma, join};
-use scenario::{Language, text};
+use scenario::{Language, rows, text};
 
 /// The most clusters, and the most skipped files that are listed without `--verbose`.
 const MAX_CLUSTERS: usize = 12;
@@ -202,7 +202,7 @@ fn verdict(trace: &Trace, language: Language) -> String {
     let names = trace
         .violations()
         .iter()
-        .map(|violation| language.part("property", violation.violation.property.id(), 0));
+        .map(|violation| language.part(rows!("property"), violation.violation.property.id(), 0));
     let mut lines = Vec::new();
     if !trace.violations().is_empty() {
         lines.push(text!(
@@ -237,7 +237,7 @@ pub(super) fn claim(trace: &Trace, suspect: &Suspect, language: Language) -> Str
         && let Some(cause) = suspect.violation.cause
     {
         let label = text!(language, "log-cause");
-        let text = language.part("cause", cause.id(), 0);
+        let text = language.part(rows!("cause"), cause.id(), 0);
         lines.push(format!("→ {label} {text} ({})", cause.section()));
     }
     for assumption in &claim.assumptions {

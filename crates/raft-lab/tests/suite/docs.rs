@@ -45,15 +45,7 @@ impl Terminal {
         self.status = output.status.code().unwrap();
         self.commands += 1;
 
-        // A slow machine also prints progress, such as `3862/4000 runs`.
-        let is_progress = |line: &str| {
-            let counts = line.strip_suffix(" runs\n").and_then(|it| it.split_once('/'));
-            counts.is_some_and(|(done, all)| {
-                done.parse::<u64>().is_ok() && all.parse::<u64>().is_ok()
-            })
-        };
-        let text = String::from_utf8(output.stdout).unwrap();
-        text.split_inclusive('\n').filter(|line| !is_progress(line)).collect()
+        String::from_utf8(output.stdout).unwrap()
     }
 
     /// The block, with the actual output wherever it differs from the shown one.

@@ -20,10 +20,7 @@ fn export(workspace: &Workspace, options: &str) -> String {
     let page = workspace.read("out.html");
     let (_, rest) = page.split_once("data-log=\"").unwrap();
     let (text, _) = rest.split_once('"').unwrap();
-    workspace.write(
-        "exported",
-        &text.replace("&quot;", "\"").replace("&#13;", "\r").replace("&amp;", "&"),
-    );
+    workspace.write("exported", &html_escape::decode_html_entities(text));
 
     let mut found = report(workspace, "exported");
     for report in [&mut expected, &mut found] {

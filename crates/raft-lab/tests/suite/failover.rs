@@ -83,7 +83,7 @@ fn has_failed_write(world: &World, after: Time, before: Time) -> bool {
 
 /// Replays a run's link, and compares its numbers with the requests of that world.
 pub(crate) fn assert_replays(run: &Value) {
-    let opened = scenario::open(run["link"].as_str().expect("a link").as_bytes()).expect("a run");
+    let opened = scenario::open(run["link"].as_str().expect("a link")).expect("a run");
     let scenario::RunSource::Link(link) = opened.run else { panic!("{run}") };
     let mut replay = Run::new(&link.script);
     while replay.world().record().number < link.moment.record {

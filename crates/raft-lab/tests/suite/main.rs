@@ -22,6 +22,7 @@ mod free_form;
 mod grep;
 mod hashicorp;
 mod journal;
+mod limits;
 mod outages;
 mod outputs;
 mod prints;

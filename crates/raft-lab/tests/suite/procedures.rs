@@ -112,7 +112,7 @@ fn max_outage_fails_a_long_stuck_or_skipped_run_and_prints_its_link() {
         assert_says(&errors, &[words], &[]);
 
         let link = errors.lines().find(|line| line.starts_with('#'));
-        assert_eq!(link.is_some_and(|link| scenario::open(link.as_bytes()).is_ok()), code == 1);
+        assert_eq!(link.is_some_and(|link| scenario::open(link).is_ok()), code == 1);
         assert_eq!(lab(&arguments[..6], &text).0, 2, "without --seeds");
     }
 }

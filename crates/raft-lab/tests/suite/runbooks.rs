@@ -25,8 +25,7 @@ impl Checked {
     /// The run of the printed link, at its moment.
     fn run(&self) -> Timeline {
         let link = self.errors.lines().find(|line| line.starts_with('#')).expect(&self.errors);
-        let scenario::RunSource::Link(link) = scenario::open(link.as_bytes()).expect(link).run
-        else {
+        let scenario::RunSource::Link(link) = scenario::open(link).expect(link).run else {
             panic!("{link}")
         };
         let mut timeline = Timeline::new(link.script.clone());

@@ -142,7 +142,7 @@ fn a_run_looks_the_same_when_its_log_is_opened() {
         let (_, trace, _) = lab(&["trace", "--json", &format!("lesson/{lesson}")], "");
         let open = |run: &str| Store::open("", run, Language::ENGLISH, Theme::System);
         let (mut run, mut log) = (open(&format!("lesson/{lesson}")), open(""));
-        log.dispatch(Msg::Import(ImportMsg::Open("run.jsonl".to_owned(), trace.into_bytes())));
+        log.dispatch(Msg::Import(ImportMsg::Open("run.jsonl".to_owned(), trace)));
         for ms in (100..=1_000).step_by(100) {
             for store in [&mut run, &mut log] {
                 store.dispatch(Msg::Seek(Time::ms(ms)));
@@ -203,8 +203,8 @@ fn says(lines: &std::sync::mpsc::Receiver<String>, text: &str) {
 
 #[test]
 fn a_log_is_followed_while_it_grows_and_when_its_file_is_put_aside() {
-    let folder = std::env::temp_dir().join(format!("raft-follow-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).unwrap();
+    let temporary = tempfile::tempdir().unwrap();
+    let folder = temporary.path().to_owned();
     let file = folder.join("cluster.log");
     std::fs::write(&file, "{'t':100,'node':1,'role':'leader','term':1}\n").unwrap();
     let (_follows, lines) = followed(&[file.to_str().unwrap()]);
@@ -216,7 +216,6 @@ fn a_log_is_followed_while_it_grows_and_when_its_file_is_put_aside() {
     std::fs::write(&file, "{'t':500,'node':3,'role':'leader','term':2}\n").unwrap();
     says(&lines, "3 was leader in term");
     says(&lines, "✗");
-    std::fs::remove_dir_all(&folder).unwrap();
 }
 
 #[test]

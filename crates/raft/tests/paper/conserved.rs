@@ -97,7 +97,7 @@ fn messages_grow_linearly_with_what_was_proposed_on_any_network() {
             config.fast_backtracking = seed % 4 != 0;
             config.check_quorum = seed % 5 == 0;
         });
-        let dice = &mut Dice(seed);
+        let dice = &mut Dice::new(seed);
         let (mut proposed, mut beats, mut repeated) = (0, 0, 0);
         for _ in 0..2_000 {
             match dice.below(20) {

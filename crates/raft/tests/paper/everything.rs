@@ -61,7 +61,7 @@ struct World {
 
 impl World {
     fn new(seed: u64) -> Self {
-        let mut dice = Dice(seed);
+        let mut dice = Dice::new(seed);
         let guarded = is_guarded(seed);
         let places = (1..=SERVERS).map(|number| {
             let server = Server::new(server(number), SERVERS).with(|config| {

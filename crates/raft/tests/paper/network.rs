@@ -38,7 +38,7 @@ impl Network {
         Self {
             servers: (1..=cluster).map(make).collect(),
             flying: Vec::new(),
-            dice: Dice(seed),
+            dice: Dice::new(seed),
             transfers: seed % 7 < 3,
             changes: false,
             together: seed % 4 == 1,

@@ -207,7 +207,7 @@ fn no_input_makes_a_node_panic_or_go_back() {
     let mut roles = std::collections::BTreeMap::new();
     let (mut applied, mut tried) = (0, 0);
     for seed in 0..3_000 {
-        let mut dice = Dice(seed);
+        let mut dice = Dice::new(seed);
         let config = |config: &mut raft::Config| {
             config.fast_backtracking = seed % 2 == 0;
             config.eager_commit = seed % 3 == 0;
@@ -260,7 +260,7 @@ fn in_order(before: &raft::Node, after: &raft::Node) {
 #[test]
 fn the_writes_asked_for_add_up_to_what_is_in_memory() {
     for seed in 0..1_000 {
-        let mut dice = Dice(seed);
+        let mut dice = Dice::new(seed);
         let mut s1 = follower(5);
         for _ in 0..100 {
             any_action(&mut s1, &mut dice);

@@ -9,7 +9,7 @@ use messages::{Ending, Sent};
 use playback::messages::Narrator;
 use raft::NodeSet;
 use scenario::typography::colon;
-use scenario::{Language, modifications, text};
+use scenario::{Language, modifications, rows, text};
 use sim::story::{EventKind, Step};
 use sim::{ClientOperation, Command, Mark, Marker, MessageKind, PastEdit, Time};
 use std::collections::BTreeSet;
@@ -134,7 +134,7 @@ fn select(messages: &[Sent], from: Time, with_heartbeats: bool) -> BTreeSet<usiz
 
 fn arrow(message: &Sent, language: Language) -> Line {
     let flight = message.flight;
-    let kind = language.part("message", flight.kind.id(), 0);
+    let kind = language.part(rows!("message"), flight.kind.id(), 0);
     let mut label = format!("{kind}, {}", text!(language, "term", term = flight.term));
     if flight.id.as_copy().is_some() {
         label = text!(language, "mermaid-duplicate", message = label);
@@ -201,7 +201,7 @@ fn note(marker: &Marker, edits: &[PastEdit], servers: NodeSet, language: Languag
             (Phase::Election, server.to_string(), sentence)
         }
         Mark::Violation(property) => {
-            let property = language.part("property", property.id(), 0);
+            let property = language.part(rows!("property"), property.id(), 0);
             (Phase::Violation, all, text!(language, "stage-violated", property = property))
         }
         Mark::Commit(_) => return None,

@@ -68,7 +68,8 @@ fn what_it_cannot_do_it_refuses_with_a_sentence() {
 
 #[test]
 fn a_file_with_a_mistake_is_named_with_its_line() {
-    let file = std::env::temp_dir().join(format!("raft-picture-{}.raft", std::process::id()));
+    let temporary = tempfile::tempdir().unwrap();
+    let file = temporary.path().join("a.raft");
     std::fs::write(&file, "raft-scenario 1\nservers 3\nat noon crash S1\n").unwrap();
     let name = file.to_string_lossy().into_owned();
     let why = told(&[&name]).unwrap_err();
@@ -109,8 +110,8 @@ fn piped(words: &[&str], input: &[u8]) -> String {
 
 #[test]
 fn a_scenario_is_read_from_a_file_a_pipe_or_the_standard_input() {
-    let folder = std::env::temp_dir().join(format!("raft-picture-o-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).unwrap();
+    let temporary = tempfile::tempdir().unwrap();
+    let folder = temporary.path().to_owned();
     let (file, other) = (folder.join("run.raft"), folder.join("windows.raft"));
     std::fs::write(&file, SCENARIO).unwrap();
     let units = SCENARIO.replace('\n', "\r\n");
@@ -129,7 +130,6 @@ fn a_scenario_is_read_from_a_file_a_pipe_or_the_standard_input() {
     assert_eq!(told(&words).unwrap(), "");
     let printed = told(&[&file.to_string_lossy(), "--at", "1s"]).unwrap();
     assert_eq!(std::fs::read_to_string(&svg).unwrap(), printed);
-    std::fs::remove_dir_all(&folder).unwrap();
 }
 
 #[test]

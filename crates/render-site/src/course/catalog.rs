@@ -141,7 +141,7 @@ mod tests {
     fn the_lesson_view_has_the_title_of_each_article() {
         for Edition { texts, entries } in Catalog::read().unwrap().0 {
             for entry in entries.iter().filter(|entry| entry.lesson.is_some()) {
-                let title = texts.language.find("article", entry.name, "");
+                let title = texts.language.find(scenario::rows!("article"), entry.name, "");
                 assert_eq!(title, Some(&*entry.article.title), "update lab.txt");
             }
         }

@@ -83,7 +83,8 @@ fn every_translation_has_the_outline_of_todays_english_article() {
 
 #[test]
 fn a_change_on_either_side_is_reported() {
-    let folder = std::env::temp_dir().join(format!("raft-translations-{}", std::process::id()));
+    let temporary = tempfile::tempdir().unwrap();
+    let folder = temporary.path().to_owned();
     let changed = |name: &str, old: &str, new: &str| {
         let text = read_text(&super::catalog::folder().join(name)).unwrap();
         assert!(text.contains(old), "{old}");
@@ -107,7 +108,6 @@ fn a_change_on_either_side_is_reported() {
     let found =
         drift(&changed("old-entry.md", "cannot", "can"), &changed("old-entry.ko.md", "", ""));
     assert!(found.unwrap().contains("old-entry.ko.md:2: the English text has changed"));
-    std::fs::remove_dir_all(folder).unwrap();
 }
 
 #[test]

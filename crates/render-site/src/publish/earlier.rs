@@ -89,7 +89,5 @@ fn between<'a>(page: &'a str, start: &str, end: char) -> Option<&'a str> {
 }
 
 fn unescaped(html: &str) -> String {
-    let entities =
-        [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#x27;", "'"), ("&amp;", "&")];
-    entities.into_iter().fold(html.to_owned(), |text, (entity, sign)| text.replace(entity, sign))
+    html_escape::decode_html_entities(html).into_owned()
 }

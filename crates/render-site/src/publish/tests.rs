@@ -1,6 +1,5 @@
 use super::*;
 use std::path::PathBuf;
-use std::sync::atomic::{AtomicUsize, Ordering};
 
 const LESSON: &str = "raft-scenario 1\ntitle <b>Mine</b> & *yours*\nservers 3\nseed 7\n\
     at 400ms put x 1\nat 600ms crash leader\nnote <script>a</script> {{end}} *b*\n\
@@ -9,24 +8,16 @@ const LESSON: &str = "raft-scenario 1\ntitle <b>Mine</b> & *yours*\nservers 3\ns
 const TEXT: &str = "# A title\n\nThe *answer*.\n\n{{step 1: A `caption`.}}\n\n{{anchor 2}}\n\n";
 const FAILING: &str = "raft-scenario 1\nexpect finally S1 has x = 1\n";
 
-struct Folder(PathBuf);
+struct Folder(PathBuf, #[expect(dead_code, reason = "it removes the folder")] tempfile::TempDir);
 
 impl Folder {
     fn with(contents: &[(&str, &[u8])]) -> Self {
-        static COUNT: AtomicUsize = AtomicUsize::new(0);
-        let number = COUNT.fetch_add(1, Ordering::Relaxed);
-        let path =
-            std::env::temp_dir().join(format!("raft-article-{}-{number}", std::process::id()));
+        let temporary = tempfile::tempdir().unwrap();
+        let path = temporary.path().to_owned();
         for (name, bytes) in contents {
             files::write(&path, name, bytes).unwrap();
         }
-        Self(path)
-    }
-}
-
-impl Drop for Folder {
-    fn drop(&mut self) {
-        fs::remove_dir_all(&self.0).unwrap();
+        Self(path, temporary)
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::texts::Texts;
 use maud::{Markup, PreEscaped, html};
 use render_picture::message_symbol;
-use scenario::text;
+use scenario::{rows, text};
 use view::stage::Scene;
 
 pub(super) fn key(scene: &Scene, texts: &Texts) -> Markup {
@@ -18,7 +18,7 @@ pub(super) fn key(scene: &Scene, texts: &Texts) -> Markup {
         p.key {
             span { (texts.get("key-colour")) }
             @for kind in kinds {
-                span { (PreEscaped(message_symbol(kind))) (language.part("message", kind.id(), 1)) }
+                span { (PreEscaped(message_symbol(kind))) (language.part(rows!("message"), kind.id(), 1)) }
             }
             @if stage.flights.iter().any(|flight| flight.will_be_lost) {
                 span { b { "✕ " } (texts.get("key-lost")) }

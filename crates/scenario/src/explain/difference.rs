@@ -4,7 +4,7 @@ use super::rules::decision_in;
 use super::sentences::{by_weight, headline};
 use crate::language::Language;
 use crate::language::typography::join;
-use crate::text;
+use crate::{rows, text};
 use alloc::string::String;
 use raft::{Fired, NodeSet};
 use sim::Difference;
@@ -72,6 +72,6 @@ fn detail(difference: &Difference, side: usize, language: Language) -> Option<St
     let messages = difference.messages_only_in(side);
     let (kind, _) = *messages.first()?;
     let receivers: NodeSet = messages.iter().filter(|it| it.0 == kind).map(|it| it.1).collect();
-    let message = language.part("message", kind.id(), 2);
+    let message = language.part(rows!("message"), kind.id(), 2);
     Some(text!(language, "compare-sent", server = server, message = message, servers = receivers))
 }

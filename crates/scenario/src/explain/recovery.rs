@@ -3,7 +3,7 @@
 use super::refusals::refusal_text;
 use crate::language::Language;
 use crate::language::typography::{comma, join};
-use crate::text;
+use crate::{rows, text};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -26,7 +26,7 @@ pub fn explain_cost(
             );
         }
         Err(CostError::Diverged(property)) => {
-            let property = language.part("property", property.id(), 0);
+            let property = language.part(rows!("property"), property.id(), 0);
             return text!(language, "recovery-unknown", property = property);
         }
     };

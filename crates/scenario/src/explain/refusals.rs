@@ -4,6 +4,7 @@ use super::edit::edit_refusal_text;
 use super::values::Values;
 use crate::language::Language;
 use crate::link::{LINK_VERSION, LinkError};
+use crate::rows;
 use alloc::string::String;
 use raft::Timer;
 use sim::{Bounds, Record, Refusal, WorldInput};
@@ -93,7 +94,7 @@ pub fn refusal_text(refusal: &Refusal, language: Language) -> String {
         | Refusal::InvalidRange
         | Refusal::BadCommand => {}
     }
-    crate::syntax::value::with_roles(values.fill(language.part("refusal", refusal.id(), 0)))
+    crate::syntax::value::with_roles(values.fill(language.part(rows!("refusal"), refusal.id(), 0)))
 }
 
 /// The allowed values of a setting, in full or as short as possible.
@@ -108,9 +109,9 @@ pub fn bounds(bounds: Bounds, in_full: bool, language: Language) -> String {
         Bounds::Switch => ("switch", values),
         Bounds::Rules => ("rules", values),
     };
-    let full = language.part("bounds", id, 1);
+    let full = language.part(rows!("bounds"), id, 1);
     let short = full.is_empty() || !in_full;
-    values.fill(if short { language.part("bounds", id, 0) } else { full })
+    values.fill(if short { language.part(rows!("bounds"), id, 0) } else { full })
 }
 
 /// The reason why a link could not be read or made, in one sentence.
@@ -134,5 +135,5 @@ pub fn explain_link_error(error: &LinkError, language: Language) -> String {
         }
         LinkError::TooLong | LinkError::Truncated | LinkError::Typo | LinkError::Trailing => {}
     }
-    values.fill(language.part("link", error.id(), 0))
+    values.fill(language.part(rows!("link"), error.id(), 0))
 }

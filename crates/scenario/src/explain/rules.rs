@@ -5,6 +5,7 @@
 
 use super::values::Values;
 use crate::language::Language;
+use crate::rows;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -53,7 +54,7 @@ pub fn explain_in(record: &Record, fired: &Fired, language: Language) -> RuleExp
             let describe = |count: QuorumCount| {
                 crate::text!(language, "sum", agree = count.votes, of = count.needed)
             };
-            let line = language.part("both", rule.id(), 0);
+            let line = language.part(rows!("both"), rule.id(), 0);
             let values = template(None, fired, language).1;
             values.with("old", describe(old)).with("new", describe(new)).fill(line)
         }
@@ -116,10 +117,10 @@ fn template(record: Option<&Record>, fired: &Fired, language: Language) -> (&'st
         }
         Operand::Rule(rule) => {
             values.add(name, rule);
-            let instead = language.find("off", rule, "");
+            let instead = language.find(rows!("off"), rule, "");
             values.add("instead", instead.unwrap_or(crate::text!(language, "does-not-apply")));
         }
-        Operand::Change(error) => values.add(name, language.part("change", error.id(), 0)),
+        Operand::Change(error) => values.add(name, language.part(rows!("change"), error.id(), 0)),
     });
     if let Some(Message { body: Body::AppendEntriesResponse { result: verdict, .. }, .. }) =
         record.and_then(|record| record.consequences.message.as_ref())
@@ -131,7 +132,7 @@ fn template(record: Option<&Record>, fired: &Fired, language: Language) -> (&'st
     let is_one = matches!(numbers.as_slice(), [first, last] if first == last);
     let form = if is_missing { "none" } else { one(is_one) };
     let line = record.and_then(|it| special_line(it, fired, language));
-    let line = line.or_else(|| language.find("rule", fired.rule().id(), form));
+    let line = line.or_else(|| language.find(rows!("rule"), fired.rule().id(), form));
     (line.unwrap_or_else(|| fired.rule().sentence()), values)
 }
 
@@ -207,7 +208,7 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
         .consequences
         .decisive_rules
         .iter()
-        .find_map(|off| language.find("without", off.id(), rule.id()))
+        .find_map(|off| language.find(rows!("without"), off.id(), rule.id()))
 }
 
 /// The line for a duplicated vote, or for the rejection of a follower that has lost entries.

@@ -5,6 +5,7 @@ use super::rules::{decision_in, one};
 use super::values::Values;
 use crate::language::typography::{comma, join};
 use crate::language::{Language, fill, nth, row_text};
+use crate::rows;
 use crate::syntax::setting::ValueText;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -28,14 +29,16 @@ pub fn by_weight(rules: &[Fired]) -> Vec<&Fired> {
 #[must_use]
 pub fn headline(record: &Record, language: Language) -> String {
     if let Some(refusal) = refusal_in(record, language) {
-        return Values::default()
-            .with("refusal", refusal)
-            .fill(language.part("event", "refused", 0));
+        return Values::default().with("refusal", refusal).fill(language.part(
+            rows!("event"),
+            "refused",
+            0,
+        ));
     }
     let Consequences { server, rules, message, .. } = &record.consequences;
     if let Some((server, index)) = record.consequences.corrupt {
         let values = Values::default().with("server", server).with("index", index);
-        return values.fill(language.part("event", "corrupt", 0));
+        return values.fill(language.part(rows!("event"), "corrupt", 0));
     }
     // A skipped rule says less than what the server did instead.
     let main_rule = record.decisions().min_by_key(|fired| rank(fired)).or(rules.first());
@@ -47,8 +50,11 @@ pub fn headline(record: &Record, language: Language) -> String {
             requested(action, record, language)
         }
         WorldInput::Event(Event::ClientTimeout(request)) => {
-            let line =
-                language.find("event", "patience", one(record.consequences.request.is_none()));
+            let line = language.find(
+                rows!("event"),
+                "patience",
+                one(record.consequences.request.is_none()),
+            );
             line.map(|line| Values::default().with("request", request.0).fill(line))
         }
         WorldInput::Action(action) => Some(done(action, message.as_ref(), language)),
@@ -59,7 +65,7 @@ pub fn headline(record: &Record, language: Language) -> String {
             message.as_ref().map(|message| message_fate("waits", message, language))
         }
         WorldInput::Event(Event::Sync(server)) if rules.is_empty() => {
-            let line = language.part("event", "written", 0);
+            let line = language.part(rows!("event"), "written", 0);
             Some(Values::default().with("server", server).fill(line))
         }
         WorldInput::Event(Event::RandomFault) => {
@@ -74,7 +80,7 @@ pub fn headline(record: &Record, language: Language) -> String {
             (Some((server, fired)), _) => decision_in(record, server, fired, language),
             (None, Some(message)) if server.is_none() => message_fate("unheard", message, language),
             (None, Some(message)) => message_fate("heard", message, language),
-            (None, None) => language.part("event", "nothing", 0).into(),
+            (None, None) => language.part(rows!("event"), "nothing", 0).into(),
         }
     });
 
@@ -125,7 +131,9 @@ pub fn headline_of_program(record: &Record, language: Language) -> String {
     };
     let text = id.zip(record.consequences.server).map_or_else(
         || headline(record, language),
-        |(id, server)| Values::default().with("server", server).fill(language.part("event", id, 0)),
+        |(id, server)| {
+            Values::default().with("server", server).fill(language.part(rows!("event"), id, 0))
+        },
     );
     match &record.consequences.program_error {
         Some(fault) => join([text.as_str(), &fault.message]),
@@ -142,7 +150,7 @@ fn requested(action: &Action, record: &Record, language: Language) -> Option<Str
     let (server, of_server) = server.map(|it| (it, Values::default().with("server", it)))?;
     match request.operation() {
         ClientOperation::Command(_) if waits => {
-            let line = language.part("event", "registers", 0);
+            let line = language.part(rows!("event"), "registers", 0);
             Some(of_server.with("command", &command).fill(line))
         }
         ClientOperation::Read(key, ReadMethod::ReadIndex | ReadMethod::Lease)
@@ -151,11 +159,11 @@ fn requested(action: &Action, record: &Record, language: Language) -> Option<Str
             read_at_once(server, &key, record, language)
         }
         ClientOperation::Read(_, ReadMethod::Local) => {
-            let line = language.part("event", "read-locally", 0);
+            let line = language.part(rows!("event"), "read-locally", 0);
             Some(of_server.fill(line))
         }
         ClientOperation::Watch(key) => {
-            Some(of_server.with("key", key).fill(language.part("event", "watches", 0)))
+            Some(of_server.with("key", key).fill(language.part(rows!("event"), "watches", 0)))
         }
         ClientOperation::Command(_)
         | ClientOperation::Read(..)
@@ -171,7 +179,7 @@ fn read_at_once(server: NodeId, key: &str, record: &Record, language: Language) 
         let Outcome::Read { response, .. } = outcome else { return None };
         let text = response.value_text();
         let form = if text.is_none() { "none" } else { "" };
-        let line = language.find("event", "read-answered", form)?;
+        let line = language.find(rows!("event"), "read-answered", form)?;
         Some(values.fill_with("value", text.unwrap_or_default(), line))
     })
 }
@@ -179,7 +187,7 @@ fn read_at_once(server: NodeId, key: &str, record: &Record, language: Language) 
 /// The action of a server on a client's command.
 fn served(server: NodeId, command: &str, rules: &[Fired], language: Language) -> Option<String> {
     let values = Values::default().with("server", server).with("command", command);
-    let line = |id, form| language.find("event", id, form);
+    let line = |id, form| language.find(rows!("event"), id, form);
     rules.iter().find_map(|fired| {
         if let Fired::AppendsCommand { index, .. } = fired {
             Some(values.fill_with("index", index, line("appended", "")?))
@@ -197,12 +205,16 @@ fn served(server: NodeId, command: &str, rules: &[Fired], language: Language) ->
 /// The fate of a message.
 fn message_fate(how: &str, message: &Message, language: Language) -> String {
     let values = Values::default().with("from", message.from).with("to", message.to);
-    values.with("message", message_name(message, language)).fill(language.part("event", how, 0))
+    values.with("message", message_name(message, language)).fill(language.part(
+        rows!("event"),
+        how,
+        0,
+    ))
 }
 
 /// A message in a sentence: `a heartbeat`.
 fn message_name(message: &Message, language: Language) -> &'static str {
-    language.part("message", MessageKind::from(&message.body).id(), 2)
+    language.part(rows!("message"), MessageKind::from(&message.body).id(), 2)
 }
 
 /// The text of a button that performs this action.
@@ -225,8 +237,8 @@ fn done(action: &Action, message: Option<&Message>, language: Language) -> Strin
 
 /// Several messages in flight, in words.
 fn messages(selector: MessageSelector, language: Language) -> String {
-    let line = |id| language.part("selector", id, 0);
-    let named = |kind: MessageKind| language.part("message", kind.id(), 0);
+    let line = |id| language.part(rows!("selector"), id, 0);
+    let named = |kind: MessageKind| language.part(rows!("message"), kind.id(), 0);
     match selector {
         MessageSelector::All => line("all").to_string(),
         MessageSelector::To(server) => fill(line("to"), &[("server", &server)]),
@@ -290,10 +302,12 @@ fn describe_action(
             OperandValue::Choices(bits, words) => {
                 let words =
                     words.iter().enumerate().filter(|(position, _)| bits >> position & 1 == 1);
-                let words = words.map(|(_, word)| language.part("choice", word, 0));
+                let words = words.map(|(_, word)| language.part(rows!("choice"), word, 0));
                 values.add("choices", words.collect::<Vec<_>>().join(comma(language)));
             }
-            OperandValue::Choice(word) => values.add("choice", language.part("choice", word, 0)),
+            OperandValue::Choice(word) => {
+                values.add("choice", language.part(rows!("choice"), word, 0))
+            }
             OperandValue::Client(client) => values.add("client", client),
             OperandValue::Request(request) => values.add("request", request.0),
             OperandValue::Operation(number, given) => {
@@ -308,14 +322,14 @@ fn describe_action(
     if let Some(message) = message {
         values.add("message", message_name(message, language));
     }
-    let line = row_text(language, "action", &id, one(is_one));
+    let line = row_text(language, rows!("action"), &id, one(is_one));
     values.fill(nth(line, part))
 }
 
 /// Links in a sentence: `S1 → S3`, `S1 ↔ S3`, `S1 → all`.
 #[must_use]
 pub fn links_text(links: LinkSelector, language: Language) -> String {
-    let all = language.part("selector", "links", 0);
+    let all = language.part(rows!("selector"), "links", 0);
     if links == LinkSelector::ALL {
         return all.into();
     }
@@ -346,9 +360,9 @@ pub fn explain_named(
         Some(other) if other == server => "same",
         Some(_) => "",
     };
-    let other = other.unwrap_or_else(|| language.part("property", "other", 0));
+    let other = other.unwrap_or_else(|| language.part(rows!("property"), "other", 0));
     let values = Values::default().with("server", server).with("other", other);
-    let line = nth(row_text(language, "property", property.id(), form), 2);
+    let line = nth(row_text(language, rows!("property"), property.id(), form), 2);
     values.with("term", term).with("index", index).fill(line)
 }
 

@@ -1,6 +1,7 @@
 //! Actions on whole sites in words.
 
 use crate::language::{Language, fill};
+use crate::rows;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -26,11 +27,11 @@ pub fn describe_site_action(action: &SiteAction, part: usize, language: Language
             (if groups.len() == 1 { "partition.one" } else { "partition" }, "groups", text)
         }
     };
-    fill(language.part("action", verb, part), &[(name, &value)])
+    fill(language.part(rows!("action"), verb, part), &[(name, &value)])
 }
 
 /// `home ↔ remote`, `home → all`.
 fn links_text(links: &SiteLinks, language: Language) -> String {
-    let to = links.to.as_ref().map_or(language.part("selector", "links", 0), Site::name);
+    let to = links.to.as_ref().map_or(language.part(rows!("selector"), "links", 0), Site::name);
     format!("{} {} {to}", links.from, if links.is_bidirectional { "↔" } else { "→" })
 }

@@ -3,6 +3,7 @@
 use crate::format::parse::line_keywords;
 use crate::language::Language;
 use crate::model::pin::Variable;
+use crate::rows;
 use crate::syntax::profile::Profile;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -32,9 +33,9 @@ pub fn complete(line: &str, language: Language) -> Vec<Completion> {
         ["at", _, "set", head] | ["step" | "do", "set", head] => settings(&[head], true, language),
         ["compare"] => settings(&[], false, language),
         ["compare", head] if *head != "profile" => settings(&[head], false, language),
-        ["profile"] | ["compare", "profile"] => {
-            Profile::current().map(|profile| described("profile", profile.id, language)).collect()
-        }
+        ["profile"] | ["compare", "profile"] => Profile::current()
+            .map(|profile| described(rows!("profile"), profile.id, language))
+            .collect(),
         ["pin", ..] => {
             keywords(Variable::ALL.iter().map(|variable| variable.name()).chain(["reply", "none"]))
         }
@@ -42,12 +43,12 @@ pub fn complete(line: &str, language: Language) -> Vec<Completion> {
         | ["compare", "rules", "off", ..]
         | ["at", _, "set", "rules", "off", ..] => {
             let rules = Rule::ALL.iter().filter(|rule| rule.can_be_off());
-            rules.map(|rule| described("protection", rule.id(), language)).collect()
+            rules.map(|rule| described(rows!("protection"), rule.id(), language)).collect()
         }
         ["expect", "always"] => {
             let mut completions = keywords(["all"]);
             for property in Property::ALL {
-                completions.push(described("property", property.id(), language));
+                completions.push(described(rows!("property"), property.id(), language));
             }
             completions
         }
@@ -67,14 +68,14 @@ fn keywords(words: impl IntoIterator<Item = &'static str>) -> Vec<Completion> {
 }
 
 /// A completion with the text `TABLE.WORD` of the language files as its description.
-fn described(table: &str, word: &'static str, language: Language) -> Completion {
+fn described(table: &crate::Rows, word: &'static str, language: Language) -> Completion {
     Completion { word, description: language.part(table, word, 0).into() }
 }
 
 fn verbs(language: Language) -> Vec<Completion> {
     let mut verbs = Vec::new();
     for verb in Action::verbs().filter(|verb| verb.suffix.is_none()) {
-        let description = language.part("action", &verb.id(), 3).into();
+        let description = language.part(rows!("action"), &verb.id(), 3).into();
         verbs.push(Completion { word: verb.name, description });
     }
     verbs.dedup_by_key(|verb| verb.word);
@@ -96,7 +97,8 @@ fn settings(prefix: &[&str], only_live: bool, language: Language) -> Vec<Complet
 
         // A word that several settings begin with means none of them.
         let is_whole = words.next().is_none();
-        let description = if is_whole { language.part("setting", &setting.id(), 1) } else { "" };
+        let description =
+            if is_whole { language.part(rows!("setting"), &setting.id(), 1) } else { "" };
         if completions.iter().all(|completion| completion.word != word) {
             completions.push(Completion { word, description: description.into() });
         }

@@ -12,8 +12,8 @@ pub(super) struct Fetched {
     pub(super) lines: Lines,
     /// The language's `scenarios.txt`.
     pub(super) scenarios: String,
-    /// Its translations, each with the hash of its English text.
-    pub(super) pairs: Vec<(u32, String)>,
+    /// Its translations, each after its English text.
+    pub(super) pairs: Vec<(String, String)>,
 }
 
 static FETCHED: [OnceBox<Fetched>; MAX_LANGUAGES] = [const { OnceBox::new() }; MAX_LANGUAGES];

@@ -2,6 +2,7 @@
 
 use crate::language::Language;
 use crate::language::typography::is_unspaced;
+use crate::rows;
 use core::ops::Range;
 
 /// A word of Raft. Its line `word.id` in the language files has its forms, then the sentence.
@@ -89,7 +90,7 @@ impl GlossaryTerm {
     }
 
     fn line(self, language: Language, part: usize) -> &'static str {
-        language.part("word", self.0, part)
+        language.part(rows!("word"), self.0, part)
     }
 
     /// The words that a lesson says here for the first time, after these texts.

@@ -1,10 +1,9 @@
 //! The texts of a language in the running program, and the lookup of keys.
 //!
-//! The program keeps the texts in the order of the English keys, with the start of every [`STRIDE`]-th. Of the
-//! keys it keeps only the ids of rows, which are looked up at run time.
+//! A translation has its texts in the order of the English keys, with the start of every [`STRIDE`]-th. Of the
+//! keys, the program keeps only the ids of rows, which are looked up at run time.
 //!
-//! In the page, the English table has only the rows, without those of the exercises. [`line`] attaches every other
-//! text to its [`Line`], so it goes into the download of the code that names it.
+//! An English text belongs to its [`Line`] or its [`Rows`], so it goes into the download of the code that names it.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -13,20 +12,16 @@ use alloc::vec::Vec;
 #[derive(Clone, Copy, Debug)]
 pub struct Line {
     index: usize,
-    /// The English text, if the table omits it. The second reference lets a line fit into two registers.
+    /// The English text. The second reference lets a line fit into two registers.
     english: &'static &'static str,
 }
 
 impl Line {
-    const fn at(position: usize) -> Self {
-        Self { index: position, english: &"" }
-    }
-
-    const fn index(self) -> usize {
+    pub(super) const fn index(self) -> usize {
         self.index
     }
 
-    /// The line's own copy of its English text. Empty if the table has it.
+    /// The English text.
     pub(super) const fn english(self) -> &'static str {
         self.english
     }
@@ -40,8 +35,8 @@ impl PartialEq for Line {
 
 impl Eq for Line {}
 
-// `KEYS` has the English keys, whose order all languages share. `OMITTED` has the English texts that the table
-// omits, and `IDS` the ids of the rows. Each has `COUNT` lines.
+// `KEYS` has the English keys, whose order all languages share, and `ENGLISH` their texts. Both have `COUNT`
+// elements. `KINDS` has the rows.
 include!(concat!(env!("OUT_DIR"), "/keys.rs"));
 
 /// Lines that a newline ends, and where some of them begin.
@@ -52,13 +47,10 @@ pub(super) struct Lines {
 }
 
 impl Lines {
-    pub(super) fn from(&self, first: usize) -> impl Iterator<Item = &'static str> {
-        let start = self.starts.get(first / STRIDE).map_or(usize::MAX, |start| *start as usize);
-        self.text.get(start..).unwrap_or_default().split('\n').skip(first % STRIDE)
-    }
-
-    pub(super) fn get(&self, line: Line) -> &'static str {
-        self.from(line.index()).next().unwrap_or_default()
+    pub(super) fn get(&self, position: usize) -> &'static str {
+        let start = self.starts.get(position / STRIDE).map_or(usize::MAX, |start| *start as usize);
+        let mut lines = self.text.get(start..).unwrap_or_default().split('\n');
+        lines.nth(position % STRIDE).unwrap_or_default()
     }
 
     /// The lines of a text without keys, if it has as many as English.
@@ -93,29 +85,6 @@ const fn is_same(one: &[u8], other: &[u8]) -> bool {
     at == one.len() && at == other.len()
 }
 
-/// The number of lines of a kind, which stand together.
-const fn rows(kind: &str, first: Line) -> usize {
-    let mut end = first.index();
-    while end < COUNT
-        && let Some((start, [b'.', ..])) = KEYS[end].as_bytes().split_at_checked(kind.len())
-        && is_same(start, kind.as_bytes())
-    {
-        end += 1;
-    }
-    end - first.index()
-}
-
-/// The number of lines of each kind.
-static ROWS: &[u16] = &{
-    let mut all = [0; KINDS.len()];
-    let mut position = 0;
-    while position < KINDS.len() {
-        all[position] = rows(KINDS[position].0, KINDS[position].1) as u16;
-        position += 1;
-    }
-    all
-};
-
 /// The number of slots in [`TABLE`].
 const SLOTS: usize = 2 * COUNT;
 
@@ -149,84 +118,61 @@ pub const fn line(key: &str) -> Line {
     let mut at = slot(key.as_bytes());
     while let Some(position) = (TABLE[at] as usize).checked_sub(1) {
         if is_same(KEYS[position].as_bytes(), key.as_bytes()) {
-            return Line { index: position, english: OMITTED[position] };
+            return Line { index: position, english: ENGLISH[position] };
         }
         at = (at + 1) % SLOTS;
     }
     panic!("no line of this key in languages/en")
 }
 
-/// The first key of each kind of row that is looked up at run time. The keys of a kind are
-/// adjacent.
-static KINDS: &[(&str, Line)] = &[
-    ("scene", line("scene.head")),
-    ("exercise", line("exercise.name-1")),
-    ("rule", line("rule.newer-term")),
-    ("finding", line("finding.lost-quorum")),
-    ("connection-error", line("connection-error.tls")),
-    ("date-order", line("date-order.month-first")),
-    ("assume", line("assume.one-run")),
-    ("skipped", line("skipped.name")),
-    ("both", line("both.counts-vote")),
-    ("without", line("without.up-to-date-log.grants-vote")),
-    ("change", line("change.joint")),
-    ("action", line("action.crash")),
-    ("event", line("event.refused")),
-    ("refusal", line("refusal.no-such-server")),
-    ("selector", line("selector.all")),
-    ("choice", line("choice.fine")),
-    ("message", line("message.vote-request")),
-    ("property", line("property.election-safety")),
-    ("link", line("link.too-long")),
-    ("role", line("role.down")),
-    ("edge", line("edge.starts-up")),
-    ("trigger", line("trigger.restart")),
-    ("fact", line("fact.role")),
-    ("setting", line("setting.servers")),
-    ("bounds", line("bounds.number")),
-    ("section", line("section.cluster")),
-    ("protection", line("protection.up-to-date-log")),
-    ("off", line("off.up-to-date-log")),
-    ("chapter", line("chapter.5.1")),
-    ("article", line("article.asked-twice")),
-    ("profile", line("profile.paper")),
-    ("list", line("list.all")),
-    ("metric", line("metric.messages")),
-    ("panel", line("panel.cluster")),
-    ("menu", line("menu.server")),
-    ("mark", line("mark.disk-writing")),
-    ("nothing-found", line("nothing-found.election.later")),
-    ("find-share", line("find-share.never")),
-    ("cause", line("cause.not-on-disk")),
-    ("bound", line("bound.terms")),
-    ("unread", line("unread.print")),
-    ("word", line("word.leader")),
-];
+/// The texts of one kind of thing, such as `rule`: the adjacent lines whose keys are `KIND.ID`.
+#[derive(Debug)]
+pub struct Rows {
+    pub(super) kind: &'static str,
+    /// The position of the first row among all lines.
+    pub(super) first: usize,
+    /// The ids, one on each line.
+    ids: &'static str,
+    pub(super) english: Lines,
+}
 
-/// The line of a thing `id` of this kind, in a form if that has a line of its own.
-pub(super) fn find(kind: &str, id: &str, form: &str) -> Option<Line> {
-    let ((_, first), rows) = KINDS.iter().zip(ROWS).find(|((name, _), _)| *name == kind)?;
-    let mut found = None;
-    for (position, key) in IDS.from(first.index()).take(usize::from(*rows)).enumerate() {
-        let Some(rest) = key.strip_prefix(id) else {
-            // The forms of a thing stand together.
-            if found.is_some() {
-                break;
-            }
-            continue;
-        };
-        let line = Some(Line::at(first.index() + position));
-        if rest.strip_prefix('.') == Some(form) {
-            return line;
+/// The rows of this kind. A kind that English lacks does not compile.
+#[must_use]
+pub const fn rows_of_kind(kind: &str) -> &'static Rows {
+    let mut kinds = KINDS;
+    while let [rows, others @ ..] = kinds {
+        if is_same(rows.kind.as_bytes(), kind.as_bytes()) {
+            return rows;
         }
-        if rest.is_empty() {
-            found = line;
-            if form.is_empty() {
-                break;
-            }
-        }
+        kinds = others;
     }
-    found
+    panic!("no key of this kind in languages/en")
+}
+
+impl Rows {
+    /// The position of the thing `id`, in a form if that has a row of its own.
+    pub(super) fn position(&self, id: &str, form: &str) -> Option<usize> {
+        let mut found = None;
+        for (position, key) in self.ids.split('\n').enumerate() {
+            let Some(rest) = key.strip_prefix(id) else {
+                // The forms of a thing stand together.
+                if found.is_some() {
+                    break;
+                }
+                continue;
+            };
+            if rest.strip_prefix('.') == Some(form) {
+                return Some(position);
+            }
+            if rest.is_empty() {
+                found = Some(position);
+                if form.is_empty() {
+                    break;
+                }
+            }
+        }
+        found
+    }
 }
 
 #[cfg(test)]
@@ -235,43 +181,26 @@ mod tests {
 
     #[test]
     fn no_key_occurs_twice() {
-        let twice = |(position, key): &(usize, &str)| line(key) != Line::at(*position);
+        let twice = |(position, key): &(usize, &str)| line(key).index() != *position;
         assert_eq!(KEYS.iter().copied().enumerate().find(twice), None);
     }
 
     /// A line outside the adjacent keys of its kind would never be found.
     #[test]
     fn every_line_of_a_kind_is_found_by_its_id() {
-        let (mut looked_at, mut others) = (0, alloc::vec::Vec::new());
+        let mut looked_at = 0;
         for (position, key) in KEYS.iter().copied().enumerate() {
             let Some((kind, id)) = key.split_once('.') else { continue };
-            if !KINDS.iter().any(|(name, _)| *name == kind) {
-                others.push(kind);
-                continue;
-            }
             let form =
                 ["none", "one"].into_iter().find(|form| id.ends_with(&alloc::format!(".{form}")));
             let id = form.map_or(id, |form| &id[..id.len() - form.len() - 1]);
-            assert_eq!(find(kind, id, form.unwrap_or("")), Some(Line::at(position)), "{key}");
+
+            let rows = rows_of_kind(kind);
+            let found = rows.position(id, form.unwrap_or("")).expect(key);
+            assert_eq!(rows.first + found, position, "{key}");
+            assert_eq!(rows.english.get(found), line(key).english(), "{key}");
             looked_at += 1;
         }
-        assert!(300 < looked_at);
-        others.dedup();
-        let direct = [
-            "watching",
-            "not-leader",
-            "console",
-            "ill",
-            "chapter-summary",
-            "tells",
-            "pattern",
-            "log-timeless",
-            "log-violations",
-            "outage-elections",
-            "log-warned",
-            "search-steps",
-            "witness-appends",
-        ];
-        assert_eq!(others, direct, "these are asked for by their whole names only");
+        assert!(looked_at > 300);
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! `scenario/src/language/typography.rs` has the rules for scripts without spaces: how sentences are joined and
 //! where a line may break. All languages and lessons are compiled in, except in the page, which enables the feature
-//! `fetched-texts`. There, an English text that code names is in the download of that code.
+//! `fetched-texts`. There, an English text, or a kind of rows (`rows!`), is in the download of the code that names it.
 //!
 //! A missing text cannot ship. The compiler checks each key in `text!` and `key!`, and `build.rs` that all languages
 //! have the same keys and parts, with no empty text. Texts that belong to a table row, such as a rule or an
@@ -12,8 +12,6 @@
 //! Invariant: a line that a program names is there, or the program does not compile. What rows name
 //! is looked up; a test asks for all of it in every language.
 
-#[cfg(any(feature = "fetched-texts", test))]
-pub(crate) mod anchor;
 #[cfg(feature = "fetched-texts")]
 mod fetched;
 mod fill;
@@ -28,7 +26,7 @@ mod translations;
 pub mod typography;
 
 pub use fill::fill;
-pub use lines::{Line, line};
+pub use lines::{Line, Rows, line, rows_of_kind};
 
 use alloc::boxed::Box;
 use alloc::string::String;
@@ -46,7 +44,7 @@ pub struct Language(&'static LanguageFile);
 struct LanguageFile {
     code: &'static str,
     name: &'static str,
-    /// The texts; none if they are fetched at run time.
+    /// The translated texts; none for English, or if they are fetched at run time.
     lines: Option<Lines>,
 }
 
@@ -132,9 +130,7 @@ impl Language {
     /// The text of a line.
     #[must_use]
     pub fn text(self, line: Line) -> &'static str {
-        let text = self.lines().or(Self::ENGLISH.lines()).map_or("", |lines| lines.get(line));
-        let is_english = self == Self::ENGLISH || self.lines().is_none();
-        if text.is_empty() && is_english { line.english() } else { text }
+        self.lines().map_or(line.english(), |lines| lines.get(line.index()))
     }
 
     fn lines(self) -> Option<&'static Lines> {
@@ -154,24 +150,26 @@ impl Language {
     /// The text about the thing `id` of a kind, where `form` is `none`, `one` or empty. Without a
     /// line for the form, the general one.
     #[must_use]
-    pub fn find(self, kind: &str, id: &str, form: &str) -> Option<&'static str> {
-        let text = self.text(lines::find(kind, id, form)?);
-        // Only `exercise_text` has the rows that the page's table omits.
-        if text.is_empty() { None } else { Some(text) }
+    pub fn find(self, rows: &Rows, id: &str, form: &str) -> Option<&'static str> {
+        let position = rows.position(id, form)?;
+        Some(match self.lines() {
+            Some(lines) => lines.get(rows.first + position),
+            None => rows.english.get(position),
+        })
     }
 
     /// The `part`-th part of a row's text, from 0. Parts are separated by ` | `. An unknown row gives a
     /// visible placeholder; [`Self::find`] tells whether a row exists.
     #[must_use]
-    pub fn part(self, kind: &str, id: &str, part: usize) -> &'static str {
-        nth(row_text(self, kind, id, ""), part)
+    pub fn part(self, rows: &Rows, id: &str, part: usize) -> &'static str {
+        nth(row_text(self, rows, id, ""), part)
     }
 }
 
 /// The text of a row that must exist.
 #[must_use]
-pub fn row_text(language: Language, kind: &str, id: &str, form: &str) -> &'static str {
-    language.find(kind, id, form).unwrap_or_else(|| missing_text(kind, id))
+pub fn row_text(language: Language, rows: &Rows, id: &str, form: &str) -> &'static str {
+    language.find(rows, id, form).unwrap_or_else(|| missing_text(rows.kind, id))
 }
 
 /// Fails the native tests, and otherwise returns a placeholder that the browser tests look for.
@@ -187,7 +185,7 @@ pub fn missing_text(kind: &str, id: &str) -> &'static str {
 #[cfg(feature = "fetched-texts")]
 #[must_use]
 pub fn is_installed(language: Language) -> bool {
-    language.lines().is_some()
+    language == Language::ENGLISH || language.lines().is_some()
 }
 
 /// Gives a language its texts, one on each line in the order of the English keys, and its `scenarios.txt`. True if
@@ -213,19 +211,16 @@ pub(crate) fn fetched_scenarios(language: Language) -> &'static str {
 #[cfg(feature = "fetched-texts")]
 pub(crate) fn fetched_translation(english: &str, language: Language) -> Option<&'static str> {
     let pairs = &fetched::get(language.index()?)?.pairs;
-    let key = anchor::hash(english);
-    pairs.iter().find(|(hash, _)| *hash == key).map(|(_, translation)| translation.as_str())
+    pairs
+        .iter()
+        .find(|(original, _)| original == english)
+        .map(|(_, translation)| translation.as_str())
 }
 
-/// The text `exercise.ID`. The page's table omits the English ones, so that only the exercises download them.
+/// The text `exercise.ID`.
 #[must_use]
 pub fn exercise_text(language: Language, id: &str) -> Option<&'static str> {
-    if let Some(text) = language.find("exercise", id, "") {
-        return Some(text);
-    }
-
-    let mut lines = include_str!("../languages/en/exercise.txt").lines();
-    lines.find_map(|line| line.strip_prefix("exercise.")?.strip_prefix(id)?.strip_prefix(": "))
+    language.find(crate::rows!("exercise"), id, "")
 }
 
 /// The `part`-th part of a line, from 0.
@@ -260,7 +255,16 @@ macro_rules! key {
     }};
 }
 
-/// The text of a line in a language: `say!(language, "term", term = 3)`. The compiler looks up the
+/// The [`Rows`] of a kind, such as `rule`. The compiler looks up the kind.
+#[macro_export]
+macro_rules! rows {
+    ($kind:literal) => {{
+        const ROWS: &$crate::Rows = $crate::rows_of_kind($kind);
+        ROWS
+    }};
+}
+
+/// The text of a line in a language: `text!(language, "term", term = 3)`. The compiler looks up the
 /// key.
 #[macro_export]
 macro_rules! text {

@@ -19,14 +19,9 @@ pub(crate) struct Entry {
 }
 
 impl Entry {
-    /// The part of the key after its first dot. Only rows, which are looked up at run time, have one.
-    fn id(&self) -> Option<&str> {
-        self.key.split_once('.').map(|(_, id)| id)
-    }
-
-    /// True if the page has the English text in the code that names it, and not in the table.
-    fn is_in_code(&self) -> bool {
-        self.id().is_none() || self.key.starts_with("exercise.")
+    /// The parts of the key before and after its first dot. Only rows, which are looked up at run time, have them.
+    fn kind_and_id(&self) -> Option<(&str, &str)> {
+        self.key.split_once('.')
     }
 
     /// The numbers, from 1, of the parts that have a text. Parts are separated by `|`.
@@ -90,36 +85,46 @@ pub(crate) fn check_parts(entries: &[Entry], english: &[Entry]) -> Result<(), St
 }
 
 /// The items that `lines.rs` includes.
-pub(crate) fn keys(english: &[Entry], is_fetched: bool) -> String {
+pub(crate) fn keys(english: &[Entry]) -> String {
     let count = english.len();
     let keys: Vec<&str> = english.iter().map(|entry| entry.key.as_str()).collect();
 
     // Each text is an allocation of its own, so that a constant that refers to one does not keep the others.
-    let mut omitted = String::new();
-    for entry in english {
-        let text = if is_fetched && entry.is_in_code() { entry.text.as_str() } else { "" };
-        omitted += &format!("&{text:?}, ");
-    }
-    let ids = lines(english.iter().map(|entry| entry.id().unwrap_or_default()));
+    let texts: String = english.iter().map(|entry| format!("&{:?}, ", entry.text)).collect();
 
-    format!(
+    let mut source = format!(
         "const STRIDE: usize = {STRIDE};
          const COUNT: usize = {count};
          static KEYS: [&str; COUNT] = {keys:?};
-         const OMITTED: &[&&str; COUNT] = &[{omitted}];
-         static IDS: Lines = {ids};"
-    )
+         const ENGLISH: &[&&str; COUNT] = &[{texts}];"
+    );
+    let mut kinds = String::new();
+    let mut first = 0;
+    for rows in english.chunk_by(|one, next| kind(one) == kind(next)) {
+        if let Some(kind) = kind(&rows[0]) {
+            let ids: Vec<&str> = rows.iter().filter_map(|row| Some(row.kind_and_id()?.1)).collect();
+            let ids = ids.join("\n");
+            let english = lines(rows.iter().map(|row| row.text.as_str()));
+            source += &format!(
+                "static ROWS_{first}: Rows = Rows {{ kind: {kind:?}, first: {first}, ids: {ids:?}, english: {english} }};"
+            );
+            kinds += &format!("&ROWS_{first}, ");
+        }
+        first += rows.len();
+    }
+    source + &format!("const KINDS: &[&Rows] = &[{kinds}];")
 }
 
-/// The texts of a language, as an expression of the type `Option<Lines>`.
+fn kind(entry: &Entry) -> Option<&str> {
+    entry.kind_and_id().map(|(kind, _)| kind)
+}
+
+/// The texts of a translation, as an expression of the type `Option<Lines>`. The English ones are with their keys.
 pub(crate) fn texts(code: &str, entries: &[Entry], is_fetched: bool) -> String {
-    if is_fetched && code != "en" {
+    if is_fetched || code == "en" {
         return "None".into();
     }
-    let texts = entries
-        .iter()
-        .map(|entry| if is_fetched && entry.is_in_code() { "" } else { entry.text.as_str() });
-    format!("Some({})", lines(texts))
+    format!("Some({})", lines(entries.iter().map(|entry| entry.text.as_str())))
 }
 
 /// An expression of the type `Lines`.
@@ -172,12 +177,13 @@ mod tests {
     }
 
     #[test]
-    fn the_table_of_the_page_has_only_the_english_rows() {
+    fn the_page_has_each_english_text_with_its_key_and_no_translation() {
         let english = parse("en.txt", ENGLISH).unwrap();
-        let rows = r#"Some(Lines { text: "\nSays \"yes\": once\n", starts: &[0] })"#;
-        assert_eq!(texts("en", &english, true), rows);
+        let source = keys(&english);
+        assert!(source.contains(r#"&[&"Leader", &"Says \"yes\": once", ]"#), "{source}");
+        assert!(source.contains(r#"kind: "rule", first: 1, ids: "vote""#), "{source}");
+
         assert_eq!(texts("ko", &english, true), "None");
-        assert!(keys(&english, true).contains(r#"[&"Leader", &"", ]"#));
         assert!(texts("ko", &english, false).contains("Leader"));
     }
 }

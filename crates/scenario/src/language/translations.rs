@@ -1,22 +1,26 @@
 //! The texts of a language's `scenarios.txt`, by their English text.
 
-use super::anchor;
 use super::typography::append;
+use crate::library::merge::is_in_language;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Each translation as a single line, with the hash of its English text. `scenarios` is shortened, so that each
-/// English text has one line.
-pub(super) fn pairs(scenarios: &str, code: &str) -> Vec<(u32, String)> {
-    let mut all = Vec::<(u32, String)>::new();
-    for line in scenarios.lines() {
-        let Some((_, text)) = line.split_once(' ') else { continue };
-        if !anchor::is_translated(line, code) {
-            let hash = anchor::hashes(line).map_or_else(|| anchor::hash(text), |(_, whole)| whole);
-            all.push((hash, String::new()));
-        } else if let Some(((_, translation), (_, words))) =
-            all.last_mut().zip(text.split_once(' '))
-        {
+/// Each English text and its translation, both as a single line.
+pub(super) fn pairs(scenarios: &str, code: &str) -> Vec<(String, String)> {
+    let mut all = Vec::<(String, String)>::new();
+    let mut english_keyword = None;
+    for line in scenarios.lines().filter(|line| !line.starts_with('#')) {
+        let Some((keyword, text)) = line.split_once(' ') else { continue };
+        let is_english = !is_in_language(line, code);
+        if is_english && english_keyword != Some(keyword) {
+            all.push(Default::default());
+        }
+        english_keyword = if is_english { Some(keyword) } else { None };
+
+        let Some((english, translation)) = all.last_mut() else { continue };
+        if is_english {
+            append(english, text.trim());
+        } else if let Some((_code, words)) = text.split_once(' ') {
             append(translation, words.trim());
         }
     }
@@ -25,7 +29,7 @@ pub(super) fn pairs(scenarios: &str, code: &str) -> Vec<(u32, String)> {
 
 #[cfg(test)]
 mod tests {
-    use super::{anchor, pairs};
+    use super::pairs;
     use crate::{Choice, Language, corpus, lessons};
 
     #[test]
@@ -37,8 +41,7 @@ mod tests {
         extern crate std;
         let (folder, code) = (env!("CARGO_MANIFEST_DIR"), language.code());
         let file = alloc::format!("{folder}/src/languages/{code}/scenarios.txt");
-        let all =
-            pairs(&anchor::shorten(&std::fs::read_to_string(file).expect("a file"), code), code);
+        let all = pairs(&std::fs::read_to_string(file).expect("a file"), code);
         let examples =
             raft::Rule::ALL.iter().filter_map(|it| corpus::parse(corpus::run_without(*it)?));
         let mut count = 0;
@@ -57,8 +60,7 @@ mod tests {
             }
             for text in texts.into_iter().filter(|it| it.get(language).is_some()) {
                 let expected = [Language::ENGLISH, language].map(|it| text.read(it));
-                let key = anchor::hash(expected[0]);
-                assert!(all.iter().any(|it| (it.0, &*it.1) == (key, expected[1])), "{expected:?}");
+                assert!(all.iter().any(|it| [&it.0, &it.1] == expected), "{expected:?}");
                 count += 1;
             }
         }

@@ -1,6 +1,5 @@
 //! The insertion of a language's `scenarios.txt` into a built-in scenario. `build.rs` uses this file too.
 
-use super::anchor;
 use alloc::string::String;
 
 /// Returns the scenario with the lines of the language `code`, or as it is if that has none for it.
@@ -8,7 +7,7 @@ use alloc::string::String;
 /// # Errors
 /// The English line that the translations name and the scenario lacks.
 pub(crate) fn merge<'a>(text: &str, code: &str, translations: &'a str) -> Result<String, &'a str> {
-    let is_translated = |line: &str| anchor::is_translated(line, code);
+    let is_translated = |line: &str| is_in_language(line, code);
     let title = text.lines().find(|line| line.starts_with("title "));
     let is_in_scenario =
         |line: &&str| Some(*line) == title || is_translated(line) || !line.starts_with("title ");
@@ -23,11 +22,7 @@ pub(crate) fn merge<'a>(text: &str, code: &str, translations: &'a str) -> Result
         }
 
         let mut copied = rest.by_ref().inspect(|english| merged.push_str(english));
-        let is_found = match anchor::hashes(line) {
-            Some((last, _)) => copied.any(|english| anchor::hash(english) == last),
-            None => copied.any(|english| english.trim_end() == line),
-        };
-        if !is_found {
+        if !copied.any(|english| english.trim_end() == line) {
             return Err(line);
         }
     }
@@ -35,27 +30,14 @@ pub(crate) fn merge<'a>(text: &str, code: &str, translations: &'a str) -> Result
     Ok(merged)
 }
 
+/// True if a line is in the language with this code.
+pub(crate) fn is_in_language(line: &str, code: &str) -> bool {
+    line.split(' ').nth(1).map(|word| word.trim_end_matches(':')) == Some(code)
+}
+
 #[cfg(test)]
 mod tests {
-    extern crate std;
-    use super::{anchor, merge};
-    use alloc::format;
-
-    #[test]
-    fn the_shortened_translations_give_the_same_scenarios() {
-        let root = env!("CARGO_MANIFEST_DIR");
-        let folders = ["lessons", "puzzles", "corpus/rules", "corpus/liveness", "corpus/flow"];
-        let files = folders.map(|folder| std::fs::read_dir(format!("{root}/{folder}")).unwrap());
-        for path in files.into_iter().flatten().map(|entry| entry.unwrap().path()) {
-            let Ok(text) = std::fs::read_to_string(&path) else { continue };
-            for code in crate::Language::ALL[1..].iter().map(|language| language.code()) {
-                let file = format!("{root}/src/languages/{code}/scenarios.txt");
-                let full = std::fs::read_to_string(file).unwrap();
-                let short = anchor::shorten(&full, code);
-                assert_eq!(merge(&text, code, &short), merge(&text, code, &full), "{path:?}");
-            }
-        }
-    }
+    use super::merge;
 
     #[test]
     fn a_translation_follows_its_english_line_and_an_outdated_one_is_an_error() {

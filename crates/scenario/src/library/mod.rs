@@ -5,9 +5,6 @@ pub mod corpus;
 pub(crate) mod fetched;
 pub mod lessons;
 #[cfg(any(feature = "fetched-texts", test))]
-mod merge;
+pub(crate) mod merge;
 pub(crate) mod puzzles;
 pub(crate) mod template;
-
-#[cfg(any(feature = "fetched-texts", test))]
-use crate::language::anchor;

@@ -7,7 +7,7 @@ use crate::model::expect::{self, Fact};
 use crate::syntax::error::ParseError;
 use crate::syntax::value;
 use crate::syntax::words::Words;
-use crate::text;
+use crate::{rows, text};
 use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -88,7 +88,7 @@ impl Condition {
                 text!(
                     language,
                     "condition-violated",
-                    property = language.part("property", property.id(), 0)
+                    property = language.part(rows!("property"), property.id(), 0)
                 )
             }
             Self::Fact(fact) => fact_text(fact, language),
@@ -101,7 +101,7 @@ fn fact_text(fact: &Fact, language: Language) -> String {
     let name = |server: &NodeId| server_name(*server, language);
     match fact {
         Fact::HasRole { server, role: role_kind, term } => {
-            let role = language.part("role", role_kind.id(), 0);
+            let role = language.part(rows!("role"), role_kind.id(), 0);
             let text = text!(language, "condition-role", server = name(server), role = role);
             match term {
                 Some(term) => [text, text!(language, "term", term = term)].join(", "),

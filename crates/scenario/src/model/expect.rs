@@ -4,6 +4,7 @@ use crate::language::Language;
 use crate::language::phrase::phrase;
 use crate::model::cost::Cost;
 use crate::model::detail::{self, ServerFact};
+use crate::rows;
 use crate::syntax::error::ParseError;
 use crate::syntax::time::read_time;
 use crate::syntax::value;
@@ -239,7 +240,7 @@ pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Claim, Pa
 /// Reads a property, by its id or by its English name on the page. None, without reading, if the words name none.
 fn property(words: &mut Words<'_>) -> Option<Property> {
     for &property in Property::ALL {
-        let name = Language::ENGLISH.part("property", property.id(), 0);
+        let name = Language::ENGLISH.part(rows!("property"), property.id(), 0);
         for spelling in [property.id(), name, &name.replace(' ', "-")] {
             let mut ahead = words.clone();
             if spelling.split(' ').all(|word| ahead.take(word)) {

@@ -1,7 +1,7 @@
 //! Percent-decoding of the parts of an address.
 
 use alloc::string::String;
-use alloc::vec::Vec;
+use percent_encoding::percent_decode_str;
 
 /// Decodes a name or a value of a query, in which `+` is a space.
 #[must_use]
@@ -12,28 +12,5 @@ pub fn decoded(text: &str) -> String {
 /// Text with its `%xx` decoded. Anything else stays unchanged.
 #[must_use]
 pub fn unescaped(text: &str) -> String {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.as_bytes();
-    while let [first, after @ ..] = rest {
-        if let [b'%', high, low, after_escape @ ..] = rest
-            && let Some(high) = hex_digit(*high)
-            && let Some(low) = hex_digit(*low)
-        {
-            bytes.push(high << 4 | low);
-            rest = after_escape;
-        } else {
-            bytes.push(*first);
-            rest = after;
-        }
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
-}
-
-const fn hex_digit(byte: u8) -> Option<u8> {
-    match byte {
-        b'0'..=b'9' => Some(byte - b'0'),
-        b'a'..=b'f' => Some(byte - b'a' + 10),
-        b'A'..=b'F' => Some(byte - b'A' + 10),
-        _ => None,
-    }
+    percent_decode_str(text).decode_utf8_lossy().into_owned()
 }

@@ -237,7 +237,7 @@ impl<'a> Words<'a> {
         if error.correction().is_some() {
             return Err(error);
         }
-        let typed = word.text.to_lowercase();
+        let typed = word.text.to_ascii_lowercase();
         let near =
             names().filter(|name| is_typo(name, &typed)).min_by_key(|name| distance(name, &typed));
         Err(match near {

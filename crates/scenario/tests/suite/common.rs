@@ -3,6 +3,8 @@
 #![allow(clippy::unwrap_used, reason = "the servers made here are servers")]
 
 use raft::{Index, NodeId, NodeSet, RequestId, Rule, Term};
+use rand_xoshiro::SplitMix64;
+use rand_xoshiro::rand_core::{Rng, SeedableRng};
 use scenario::{
     Answer, Change, Choice, Claim, Comparison, Condition, Cost, Expectation, Fact, Goal, GoalLine,
     Language, LessonParts, Metric, Moment, Profile, Question, RequestResult, Scenario, SourceLine,
@@ -16,14 +18,15 @@ use sim::{
 };
 
 /// SplitMix64: the same numbers on every machine.
-pub(crate) struct Chance(pub(crate) u64);
+pub(crate) struct Chance(SplitMix64);
 
 impl Chance {
+    pub(crate) fn new(seed: u64) -> Self {
+        Self(SplitMix64::seed_from_u64(seed))
+    }
+
     pub(crate) fn next(&mut self) -> u64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let word = (self.0 ^ self.0 >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        let word = (word ^ word >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);
-        word ^ word >> 31
+        self.0.next_u64()
     }
 
     pub(crate) fn below(&mut self, end: u64) -> u64 {
@@ -260,7 +263,7 @@ fn text(chance: &mut Chance) -> String {
 
 /// Any scenario that a text can say.
 pub(crate) fn scenario(seed: u64) -> Scenario {
-    let mut chance = Chance(seed);
+    let mut chance = Chance::new(seed);
     let settings = settings(&mut chance);
     let script = Script { settings, seed: chance.next(), actions: Vec::new() };
     let mut scenario = Scenario { script, ..Scenario::default() };
@@ -380,7 +383,7 @@ fn comparison(chance: &mut Chance) -> Option<Comparison> {
 /// The actions of the user in a session: `count` actions, about one per second, at multiples of `grain`
 /// microseconds. Four of ten are puts of short keys and values.
 pub(crate) fn session(seed: u64, count: usize, grain: u64) -> Script {
-    let mut chance = Chance(seed);
+    let mut chance = Chance::new(seed);
     let servers = 5;
     let mut script = Script { seed: chance.below(10_000), ..Script::default() };
     let (mut at, mut down, mut cut, mut value) = (400_000, Vec::new(), false, 0);

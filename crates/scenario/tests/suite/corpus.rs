@@ -3,7 +3,7 @@
 
 use crate::common::english;
 use raft::{Fired, Rule, RuleSet};
-use scenario::{Claim, Language, Scenario, check, corpus, parse, print};
+use scenario::{Claim, Language, Scenario, check, corpus, parse, print, rows};
 use sim::{Property, Run, Step, Timeline, Violation};
 
 fn runs() -> impl Iterator<Item = (Rule, Scenario)> {
@@ -28,7 +28,7 @@ fn without_the_rule_what_the_run_expects_is_so() {
         // The file has the name of what the rule keeps, in every language.
         for language in Language::ALL.iter().copied() {
             let (title, keeps) =
-                (scenario.title.get(language), language.part("protection", rule.id(), 0));
+                (scenario.title.get(language), language.part(rows!("protection"), rule.id(), 0));
             assert!(title.is_some_and(|title| title.ends_with(keeps)), "{}: {title:?}", rule.id());
         }
     }

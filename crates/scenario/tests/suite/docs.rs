@@ -2,7 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use raft::{Index, NodeId, NodeSet, Rule};
-use scenario::{Fact, Language, Profile, action_text, setting};
+use scenario::{Fact, Language, Profile, action_text, rows, setting};
 use sim::{
     Action, Bounds, Duration, MessageId, MessageKind, MessageSelector, Mutability, OperandKind,
     Property, Setting, SettingValue,
@@ -47,8 +47,8 @@ fn said(value: SettingValue, of: &Setting) -> String {
 fn settings() -> String {
     let seed = ["`seed 7`", "0", "a number below 2^64", "", "determines every random choice"];
     let rows = Setting::ALL.iter().map(|row| {
-        let description = Language::ENGLISH.part("setting", &row.id(), 1).to_owned();
-        let refers = Language::ENGLISH.part("setting", &row.id(), 2);
+        let description = Language::ENGLISH.part(rows!("setting"), &row.id(), 1).to_owned();
+        let refers = Language::ENGLISH.part(rows!("setting"), &row.id(), 2);
         let description =
             if refers.is_empty() { description } else { format!("{description} ({refers})") };
         let live = if row.mutability == Mutability::Live { "yes" } else { "" };
@@ -149,7 +149,7 @@ fn act(verb: &Verb) -> Action {
 
 fn verbs() -> String {
     let rows = Action::verbs().map(|verb| {
-        let does = Language::ENGLISH.part("action", &verb.id(), 3).to_owned();
+        let does = Language::ENGLISH.part(rows!("action"), &verb.id(), 3).to_owned();
         vec![code(&action_text(&act(verb))), does]
     });
     table(&["Action", "Effect"], rows)
@@ -158,7 +158,7 @@ fn verbs() -> String {
 fn facts() -> String {
     let facts = Fact::examples();
     let rows = facts.chunk_by(|one, other| one.id() == other.id()).map(|forms| {
-        let description = Language::ENGLISH.part("fact", forms[0].id(), 0).to_owned();
+        let description = Language::ENGLISH.part(rows!("fact"), forms[0].id(), 0).to_owned();
         let forms: Vec<String> = forms.iter().map(|it| code(&it.to_string())).collect();
         vec![forms.join(", "), description]
     });
@@ -167,7 +167,7 @@ fn facts() -> String {
 
 fn properties() -> String {
     let rows = Property::ALL.iter().map(|property| {
-        let text = Language::ENGLISH.part("property", property.id(), 3).to_owned();
+        let text = Language::ENGLISH.part(rows!("property"), property.id(), 3).to_owned();
         vec![code(property.id()), text]
     });
     table(&["Property", "Definition"], rows)
@@ -239,7 +239,8 @@ fn weights() -> String {
 
 fn rules() -> String {
     let rows = Rule::ALL.iter().map(|rule| {
-        let off = if rule.can_be_off() { Language::ENGLISH.part("off", rule.id(), 0) } else { "" };
+        let off =
+            if rule.can_be_off() { Language::ENGLISH.part(rows!("off"), rule.id(), 0) } else { "" };
         let property = rule.property().map_or("", raft::Guarantee::id);
         vec![
             (*rule as u64).to_string(),

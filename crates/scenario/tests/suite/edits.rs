@@ -143,7 +143,7 @@ mod random;
 #[test]
 fn random_edits_among_all_other_faults_replay_from_text_and_link() {
     for seed in 0..test_scale::count(300) {
-        let dice = &mut random::Dice(seed);
+        let dice = &mut random::Dice::new(seed);
         let mut timeline = sim::Timeline::new(sim::Script { seed, ..Scenario::default().script });
         let verbs: Vec<_> = sim::Action::verbs().collect();
         for count in 0..50 {

@@ -90,11 +90,11 @@ fn any_other_line_gets_the_form_that_works_and_no_guess() {
 
 #[test]
 fn a_text_is_never_called_a_damaged_link() {
-    assert!(open(b"raft-scenario: 1\nservers: 3\n").is_ok());
+    assert!(open("raft-scenario: 1\nservers: 3\n").is_ok());
     for text in ["cluster of three\nkill one", "# Notes\nabout nothing", "nodes = 3\nkill = 1\n"] {
-        assert!(matches!(open(text.as_bytes()), Err(OpenError::Scenario(_))), "{text}");
+        assert!(matches!(open(text), Err(OpenError::Scenario(_))), "{text}");
     }
-    assert!(matches!(open(b"BAAAAAAA\nAAAA"), Err(OpenError::Link(_))));
+    assert!(matches!(open("BAAAAAAA\nAAAA"), Err(OpenError::Link(_))));
 }
 
 #[test]

@@ -46,7 +46,7 @@ fn each(
     make: impl Fn(&mut Chance) -> String,
     read: impl Fn(&str) -> Option<Script>,
 ) {
-    let mut chance = Chance(seed);
+    let mut chance = Chance::new(seed);
     let mut tally = Tally::default();
     for number in 0..test_scale::count(ROUNDS) {
         let hostile = make(&mut chance);

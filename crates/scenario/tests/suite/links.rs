@@ -175,7 +175,7 @@ impl Seen {
 #[test]
 #[ignore = "slow"]
 fn hostile_texts_give_links_or_errors() {
-    let mut chance = Chance(7);
+    let mut chance = Chance::new(7);
     let mut server = Seen::default();
     let good: Vec<_> = (0..64).map(|seed| link_of(crate::common::scenario(seed).script)).collect();
     let good: Vec<_> = good.iter().map(|link| opened(&link::encode(link).unwrap())).collect();

@@ -6,7 +6,7 @@ use scenario::{OpenError, OpenedRun, RunSource, open, parse};
 use sim::{Script, Time};
 
 fn run(text: &str) -> RunSource {
-    open(text.as_bytes()).unwrap_or_else(|error| panic!("{text}: {error:?}")).run
+    open(text).unwrap_or_else(|error| panic!("{text}: {error:?}")).run
 }
 
 fn lesson(name: &str) -> RunSource {
@@ -45,8 +45,7 @@ fn an_address_opens_the_same_run_with_its_signs_encoded() {
 
 #[test]
 fn what_is_shown_besides_is_distinguished() {
-    let OpenedRun { run, view_options: shown, .. } =
-        open(b"lesson/stale-read%3BS1%3Blogs").unwrap();
+    let OpenedRun { run, view_options: shown, .. } = open("lesson/stale-read%3BS1%3Blogs").unwrap();
     assert_eq!((run, shown), (lesson("stale-read"), vec!["S1".to_owned(), "logs".to_owned()]));
 }
 
@@ -76,11 +75,8 @@ fn a_text_opens_from_a_file_and_from_an_address() {
     ] {
         assert_eq!(run(&text), scenario, "{text}");
     }
-    let units = TEXT.encode_utf16().flat_map(u16::to_le_bytes);
-    let file: Vec<u8> = [0xff, 0xfe].into_iter().chain(units).collect();
-    assert_eq!(open(&file).unwrap().run, scenario);
     // Without its first line it is still a scenario, and that line is what is wrong.
-    let Err(OpenError::Scenario(errors)) = open(b"at 1s crash S1\n") else { panic!("no error") };
+    let Err(OpenError::Scenario(errors)) = open("at 1s crash S1\n") else { panic!("no error") };
     assert_eq!(errors.first.column, 1);
 }
 
@@ -114,7 +110,7 @@ fn a_link_is_restored_where_a_program_cut_its_last_sign_or_broke_its_line() {
 
 #[test]
 fn what_cannot_be_opened_says_why() {
-    let why = |text: &str| open(text.as_bytes()).unwrap_err().text(scenario::Language::ENGLISH);
+    let why = |text: &str| open(text).unwrap_err().text(scenario::Language::ENGLISH);
     assert_eq!(why("lesson/none"), "There is no lesson “none”.");
     assert_eq!(
         why("servers=many"),
@@ -125,7 +121,7 @@ fn what_cannot_be_opened_says_why() {
         "line 2, column 9: expected a number, found \"many\". Further errors: 1."
     );
     let (text, _) = linked(7);
-    let damaged = open(text.replacen('A', "B", 1).as_bytes());
+    let damaged = open(&text.replacen('A', "B", 1));
     assert!(matches!(damaged, Err(OpenError::Link(LinkError::Typo | LinkError::NewerFormat(_)))));
     assert_eq!(parse("raft-scenario 1\nat 1s heal").unwrap().script.actions[0].at, Time::ms(1_000));
 }
@@ -137,19 +133,15 @@ fn a_link_ends_where_a_korean_or_chinese_sentence_continues() {
     let shared = ShareLink { script, moment, engine: sim::ENGINE_VERSION, digest: 0, lesson: None };
     let shared = link::encode(&shared).unwrap();
     for address in [&shared, "lesson/snapshots", "lesson/snapshots;step.2", "servers=3&seed=7"] {
-        let expected = open(address.as_bytes()).unwrap();
+        let expected = open(address).unwrap();
         for rest in
             ["。", "，然后", "）", "…", "**", "**에서", ")请看", "에서", "%EC%97%90%EC%84%9C"]
         {
-            assert_eq!(
-                open(format!("{address}{rest}").as_bytes()).unwrap(),
-                expected,
-                "{address}{rest}"
-            );
+            assert_eq!(open(&format!("{address}{rest}")).unwrap(), expected, "{address}{rest}");
         }
     }
-    assert!(open(format!("{}에서", &shared[..shared.len() - 3]).as_bytes()).is_err());
+    assert!(open(&format!("{}에서", &shared[..shared.len() - 3])).is_err());
     for unclear in ["latency=10ms到20ms", "servers=3＆seed=7", "servers=에서"] {
-        assert!(open(unclear.as_bytes()).is_err(), "{unclear}");
+        assert!(open(unclear).is_err(), "{unclear}");
     }
 }

@@ -89,7 +89,7 @@ fn every_game_of_a_built_in_puzzle_has_its_digest_of_revision_zero() {
 
         for seed in 0..test_scale::count(300) {
             let [mut old, mut new] = games.clone();
-            let mut chance = crate::common::Chance(seed);
+            let mut chance = crate::common::Chance::new(seed);
             while !old.offered().is_empty() && old.turns.len() < 8 {
                 let next = chance.of(&old.offered());
                 old.play(next).unwrap();

@@ -91,9 +91,9 @@ fn every_row_has_its_line_in_every_language() {
     keys.extend(Fact::examples().iter().map(|fact| ("fact", fact.id().to_owned())));
     keys.extend(Property::ALL.iter().map(|property| ("property", property.id().to_owned())));
     for (kind, id) in keys {
-        let english = Language::ENGLISH.find(kind, &id, "").expect(&id);
+        let english = Language::ENGLISH.find(scenario::rows_of_kind(kind), &id, "").expect(&id);
         for language in Language::ALL.iter().copied() {
-            let line = language.find(kind, &id, "").expect(&id);
+            let line = language.find(scenario::rows_of_kind(kind), &id, "").expect(&id);
             let signs = |line: &str| [" | ", " -> ", " = "].map(|sign| line.matches(sign).count());
             assert_eq!(signs(line), signs(english), "{kind}.{id} in {}", language.code());
             let unknown: Vec<_> = names(line).difference(&names(english)).cloned().collect();
@@ -247,7 +247,7 @@ fn every_language_has_the_parts_and_values_of_the_english_scene_and_exercise_tex
     assert!(200 < keys.len());
     for (kind, id) in keys {
         let form = |language: Language| {
-            let text = language.find(kind, id, "").expect("a text");
+            let text = language.find(scenario::rows_of_kind(kind), id, "").expect("a text");
             (text.split(" | ").count(), names(text))
         };
         for language in Language::ALL {

@@ -448,7 +448,7 @@ fn every_limit_is_an_error_that_names_it() {
 #[test]
 #[ignore = "slow"]
 fn no_text_makes_the_parser_panic() {
-    let mut chance = Chance(11);
+    let mut chance = Chance::new(11);
     let (mut read, mut wrong) = (0, 0);
     for round in 0..test_scale::count(5_000) {
         let mut text: Vec<char> = print(&crate::common::scenario(round % 200)).chars().collect();

@@ -45,7 +45,7 @@ struct Opening {
 }
 
 impl Generator {
-    pub(crate) const fn new(spec: SearchSpec, seed: u64) -> Self {
+    pub(crate) fn new(spec: SearchSpec, seed: u64) -> Self {
         let rng = Rng::new(seed);
         let reached = RuleCoverage::NONE;
         Self {
@@ -61,7 +61,7 @@ impl Generator {
     }
 
     /// Continues with other random values.
-    pub(crate) const fn reseed(&mut self, seed: u64) {
+    pub(crate) fn reseed(&mut self, seed: u64) {
         self.rng = Rng::new(seed);
     }
 

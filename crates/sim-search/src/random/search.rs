@@ -44,7 +44,7 @@ pub enum Phase {
 impl Search {
     /// A search that has done nothing yet.
     #[must_use]
-    pub const fn new(mut spec: SearchSpec, seed: u64) -> Self {
+    pub fn new(mut spec: SearchSpec, seed: u64) -> Self {
         // The search needs messages and timers that happen by themselves.
         spec.settings.manual = false;
         let generator = Generator::new(spec, seed);

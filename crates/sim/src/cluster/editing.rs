@@ -93,7 +93,8 @@ impl Cluster {
         self.edits.past.push(PastEdit { record: self.record_number, time: self.now, edit, old });
         match edit.target {
             EditTarget::Message(id) => {
-                let mut message = self.flight(id).expect("the edit is allowed").message.clone();
+                let flight = self.queue.messages.find(id).expect("the edit is allowed");
+                let mut message = flight.message.clone();
                 consequences.message = Some(message.clone());
                 edit.apply_to(&mut message);
                 self.queue.messages.replace(id, &message);

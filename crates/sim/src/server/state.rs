@@ -39,6 +39,10 @@ pub struct Server {
 
 /// Up or down.
 #[derive(Clone, Debug)]
+#[allow(
+    clippy::large_enum_variant,
+    reason = "servers are mostly up, and a box would slow each step"
+)]
 pub enum Status {
     /// The server runs, with the state that a crash removes besides the node's.
     Up(Running),

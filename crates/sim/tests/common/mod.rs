@@ -5,6 +5,8 @@
 pub(crate) mod histories;
 
 use raft::{NodeId, NodeSet};
+use rand_xoshiro::SplitMix64;
+use rand_xoshiro::rand_core::{Rng, SeedableRng};
 use sim::{
     Action, ClientAction, Command, Duration, DurationRange, Edit, EditTarget, Field, LikelyServer,
     LinkAction, LinkSelector, MessageAction, MessageId, MessageSelector, OperandKind, OperandValue,
@@ -14,15 +16,15 @@ use sim::{
 use std::fmt::Write;
 
 /// Dice that fall the same way every time.
-pub(crate) struct Dice(pub(crate) u64);
+pub(crate) struct Dice(SplitMix64);
 
 impl Dice {
+    pub(crate) fn new(seed: u64) -> Self {
+        Self(SplitMix64::seed_from_u64(seed))
+    }
+
     fn word(&mut self) -> u64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mut word = self.0;
-        word = (word ^ (word >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        word = (word ^ (word >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        word ^ (word >> 31)
+        self.0.next_u64()
     }
 
     /// A number less than `bound`.
@@ -264,7 +266,7 @@ fn random_groups(servers: u8, dice: &mut Dice) -> Vec<NodeSet> {
 /// A timeline in which the user did something now and then up to `end`, at any moment or right
 /// after a record, while other things of the same microsecond had yet to happen.
 pub(crate) fn lived(settings: Settings, seed: u64, end: Time, actions: u64) -> Timeline {
-    let dice = &mut Dice(seed);
+    let dice = &mut Dice::new(seed);
     let mut timeline = Timeline::new(Script { settings, seed, actions: vec![] });
     for count in 0..actions {
         timeline.seek(timeline.now().max(Time(end.0 * (count + 1) / (actions + 1))));
@@ -328,7 +330,7 @@ pub(crate) fn with_real_mechanisms(mut settings: Settings, seed: u64) -> Setting
     if seed % 3 != 2 {
         return settings;
     }
-    let dice = &mut Dice(!seed);
+    let dice = &mut Dice::new(!seed);
     settings.raft.variants.polling = dice.below(3) > 0;
     settings.raft.variants.fast_step_down = dice.below(3) > 0;
     settings.disk_blocking = dice.below(3) > 0;

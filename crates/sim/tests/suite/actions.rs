@@ -281,7 +281,7 @@ fn goes_on_alike(mut one: World, mut other: World, records: usize) -> bool {
 fn an_action_is_refused_where_the_world_does_not_allow_it_and_then_changes_nothing() {
     let (mut refusals, mut done) = (BTreeMap::new(), 0);
     for seed in 1..=test_scale::count(50) {
-        let dice = &mut Dice(seed);
+        let dice = &mut Dice::new(seed);
         let servers = dice.one_of(&[1, 2, 3, 5]);
         let mut world = World::new(Settings { servers, ..Settings::default() }, seed);
         for value in 0..80 {
@@ -327,7 +327,7 @@ fn a_crash_loses_exactly_what_was_not_synced() {
     let settings = Settings { servers: 3, disk_sync, ..Settings::default() };
     let mut lost = 0;
     for seed in 1..=20 {
-        let dice = &mut Dice(seed);
+        let dice = &mut Dice::new(seed);
         let mut script = Script { settings, seed, actions: vec![] };
         for count in 0..200 {
             script.insert(act(300 + dice.below(2_000), ask(LEADER, put("x", count))));

@@ -40,7 +40,7 @@ fn an_added_action_changes_nothing_before_it() {
         };
         let script = lived(settings, seed, END, 20).branch().script().clone();
         let before = records(&script);
-        let dice = &mut Dice(seed);
+        let dice = &mut Dice::new(seed);
         for value in 0..4 {
             let at = Time(dice.below(END.0));
             let mut run = Run::new(&script);

@@ -151,7 +151,7 @@ fn remaining_stall(world: &World) -> Option<Property> {
 fn a_stall_is_reported_if_and_only_if_waiting_does_not_end_it() {
     let mut verdicts: BTreeMap<Option<Property>, u64> = BTreeMap::new();
     for seed in 0..test_scale::count(400).max(100) {
-        let dice = &mut Dice(seed);
+        let dice = &mut Dice::new(seed);
         let mut trial = Trial::new(seed, dice);
         for value in 0..8 {
             trial.inject(dice, value);

@@ -284,7 +284,7 @@ fn storm(seed: u64, servers: NodeSet) -> (Run, Script) {
     let user_servers = Some(UserServers { program: &Small, servers });
     let settings = Settings { user_servers, ..Settings::default() };
     let mut script = Script { seed, settings, ..Script::default() };
-    let mut dice = Dice(seed);
+    let mut dice = Dice::new(seed);
     for turn in 0..20 {
         let (at, one) = (400 + 150 * turn, crate::common::server(1 + dice.below(5) as u8));
         let next: sim::Action = match dice.below(4) {

@@ -34,7 +34,7 @@ fn stored(world: &World, id: NodeId) -> BTreeSet<String> {
 
 /// A cluster after random faults. Each write has a key of its own.
 fn after_faults(seed: u64) -> Timeline {
-    let mut dice = Dice(seed);
+    let mut dice = Dice::new(seed);
     let mut settings = Settings { servers: dice.one_of(&[3, 4, 5]), ..Settings::default() };
     settings.raft.snapshot_every = dice.one_of(&[0, 0, 3]);
     settings.batch_wait = Duration::ms(dice.one_of(&[0, 0, 4]));

@@ -11,7 +11,7 @@ use sim::{
 
 /// A run in which each write appends one letter to a key of its own, among faults under which Raft is safe.
 fn random_run(seed: u64) -> Timeline {
-    let dice = &mut Dice(seed);
+    let dice = &mut Dice::new(seed);
     let mut settings = Settings { servers: dice.one_of(&[3, 5]), ..Settings::default() };
     settings.clients.timeout = Duration::ms(dice.one_of(&[25, 100, 300]));
     settings.clients.retries = 4;

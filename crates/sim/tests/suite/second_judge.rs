@@ -118,7 +118,7 @@ fn logs(world: &World) -> String {
 
 /// Plays a random run, and compares both verdicts after every record. Returns the last.
 fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
-    let dice = &mut Dice(seed);
+    let dice = &mut Dice::new(seed);
     let mut script = Script {
         settings: crate::common::with_real_mechanisms(settings(dice), seed),
         seed,
@@ -234,7 +234,7 @@ fn edits_among_all_other_faults_are_judged_alike() {
 fn renumbering_the_servers_of_an_initial_state_changes_no_verdict() {
     let mut seen = BTreeSet::new();
     for seed in 0..500 {
-        let mut rows = initial_rows(&mut Dice(seed), 3);
+        let mut rows = initial_rows(&mut Dice::new(seed), 3);
         let mut verdicts = BTreeSet::new();
         for swap in 0..6 {
             rows.swap(swap % 2, 2);

@@ -188,7 +188,7 @@ struct Storm {
 }
 
 fn storm(seed: u64) -> Tally {
-    let dice = &mut Dice(seed);
+    let dice = &mut Dice::new(seed);
     let script =
         Script { settings: with_real_mechanisms(settings(dice), seed), seed, actions: vec![] };
     let (run, committed) = (Run::new(&script), vec![]);

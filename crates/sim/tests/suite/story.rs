@@ -123,7 +123,7 @@ pub(crate) fn random_run(seed: u64) -> Timeline {
 }
 
 pub(crate) fn random_run_with(seed: u64, adjust: impl Fn(&mut Settings)) -> Timeline {
-    let dice = &mut Dice(seed);
+    let dice = &mut Dice::new(seed);
     let mut settings = Settings { servers: dice.one_of(&[1, 3, 3, 5, 5]), ..Settings::default() };
     settings.raft.paxos = seed % 8 == 1;
     if seed % 8 == 2 {

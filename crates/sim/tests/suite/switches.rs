@@ -37,7 +37,7 @@ fn no_combination_of_switches_panics_or_hangs() {
     let verbs: Vec<_> = Action::verbs().collect();
     let mut decided = RuleSet::NONE;
     for seed in 0..test_scale::count(3_000).max(300) {
-        let dice = &mut Dice(seed);
+        let dice = &mut Dice::new(seed);
         let script = Script { settings: settings(seed, dice), seed, actions: Vec::new() };
         let mut timeline = Timeline::new(script);
         for count in 0..80 {

@@ -72,7 +72,7 @@ fn seeking_a_time_shows_what_playing_to_it_shows() {
         for seed in 1..=3 {
             let mut timeline = lived(settings, seed, END, 30);
             let reference = Reference::of(&timeline);
-            let dice = &mut Dice(seed);
+            let dice = &mut Dice::new(seed);
             for _ in 0..25 {
                 let position = dice.below(reference.last()) as usize;
                 let at_a_record = reference.moments[position].0.0;
@@ -92,7 +92,7 @@ fn seeking_a_record_shows_what_playing_to_it_shows() {
         for seed in 1..=3 {
             let mut timeline = lived(settings, seed, END, 30);
             let reference = Reference::of(&timeline);
-            let dice = &mut Dice(seed);
+            let dice = &mut Dice::new(seed);
             for _ in 0..25 {
                 let number = dice.below(reference.last() + 1);
                 timeline.seek_record(number);
@@ -132,7 +132,7 @@ fn seeking_a_moment_shows_what_was_seen_there() {
         let mut timeline = lived(settings, 6, END, 30);
         let mut other = Timeline::new(timeline.branch().script().clone());
         let reference = Reference::of(&timeline);
-        let dice = &mut Dice(6);
+        let dice = &mut Dice::new(6);
         for _ in 0..25 {
             match dice.below(3) {
                 0 => timeline.seek(Time(dice.below(END.0))),
@@ -160,7 +160,7 @@ fn a_step_back_undoes_a_step_forward() {
     for settings in settings() {
         let mut timeline = lived(settings, 5, END, 30);
         let reference = Reference::of(&timeline);
-        let dice = &mut Dice(5);
+        let dice = &mut Dice::new(5);
         for _ in 0..10 {
             let number = dice.below(reference.last() - 5);
             timeline.seek_record(number);
@@ -183,7 +183,7 @@ fn a_step_back_undoes_a_step_forward() {
 #[test]
 fn a_branch_is_what_its_script_says() {
     for (settings, seed) in settings().into_iter().zip(1..) {
-        let dice = &mut Dice(seed);
+        let dice = &mut Dice::new(seed);
         let mut timeline = lived(settings, seed, Time::ms(600), 10);
         let mut seen: Vec<BTreeMap<u64, Digest>> = vec![BTreeMap::new()];
         for value in 0..120 {
@@ -227,7 +227,7 @@ fn a_branch_is_what_its_script_says() {
 #[test]
 fn a_branch_remembers_what_a_fresh_run_of_its_script_remembers() {
     for (settings, seed) in settings().into_iter().zip(1..) {
-        let dice = &mut Dice(seed);
+        let dice = &mut Dice::new(seed);
         let mut timeline = lived(settings, seed, Time::ms(1_000), 20);
         for value in 0..12 {
             timeline.seek_record(dice.below(timeline.record()));
@@ -272,7 +272,7 @@ fn acting_in_the_past_starts_a_branch_and_keeps_the_old_one() {
         let (digest, end) = (timeline.world().digest(), timeline.now());
         timeline.seek(Time::ms(1_000));
         let (now, record) = (timeline.now(), timeline.record());
-        let action = do_something(timeline.world(), &mut Dice(3), 0);
+        let action = do_something(timeline.world(), &mut Dice::new(3), 0);
         timeline.act(action).expect("the world allowed it");
         assert_eq!((timeline.current(), timeline.now()), (BranchId(1), now));
         assert_eq!(timeline.branch().parent(), Some((BranchId(0), now, record)));
@@ -298,7 +298,7 @@ fn acting_at_the_end_goes_on_with_the_branch() {
     let mut timeline = lived(Settings::default(), 1, END, 10);
     let actions = timeline.branch().script().actions.len();
     timeline.seek(timeline.now() + Duration::ms(1));
-    let action = do_something(timeline.world(), &mut Dice(1), 0);
+    let action = do_something(timeline.world(), &mut Dice::new(1), 0);
     timeline.act(action.clone()).expect("the world allowed it");
     assert_eq!(timeline.branches().len(), 1);
     assert_eq!(timeline.branch().script().actions.len(), actions + 1);
@@ -316,14 +316,14 @@ fn an_action_that_is_not_taken_changes_nothing() {
     assert_eq!(timeline.branches().len(), 1);
     for _ in 1..Timeline::MAX_BRANCHES {
         timeline.seek(Time::ms(1_000));
-        let action = do_something(timeline.world(), &mut Dice(1), 0);
+        let action = do_something(timeline.world(), &mut Dice::new(1), 0);
         timeline.act(action).expect("the world allowed it");
         timeline.step_forward();
     }
     timeline.switch(BranchId(0));
     timeline.seek(Time::ms(1_000));
     let script = timeline.branch().script().clone();
-    let action = do_something(timeline.world(), &mut Dice(1), 0);
+    let action = do_something(timeline.world(), &mut Dice::new(1), 0);
     assert_eq!(timeline.act(action), Err(ActionError::TooManyBranches));
     assert_eq!(timeline.branches().len(), Timeline::MAX_BRANCHES);
     assert_eq!((view(timeline.world()), timeline.branch().script()), (before, &script));
@@ -471,7 +471,7 @@ fn a_flight_ends_where_its_message_did() {
 #[test]
 fn a_timeline_that_was_kept_comes_back_with_every_branch() {
     for seed in 0..20 {
-        let mut dice = Dice(seed + 1);
+        let mut dice = Dice::new(seed + 1);
         let mut timeline = Timeline::new(Script { seed, ..Script::default() });
         for value in 0..40 {
             let end = timeline.branch().end().0;
@@ -512,7 +512,7 @@ fn of_a_run_that_is_too_long_to_be_played_again_as_much_comes_back_as_there_is_t
 #[test]
 fn what_is_remembered_is_found_as_if_all_of_it_were_walked() {
     for seed in 0..12 {
-        let mut dice = Dice(seed + 77);
+        let mut dice = Dice::new(seed + 77);
         let mut timeline = Timeline::new(Script { seed, ..Script::default() });
         for value in 0..30 {
             timeline.seek(Time(timeline.branch().end().0 + dice.below(400_000)));

@@ -4,7 +4,8 @@ use crate::measure::Part;
 use crate::page::Profile;
 use crate::screenshots::Screenshots;
 use crate::test::{Request, Step};
-use crate::{public_url, site};
+use crate::{Outcome, public_url, site};
+use anyhow::{anyhow, bail};
 
 /// The default port of the page.
 const DEFAULT_PORT: u16 = 8080;
@@ -44,7 +45,7 @@ pub(crate) enum Command {
 }
 
 impl Command {
-    pub(crate) fn parse(mut words: impl Iterator<Item = String>) -> Result<Command, String> {
+    pub(crate) fn parse(mut words: impl Iterator<Item = String>) -> Outcome<Command> {
         let Some(word) = words.next() else { return Ok(Command::Help) };
         let rest: Vec<String> = words.collect();
         match word.as_str() {
@@ -57,7 +58,7 @@ impl Command {
             }
             "check-tag" => match &rest[..] {
                 [tag] => Ok(Command::CheckTag(tag.clone())),
-                _ => Err("expected one tag after check-tag, such as v0.1.0".to_owned()),
+                _ => Err(anyhow!("expected one tag after check-tag, such as v0.1.0")),
             },
             "install" => nothing_more("install", &rest).map(|()| Command::Install),
             "sites" => nothing_more("sites", &rest).map(|()| Command::Sites),
@@ -68,7 +69,7 @@ impl Command {
             "serve" => serve(&rest),
             "test" => Request::parse(&rest).map(Command::Test),
             "measure" => named(&rest, "a part", Part::ALL, Part::name).map(Command::Measure),
-            found => Err(format!(
+            found => Err(anyhow!(
                 "expected help, setup, build, package, package-program, check-tag, install, sites, screenshots, styles, offline, cycles, serve, test or measure, found {found:?}"
             )),
         }
@@ -131,23 +132,23 @@ Environment:
     text
 }
 
-fn nothing_more(command: &str, rest: &[String]) -> Result<(), String> {
+fn nothing_more(command: &str, rest: &[String]) -> Outcome {
     match rest.first() {
         None => Ok(()),
-        Some(found) => Err(format!("expected nothing after {command}, found {found:?}")),
+        Some(found) => Err(anyhow!("expected nothing after {command}, found {found:?}")),
     }
 }
 
-fn screenshots(rest: &[String]) -> Result<Screenshots, String> {
+fn screenshots(rest: &[String]) -> Outcome<Screenshots> {
     match rest {
         [] => Ok(Screenshots::Docs),
         [flag] if flag == "--diff" => Ok(Screenshots::Diff),
         [flag] if flag == "--accept" => Ok(Screenshots::Accept),
-        found => Err(format!("expected --diff or --accept, found {:?}", found.join(" "))),
+        found => Err(anyhow!("expected --diff or --accept, found {:?}", found.join(" "))),
     }
 }
 
-fn serve(rest: &[String]) -> Result<Command, String> {
+fn serve(rest: &[String]) -> Outcome<Command> {
     let mut port = DEFAULT_PORT;
     let mut profile = Profile::Development;
     let mut url = None;
@@ -166,19 +167,17 @@ fn serve(rest: &[String]) -> Result<Command, String> {
             "--port" => port = parse_port(value)?,
             "--url" => url = Some(public_url::parse_option(value)?),
             _ => {
-                return Err(format!(
-                    "expected --port N, --url ADDRESS or --release, found {word:?}"
-                ));
+                bail!("expected --port N, --url ADDRESS or --release, found {word:?}");
             }
         }
     }
     Ok(Command::Serve { port, profile, url })
 }
 
-fn parse_port(value: &str) -> Result<u16, String> {
+fn parse_port(value: &str) -> Outcome<u16> {
     match value.parse() {
         Ok(port) if port > 0 => Ok(port),
-        Ok(_) | Err(_) => Err(format!("expected a port from 1 to 65535, found {value:?}")),
+        Ok(_) | Err(_) => Err(anyhow!("expected a port from 1 to 65535, found {value:?}")),
     }
 }
 
@@ -188,10 +187,10 @@ fn named<T: Copy>(
     what: &str,
     all: &[T],
     name: fn(T) -> &'static str,
-) -> Result<Vec<T>, String> {
+) -> Outcome<Vec<T>> {
     let names: Vec<&str> = all.iter().map(|&one| name(one)).collect();
     if let Some(found) = rest.iter().find(|word| !names.contains(&word.as_str())) {
-        return Err(format!("expected {what} ({}), found {found:?}", names.join(", ")));
+        bail!("expected {what} ({}), found {found:?}", names.join(", "));
     }
     let wanted = |one: &T| rest.is_empty() || rest.iter().any(|word| word == name(*one));
     Ok(all.iter().copied().filter(wanted).collect())
@@ -201,45 +200,55 @@ fn named<T: Copy>(
 mod tests {
     use super::*;
 
-    fn parse(line: &str) -> Result<Command, String> {
+    fn parse(line: &str) -> Outcome<Command> {
         Command::parse(line.split_whitespace().map(String::from))
     }
 
     #[test]
     fn no_word_asks_for_help() {
-        assert_eq!(parse(""), Ok(Command::Help));
+        assert_eq!(parse("").unwrap(), Command::Help);
     }
 
     #[test]
     fn a_port_is_given_in_either_way_or_not_at_all() {
-        let serve = |port, profile| Ok(Command::Serve { port, profile, url: None });
-        assert_eq!(parse("serve"), serve(8080, Profile::Development));
-        assert_eq!(parse("serve --port 9000"), serve(9000, Profile::Development));
-        assert_eq!(parse("serve --port=9000 --release"), serve(9000, Profile::Release));
+        let serve = |port, profile| Command::Serve { port, profile, url: None };
+        assert_eq!(parse("serve").unwrap(), serve(8080, Profile::Development));
+        assert_eq!(parse("serve --port 9000").unwrap(), serve(9000, Profile::Development));
+        assert_eq!(parse("serve --port=9000 --release").unwrap(), serve(9000, Profile::Release));
     }
 
     #[test]
     fn what_is_no_port_is_refused_with_what_was_found() {
         for line in ["serve --port 0", "serve --port 65536", "serve --port=x"] {
-            let why = parse(line).unwrap_err();
-            assert!(why.starts_with("expected a port from 1 to 65535, found"), "{why}");
+            let why = parse(line).unwrap_err().to_string();
+            assert!(why.starts_with("expected a port from 1 to 65535, found"), "{why:#}");
         }
-        assert!(parse("serve 80").unwrap_err().ends_with("or --release, found \"80\""));
+        assert!(parse("serve 80").unwrap_err().to_string().ends_with("or --release, found \"80\""));
     }
 
     #[test]
     fn serve_takes_the_public_address() {
         let url = Some("https://a.example/r/".to_owned());
         let expected = Command::Serve { port: 81, profile: Profile::Development, url };
-        assert_eq!(parse("serve --url https://a.example/r --port=81"), Ok(expected));
-        assert!(parse("serve --url").unwrap_err().starts_with("--url: expected the address"));
+        assert_eq!(parse("serve --url https://a.example/r --port=81").unwrap(), expected);
+        assert!(
+            parse("serve --url")
+                .unwrap_err()
+                .to_string()
+                .starts_with("--url: expected the address")
+        );
     }
 
     #[test]
     fn an_unknown_word_is_refused_with_the_words_there_are() {
-        assert!(parse("screenshots --dif").unwrap_err().starts_with("expected --diff or --accept"));
-        assert!(parse("tset").unwrap_err().ends_with("found \"tset\""));
-        assert!(parse("build fast").unwrap_err().ends_with("found \"fast\""));
+        assert!(
+            parse("screenshots --dif")
+                .unwrap_err()
+                .to_string()
+                .starts_with("expected --diff or --accept")
+        );
+        assert!(parse("tset").unwrap_err().to_string().ends_with("found \"tset\""));
+        assert!(parse("build fast").unwrap_err().to_string().ends_with("found \"fast\""));
     }
 
     #[test]

@@ -3,11 +3,12 @@
 //! runs before the first paint, by their checksums.
 
 use crate::{Outcome, minify, offline};
+use anyhow::Context;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use fs_err as fs;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
-use std::fs;
 
 /// The attributes and classes that scripts give the page before the program starts.
 const SET_BY_SCRIPTS: [&str; 6] =
@@ -22,16 +23,13 @@ const SCRIPTS: &str = "script-src 'self'";
 pub(crate) fn write() -> Outcome {
     let stage = offline::stage()?;
     let page = stage.join("index.html");
-    let describe_error = |error: std::io::Error| format!("{}: {error}", page.display());
-    let text = fs::read_to_string(&page).map_err(describe_error)?;
+    let text = fs::read_to_string(&page)?;
     let link = text.split_inclusive('>').find(|tag| tag.contains("rel=\"stylesheet\""));
-    let link = link.map(str::trim_start).ok_or("index.html names no styles")?;
+    let link = link.map(str::trim_start).context("index.html names no styles")?;
     let file = link.split("href=\"./").nth(1).and_then(|rest| rest.split('"').next());
-    let file = stage.join(file.ok_or("the styles of index.html are no file beside it")?);
-    let styles =
-        fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))?;
-    fs::write(&page, minify::markup(&with_first(&text, link, &styles, minify::script)?))
-        .map_err(describe_error)
+    let file = stage.join(file.context("the styles of index.html are no file beside it")?);
+    let styles = fs::read_to_string(&file)?;
+    Ok(fs::write(&page, minify::markup(&with_first(&text, link, &styles, minify::script)?))?)
 }
 
 /// The page with its first styles in the place of the link, which moves behind the markup.
@@ -41,10 +39,10 @@ fn with_first(
     styles: &str,
     minify: fn(&str) -> Outcome<String>,
 ) -> Outcome<String> {
-    let (head, body) = page.split_once("<body>").ok_or("index.html has no <body>")?;
+    let (head, body) = page.split_once("<body>").context("index.html has no <body>")?;
     let first = needed(styles, &Markup::of(body));
-    let (before, script) = head.split_once("<script>").ok_or("index.html has no script")?;
-    let (script, after) = script.split_once("</script>").ok_or("index.html has no script")?;
+    let (before, script) = head.split_once("<script>").context("index.html has no script")?;
+    let (script, after) = script.split_once("</script>").context("index.html has no script")?;
     let script = minify(script)?;
     let head = format!("{before}<script>{script}</script>{after}");
     let allowed = |policy: &str, text: &str| {
@@ -54,7 +52,7 @@ fn with_first(
     let head = head.replace(STYLES, &allowed(STYLES, &first));
     let head = head.replace(SCRIPTS, &allowed(SCRIPTS, &script));
     // Behind the script, since a browser reads on only when it has the styles.
-    let end = body.rfind("</body>").ok_or("index.html has no </body>")?;
+    let end = body.rfind("</body>").context("index.html has no </body>")?;
     let (body, end) = body.split_at(end);
     Ok(format!("{head}<body>{body}  {link}\n  {end}"))
 }

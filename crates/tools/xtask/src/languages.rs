@@ -1,7 +1,8 @@
 //! The language folders in `crates/scenario/src/languages`, as the build reads them.
 
 use crate::{Outcome, project};
-use std::fs;
+use anyhow::Context;
+use fs_err as fs;
 use std::path::PathBuf;
 
 fn folder() -> PathBuf {
@@ -10,8 +11,7 @@ fn folder() -> PathBuf {
 
 /// The codes of all languages, sorted.
 pub(crate) fn codes() -> Outcome<Vec<String>> {
-    let entries =
-        fs::read_dir(folder()).map_err(|error| format!("{}: {error}", folder().display()))?;
+    let entries = fs::read_dir(folder())?;
     let mut codes: Vec<String> =
         entries.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
     codes.sort();
@@ -21,7 +21,7 @@ pub(crate) fn codes() -> Outcome<Vec<String>> {
 /// The contents of one file of a language.
 pub(crate) fn read(code: &str, file: &str) -> Outcome<String> {
     let path = folder().join(code).join(file);
-    fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))
+    Ok(fs::read_to_string(&path)?)
 }
 
 /// The texts of a language without their keys, one on each line, as the page fetches them.
@@ -36,5 +36,5 @@ pub(crate) fn texts(code: &str) -> Outcome<String> {
 pub(crate) fn text(code: &str, key: &str) -> Outcome<String> {
     let scene = read(code, "scene.txt")?;
     let text = scene.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(": "));
-    text.map(str::to_owned).ok_or(format!("expected {key} in {code}/scene.txt"))
+    text.map(str::to_owned).context(format!("expected {key} in {code}/scene.txt"))
 }

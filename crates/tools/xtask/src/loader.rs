@@ -1,8 +1,9 @@
 //! The data files of the page, with the tools' styles, the lessons and each language, and the texts of the loader.
 
-use crate::{Outcome, anchor, languages, offline, project, split, styles};
+use crate::{Outcome, languages, offline, project, split, styles};
+use anyhow::{anyhow, bail};
+use fs_err as fs;
 use serde_json::{Map, Value};
-use std::fs;
 
 /// Writes the data files, and the English texts into the loader.
 pub(crate) fn write() -> Outcome {
@@ -15,13 +16,10 @@ pub(crate) fn write() -> Outcome {
     let library = lessons.iter().map(|(name, text)| format!("\n#lesson {name}\n{text}"));
     add("lessons", "lessons.txt", &library.collect::<String>())?;
     for code in languages::codes()? {
-        let scenarios = if code == "en" {
-            String::new()
-        } else {
-            anchor::shorten(&languages::read(&code, "scenarios.txt")?, &code)
-        };
+        let scenarios =
+            if code == "en" { String::new() } else { languages::read(&code, "scenarios.txt")? };
         let own = serde_json::from_str(&languages::read(&code, "loader.json")?);
-        let mut own: Value = own.map_err(|error| format!("{code}/loader.json: {error}"))?;
+        let mut own: Value = own.map_err(|error| anyhow!("{code}/loader.json: {error}"))?;
         let titles =
             lessons.iter().map(|(name, text)| (name.clone(), title(text, &scenarios, &code)));
         own["titles"] = titles.collect();
@@ -44,8 +42,7 @@ pub(crate) fn write() -> Outcome {
 
 /// Writes a stylesheet into the script that adopts it.
 fn include_style(script: &str, file: &str) -> Outcome {
-    let style = fs::read_to_string(project::root().join(file))
-        .map_err(|error| format!("{file}: {error}"))?;
+    let style = fs::read_to_string(project::root().join(file))?;
     let style = Value::from(crate::minify::styles(&style)?);
     fill(script, "const STYLE = '';", &format!("const STYLE = {style};"))
 }
@@ -71,31 +68,29 @@ fn list_languages() -> Outcome {
 /// Replaces a placeholder in a file of the page.
 fn fill(file: &str, placeholder: &str, contents: &str) -> Outcome {
     let file = offline::stage()?.join(file);
-    let failed = |error: std::io::Error| format!("{}: {error}", file.display());
-    let text = fs::read_to_string(&file).map_err(failed)?;
+    let text = fs::read_to_string(&file)?;
     if !text.contains(placeholder) {
-        return Err(format!("expected {placeholder} in {}", file.display()));
+        bail!("expected {placeholder} in {}", file.display());
     }
-    fs::write(&file, text.replace(placeholder, contents)).map_err(failed)
+    Ok(fs::write(&file, text.replace(placeholder, contents))?)
 }
 
 /// Writes a file of a download, under a name that changes with its contents.
 fn add(download: &str, ending: &str, text: &str) -> Outcome {
     let name = format!("raft-playground-{:08x}_{ending}", offline::checksum(text.as_bytes()));
-    fs::write(offline::stage()?.join(&name), text).map_err(|error| format!("{name}: {error}"))?;
+    fs::write(offline::stage()?.join(&name), text)?;
     split::list_download(download, &name)
 }
 
 /// The name and the English text of each lesson, sorted.
 fn lessons() -> Outcome<Vec<(String, String)>> {
     let folder = project::root().join("crates/scenario/lessons");
-    let failed = |error: std::io::Error| format!("{}: {error}", folder.display());
     let mut lessons = Vec::new();
-    for entry in fs::read_dir(&folder).map_err(failed)? {
-        let path = entry.map_err(failed)?.path();
+    for entry in fs::read_dir(&folder)? {
+        let path = entry?.path();
         if path.extension().is_some_and(|it| it == "raft") {
             let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-            lessons.push((name, fs::read_to_string(&path).map_err(failed)?));
+            lessons.push((name, fs::read_to_string(&path)?));
         }
     }
     lessons.sort();
@@ -116,12 +111,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_short_form_keeps_each_translation_and_each_title() {
-        let full = "# a\ntitle Who?\ntitle ko 누가?\n\nnote One\nnote two\nnote ko 하나\n";
-        let scenarios = anchor::shorten(full, "ko");
-        assert_eq!(scenarios, "title Who?\ntitle ko 누가?\nnote One\nnote two\nnote ko 하나\n");
+    fn a_title_is_translated_if_the_language_has_it() {
+        let scenarios = "# a\ntitle Who?\ntitle ko 누가?\n\nnote One\nnote two\nnote ko 하나\n";
         assert_eq!(
-            ["title Who?", "title Why?"].map(|it| title(it, &scenarios, "ko")),
+            ["title Who?", "title Why?"].map(|it| title(it, scenarios, "ko")),
             ["누가?", "Why?"]
         );
     }

@@ -9,9 +9,8 @@ use std::path::Path;
 pub(crate) fn acquire(name: &str, waiting: &str) -> Outcome<File> {
     let folder = project::root().join("target");
     let path = folder.join(format!("{name}.lock"));
-    let file =
-        fs::create_dir_all(folder).and_then(|()| acquire_at(&path, || report::note(waiting)));
-    file.map_err(|error| format!("{}: {error}", path.display()))
+    fs::create_dir_all(folder)?;
+    Ok(acquire_at(&path, || report::note(waiting))?)
 }
 
 fn acquire_at(path: &Path, on_wait: impl FnOnce()) -> io::Result<File> {
@@ -33,7 +32,8 @@ mod tests {
 
     #[test]
     fn a_wait_is_reported_only_while_another_holds_the_lock() {
-        let path = std::env::temp_dir().join(format!("xtask-lock-{}", std::process::id()));
+        let temporary = tempfile::tempdir().unwrap();
+        let path = temporary.path().join("lock");
         let mut holder = Some(acquire_at(&path, || panic!("the lock is free")).unwrap());
 
         acquire_at(&path, || holder = None).unwrap();

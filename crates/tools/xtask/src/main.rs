@@ -3,11 +3,6 @@
 //! Invariant: what is there is used as it is; only what is missing is fetched, and that is said.
 //! Invariant: no tool is written into the repository; tools live in a cache folder of the user.
 
-extern crate alloc;
-
-#[path = "../../../scenario/src/language/anchor.rs"]
-#[allow(dead_code, reason = "xtask only writes the short form")]
-mod anchor;
 mod command;
 mod cycles;
 mod first_paint;
@@ -21,7 +16,6 @@ mod notices;
 mod offline;
 mod package;
 mod page;
-mod parallel;
 mod project;
 mod public_url;
 mod report;
@@ -43,7 +37,7 @@ use command::Command;
 use std::process::ExitCode;
 
 /// The result of an operation that can fail. The error is a sentence for the user who started it.
-type Outcome<T = ()> = Result<T, String>;
+type Outcome<T = ()> = anyhow::Result<T>;
 
 fn main() -> ExitCode {
     if let Some(code) = setup::stand_in::play(std::env::args_os()) {

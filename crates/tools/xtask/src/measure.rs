@@ -2,9 +2,10 @@
 
 use crate::page::{self, Profile};
 use crate::run::{self, cargo};
-use crate::{Outcome, project, report, setup, site, workspace};
+use crate::{Outcome, package, project, report, setup, site, workspace};
+use anyhow::anyhow;
+use fs_err as fs;
 use std::ffi::OsStr;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
@@ -18,6 +19,8 @@ pub(crate) enum Part {
     Development,
     /// The cost of figures in a page, beside Mermaid's.
     Embeds,
+    /// The cost of ten times the input, in the CLI, the npm engine and the page.
+    Growth,
     /// The benchmarks of the crates.
     Benches,
     /// The same work done by other people's Raft, side by side.
@@ -32,6 +35,7 @@ impl Part {
         Part::Page,
         Part::Development,
         Part::Embeds,
+        Part::Growth,
         Part::Benches,
         Part::Peers,
         Part::Etcd,
@@ -43,6 +47,7 @@ impl Part {
             Part::Page => "page",
             Part::Development => "development",
             Part::Embeds => "embeds",
+            Part::Growth => "growth",
             Part::Benches => "benches",
             Part::Peers => "peers",
             Part::Etcd => "etcd",
@@ -55,6 +60,7 @@ impl Part {
             Part::Page => "web/tests/measure.mjs in Chromium",
             Part::Development => "frames and searches of `serve` beside the release page",
             Part::Embeds => "1 and 10 figures beside Mermaid, on a slow connection",
+            Part::Growth => "ten times the input in the CLI, the engine and the page",
             Part::Benches => "cargo bench of every crate that has one",
             Part::Peers => "the same work in other people's Raft",
             Part::Etcd => "30 failovers of a real etcd beside the simulator's",
@@ -67,6 +73,7 @@ impl Part {
             Part::Page => in_page(),
             Part::Development => development(),
             Part::Embeds => embeds(),
+            Part::Growth => growth(),
             Part::Benches => benches(),
             Part::Peers => peers(),
             Part::Etcd => etcd(),
@@ -90,7 +97,7 @@ pub(crate) fn measure(parts: &[Part]) -> Outcome {
         }
         report::note(&format!("took {}", report::duration(start.elapsed())));
     }
-    if failures.is_empty() { Ok(()) } else { Err(format!("not measured: {}", failures.join(", "))) }
+    if failures.is_empty() { Ok(()) } else { Err(anyhow!("not measured: {}", failures.join(", "))) }
 }
 
 fn sizes() -> Outcome {
@@ -114,6 +121,13 @@ fn development() -> Outcome {
 fn embeds() -> Outcome {
     run::succeed(&mut cargo(&["build", "--release", "--package", "raft-lab"]))?;
     in_chromium("measure-embeds.mjs", &[])
+}
+
+fn growth() -> Outcome {
+    run::succeed(&mut cargo(&["build", "--release", "--package", "raft-lab"]))?;
+    package::compile_modules()?;
+    package::engine()?;
+    in_chromium("measure-growth.mjs", &[])
 }
 
 fn in_chromium(script: &str, arguments: &[PathBuf]) -> Outcome {

@@ -1,9 +1,10 @@
 //! `licenses.txt` of a built package: our licence, and those of the crates that it links.
 
 use crate::{Outcome, project, run};
+use anyhow::Context;
+use fs_err as fs;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The lowercase prefixes of file names that hold a licence or a notice.
@@ -24,7 +25,7 @@ pub(crate) fn write(package: &str, target: &str, folder: &Path) -> Outcome {
     let ours = read(&project::root().join("LICENSE.md"))?;
     let text = format!("{ours}\n{}", render(&dependencies(package, target)?));
     let file = folder.join("licenses.txt");
-    fs::write(&file, text).map_err(|error| format!("{}: {error}", file.display()))
+    Ok(fs::write(&file, text)?)
 }
 
 /// The linked crates, without those that only run at build time.
@@ -38,13 +39,12 @@ fn dependencies(package: &str, target: &str) -> Outcome<Vec<Dependency>> {
         .collect();
     let mut metadata = run::cargo(&["metadata", "--format-version", "1"]);
     let metadata = run::answer(metadata.args(["--filter-platform", target]))?;
-    let metadata: Value =
-        serde_json::from_str(&metadata).map_err(|error| format!("cargo metadata: {error}"))?;
+    let metadata: Value = serde_json::from_str(&metadata).context("cargo metadata")?;
     let mut all = Vec::new();
     for (name, version) in linked {
         let mut packages = metadata["packages"].as_array().into_iter().flatten();
         let found = packages.find(|it| it["name"] == name && it["version"] == version);
-        let found = found.ok_or(format!("cargo metadata lacks {name} {version}"))?;
+        let found = found.context(format!("cargo metadata lacks {name} {version}"))?;
         if found["source"].is_null() {
             continue;
         }
@@ -75,7 +75,7 @@ fn license_files(folder: &Path, depth: u8) -> Vec<PathBuf> {
 }
 
 fn read(file: &Path) -> Outcome<String> {
-    let bytes = fs::read(file).map_err(|error| format!("{}: {error}", file.display()))?;
+    let bytes = fs::read(file)?;
     Ok(String::from_utf8_lossy(&bytes).replace("\r\n", "\n"))
 }
 

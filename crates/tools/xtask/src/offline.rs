@@ -2,7 +2,9 @@
 //! build (`Trunk.toml`).
 
 use crate::{Outcome, project};
-use std::fs;
+use anyhow::Context;
+use fs_err as fs;
+use sha2::{Digest, Sha256};
 use std::path::{Path, PathBuf};
 
 /// The variable with that folder.
@@ -17,7 +19,7 @@ const COPY: &str = "index.htm";
 
 /// The folder in which Trunk assembles a build.
 pub(crate) fn stage() -> Outcome<PathBuf> {
-    let stage = std::env::var_os(STAGE).ok_or(format!("{STAGE} is not set; Trunk sets it"))?;
+    let stage = std::env::var_os(STAGE).context(format!("{STAGE} is not set; Trunk sets it"))?;
     Ok(stage.into())
 }
 
@@ -26,10 +28,9 @@ pub(crate) fn write(minify: fn(&str) -> Outcome<String>) -> Outcome {
     let stage = stage()?;
     // `embed.js` loads this copy from hosts that redirect both `raft/` and `raft/index.html` to `raft`.
     let copy = fs::copy(stage.join("index.html"), stage.join(COPY));
-    copy.map_err(|error| format!("index.htm: {error}"))?;
+    copy?;
     let source = project::root().join("web/worker.js");
-    let program =
-        fs::read_to_string(&source).map_err(|error| format!("{}: {error}", source.display()))?;
+    let program = fs::read_to_string(&source)?;
 
     let script = if std::env::var_os(IN_DEVELOPMENT).is_some() {
         format!("const VERSION = '';\nconst FILES = undefined;\n{program}")
@@ -37,17 +38,16 @@ pub(crate) fn write(minify: fn(&str) -> Outcome<String>) -> Outcome {
         list(Path::new(&stage), &program)? + &minify(&program)?
     };
     let worker = Path::new(&stage).join("worker.js");
-    fs::write(&worker, script).map_err(|error| format!("{}: {error}", worker.display()))
+    Ok(fs::write(&worker, script)?)
 }
 
 fn list(folder: &Path, program: &str) -> Outcome<String> {
-    let describe_error = |error: std::io::Error| format!("{}: {error}", folder.display());
     let mut files = Vec::new();
-    for entry in fs::read_dir(folder).map_err(describe_error)? {
-        let entry = entry.map_err(describe_error)?;
+    for entry in fs::read_dir(folder)? {
+        let entry = entry?;
         let name = entry.file_name().to_string_lossy().into_owned();
         if name != COPY && !NOT_CACHED.iter().any(|start| name.starts_with(start)) {
-            files.push((name, fs::read(entry.path()).map_err(describe_error)?));
+            files.push((name, fs::read(entry.path())?));
         }
     }
     files.sort();
@@ -66,9 +66,10 @@ fn list(folder: &Path, program: &str) -> Outcome<String> {
     Ok(format!("const VERSION = '{version:08x}';\nconst FILES = {{\n{lines}}};\n"))
 }
 
-/// FNV-1a of 32 bits, as the worker computes it.
+/// The first 32 bits of SHA-256, as the worker computes them.
 pub(crate) fn checksum(bytes: &[u8]) -> u32 {
-    bytes.iter().fold(0x811c_9dc5, |sum, byte| (sum ^ u32::from(*byte)).wrapping_mul(0x0100_0193))
+    let digest = Sha256::digest(bytes);
+    u32::from_be_bytes([digest[0], digest[1], digest[2], digest[3]])
 }
 
 #[cfg(test)]
@@ -77,25 +78,23 @@ mod tests {
 
     #[test]
     fn the_sum_is_that_of_the_published_examples() {
-        assert_eq!(checksum(b""), 0x811c_9dc5);
-        assert_eq!(checksum(b"a"), 0xe40c_292c);
-        assert_eq!(checksum(b"foobar"), 0xbf9c_f968);
+        assert_eq!(checksum(b""), 0xe3b0_c442);
+        assert_eq!(checksum(b"abc"), 0xba78_16bf);
     }
 
     #[test]
     fn the_list_has_every_file_and_changes_with_each() {
-        let folder = std::env::temp_dir().join(format!("raft-offline-{}", std::process::id()));
-        fs::create_dir_all(&folder).unwrap();
+        let temporary = tempfile::tempdir().unwrap();
+        let folder = temporary.path().to_owned();
         fs::write(folder.join("a.js"), "a").unwrap();
         fs::write(folder.join("worker.js"), "it").unwrap();
         let first = list(&folder, "program").unwrap();
-        assert!(first.contains("  'a.js': [1, 3826002220],\n"), "{first}");
+        assert!(first.contains("  'a.js': [1, 3398926610],\n"), "{first}");
         assert!(!first.contains("'worker.js'"), "{first}");
         fs::write(folder.join("a.js"), "b").unwrap();
         assert_ne!(first.lines().next(), list(&folder, "program").unwrap().lines().next());
         fs::write(folder.join("a.js"), "a").unwrap();
         assert_ne!(first.lines().next(), list(&folder, "another").unwrap().lines().next());
         assert_eq!(first, list(&folder, "program").unwrap());
-        fs::remove_dir_all(&folder).unwrap();
     }
 }

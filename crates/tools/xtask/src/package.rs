@@ -3,7 +3,8 @@
 
 use crate::page::{self, Profile};
 use crate::{Outcome, notices, project, report, run, setup, site};
-use std::fs;
+use anyhow::{Context, anyhow, bail};
+use fs_err as fs;
 use std::path::{Path, PathBuf};
 use std::{env, thread};
 
@@ -27,9 +28,9 @@ pub(crate) fn build() -> Outcome {
 pub(crate) fn check_tag(tag: &str) -> Outcome {
     let expected = concat!("v", env!("CARGO_PKG_VERSION"));
     if tag != expected {
-        return Err(format!(
+        bail!(
             "expected the tag {expected}, found {tag:?}: change the version in Cargo.toml, or the tag"
-        ));
+        );
     }
     report::note(&format!("the tag {tag} matches the version"));
     Ok(())
@@ -38,9 +39,7 @@ pub(crate) fn check_tag(tag: &str) -> Outcome {
 /// Builds all packages, with the page that is in `dist/`.
 pub(crate) fn from_dist() -> Outcome {
     if !project::dist().join("manual/index.html").is_file() {
-        return Err(
-            "expected the website in dist/, found none: run `cargo xtask build` first".into()
-        );
+        bail!("expected the website in dist/, found none: run `cargo xtask build` first");
     }
 
     website()?;
@@ -51,7 +50,7 @@ pub(crate) fn from_dist() -> Outcome {
     thread::scope(|scope| {
         let for_npm = scope.spawn(|| engine().and_then(|()| player()));
         lab()?;
-        for_npm.join().map_err(|_| "the build of the npm packages panicked")?
+        for_npm.join().map_err(|_| anyhow!("the build of the npm packages panicked"))?
     })
 }
 
@@ -70,7 +69,7 @@ pub(crate) fn install() -> Outcome {
     let named = ["CARGO_INSTALL_ROOT", "CARGO_HOME"].into_iter().find_map(env::var_os);
     let root = named.map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")));
     let root = root.and_then(|it| std::path::absolute(it).ok());
-    let root = root.ok_or("expected a folder in CARGO_INSTALL_ROOT, CARGO_HOME or HOME")?;
+    let root = root.context("expected a folder in CARGO_INSTALL_ROOT, CARGO_HOME or HOME")?;
     page::build(Profile::Release)?;
     let mut install = run::cargo(&["install", "--locked", "--force", "--path", "crates/raft-lab"]);
     run::succeed(install.arg("--root").arg(&root))?;
@@ -89,8 +88,7 @@ fn player() -> Outcome {
     written_files("web/player", &player)?;
     empty(&player.join("types"))?;
     written_files("web/player/types", &player.join("types"))?;
-    fs::copy(project::root().join("LICENSE.md"), player.join("LICENSE.md"))
-        .map_err(|error| format!("LICENSE.md: {error}"))?;
+    fs::copy(project::root().join("LICENSE.md"), player.join("LICENSE.md"))?;
     site::copy_player(&player.join("page"))?;
     bindings("render-embed", &player.join(ENGINE))?;
     setup::node()?;
@@ -148,15 +146,14 @@ fn program_folder() -> Outcome<String> {
     let name = format!("raft-lab-{version}-{arch}-{os}");
     let folder = root.join("target/package").join(&name);
     empty(&folder)?;
-    let failed = |error: std::io::Error| format!("{}: {error}", folder.display());
-    fs::create_dir_all(folder.join("bin")).map_err(failed)?;
-    fs::copy(&built, folder.join("bin").join(&program)).map_err(failed)?;
+    fs::create_dir_all(folder.join("bin"))?;
+    fs::copy(&built, folder.join("bin").join(&program))?;
     run::succeed(run::program(&built).arg("generate").arg(folder.join("share")))?;
     notices::write("raft-lab", "host-tuple", &folder)?;
     Ok(name)
 }
 
-fn engine() -> Outcome {
+pub(crate) fn engine() -> Outcome {
     let folder = folder();
     bindings("npm-engine", &folder)?;
     without_browser(&folder.join(format!("{ENGINE}.d.ts")))?;
@@ -184,34 +181,31 @@ fn bindings(package: &str, folder: &Path) -> Outcome {
 /// Cuts the types of the loading functions: they name types of the browser, and `index.d.ts` has the
 /// function that programs call.
 fn without_browser(types: &Path) -> Outcome {
-    let failed = |error: std::io::Error| format!("{}: {error}", types.display());
-    let text = fs::read_to_string(types).map_err(failed)?;
+    let text = fs::read_to_string(types)?;
     let end = text.find("export type InitInput").unwrap_or(text.len());
-    fs::write(types, &text[..end]).map_err(failed)
+    Ok(fs::write(types, &text[..end])?)
 }
 
 /// Copies the package's hand-written files, with the workspace's version.
 fn written_files(source: &str, folder: &Path) -> Outcome {
     let source = project::root().join(source);
-    let failed = |path: &Path, error: std::io::Error| format!("{}: {error}", path.display());
-    for file in fs::read_dir(&source).map_err(|error| failed(&source, error))?.flatten() {
+    for file in fs::read_dir(&source)?.flatten() {
         let from = file.path();
         if from.is_dir() {
             continue;
         }
-        let text = fs::read_to_string(&from).map_err(|error| failed(&from, error))?;
+        let text = fs::read_to_string(&from)?;
         let text = text.replace("\"VERSION\"", &format!("{:?}", env!("CARGO_PKG_VERSION")));
         let to = folder.join(file.file_name());
-        fs::write(&to, text).map_err(|error| failed(&to, error))?;
+        fs::write(&to, text)?;
     }
     Ok(())
 }
 
 fn empty(folder: &Path) -> Outcome {
-    let failed = |error: std::io::Error| format!("{}: {error}", folder.display());
     match fs::remove_dir_all(folder) {
-        Err(error) if error.kind() != std::io::ErrorKind::NotFound => Err(failed(error)),
-        Ok(()) | Err(_) => fs::create_dir_all(folder).map_err(failed),
+        Err(error) if error.kind() != std::io::ErrorKind::NotFound => Err(error.into()),
+        Ok(()) | Err(_) => Ok(fs::create_dir_all(folder)?),
     }
 }
 
@@ -222,9 +216,9 @@ mod tests {
     #[test]
     fn only_the_tag_of_the_workspace_version_is_accepted() {
         let version = project::locked_version("raft-lab").unwrap();
-        assert_eq!(check_tag(&format!("v{version}")), Ok(()));
+        check_tag(&format!("v{version}")).unwrap();
         for tag in ["", "v999.0.0", &version, &format!("v{version}-rc.1")] {
-            assert!(check_tag(tag).unwrap_err().contains("Cargo.toml"), "{tag}");
+            assert!(check_tag(tag).unwrap_err().to_string().contains("Cargo.toml"), "{tag}");
         }
     }
 }

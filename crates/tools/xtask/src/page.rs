@@ -1,6 +1,7 @@
 //! Building the page with Trunk.
 
 use crate::{Outcome, lock, offline, project, run, setup, split};
+use anyhow::{Context, anyhow, bail};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::{env, thread};
@@ -70,7 +71,7 @@ impl Builder {
         thread::scope(|scope| {
             let builder = scope.spawn(|| Builder::set_up(profile));
             run::succeed(&mut compile)?;
-            builder.join().map_err(|_| "the set-up of the page's tools panicked")?
+            builder.join().map_err(|_| anyhow!("the set-up of the page's tools panicked"))?
         })
     }
 
@@ -88,7 +89,7 @@ impl Builder {
         // of the right version behind one of a wrong version.
         folders.retain(|folder| !inherited.contains(folder));
         folders.extend(inherited);
-        let path = env::join_paths(folders).map_err(|error| format!("PATH: {error}"))?;
+        let path = env::join_paths(folders).context("PATH")?;
         Ok(Builder { profile, trunk, path })
     }
 
@@ -96,7 +97,7 @@ impl Builder {
     pub(crate) fn build(&self, folder: &Path) -> Outcome {
         let index = project::root().join("index.html");
         if !index.is_file() {
-            return Err(format!("there is no page to build: {} is missing", index.display()));
+            bail!("there is no page to build: {} is missing", index.display());
         }
         let mut trunk = run::program(&self.trunk);
         trunk.args(["build", "--skip-version-check", "--dist"]).arg(folder);

@@ -1,7 +1,9 @@
 //! Paths in the repository, and settings from the environment.
 
+use crate::Outcome;
+use anyhow::Context;
+use fs_err as fs;
 use std::env;
-use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The folder of the workspace.
@@ -43,10 +45,10 @@ pub(crate) fn browser_tests() -> PathBuf {
 }
 
 /// The version of `package` in `Cargo.lock`.
-pub(crate) fn locked_version(package: &str) -> Result<String, String> {
+pub(crate) fn locked_version(package: &str) -> Outcome<String> {
     let lock = root().join("Cargo.lock");
-    let text = fs::read_to_string(&lock).map_err(|error| format!("{}: {error}", lock.display()))?;
-    version_in(&text, package).ok_or(format!("{package} is not in {}", lock.display()))
+    let text = fs::read_to_string(&lock)?;
+    version_in(&text, package).context(format!("{package} is not in {}", lock.display()))
 }
 
 fn version_in(lock: &str, package: &str) -> Option<String> {

@@ -1,9 +1,11 @@
 //! The address of the public playground, to which the share links of a built page lead.
 
 use crate::Outcome;
+use anyhow::{anyhow, bail};
+use fs_err as fs;
 use static_host::folder_url;
+use std::env;
 use std::path::Path;
-use std::{env, fs};
 
 /// The environment variable with the default of `--url`. `raft-lab` reads it too.
 pub(crate) const VARIABLE: &str = "RAFT_PLAYGROUND_URL";
@@ -12,7 +14,7 @@ const ATTRIBUTE: &str = "data-home";
 
 /// The value of `--url`, with one final slash.
 pub(crate) fn parse_option(text: &str) -> Outcome<String> {
-    folder_url(text).map_err(|why| format!("--url: {why}"))
+    folder_url(text).map_err(|why| anyhow!("--url: {why}"))
 }
 
 /// The value of `--url`, or else that of the environment variable.
@@ -21,20 +23,19 @@ pub(crate) fn or_default(option: Option<String>) -> Outcome<Option<String>> {
     if option.is_some() || default.is_empty() {
         return Ok(option);
     }
-    folder_url(&default).map(Some).map_err(|why| format!("{VARIABLE}: {why}"))
+    folder_url(&default).map(Some).map_err(|why| anyhow!("{VARIABLE}: {why:#}"))
 }
 
 /// Writes the address into a built page.
 pub(crate) fn write_into(file: &Path, url: &str) -> Outcome {
-    let describe_error = |error: std::io::Error| format!("{}: {error}", file.display());
-    let page = fs::read_to_string(file).map_err(describe_error)?;
+    let page = fs::read_to_string(file)?;
     let empty = format!(" {ATTRIBUTE}=\"\"");
     if !page.contains(&empty) {
-        return Err(format!("{}: expected an empty {ATTRIBUTE}, found none", file.display()));
+        bail!("{}: expected an empty {ATTRIBUTE}, found none", file.display());
     }
 
-    let filled = format!(" {ATTRIBUTE}=\"{}\"", url.replace('&', "&amp;"));
-    fs::write(file, page.replacen(&empty, &filled, 1)).map_err(describe_error)
+    let filled = format!(" {ATTRIBUTE}=\"{}\"", html_escape::encode_double_quoted_attribute(url));
+    Ok(fs::write(file, page.replacen(&empty, &filled, 1))?)
 }
 
 #[cfg(test)]
@@ -43,7 +44,8 @@ mod tests {
 
     #[test]
     fn the_page_gets_the_address_as_an_attribute() {
-        let file = env::temp_dir().join(format!("xtask-home-{}.html", std::process::id()));
+        let temporary = tempfile::tempdir().unwrap();
+        let file = temporary.path().join("index.html");
         fs::copy(crate::project::root().join("index.html"), &file).unwrap();
         write_into(&file, "https://a.example/r&d/").unwrap();
 

@@ -18,8 +18,8 @@ pub(crate) fn missing(what: &str, how: &str) {
 }
 
 /// Reports a failure.
-pub(crate) fn failure(why: &str) {
-    eprintln!("error: {why}");
+pub(crate) fn failure(why: &anyhow::Error) {
+    eprintln!("error: {why:#}");
 }
 
 /// A duration for the user: `0.4 s`, `12.0 s`, `3 min 05 s`.

@@ -4,9 +4,11 @@
 
 use crate::tree::Tree;
 use crate::{Outcome, project, report, run};
+use anyhow::{Context, anyhow, bail};
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::Child;
+use walkdir::WalkDir;
 
 /// A second build that is under way beside other work. What it says goes into a file.
 pub(crate) struct SecondBuild {
@@ -20,23 +22,22 @@ impl SecondBuild {
     /// people's crates take most of the time, and say nothing new.
     pub(crate) fn begin() -> Outcome<SecondBuild> {
         let copy = project::root().join("target/once-more");
-        let describe_error = |error: std::io::Error| format!("{}: {error}", copy.display());
         Tree::read(&project::root())?.write(&copy)?;
         let log_path = copy.with_extension("log");
-        let log = File::create(&log_path).map_err(describe_error)?;
-        let errors = log.try_clone().map_err(describe_error)?;
+        let log = File::create(&log_path)?;
+        let errors = log.try_clone()?;
         let mut build = run::cargo(&["xtask", "build"]);
         build.current_dir(&copy).env_remove("CARGO_TARGET_DIR").stdout(log).stderr(errors);
-        let build = build.spawn().map_err(describe_error)?;
+        let build = build.spawn()?;
         Ok(SecondBuild { copy, log: log_path, build })
     }
 
     /// Waits for its end, and compares it with `dist/`.
     pub(crate) fn compare(mut self) -> Outcome {
-        let ended = self.build.wait().map_err(|error| format!("the second build: {error}"))?;
+        let ended = self.build.wait().context("the second build")?;
         if !ended.success() {
             let text = fs::read_to_string(&self.log).unwrap_or_default();
-            return Err(format!("the second build ended with {ended}:\n{text}"));
+            bail!("the second build ended with {ended}:\n{text}");
         }
         compare(&self.copy)
     }
@@ -57,20 +58,20 @@ impl Drop for SecondBuild {
 fn compare(copy: &Path) -> Outcome {
     let first = project::dist();
     if !first.join("index.html").is_file() {
-        return Err("expected a page in dist/, found none: run `cargo xtask build` first".into());
+        bail!("expected a page in dist/, found none: run `cargo xtask build` first");
     }
     let second = copy.join("dist");
     let names = files(&first)?;
     let others = files(&second)?;
     if names != others {
-        return Err(format!("two builds made different files: {names:?} and {others:?}"));
+        bail!("two builds made different files: {names:?} and {others:?}");
     }
     let read = |folder: &Path, name: &str| {
-        fs::read(folder.join(name)).map_err(|error| format!("{name}: {error}"))
+        fs::read(folder.join(name)).map_err(|error| anyhow!("{name}: {error}"))
     };
     for name in &names {
         if read(&first, name)? != read(&second, name)? {
-            return Err(format!("two builds made different bytes of {name}"));
+            bail!("two builds made different bytes of {name}");
         }
     }
     report::note(&format!("two builds in two folders made the same {} files", names.len()));
@@ -79,14 +80,11 @@ fn compare(copy: &Path) -> Outcome {
 
 /// The paths of the files in a folder and its subfolders, sorted.
 fn files(folder: &Path) -> Outcome<Vec<String>> {
-    let entries = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     let mut names = Vec::new();
-    for entry in entries.flatten() {
-        let name = entry.file_name().to_string_lossy().into_owned();
-        if entry.path().is_dir() {
-            names.extend(files(&entry.path())?.iter().map(|inner| format!("{name}/{inner}")));
-        } else {
-            names.push(name);
+    for entry in WalkDir::new(folder) {
+        let entry = entry?;
+        if !entry.file_type().is_dir() {
+            names.push(entry.path().strip_prefix(folder)?.to_string_lossy().into_owned());
         }
     }
     names.sort();

@@ -3,6 +3,7 @@
 //! Invariant: no program that is started reads from our standard input.
 
 use crate::{Outcome, project, public_url};
+use anyhow::{Context, anyhow};
 use std::ffi::OsStr;
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Command, ExitStatus, Stdio};
@@ -33,17 +34,20 @@ pub(crate) fn cargo(arguments: &[&str]) -> Command {
 
 /// Runs a program to its end; its output is shown.
 pub(crate) fn succeed(command: &mut Command) -> Outcome {
-    let status = command.status().map_err(|error| not_started(command, &error))?;
+    let status = command.status().with_context(|| not_started(command))?;
     check_status(command, status)
 }
 
 /// Runs a program to its end, and returns its standard output.
 pub(crate) fn answer(command: &mut Command) -> Outcome<String> {
-    let output = command.output().map_err(|error| not_started(command, &error))?;
+    let output = command.output().with_context(|| not_started(command))?;
     check_status(command, output.status).map_err(|why| {
         let errors = String::from_utf8_lossy(&output.stderr);
         let last = errors.lines().rfind(|line| !line.trim().is_empty());
-        last.map_or(why.clone(), |line| format!("{why}: {}", line.trim()))
+        match last {
+            Some(line) => anyhow!("{why}: {}", line.trim()),
+            None => why,
+        }
     })?;
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
@@ -51,10 +55,10 @@ pub(crate) fn answer(command: &mut Command) -> Outcome<String> {
 /// Runs a program to its end. Each line of its standard output is passed to `read`, and shown.
 pub(crate) fn read(command: &mut Command, mut read: impl FnMut(&str)) -> Outcome {
     let started = command.stdout(Stdio::piped()).spawn();
-    let mut child = started.map_err(|error| not_started(command, &error))?;
+    let mut child = started.with_context(|| not_started(command))?;
     let pipe = child.stdout.take().expect("standard output was piped");
     copy_lines(BufReader::new(pipe), std::io::stdout(), &mut read);
-    let status = child.wait().map_err(|error| not_started(command, &error))?;
+    let status = child.wait().with_context(|| not_started(command))?;
     check_status(command, status)
 }
 
@@ -69,11 +73,11 @@ fn copy_lines(from: impl BufRead, mut to: impl Write, read: &mut impl FnMut(&str
 }
 
 fn check_status(command: &Command, status: ExitStatus) -> Outcome {
-    if status.success() { Ok(()) } else { Err(format!("`{}` ended with {status}", line(command))) }
+    if status.success() { Ok(()) } else { Err(anyhow!("`{}` ended with {status}", line(command))) }
 }
 
-fn not_started(command: &Command, error: &std::io::Error) -> String {
-    format!("`{}` could not be run: {error}", line(command))
+fn not_started(command: &Command) -> String {
+    format!("`{}` could not be run", line(command))
 }
 
 /// The command as the user would type it.
@@ -98,14 +102,14 @@ mod tests {
     #[test]
     fn a_failure_names_the_command_and_the_last_thing_that_it_said() {
         let why = answer(program("sh").args(["-c", "echo one >&2; echo two >&2; exit 3"]));
-        let why = why.unwrap_err();
-        assert!(why.starts_with("`sh -c"), "{why}");
-        assert!(why.ends_with("exit status: 3: two"), "{why}");
+        let why = why.unwrap_err().to_string();
+        assert!(why.starts_with("`sh -c"), "{why:#}");
+        assert!(why.ends_with("exit status: 3: two"), "{why:#}");
     }
 
     #[test]
     fn a_program_that_is_not_there_is_named() {
-        let why = succeed(&mut program("no-such-program")).unwrap_err();
-        assert!(why.starts_with("`no-such-program` could not be run"), "{why}");
+        let why = succeed(&mut program("no-such-program")).unwrap_err().to_string();
+        assert!(why.starts_with("`no-such-program` could not be run"), "{why:#}");
     }
 }

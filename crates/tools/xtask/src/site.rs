@@ -2,8 +2,10 @@
 
 use crate::page::{self, Profile};
 use crate::{Outcome, project, public_url, run, setup, workspace};
-use std::fs;
+use anyhow::bail;
+use fs_err as fs;
 use std::path::Path;
+use walkdir::WalkDir;
 
 /// The options of `cargo xtask build`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -26,7 +28,7 @@ impl Options {
             } else if let Some(url) = word.strip_prefix("--url=") {
                 options.url = Some(url.to_owned());
             } else {
-                return Err(format!("expected --url ADDRESS or --brotli, found {word:?}"));
+                bail!("expected --url ADDRESS or --brotli, found {word:?}");
             }
         }
         options.url = options.url.as_deref().map(public_url::parse_option).transpose()?;
@@ -57,31 +59,29 @@ pub(crate) fn build(options: &Options) -> Outcome {
 
 /// Copies the playground in `dist/` without the course, which must not appear on other people's sites.
 pub(crate) fn copy_player(to: &Path) -> Outcome {
-    let failed = |error: std::io::Error| format!("{}: {error}", to.display());
-    fs::create_dir_all(to).map_err(failed)?;
-    for entry in fs::read_dir(project::dist()).map_err(failed)?.flatten() {
+    fs::create_dir_all(to)?;
+    for entry in fs::read_dir(project::dist())?.flatten() {
         let file = entry.path();
         let is_of_site =
             file.is_dir() || file.extension().is_some_and(|it| it == "br" || it == "xml");
         if !is_of_site {
-            fs::copy(&file, to.join(entry.file_name())).map_err(failed)?;
+            fs::copy(&file, to.join(entry.file_name()))?;
         }
     }
     // The course links itself into `index.html`, and leaves this copy as it was.
-    fs::copy(to.join("index.htm"), to.join("index.html")).map_err(failed)?;
+    fs::copy(to.join("index.htm"), to.join("index.html"))?;
     Ok(())
 }
 
 /// Copies a folder with everything in it.
 pub(crate) fn copy_all(from: &Path, to: &Path) -> Outcome {
-    let failed = |error: std::io::Error| format!("{}: {error}", to.display());
-    fs::create_dir_all(to).map_err(failed)?;
-    for entry in fs::read_dir(from).map_err(failed)?.flatten() {
-        let copy = to.join(entry.file_name());
-        if entry.path().is_dir() {
-            copy_all(&entry.path(), &copy)?;
+    for entry in WalkDir::new(from).follow_links(true) {
+        let entry = entry?;
+        let copy = to.join(entry.path().strip_prefix(from)?);
+        if entry.file_type().is_dir() {
+            fs::create_dir_all(copy)?;
         } else {
-            fs::copy(entry.path(), copy).map_err(failed)?;
+            fs::copy(entry.path(), copy)?;
         }
     }
     Ok(())
@@ -98,10 +98,10 @@ mod tests {
     #[test]
     fn a_url_is_given_in_either_way_and_must_be_absolute() {
         let expected = Options { url: Some("https://a.example/".into()), has_brotli: true };
-        assert_eq!(parse("--url https://a.example/ --brotli"), Ok(expected.clone()));
-        assert_eq!(parse("--brotli --url=https://a.example/"), Ok(expected));
+        assert_eq!(parse("--url https://a.example/ --brotli").unwrap(), expected.clone());
+        assert_eq!(parse("--brotli --url=https://a.example/").unwrap(), expected);
         for line in ["--url", "--url a.example", "--url --brotli"] {
-            assert!(parse(line).unwrap_err().contains("such as https://"), "{line}");
+            assert!(parse(line).unwrap_err().to_string().contains("such as https://"), "{line}");
         }
     }
 }

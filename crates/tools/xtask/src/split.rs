@@ -3,9 +3,10 @@
 //! The splitter must run before wasm-bindgen, where Trunk has no hook. So this step takes Cargo's output, does the
 //! work of both tools again, and replaces Trunk's files.
 
-use crate::{Outcome, minify, offline, parallel, project, run, setup};
+use crate::{Outcome, minify, offline, project, run, setup};
+use fs_err as fs;
+use rayon::prelude::*;
 use std::collections::BTreeMap;
-use std::fs;
 use std::path::Path;
 
 /// Set for a build that is split, to the folder with `wasm-opt`. Trunk itself gets a stand-in.
@@ -26,9 +27,8 @@ pub(crate) fn write() -> Outcome {
     let Some(wasm_opt) = std::env::var_os(WASM_OPT) else { return Ok(()) };
     let stage = offline::stage()?;
     let folder = project::root().join("target/split");
-    let failed = |error: std::io::Error| format!("{}: {error}", folder.display());
     if folder.exists() {
-        fs::remove_dir_all(&folder).map_err(failed)?;
+        fs::remove_dir_all(&folder)?;
     }
     let parts = split(&folder)?;
     let script = bind(&folder)?;
@@ -36,26 +36,26 @@ pub(crate) fn write() -> Outcome {
     files.extend(parts.iter().map(|(part, users)| (format!("{part}.wasm"), suffix(users))));
 
     let wasm_opt = Path::new(&wasm_opt).join("wasm-opt");
-    let modules = parallel::map(&files, |(name, _)| optimize(&wasm_opt, &folder.join(name)));
-    let modules = modules.into_iter().collect::<Outcome<Vec<_>>>()?;
+    let modules = files.par_iter().map(|(name, _)| optimize(&wasm_opt, &folder.join(name)));
+    let modules = modules.collect::<Outcome<Vec<_>>>()?;
 
     let stem = format!(
         "{NAME}-{:08x}",
         offline::checksum(&[modules.concat(), script.clone().into()].concat())
     );
-    let mut page = fs::read_to_string(stage.join("index.html")).map_err(failed)?;
-    for entry in fs::read_dir(&stage).map_err(failed)? {
-        let name = entry.map_err(failed)?.file_name().to_string_lossy().into_owned();
+    let mut page = fs::read_to_string(stage.join("index.html"))?;
+    for entry in fs::read_dir(&stage)? {
+        let name = entry?.file_name().to_string_lossy().into_owned();
         if name.starts_with(NAME) {
-            fs::remove_file(stage.join(&name)).map_err(failed)?;
+            fs::remove_file(stage.join(&name))?;
             let ending = if name.ends_with(".js") { ".js" } else { "_bg.wasm" };
             page = page.replace(&name, &format!("{stem}{ending}"));
         }
     }
-    fs::write(stage.join("index.html"), page).map_err(failed)?;
-    fs::write(stage.join(format!("{stem}.js")), script).map_err(failed)?;
+    fs::write(stage.join("index.html"), page)?;
+    fs::write(stage.join(format!("{stem}.js")), script)?;
     for ((_, ending), bytes) in files.iter().zip(modules) {
-        fs::write(stage.join(format!("{stem}{ending}")), bytes).map_err(failed)?;
+        fs::write(stage.join(format!("{stem}{ending}")), bytes)?;
     }
     let mut users: Vec<_> = parts.values().collect();
     users.sort();
@@ -67,10 +67,8 @@ pub(crate) fn write() -> Outcome {
 /// Tells the loader that these downloads, separated by spaces, need a file.
 pub(crate) fn list_download(downloads: &str, file: &str) -> Outcome {
     let page = offline::stage()?.join("index.html");
-    let failed = |error: std::io::Error| format!("{}: {error}", page.display());
     let tag = format!("<meta data-download=\"{downloads}\" content=\"./{file}\"></head>");
-    fs::write(&page, fs::read_to_string(&page).map_err(failed)?.replacen("</head>", &tag, 1))
-        .map_err(failed)
+    Ok(fs::write(&page, fs::read_to_string(&page)?.replacen("</head>", &tag, 1))?)
 }
 
 /// The end of the name of the part that these downloads share.
@@ -105,7 +103,7 @@ fn bind(folder: &Path) -> Outcome<String> {
     ]);
     run::succeed(bindgen.arg("--out-dir").arg(folder).arg(folder.join("main.wasm")))?;
     let copied = fs::copy(project::root().join("web/parts.js"), folder.join("parts.js"));
-    copied.map_err(|error| format!("web/parts.js: {error}"))?;
+    copied?;
     minify::bundle(&folder.join(format!("{NAME}.js")))
 }
 
@@ -129,5 +127,5 @@ fn optimize(wasm_opt: &Path, file: &Path) -> Outcome<Vec<u8>> {
     let output = file.with_extension("opt");
     // wasm-opt warns of label names in every file, so its output is shown only if it fails.
     run::answer(command.arg(file).arg("-o").arg(&output))?;
-    fs::read(&output).map_err(|error| format!("{}: {error}", output.display()))
+    Ok(fs::read(&output)?)
 }

@@ -2,7 +2,7 @@
 //! many requests more. Trunk asks for it before each build (`Trunk.toml`).
 
 use crate::{Outcome, layouts, minify, project};
-use std::fs;
+use fs_err as fs;
 
 /// In the order in which they apply.
 const FILES: [&str; 32] = [
@@ -76,7 +76,7 @@ fn join(folder: &str, names: &[&str]) -> Outcome<String> {
 
 fn read(folder: &str, name: &str) -> Outcome<String> {
     let file = project::root().join(folder).join(name).with_extension("css");
-    fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))
+    Ok(fs::read_to_string(&file)?)
 }
 
 /// Writes `target/page.css`, if that changes it.
@@ -86,8 +86,7 @@ pub(crate) fn write() -> Outcome {
     if fs::read_to_string(&page).is_ok_and(|old| old == all) {
         return Ok(());
     }
-    let describe_error = |error: std::io::Error| format!("{}: {error}", page.display());
-    fs::write(&page, all).map_err(describe_error)
+    Ok(fs::write(&page, all)?)
 }
 
 #[cfg(test)]

@@ -4,10 +4,11 @@
 //! one ended.
 
 use crate::Outcome;
+use anyhow::Context;
+use fs_err as fs;
 use std::collections::BTreeMap;
-use std::fs;
-use std::io::Result;
 use std::path::{Path, PathBuf};
+use walkdir::{DirEntry, WalkDir};
 
 /// The folders that no build reads, or that it creates itself.
 const LEFT_OUT: [&str; 4] = ["target", "dist", "node_modules", ".git"];
@@ -20,25 +21,14 @@ impl Tree {
     /// Reads a folder without what a build makes.
     pub(crate) fn read(folder: &Path) -> Outcome<Tree> {
         let mut tree = Tree::default();
-        tree.add(folder, Path::new(""))
-            .map_err(|error| format!("{}: {error}", folder.display()))?;
-        Ok(tree)
-    }
-
-    fn add(&mut self, folder: &Path, below: &Path) -> Result<()> {
-        for entry in fs::read_dir(folder.join(below))? {
+        let is_read = |entry: &DirEntry| !LEFT_OUT.iter().any(|name| entry.file_name() == *name);
+        for entry in WalkDir::new(folder).min_depth(1).into_iter().filter_entry(is_read) {
             let entry = entry?;
-            let path = below.join(entry.file_name());
-            if LEFT_OUT.iter().any(|left_out| entry.file_name() == *left_out) {
-                continue;
-            }
-            if entry.file_type()?.is_dir() {
-                self.add(folder, &path)?;
-            } else {
-                self.0.insert(path, fs::read(entry.path())?);
+            if !entry.file_type().is_dir() {
+                tree.0.insert(entry.path().strip_prefix(folder)?.into(), fs::read(entry.path())?);
             }
         }
-        Ok(())
+        Ok(tree)
     }
 
     /// Leaves only the files whose places are wanted.
@@ -52,7 +42,8 @@ impl Tree {
         location: &str,
         change: impl FnOnce(&str) -> Outcome<String>,
     ) -> Outcome {
-        let bytes = self.0.get_mut(Path::new(location)).ok_or(format!("{location} is missing"))?;
+        let bytes =
+            self.0.get_mut(Path::new(location)).context(format!("{location} is missing"))?;
         let changed = change(&String::from_utf8_lossy(bytes))?;
         *bytes = changed.into_bytes();
         Ok(())
@@ -60,13 +51,8 @@ impl Tree {
 
     /// Makes the folder hold these files and no others, but for what a build made there.
     pub(crate) fn write(&self, folder: &Path) -> Outcome {
-        self.replace(folder).map_err(|error| format!("{}: {error}", folder.display()))
-    }
-
-    fn replace(&self, folder: &Path) -> Result<()> {
         fs::create_dir_all(folder)?;
-        let mut before = Tree::default();
-        before.add(folder, Path::new(""))?;
+        let before = Tree::read(folder)?;
         for path in before.0.keys().filter(|path| !self.0.contains_key(*path)) {
             fs::remove_file(folder.join(path))?;
             // Cargo takes a folder without a manifest for a broken crate. One with files in it stays.
@@ -92,7 +78,8 @@ mod tests {
 
     #[test]
     fn a_copy_is_brought_up_to_date_and_keeps_what_was_built_there() {
-        let folder = std::env::temp_dir().join(format!("tree-{}", std::process::id()));
+        let temporary = tempfile::tempdir().unwrap();
+        let folder = temporary.path().to_owned();
         let files = [("src/same", "1"), ("src/changed", "2"), ("crate/src/gone", "3")];
         let mut tree = Tree(files.map(|(location, text)| (location.into(), text.into())).into());
         tree.write(&folder).expect("it can be written");
@@ -111,7 +98,6 @@ mod tests {
         assert_eq!(fs::read(folder.join("src/changed")).expect("it is there"), b"2!");
         assert!(!folder.join("crate").exists());
         assert!(folder.join("target/built").exists());
-        assert_eq!(Tree::read(&folder), Ok(tree));
-        fs::remove_dir_all(&folder).expect("it can be deleted");
+        assert_eq!(Tree::read(&folder).unwrap(), tree);
     }
 }

@@ -4,7 +4,8 @@
 //! builds (`web/tests/upgrade.test.mjs`).
 
 use crate::{Outcome, offline};
-use std::fs;
+use anyhow::bail;
+use fs_err as fs;
 use std::path::Path;
 
 /// Each file, with the files that refer to it. A file comes before those, because its name changes their contents.
@@ -32,23 +33,22 @@ pub(crate) fn write() -> Outcome {
 
 /// Renames `own.js` to a name such as `own-1a2b3c4d.js`, also in the files that refer to it.
 fn add_version(folder: &Path, name: &str, referrers: &[&str]) -> Outcome {
-    let contents = fs::read(folder.join(name)).map_err(|error| format!("{name}: {error}"))?;
+    let contents = fs::read(folder.join(name))?;
     let versioned = name.replacen('.', &format!("-{:08x}.", offline::checksum(&contents)), 1);
-    fs::rename(folder.join(name), folder.join(&versioned))
-        .map_err(|error| format!("{name}: {error}"))?;
+    fs::rename(folder.join(name), folder.join(&versioned))?;
 
     for referrer in referrers {
         let path = folder.join(referrer);
-        let old = fs::read_to_string(&path).map_err(|error| format!("{referrer}: {error}"))?;
+        let old = fs::read_to_string(&path)?;
 
         let mut new = old.clone();
         for quote in ['"', '\''] {
             new = new.replace(&format!("{name}{quote}"), &format!("{versioned}{quote}"));
         }
         if new == old {
-            return Err(format!("expected \"{name}\" in {referrer}; update {}", file!()));
+            bail!("expected \"{name}\" in {referrer}; update {}", file!());
         }
-        fs::write(&path, new).map_err(|error| format!("{referrer}: {error}"))?;
+        fs::write(&path, new)?;
     }
     Ok(())
 }
@@ -59,8 +59,8 @@ mod tests {
 
     #[test]
     fn a_change_in_an_imported_file_changes_the_address_of_its_importer() {
-        let folder = std::env::temp_dir().join(format!("raft-versions-{}", std::process::id()));
-        fs::create_dir_all(&folder).unwrap();
+        let temporary = tempfile::tempdir().unwrap();
+        let folder = temporary.path().to_owned();
         let page_with = |code: &str| {
             fs::write(folder.join("a.js"), code).unwrap();
             fs::write(folder.join("b.js"), "import './a.js'").unwrap();
@@ -72,6 +72,5 @@ mod tests {
 
         assert_eq!(page_with("one"), page_with("one"));
         assert_ne!(page_with("one"), page_with("two"));
-        fs::remove_dir_all(&folder).unwrap();
     }
 }

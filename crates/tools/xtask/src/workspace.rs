@@ -3,6 +3,7 @@
 //! Invariant: all commands from here compile a crate with the same features, so they share its artefacts.
 
 use crate::{Outcome, lock, project, run, rustc_wrapper};
+use anyhow::{Context, anyhow};
 use serde_json::Value;
 use std::process::Command;
 
@@ -57,7 +58,7 @@ pub(crate) fn package_named(word: &str) -> Outcome<String> {
         return Ok(found.package.clone());
     }
     let folders: Vec<&str> = crates.iter().map(|it| it.folder.as_str()).collect();
-    Err(format!("expected a step or a crate ({}), found {word:?}", folders.join(", ")))
+    Err(anyhow!("expected a step or a crate ({}), found {word:?}", folders.join(", ")))
 }
 
 /// A member of the workspace.
@@ -70,8 +71,7 @@ struct Crate {
 /// The crates whose tests the step `native` runs.
 fn tested_crates() -> Outcome<Vec<Crate>> {
     let metadata = run::answer(&mut run::cargo(&["metadata", "--no-deps", "--format-version=1"]))?;
-    let metadata: Value =
-        serde_json::from_str(&metadata).map_err(|error| format!("cargo metadata: {error}"))?;
+    let metadata: Value = serde_json::from_str(&metadata).context("cargo metadata")?;
     let mut crates = Vec::new();
     for member in metadata["packages"].as_array().into_iter().flatten() {
         let package = member["name"].as_str().unwrap_or_default();
@@ -125,10 +125,10 @@ mod tests {
     #[test]
     fn a_crate_is_named_by_its_package_or_its_folder() {
         for word in ["raft", "raft-core", "crates/raft/"] {
-            assert_eq!(package_named(word), Ok("raft-core".into()));
+            assert_eq!(package_named(word).unwrap(), "raft-core");
         }
-        assert_eq!(package_named("crates/tools/parity"), Ok("parity".into()));
-        let why = package_named("veiw").unwrap_err();
-        assert!(why.contains(" view, ") && why.ends_with("found \"veiw\""), "{why}");
+        assert_eq!(package_named("crates/tools/parity").unwrap(), "parity");
+        let why = package_named("veiw").unwrap_err().to_string();
+        assert!(why.contains(" view, ") && why.ends_with("found \"veiw\""), "{why:#}");
     }
 }

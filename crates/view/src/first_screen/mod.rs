@@ -239,7 +239,7 @@ impl FirstScreen {
     /// The same run for the lab, as it is kept beside its address.
     #[must_use]
     pub fn visit(&self) -> Visit {
-        self.playback().visit()
+        self.playback().visit_without_texts()
     }
 
     /// The language and the colours.

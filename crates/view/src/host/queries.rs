@@ -136,7 +136,7 @@ impl HostRequest {
 
     /// The message that opens a run. An invalid one changes nothing.
     fn open(&self, store: &Store) -> Result<Msg, String> {
-        match scenario::open_built_in(self.argument.as_bytes()) {
+        match scenario::open_built_in(&self.argument) {
             Ok(_) => Ok(Msg::OpenFragment(self.argument.clone())),
             Err(error) => Err(error.text(store.language)),
         }

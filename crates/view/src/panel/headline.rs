@@ -7,8 +7,8 @@ use core::mem::{Discriminant, discriminant};
 use playback::messages::{StateReport, ViolationSummary, activity};
 use playback::{Condition, Health, Outcome, Repair};
 use raft::RequestId;
-use scenario::text;
 use scenario::typography::join;
+use scenario::{rows, text};
 use sim::WorkingLeader;
 
 /// The state of the cluster in a sentence or two.
@@ -73,7 +73,7 @@ impl Headline {
             store.playback.causal_chain().zip(ViolationSummary::of(&store.playback, language));
         let Some((chain, violation)) = explained else { return };
 
-        let property = language.part("property", chain.violation.property.id(), 0);
+        let property = language.part(rows!("property"), chain.violation.property.id(), 0);
         let replay = store.replay_label(&violation);
         self.sentence = text!(language, "story-violated", property = property);
         self.repairs = replay

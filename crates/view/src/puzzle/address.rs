@@ -55,7 +55,7 @@ impl Address {
     /// The reason why it is none, as a sentence.
     pub fn open(&self, language: Language) -> Result<Level, String> {
         let run = BuiltIn::find(&self.level).map_or(self.level.as_str(), |level| level.text);
-        let scenario = match open_built_in(run.as_bytes()) {
+        let scenario = match open_built_in(run) {
             Ok(opened) => puzzle_in(opened.run),
             Err(error @ OpenError::Scenario(_)) => return Err(error.text(language)),
             Err(_) => None,

@@ -4,7 +4,7 @@ use super::buttons;
 use playback::messages::Narrator;
 use raft::Fired;
 use scenario::typography::colon;
-use scenario::{Condition, Game, Language, Move, Turn, explain_violation_in, text};
+use scenario::{Condition, Game, Language, Move, Turn, explain_violation_in, rows, text};
 use sim::story::{EventKind, Row, Step, Topic};
 use sim::{Property, Timeline};
 
@@ -105,7 +105,7 @@ fn sentence(
     if let EventKind::Server(server, _, Step::Decided(Fired::SkipsDisabledRule { rule }, _)) =
         &row.event.kind
     {
-        let instead = language.part("off", rule.id(), 0);
+        let instead = language.part(rows!("off"), rule.id(), 0);
         return Some(text!(language, "puzzle-rule-missed", server = server, instead = instead));
     }
 
@@ -138,5 +138,5 @@ pub fn violation(game: &Game, language: Language) -> Option<String> {
 }
 
 fn name(property: Property, language: Language) -> &'static str {
-    language.part("property", property.id(), 0)
+    language.part(rows!("property"), property.id(), 0)
 }

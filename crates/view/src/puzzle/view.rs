@@ -15,7 +15,7 @@ use crate::run::RunView;
 use crate::tools::algorithm::view::{Highlight, with_values, without_values};
 use raft::NodeId;
 use scenario::typography::join;
-use scenario::{Game, Language, MAX_MOVES, Obstacle, Text, text};
+use scenario::{Game, Language, MAX_MOVES, Obstacle, Text, rows, text};
 use sim_pseudocode::{Handler, LineState, Row};
 
 /// The part of a visit that is shown.
@@ -81,7 +81,7 @@ impl PuzzleView {
         let phase = session.phase();
         let [heading, text] = session.heading();
 
-        let instead = language.part("off", game.level.rule.id(), 0);
+        let instead = language.part(rows!("off"), game.level.rule.id(), 0);
         let without_rule = match phase {
             Phase::Playing | Phase::Won => {
                 Some(text!(language, "puzzle-without", instead = instead))
@@ -163,7 +163,7 @@ impl Session {
         let rule = text!(
             language,
             "puzzle-rule",
-            rule = language.part("protection", self.game.level.rule.id(), 0)
+            rule = language.part(rows!("protection"), self.game.level.rule.id(), 0)
         );
 
         let heading = if let Some(step) = self.reached_decisive_step() {

@@ -9,7 +9,7 @@ use crate::state::store::Store;
 use playback::messages::Narrator;
 use playback::removed_servers;
 use scenario::typography::join;
-use scenario::{Departures, Highlight, explain_violation, text};
+use scenario::{Departures, Highlight, explain_violation, rows, text};
 
 impl Scene {
     /// Adds the details of an embed or a picture, which follow the time.
@@ -59,7 +59,7 @@ impl Scene {
             self.clients = Some(Clients::of(store, &self.stage, step, violation));
         }
         if let Some(violation) = violation {
-            let property = language.part("property", violation.property.id(), 0);
+            let property = language.part(rows!("property"), violation.property.id(), 0);
             let world = playback.timeline().world();
             let found = world.violations().iter().rfind(|(_, it)| *it == violation);
             let record = found.map_or(0, |(record, _)| *record);

@@ -6,7 +6,7 @@ use crate::panel::{RunNames, pair};
 use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::Term;
-use scenario::text;
+use scenario::{rows, text};
 use sim::{LeaderChange, Time, leaderless};
 
 /// One side of the switch.
@@ -48,7 +48,7 @@ pub(super) fn tabs(
             leaders.clear();
             text!(language, "stage-later", step = first_shown_at + 1)
         } else if let Some(violation) = violation {
-            language.part("property", violation.property.id(), 0).to_owned()
+            language.part(rows!("property"), violation.property.id(), 0).to_owned()
         } else {
             text!(
                 language,

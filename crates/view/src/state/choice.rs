@@ -270,7 +270,7 @@ mod tests {
     fn every_panel_has_a_name_of_its_own_in_every_language() {
         for language in Language::ALL {
             let places = || Panel::all().filter(|panel| panel.lab_counterpart() == *panel);
-            let name = |panel: Panel| language.part("panel", panel.id(), 0);
+            let name = |panel: Panel| language.part(scenario::rows!("panel"), panel.id(), 0);
             let names: std::collections::BTreeSet<_> = places().map(name).collect();
             assert_eq!(names.len(), places().count(), "{names:?}");
             assert!(!names.contains(""), "{names:?}");

@@ -25,7 +25,7 @@ pub enum Dialog {
 }
 
 impl Dialog {
-    /// The open dialog, unless it belongs to a tool.
+    /// The open dialog, unless it belongs to another tool than the card, which brings the small ones.
     pub(crate) fn of(store: &Store) -> Option<Self> {
         Some(match store.dialogs.open? {
             DialogKind::Lessons | DialogKind::Share => return None,

@@ -91,7 +91,7 @@ impl Store {
         if self.playback.log().is_none() {
             if let Msg::ClickStage(click) = msg {
                 msg = self.stage_click_msg(click)?;
-            } else if msg == Msg::Advance {
+            } else if matches!(msg, Msg::Advance) {
                 msg = self.advance()?;
             }
         }
@@ -142,7 +142,7 @@ impl Store {
         // Any message from the user ends a hold, and cancels a long seek.
         self.player.is_hovered &= is_background;
         let cancelled_seek = if is_background { false } else { self.cancel_seek() };
-        if cancelled_seek && msg == Msg::PlayOrPause {
+        if cancelled_seek && matches!(msg, Msg::PlayOrPause) {
             // Play/Pause during a long seek only cancels the seek.
             self.player.pause();
         } else if let Some(msg) = self.filter_for_walkthrough(msg, &mut effects) {

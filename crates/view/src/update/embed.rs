@@ -33,7 +33,7 @@ impl Store {
     ) -> Self {
         let language = embed.language.unwrap_or(preferred);
         let address = address.split('?').next().unwrap_or(address);
-        let mut store = Self::open_with(address, fragment.as_bytes(), language, embed.theme, tools);
+        let mut store = Self::open_with(address, fragment, language, embed.theme, tools);
 
         let mut replaced_start = None;
         if store.hides_writes_at_start(&embed, fragment) {

@@ -15,7 +15,7 @@ impl Store {
     /// Opens a run, as [`scenario::open`] reads it. If that fails, shows a fresh cluster with the
     /// reason.
     #[must_use]
-    pub fn open(address: &str, run: impl AsRef<[u8]>, language: Language, theme: Theme) -> Self {
+    pub fn open(address: &str, run: impl AsRef<str>, language: Language, theme: Theme) -> Self {
         Self::open_with(address, run.as_ref(), language, theme, ToolSet::all().toolbox)
     }
 
@@ -23,7 +23,7 @@ impl Store {
     #[must_use]
     pub fn open_with(
         address: &str,
-        run: &[u8],
+        run: &str,
         language: Language,
         theme: Theme,
         tools: Toolbox,
@@ -124,7 +124,7 @@ impl Store {
     /// Opens a fragment, an address or a text. If that fails, shows a fresh cluster with the
     /// reason.
     pub(crate) fn open_fragment(&mut self, fragment: &str) {
-        match scenario::open_built_in(fragment.as_bytes()) {
+        match scenario::open_built_in(fragment) {
             Ok(OpenedRun { run, view_options: shown, text }) => {
                 self.open_run(run);
                 self.keep_unreal_profile(text);

@@ -93,8 +93,14 @@ impl Store {
         let open = [
             self.shown_tool().map(owner),
             (self.editor.is_some() && !self.toolbox.is_cancelled).then_some(ToolId::Table),
-            (self.dialogs.open == Some(DialogKind::Share)).then_some(ToolId::Share),
-            (self.dialogs.open == Some(DialogKind::Lessons)).then_some(ToolId::Course),
+            self.dialogs.open.map(|dialog| match dialog {
+                DialogKind::Share => ToolId::Share,
+                DialogKind::Lessons => ToolId::Course,
+                DialogKind::CopyFallback
+                | DialogKind::Help
+                | DialogKind::Branches
+                | DialogKind::Menu => ToolId::Card,
+            }),
             (self.selected.selection.is_some() || self.selected.is_menu_open)
                 .then_some(ToolId::Card),
             needs_story.then_some(ToolId::Story),

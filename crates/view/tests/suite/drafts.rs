@@ -28,8 +28,8 @@ fn restore(store: &mut Store) -> Option<String> {
 fn a_draft_that_is_replaced_can_be_restored_even_after_a_reload() {
     for replace in [
         Msg::Scenario(ScenarioMsg::NewLesson),
-        Msg::Scenario(ScenarioMsg::File(b"raft-scenario 1\n".into())),
-        Msg::Scenario(ScenarioMsg::File(vec![0xff, 0xfe, 0])),
+        Msg::Scenario(ScenarioMsg::File("raft-scenario 1\n".into())),
+        Msg::Scenario(ScenarioMsg::File("\u{fffd}".into())),
         Msg::Scenario(ScenarioMsg::DiscardDraft),
         Msg::Settings(SettingsMsg::Start),
         Msg::OpenLesson("figure-7"),

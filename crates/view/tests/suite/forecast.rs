@@ -174,7 +174,7 @@ fn a_moment_has_one_text_however_it_is_reached_and_the_run_is_unchanged() {
 
 #[test]
 fn without_a_result_the_sentence_promises_nothing() {
-    let run = b"servers=3&seed=7&at=1s";
+    let run = "servers=3&seed=7&at=1s";
     let mut unloaded =
         Store::open_with("", run, Language::ENGLISH, Theme::Light, Toolbox::default());
     let over_budget = at_end("heartbeat 200us; end 400ms");

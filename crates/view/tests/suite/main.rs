@@ -4,6 +4,7 @@ mod algorithm;
 mod blame;
 mod card;
 mod causes;
+mod crowds;
 mod deferred;
 mod differences;
 mod drafts;

@@ -44,11 +44,11 @@ fn every_option_is_separated_from_every_kind_of_address() {
     ];
     for run in runs {
         let address = format!("https://a.example/#{run}");
-        let alone = scenario::open(address.as_bytes()).expect("a run").run;
+        let alone = scenario::open(&address).expect("a run").run;
         for option in documented() {
             for options in [vec![option], vec!["S2", option], vec![option, "roles"]] {
                 let whole = format!("{address};{}", options.join(";"));
-                let opened = scenario::open(whole.as_bytes()).expect(&whole);
+                let opened = scenario::open(&whole).expect(&whole);
                 assert_eq!(opened.run, alone, "{whole}");
                 assert_eq!(opened.view_options, options, "{whole}");
             }
@@ -81,10 +81,6 @@ fn an_option_does_the_same_after_a_scenario_as_after_its_link() {
 fn the_end_of_a_sentence_stays_in_its_scenario() {
     for end in ["search.", "line", "entry", "S2.", "algorithms", "logs.2"] {
         let address = format!("scenario/raft-scenario%201%0Atitle%20Demo;{end}");
-        assert_eq!(
-            scenario::open(address.as_bytes()).expect("a run").view_options,
-            [""; 0],
-            "{end}"
-        );
+        assert_eq!(scenario::open(&address).expect("a run").view_options, [""; 0], "{end}");
     }
 }

@@ -417,7 +417,7 @@ fn a_page_that_is_created_from_a_reloaded_store_starts_its_search() {
     let mut store = open("servers=3&rules.off=keeps-vote");
     search(&mut store, SearchMsg::Start(ANY), 1.0);
     let mut reloaded =
-        Store::open_with("", b"", Language::ENGLISH, Theme::System, Toolbox::default());
+        Store::open_with("", "", Language::ENGLISH, Theme::System, Toolbox::default());
     reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
     let waiting = reloaded.install(ToolSet::tools().toolbox);
     assert!(

@@ -458,7 +458,7 @@ fn a_file_from_the_list_of_lessons_opens_as_a_lesson_unless_it_has_a_mistake() {
         );
         store.dispatch(Msg::OpenDialog(view::choice::DialogKind::Lessons));
         let file = format!("raft-scenario 1\nservers {servers}\nat 1s\nnote Mine.");
-        store.dispatch(Msg::Scenario(ScenarioMsg::File(file.into_bytes())));
+        store.dispatch(Msg::Scenario(ScenarioMsg::File(file)));
         assert_eq!(
             Page::of(&mut store, false).stage.map(|it| it.narration.main_text).as_deref(),
             note

@@ -8,7 +8,7 @@ use view::words::Language;
 use view::{Page, ToolGroup, Toolbox};
 
 fn open_with_tools(run: &str, tools: Toolbox) -> Store {
-    Store::open_with("https://a.example/", run.as_bytes(), Language::ENGLISH, Theme::System, tools)
+    Store::open_with("https://a.example/", run, Language::ENGLISH, Theme::System, tools)
 }
 
 /// Installs a group, and returns its viewers.

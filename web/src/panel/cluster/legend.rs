@@ -2,7 +2,7 @@
 
 use crate::panel::glossary::{DefinitionKeys, named};
 use crate::panel::shape;
-use scenario::text;
+use scenario::{rows, text};
 use sim::MessageKind;
 use view::drawing::icons;
 use view::panel::{ClusterPanel, FaultMark};
@@ -75,7 +75,7 @@ fn message_item(kind: MessageKind, language: Language) -> Html {
             <svg class="term-none" viewBox="-13 -10 26 20" aria-hidden="true">
                 <use href={format!("#{}", shape_id(kind))} />
             </svg>
-            { language.part("message", kind.id(), 1) }
+            { language.part(rows!("message"), kind.id(), 1) }
         </li>
     }
 }
@@ -86,7 +86,7 @@ fn mark_item(mark: FaultMark, language: Language) -> Html {
             <svg viewBox="-17 -12 34 24" aria-hidden="true">
                 { shape::draw(&icons::fault(mark)) }
             </svg>
-            { language.part("mark", mark.id(), 0) }
+            { language.part(rows!("mark"), mark.id(), 0) }
         </li>
     }
 }

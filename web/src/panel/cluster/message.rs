@@ -4,7 +4,7 @@ use crate::panel::handle::Handle;
 use crate::panel::{symbols, term_class};
 use crate::ports;
 use raft::NodeId;
-use scenario::text;
+use scenario::{rows, text};
 use sim::MessageId;
 use view::drawing::MessageDrawing;
 use view::geometry::{Point, Round};
@@ -27,7 +27,8 @@ impl Drawn {
     /// Draws it into `layer`.
     pub(crate) fn new(layer: &Element, moving: &MovingMessage, language: Language) -> Self {
         let MessageId { from, to, number } = moving.id;
-        let name = format!("{} {from} → {to}", language.part("message", moving.kind.id(), 0));
+        let name =
+            format!("{} {from} → {to}", language.part(rows!("message"), moving.kind.id(), 0));
         let group = child(layer, "g");
         child(&group, "title").set_text_content(Some(&name));
         Handle::new(child(&group, "circle")).set("class", "hit".to_owned());

@@ -18,7 +18,7 @@ use super::pair::{label, run_label, switch};
 use dock::dock;
 use message::{message_of, nearest, parse_id};
 use raft::NodeId;
-use scenario::text;
+use scenario::{rows, text};
 use server::Server;
 use sim::{LinkAction, RoleKind, ServerAction};
 use std::rc::Rc;
@@ -193,10 +193,10 @@ fn head(
                     aria-label={text!(language, "heal")}
                     onclick={on_click(dispatch, Msg::Act(LinkAction::Heal().into()))}
                 >
-                    { language.part("action", "heal", 0) }
+                    { language.part(rows!("action"), "heal", 0) }
                 </button>
             } else if cluster.servers.len() > 1 {
-                { button("partition", language.part("action", "partition", 0), Msg::Compose(ComposeKind::Partition), dispatch) }
+                { button("partition", language.part(rows!("action"), "partition", 0), Msg::Compose(ComposeKind::Partition), dispatch) }
             }
             <button
                 data-name={MENU_BUTTON}
@@ -214,8 +214,8 @@ fn head(
 /// The selection that is being composed, and the possible actions. Impossible ones give their reason.
 fn compose(picker: &view::panel::GroupPicker, language: Language, dispatch: &Dispatch) -> Html {
     let name = match picker.kind {
-        ComposeKind::Partition => language.part("action", "partition", 0),
-        ComposeKind::Members => language.part("action", "members", 0),
+        ComposeKind::Partition => language.part(rows!("action"), "partition", 0),
+        ComposeKind::Members => language.part(rows!("action"), "members", 0),
         ComposeKind::Servers => text!(language, "select-servers"),
     };
 

@@ -12,7 +12,7 @@ pub(super) struct Course;
 
 impl Tool for Course {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Dialog { panel, .. } = slot else { return None };
+        let Slot::Dialog(panel, _) = slot else { return None };
         let Dialog::Lessons(view) = &panel else { return None };
         Some(dialog::course(view, language, dispatch))
     }

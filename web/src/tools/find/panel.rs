@@ -4,8 +4,8 @@ use super::answers::answers;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use crate::panel::select::select;
-use scenario::text;
 use scenario::typography::colon;
+use scenario::{rows, text};
 use sim::Property;
 use view::finder::{Fault, Frequency, SearchOptions};
 use view::msg::Msg;
@@ -148,16 +148,18 @@ fn steps(steps: &StepsView, language: Language) -> Html {
 /// The choices for a search: what may go wrong and how often, which property, and from where.
 fn search_options(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
     let (options, asks) = (view.options, |options| Msg::Find(FindMsg::SetOptions(options)));
-    let shares = Frequency::ALL.map(|one| (one, language.part("find-share", one.id(), 0).into()));
+    let shares =
+        Frequency::ALL.map(|one| (one, language.part(rows!("find-share"), one.id(), 0).into()));
     let share = |fault: Fault| {
         let choose = move |frequency| {
             asks(SearchOptions { mix: options.mix.with(fault, frequency), ..options })
         };
-        let text = language.part("choice", fault.id(), 0);
+        let text = language.part(rows!("choice"), fault.id(), 0);
         select(text, &shares, options.mix.frequency(fault), choose, dispatch)
     };
-    let name =
-        |property: &Property| (Some(*property), language.part("property", property.id(), 0).into());
+    let name = |property: &Property| {
+        (Some(*property), language.part(rows!("property"), property.id(), 0).into())
+    };
     let any = core::iter::once((None, text!(language, "find-any").into()));
     let properties: Vec<_> = any.chain(Property::ALL.iter().map(name)).collect();
     let property = move |property| asks(SearchOptions { property, ..options });

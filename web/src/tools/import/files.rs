@@ -129,7 +129,7 @@ async fn follow(lives: Rc<Cell<bool>>, dispatch: Dispatch) {
             let load = files.read(&mut failures).await;
             shared.set(Some(files));
             let has_change =
-                |chunks: &[Chunk]| chunks.iter().any(|it| !it.bytes.is_empty() || it.is_restart);
+                |chunks: &[Chunk]| chunks.iter().any(|it| !it.text.is_empty() || it.is_restart);
             let is_idle = match &load {
                 LoadedFiles::Append(chunks, notes) => notes.is_empty() && !has_change(chunks),
                 _ => false,

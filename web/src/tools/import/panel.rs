@@ -4,7 +4,7 @@ use super::diagnosis::diagnosis;
 use super::files;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
-use scenario::text;
+use scenario::{rows, text};
 use view::msg::Msg;
 use view::panel::{LogFile, SkippedLinesView};
 use view::tools::{ClusterRow, ImportMsg, ImportView};
@@ -46,7 +46,7 @@ pub(crate) fn import_panel(view: &ImportView, language: Language, dispatch: &Dis
 fn example(language: Language, dispatch: &Dispatch) -> Html {
     let open = Msg::Import(ImportMsg::Open(
         "example.log".to_owned(),
-        include_bytes!("example.txt").to_vec(),
+        include_str!("example.txt").to_owned(),
     ));
     button("small", text!(language, "log-example"), open, dispatch)
 }
@@ -148,7 +148,7 @@ fn lines(language: Language, dispatch: &Dispatch) -> Html {
         let form: Element = event.target_unchecked_into();
         let area = form.query_selector("textarea").ok().flatten();
         if let Some(area) = area.and_then(|area| area.dyn_into::<HtmlTextAreaElement>().ok()) {
-            dispatch.emit(Msg::Import(ImportMsg::Open(String::new(), area.value().into_bytes())));
+            dispatch.emit(Msg::Import(ImportMsg::Open(String::new(), area.value())));
         }
     };
     html! {
@@ -243,7 +243,7 @@ fn date_orders(chosen: DateOrder, language: Language, dispatch: &Dispatch) -> Ht
         Msg::Import(ImportMsg::DateOrder(DateOrder::named(&name).unwrap_or(chosen)))
     });
     let option = |order: &DateOrder| {
-        let name = language.part("date-order", order.id(), 0);
+        let name = language.part(rows!("date-order"), order.id(), 0);
         html! { <option value={order.id()} selected={*order == chosen}>{ name }</option> }
     };
     html! {

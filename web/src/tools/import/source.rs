@@ -1,10 +1,12 @@
 //! One log file in the browser, which another process may still be writing.
 
 use super::js::{call, called_back, construct, get, wait};
+use crate::ports::read_text;
 use js_sys::{Array, Uint8Array};
 use playback::Chunk;
 use view::{FileSkipReason, Limit, SkippedFile, is_log};
 use wasm_bindgen::JsValue;
+use web_sys::Blob;
 
 /// A log file, and the part of it that has been read.
 #[derive(Clone)]
@@ -17,6 +19,8 @@ pub(crate) struct Source {
     offset: f64,
     /// The last bytes that were read. If they have changed, the file was replaced or truncated.
     last: Vec<u8>,
+    /// The byte-order mark of a file in UTF-16, which its later parts lack.
+    mark: Vec<u8>,
     is_compressed: bool,
 }
 
@@ -34,7 +38,15 @@ const MAX_ENTRIES: usize = 20_000;
 
 impl Source {
     pub(crate) fn new(path: String, handle: JsValue, file: JsValue) -> Self {
-        Self { path, handle, file, offset: 0.0, last: Vec::new(), is_compressed: false }
+        Self {
+            path,
+            handle,
+            file,
+            offset: 0.0,
+            last: Vec::new(),
+            mark: Vec::new(),
+            is_compressed: false,
+        }
     }
 
     /// A file that is named by the `name` of its handle or its `File`.
@@ -113,12 +125,10 @@ impl Source {
             bytes = self.read_from(0.0, *spare).await?;
             self.offset = 0.0;
             self.last = Vec::new();
+            self.mark = Vec::new();
             chunk.is_restart = true;
         }
         self.is_compressed = self.offset == 0.0 && bytes.starts_with(&[0x1f, 0x8b]);
-        self.offset += bytes.len() as f64;
-        self.last.extend_from_slice(&bytes[bytes.len().saturating_sub(COMPARED)..]);
-        self.last.drain(..self.last.len().saturating_sub(COMPARED));
         if self.is_compressed {
             let is_whole;
             (bytes, is_whole) = decompress(&bytes, *spare).await.ok_or(Failure::Unreadable)?;
@@ -129,7 +139,31 @@ impl Source {
             }
         }
         *spare = spare.checked_sub(bytes.len()).ok_or(Failure::TooLong)?;
-        Ok(Chunk { bytes, is_last: self.is_compressed, ..chunk })
+        chunk.text = self.consume(&bytes).await.ok_or(Failure::Unreadable)?;
+        Ok(Chunk { is_last: self.is_compressed, ..chunk })
+    }
+
+    /// Decodes the next bytes of the file, and moves past them. A character that is not completely
+    /// written yet is left for the next call.
+    async fn consume(&mut self, bytes: &[u8]) -> Option<String> {
+        let mut end = bytes.len();
+        let mut text = decode(&self.mark, bytes).await?;
+        while text.ends_with(char::REPLACEMENT_CHARACTER) && bytes.len() - end < char::MAX_LEN_UTF8
+        {
+            end -= 1;
+            text = decode(&self.mark, &bytes[..end]).await?;
+        }
+        let bytes = &bytes[..end];
+
+        if self.offset == 0.0
+            && let Some(mark @ ([0xff, 0xfe] | [0xfe, 0xff])) = bytes.first_chunk()
+        {
+            self.mark = mark.to_vec();
+        }
+        self.offset += bytes.len() as f64;
+        self.last.extend_from_slice(&bytes[bytes.len().saturating_sub(COMPARED)..]);
+        self.last.drain(..self.last.len().saturating_sub(COMPARED));
+        Some(text)
     }
 
     async fn read_from(&self, offset: f64, spare: usize) -> Result<Vec<u8>, Failure> {
@@ -146,6 +180,12 @@ impl Source {
         }
         Err(Failure::Unreadable)
     }
+}
+
+/// The text of bytes that follow this byte-order mark.
+async fn decode(mark: &[u8], bytes: &[u8]) -> Option<String> {
+    let parts = Array::of2(&Uint8Array::from(mark), &Uint8Array::from(bytes));
+    read_text(&Blob::new_with_u8_array_sequence(&parts).ok()?).await
 }
 
 /// Unpacks gzip until more than `max` bytes are there. Returns them, and true if the archive was complete.

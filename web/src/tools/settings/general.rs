@@ -5,7 +5,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use crate::ports;
 use crate::tools::compare::panel::{choosing, compare_button};
-use scenario::text;
+use scenario::{rows, text};
 use sim::{Setting, SettingValue};
 use view::msg::Msg;
 use view::tools::{GroupView, RowView, SettingsMsg, SettingsView, SitesView};
@@ -29,7 +29,7 @@ pub(crate) fn settings(
                 class="drawer-body"
                 tabindex="0"
                 role="group"
-                aria-label={language.part("panel", "settings", 0)}
+                aria-label={language.part(rows!("panel"), "settings", 0)}
             >
                 <p class="changed">
                     <span key={changed.clone()}>{ changed }</span>

@@ -4,7 +4,7 @@ use super::switch::switch;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
 use crate::panel::shape;
-use scenario::{print_value, text};
+use scenario::{print_value, rows, text};
 use sim::{LinkAction, SettingValue};
 use view::drawing::icons;
 use view::msg::Msg;
@@ -38,7 +38,7 @@ pub(crate) fn network(view: &NetworkView, language: Language, dispatch: &Dispatc
         <div
             class="drawer-body network"
             role="group"
-            aria-label={language.part("panel", "network", 0)}
+            aria-label={language.part(rows!("panel"), "network", 0)}
         >
             <table {class} translate="no" onkeydown={move_focus}>
                 <thead><tr><td>{ text!(language, "from-to") }</td>{ for heads }</tr></thead>
@@ -75,7 +75,7 @@ fn random_faults(view: &RandomFaultsView, language: Language, dispatch: &Dispatc
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
         Msg::Settings(SettingsMsg::SetFaultInterval(typed))
     });
-    let name = language.part("action", "trouble", 0);
+    let name = language.part(rows!("action"), "trouble", 0);
     html! {
         <section class="way-dials trouble-maker" aria-label={name}>
             <p class="way-head">
@@ -142,8 +142,8 @@ fn link_settings(link_view: &LinkSettingsView, language: Language, dispatch: &Di
         <section class="way-dials" aria-label={link_view.title.clone()}>
             <p class="way-head">
                 <strong key={link_view.title.clone()} translate="no">{ &link_view.title }</strong>
-                { choice("small", language.part("menu", "open", 0), !link_view.is_cut, link_view.open.clone(), dispatch) }
-                { choice("small danger", language.part("menu", "cut", 0), link_view.is_cut, link_view.cut.clone(), dispatch) }
+                { choice("small", language.part(rows!("menu"), "open", 0), !link_view.is_cut, link_view.open.clone(), dispatch) }
+                { choice("small danger", language.part(rows!("menu"), "cut", 0), link_view.is_cut, link_view.cut.clone(), dispatch) }
             </p>
             { for link_view.settings.iter().map(|it| link_setting(it, language, dispatch)) }
             <p class="same"><span>{ text!(language, "set-the-same") }</span>{ for same }</p>

@@ -3,7 +3,7 @@
 use super::switch::switch;
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
-use scenario::{KnownSetting, Profile, etcd_differences, text};
+use scenario::{KnownSetting, Profile, etcd_differences, rows, text};
 use view::msg::Msg;
 use view::tools::SettingsMsg;
 use view::words::Language;
@@ -26,7 +26,7 @@ pub(super) fn profiles(
                 translate="no"
                 onclick={choose(profile, dispatch)}
             >
-                { language.part("profile", real.id, 0) }
+                { language.part(rows!("profile"), real.id, 0) }
             </button>
         }
     };
@@ -73,7 +73,7 @@ fn facts(profile: &'static Profile, language: Language) -> Html {
             if profile.time_scale > 1 {
                 <p>{ text!(language, "profile-slower", slower = profile.time_scale) }</p>
             }
-            <p class="hint">{ language.part("profile", system, 1) }</p>
+            <p class="hint">{ language.part(rows!("profile"), system, 1) }</p>
             if system == "etcd-3.6" {
                 <details>
                     <summary>{ text!(language, "profile-differences") }</summary>

@@ -6,8 +6,8 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
 use crate::panel::term_class;
 use crate::tools::compare::panel::{choosing, compare_button};
-use scenario::text;
 use scenario::typography::colon;
+use scenario::{rows, text};
 use view::choice::RuleFilter;
 use view::msg::Msg;
 use view::sources::cited;
@@ -25,7 +25,7 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
     let kind = |(listed, id): &(RuleFilter, &'static str)| {
         let (listed, is_on) = (*listed, *listed == view.filter);
         html! {
-            { choice("", language.part("list", id, 0), is_on, Msg::Settings(SettingsMsg::FilterRules(listed)), dispatch) }
+            { choice("", language.part(rows!("list"), id, 0), is_on, Msg::Settings(SettingsMsg::FilterRules(listed)), dispatch) }
         }
     };
     let words = text!(language, "rules-words");
@@ -35,7 +35,7 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
                 class="drawer-body"
                 tabindex="0"
                 role="group"
-                aria-label={language.part("panel", "rules", 0)}
+                aria-label={language.part(rows!("panel"), "rules", 0)}
             >
                 <p key={view.summary.clone()} class="hint">{ &view.summary }</p>
                 <div class="seek">

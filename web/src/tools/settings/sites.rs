@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
-use scenario::text;
+use scenario::{rows, text};
 use view::msg::Msg;
 use view::tools::{LAYOUTS, SiteInput, SitesMsg, SitesView};
 use view::words::Language;
@@ -42,7 +42,7 @@ fn fields(view: &SitesView, language: Language, dispatch: &Dispatch) -> Html {
             <div class="setting">
                 <div class="setting-head">
                     { input(name, "site-name", dispatch) }
-                    <span class="hint">{ language.part("setting", "servers", 0) }</span>
+                    <span class="hint">{ language.part(rows!("setting"), "servers", 0) }</span>
                     { input(size, "site-size", dispatch) }
                     if view.sites.len() > 2 {
                         { sign_button("icon", text!(language, "site-remove"), "×", remove, dispatch) }

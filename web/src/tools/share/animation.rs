@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::choice;
 use crate::panel::select::select;
 use crate::ports;
-use scenario::text;
+use scenario::{rows, text};
 use sim::Time;
 use view::animation::AnimationOptions;
 use view::choice::{Panel, Tab, Theme};
@@ -37,7 +37,7 @@ pub(super) fn animation_controls(
         | Panel::Tab(_)
         | Panel::Stage
         | Panel::Algorithm
-        | Panel::Tool(_) => language.part("panel", panel.id(), 0),
+        | Panel::Tool(_) => language.part(rows!("panel"), panel.id(), 0),
     };
     let panel = |panel: Panel| {
         let is_on = animation.panels.contains(&panel);

@@ -24,7 +24,9 @@ pub(super) struct Share {
 
 impl Tool for Share {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Dialog { panel, engine, has_user_code } = slot else { return None };
+        let Slot::Dialog(panel, context) = slot else { return None };
+        let engine = &context.header.engine;
+        let has_user_code = context.has_user_code;
         let Dialog::Share(view) = panel else { return None };
         Some(html! {
             <ShareDialog

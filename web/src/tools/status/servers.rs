@@ -4,7 +4,7 @@ use super::metrics::metrics;
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use crate::panel::term_class;
-use scenario::{GlossaryTerm, text};
+use scenario::{GlossaryTerm, rows, text};
 use view::msg::Msg;
 use view::tools::StatusView;
 use view::words::Language;
@@ -67,7 +67,7 @@ pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch)
             class="drawer-body status"
             tabindex="0"
             role="group"
-            aria-label={language.part("panel", "status", 0)}
+            aria-label={language.part(rows!("panel"), "status", 0)}
         >
             <div class="chips" role="radiogroup" aria-label={text!(language, "server")}>
                 { for view.servers.iter().map(chip) }

@@ -227,8 +227,7 @@ impl<'a> Sentence<'a> {
         self.words.get(index).map_or("", |word| word.text)
     }
 
-    /// True if the word is in the list. Inlining its many calls would cost the page kilobytes.
-    #[inline(never)]
+    /// True if the word is in the list.
     fn word_is(&self, index: usize, list: &str) -> bool {
         self.words.get(index).is_some_and(|word| is_in(word.text, list))
     }

@@ -43,9 +43,10 @@ fn as_text(name: &str) -> String {
 }
 
 fn quoted(field: &str) -> String {
-    if field.contains([',', '"']) {
-        format!("\"{}\"", field.replace('"', "\"\""))
-    } else {
-        field.to_owned()
+    if !csv_core::Writer::new().should_quote(field.as_bytes()) {
+        return field.to_owned();
     }
+    let mut escaped = vec![0; 2 * field.len()];
+    let (_, _, length) = csv_core::quote(field.as_bytes(), &mut escaped, b'"', b'\\', true);
+    format!("\"{}\"", String::from_utf8_lossy(&escaped[..length]))
 }

@@ -5,7 +5,7 @@ use super::sentence::lacks_majority;
 use crate::failover::{IdleLine, Outcome, Plan, Series, Skip, Study};
 use raft::NodeSet;
 use scenario::typography::colon;
-use scenario::{Language, text};
+use scenario::{Language, rows, text};
 use sim::{Action, LinkAction, Property, Time};
 
 /// The number of lines without effect that get a note, in each series.
@@ -73,7 +73,7 @@ impl Subject<'_> {
             "trials-violations",
             count = grouped(trials.iter().filter(|trial| trial.violation.is_some()).count()),
             all = grouped(trials.len()),
-            property = self.language.part("property", property.id(), 0)
+            property = self.language.part(rows!("property"), property.id(), 0)
         );
         Some(self.note(&text, first, Some(at)))
     }

@@ -3,8 +3,8 @@
 use super::narrator::Narrator;
 use crate::clock;
 use raft::{Fired, RequestId, Rule};
-use scenario::text;
 use scenario::typography::join;
+use scenario::{rows, text};
 use sim::story::{Entry, Event, EventKind, Loss, Overwrite, Row, Step, Topic};
 use sim::{Action, ClientOperation, Outcome, ReadMethod, Record, SettingAction, SettingValue};
 
@@ -164,7 +164,7 @@ impl Narrator<'_> {
                     &action.action
                 {
                     for rule in off.iter() {
-                        let instead = language.part("off", rule.id(), 0);
+                        let instead = language.part(rows!("off"), rule.id(), 0);
                         paragraphs.push((
                             text!(language, "story-why-off", rule = rule.id(), instead = instead),
                             Some(rule),

@@ -7,7 +7,7 @@ use crate::messages::health::with_and;
 use crate::messages::lines::notable_fact;
 use raft::{NodeId, Term};
 use scenario::typography::join;
-use scenario::{decision_in, key, text};
+use scenario::{decision_in, key, rows, text};
 use sim::story::{Entry, EventKind, Loss, MAX_EVENTS, Performed, Request, Row, Step};
 use sim::{
     Action, LinkAction, MessageAction, Outcome, Property, Response, ServerAction, Violation,
@@ -107,7 +107,7 @@ impl Narrator<'_> {
     /// The row of a violation. Its entries tell it from other ones, or else its server does.
     fn violated(&self, violation: &Violation, entries: &[Entry]) -> String {
         let language = self.language;
-        let property = language.part("property", violation.property.id(), 0);
+        let property = language.part(rows!("property"), violation.property.id(), 0);
         if !entries.is_empty() {
             let entries = self.entries(entries);
             let index = violation.index;

@@ -46,27 +46,18 @@ pub(crate) struct Store {
 
 /// Appends a variable-length integer: seven bits per byte, with the high bit set if more follow.
 #[inline]
-fn write(bytes: &mut Vec<u8>, mut number: u32) {
-    while 0x7f < number {
-        bytes.push(number as u8 | 0x80);
-        number >>= 7;
+fn write(bytes: &mut Vec<u8>, number: u32) {
+    let mut buffer = unsigned_varint::encode::u32_buffer();
+    for &byte in unsigned_varint::encode::u32(number, &mut buffer) {
+        bytes.push(byte);
     }
-    bytes.push(number as u8);
 }
 
 /// Reads a variable-length integer, and advances past it.
 #[inline]
 fn read(bytes: &mut &[u8]) -> u32 {
-    let mut number = 0;
-    let mut shift = 0;
-    while let [byte, rest @ ..] = *bytes {
-        *bytes = rest;
-        number |= u32::from(byte & 0x7f) << shift;
-        if *byte <= 0x7f {
-            break;
-        }
-        shift += 7;
-    }
+    let (number, rest) = unsigned_varint::decode::u32(bytes).expect("`write` has written it");
+    *bytes = rest;
     number
 }
 

@@ -66,7 +66,7 @@ struct Network<C: Cluster> {
 
 impl<C: Cluster> Network<C> {
     fn new(servers: usize, seed: u64) -> Self {
-        Self { cluster: C::of(servers), servers, cut: BTreeSet::new(), dice: Dice(seed) }
+        Self { cluster: C::of(servers), servers, cut: BTreeSet::new(), dice: Dice::new(seed) }
     }
 
     fn happens(&mut self, event: &Event) {
@@ -183,7 +183,7 @@ fn a_thousand_schedules_end_alike() {
     let (mut elected, mut committed, mut overwritten) = (0, 0, 0);
     for seed in 0..1_200 {
         let servers = [3, 5, 3, 2, 7][seed as usize % 5];
-        let mut dice = Dice(seed);
+        let mut dice = Dice::new(seed);
         let mut ours = Network::<ours::Servers>::new(servers, seed ^ 0x5eed);
         let mut theirs = Network::<theirs::Servers>::new(servers, seed ^ 0xfeed);
         let mut schedule = Vec::new();

@@ -1,8 +1,9 @@
 //! The layers of the crates, as ARCHITECTURE.md shows them: who imports whom.
 
 use crate::{Outcome, project};
+use anyhow::anyhow;
+use fs_err as fs;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::path::Path;
 
 const FILE: &str = "ARCHITECTURE.md";
@@ -16,12 +17,12 @@ type Imports = BTreeMap<String, BTreeSet<String>>;
 pub(super) fn check() -> Outcome {
     let expected = diagram(&imports()?);
     let file = project::root().join(FILE);
-    let text = fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))?;
+    let text = fs::read_to_string(&file)?;
     let found = text.split(FENCE).nth(1).unwrap_or_default();
     if found.trim() == expected.trim() {
         return Ok(());
     }
-    Err(format!("expected the layers as they are in the first block of {FILE}:\n{expected}"))
+    Err(anyhow!("expected the layers as they are in the first block of {FILE}:\n{expected}"))
 }
 
 fn imports() -> Outcome<Imports> {
@@ -31,8 +32,7 @@ fn imports() -> Outcome<Imports> {
     let mut imports = Imports::new();
     for folder in &folders {
         let file = folder.join("Cargo.toml");
-        let manifest =
-            fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))?;
+        let manifest = fs::read_to_string(&file)?;
         let imported = dependencies(&manifest).into_iter().filter(|name| names.contains(name));
         imports.extend(named(folder).map(|name| (name, imported.collect())));
     }

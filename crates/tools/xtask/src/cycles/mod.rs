@@ -7,6 +7,7 @@ mod modules;
 mod source;
 
 use crate::{Outcome, project};
+use anyhow::bail;
 use modules::{Module, absolute, defined, modules, name};
 use source::Source;
 use std::collections::{BTreeMap, BTreeSet};
@@ -42,7 +43,7 @@ pub(crate) fn check() -> Outcome {
     println!("longest chain of folders, in {}: {}", longest.0, names(&longest.1, " -> "));
     println!("{count} cycles");
     if count > 0 {
-        return Err("expected no cycle of imports".into());
+        bail!("expected no cycle of imports");
     }
 
     layers::check()

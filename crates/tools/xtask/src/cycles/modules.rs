@@ -2,9 +2,10 @@
 
 use super::source::Source;
 use crate::Outcome;
+use fs_err as fs;
 use std::collections::BTreeMap;
-use std::fs;
 use std::path::Path;
+use walkdir::WalkDir;
 
 /// The path of a module below its crate: empty for the crate itself.
 pub(super) type Module = Vec<String>;
@@ -15,19 +16,10 @@ pub(super) fn name(module: &Module) -> String {
 
 pub(super) fn modules(src: &Path) -> Outcome<BTreeMap<Module, Source>> {
     let mut found = BTreeMap::new();
-    let mut folders = vec![src.to_path_buf()];
-    while let Some(folder) = folders.pop() {
-        let describe_error = |error: std::io::Error| format!("{}: {error}", folder.display());
-        for entry in fs::read_dir(&folder).map_err(describe_error)?.flatten() {
-            let file = entry.path();
-            if file.is_dir() {
-                folders.push(file);
-            } else if file.extension().is_some_and(|kind| kind == "rs")
-                && !file.ends_with("tests.rs")
-            {
-                let text = fs::read_to_string(&file).map_err(describe_error)?;
-                found.insert(module(src, &file), Source::of(&text));
-            }
+    for entry in WalkDir::new(src) {
+        let file = entry?.into_path();
+        if file.extension().is_some_and(|kind| kind == "rs") && !file.ends_with("tests.rs") {
+            found.insert(module(src, &file), Source::of(&fs::read_to_string(&file)?));
         }
     }
     Ok(found)

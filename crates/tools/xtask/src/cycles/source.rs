@@ -1,5 +1,6 @@
 //! The imports of a Rust source, found by its tokens.
 
+use proc_macro2::{Delimiter, Spacing, TokenStream, TokenTree};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A path, by its parts.
@@ -23,7 +24,7 @@ impl Source {
         // The path of a visibility imports nothing.
         let text = &text.replace("pub(in crate::", "pub(in ");
         let text = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
-        let words = words(text);
+        let words = words(text.parse().expect("the source is Rust"));
         let mut source = Self::default();
         let mut at = 0;
         while at < words.len() {
@@ -131,50 +132,30 @@ fn branches(words: &[String]) -> Vec<&[String]> {
     found
 }
 
-/// The words and signs of a text, without comments and literals.
-fn words(text: &str) -> Vec<String> {
+/// The names and punctuation of Rust source, without comments and literals. Macros are included,
+/// because `html!` holds most of the page's paths.
+fn words(tokens: TokenStream) -> Vec<String> {
     let mut found: Vec<String> = Vec::new();
-    let mut rest = text.chars().peekable();
-    while let Some(letter) = rest.next() {
-        match letter {
-            '/' if rest.peek() == Some(&'/') => {
-                while rest.next().is_some_and(|next| next != '\n') {}
+    let mut is_joined = false;
+    for token in tokens {
+        match &token {
+            TokenTree::Ident(name) => found.push(name.to_string()),
+            TokenTree::Punct(sign) => match found.last_mut() {
+                Some(last) if is_joined && last == ":" && sign.as_char() == ':' => last.push(':'),
+                _ => found.push(sign.to_string()),
+            },
+            TokenTree::Group(group) => {
+                let [open, close] = match group.delimiter() {
+                    Delimiter::Brace => ["{", "}"],
+                    Delimiter::Parenthesis | Delimiter::Bracket | Delimiter::None => ["(", ")"],
+                };
+                found.push(open.into());
+                found.extend(words(group.stream()));
+                found.push(close.into());
             }
-            '"' => {
-                while let Some(next) = rest.next() {
-                    match next {
-                        '\\' => drop(rest.next()),
-                        '"' => break,
-                        _ => {}
-                    }
-                }
-            }
-            // A letter in quotes, or a lifetime.
-            '\'' => {
-                let first = rest.next();
-                if first == Some('\\') {
-                    rest.next();
-                }
-                if rest.peek() == Some(&'\'') {
-                    rest.next();
-                }
-            }
-            ':' if rest.peek() == Some(&':') => {
-                rest.next();
-                found.push("::".into());
-            }
-            letter if letter.is_alphanumeric() || letter == '_' => {
-                let mut word = String::from(letter);
-                while let Some(next) = rest.peek().filter(|it| it.is_alphanumeric() || **it == '_')
-                {
-                    word.push(*next);
-                    rest.next();
-                }
-                found.push(word);
-            }
-            letter if letter.is_whitespace() => {}
-            character => found.push(character.into()),
+            TokenTree::Literal(_) => {}
         }
+        is_joined = matches!(token, TokenTree::Punct(sign) if sign.spacing() == Spacing::Joint);
     }
     found
 }

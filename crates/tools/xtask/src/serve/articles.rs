@@ -63,7 +63,7 @@ pub(super) fn start(folder: PathBuf, port: u16) -> Sender<Job> {
             }
             match outcome {
                 Ok(()) => report::note(&format!("articles: http://127.0.0.1:{port}/course/en/")),
-                Err(why) => report::note(&why),
+                Err(why) => report::note(&format!("{why:#}")),
             }
         }
     });

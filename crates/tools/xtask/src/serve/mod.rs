@@ -9,6 +9,7 @@ mod sources;
 
 use crate::page::{Builder, Profile};
 use crate::{Outcome, project, public_url, report};
+use anyhow::anyhow;
 use articles::Job;
 use sources::Sources;
 use std::path::Path;
@@ -26,7 +27,7 @@ pub(crate) fn serve(expected: u16, profile: Profile, url: Option<&str>) -> Outco
     let mut sources = Sources::scan();
     let builder = Builder::new(profile)?;
     build(&builder, &folder, url)?;
-    let (listener, port) = static_host::listen(expected)?;
+    let (listener, port) = static_host::listen(expected).map_err(anyhow::Error::msg)?;
     report::heading("serve");
     if port != expected {
         report::note(&format!("port {expected} is taken, so the next free one is used"));
@@ -42,7 +43,8 @@ pub(crate) fn serve(expected: u16, profile: Profile, url: Option<&str>) -> Outco
 
     report::note("the articles are being built in the background");
     let articles = articles::start(folder.clone(), port);
-    let rebuild = |job: Job| articles.send(job).map_err(|_| "the build of the articles panicked");
+    let rebuild =
+        |job: Job| articles.send(job).map_err(|_| anyhow!("the build of the articles panicked"));
     rebuild(Job::All)?;
 
     loop {
@@ -65,7 +67,7 @@ pub(crate) fn serve(expected: u16, profile: Profile, url: Option<&str>) -> Outco
                 report::note(&format!("built in {}", report::duration(start.elapsed())));
                 rebuild(Job::All)?;
             }
-            Err(why) => report::note(&format!("{why}; the page from before is still served")),
+            Err(why) => report::note(&format!("{why:#}; the page from before is still served")),
         }
     }
 }

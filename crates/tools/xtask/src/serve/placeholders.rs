@@ -11,14 +11,13 @@ const PAGE: &str = "<!doctype html><html lang=\"en\"><meta name=\"color-scheme\"
 
 /// Gives each static page a placeholder, and lets the playground in this folder link to them.
 pub(super) fn write(folder: &Path) -> Outcome {
-    let failed = |error: io::Error| format!("{}: {error}", folder.display());
     let root = project::root();
 
-    let contents = fs::read_to_string(root.join("docs/README.md")).map_err(failed)?;
+    let contents = fs::read_to_string(root.join("docs/README.md"))?;
     let guides = contents.split(['(', ')']).filter_map(|link| link.strip_suffix(".md"));
-    write_each(&folder.join("manual"), guides.chain(["index", "gallery"])).map_err(failed)?;
+    write_each(&folder.join("manual"), guides.chain(["index", "gallery"]))?;
 
-    let files = fs::read_dir(root.join("crates/scenario/lessons")).map_err(failed)?;
+    let files = fs::read_dir(root.join("crates/scenario/lessons"))?;
     let files: Vec<String> =
         files.flatten().map(|file| file.file_name().display().to_string()).collect();
     for code in languages::codes()? {
@@ -26,13 +25,12 @@ pub(super) fn write(folder: &Path) -> Outcome {
             .iter()
             .filter_map(|file| file.strip_suffix(".md"))
             .filter(|name| !name.contains('.'));
-        write_each(&folder.join("course").join(code), articles.chain(["index", "glossary"]))
-            .map_err(failed)?;
+        write_each(&folder.join("course").join(code), articles.chain(["index", "glossary"]))?;
     }
 
     let index = folder.join("index.html");
-    let page = fs::read_to_string(&index).map_err(failed)?;
-    fs::write(index, page.replacen("<html ", "<html data-course=\"course/\" ", 1)).map_err(failed)
+    let page = fs::read_to_string(&index)?;
+    Ok(fs::write(index, page.replacen("<html ", "<html data-course=\"course/\" ", 1))?)
 }
 
 fn write_each<'a>(folder: &Path, names: impl Iterator<Item = &'a str>) -> io::Result<()> {

@@ -4,9 +4,9 @@
 
 use crate::project;
 use std::collections::BTreeMap;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
+use walkdir::WalkDir;
 
 /// The places of the sources in the workspace.
 const PLACES: [&str; 8] = [
@@ -38,16 +38,13 @@ impl Sources {
     /// Adds the sources in `location`. A file that is removed meanwhile is skipped.
     fn scan_path(&mut self, path: &Path) {
         let hidden = |name: &str| name.starts_with('.') || NOT_SOURCES.contains(&name);
-        let name = path.file_name().unwrap_or_default();
-        if hidden(&name.to_string_lossy()) {
-            return;
-        }
-        if let Ok(entries) = fs::read_dir(path) {
-            for entry in entries.flatten() {
-                self.scan_path(&entry.path());
+        let walk = WalkDir::new(path).follow_links(true).into_iter();
+        for entry in walk.filter_entry(|it| !hidden(&it.file_name().to_string_lossy())).flatten() {
+            if !entry.file_type().is_dir()
+                && let Ok(written) = entry.path().metadata().and_then(|data| data.modified())
+            {
+                self.0.insert(entry.into_path(), written);
             }
-        } else if let Ok(written) = path.metadata().and_then(|data| data.modified()) {
-            self.0.insert(path.to_path_buf(), written);
         }
     }
 

@@ -4,11 +4,13 @@
 
 use super::{may_fetch, path};
 use crate::{Outcome, run};
+use anyhow::{Context, anyhow, bail};
+use fs_err as fs;
+use std::env;
 use std::io::{IsTerminal, Write, stdin, stdout};
 use std::path::Path;
 use std::process::Command;
 use std::sync::Mutex;
-use std::{env, fs};
 
 const INSTALL: [&str; 4] = ["install", "-y", "--no-install-recommends", "--no-remove"];
 
@@ -75,7 +77,7 @@ pub(super) fn update(what: &str) -> Outcome {
 /// Unpacks one package, which has `what`, into a folder; the system stays as it is.
 pub(super) fn unpack(what: &str, package: &str, into: &Path) -> Outcome {
     if path::find_any(&["apt-get"]).is_none() || path::find_any(&["dpkg-deb"]).is_none() {
-        return Err(format!("{what} cannot be had: there is no apt-get or no dpkg-deb here"));
+        bail!("{what} cannot be had: there is no apt-get or no dpkg-deb here");
     }
     may_fetch(what, &format!("apt-get download {package}"))?;
     let download = || {
@@ -87,17 +89,17 @@ pub(super) fn unpack(what: &str, package: &str, into: &Path) -> Outcome {
         update(what)?;
         download()?;
     }
-    let archive = fs::read_dir(into).map_err(|error| format!("{}: {error}", into.display()))?;
+    let archive = fs::read_dir(into)?;
     let archive = archive.flatten().map(|entry| entry.path()).find(|path| path.is_file());
-    let archive = archive.ok_or(format!("apt-get downloaded no {package}"))?;
+    let archive = archive.context(format!("apt-get downloaded no {package}"))?;
     run::answer(run::program("dpkg-deb").arg("-x").args([archive.as_path(), into]))?;
-    fs::remove_file(&archive).map_err(|error| format!("{}: {error}", archive.display()))
+    Ok(fs::remove_file(&archive)?)
 }
 
 /// Checks that `apt-get` may run with these arguments. The error has the command for the user to run.
 fn require_consent(what: &str, arguments: &[&str]) -> Outcome {
     if path::find_any(&["apt-get"]).is_none() {
-        return Err(format!("{what} was not installed: there is no apt-get here"));
+        bail!("{what} was not installed: there is no apt-get here");
     }
     let sudo = if is_root() { "" } else { "sudo " };
     let command = format!("{sudo}apt-get {}", arguments.join(" "));
@@ -108,7 +110,7 @@ fn require_consent(what: &str, arguments: &[&str]) -> Outcome {
         Consent::Implied => true,
         Consent::Missing => false,
     };
-    if is_allowed { Ok(()) } else { Err(format!("{what} was not installed; run `{command}`")) }
+    if is_allowed { Ok(()) } else { Err(anyhow!("{what} was not installed; run `{command}`")) }
 }
 
 /// Asks whether the command that was just shown may run. Anything but yes declines.

@@ -1,8 +1,9 @@
 //! The download of a tool's release archive, and its check against the published checksum.
 
 use crate::{Outcome, run};
+use anyhow::{Context, bail};
+use fs_err as fs;
 use sha2::{Digest, Sha256};
-use std::fs;
 use std::path::Path;
 
 /// The time limit for connecting to a host, in seconds, so that an unreachable one does not delay
@@ -20,17 +21,16 @@ pub(super) struct Archive {
 impl Archive {
     /// Downloads the archive, and unpacks it into `folder` unless its checksum is missing or different.
     pub(super) fn unpack_into(&self, folder: &Path) -> Outcome {
-        let describe_error = |error: std::io::Error| format!("{}: {error}", folder.display());
-        fs::create_dir_all(folder).map_err(describe_error)?;
+        fs::create_dir_all(folder)?;
         let archive = folder.join("archive.tar.gz");
         download(&self.url, &archive)?;
 
         if let Some(ending) = self.checksum_ending {
             let checksum = folder.join("checksum");
             download(&format!("{}{ending}", self.url), &checksum)
-                .map_err(|why| format!("its checksum could not be downloaded: {why}"))?;
-            let published = fs::read_to_string(checksum).map_err(describe_error)?;
-            verify(&fs::read(&archive).map_err(describe_error)?, &published)?;
+                .context("its checksum could not be downloaded")?;
+            let published = fs::read_to_string(checksum)?;
+            verify(&fs::read(&archive)?, &published)?;
         }
 
         run::answer(run::program("tar").arg("-xzf").arg(&archive).arg("-C").arg(folder))?;
@@ -46,8 +46,8 @@ fn download(url: &str, file: &Path) -> Outcome {
 
     // The error starts with the whole command. Only curl's own message is useful: `(6) Could not …`.
     let Err(why) = run::answer(&mut curl) else { return Ok(()) };
-    match why.split_once(": curl: ") {
-        Some((_, message)) => Err(message.to_owned()),
+    match why.to_string().split_once(": curl: ") {
+        Some((_, message)) => bail!("{message}"),
         None => Err(why),
     }
 }
@@ -57,7 +57,7 @@ fn verify(bytes: &[u8], published: &str) -> Outcome {
     let expected = published.split_whitespace().next().unwrap_or_default();
     let found = hex::encode(Sha256::digest(bytes));
     if !found.eq_ignore_ascii_case(expected) {
-        return Err(format!("expected the SHA-256 checksum {expected:?}, found {found:?}"));
+        bail!("expected the SHA-256 checksum {expected:?}, found {found:?}");
     }
     Ok(())
 }
@@ -72,7 +72,7 @@ mod tests {
     #[test]
     fn a_checksum_is_read_with_or_without_a_file_name() {
         for published in [format!("{ABC}\n"), format!("{ABC}  a.tar.gz\r\n"), ABC.to_uppercase()] {
-            assert_eq!(verify(b"abc", &published), Ok(()));
+            verify(b"abc", &published).unwrap();
         }
         for published in ["", &ABC[..63], "<html>Not Found</html>"] {
             assert!(verify(b"abc", published).is_err(), "{published}");
@@ -85,8 +85,8 @@ mod tests {
             println!("SKIPPED: curl is not installed");
             return;
         }
-        let folder = std::env::temp_dir().join(format!("xtask-archive-{}", std::process::id()));
-        fs::create_dir_all(&folder).unwrap();
+        let temporary = tempfile::tempdir().unwrap();
+        let folder = temporary.path().to_owned();
         fs::write(folder.join("tool"), "program").unwrap();
         let mut tar = run::program("tar");
         run::answer(tar.current_dir(&folder).args(["-czf", "a.tar.gz", "tool"])).unwrap();
@@ -101,6 +101,5 @@ mod tests {
             assert_eq!(outcome.is_ok(), is_accepted, "{ending}: {outcome:?}");
             assert_eq!(folder.join(ending).join("tool").exists(), is_accepted, "{ending}");
         }
-        fs::remove_dir_all(folder).unwrap();
     }
 }

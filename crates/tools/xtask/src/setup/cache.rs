@@ -3,6 +3,7 @@
 //! Invariant: a folder appears under its own name only when it is complete and was tried.
 
 use crate::Outcome;
+use anyhow::{Context, bail};
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::{env, io};
@@ -27,16 +28,16 @@ fn ensure_in(
         return Ok(path);
     }
     let part = home.join(format!(".{name}.part"));
-    let _lock = lock(home, name).map_err(|error| format!("{}: {error}", home.display()))?;
+    let _lock = lock(home, name)?;
     if valid(&path) {
         return Ok(path); // someone else installed it while we waited
     }
-    remove(&part).and_then(|()| fs::create_dir_all(&part)).map_err(|error| at(&part, &error))?;
+    remove(&part).and_then(|()| fs::create_dir_all(&part))?;
     install(&part)?;
     if !valid(&part) {
-        return Err(format!("{name} was installed but does not answer as it should"));
+        bail!("{name} was installed but does not answer as it should");
     }
-    remove(&path).and_then(|()| fs::rename(&part, &path)).map_err(|error| at(&path, &error))?;
+    remove(&path).and_then(|()| fs::rename(&part, &path))?;
     Ok(path)
 }
 
@@ -46,7 +47,7 @@ pub(super) fn home() -> Outcome<PathBuf> {
     absolute("XDG_CACHE_HOME")
         .or_else(|| absolute("HOME").map(|home| home.join(".cache")))
         .map(|cache| cache.join("raft-playground"))
-        .ok_or("expected a folder in XDG_CACHE_HOME or HOME, found neither".into())
+        .context("expected a folder in XDG_CACHE_HOME or HOME, found neither")
 }
 
 /// Two at once would install over each other. The lock is gone when its owner is, however it went.
@@ -64,22 +65,17 @@ fn remove(path: &Path) -> io::Result<()> {
     }
 }
 
-fn at(path: &Path, error: &io::Error) -> String {
-    format!("{}: {error}", path.display())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use anyhow::anyhow;
 
     /// An empty folder of this test, which is removed when the test is over.
-    struct Home(PathBuf);
+    struct Home(tempfile::TempDir);
 
     impl Home {
-        fn of(test: &str) -> Home {
-            let home = Home(env::temp_dir().join(format!("xtask-{test}-{}", std::process::id())));
-            fs::create_dir_all(&home.0).unwrap();
-            home
+        fn new() -> Home {
+            Home(tempfile::tempdir().unwrap())
         }
 
         /// Ensures a tool that is valid if its file says `whole`; installing it writes `text`.
@@ -89,40 +85,37 @@ mod tests {
                 fs::write(part.join("tool"), text).unwrap();
                 outcome
             };
-            ensure_in(&self.0, "tool-1", valid, install)
-        }
-    }
-
-    impl Drop for Home {
-        fn drop(&mut self) {
-            let _ = fs::remove_dir_all(&self.0);
+            ensure_in(self.0.path(), "tool-1", valid, install)
         }
     }
 
     #[test]
     fn a_tool_is_installed_once() {
-        let home = Home::of("once");
-        let path = home.0.join("tool-1");
-        assert_eq!(home.ensure("whole", Ok(())), Ok(path.clone()));
-        assert_eq!(home.ensure("never", Err("it was installed again".into())), Ok(path));
+        let home = Home::new();
+        let path = home.0.path().join("tool-1");
+        assert_eq!(home.ensure("whole", Ok(())).unwrap(), path.clone());
+        assert_eq!(home.ensure("never", Err(anyhow!("it was installed again"))).unwrap(), path);
     }
 
     #[test]
     fn half_a_tool_is_never_there_under_its_name() {
-        let home = Home::of("half");
-        assert_eq!(home.ensure("half", Err("cut off".into())), Err("cut off".into()));
-        assert!(!home.0.join("tool-1").exists());
-        assert!(home.ensure("half", Ok(())).unwrap_err().contains("does not answer"));
-        assert!(!home.0.join("tool-1").exists());
+        let home = Home::new();
+        assert_eq!(
+            home.ensure("half", Err(anyhow!("cut off"))).unwrap_err().to_string(),
+            "cut off"
+        );
+        assert!(!home.0.path().join("tool-1").exists());
+        assert!(home.ensure("half", Ok(())).unwrap_err().to_string().contains("does not answer"));
+        assert!(!home.0.path().join("tool-1").exists());
         assert!(home.ensure("whole", Ok(())).is_ok());
     }
 
     #[test]
     fn a_tool_that_does_not_answer_is_replaced() {
-        let home = Home::of("replaced");
-        fs::create_dir_all(home.0.join("tool-1")).unwrap();
-        fs::write(home.0.join("tool-1/tool"), "spoilt").unwrap();
-        assert_eq!(home.ensure("whole", Ok(())), Ok(home.0.join("tool-1")));
-        assert_eq!(fs::read(home.0.join("tool-1/tool")).unwrap(), b"whole");
+        let home = Home::new();
+        fs::create_dir_all(home.0.path().join("tool-1")).unwrap();
+        fs::write(home.0.path().join("tool-1/tool"), "spoilt").unwrap();
+        assert_eq!(home.ensure("whole", Ok(())).unwrap(), home.0.path().join("tool-1"));
+        assert_eq!(fs::read(home.0.path().join("tool-1/tool")).unwrap(), b"whole");
     }
 }

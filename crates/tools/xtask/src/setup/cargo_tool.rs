@@ -3,8 +3,9 @@
 use super::archive::Archive;
 use super::{cache, may_fetch, path};
 use crate::{Outcome, project, report, run};
+use anyhow::{Context, anyhow};
+use fs_err as fs;
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
-use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The latest version that conda-forge has built. Compiling Trunk takes longer than the page.
@@ -125,10 +126,10 @@ impl CargoTool {
         let install = |part: &Path| {
             may_fetch(text, "looking for a prebuilt one")?;
             if let Err(why) = self.download(part, text) {
-                report::note(&format!("no prebuilt {text} ({why})"));
+                report::note(&format!("no prebuilt {text} ({why:#})"));
                 let conda = self.conda.map(|package| self.install_by_conda(package, part, text));
                 if let Some(Err(why)) = &conda {
-                    report::note(&format!("none from conda-forge either ({why})"));
+                    report::note(&format!("none from conda-forge either ({why:#})"));
                 }
                 if conda.is_none_or(|outcome| outcome.is_err()) {
                     report::note(&format!("building {text} from source, which takes a while"));
@@ -148,18 +149,18 @@ impl CargoTool {
 
     /// Puts the program of the release archive into `part`, if it is there and runs here.
     fn download(&self, part: &Path, text: &str) -> Outcome {
-        let archive = self.archive.as_ref().ok_or("none is published for this machine")?;
+        let archive = self.archive.as_ref().context("none is published for this machine")?;
         let work = part.join(DOWNLOAD);
         archive.unpack_into(&work)?;
 
         let file = format!("{}{EXE_SUFFIX}", self.program);
-        let unpacked = find_below(&work, &file).ok_or("it is not in its archive")?;
+        let unpacked = find_below(&work, &file).context("it is not in its archive")?;
         self.take(&unpacked, part, text)
     }
 
     /// Puts the program of its package in conda-forge into `part`, if one of the installers is here.
     fn install_by_conda(&self, package: &str, part: &Path, text: &str) -> Outcome {
-        let conda = path::find_any(&CONDA).ok_or("micromamba, mamba and conda are missing")?;
+        let conda = path::find_any(&CONDA).context("micromamba, mamba and conda are missing")?;
         let work = part.join(DOWNLOAD).join("conda");
         let mut create = run::program(conda);
         create.args(["create", "--yes", "--quiet", "--override-channels", "--channel"]);
@@ -171,10 +172,8 @@ impl CargoTool {
     /// Moves an unpacked program to its place, and tries it there.
     fn take(&self, unpacked: &Path, part: &Path, text: &str) -> Outcome {
         let binary = self.binary(part);
-        fs::create_dir_all(part.join("bin"))
-            .and_then(|()| fs::rename(unpacked, &binary))
-            .map_err(|error| error.to_string())?;
-        if path::answers(&binary, text) { Ok(()) } else { Err("it does not run here".into()) }
+        fs::create_dir_all(part.join("bin")).and_then(|()| fs::rename(unpacked, &binary))?;
+        if path::answers(&binary, text) { Ok(()) } else { Err(anyhow!("it does not run here")) }
     }
 
     /// Builds the program into `part`.

@@ -2,8 +2,9 @@
 
 use super::{apt, may_fetch, node, path};
 use crate::{Outcome, project, report, run};
+use anyhow::{Context, anyhow, ensure};
+use fs_err as fs;
 use std::env;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -21,8 +22,8 @@ const CJK_FONT: &str = "fonts-noto-cjk";
 pub(crate) fn chromium() -> Outcome<PathBuf> {
     if let Some(chosen) = env::var_os("CHROME").filter(|chosen| !chosen.is_empty()) {
         let chosen = PathBuf::from(chosen);
-        let missing = format!("expected a browser at CHROME, found nothing at {chosen:?}");
-        return if chosen.is_file() { Ok(chosen) } else { Err(missing) };
+        ensure!(chosen.is_file(), "expected a browser at CHROME, found nothing at {chosen:?}");
+        return Ok(chosen);
     }
     if let Some(found) = on_this_system() {
         cjk_font();
@@ -33,13 +34,13 @@ pub(crate) fn chromium() -> Outcome<PathBuf> {
     }
     let by_apt = || {
         apt::install("Chromium", &["chromium", CJK_FONT])?;
-        on_this_system().ok_or("apt-get installed chromium, but it does not start".to_owned())
+        on_this_system().context("apt-get installed chromium, but it does not start")
     };
     // Ubuntu's package is only a launcher for a snap, which fails in containers and without snapd.
     let is_ubuntu = fs::read_to_string("/etc/os-release").is_ok_and(|it| it.contains("ubuntu"));
     let [first, second]: [&dyn Fn() -> Outcome<PathBuf>; 2] =
         if is_ubuntu { [&fetch_by_playwright, &by_apt] } else { [&by_apt, &fetch_by_playwright] };
-    first().or_else(|one| second().map_err(|other| format!("{one}; {other}")))
+    first().or_else(|one| second().map_err(|other| anyhow!("{one:#}; {other:#}")))
 }
 
 /// The program for the tests before a commit: one without a window, if it can be had.
@@ -54,7 +55,7 @@ pub(crate) fn headless() -> Outcome<PathBuf> {
         && (on_this_system().is_none() || is_known())
         && let Err(why) = apt::install("Chromium without a window", &[package, CJK_FONT])
     {
-        report::note(&why);
+        report::note(&format!("{why:#}"));
     }
     let Some(found) = on_path(&WITHOUT_WINDOW) else { return chromium() };
     cjk_font();
@@ -80,7 +81,7 @@ fn cjk_font() {
     if fonts.is_ok_and(|fonts| fonts.trim().is_empty())
         && let Err(why) = apt::install("a font for Korean and Chinese", &[CJK_FONT])
     {
-        report::note(&why);
+        report::note(&format!("{why:#}"));
     }
 }
 
@@ -93,9 +94,7 @@ fn fetch_by_playwright() -> Outcome<PathBuf> {
     }
 
     cjk_font();
-    fetched_by_playwright().ok_or_else(|| {
-        "Playwright's Chromium does not start; run `npx playwright-core install-deps chromium` in web/tests".into()
-    })
+    fetched_by_playwright().context("Playwright's Chromium does not start; run `npx playwright-core install-deps chromium` in web/tests")
 }
 
 /// Installs the system libraries that Playwright's Chromium links. Its own `--with-deps` would not ask, and may

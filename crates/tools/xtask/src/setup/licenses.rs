@@ -2,8 +2,9 @@
 
 use super::npm_package::NpmPackage;
 use crate::Outcome;
+use anyhow::{Context, anyhow};
+use fs_err as fs;
 use serde_json::Value;
-use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The files of the list, each with its name in a package.
@@ -24,14 +25,13 @@ pub(crate) fn folder() -> Outcome<PathBuf> {
 pub(crate) fn copy_to(package: &Path) -> Outcome {
     let list = folder()?;
     for (file, name) in FILES {
-        let json =
-            fs::read_to_string(list.join(file)).map_err(|error| format!("{file}: {error}"))?;
+        let json = fs::read_to_string(list.join(file))?;
         let license: Value =
-            serde_json::from_str(&json).map_err(|error| format!("{file}: {error}"))?;
-        let text = license["licenseText"].as_str().ok_or(format!("{file} has no licenseText"))?;
+            serde_json::from_str(&json).map_err(|error| anyhow!("{file}: {error}"))?;
+        let text = license["licenseText"].as_str().context(format!("{file} has no licenseText"))?;
 
         let text = format!("{}\n", text.replace(BLANK, HOLDERS).trim_end());
-        fs::write(package.join(name), text).map_err(|error| format!("{name}: {error}"))?;
+        fs::write(package.join(name), text)?;
     }
     Ok(())
 }

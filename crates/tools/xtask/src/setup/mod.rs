@@ -33,6 +33,7 @@ pub(crate) use tables::tables;
 pub(crate) use wasm_opt::wasm_opt;
 
 use crate::{Outcome, project, report};
+use anyhow::{anyhow, bail};
 use std::path::Path;
 
 /// Sets up everything.
@@ -64,7 +65,7 @@ pub(crate) fn for_tests() -> Outcome {
     if failures.is_empty() {
         Ok(())
     } else {
-        Err(format!("set-up is not complete: {}", failures.join(", ")))
+        Err(anyhow!("set-up is not complete: {}", failures.join(", ")))
     }
 }
 
@@ -94,7 +95,7 @@ fn for_strict() {
 fn is_installed(what: &str, outcome: Outcome<String>) -> bool {
     match &outcome {
         Ok(location) => report::note(&format!("{what:<13} {location}")),
-        Err(why) => report::note(&format!("{what:<13} is not there: {why}")),
+        Err(why) => report::note(&format!("{what:<13} is not there: {why:#}")),
     }
     outcome.is_ok()
 }
@@ -102,7 +103,7 @@ fn is_installed(what: &str, outcome: Outcome<String>) -> bool {
 /// Checks that `what` may be fetched, and reports `how`.
 fn may_fetch(what: &str, how: &str) -> Outcome {
     if project::offline() {
-        return Err(format!("{what} is missing and RAFT_PLAYGROUND_OFFLINE is set ({how})"));
+        bail!("{what} is missing and RAFT_PLAYGROUND_OFFLINE is set ({how})");
     }
     report::missing(what, how);
     Ok(())

@@ -2,7 +2,8 @@
 
 use super::{apt, may_fetch};
 use crate::{Outcome, project, run};
-use std::fs;
+use anyhow::{anyhow, bail};
+use fs_err as fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -16,7 +17,7 @@ pub(crate) fn node() -> Outcome<String> {
         policy.env("LC_ALL", "C").args(["policy", "nodejs"]);
         let check = || check_candidate(&run::answer(&mut policy)?);
         apt::install_if("Node", &["nodejs", "npm"], check)
-            .map_err(|apt| format!("{why}; {apt}. Install it from https://nodejs.org"))?;
+            .map_err(|apt| anyhow!("{why:#}; {apt:#}. Install it from https://nodejs.org"))?;
         installed_version()
     })
 }
@@ -28,7 +29,7 @@ fn check_candidate(policy: &str) -> Outcome {
     let version = candidate.split_once(':').map_or(candidate, |(_epoch, version)| version);
     match major_version(version) {
         Some(major) if major >= OLDEST => Ok(()),
-        Some(_) | None => Err(format!("apt-get offers only version {version}")),
+        Some(_) | None => Err(anyhow!("apt-get offers only version {version}")),
     }
 }
 
@@ -36,12 +37,12 @@ fn check_candidate(policy: &str) -> Outcome {
 fn installed_version() -> Outcome<String> {
     let expected = format!("Node {OLDEST} or later with npm is needed");
     let version = run::answer(run::program("node").arg("--version"));
-    let version = version.map_err(|why| format!("{expected}: {why}"))?;
+    let version = version.map_err(|why| anyhow!("{expected}: {why:#}"))?;
     let version = version.trim().trim_start_matches('v');
     if major_version(version).is_none_or(|major| major < OLDEST) {
-        return Err(format!("{expected}, found {version}"));
+        bail!("{expected}, found {version}");
     }
-    run::answer(run::npm().arg("--version")).map_err(|why| format!("{expected}: {why}"))?;
+    run::answer(run::npm().arg("--version")).map_err(|why| anyhow!("{expected}: {why:#}"))?;
     Ok(version.to_string())
 }
 
@@ -53,7 +54,7 @@ pub(crate) fn test_packages() -> Outcome<PathBuf> {
 /// Installs the locked packages of a folder, unless they are installed already.
 pub(super) fn packages(folder: &Path) -> Outcome<PathBuf> {
     let lock = folder.join("package-lock.json");
-    let lock = fs::read_to_string(&lock).map_err(|error| format!("{}: {error}", lock.display()))?;
+    let lock = fs::read_to_string(&lock)?;
     let modules = folder.join("node_modules");
     // npm removes the folder before it installs, so what the stamp says was installed to its end.
     let stamp = modules.join(".installed-from");
@@ -63,7 +64,7 @@ pub(super) fn packages(folder: &Path) -> Outcome<PathBuf> {
     node()?;
     may_fetch(&format!("{} as locked", modules.display()), "npm ci")?;
     run::succeed(npm(folder).args(["ci", "--ignore-scripts"]))?;
-    fs::write(&stamp, lock).map_err(|error| format!("{}: {error}", stamp.display()))?;
+    fs::write(&stamp, lock)?;
     Ok(modules)
 }
 
@@ -87,8 +88,10 @@ mod tests {
     fn only_a_recent_candidate_is_installed() {
         let check =
             |it| check_candidate(&format!("nodejs:\n  Installed: (none)\n  Candidate: {it}\n"));
-        assert_eq!(check("26.1.0+dfsg-1").and(check("1:100.1.0-1nodesource1")), Ok(()));
-        assert!(check("24.20.4+dfsg-1~deb12u1").is_err_and(|it| it.contains("24.20.4")));
+        check("26.1.0+dfsg-1").and(check("1:100.1.0-1nodesource1")).unwrap();
+        assert!(
+            check("24.20.4+dfsg-1~deb12u1").is_err_and(|it| format!("{it:#}").contains("24.20.4"))
+        );
         assert!(check("(none)").is_err() && check_candidate("").is_err());
     }
 }

@@ -2,6 +2,7 @@
 
 use super::{apt, path};
 use crate::Outcome;
+use anyhow::Context;
 use std::env;
 use std::path::PathBuf;
 
@@ -49,5 +50,5 @@ fn installed(
         return Ok(found);
     }
     apt::install(what, packages)?;
-    found().ok_or(format!("apt-get installed {what}, but it is not where it was expected"))
+    found().context(format!("apt-get installed {what}, but it is not where it was expected"))
 }

@@ -1,6 +1,5 @@
 //! Looking for programs on `PATH`.
 
-use std::env;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -14,14 +13,7 @@ pub(super) fn find(program: &str, text: &str) -> Option<PathBuf> {
 
 /// The first program on `PATH` that has one of these names; an earlier name is preferred.
 pub(crate) fn find_any(names: &[&str]) -> Option<PathBuf> {
-    let path = env::var_os("PATH").unwrap_or_default();
-    let folders: Vec<PathBuf> = env::split_paths(&path).collect();
-    names.iter().find_map(|name| find_in(&folders, name))
-}
-
-fn find_in(folders: &[PathBuf], name: &str) -> Option<PathBuf> {
-    let file = format!("{name}{}", env::consts::EXE_SUFFIX);
-    folders.iter().map(|folder| folder.join(&file)).find(|path| is_program(path))
+    names.iter().find_map(|name| which::which(name).ok())
 }
 
 /// True if this program runs and prints the version `says`.
@@ -39,17 +31,6 @@ fn has_version(text: &str, sentence: &str) -> bool {
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(char::is_whitespace))
 }
 
-#[cfg(unix)]
-fn is_program(path: &Path) -> bool {
-    use std::os::unix::fs::PermissionsExt;
-    path.metadata().is_ok_and(|data| data.is_file() && data.permissions().mode() & 0o111 != 0)
-}
-
-#[cfg(not(unix))]
-fn is_program(path: &Path) -> bool {
-    path.is_file()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -63,24 +44,9 @@ mod tests {
         assert!(!has_version("", "trunk 0.21.14"));
     }
 
-    #[cfg(unix)]
     #[test]
-    fn the_first_program_on_the_path_decides_and_what_cannot_run_is_passed_over() {
-        use std::fs;
-        use std::os::unix::fs::PermissionsExt;
-        let here = env::temp_dir().join(format!("xtask-path-{}", std::process::id()));
-        let folders = ["a", "b", "c"].map(|name| here.join(name));
-        for (folder, mode) in folders.iter().zip([0o644, 0o755, 0o755]) {
-            fs::create_dir_all(folder).unwrap();
-            let tool = folder.join("tool");
-            fs::write(&tool, "#!/bin/sh\necho tool 1\n").unwrap();
-            fs::set_permissions(&tool, fs::Permissions::from_mode(mode)).unwrap();
-        }
-        let found = find_in(&folders, "tool");
-        assert_eq!(found, Some(folders[1].join("tool")));
-        assert!(answers(&folders[1].join("tool"), "tool 1"));
-        assert!(!answers(&folders[1].join("tool"), "tool 2"));
-        assert!(!answers(&folders[0].join("tool"), "tool 1"));
-        fs::remove_dir_all(here).unwrap();
+    fn a_program_is_found_only_in_the_wanted_version() {
+        assert!(find("rustc", "rustc").is_some());
+        assert_eq!(find("rustc", "rustc 0.1"), None);
     }
 }

@@ -24,8 +24,7 @@ pub(crate) fn folder() -> Outcome<PathBuf> {
 pub(crate) fn copy_to(build: &Path) -> Outcome {
     let folder = folder()?;
     for (file, name) in FILES {
-        std::fs::copy(folder.join(file), build.join(name))
-            .map_err(|error| format!("{name}: {error}"))?;
+        std::fs::copy(folder.join(file), build.join(name))?;
     }
     Ok(())
 }

@@ -2,6 +2,7 @@
 
 use super::may_fetch;
 use crate::{Outcome, run};
+use anyhow::{Context, anyhow};
 use std::path::Path;
 
 /// The target of the page.
@@ -33,7 +34,7 @@ pub(crate) fn bare_target() -> Outcome<&'static str> {
 pub(crate) fn crates() -> Outcome {
     let version = run::answer(run::program("rustc").arg("-vV"))?;
     let host = version.lines().find_map(|line| line.strip_prefix("host: "));
-    let host = host.ok_or("rustc does not name its host")?;
+    let host = host.context("rustc does not name its host")?;
     run::succeed(&mut run::cargo(&["fetch", "--quiet", "--target", host, "--target", PAGE_TARGET]))
 }
 
@@ -45,7 +46,7 @@ fn target(name: &'static str) -> Outcome<&'static str> {
     if is_installed(name)? {
         Ok(name)
     } else {
-        Err(format!("rustup says that it added {name}, but rustc does not have it"))
+        Err(anyhow!("rustup says that it added {name}, but rustc does not have it"))
     }
 }
 
@@ -57,5 +58,5 @@ fn is_installed(target: &str) -> Outcome<bool> {
 fn add(kind: &str, name: &str) -> Outcome {
     may_fetch(&format!("the {kind} {name}"), &format!("rustup {kind} add {name}"))?;
     let added = run::answer(run::program("rustup").args([kind, "add", name]));
-    added.map(drop).map_err(|why| format!("the {kind} {name} could not be added: {why}"))
+    added.map(drop).map_err(|why| anyhow!("the {kind} {name} could not be added: {why:#}"))
 }

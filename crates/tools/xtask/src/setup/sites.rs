@@ -2,14 +2,14 @@
 
 use super::{cache, may_fetch};
 use crate::{Outcome, project, run};
+use fs_err as fs;
 use sha2::{Digest, Sha256};
-use std::fs;
 use std::path::{Path, PathBuf};
 
 /// A folder for `PYTHONPATH` with the packages in `web/sites/requirements.txt`.
 pub(crate) fn site_tools() -> Outcome<PathBuf> {
     let list = project::root().join("web/sites/requirements.txt");
-    let wanted = fs::read(&list).map_err(|error| format!("{}: {error}", list.display()))?;
+    let wanted = fs::read(&list)?;
     let valid = |path: &Path| {
         let mut python = run::program("python3");
         python.args(["-c", "import material, mkdocs, sphinx.builders"]).env("PYTHONPATH", path);

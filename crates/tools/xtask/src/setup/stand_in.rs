@@ -5,8 +5,8 @@
 
 use super::cache;
 use crate::Outcome;
+use fs_err as fs;
 use std::ffi::OsString;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -38,10 +38,8 @@ pub(crate) fn play(mut arguments: impl Iterator<Item = OsString>) -> Option<Exit
 pub(crate) fn folder() -> Outcome<PathBuf> {
     let folder = cache::home()?.join("without-wasm-opt");
     let program = folder.join(format!("wasm-opt{}", std::env::consts::EXE_SUFFIX));
-    let myself = std::env::current_exe().map_err(|error| error.to_string())?;
-    fs::create_dir_all(&folder)
-        .and_then(|()| fs::copy(myself, &program))
-        .map_err(|error| format!("{}: {error}", program.display()))?;
+    let myself = std::env::current_exe()?;
+    fs::create_dir_all(&folder).and_then(|()| fs::copy(myself, &program))?;
     Ok(folder)
 }
 

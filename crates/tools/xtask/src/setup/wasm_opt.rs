@@ -3,6 +3,7 @@
 use super::node::{self, npm};
 use super::{cache, may_fetch, path};
 use crate::{Outcome, run};
+use anyhow::anyhow;
 use std::path::{Path, PathBuf};
 
 const BINARYEN: &str = "132";
@@ -16,7 +17,7 @@ pub(crate) fn wasm_opt() -> Outcome<PathBuf> {
     let programs = |path: &Path| path.join("node_modules/.bin");
     let valid = |path: &Path| path::answers(&programs(path).join("wasm-opt"), &text);
     let install = |part: &Path| {
-        node::node().map_err(|why| format!("wasm-opt {BINARYEN} is not on PATH, and {why}"))?;
+        node::node().map_err(|why| anyhow!("wasm-opt {BINARYEN} is not on PATH, and {why:#}"))?;
         may_fetch(&text, "installing the npm package binaryen")?;
         let package = format!("binaryen@{BINARYEN}.0.0");
         run::succeed(npm(part).args(["install", "--no-save", &package]))

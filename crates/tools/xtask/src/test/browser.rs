@@ -3,7 +3,8 @@
 use super::Counts;
 use crate::page::{self, Profile};
 use crate::{Outcome, package, project, report, run, setup, workspace};
-use std::fs;
+use anyhow::{anyhow, bail};
+use fs_err as fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -59,9 +60,7 @@ pub(super) fn files_named(words: &[String]) -> Outcome<Vec<PathBuf>> {
         let Some(file) = all.iter().find(|file| name_of(file) == name_of(Path::new(word))) else {
             let names: Vec<&str> = all.iter().map(|file| name_of(file)).collect();
             let names = names.join(", ");
-            return Err(format!(
-                "expected a step or a file of web/tests ({names}), found {word:?}"
-            ));
+            bail!("expected a step or a file of web/tests ({names}), found {word:?}");
         };
         files.push(file.clone());
     }
@@ -111,7 +110,7 @@ fn require_packages() -> Outcome {
         return Ok(());
     }
     let first = "run `cargo xtask package` first";
-    Err(format!("expected a package in target/package/engine, found none: {first}"))
+    Err(anyhow!("expected a package in target/package/engine, found none: {first}"))
 }
 
 /// The command that runs the wanted files of `web/tests/release`.
@@ -130,7 +129,7 @@ fn pass_tool(node: &mut Command, variable: &str, tool: Outcome<PathBuf>) {
         Ok(path) => {
             node.env(variable, path);
         }
-        Err(why) => report::note(&why),
+        Err(why) => report::note(&format!("{why:#}")),
     }
 }
 
@@ -149,7 +148,7 @@ fn node(profile: Profile, chromium: PathBuf) -> Outcome<Command> {
     setup::node()?;
     setup::test_packages()?;
     if !profile.folder().join("index.html").is_file() {
-        return Err("expected a page in dist/, found none: run `cargo xtask build` first".into());
+        bail!("expected a page in dist/, found none: run `cargo xtask build` first");
     }
     let mut node = run::program("node");
     node.args(["--test", "--test-reporter=spec", LIMIT, &concurrency()]);
@@ -166,10 +165,10 @@ fn concurrency() -> String {
 
 /// The files `*.test.mjs` in this folder. Older Nodes do not look for a pattern themselves.
 fn test_files(folder: &Path) -> Outcome<Vec<PathBuf>> {
-    let entries = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
+    let entries = fs::read_dir(folder)?;
     let files = entries.flatten().map(|entry| entry.path());
     let mut files: Vec<PathBuf> =
         files.filter(|file| file.to_string_lossy().ends_with(SUFFIX)).collect();
     files.sort();
-    if files.is_empty() { Err(format!("no tests in {}", folder.display())) } else { Ok(files) }
+    if files.is_empty() { Err(anyhow!("no tests in {}", folder.display())) } else { Ok(files) }
 }

@@ -75,7 +75,7 @@ pub(super) fn no_std() -> Outcome {
         std::fs::write(folder.join("Cargo.toml"), manifest)?;
         std::fs::write(folder.join("lib.rs"), source)
     };
-    write().map_err(|error| format!("{}: {error}", folder.display()))?;
+    write()?;
     let mut check =
         cargo(&["check", "--offline", "--target", setup::wasm_target()?, "--manifest-path"]);
     run::succeed(check.arg(folder.join("Cargo.toml")))?;
@@ -86,7 +86,7 @@ pub(super) fn no_std() -> Outcome {
             run::succeed(build.args(["--features", "serde"]))
         }
         Err(why) => {
-            report::note(&why);
+            report::note(&format!("{why:#}"));
             Ok(())
         }
     }

@@ -20,6 +20,7 @@ pub(crate) use step::Step;
 
 use crate::reproducible::SecondBuild;
 use crate::{Outcome, cycles, package, report, setup, site};
+use anyhow::anyhow;
 use plan::Plan;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
@@ -129,9 +130,9 @@ fn build_page(plan: &Plan) -> Outcome {
 /// larger scale runs them.
 fn strictly(verdict: Verdict, counts: &Counts) -> Outcome<Verdict> {
     match verdict {
-        Verdict::NotRun(why) => Err(format!("not run: {why}")),
+        Verdict::NotRun(why) => Err(anyhow!("not run: {why:#}")),
         Verdict::Passed if counts.missing.is_empty() => Ok(verdict),
-        Verdict::Passed => Err(format!("skipped: {}", counts.missing.join("; "))),
+        Verdict::Passed => Err(anyhow!("skipped: {}", counts.missing.join("; "))),
     }
 }
 
@@ -143,8 +144,8 @@ impl Report {
                 format!("{}; {} left out", self.counts, self.counts.ignored)
             }
             Ok(Verdict::Passed) => self.counts.to_string(),
-            Ok(Verdict::NotRun(why)) => format!("not run: {why}"),
-            Err(why) if self.counts.is_empty() => format!("FAILED: {why}"),
+            Ok(Verdict::NotRun(why)) => format!("not run: {why:#}"),
+            Err(why) if self.counts.is_empty() => format!("FAILED: {why:#}"),
             Err(_) => format!("FAILED: {}", self.counts),
         }
     }
@@ -158,7 +159,7 @@ fn summary(reports: &[Report]) {
         let took = report::duration(report.took);
         report::note(&format!("{name:<12} {took:>12}  {}", report.verdict()));
         for why in &report.counts.missing {
-            report::note(&format!("{:<26} could not run: {why}", ""));
+            report::note(&format!("{:<26} could not run: {why:#}", ""));
         }
     }
 }
@@ -219,8 +220,8 @@ mod tests {
     #[test]
     fn the_total_counts_the_tests_and_the_steps_that_failed_without_one() {
         let reports = [
-            report(Step::Format, Err("not formatted".into()), 0, 0),
-            report(Step::Native, Err("two tests failed".into()), 5, 2),
+            report(Step::Format, Err(anyhow!("not formatted")), 0, 0),
+            report(Step::Native, Err(anyhow!("two tests failed")), 5, 2),
             report(Step::Browser, Ok(Verdict::Passed), 3, 0),
             report(Step::Deny, Ok(Verdict::NotRun("no cargo-deny".into())), 0, 0),
         ];

@@ -50,7 +50,7 @@ pub(super) fn others(counts: &mut Counts) -> Outcome {
         }
         Err(why) => {
             counts.skipped += 1;
-            counts.missing.push(format!("etcd's test tables are not there: {why}"));
+            counts.missing.push(format!("etcd's test tables are not there: {why:#}"));
             Ok(())
         }
     };

@@ -34,7 +34,7 @@ impl Plan {
 
         let is_only_files = !request.files.is_empty() && !steps.contains(&Step::Native);
         let scale = match std::env::var(test_scale::VARIABLE) {
-            Ok(text) => test_scale::parse(&text)?,
+            Ok(text) => test_scale::parse(&text).map_err(anyhow::Error::msg)?,
             Err(_) if is_only_files => test_scale::FULL,
             Err(_) => request.default_scale,
         };

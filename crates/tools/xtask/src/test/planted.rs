@@ -6,6 +6,7 @@
 use super::Counts;
 use crate::tree::Tree;
 use crate::{Outcome, project, report, run};
+use anyhow::{Context, bail};
 use std::path::Path;
 
 /// An edit of the algorithm.
@@ -154,7 +155,7 @@ pub(crate) fn find(counts: &mut Counts) -> Outcome {
     plant(&copy)?;
     for test in [&SEARCH, &STORMS] {
         if fails(&copy, test, None, test_scale::FULL)? {
-            return Err(format!("{} fails without a fault", test.name));
+            bail!("{} fails without a fault", test.name);
         }
     }
     for (number, fault) in all() {
@@ -165,14 +166,14 @@ pub(crate) fn find(counts: &mut Counts) -> Outcome {
             counts.passed += 1;
         } else {
             counts.failed += 1;
-            report::failure(&format!("not found: a server {}", fault.what));
+            report::failure(&anyhow::anyhow!("not found: a server {}", fault.what));
         }
     }
     let all = format!("{} of {} faults were found", counts.passed, all().count());
     if counts.failed == 0 {
         report::note(&all)
     } else {
-        return Err(all);
+        bail!(all);
     }
     Ok(())
 }
@@ -211,7 +212,7 @@ fn with_fault(source: &str, number: usize, fault: &Fault) -> Outcome<String> {
     let Fault { file, right, wrong, .. } = fault;
     let count = source.matches(right).count();
     if count != 1 {
-        return Err(format!("{file}: expected `{right}` once, found it {count} times"));
+        bail!("{file}: expected `{right}` once, found it {count} times");
     }
     let either = format!("(if crate::planted::is({number}) {{ {wrong} }} else {{ {right} }})");
     Ok(source.replace(right, &either))
@@ -227,8 +228,8 @@ fn fails(copy: &Path, test: &Test, fault: Option<usize>, percent: u64) -> Outcom
     if let Some(number) = fault {
         cargo.env("PLANTED", number.to_string());
     }
-    let output = cargo.output().map_err(|error| format!("cargo could not be run: {error}"))?;
-    has_failed(&String::from_utf8_lossy(&output.stdout)).ok_or_else(|| {
+    let output = cargo.output().context("cargo could not be run")?;
+    has_failed(&String::from_utf8_lossy(&output.stdout)).with_context(|| {
         format!("{} did not run:\n{}", test.name, String::from_utf8_lossy(&output.stderr))
     })
 }
@@ -263,7 +264,7 @@ mod tests {
         for (number, fault) in all() {
             let path = crate::project::root().join("crates/raft/src").join(fault.file);
             let source = std::fs::read_to_string(path).expect("a file of the core");
-            assert_eq!(with_fault(&source, number, fault).err(), None);
+            with_fault(&source, number, fault).unwrap();
         }
     }
 
@@ -272,7 +273,7 @@ mod tests {
         let fault = Fault { what: "", file: "a.rs", right: "a < b", wrong: "a <= b" };
         let planted = with_fault("if a < b {}", 3, &fault).expect("it is there once");
         assert_eq!(planted, "if (if crate::planted::is(3) { a <= b } else { a < b }) {}");
-        let why = with_fault("a < b; a < b", 3, &fault).expect_err("it is there twice");
+        let why = with_fault("a < b; a < b", 3, &fault).expect_err("it is there twice").to_string();
         assert_eq!(why, "a.rs: expected `a < b` once, found it 2 times");
     }
 }

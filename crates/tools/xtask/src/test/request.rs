@@ -2,6 +2,7 @@
 
 use super::Step;
 use crate::Outcome;
+use anyhow::bail;
 
 /// The checks that were asked for.
 #[derive(Debug, PartialEq, Eq)]
@@ -54,7 +55,7 @@ impl Request {
                 self.files.push(word.into());
             } else {
                 let names = Step::names(&all);
-                return Err(format!("expected release, all or steps ({names}), found {word:?}"));
+                bail!("expected release, all or steps ({names}), found {word:?}");
             }
         }
         self.steps = Step::in_order(&self.steps);
@@ -117,9 +118,9 @@ mod tests {
     #[test]
     fn an_unknown_step_is_refused_with_the_steps_there_are() {
         for line in ["everything", "native fmt everything"] {
-            let why = parse(line).unwrap_err();
-            assert!(why.starts_with("expected release, all or steps (setup, fmt,"), "{why}");
-            assert!(why.ends_with("found \"everything\""), "{why}");
+            let why = parse(line).unwrap_err().to_string();
+            assert!(why.starts_with("expected release, all or steps (setup, fmt,"), "{why:#}");
+            assert!(why.ends_with("found \"everything\""), "{why:#}");
         }
     }
 }

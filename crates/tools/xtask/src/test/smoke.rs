@@ -3,7 +3,8 @@
 use super::{Counts, browser};
 use crate::page::Profile;
 use crate::{Outcome, project, run};
-use std::fs;
+use anyhow::{anyhow, bail};
+use fs_err as fs;
 
 const LIST: &str = "web/tests/smoke.txt";
 
@@ -17,7 +18,7 @@ struct Listed {
 /// Runs the listed tests on the development page.
 pub(super) fn run(counts: &mut Counts) -> Outcome {
     let text = fs::read_to_string(project::root().join(LIST));
-    let tests = parse(&text.map_err(|error| format!("{LIST}: {error}"))?)?;
+    let tests = parse(&text?)?;
     let mut names: Vec<String> = tests.iter().map(|test| test.file.clone()).collect();
     names.sort();
     names.dedup();
@@ -41,11 +42,11 @@ fn parse(text: &str) -> Outcome<Vec<Listed>> {
             continue;
         }
         let Some((file, name)) = line.split_once(": ") else {
-            return Err(format!("{LIST}:{number}: expected `FILE: NAME`, found {line:?}"));
+            bail!("{LIST}:{number}: expected `FILE: NAME`, found {line:?}");
         };
         tests.push(Listed { file: file.trim().into(), name: name.trim().into() });
     }
-    if tests.is_empty() { Err(format!("{LIST} lists no test")) } else { Ok(tests) }
+    if tests.is_empty() { Err(anyhow!("{LIST} lists no test")) } else { Ok(tests) }
 }
 
 /// A regular expression that matches this text.
@@ -65,7 +66,7 @@ fn check_all_passed(tests: &[Listed], output: &[String]) -> Outcome {
     for Listed { file, name } in tests {
         let passed = format!("✔ {name} (");
         if !output.iter().any(|line| line.contains(&passed)) {
-            return Err(format!("{LIST}: no test in {file} is named {name:?}; correct the line"));
+            bail!("{LIST}: no test in {file} is named {name:?}; correct the line");
         }
     }
     Ok(())
@@ -78,7 +79,7 @@ mod tests {
     #[test]
     fn a_listed_test_that_did_not_run_fails_the_step() {
         let tests = parse("# a comment\n\nlab: it plays: fast\n").unwrap();
-        assert_eq!(check_all_passed(&tests, &["✔ it plays: fast (12ms)".into()]), Ok(()));
+        check_all_passed(&tests, &["✔ it plays: fast (12ms)".into()]).unwrap();
         for line in ["", "✔ it plays: faster (12ms)", "﹣ it plays: fast (0.1ms) # no browser"] {
             assert!(check_all_passed(&tests, &[line.into()]).is_err(), "{line}");
         }
@@ -87,7 +88,7 @@ mod tests {
     #[test]
     fn an_empty_list_and_a_line_without_a_file_are_refused() {
         assert!(parse("# nothing\n").is_err());
-        assert!(parse("a: b\nit plays").unwrap_err().contains("smoke.txt:2: expected"));
+        assert!(parse("a: b\nit plays").unwrap_err().to_string().contains("smoke.txt:2: expected"));
     }
 
     #[test]

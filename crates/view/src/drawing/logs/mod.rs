@@ -17,7 +17,7 @@ use cell::{CellDrawing, CellMark, Pointer};
 use core::ops::Range;
 use lanes::LanesDrawing;
 use raft::{Index, LogPosition, NodeId, Term};
-use scenario::{Language, text};
+use scenario::{Language, rows, text};
 use sim::RoleKind;
 
 /// The text in place of a missing value.
@@ -115,9 +115,9 @@ impl LogsDrawing<'_> {
     fn sign(&self, row: &LogRow) -> Shape {
         if self.panel.unknown_values.role.contains(row.id) {
             let sign = Shape::text("?", Point::new(0.0, 5.0), Font::TEXT.bold(), Colour::Muted);
-            return sign.titled(self.language.part("role", "unknown", 0));
+            return sign.titled(self.language.part(rows!("role"), "unknown", 0));
         }
-        icons::role(row.role, row.term).titled(self.language.part("role", row.role.id(), 0))
+        icons::role(row.role, row.term).titled(self.language.part(rows!("role"), row.role.id(), 0))
     }
 
     fn cells(&self, row: &LogRow) -> Vec<CellDrawing> {

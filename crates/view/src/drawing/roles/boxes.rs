@@ -7,7 +7,7 @@ use crate::geometry::roles::chips::{Chip, chips};
 use crate::geometry::{Anchor, Point, Rect, RoleArea, text_width};
 use crate::panel::roles::RolesPanel;
 use raft::{NodeId, Term};
-use scenario::{Language, text};
+use scenario::{Language, rows, text};
 use sim::{RoleKind, diagram_role};
 
 const CAPTION_HEIGHT: f64 = 13.0;
@@ -35,7 +35,7 @@ pub(super) fn role_box(
     let mut shapes =
         vec![if is_down { outline.dashed(4.0, 4.0) } else { outline.fill(Colour::Empty) }];
 
-    let name = language.part("role", role.id(), 0);
+    let name = language.part(rows!("role"), role.id(), 0);
     let mut at = Point::new(rect.x + rect.width / 2.0, rect.y + area.name_height() - 4.0);
     if area.is_low() {
         font = Font::SMALL.bold().anchored(Anchor::Start);

@@ -4,7 +4,7 @@ use crate::drawing::paint::Font;
 use crate::geometry::roles::{LabelArea, RolePair};
 use crate::panel::roles::RolesPanel;
 use scenario::typography::{comma, join};
-use scenario::{Language, text};
+use scenario::{Language, rows, text};
 use sim::{RoleKind, Transition, TransitionCount, Trigger};
 
 /// The sign at which a language allows a line break.
@@ -27,7 +27,9 @@ impl Label {
         let Some(last) = taken.iter().max_by_key(|kind| kind.position) else {
             let Some(edge) = pair.edge() else { return Self(vec![String::new()]) };
             return Self(
-                [LONG, SHORT].map(|part| language.part("edge", edge.id(), part).into()).into(),
+                [LONG, SHORT]
+                    .map(|part| language.part(rows!("edge"), edge.id(), part).into())
+                    .into(),
             );
         };
 
@@ -77,7 +79,7 @@ fn list(kinds: &[TransitionCount], part: usize, has_counts: bool, language: Lang
         let name = if latest.to == RoleKind::Down {
             role_name(latest.from, language)
         } else {
-            trigger_id(latest).map_or("", |id| language.part("trigger", id, part)).to_owned()
+            trigger_id(latest).map_or("", |id| language.part(rows!("trigger"), id, part)).to_owned()
         };
         items.push(if has_counts { format!("{name}{BREAK}×{count}") } else { name });
     }
@@ -91,7 +93,7 @@ fn list(kinds: &[TransitionCount], part: usize, has_counts: bool, language: Lang
 }
 
 fn role_name(role: RoleKind, language: Language) -> String {
-    language.part("role", role.id(), 0).to_ascii_lowercase()
+    language.part(rows!("role"), role.id(), 0).to_ascii_lowercase()
 }
 
 /// The row of a transition's label in the language files.

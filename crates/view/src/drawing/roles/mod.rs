@@ -15,7 +15,7 @@ use crate::panel::roles::RolesPanel;
 use boxes::role_box;
 use labels::{Label, sentence};
 use scenario::typography::join;
-use scenario::{Language, text};
+use scenario::{Language, rows, text};
 use sim::{RoleKind, Transition, TransitionCount};
 
 const ARROWHEAD: &str = "M3 0-5-3.8v7.6Z";
@@ -153,7 +153,7 @@ fn description(
     language: Language,
 ) -> String {
     let [from, to] = [pair.from, Some(pair.to)]
-        .map(|role| role.map_or("", |role| language.part("role", role.id(), 0)));
+        .map(|role| role.map_or("", |role| language.part(rows!("role"), role.id(), 0)));
     let causes = Label::new(pair, taken, true, language).full();
     let last_use = match latest(taken) {
         Some(last) => join([&sentence(last, panel, language), text!(language, "edge-hint")]),

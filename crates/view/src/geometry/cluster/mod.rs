@@ -288,25 +288,8 @@ fn angle(slot: f64, count: usize) -> f64 {
     TAU * (slot - 0.5) / count - PI / 2.0
 }
 
-/// To a thousandth of a pixel on any screen. The exact one reduces angles of any size, of which a
-/// ring has none, and costs the page some kilobytes.
-fn sine(angle: f64) -> f64 {
-    let turns = (angle / TAU).round();
-    let angle = angle - turns * TAU;
-    // sin(π − x) = sin x: what is left is a quarter, where the series is short.
-    let angle = if PI / 2.0 < angle.abs() { PI.copysign(angle) - angle } else { angle };
-    let square = angle * angle;
-    let mut term = angle;
-    let mut sum = angle;
-    for n in 1..8 {
-        term *= -square / f64::from((2 * n) * (2 * n + 1));
-        sum += term;
-    }
-    sum
-}
-
 fn on_circle(angle: f64) -> Point {
-    Point::new(sine(angle + PI / 2.0), sine(angle))
+    Point::new(angle.cos(), angle.sin())
 }
 
 fn bounds(values: impl Iterator<Item = f64>) -> (f64, f64) {
@@ -333,7 +316,7 @@ fn hub(gaps: &[usize], count: usize) -> Point {
     if spread < PI - 0.01 {
         return Point::default();
     }
-    let chord = -sine(spread / 2.0 + PI / 2.0);
+    let chord = -(spread / 2.0).cos();
     let middle = angle(begin as f64 + (servers + 1) as f64 / 2.0, count);
     let away = on_circle(middle + PI);
     let far = (chord + 0.82).max(2.0 * chord + 0.04) / 2.0;
@@ -402,14 +385,6 @@ mod tests {
         assert!(position(1).x < position(2).x && (position(1).y - position(2).y).abs() < 0.1);
         assert!(position(2).x < position(3).x && position(2).y < position(3).y);
         assert!(position(3).y < position(4).y && position(5).x < position(4).x);
-    }
-
-    #[test]
-    fn a_sine_is_as_exact_as_any_screen_shows() {
-        for step in -4_000..4_000 {
-            let angle = f64::from(step) / 300.0;
-            assert!((sine(angle) - angle.sin()).abs() < 1e-7, "{angle}");
-        }
     }
 
     #[test]

@@ -6,8 +6,8 @@ use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::text::words::Language;
 use scenario::limits::{MAX_NOTES, MAX_TEXT_BYTES};
-use scenario::text;
 use scenario::typography::{colon, join};
+use scenario::{rows, text};
 use sim::InitialLogs;
 
 /// The notice.
@@ -63,7 +63,8 @@ impl NoticeView {
             Notice::LogRefused(limit) => (true, playback::messages::log_refusal(*limit, language)),
             Notice::NothingFound(jump, forward) => {
                 let direction = if *forward { "later" } else { "before" };
-                let sentence = scenario::row_text(language, "nothing-found", jump.id(), direction);
+                let sentence =
+                    scenario::row_text(language, rows!("nothing-found"), jump.id(), direction);
                 (false, sentence.to_owned())
             }
             Notice::Refused(why) => (true, text!(language, "not-done", why = why)),

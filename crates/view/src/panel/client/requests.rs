@@ -7,7 +7,7 @@ use playback::Wait;
 use playback::messages::Narrator;
 use playback::messages::entry::{change_label, short};
 use raft::{LogPosition, NodeId, RequestId};
-use scenario::text;
+use scenario::{rows, text};
 use sim::quorum::servers_where;
 use sim::story::{Attempts, WriteHistory, WriteState, holders};
 use sim::{
@@ -111,7 +111,7 @@ pub(crate) fn view(store: &Store, request: &ClientRequest) -> RequestView {
         }
     };
     if let ClientOperation::Read(_, by) = request.operation {
-        let by = language.part("choice", by.id(), 0);
+        let by = language.part(rows!("choice"), by.id(), 0);
         text = text!(language, "read-by", text = text, by = by);
     }
 

@@ -6,7 +6,7 @@ use crate::state::groups::GroupDraft;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use raft::{NodeId, NodeSet};
-use scenario::text;
+use scenario::{rows, text};
 use sim::{Action, LinkAction, MemberAction, ServerAction};
 
 /// A selection of several servers.
@@ -70,7 +70,7 @@ fn group_actions(store: &Store, chosen: NodeSet) -> Vec<Item> {
     let offer = |&(key, id, action, is_harm): &(&'static str, &str, MakeAction, bool)| {
         let actions = chosen.iter().map(|id| action(id).into());
         let can: Vec<Action> = actions.filter(|one| world.allows(one).is_ok()).collect();
-        let label = store.language.part("action", id, 0);
+        let label = store.language.part(rows!("action"), id, 0);
         (!can.is_empty()).then(|| Item { is_harmful: is_harm, ..item(store, label, key, can) })
     };
     GROUP_ACTIONS.iter().filter_map(offer).collect()

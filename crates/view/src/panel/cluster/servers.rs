@@ -8,7 +8,7 @@ use crate::text::words::Language;
 use playback::ObservedServer;
 use playback::messages::ViolationMark;
 use raft::{Index, NodeId, NodeSet, Role, Term};
-use scenario::text;
+use scenario::{rows, text};
 use sim::{Delivery, InFlight, RoleKind, Server, Status, World, quorum};
 
 /// A joint configuration: agreement needs a majority of the old and one of the new (thesis §4.3).
@@ -70,9 +70,9 @@ impl ServerView {
         if self.refuses_to_start {
             text!(language, "stopped")
         } else if self.role == RoleKind::Learner && !self.is_member {
-            language.part("role", "no-member", 0)
+            language.part(rows!("role"), "no-member", 0)
         } else {
-            language.part("role", self.role.id(), 0)
+            language.part(rows!("role"), self.role.id(), 0)
         }
     }
 

@@ -7,7 +7,7 @@ use crate::state::store::Store;
 use crate::state::window::Window;
 use crate::text::words::Language;
 use raft::{NodeId, Term};
-use scenario::text;
+use scenario::{rows, text};
 use sim::{
     Action, Duration, Flight, History, Mark, MarkKind, Marker, MessageKind, RoleKind, Time,
     TimedAction, is_routine,
@@ -376,7 +376,7 @@ fn mark(mark: &Mark, language: Language) -> Option<(MarkerKind, String)> {
             (MarkerKind::Election, text!(language, "leads", server = server, term = term))
         }
         Mark::Violation(property) => {
-            (MarkerKind::Violation, language.part("property", property.id(), 0).to_owned())
+            (MarkerKind::Violation, language.part(rows!("property"), property.id(), 0).to_owned())
         }
         Mark::Commit(_) => return None,
     })

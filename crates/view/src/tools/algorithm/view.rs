@@ -9,7 +9,7 @@ use crate::state::store::Store;
 use playback::clock;
 use playback::messages::headline;
 use raft::{Fired, Rule};
-use scenario::{Language, text};
+use scenario::{Language, rows, text};
 use sim::Record;
 use sim_pseudocode::{Handler, LineId, LineState, Listing, Row};
 use std::ops::RangeInclusive;
@@ -354,9 +354,9 @@ fn lines(
 fn general_reason(row: &Row, language: Language) -> Reason {
     let rule = row.line.rule;
     let text = if row.line.is_replacement || row.state == LineState::Disabled {
-        text!(language, "algorithm-without", instead = language.part("off", rule.id(), 0))
+        text!(language, "algorithm-without", instead = language.part(rows!("off"), rule.id(), 0))
     } else if rule.can_be_off() && language != Language::ENGLISH {
-        language.part("protection", rule.id(), 0).to_owned()
+        language.part(rows!("protection"), rule.id(), 0).to_owned()
     } else {
         rule.sentence().to_owned()
     };

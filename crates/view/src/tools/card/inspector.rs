@@ -9,7 +9,7 @@ use log_reader::Field;
 use playback::messages::{is_named_by_number, with_and};
 use playback::{ObservedCluster, ObservedServer, OpenLog, ServerState};
 use raft::{Index, NodeId, Role, Term};
-use scenario::{Language, text};
+use scenario::{Language, rows, text};
 use sim::{InFlight, RoleKind, Server, Site};
 
 /// The inspector.
@@ -84,7 +84,7 @@ fn of_log(log: &OpenLog, server: &ObservedServer, language: Language) -> Inspect
         server: Some(server.id),
         term: server.term,
         state: language
-            .part("role", if is_unknown { "unknown" } else { server.role.id() }, 0)
+            .part(rows!("role"), if is_unknown { "unknown" } else { server.role.id() }, 0)
             .to_owned(),
         fields,
         peers: Vec::new(),
@@ -183,7 +183,7 @@ fn link(store: &Store, one: NodeId, other: NodeId) -> Inspector {
         };
         fields.push((arrow, state));
         let settings = world.link_settings(from, to).iter();
-        let name = |setting: &sim::Setting| language.part("setting", &setting.id(), 0);
+        let name = |setting: &sim::Setting| language.part(rows!("setting"), &setting.id(), 0);
         fields.extend(
             settings.map(|(setting, value)| (name(setting), scenario::print_value(*value))),
         );

@@ -9,7 +9,7 @@ use crate::state::store::Store;
 use crate::state::user_code::needs_reference_server;
 use playback::{ServerState, removed_servers};
 use raft::{Index, NodeId, Role, Timer};
-use scenario::{print_value, text};
+use scenario::{print_value, rows, text};
 use sim::{
     Action, Clock, ClockAction, DiskAction, DiskState, Duration, LinkAction, LinkSelector,
     MemberAction, Recovery, RecoveryStyle, RoleKind, ServerAction, SettingValue,
@@ -58,7 +58,7 @@ fn compose(key: &'static str, label: &str, hint: String, composed: ComposeKind) 
 }
 
 impl MenuBuilder<'_> {
-    pub(super) fn part(&self, group: &str, id: &str, part: usize) -> String {
+    pub(super) fn part(&self, group: &scenario::Rows, id: &str, part: usize) -> String {
         self.store.language.part(group, id, part).to_owned()
     }
 
@@ -77,7 +77,7 @@ impl MenuBuilder<'_> {
         let label = scenario::button_label(&action, self.store.language);
         Row {
             name: String::new(),
-            hint: self.part("action", &id, 3),
+            hint: self.part(rows!("action"), &id, 3),
             items: vec![self.item(label, key, action)],
         }
     }
@@ -91,11 +91,11 @@ impl MenuBuilder<'_> {
     }
 
     pub(super) fn section(&self, id: &str, rows: Vec<Row>) -> Section {
-        Section { name: self.part("menu", id, 0), rows }
+        Section { name: self.part(rows!("menu"), id, 0), rows }
     }
 
     pub(super) fn choice(&self, id: &str, hint: String, items: Vec<Item>) -> Row {
-        Row { name: self.part("menu", id, 0), hint, items }
+        Row { name: self.part(rows!("menu"), id, 0), hint, items }
     }
 
     /// The actions that need no selection, and the way to each server's menu.
@@ -119,7 +119,8 @@ impl MenuBuilder<'_> {
         let restarts: Vec<Action> =
             down.map(|it| ServerAction::Restart(it.node().id()).into()).collect();
         if !restarts.is_empty() {
-            let items = vec![plain(self.part("menu", "restart-all", 0), Msg::ActAll(restarts))];
+            let items =
+                vec![plain(self.part(rows!("menu"), "restart-all", 0), Msg::ActAll(restarts))];
             servers.push(Row { name: String::new(), hint: String::new(), items });
         }
         servers.push(compose(
@@ -131,7 +132,7 @@ impl MenuBuilder<'_> {
         servers.push(self.all_timers());
         let partition = compose(
             "",
-            language.part("action", "partition", 0),
+            language.part(rows!("action"), "partition", 0),
             String::new(),
             ComposeKind::Partition,
         );
@@ -149,7 +150,7 @@ impl MenuBuilder<'_> {
             let change = compose(
                 "",
                 text!(language, "members"),
-                self.part("action", "members", 3),
+                self.part(rows!("action"), "members", 3),
                 ComposeKind::Members,
             );
             let mut rows: Vec<Row> = self.new_server().into_iter().chain([change]).collect();
@@ -247,7 +248,7 @@ impl MenuBuilder<'_> {
             state(listens, text!(language, "listens"), "O", MemberAction::AddLearner(id)),
             out,
         ];
-        let hint = self.part("action", "members", 3);
+        let hint = self.part(rows!("action"), "members", 3);
         let more = compose("a", text!(language, "members"), hint, ComposeKind::Members);
 
         let member = self.choice("member", String::new(), now);
@@ -293,8 +294,8 @@ impl MenuBuilder<'_> {
         } else {
             (LinkAction::Restore(links), "rejoin")
         };
-        let item = self.item(self.part("menu", label, 0), "I", action);
-        Row { name: String::new(), hint: self.part("menu", label, 1), items: vec![item] }
+        let item = self.item(self.part(rows!("menu"), label, 0), "I", action);
+        Row { name: String::new(), hint: self.part(rows!("menu"), label, 1), items: vec![item] }
     }
 
     fn timers(&self, server: &sim::Server) -> Vec<Row> {
@@ -312,8 +313,8 @@ impl MenuBuilder<'_> {
 
     fn all_timers(&self) -> Row {
         let all = vec![
-            self.item(self.part("menu", "align", 0), "y", ClockAction::Align()),
-            self.item(self.part("menu", "spread", 0), "Y", ClockAction::Spread()),
+            self.item(self.part(rows!("menu"), "align", 0), "y", ClockAction::Align()),
+            self.item(self.part(rows!("menu"), "spread", 0), "Y", ClockAction::Spread()),
         ];
         self.choice("all-timers", String::new(), all)
     }
@@ -326,7 +327,11 @@ impl MenuBuilder<'_> {
             is_on: state == now,
             refusal: None,
             key: if state == next { "H" } else { "" },
-            ..self.item(self.part("choice", state.id(), 0), "", DiskAction::SetState(id, state))
+            ..self.item(
+                self.part(rows!("choice"), state.id(), 0),
+                "",
+                DiskAction::SetState(id, state),
+            )
         };
         let states = DiskState::ALL.into_iter().map(state).collect();
         let last = server.disk().durable().log.last_index().max(Index(1));
@@ -342,10 +347,10 @@ impl MenuBuilder<'_> {
         let slowdown = RATES.iter().rev().find(|rate| **rate < now).copied().unwrap_or(now);
         let faster = RATES.iter().find(|rate| now < **rate).copied().unwrap_or(now);
         let rates = vec![
-            self.item(self.part("menu", "slower", 0), "[", ClockAction::Rate(id, slowdown)),
-            self.item(self.part("menu", "faster", 0), "]", ClockAction::Rate(id, faster)),
+            self.item(self.part(rows!("menu"), "slower", 0), "[", ClockAction::Rate(id, slowdown)),
+            self.item(self.part(rows!("menu"), "faster", 0), "]", ClockAction::Rate(id, faster)),
             self.item(
-                self.part("menu", "usual-rate", 0),
+                self.part(rows!("menu"), "usual-rate", 0),
                 "",
                 ClockAction::Rate(id, Clock::NORMAL_RATE),
             ),

@@ -19,6 +19,7 @@ use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::store::{Handler, Store};
 use crate::state::tool_id::ToolId;
+use crate::tools::dialog::Dialog;
 use inspector::Inspector;
 use std::rc::Rc;
 use view::CardView;
@@ -43,6 +44,9 @@ impl Handler for Card {
 pub(super) fn add_view(store: &Store, views: &mut Views) {
     if store.selected.selection.is_some() {
         views.inspector = Inspector::of(store, &store.playback.observed());
+    }
+    if let Some(dialog) = Dialog::of(store) {
+        views.dialog = Some(dialog);
     }
     views.draw_lanes = Some(LanesDrawing::of);
     views.menu = MenuView::of(store);

@@ -7,7 +7,7 @@ use crate::state::msg::Msg;
 use crate::text::fields::message_field_list;
 use crate::tools::settings::state::SettingsMsg;
 use raft::NodeId;
-use scenario::{print_value, text};
+use scenario::{print_value, rows, text};
 use sim::{
     Duration, DurationRange, InFlight, LinkAction, LinkSelector, MessageAction, MessageKind,
     MessageSelector, Setting, SettingValue,
@@ -27,8 +27,9 @@ impl MenuBuilder<'_> {
 
     /// Everything that can be done to several messages at once.
     fn all(&self, selector: MessageSelector) -> Vec<Item> {
-        let item =
-            |id: &str, action: MessageAction| self.item(self.part("action", id, 0), "", action);
+        let item = |id: &str, action: MessageAction| {
+            self.item(self.part(rows!("action"), id, 0), "", action)
+        };
         vec![
             Item { is_harmful: true, ..item("drop", MessageAction::DropAll(selector)) },
             item("duplicate", MessageAction::DuplicateAll(selector)),
@@ -88,37 +89,37 @@ impl MenuBuilder<'_> {
                 is_on: !is_cut,
                 refusal: None,
                 key: if is_cut { key } else { "" },
-                ..self.item(self.part("menu", "open", 0), "", LinkAction::Restore(links))
+                ..self.item(self.part(rows!("menu"), "open", 0), "", LinkAction::Restore(links))
             };
             let cut = Item {
                 is_on: is_cut,
                 is_harmful: true,
                 refusal: None,
                 key: if is_cut { "" } else { key },
-                ..self.item(self.part("menu", "cut", 0), "", LinkAction::Cut(links))
+                ..self.item(self.part(rows!("menu"), "cut", 0), "", LinkAction::Cut(links))
             };
             Row { name: format!("{from} → {to}"), hint: String::new(), items: vec![open, cut] }
         };
         let all = vec![
             Item {
                 is_harmful: true,
-                ..self.item(self.part("menu", "cut", 0), "B", LinkAction::Cut(both))
+                ..self.item(self.part(rows!("menu"), "cut", 0), "B", LinkAction::Cut(both))
             },
-            self.item(self.part("action", "mend", 0), "h", LinkAction::Restore(both)),
+            self.item(self.part(rows!("action"), "mend", 0), "h", LinkAction::Restore(both)),
         ];
         let more = Item {
-            label: format!("{}…", self.part("panel", "network", 0)),
+            label: format!("{}…", self.part(rows!("panel"), "network", 0)),
             key: "",
             message: Msg::Settings(SettingsMsg::SelectLink(one, other)),
             refusal: None,
             is_harmful: false,
             is_on: false,
         };
-        let hint = self.part("panel", "network", 1);
+        let hint = self.part(rows!("panel"), "network", 1);
         let more = Row { name: String::new(), hint, items: vec![more] };
         MenuView {
             title: format!("{one} – {other}"),
-            state: self.part("menu", "each-way", 0),
+            state: self.part(rows!("menu"), "each-way", 0),
             term: None,
             fields: Vec::new(),
             sections: vec![
@@ -153,7 +154,7 @@ impl MenuBuilder<'_> {
                 ..self.item(label, "", LinkAction::Configure(both, (link_setting, value)))
             };
             Some(Row {
-                name: self.part("setting", &link_setting.id(), 0),
+                name: self.part(rows!("setting"), &link_setting.id(), 0),
                 hint: String::new(),
                 items: values.into_iter().map(item).collect(),
             })

@@ -4,7 +4,7 @@ use crate::panel::menu::{Item, MenuView, Row, Section};
 use crate::state::msg::Msg;
 use raft::NodeId;
 use scenario::typography::join;
-use scenario::{Language, explain_cost, text};
+use scenario::{Language, explain_cost, rows, text};
 use sim::{Action, CostError, Recovery, RecoveryStyle, ServerAction, World};
 
 /// The maximum number of writes in one list.
@@ -28,7 +28,8 @@ pub(super) fn menu(world: &World, selected: NodeId, language: Language) -> MenuV
             .map(|style| row(world, Recovery { server, style }, is_up(&server), language))
             .into(),
     };
-    let styles = RecoveryStyle::ALL.map(|it| (it.id(), language.part("choice", it.id(), 1).into()));
+    let styles =
+        RecoveryStyle::ALL.map(|it| (it.id(), language.part(rows!("choice"), it.id(), 1).into()));
     let mut state = text!(language, "recovery-means").to_owned();
     if !world.settings().start.is_empty() {
         state = join([&state, text!(language, "recovery-initial-logs")]);

@@ -4,7 +4,7 @@ use crate::panel::menu::{Item, Row};
 use crate::state::choice::Tool;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
-use scenario::text;
+use scenario::{rows, text};
 use sim::{ServerVerb, Site, SiteAction, SiteLinks};
 
 pub(super) fn sites(store: &Store) -> Vec<Site> {
@@ -24,10 +24,13 @@ pub(super) fn actions(store: &Store, position: usize) -> Vec<Item> {
     for (action, label) in [
         (SiteAction::Servers(ServerVerb::Crash, site), text!(language, "site-crash")),
         (SiteAction::Servers(ServerVerb::Restart, site), text!(language, "site-restart")),
-        (SiteAction::Cut(around), language.part("menu", "isolate", 0)),
-        (SiteAction::Restore(around), language.part("menu", "rejoin", 0)),
-        (SiteAction::Servers(ServerVerb::Pause, site), language.part("action", "pause", 0)),
-        (SiteAction::Servers(ServerVerb::Resume, site), language.part("action", "resume", 0)),
+        (SiteAction::Cut(around), language.part(rows!("menu"), "isolate", 0)),
+        (SiteAction::Restore(around), language.part(rows!("menu"), "rejoin", 0)),
+        (SiteAction::Servers(ServerVerb::Pause, site), language.part(rows!("action"), "pause", 0)),
+        (
+            SiteAction::Servers(ServerVerb::Resume, site),
+            language.part(rows!("action"), "resume", 0),
+        ),
     ] {
         let mut actions = action.actions(&sites);
         actions.retain(|part| world.allows(part).is_ok());

@@ -16,7 +16,7 @@ use crate::state::store::Store;
 use crate::state::writes::NextWrite;
 use raft::{NodeId, Term};
 use scenario::typography::colon;
-use scenario::{Language, print_value, text};
+use scenario::{Language, print_value, rows, text};
 use sim::{
     Action, ClockAction, Delivery, Field, InFlight, LinkAction, MessageKind, RoleKind, Server,
     SettingValue,
@@ -204,7 +204,7 @@ impl CardView {
 
     fn of_server(store: &Store, server: &Server, subject: Subject) -> Self {
         let language = store.language;
-        let disk = language.part("choice", server.disk().state().id(), 0);
+        let disk = language.part(rows!("choice"), server.disk().state().id(), 0);
         let clock = print_value(SettingValue::Fraction(server.clock().rate_ppm()));
         let mut sections = Vec::new();
         for (section, state) in [(CardSection::Disk, disk), (CardSection::Clock, &clock)] {
@@ -231,8 +231,9 @@ impl CardView {
     fn of_message(store: &Store, flight: &InFlight, state: &Inspector) -> Self {
         let language = store.language;
         let world = store.timeline().world();
-        let mut kind =
-            language.part("message", MessageKind::from(&flight.message.body).id(), 1).to_owned();
+        let mut kind = language
+            .part(rows!("message"), MessageKind::from(&flight.message.body).id(), 1)
+            .to_owned();
         if flight.delivery == Delivery::Arrives && !store.playback.is_manual() {
             let left = duration_text(flight.arrives_at.since(world.now()));
             kind = format!("{kind} · {}", text!(language, "card-arrives", span = left));

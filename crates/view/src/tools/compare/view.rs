@@ -8,7 +8,7 @@ use crate::text::words::Language;
 use playback::messages::{change_names, run_names};
 use playback::{Pair, Playback};
 use raft::{Fired, Rule};
-use scenario::{Change, Profile, by_weight, explain_difference, print_value, text};
+use scenario::{Change, Profile, by_weight, explain_difference, print_value, rows, text};
 use sim::{
     Bounds, Difference, Disruptions, Duration, RunStats, Section, Setting, SettingValue, Settings,
 };
@@ -189,11 +189,11 @@ fn choices(
     let other = |row| other_value(row, settings);
     let mut choices: Vec<(_, Vec<_>)> = vec![
         (
-            language.part("section", Section::Mechanisms.id(), 0),
+            language.part(rows!("section"), Section::Mechanisms.id(), 0),
             mechanisms.map(other).map(describe).collect(),
         ),
         (
-            language.part("section", Section::Cluster.id(), 0),
+            language.part(rows!("section"), Section::Cluster.id(), 0),
             servers.map(other).map(describe).collect(),
         ),
         (
@@ -205,7 +205,7 @@ fn choices(
     // The timers decide a failover.
     if state.trials.study().is_some() {
         let timers = rows(Section::Timing).filter(|row| row.bounds != Bounds::Switch);
-        let name = language.part("section", Section::Timing.id(), 0);
+        let name = language.part(rows!("section"), Section::Timing.id(), 0);
         choices.insert(0, (name, timers.map(other).map(describe).collect()));
     }
     choices.retain(|(_, changes)| !changes.is_empty());
@@ -244,7 +244,7 @@ impl PairView {
         let violated = runs.map(|(_, world)| world.violations().first().map(|(_, it)| it.property));
         if violated != [None, None] {
             let name = |it: Option<sim::Property>| {
-                it.map_or("–", |it| language.part("property", it.id(), 0))
+                it.map_or("–", |it| language.part(rows!("property"), it.id(), 0))
             };
             figures.insert(
                 0,
@@ -255,7 +255,7 @@ impl PairView {
         let mut profiles = runs.map(|(_, world)| Profile::scaled_in(world.settings())).to_vec();
         profiles.dedup();
         let scaled = profiles.into_iter().flatten().map(|profile| {
-            let name = language.part("profile", profile.real().id, 0);
+            let name = language.part(rows!("profile"), profile.real().id, 0);
             text!(language, "compare-scaled", profile = name, slower = profile.time_scale)
         });
 

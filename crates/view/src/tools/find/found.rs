@@ -3,7 +3,7 @@
 
 use raft::{Rule, RuleSet};
 use scenario::typography::join;
-use scenario::{Claim, Language, Moment, Scenario, Text, text};
+use scenario::{Claim, Language, Moment, Scenario, Text, rows, text};
 use sim::{Action, Property, Run, SettingAction, SettingValue, Time, WorldInput};
 use sim_search::{Effect, effects};
 
@@ -58,7 +58,7 @@ pub(crate) fn violation(found: &Scenario) -> Option<(Time, Property)> {
 pub(crate) fn failure(property: Option<Property>, language: Language) -> String {
     match property {
         Some(property) => {
-            let property = language.part("property", property.id(), 0);
+            let property = language.part(rows!("property"), property.id(), 0);
             text!(language, "find-violation", property = property)
         }
         None => text!(language, "find-stuck").to_owned(),
@@ -86,7 +86,7 @@ fn without(off: &[Rule], language: Language) -> String {
         return text!(language, "found-rules", rules = ids.join(", "));
     }
     let one = |rule: &Rule| {
-        let instead = language.part("off", rule.id(), 0);
+        let instead = language.part(rows!("off"), rule.id(), 0);
         text!(language, "found-rule", rule = rule.id(), instead = instead)
     };
     join(off.iter().map(one))

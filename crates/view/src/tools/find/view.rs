@@ -6,7 +6,7 @@ use crate::tools::find::finder::SearchOptions;
 use crate::tools::find::state::RandomSearch;
 use crate::tools::find::update::can_find_from_now;
 use raft::Rule;
-use scenario::text;
+use scenario::{rows, text};
 use sim::Time;
 
 /// The find tool.
@@ -102,10 +102,12 @@ impl FindView {
             text!(language, "find-progress", worlds = search.worlds, rate = rate)
         };
         Self {
-            off: off.map(|rule| (rule.id(), language.part("off", rule.id(), 0))).collect(),
+            off: off.map(|rule| (rule.id(), language.part(rows!("off"), rule.id(), 0))).collect(),
             options: store.find.options,
             can_continue: can_find_from_now(store),
-            choices: rules.map(|rule| (rule, language.part("protection", rule.id(), 0))).collect(),
+            choices: rules
+                .map(|rule| (rule, language.part(rows!("protection"), rule.id(), 0)))
+                .collect(),
             is_running: search.is_some_and(|search| search.is_running),
             progress: search.map_or(String::new(), progress),
             coverage: search.map_or(String::new(), |search| {

@@ -27,7 +27,7 @@ pub enum LoadedFiles {
 #[derive(Clone, Debug, PartialEq)]
 pub enum ImportMsg {
     /// Show the log of another cluster: the name of its file, and its contents.
-    Open(String, Vec<u8>),
+    Open(String, String),
     /// The browser has read log files.
     Loaded(LoadedFiles),
     /// Read on while the log grows, or no more.

@@ -10,8 +10,8 @@ use playback::{Chunk, LogPosition, LogStream, OpenLog};
 use sim::{Duration, Time};
 
 /// Shows a log in the place of the run, which comes back when the log is closed.
-pub(super) fn open_file(store: &mut Store, name: String, bytes: Vec<u8>) {
-    load(store, LoadedFiles::Open(vec![Chunk::complete(name, bytes)], Vec::new(), None));
+pub(super) fn open_file(store: &mut Store, name: String, text: String) {
+    load(store, LoadedFiles::Open(vec![Chunk::complete(name, text)], Vec::new(), None));
 }
 
 pub(super) fn load(store: &mut Store, load: LoadedFiles) {
@@ -200,8 +200,8 @@ mod tests {
         let one = [line("a", 1, 1), line("b", 1, 1)].concat();
         let other = [line("a", 2, 1), line("b", 2, 2)].concat();
         let files = vec![
-            Chunk::complete("s1.log".to_owned(), one.into()),
-            Chunk::complete("s2.log".to_owned(), other.into()),
+            Chunk::complete("s1.log".to_owned(), one),
+            Chunk::complete("s2.log".to_owned(), other),
         ];
         store.dispatch(Msg::Import(ImportMsg::Loaded(LoadedFiles::Open(files, Vec::new(), None))));
         let view = ImportView::of(&store);
@@ -220,9 +220,8 @@ mod tests {
         let line = |t: u32, node: u32, term: u32| {
             format!("{{'t':{t},'node':{node},'role':'leader','term':{term}}}\n")
         };
-        let chunks = |text: String| {
-            vec![Chunk { path: "a.log".to_owned(), bytes: text.into(), ..Chunk::default() }]
-        };
+        let chunks =
+            |text: String| vec![Chunk { path: "a.log".to_owned(), text, ..Chunk::default() }];
         let open = |follows| {
             Msg::Import(ImportMsg::Loaded(LoadedFiles::Open(
                 chunks(line(100, 1, 1) + &line(200, 2, 2)),
@@ -259,7 +258,7 @@ mod tests {
             [("12:09:00 b2 became follower at term 2\n", false), (election, true)]
         {
             let mut store = Store::open("", "", Language::ENGLISH, Theme::System);
-            let log = format!("{start}{rest}").into_bytes();
+            let log = format!("{start}{rest}");
             store.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log)));
             store.dispatch(Msg::SeekRecord(u64::MAX));
             let page = crate::page::Page::of(&mut store, false);

@@ -28,7 +28,7 @@ impl Handler for Scenario {
         let Msg::Scenario(msg) = msg else { return None };
         match msg {
             ScenarioMsg::Edit(text) => update::edit_text(store, text),
-            ScenarioMsg::File(bytes) => update::read_file(store, &bytes),
+            ScenarioMsg::File(text) => update::read_file(store, text),
             ScenarioMsg::Run => update::run(store),
             ScenarioMsg::Correct(position) => update::correct(store, position),
             ScenarioMsg::NewLesson => {

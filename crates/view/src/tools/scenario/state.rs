@@ -56,7 +56,7 @@ pub enum ScenarioMsg {
     /// The scenario is written like this.
     Edit(String),
     /// Puts a file's contents into the editor.
-    File(Vec<u8>),
+    File(String),
     /// Opens the edited scenario.
     Run,
     /// The mistake at this place in the list is corrected.

@@ -36,22 +36,15 @@ pub(super) fn edit_text(store: &mut Store, text: String) {
 }
 
 /// A file in an unknown encoding is shown as far as it can be read, with that mistake.
-pub(super) fn read_file(store: &mut Store, bytes: &[u8]) {
-    match scenario::decode(bytes) {
-        Ok(text) => {
-            let is_lesson = store.dialogs.open == Some(crate::state::choice::DialogKind::Lessons);
-            write(store, text.into_owned());
-            if is_lesson {
-                open_as_lesson(store);
-            }
-        }
-        Err(error) => {
-            let text = String::from_utf8_lossy(bytes).into_owned();
-            write(store, text);
-            if let Some(it) = &mut store.scenario.draft {
-                it.errors = vec![error.clone()];
-            }
-        }
+pub(super) fn read_file(store: &mut Store, text: String) {
+    let checked = scenario::check_decoded(&text);
+    let is_lesson = store.dialogs.open == Some(crate::state::choice::DialogKind::Lessons);
+    write(store, text);
+
+    match (checked, &mut store.scenario.draft) {
+        (Err(error), Some(draft)) => draft.errors = vec![error],
+        (Ok(()), _) if is_lesson => open_as_lesson(store),
+        _ => {}
     }
 }
 

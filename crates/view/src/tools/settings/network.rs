@@ -5,7 +5,7 @@ use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::tools::settings::state::SettingsMsg;
 use raft::NodeId;
-use scenario::{print_value, text};
+use scenario::{print_value, rows, text};
 use sim::{
     Duration, FaultKinds, LinkAction, LinkSelector, RandomFaults, RandomFaultsAction, Section,
     Setting, SettingValue, Settings,
@@ -138,7 +138,7 @@ fn random_faults_view(store: &Store) -> RandomFaultsView {
             kinds: faults,
             ..operation
         }));
-        (language.part("choice", id, 0), msg, operation.kinds.contains(position))
+        (language.part(rows!("choice"), id, 0), msg, operation.kinds.contains(position))
     };
     let make = RandomFaultsAction::Start(operation.interval, operation.kinds);
     RandomFaultsView {
@@ -167,10 +167,13 @@ fn cell(store: &Store, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)
     let figure = figure.unwrap_or_default();
     let mark = faults::kind(world.link(from, to), world.settings());
     let mut name = format!("{from} → {to}: ");
-    name += language.part("menu", if is_cut { "cut" } else { "open" }, 0);
+    name += language.part(rows!("menu"), if is_cut { "cut" } else { "open" }, 0);
     for (setting, value) in own {
-        name +=
-            &format!(", {} {}", language.part("setting", &setting.id(), 0), print_value(*value));
+        name += &format!(
+            ", {} {}",
+            language.part(rows!("setting"), &setting.id(), 0),
+            print_value(*value)
+        );
     }
     LinkCell {
         link: (from, to),
@@ -194,8 +197,8 @@ fn link_settings(store: &Store, from: NodeId, to: NodeId) -> LinkSettingsView {
         LinkSettingView {
             setting,
             links,
-            name: language.part("setting", &setting.id(), 0),
-            description: language.part("setting", &setting.id(), 1),
+            name: language.part(rows!("setting"), &setting.id(), 0),
+            description: language.part(rows!("setting"), &setting.id(), 1),
             text: wrong.map_or_else(|| print_value(value), |(_, typed)| typed.clone()),
             value,
             error: wrong.map(|_| scenario::bounds(setting.bounds, true, language)),

@@ -6,7 +6,7 @@ use crate::state::store::Store;
 use crate::text::words::Language;
 use crate::tools::compare::view::ChangeDraftView;
 use raft::{Guarantee, Rule, RuleSet, Term};
-use scenario::{Change, GlossaryTerm, corpus, text};
+use scenario::{Change, GlossaryTerm, corpus, rows, text};
 use sim::{RuleCount, Setting, SettingValue};
 
 /// The rules.
@@ -175,9 +175,9 @@ fn is_listed(store: &Store, rule: Rule) -> bool {
         rule.id(),
         keeps,
         rule.section(),
-        describe("off"),
-        describe("rule"),
-        describe("tells"),
+        describe(rows!("off")),
+        describe(rows!("rule")),
+        describe(rows!("tells")),
     ];
     let texts = texts.map(str::to_lowercase);
     let words = list.query.to_lowercase();
@@ -186,7 +186,7 @@ fn is_listed(store: &Store, rule: Rule) -> bool {
 }
 
 fn protection_name(language: Language, rule: Rule) -> &'static str {
-    if rule.can_be_off() { language.part("protection", rule.id(), 0) } else { "" }
+    if rule.can_be_off() { language.part(rows!("protection"), rule.id(), 0) } else { "" }
 }
 
 fn chapter(store: &Store, section: &'static str) -> ChapterView {
@@ -197,7 +197,11 @@ fn chapter(store: &Store, section: &'static str) -> ChapterView {
     let fired: u32 = rules.clone().map(|rule| world.fired(rule)).sum();
     ChapterView {
         section,
-        name: language.part("chapter", section.replace(" §", "-").trim_start_matches('§'), 0),
+        name: language.part(
+            rows!("chapter"),
+            section.replace(" §", "-").trim_start_matches('§'),
+            0,
+        ),
         summary: match rules.count() {
             1 => text!(language, "chapter-summary.one", fired = fired),
             count => text!(language, "chapter-summary", count = count, fired = fired),
@@ -243,7 +247,11 @@ fn row(store: &Store, rule: Rule, off: RuleSet) -> RuleRow {
     RuleRow {
         rule,
         protection: protection_name(language, rule),
-        behaviour_when_off: if rule.can_be_off() { language.part("off", rule.id(), 0) } else { "" },
+        behaviour_when_off: if rule.can_be_off() {
+            language.part(rows!("off"), rule.id(), 0)
+        } else {
+            ""
+        },
         fired,
         last,
         property: protection(rule, language),
@@ -262,7 +270,7 @@ fn row(store: &Store, rule: Rule, off: RuleSet) -> RuleRow {
 fn protection(rule: Rule, language: Language) -> Option<String> {
     match rule.property() {
         Some(property) => {
-            let property = language.part("property", checked(property), 0);
+            let property = language.part(rows!("property"), checked(property), 0);
             Some(text!(language, "guards", property = property))
         }
         None if rule.can_be_off() => Some(text!(language, "guards-nothing").to_owned()),
@@ -309,7 +317,7 @@ mod tests {
             let section = chapter_of(rule);
             for language in Language::ALL.iter().copied() {
                 let id = section.replace(" §", "-");
-                let name = language.part("chapter", id.trim_start_matches('§'), 0);
+                let name = language.part(rows!("chapter"), id.trim_start_matches('§'), 0);
                 assert!(!name.is_empty(), "{section}");
             }
         }

@@ -4,7 +4,7 @@ use super::state::{SiteField, SitesMsg};
 use crate::state::store::Store;
 use raft::NodeSet;
 
-use scenario::{Language, Line, Profile, key, text};
+use scenario::{Language, Line, Profile, key, rows, text};
 use sim::{Duration, Setting, Site, Sites};
 
 /// A deployment to start from.
@@ -219,7 +219,7 @@ fn warning(store: &Store, sites: &Sites) -> Option<String> {
         return None;
     }
     if let Some(profile) = Profile::scaled_in(settings) {
-        let name = store.language.part("profile", profile.real().id, 0);
+        let name = store.language.part(rows!("profile"), profile.real().id, 0);
         return Some(text!(
             store.language,
             "compare-scaled",

@@ -4,7 +4,7 @@ use crate::state::store::Store;
 use crate::state::user_code::is_reference_only;
 use crate::tools::compare::view::{ChangeDraftView, other_value};
 use crate::tools::settings::update::next_run;
-use scenario::{Change, Profile, print_value, text};
+use scenario::{Change, Profile, print_value, rows, text};
 use sim::{Bounds, Duration, DurationRange, Mutability, Section, Setting, SettingValue, Settings};
 
 /// The settings.
@@ -96,7 +96,7 @@ impl SettingsView {
             if *section == Section::Cluster {
                 rows.push(seed(store));
             }
-            GroupView { name: store.language.part("section", section.id(), 0), rows }
+            GroupView { name: store.language.part(rows!("section"), section.id(), 0), rows }
         };
         let changed = Setting::ALL.iter().filter(|row| !row.is_default(&settings)).count();
         Self {
@@ -122,9 +122,9 @@ fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowVie
     let chosen = store.compare.draft.as_ref().and_then(|open| open.change.setting());
     RowView {
         setting: Some(setting),
-        name: language.part("setting", &id, 0),
-        description: language.part("setting", &id, 1),
-        section: language.part("setting", &id, 2),
+        name: language.part(rows!("setting"), &id, 0),
+        description: language.part(rows!("setting"), &id, 1),
+        section: language.part(rows!("setting"), &id, 2),
         bounds: scenario::bounds(setting.bounds, wrong.is_some(), language),
         value,
         text: wrong.map_or_else(|| print_value(value), |(_, typed)| typed.clone()),
@@ -149,8 +149,8 @@ fn seed(store: &Store) -> RowView {
     let wrong = store.settings.invalid.as_ref().filter(|(which, _)| which.is_none());
     RowView {
         setting: None,
-        name: language.part("setting", "seed", 0),
-        description: language.part("setting", "seed", 1),
+        name: language.part(rows!("setting"), "seed", 0),
+        description: language.part(rows!("setting"), "seed", 1),
         section: "",
         bounds: "0…2⁶⁴−1".to_owned(),
         value: SettingValue::Number(0),
@@ -168,12 +168,12 @@ fn pending_changes(store: &Store) -> Vec<String> {
     let language = store.language;
     let now = store.timeline().world().settings();
     let planned = store.settings.planned.iter().map(|(setting, value)| {
-        let name = language.part("setting", &setting.id(), 0);
+        let name = language.part(rows!("setting"), &setting.id(), 0);
         let (from, to) = (print_value(setting.get(now)), print_value(*value));
         text!(language, "waits", name = name, from = from, to = to)
     });
     let seed = store.settings.seed.map(|to| {
-        let name = language.part("setting", "seed", 0);
+        let name = language.part(rows!("setting"), "seed", 0);
         text!(
             language,
             "waits",

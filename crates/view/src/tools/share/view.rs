@@ -179,7 +179,7 @@ impl Exports {
         let title = store.scenario().title;
         let title = if title.is_empty() { "Raft Playground" } else { title.read(language) };
         let label = in_brackets(title);
-        let quoted = title.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;");
+        let quoted = html_escape::encode_double_quoted_attribute(title);
 
         let address = store.address.split('?').next().unwrap_or_default();
         let folder = folder(address);

@@ -10,7 +10,7 @@ use playback::messages::{entry, fault_label, network_labels};
 use raft::{NodeId, NodeSet, Role, Rule, Term};
 use scenario::counts::count_of;
 use scenario::typography::{comma, parenthesized};
-use scenario::{Language, Metric, cost_of_one, described, text};
+use scenario::{Language, Metric, cost_of_one, described, rows, text};
 use sim::quorum::{VoterCount, is_running, reached_by, servers_where};
 use sim::{Edge, MessageKind, RoleKind, Server, ServerFault, Time, World};
 
@@ -69,7 +69,7 @@ fn costs(world: &World, language: Language) -> Vec<(&'static str, String)> {
     let costs = cost_of_one(world).unwrap_or_default().into_iter();
     let describe = |(metric, hundredths): (Metric, u64)| {
         let each = format!("{}.{:02}", hundredths / 100, hundredths % 100);
-        (language.part("metric", metric.id(), 0), each)
+        (language.part(rows!("metric"), metric.id(), 0), each)
     };
     costs.map(describe).collect()
 }
@@ -258,7 +258,7 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
 fn messages(store: &Store, server: &Server) -> Vec<(&'static str, u32, u32)> {
     let kinds = MessageKind::ALL.into_iter().map(|kind| {
         let (sent, received) = server.stats().messages(kind);
-        (store.language.part("message", kind.id(), 0), sent, received)
+        (store.language.part(rows!("message"), kind.id(), 0), sent, received)
     });
     kinds.filter(|(_, sent, received)| 0 < sent + received).collect()
 }

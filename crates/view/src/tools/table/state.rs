@@ -197,8 +197,7 @@ impl Editor {
     pub(crate) fn restored(kept: &str) -> Option<Box<Self>> {
         let (link, text) =
             kept.split_once('\n').map_or((kept, None), |(link, it)| (link, Some(it)));
-        let scenario =
-            Playback::open(scenario::open(link.as_bytes()).ok()?.run).playback.scenario();
+        let scenario = Playback::open(scenario::open(link).ok()?.run).playback.scenario();
         let editor = Self::new(scenario.script.settings.start, scenario.script.settings.servers)?;
         Some(Box::new(Self {
             text: text.map(str::to_owned),

@@ -193,12 +193,9 @@ fn every_error_is_shown_and_corrected_by_a_click() {
     assert!(text.ends_with("at 1.5s crash S1\nat 2s heal\nat 2100ms heal\n"), "{text}");
     store.dispatch(Msg::Scenario(ScenarioMsg::NewLesson));
     assert!(view(&store).errors.is_empty() && view(&store).text.contains("note "));
-    // A file of Windows' own editor.
-    let file: Vec<u8> =
-        [0xff, 0xfe].into_iter().chain("seed".encode_utf16().flat_map(u16::to_le_bytes)).collect();
-    store.dispatch(Msg::Scenario(ScenarioMsg::File(file)));
+    store.dispatch(Msg::Scenario(ScenarioMsg::File("seed".into())));
     assert_eq!(view(&store).text, "seed");
-    store.dispatch(Msg::Scenario(ScenarioMsg::File(b"note caf\xe9".to_vec())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::File("note caf\u{fffd}".into())));
     assert!(view(&store).errors[0].message.contains("UTF-8"));
 }
 

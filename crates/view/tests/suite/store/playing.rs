@@ -1,6 +1,7 @@
 //! Playing, stepping, and what the panels then show.
 
 use super::*;
+use scenario::rows;
 use view::geometry::RolePair;
 
 #[test]
@@ -233,7 +234,7 @@ fn every_fault_that_lasts_is_marked_reported_and_explained() {
             let page = Page::of_one_run(&store);
             let marks: Vec<_> = page.run.cluster.marks().iter().map(|mark| mark.id()).collect();
             assert!(marks.contains(&id), "{action}: {marks:?}");
-            assert!(!language.part("mark", id, 0).is_empty());
+            assert!(!language.part(rows!("mark"), id, 0).is_empty());
             let said = |why: &view::panel::RecordExplanation| {
                 why.time == "0.600" && !why.headline.is_empty()
             };

@@ -7,7 +7,7 @@ use crate::drawing::shape::Shape;
 use crate::geometry::{Anchor, LINE, Point};
 use crate::state::choice::ComposeKind;
 use playback::ServerState;
-use scenario::text;
+use scenario::{rows, text};
 use sim::RoleKind;
 
 impl ServerLayout<'_> {
@@ -174,7 +174,7 @@ impl ServerLayout<'_> {
 
     fn state_name(&self) -> &'static str {
         if self.is_unknown() {
-            self.language.part("role", "unknown", 0)
+            self.language.part(rows!("role"), "unknown", 0)
         } else {
             self.panel.state_name(self.server, self.language)
         }

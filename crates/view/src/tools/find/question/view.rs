@@ -5,7 +5,7 @@ use crate::tools::find::question::model::{SearchButton, SearchView};
 use crate::tools::find::question::story::Story;
 use playback::messages::{search, table};
 use scenario::typography::join;
-use scenario::{Language, Scenario, key, text};
+use scenario::{Language, Scenario, key, rows, text};
 use sim::Timeline;
 use sim_search::{Answer, Goal, Obstacle, Report, obstacle, refusal};
 
@@ -54,7 +54,7 @@ fn outcome(goal: Goal, story: &Story, is_random: bool, language: Language) -> St
     let asks_for_violation = matches!(goal, Goal::Violation(_));
     let property = if asks_for_violation { story.violation.map(|it| it.1.property) } else { None };
     let violates = property.map(|it| {
-        text!(language, "search-violates", property = language.part("property", it.id(), 0))
+        text!(language, "search-violates", property = language.part(rows!("property"), it.id(), 0))
     });
     join(violates.into_iter().chain([steps]))
 }

@@ -9,7 +9,7 @@ use view::words::Language;
 use yew::prelude::*;
 
 /// The link to the articles. Where they cannot be opened, it shows the list of lessons over the run.
-pub(super) fn learn_link(class: &'static str, language: Language, dispatch: &Dispatch) -> Html {
+pub(crate) fn learn_link(class: &'static str, language: Language, dispatch: &Dispatch) -> Html {
     let dispatch = dispatch.clone();
     let onclick = move |event: MouseEvent| {
         if ports::reachable_course(language).is_none() {
