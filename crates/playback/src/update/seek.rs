@@ -29,7 +29,8 @@ const HORIZON: Duration = Duration::ms(10_000);
 impl Playback {
     /// The most records that are passed at once when a moment is asked for: a fifth of a second.
     const MAX_AT_ONCE: usize = 100_000;
-    /// The same with each call after it.
+    /// The same with each call after it, for every five servers: a larger cluster takes longer to draw,
+    /// so it is drawn less often.
     const MAX_PER_FRAME: usize = 10_000;
 
     /// Goes to a moment: at once if it is near, otherwise [`Playback::continue_seek`] continues.
@@ -108,7 +109,8 @@ impl Playback {
 
     /// Continues to a distant moment, for as long as a frame of the screen has time.
     pub fn continue_seek(&mut self) -> Option<RunNotice> {
-        self.advance_seek(Self::MAX_PER_FRAME)
+        let servers = self.timeline.world().servers().len();
+        self.advance_seek(Self::MAX_PER_FRAME * servers.div_ceil(5))
     }
 
     /// Continues until the moment is reached.

@@ -2,15 +2,23 @@
 
 use crate::network::message::MessageId;
 use alloc::collections::VecDeque;
-use litemap::LiteMap;
+use alloc::vec::Vec;
 use raft::NodeId;
 
 /// The originals or the copies on one link. Each of them is numbered in the order of sending.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug)]
 pub(crate) struct Sequence {
     pub(crate) from: NodeId,
     pub(crate) to: NodeId,
     pub(crate) is_copy: bool,
+}
+
+impl Sequence {
+    /// The row and the column in `MessageIndex::sequences`.
+    fn cell(self) -> (usize, usize) {
+        let [from, to] = [self.from, self.to].map(|server| usize::from(server.number()) - 1);
+        (from, 2 * to + usize::from(self.is_copy))
+    }
 }
 
 impl From<MessageId> for Sequence {
@@ -19,17 +27,29 @@ impl From<MessageId> for Sequence {
     }
 }
 
+/// The numbers of a sequence, ascending, with their positions.
+type Entries = VecDeque<(u32, u32)>;
+
 /// The position of each message. Messages usually enter a sequence at its back and leave at its
 /// front, which takes constant time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct MessageIndex {
-    /// The numbers of each sequence, ascending, with their positions.
-    sequences: LiteMap<Sequence, VecDeque<(u32, u32)>>,
+    /// A table that grows on demand. Every message passes through it twice, so it is not searched.
+    sequences: Vec<Vec<Entries>>,
 }
 
 impl MessageIndex {
     pub(crate) fn insert(&mut self, id: MessageId, position: usize) {
-        let entries = self.sequences.entry(id.into()).or_default();
+        let (row, column) = Sequence::from(id).cell();
+        if self.sequences.len() <= row {
+            self.sequences.resize_with(row + 1, Vec::new);
+        }
+        let row = &mut self.sequences[row];
+        if row.len() <= column {
+            row.resize_with(column + 1, Entries::new);
+        }
+
+        let entries = &mut row[column];
         let entry = (id.number, position as u32);
         if entries.back().is_none_or(|last| *last < entry) {
             entries.push_back(entry);
@@ -38,14 +58,20 @@ impl MessageIndex {
         }
     }
 
+    fn entries(&self, sequence: Sequence) -> Option<&Entries> {
+        let (row, column) = sequence.cell();
+        self.sequences.get(row)?.get(column)
+    }
+
     pub(crate) fn get(&self, id: MessageId) -> Option<usize> {
-        let entries = self.sequences.get(&id.into())?;
+        let entries = self.entries(id.into())?;
         let (_, position) = entries[search(entries, id)?];
         Some(position as usize)
     }
 
     pub(crate) fn remove(&mut self, id: MessageId) -> Option<usize> {
-        let entries = self.sequences.get_mut(&id.into())?;
+        let (row, column) = Sequence::from(id).cell();
+        let entries = self.sequences.get_mut(row)?.get_mut(column)?;
         let (_, position) = match search(entries, id)? {
             0 => entries.pop_front()?,
             later => entries.remove(later)?,
@@ -55,12 +81,12 @@ impl MessageIndex {
 
     /// The positions of a sequence's messages, by ascending number.
     pub(crate) fn positions(&self, sequence: Sequence) -> impl DoubleEndedIterator<Item = usize> {
-        let entries = self.sequences.get(&sequence).into_iter().flatten();
+        let entries = self.entries(sequence).into_iter().flatten();
         entries.map(|(_, position)| *position as usize)
     }
 }
 
-fn search(entries: &VecDeque<(u32, u32)>, id: MessageId) -> Option<usize> {
+fn search(entries: &Entries, id: MessageId) -> Option<usize> {
     if entries.front()?.0 == id.number {
         return Some(0);
     }

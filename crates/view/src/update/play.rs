@@ -208,7 +208,7 @@ mod tests {
         while store.is_moving() {
             store.dispatch(Msg::Tick(16.0));
         }
-        assert!((MAX_RECORDS..MAX_RECORDS + 10_000).contains(&store.timeline().record()));
+        assert!((MAX_RECORDS..MAX_RECORDS + 50_000).contains(&store.timeline().record()));
         assert!(matches!(store.notices.shown, Some(Notice::Run(RunNotice::TooFar))));
     }
 
