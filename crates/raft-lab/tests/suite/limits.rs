@@ -19,6 +19,10 @@ fn too_many_waiting_messages_give_no_verdict() {
     let (code, _, errors) = lab(&["link", "-", "--at", "1s"], &flood());
     assert_eq!(code, 2, "{errors}");
     assert_says(&errors, &["more than 200000 messages are waiting"], &[]);
+
+    let (code, _, errors) = lab(&["find", "-", "--at", "1s", "--seconds", "1"], &flood());
+    assert_eq!(code, 2, "{errors}");
+    assert_says(&errors, &["the search cannot start there"], &[]);
 }
 
 #[test]

@@ -76,7 +76,7 @@ impl Attempt {
             attempt.perform(SettingAction::Set((rules_setting, SettingValue::Rules(all_off))));
         }
 
-        if attempt.is_over() {
+        if attempt.is_over() || attempt.run.world().has_too_many_messages() {
             return None;
         }
 
@@ -89,7 +89,7 @@ impl Attempt {
     pub(crate) fn towards(script: Script, at: Time, target: Target) -> Option<Self> {
         let mut attempt = Self { target: Some(target), ..Self::new(script, None) };
         attempt.begin_at(at);
-        if attempt.records >= MAX_RECORDS {
+        if attempt.records >= MAX_RECORDS || attempt.run.world().has_too_many_messages() {
             return None;
         }
 
