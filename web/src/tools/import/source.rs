@@ -146,20 +146,24 @@ impl Source {
     /// Decodes the next bytes of the file, and moves past them. A character that is not completely
     /// written yet is left for the next call.
     async fn consume(&mut self, bytes: &[u8]) -> Option<String> {
-        let mut end = bytes.len();
-        let mut text = decode(&self.mark, bytes).await?;
-        while text.ends_with(char::REPLACEMENT_CHARACTER) && bytes.len() - end < char::MAX_LEN_UTF8
-        {
-            end -= 1;
-            text = decode(&self.mark, &bytes[..end]).await?;
-        }
-        let bytes = &bytes[..end];
-
         if self.offset == 0.0
             && let Some(mark @ ([0xff, 0xfe] | [0xfe, 0xff])) = bytes.first_chunk()
         {
             self.mark = mark.to_vec();
         }
+        let prefix = if self.offset == 0.0 { &[] } else { self.mark.as_slice() };
+
+        // A browser may drop half a unit of UTF-16 without a replacement character.
+        let unit = self.mark.len().max(1);
+        let mut end = bytes.len() - bytes.len() % unit;
+        let mut text = decode(prefix, &bytes[..end]).await?;
+        while text.ends_with(char::REPLACEMENT_CHARACTER) && bytes.len() - end < char::MAX_LEN_UTF8
+        {
+            end -= unit;
+            text = decode(prefix, &bytes[..end]).await?;
+        }
+        let bytes = &bytes[..end];
+
         self.offset += bytes.len() as f64;
         self.last.extend_from_slice(&bytes[bytes.len().saturating_sub(COMPARED)..]);
         self.last.drain(..self.last.len().saturating_sub(COMPARED));
