@@ -5,6 +5,8 @@ extern crate alloc;
 
 #[path = "src/library/merge.rs"]
 mod merge;
+#[path = "src/language/scenario_line.rs"]
+mod scenario_line;
 #[path = "src/language/tables.rs"]
 mod tables;
 

@@ -9,8 +9,9 @@ import { choose, listLessons } from './support/lab.mjs';
 const here = together();
 const LINK = '#AQa4MtqcjSf-s38UTF-XFHmluWmT3z3PJIQ8';
 const SCENARIO = `#scenario/${encodeURIComponent('raft-scenario 1\nservers 3\n')}`;
-const ON_DEMAND = /\/raft-playground-\w{8}_(?!bg)([\w-]+)\.(?:wasm|txt|json)$/;
-const PLAYER = /_[\w-]*player[\w-]*\.wasm$/;
+// The first screen's own files, some of which the player shares, are not on demand.
+const ON_DEMAND = /\/raft-playground-\w{8}_(?!bg|[\w-]*front)([\w-]+)\.(?:wasm|txt|json)$/;
+const PLAYER = /_(?![\w-]*front)[\w-]*player[\w-]*\.wasm$/;
 const TOOLS = /_tools\.wasm$/;
 
 /** A page whose requests for `pattern` wait, until `answer` gives them a handler. `names` are the on-demand files so far. */

@@ -90,8 +90,9 @@ test('code that never ends is ended, and no code reaches the browser', async (t)
   for (const [line, said] of [
     ['while (true) {}', /A loop never ends|exceeded the time limit/],
     ['this.requestVote({ term })', 'overflowed the stack'],
-    ['new Array(1e9).fill(0)', 'no verdict'],
-    ['new Array(4e9).reverse()', 'no verdict'],
+    ['new Array(4e9).reverse()', /A loop never ends|exceeded the time limit/],
+    ['new Array(1e7).fill(0)', 'no verdict'],
+    ["'a'.repeat(2e6).indexOf(`${'a'.repeat(1e5)}b`)", 'no verdict'],
     ['throw new Error([typeof fetch, typeof document, typeof localStorage, typeof postMessage].join())', 'has an error'],
   ]) {
     await editor.fill(template.replace('\n\n', `\n${line}\n`));

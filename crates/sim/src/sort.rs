@@ -1,6 +1,6 @@
 //! One instance of the standard sort, shared by all element types.
 //!
-//! `slice::sort_by_key` is compiled anew for each type and key, which adds about 45 KB to the embed.
+//! `slice::sort_by_key` is compiled anew for each type and key, which adds about 20 KB to the embed.
 
 use alloc::vec::Vec;
 use core::cmp::Ordering;

@@ -18,6 +18,8 @@ mod fill;
 pub(crate) mod glossary;
 mod lines;
 pub(crate) mod phrase;
+#[cfg(any(feature = "fetched-texts", test))]
+pub(crate) mod scenario_line;
 #[cfg(test)]
 mod tables;
 pub(crate) mod text;

@@ -1,7 +1,7 @@
 //! The texts of a language's `scenarios.txt`, by their English text.
 
+use super::scenario_line::is_in_language;
 use super::typography::append;
-use crate::library::merge::is_in_language;
 use alloc::string::String;
 use alloc::vec::Vec;
 

@@ -1,5 +1,6 @@
 //! The insertion of a language's `scenarios.txt` into a built-in scenario. `build.rs` uses this file too.
 
+use super::scenario_line::is_in_language;
 use alloc::string::String;
 
 /// Returns the scenario with the lines of the language `code`, or as it is if that has none for it.
@@ -28,11 +29,6 @@ pub(crate) fn merge<'a>(text: &str, code: &str, translations: &'a str) -> Result
     }
     merged.extend(rest);
     Ok(merged)
-}
-
-/// True if a line is in the language with this code.
-pub(crate) fn is_in_language(line: &str, code: &str) -> bool {
-    line.split(' ').nth(1).map(|word| word.trim_end_matches(':')) == Some(code)
 }
 
 #[cfg(test)]

@@ -5,6 +5,9 @@ pub mod corpus;
 pub(crate) mod fetched;
 pub mod lessons;
 #[cfg(any(feature = "fetched-texts", test))]
-pub(crate) mod merge;
+mod merge;
 pub(crate) mod puzzles;
 pub(crate) mod template;
+
+#[cfg(any(feature = "fetched-texts", test))]
+use crate::language::scenario_line;

@@ -187,9 +187,9 @@ mod tests {
     #[test]
     fn what_is_far_off_is_reached_frame_by_frame() {
         let mut store = open(BUSY);
-        store.dispatch(Msg::Seek(Time::ms(3_000)));
+        store.dispatch(Msg::Seek(Time::ms(4_500)));
         let first = store.timeline().now();
-        assert!(first < Time::ms(3_000), "{first:?}");
+        assert!(first < Time::ms(4_500), "{first:?}");
         assert!(store.is_moving());
         let mut frames = 0;
         while store.is_moving() {
@@ -197,7 +197,7 @@ mod tests {
             frames += 1;
         }
         assert!(3 < frames, "{frames}");
-        assert_eq!(store.timeline().now(), Time::ms(3_000));
+        assert_eq!(store.timeline().now(), Time::ms(4_500));
     }
 
     #[test]
