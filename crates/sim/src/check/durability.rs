@@ -17,7 +17,7 @@ pub(crate) struct Durability {
     acknowledged: (Index, Term),
     /// The writes that clients know to be done, apart from those that were reported as lost.
     writes: Chunked<(Index, Entry)>,
-    /// The configurations under which entries were committed, each with the first such index, ascending. The last is in force.
+    /// The configurations under which entries were committed, each with the first such index. The last is in force.
     configurations: Vec<(Index, Configuration)>,
     /// True if the last committed entry is on too few disks. Reported once, until it is on enough again.
     lacks_majority: bool,
@@ -36,7 +36,6 @@ impl Durability {
     /// Records that a server of this configuration is the first to commit the entries from `first` on.
     pub(crate) fn on_commit(&mut self, first: Index, configuration: Configuration) {
         if self.configurations.last().is_none_or(|(_, last)| *last != configuration) {
-            self.configurations.retain(|(earlier, _)| *earlier < first);
             self.configurations.push((first, configuration));
             self.may_have_lost = true;
         }
@@ -99,8 +98,7 @@ impl Durability {
 
     /// The configuration under which an index was committed.
     fn configuration_at(&self, index: Index) -> Configuration {
-        let started = self.configurations.partition_point(|(first, _)| *first <= index);
-        let found = self.configurations[..started].last();
+        let found = self.configurations.iter().rfind(|(first, _)| *first <= index);
         found.map(|(_, configuration)| *configuration).unwrap_or_default()
     }
 
