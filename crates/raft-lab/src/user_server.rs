@@ -1,12 +1,14 @@
 //! A user's server in the place of the built-in Raft.
 
-use crate::Result;
 use crate::input::Source;
+use crate::{FAILED, Result};
 use raft::NodeId;
 use scenario::{HANDLERS, Scenario};
 use sim::{ProgramError, Time};
 use sim_user_server::{Definition, Judgement, ScriptError, Session};
 use std::path::Path;
+use std::sync::Once;
+use std::{process, thread};
 
 /// A file that loads as a server.
 #[derive(Clone, Debug)]
@@ -21,6 +23,7 @@ impl Server {
     const MAX_FILE_MIB: u64 = 4;
 
     fn new(name: String, code: String) -> Result<Self> {
+        exit_on_hang();
         let session = Session::new(&code).map_err(|error| format!("{name}: {}", error.error))?;
         Ok(Self { name, code, definition: session.definition() })
     }
@@ -85,6 +88,21 @@ impl Server {
             fault.message
         )
     }
+}
+
+/// Starts the thread that ends the program if a user server cannot be interrupted.
+fn exit_on_hang() {
+    static STARTED: Once = Once::new();
+    STARTED.call_once(|| {
+        thread::spawn(|| {
+            sim_user_server::wait_for_hang();
+            note!(
+                "your server did not return within 1.5 s, and cannot be interrupted in a built-in function, so nothing \
+                 further was checked. Look for a loop that does not end, or for work on a huge array or string."
+            );
+            process::exit(FAILED.into());
+        });
+    });
 }
 
 /// Calls `play` with the scenario. If a user's `server` is given, all nodes run its code, in a new JavaScript engine.

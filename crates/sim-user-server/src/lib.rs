@@ -39,6 +39,8 @@ pub mod tokens;
 pub use engine::loader::{Definition, SERVER};
 pub use engine::script_error::ScriptError;
 pub use engine::source::normalized;
+#[cfg(not(target_arch = "wasm32"))]
+pub use engine::watchdog::wait_for_hang;
 pub use exercises::{COURSE, Exercise, standalone_server};
 pub use host::difference::{Difference, Part};
 pub use host::program::UserServer;

@@ -219,3 +219,22 @@ fn a_user_server_has_its_elections_commits_and_overwrites_in_the_story() {
         assert!(story.contains(row), "{row}\n{story}");
     }
 }
+
+#[test]
+fn the_time_limit_holds_inside_built_in_functions() {
+    let handlers = [
+        ("sort", "const all = Array.from({ length: 60000 }, Math.sin); for (;;) all.sort()"),
+        ("search", "'a'.repeat(3e6).indexOf('a'.repeat(1e6) + 'b')"),
+    ];
+    std::thread::scope(|scope| {
+        for (name, body) in handlers {
+            scope.spawn(move || {
+                let code = format!("server({{ heartbeat() {{ {body} }} }})");
+                let folder = prepared(name, &code, "end 1s");
+                let (code, text, errors) = lab(&folder, &["check", "a.raft", "--server", "s.js"]);
+                assert_eq!(code, 1, "{name}");
+                assert!((text + &errors).contains("did not return within"), "{name}: {errors}");
+            });
+        }
+    });
+}

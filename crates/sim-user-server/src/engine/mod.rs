@@ -10,3 +10,5 @@ pub(crate) mod process;
 pub(crate) mod report;
 pub(crate) mod script_error;
 pub(crate) mod source;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod watchdog;

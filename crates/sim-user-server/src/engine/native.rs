@@ -1,6 +1,7 @@
 //! QuickJS, linked into the program.
 
 use super::interpreter::{Interpreter, MAX_INTERRUPTS, MAX_MEMORY_BYTES, Thrown};
+use super::watchdog::watched;
 use rquickjs::context::EvalOptions;
 use rquickjs::context::intrinsic::{
     Eval, Json, MapSet, Promise, Proxy, RegExp, RegExpCompiler, TypedArrays,
@@ -26,7 +27,7 @@ pub(crate) struct QuickJs {
 
 /// The handler that QuickJS calls at each interrupt. It returns true to abort a call that has used up its
 /// interrupts or its time. `guarded` refills `interrupts_left` before each call.
-fn watchdog(interrupts_left: Rc<Cell<u32>>) -> impl FnMut() -> bool {
+fn interrupt_handler(interrupts_left: Rc<Cell<u32>>) -> impl FnMut() -> bool {
     let mut began = Instant::now();
     move || {
         // The clock starts at a call's first interrupt, so a short call on a busy machine does not time out.
@@ -53,7 +54,8 @@ impl Interpreter for QuickJs {
         runtime.set_memory_limit(MAX_MEMORY_BYTES);
 
         let interrupts_left = Rc::new(Cell::new(MAX_INTERRUPTS));
-        runtime.set_interrupt_handler(Some(Box::new(watchdog(Rc::clone(&interrupts_left)))));
+        runtime
+            .set_interrupt_handler(Some(Box::new(interrupt_handler(Rc::clone(&interrupts_left)))));
 
         let context = Context::custom::<Intrinsics>(&runtime).map_err(engine_error)?;
         Ok(Self { context, interrupts_left })
@@ -77,7 +79,9 @@ impl QuickJs {
     /// Runs `work` with a fresh budget of steps, and catches its exception.
     fn guarded<T>(&self, work: impl FnOnce(&Ctx<'_>) -> rquickjs::Result<T>) -> Result<T, Thrown> {
         self.interrupts_left.set(MAX_INTERRUPTS);
-        self.context.with(|ctx| work(&ctx).catch(&ctx).map_err(|error| self.describe(&error)))
+        watched(|| {
+            self.context.with(|ctx| work(&ctx).catch(&ctx).map_err(|error| self.describe(&error)))
+        })
     }
 
     /// Converts anything that JavaScript can throw.
