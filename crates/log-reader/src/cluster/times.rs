@@ -7,6 +7,7 @@ use crate::line::Reader;
 use crate::line::names::NameId;
 use crate::line::report::Report;
 use crate::text::calendar::{civil, days};
+use crate::text::date::SOME_YEAR;
 use crate::text::stamp::{Cycle, DAY, Stamp, Timestamp, Unit};
 use alloc::vec::Vec;
 
@@ -29,6 +30,8 @@ pub(crate) struct Times {
     anchor: Option<i64>,
     /// The first timestamp without a day or a year. Without an anchor, others near it may be across midnight.
     first_cyclic: Option<i64>,
+    /// True if a date without a year is 29 February. Otherwise such dates are in a common year.
+    has_leap_day: bool,
     /// True if a counter that falls far is a restart, and not a line out of order.
     follows_restarts: bool,
     restarts: usize,
@@ -77,6 +80,15 @@ const MAX_SHIFT: i64 = 1 << 59;
 /// The least that a clock falls in a restart, in microseconds.
 const MIN_RESTART_DROP: i64 = 50_000;
 const SECOND: i64 = 1_000_000;
+
+/// The days from 1970 to 29 February, in the year that dates without one get.
+fn leap_day() -> u64 {
+    days(SOME_YEAR, 2, 29).expect("that year is a leap year")
+}
+
+fn is_leap_day(timestamp: Timestamp) -> bool {
+    matches!(timestamp, Timestamp::Cyclic(stamp, Cycle::Year) if stamp.day() == leap_day())
+}
 
 impl Times {
     /// Returns the events of the reports at these indexes, oldest first within each file.
@@ -140,6 +152,7 @@ impl Times {
 
         for timestamp in timestamps {
             count += 1;
+            times.has_leap_day |= is_leap_day(timestamp);
             match timestamp {
                 Timestamp::Number(stamp) => {
                     number_count += 1;
@@ -199,8 +212,9 @@ impl Times {
     fn complete(&self, time: i64, cycle: Cycle) -> i64 {
         // Without any full date, a time moves by one cycle if that brings it near the first timestamp.
         let Some(anchor) = self.anchor else {
-            let length = cycle.microseconds();
-            let first = self.first_cyclic.unwrap_or(time);
+            let length = self.length_of(cycle);
+            let first = self.without_leap_day(self.first_cyclic.unwrap_or(time));
+            let time = self.without_leap_day(time);
             let is_near = |candidate: &i64| (candidate - first).abs() < length / 4;
             return [time - length, time + length].into_iter().find(is_near).unwrap_or(time);
         };
@@ -219,6 +233,20 @@ impl Times {
             }
         };
         if after_cycles(0) >= earliest { after_cycles(0) } else { after_cycles(1) }
+    }
+
+    /// The length of a cycle, in microseconds.
+    fn length_of(&self, cycle: Cycle) -> i64 {
+        let is_common_year = cycle == Cycle::Year && self.anchor.is_none() && !self.has_leap_day;
+        let leap_day = if is_common_year { Cycle::Day.microseconds() } else { 0 };
+        cycle.microseconds() - leap_day
+    }
+
+    /// Moves a date without a year back by a day if it follows 29 February, and no line has that day.
+    fn without_leap_day(&self, time: i64) -> i64 {
+        let day_length = Cycle::Day.microseconds();
+        let follows_leap_day = time / day_length > leap_day() as i64;
+        if follows_leap_day && !self.has_leap_day { time - day_length } else { time }
     }
 
     /// True if the timestamps fall more often than they rise, apart from midnight and restarts.
@@ -243,6 +271,8 @@ impl Times {
     /// Returns the time of the next report. It keeps rising where a clock begins anew: at midnight and at New
     /// Year if the lines do not say the day or the year, and after a restart if they count from the start.
     pub(crate) fn next_time(&mut self, reader: &Reader, report: &Report) -> i64 {
+        // A followed log gets its leap day after the guess.
+        self.has_leap_day |= report.stamp.is_some_and(is_leap_day);
         let written = self.stated_time(reader, report);
         let is_cyclic = matches!(report.stamp, Some(Timestamp::Cyclic(..)));
         self.is_date_guessed |= is_cyclic && self.anchor.is_some();
@@ -291,7 +321,7 @@ impl Times {
             Some(Timestamp::Cyclic(_, cycle))
                 if clock.last - written > cycle.microseconds() / 2 =>
             {
-                (clock.shift + cycle.microseconds()).min(MAX_SHIFT)
+                (clock.shift + self.length_of(cycle)).min(MAX_SHIFT)
             }
             Some(Timestamp::Number(_))
                 if self.follows_restarts && is_restart(clock.last, written) =>

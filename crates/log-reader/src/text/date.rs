@@ -11,7 +11,7 @@ use core::ops::Range;
 const MONTHS: [&str; 12] =
     ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
 /// The year for dates without one: a leap year, so that every day exists.
-const SOME_YEAR: u64 = 1972;
+pub(crate) const SOME_YEAR: u64 = 1972;
 
 /// A timestamp, with the range of its words.
 pub(crate) struct Date {

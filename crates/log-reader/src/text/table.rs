@@ -13,7 +13,7 @@ pub(super) const SOURCES: [&str; 6] =
 /// A table with a name for each column, as viewers of logs and spreadsheets export it.
 #[derive(Clone, Debug)]
 pub(super) struct Table {
-    reader: Box<Reader>,
+    rows: Box<RowReader>,
     names: Vec<String>,
     /// The number of lines above the names that are still to be skipped.
     titles: usize,
@@ -22,28 +22,25 @@ pub(super) struct Table {
 impl Table {
     /// Recognizes a table by the known column names in one of its first `max_lines` lines.
     pub(super) fn of(text: &str, max_lines: usize) -> Option<Self> {
-        let sample: Vec<(usize, &str)> = text
-            .lines()
-            .enumerate()
-            .filter(|(_, line)| !line.trim().is_empty())
-            .take(max_lines)
-            .collect();
-
-        for (position, &(number, line)) in sample.iter().enumerate() {
+        let filled_lines = text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty());
+        for (number, line) in filled_lines.take(max_lines) {
             if line.bytes().any(|byte| byte.is_ascii_digit()) {
                 continue;
             }
 
             for separator in *b",;\t" {
-                let mut reader = Box::new(ReaderBuilder::new().delimiter(separator).build());
-                let names = cells(line, &mut reader);
+                let Some(names) = RowReader::new(separator).read_line(line) else { continue };
+                if !are_column_names(&names) {
+                    continue;
+                }
 
                 // Titles may stand above the names, but a row follows them.
-                let mut next_lines = sample.iter().skip(position + 1).take(3);
-                if are_column_names(&names)
-                    && next_lines.any(|(_, row)| cells(row, &mut reader).len() == names.len())
-                {
-                    return Some(Self { reader, names, titles: number });
+                let mut reader = RowReader::new(separator);
+                let next_rows =
+                    text.lines().skip(number + 1).filter_map(|line| reader.read_line(line));
+                if next_rows.take(3).any(|row| row.len() == names.len()) {
+                    let rows = Box::new(RowReader::new(separator));
+                    return Some(Self { rows, names, titles: number });
                 }
             }
         }
@@ -51,16 +48,16 @@ impl Table {
     }
 
     /// Rewrites the next line as its message with the writer and the time before it, or else as an object.
-    /// A title or a header becomes an empty line.
+    /// A title, a header and a line that does not end its row become empty lines.
     pub(super) fn rewrite(&mut self, line: &str) -> String {
         let is_title = self.titles > 0;
         self.titles = self.titles.saturating_sub(1);
-        if is_title || line.is_empty() {
+        if is_title {
             return String::new();
         }
 
+        let Some(cells) = self.rows.read_line(line) else { return String::new() };
         let names = self.names.iter().map(String::as_str);
-        let cells = cells(line, &mut self.reader);
         let row: Vec<(&str, &str)> = names.zip(cells.iter().map(String::as_str)).collect();
 
         let is_header = row.iter().all(|(name, cell)| name == cell);
@@ -113,25 +110,39 @@ fn is_message(name: &str) -> bool {
         .any(|known| name.eq_ignore_ascii_case(known))
 }
 
-/// The cells of a row, without the quotes and spaces around them.
-fn cells(line: &str, reader: &mut Reader) -> Vec<String> {
-    reader.reset();
-    let mut cells = Vec::new();
-    let mut rest = line.as_bytes();
-    let mut cell = alloc::vec![0; line.len() + 1];
-    let mut length = 0;
-    loop {
-        let (result, read, written) = reader.read_field(rest, &mut cell[length..]);
-        rest = &rest[read..];
-        length += written;
-        match result {
-            ReadFieldResult::Field { .. } => {
-                cells.push(String::from_utf8_lossy(&cell[..length]).trim().into());
-                length = 0;
+/// The rows of a table, which arrives line by line. A quoted cell can span lines.
+#[derive(Clone, Debug)]
+struct RowReader {
+    reader: Reader,
+    /// The complete cells of the current row.
+    cells: Vec<String>,
+    /// The bytes so far of the cell after them.
+    cell: Vec<u8>,
+}
+
+impl RowReader {
+    fn new(separator: u8) -> Self {
+        let reader = ReaderBuilder::new().delimiter(separator).build();
+        Self { reader, cells: Vec::new(), cell: Vec::new() }
+    }
+
+    /// The cells of the row that this line ends, without the quotes and spaces around them.
+    fn read_line(&mut self, line: &str) -> Option<Vec<String>> {
+        let line = [line, "\n"].concat();
+        let mut output = alloc::vec![0; line.len()];
+        let mut rest = line.as_bytes();
+        while !rest.is_empty() {
+            let (result, read, written) = self.reader.read_field(rest, &mut output);
+            rest = &rest[read..];
+            self.cell.extend_from_slice(&output[..written]);
+
+            let ReadFieldResult::Field { record_end } = result else { continue };
+            self.cells.push(String::from_utf8_lossy(&self.cell).trim().into());
+            self.cell.clear();
+            if record_end {
+                return Some(core::mem::take(&mut self.cells));
             }
-            // The next call has no input, which ends the row.
-            ReadFieldResult::InputEmpty => {}
-            ReadFieldResult::OutputFull | ReadFieldResult::End => return cells,
         }
+        None
     }
 }

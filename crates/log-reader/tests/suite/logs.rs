@@ -249,11 +249,31 @@ fn prints_are_read_alike_whatever_their_times_look_like() {
 }
 
 #[test]
+fn a_quoted_cell_may_have_line_breaks() {
+    let rows = |note: &str| {
+        format!(
+            "time,note,node,message\n12:00:01,{note},n1,became leader in term 2\n\
+             12:00:02,{note},n2,became leader in term 2\n"
+        )
+    };
+    for note in ["plain", "\"one\ntwo\"", "\"one\r\n\r\ntwo, \"\"three\"\"\n\""] {
+        let trace = read(&rows(note));
+        assert_eq!([1, 2].map(|id| last(&trace, id).role), [RoleKind::Leader; 2], "{note}");
+        assert_eq!(trace.end(), Time::ms(1_000), "{note}");
+    }
+}
+
+#[test]
 fn a_log_may_pass_midnight() {
     for [before, after] in [
         ["2026-01-02 23:59:59", "2026-01-03 00:00:01"],
         ["raft2026/01/02 23:59:59", "raft2026/01/03 00:00:01"],
         ["Jan 31 23:59:59", "Feb  1 00:00:01"],
+        ["Feb 28 23:59:59", "Mar  1 00:00:01"],
+        ["Feb 28 23:59:59", "Feb 29 00:00:01"],
+        ["Feb 29 23:59:59", "Mar  1 00:00:01"],
+        ["Dec 31 23:59:59", "Jan  1 00:00:01"],
+        ["I0228 23:59:59 7 raft.go:30]", "I0301 00:00:01 7 raft.go:30]"],
         ["[02/Jan/2026:23:59:59 +0000]", "[03/Jan/2026:00:00:01 +0000]"],
         ["02-Jan-2026 23:59:59", "03-Jan-2026 00:00:01"],
         ["I0102 23:59:59 7 raft.go:30]", "I0103 00:00:01 7 raft.go:30]"],
