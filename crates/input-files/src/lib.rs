@@ -21,14 +21,15 @@ pub fn decode(bytes: &[u8]) -> Result<String, ParseError> {
     Ok(text.into_owned())
 }
 
-/// Reads a file of at most `max_mib` MiB as text.
+/// Reads a file of at most `max_mib` MiB as text, whose lines end with `\n`.
 ///
 /// # Errors
 /// The file cannot be read, is too large, or is not valid text. The message starts with its path.
 pub fn read_file(path: &Path, max_mib: u64) -> Result<String, String> {
     let too_large =
         format!("expected at most {max_mib} MiB, found more; check that this is the intended file");
-    with_file(path, |file| read(file, max_mib << 20, too_large))
+    let text = with_file(path, |file| read(file, max_mib << 20, too_large))?;
+    Ok(text.replace("\r\n", "\n").replace('\r', "\n"))
 }
 
 /// Like [`read_scenario`], for a file.

@@ -71,7 +71,9 @@ pub(crate) fn trace(args: &Trace) -> Result<ExitCode> {
                 if is_hit { print(&algorithm::text(world, listings, language)) } else { Ok(()) }
             })
         } else {
-            print(&scenario::trace(scenario))
+            let (text, world) = scenario::trace_and_world(scenario);
+            print(&text)?;
+            check_limit(&world)
         }
     })??;
     Ok(ExitCode::SUCCESS)

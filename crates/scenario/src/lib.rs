@@ -88,7 +88,7 @@ pub use judge::solutions::{Solutions, TaskError};
 pub use judge::text_warnings::{
     LineWarning, all_warnings, graded_warnings, line_warnings, static_warnings,
 };
-pub use judge::trace::{response_text, trace};
+pub use judge::trace::{response_text, trace, trace_and_world};
 pub use judge::warnings::{Warning, stays_silent, warnings};
 pub use language::glossary::GlossaryTerm;
 pub use language::text::Text;

@@ -20,6 +20,10 @@ fn too_many_waiting_messages_give_no_verdict() {
     assert_eq!(code, 2, "{errors}");
     assert_says(&errors, &["more than 200000 messages are waiting"], &[]);
 
+    let (code, _, errors) = lab(&["trace", "-"], &flood());
+    assert_eq!(code, 2, "{errors}");
+    assert_says(&errors, &["limit of 200000 waiting messages was reached"], &[]);
+
     let (code, _, errors) = lab(&["find", "-", "--at", "1s", "--seconds", "1"], &flood());
     assert_eq!(code, 2, "{errors}");
     assert_says(&errors, &["the search cannot start there"], &[]);
@@ -71,4 +75,23 @@ fn a_folder_is_checked_although_one_of_its_files_is_no_text() {
     let (code, out, errors) = lab(&["check", folder.path().to_str().unwrap()], "");
     assert_eq!(code, 2);
     assert_says(&(out + &errors), &["a.raft: line 2", "save the text as UTF-8", "1 passed"], &[]);
+}
+
+#[test]
+fn a_file_of_patterns_may_have_any_line_endings() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("patterns");
+    let log = "12:00:01 a is boss of round 3\n12:00:02 b obeys in round 3\n";
+
+    let reports = ["\n", "\r\n", "\r"].map(|ending| {
+        let lines = [
+            "{server} is boss of round {term}{role=leader}",
+            "{server} obeys in round {term}{role=follower}",
+            "",
+        ];
+        fs::write(&file, lines.join(ending)).unwrap();
+        lab(&["show", "-", "--patterns", file.to_str().unwrap()], log)
+    });
+    assert_eq!(reports[0].0, 0, "{reports:?}");
+    assert!(reports.iter().all(|report| *report == reports[0]), "{reports:?}");
 }

@@ -36,6 +36,12 @@ fn write_violation(text: &mut String, world: &World, violation: &sim::Violation)
 /// Plays a scenario to its end, and returns its trace.
 #[must_use]
 pub fn trace(scenario: &Scenario) -> String {
+    trace_and_world(scenario).0
+}
+
+/// Like [`trace`], with the world in which the run has stopped.
+#[must_use]
+pub fn trace_and_world(scenario: &Scenario) -> (String, World) {
     let mut text = String::new();
     let mut play = Play::new(&scenario.script, MAX_RECORDS);
     let mut notes = scenario.notes.iter().peekable();
@@ -89,7 +95,7 @@ pub fn trace(scenario: &Scenario) -> String {
     let digest = play.world().digest();
     let number = play.world().record().number;
     let _ = writeln!(text, "digest {digest} after {number} records");
-    text
+    (text, play.world().clone())
 }
 
 fn write_note(text: &mut String, note: &Note) {
