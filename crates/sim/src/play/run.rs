@@ -82,11 +82,12 @@ impl Run {
             return None;
         }
 
-        let next_event = self.world.next_at();
-        let timed = script.actions.get(self.actions_done);
-        match timed
-            .filter(|timed| next_event.is_none_or(|next_event| self.is_before(timed, next_event)))
-        {
+        // Most steps of a long run follow its last action, and need not look at the next event twice.
+        let next_action = script.actions.get(self.actions_done);
+        let is_first = |timed: &&TimedAction| {
+            self.world.next_at().is_none_or(|next_event| self.is_before(timed, next_event))
+        };
+        match next_action.filter(is_first) {
             Some(timed) => {
                 let at = timed.at.max(self.world.now());
                 if until < at {
