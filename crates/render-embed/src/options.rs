@@ -84,7 +84,16 @@ impl Options {
         let pair = |(name, value): &(String, String)| format!("&{name}={}", percent_encode(value));
         let query: String = self.0.iter().map(pair).collect();
         let (embed, errors) = EmbedOptions::of(&format!("embed{query}")).unwrap_or_default();
-        errors.first().map_or(Ok(embed), |error| Err(error.to_string()))
+        if let Some(error) = errors.first() {
+            return Err(error.to_string());
+        }
+
+        if let (Some(start), Some(end)) = (embed.start(), embed.end())
+            && end < start
+        {
+            return Err(format!("end=\"{end}\": expected a time from start=\"{start}\" on"));
+        }
+        Ok(embed)
     }
 }
 

@@ -160,7 +160,8 @@ fn each_error_has_its_file_and_line() {
         ),
         ("<raft-playground height=-3></raft-playground>", "expected pixels"),
         ("<pre class=raft># embed: panels=cluster, logs</pre>", "remove the space"),
-        ("<pre class=raft># embed: moving start=2s end=1s</pre>", "such as end=4s"),
+        ("<pre class=raft># embed: moving start=2s end=2s</pre>", "such as end=4s"),
+        ("<pre class=raft># embed: start=5s end=1s</pre>", "expected a time from start=\"5s\" on"),
         ("<raft-playground />", "expected an end tag"),
     ] {
         let found = errors(html);

@@ -1,7 +1,9 @@
 //! The picture of an embedded puzzle: its goal, its board and its moves, as high as its player.
 
 use crate::palette::Palette;
-use crate::responsive::{FOOTER, FigureOptions, Layout, NARROW, WIDE, centred, framed};
+use crate::responsive::{
+    DRAWN_THEME, FOOTER, FigureOptions, Layout, NARROW, WIDE, centred, framed,
+};
 use crate::svg_writer::{SvgWriter, lines};
 use crate::{Picture, cluster, description, logs};
 use view::RunView;
@@ -30,7 +32,7 @@ const RING_SHARE: f64 = 7.0 / 15.0;
 pub fn responsive_puzzle(session: &Session, options: FigureOptions) -> String {
     let store = session.store();
     let view = PuzzleView::of(session);
-    let palette = Palette::of(options.theme);
+    let palette = Palette::of(DRAWN_THEME);
 
     let layouts = [WIDE, NARROW].map(|width| layout(store, &view, palette, width));
     let description = format!("{} {}", view.heading, description(store, &view.run));

@@ -5,7 +5,7 @@
 
 use crate::animation::{AnimationError, AnimationRange, STILL};
 use crate::bare::adaptive_colours;
-use crate::palette::Palette;
+use crate::palette::{Palette, dark_rules};
 use crate::svg_writer::{SvgWriter, escaped, lines};
 use crate::{FONTS, Picture, description, paragraph};
 use std::rc::Rc;
@@ -21,6 +21,10 @@ use view::tools::Highlight;
 
 /// The class of the picture.
 pub const FIGURE_CLASS: &str = "raft-figure";
+/// The colours in which it is drawn, and printed. Its style gives it the others on the screen.
+pub(crate) const DRAWN_THEME: Theme = Theme::Light;
+/// The class of a picture with `theme=dark`.
+const DARK_CLASS: &str = "is-dark-on-screen";
 /// The widths of the layouts.
 pub(crate) const WIDE: f64 = figure::WIDE as f64;
 pub(crate) const NARROW: f64 = figure::NARROW as f64;
@@ -92,7 +96,7 @@ pub(crate) fn framed(
     let FigureOptions { theme, href, height, animation, .. } = options;
     let [wide, narrow] = layouts;
     let chrome = Chrome::of(store);
-    let palette = Palette::of(theme);
+    let palette = Palette::of(DRAWN_THEME);
     let wide_height = height.unwrap_or(wide.height);
     let narrow_height = height.unwrap_or(narrow.height);
 
@@ -125,7 +129,8 @@ pub(crate) fn framed(
     }
     let (colours, mut style) = match theme {
         Theme::System => ("is-adaptive", adaptive_colours(&content, "is-adaptive")),
-        Theme::Light | Theme::Dark => (palette.name, String::new()),
+        Theme::Light => (palette.name, String::new()),
+        Theme::Dark => (DARK_CLASS, dark_on_screen(&content)),
     };
     if animation.is_some() {
         style += STILL;
@@ -153,6 +158,11 @@ pub(crate) fn framed(
          .raft-wide{{display:none}}.raft-narrow{{display:inline}}}}{style}</style>{content}</svg>",
         chrome.language.code(),
     )
+}
+
+/// The style that makes this light picture dark, except on paper.
+fn dark_on_screen(markup: &str) -> String {
+    format!("@media screen{{{}}}", dark_rules(markup, DARK_CLASS, |_, dark| dark.to_owned()))
 }
 
 /// The rules that print the whole layout on one sheet, even if the screen cuts it off at a fixed height.
@@ -190,9 +200,9 @@ fn body(
     options: FigureOptions,
     width: f64,
 ) -> Result<Body, AnimationError> {
-    let FigureOptions { stage, theme, animation, .. } = options;
+    let FigureOptions { stage, animation, .. } = options;
     let panels = chrome.embed.as_ref().map_or(&[][..], |it| &it.panels);
-    let picture = Picture { panels: drawable(panels, stage.is_some()), theme, width };
+    let picture = Picture { panels: drawable(panels, stage.is_some()), theme: DRAWN_THEME, width };
     if let Some((run, passage)) = animation {
         let has_story = panels.contains(&Panel::Tab(Tab::Why));
         let it = picture.animate(run, passage, stage, has_story)?;
@@ -238,7 +248,7 @@ fn layout(
     width: f64,
 ) -> Result<Layout, AnimationError> {
     let body = body(store, chrome, options, width)?;
-    let palette = Palette::of(options.theme);
+    let palette = Palette::of(DRAWN_THEME);
     let has_stage = options.stage.is_some();
     let mut svg = SvgWriter::new(palette, chrome.language);
     if store.attempt().is_some() {
