@@ -30,7 +30,9 @@ test('a question is answered by a server, by a button and by a key, and the run 
     await button('Next').click();
     await becomes(place, (text) => text === '2 of 5');
     await page.getByText('Select a server to answer').waitFor();
-    assert.equal(await page.locator('.overview .asks').count(), 1);
+    await page.locator('.branches').click();
+    await page.locator('.overview .asks').waitFor();
+    await page.locator('.branches').click();
     assert.deepEqual(await marked(page), { right: [], yours: [] });
     await press(page, button);
     await becomes(place, (text) => text === '3 of 5');

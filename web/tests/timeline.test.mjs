@@ -131,8 +131,8 @@ for (const [width, height] of sample([[1366, 650], [1920, 940]])) {
     const { page } = watched;
     await page.keyboard.press('2');
     await page.keyboard.press('c');
-    await page.waitForFunction(() => document.querySelectorAll('.lane').length === 2 && document.querySelector('[data-name=server-S2]').classList.contains('is-down'));
     await page.locator('.branches').click();
+    await page.waitForFunction(() => document.querySelectorAll('.lane').length === 2 && document.querySelector('[data-name=server-S2]').classList.contains('is-down'));
     const other = page.locator('.lane:not(.is-current)');
     await other.focus();
     await page.keyboard.press('Enter');

@@ -75,7 +75,7 @@ pub use run::RunView;
 pub use sim_pseudocode::{Handler, LineState};
 pub use site::{PUZZLES, Section};
 pub use state::effect::Effect;
-pub use state::figure::FigureMsg;
+pub use state::figure::{FigureMsg, Progress};
 pub use state::store::Toolbox;
 pub use state::tool_id::ToolGroup;
 pub use state::undo_history::HistoryStep;

@@ -97,29 +97,25 @@ mod tests {
 
     #[test]
     fn each_address_has_its_screen() {
-        let at = |fragment| Location { fragment, ..Location::default() };
-        for (location, route) in [
-            (at(""), Route::FirstScreen),
-            (at("start"), Route::FirstScreen),
-            (at("start?utm_source=mail"), Route::FirstScreen),
-            (at("?fbclid=1"), Route::FirstScreen),
-            (Location { has_run: true, ..at("start") }, Route::FirstScreen),
-            (Location { has_run: true, ..at("") }, Route::Lab),
-            (Location { is_framed: true, ..at("") }, Route::Lab),
-            (Location { query: "?embed", ..at("start") }, Route::Lab),
-            (at("lab;log"), Route::Lab),
-            (at("lesson/clean-election"), Route::Lab),
-            (at("start/4"), Route::FirstScreen),
-            (at("start/5"), Route::Lab),
-            (at("started"), Route::Lab),
-            (at("owner"), Route::Lab),
-            (at("puzzle"), Route::Puzzle),
-            (Location { query: "?embed", ..at("puzzle/figure-8") }, Route::Puzzle),
-            (at("own"), Route::Exercise),
-            (at("own/2;lab"), Route::Exercise),
-        ] {
-            assert_eq!(Route::parse(location), route, "{location:?}");
+        for row in include_str!("../tests/routes.txt").lines().filter(|row| !row.starts_with('#')) {
+            let words: Vec<&str> = row.split(' ').collect();
+            let location = Location {
+                fragment: &words[1][1..],
+                query: "",
+                is_framed: words.contains(&"framed"),
+                has_run: words.contains(&"has-run"),
+            };
+            let screen = match Route::parse(location) {
+                Route::FirstScreen => "front",
+                Route::Lab | Route::Task => "player",
+                Route::Exercise => "exercises",
+                Route::Puzzle => "puzzles",
+            };
+            assert_eq!(screen, words[0], "{row}");
         }
+
+        let embedded = Location { fragment: "start", query: "?embed", ..Location::default() };
+        assert_eq!(Route::parse(embedded), Route::Lab);
     }
 
     #[test]

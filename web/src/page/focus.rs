@@ -35,7 +35,7 @@ impl App {
         } else if matches!(msg, Msg::Compose(_)) && KeyboardFocus::now().is_some() {
             // On its nearest button, Cancel, Enter would not confirm the selection.
             self.focus(ctx, cluster::GROUP_PICKER.to_owned(), FOCUS_TRIES);
-        } else if *msg == Msg::BeginNote {
+        } else if matches!(msg, Msg::BeginNote) {
             self.focus(ctx, note::FIELD.to_owned(), FOCUS_TRIES);
         }
     }

@@ -5,7 +5,8 @@
 
 use crate::ports::{self, Listener};
 use gloo_timers::callback::Timeout;
-use serde::{Deserialize, Serialize};
+use js_sys::Reflect;
+use serde::Serialize;
 use view::TaskView;
 use view::events::{HostEvent, HostReporter};
 use view::panel::Chrome;
@@ -20,10 +21,10 @@ const VERSION: u32 = 1;
 /// The minimum time between two reports of a playing run, in milliseconds.
 const PAUSE_MS: f64 = 100.0;
 
-/// The two words with which a frame and the page around it meet.
-#[derive(Serialize, Deserialize)]
+/// The message with which a frame announces itself. The page around it replies with the same, and a port.
+#[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Handshake {
+struct Greeting {
     raft_playground: u32,
 }
 
@@ -38,8 +39,8 @@ struct Answer<'a> {
 
 /// A message from the page around this one.
 pub(crate) enum FromHost {
-    /// The port for the conversation.
-    Connected(MessagePort),
+    /// The port for the conversation, and the progress to continue from; that is empty in a new figure.
+    Connected(MessagePort, String),
     /// A query.
     Query(HostRequest),
 }
@@ -50,6 +51,8 @@ pub(crate) struct Host {
     reporter: HostReporter,
     /// The task that was reported last.
     task: TaskView,
+    /// The progress that was reported last.
+    progress: String,
     height: f64,
     reported_at: f64,
     on_message: Closure<dyn FnMut(MessageEvent)>,
@@ -65,17 +68,18 @@ impl Host {
         let on_message = move |event: web_sys::Event| {
             let Ok(event) = event.dyn_into::<MessageEvent>() else { return };
             let from = event.source().map(JsValue::from);
-            let greeting: Result<Handshake, _> = serde_wasm_bindgen::from_value(event.data());
-            let is_greeting = greeting.is_ok_and(|it| it.raft_playground == VERSION);
-            let port = event.ports().get(0).dyn_into::<MessagePort>();
-            if let (true, true, Ok(port)) =
-                (is_greeting, from == parent.clone().map(JsValue::from), port)
+            let field = |name: &str| Reflect::get(&event.data(), &name.into()).unwrap_or_default();
+            let is_from_parent = from == parent.clone().map(JsValue::from);
+            if field("raftPlayground") == VERSION
+                && is_from_parent
+                && let Ok(port) = event.ports().get(0).dyn_into::<MessagePort>()
             {
-                met.emit(FromHost::Connected(port));
+                let progress = field("progress").as_string().unwrap_or_default();
+                met.emit(FromHost::Connected(port, progress));
             }
         };
         let greeted = Listener::new(ports::window().into(), "message", on_message);
-        let greeting = serde_wasm_bindgen::to_value(&Handshake { raft_playground: VERSION });
+        let greeting = serde_wasm_bindgen::to_value(&Greeting { raft_playground: VERSION });
         if let (Some(around), Ok(greeting)) = (around, greeting) {
             // Nothing is said here that not everyone may know.
             drop(around.post_message(&greeting, "*"));
@@ -91,6 +95,7 @@ impl Host {
             port: None,
             reporter,
             task: TaskView::default(),
+            progress: String::new(),
             height: 0.0,
             reported_at: 0.0,
             on_message: hears,
@@ -98,11 +103,20 @@ impl Host {
         }
     }
 
-    /// Accepts a port, and reports the run.
-    pub(crate) fn connect(&mut self, port: MessagePort, store: &Store, chrome: &Chrome) {
+    /// Accepts a port, and reports that the run is ready. If it continues that of another frame, the events of its
+    /// moment are not repeated.
+    pub(crate) fn connect(
+        &mut self,
+        port: MessagePort,
+        store: &Store,
+        chrome: &Chrome,
+        continues: bool,
+    ) {
         let end = chrome.embed.as_ref().map_or(0.0, |embed| view::queries::ms(embed.to));
         self.accept(port, chrome.header.title.clone(), end);
-        self.send_events(store, chrome);
+        if continues {
+            self.reporter = HostReporter::continuing(store);
+        }
     }
 
     /// Accepts a port, and reports why there is no run.
@@ -119,6 +133,7 @@ impl Host {
         }
         self.reporter = HostReporter::default();
         self.task = TaskView::default();
+        self.progress.clear();
 
         self.post(&HostEvent::Ready { title, end });
         if self.height > 0.0 {
@@ -126,8 +141,8 @@ impl Host {
         }
     }
 
-    /// Reports the new events.
-    pub(crate) fn send_events(&mut self, store: &Store, chrome: &Chrome) {
+    /// Reports the new events, and first the reader's progress, so that a listener can move the element.
+    pub(crate) fn send_events(&mut self, store: &Store, chrome: &Chrome, progress: String) {
         let task = TaskView::of(store).unwrap_or_default();
         if task != self.task {
             self.post(&task);
@@ -136,12 +151,18 @@ impl Host {
 
         let now = js_sys::Date::now();
         let is_early = now - self.reported_at < PAUSE_MS && self.reported_at <= now;
-        if self.port.is_none() || store.is_moving() && is_early {
+        let can_wait = store.is_moving() && is_early && !self.reporter.has_news(store);
+        if self.port.is_none() || can_wait {
             return;
         }
         self.reported_at = now;
-        for events in self.reporter.take_events(store, chrome.notice.as_ref()) {
-            self.post(&events);
+
+        if progress != self.progress {
+            self.progress.clone_from(&progress);
+            self.post(&HostEvent::Progress { progress });
+        }
+        for event in self.reporter.take_events(store, chrome.notice.as_ref()) {
+            self.post(&event);
         }
     }
 
@@ -162,15 +183,35 @@ impl Host {
         self.post(&Answer { id, value, error });
     }
 
-    /// Accepts a query to open a run that this screen cannot show. The next screen greets the host anew.
-    pub(crate) fn open_other_screen(&self, query: &HostRequest) {
-        // That greeting cancels open queries, so the answer must arrive first.
+    /// Answers a query to open a run that this screen cannot show. If the run is valid, the conversation ends, and
+    /// the next screen greets the host anew.
+    pub(crate) fn open_other_screen(&mut self, query: &HostRequest, validity: Result<(), String>) {
+        // That greeting can cancel open queries, so the answer must arrive first.
         const ANSWER_MS: u32 = 50;
 
+        if self.port.is_none() {
+            return;
+        }
+        if let Err(why) = validity {
+            return self.answer(query.id, Err(&why));
+        }
+
+        if self.task != TaskView::default() {
+            self.post(&TaskView::default());
+        }
         self.answer(query.id, Ok(None));
+        self.post(&HostEvent::Leave);
+        self.disconnect();
+
         let address = format!("#{}", fragment_of(&query.argument));
         Timeout::new(ANSWER_MS, move || drop(ports::window().location().replace(&address)))
             .forget();
+    }
+
+    fn disconnect(&mut self) {
+        if let Some(port) = self.port.take() {
+            port.set_onmessage(None);
+        }
     }
 
     fn post(&self, what: &impl Serialize) {
@@ -184,9 +225,7 @@ impl Host {
 
 impl Drop for Host {
     fn drop(&mut self) {
-        if let Some(port) = &self.port {
-            port.set_onmessage(None);
-        }
+        self.disconnect();
     }
 }
 

@@ -217,13 +217,19 @@ impl App {
     fn timeline(&self) -> Html {
         let page = &self.page;
         let language = page.chrome.language;
+        let mut overview = Html::default();
+        if page.run.timeline.is_expanded {
+            let slot = Slot::Overview(&page.run.timeline, self.sizes.overview);
+            overview = self.tools.view(slot, language, &self.dispatch);
+        }
+
         html! {
             <Timeline
                 key={format!("{} timeline", language.code())}
                 panel={Rc::clone(&page.run.timeline)}
                 now={self.store.playback().now()}
                 size={self.sizes.tracks}
-                strip={self.sizes.overview}
+                {overview}
                 is_embedded={page.chrome.embed.is_some()}
                 is_log={page.run.is_log}
                 undo={if self.is_undo_beside_play() { Some(Undo::of(&page.chrome)) } else { None }}

@@ -2,38 +2,59 @@
 
 use super::app::App;
 use super::host::fragment_of;
-use super::opening;
+use super::texts::{PUZZLE_CHECK, opens_puzzle};
+use view::Progress;
 use view::msg::Msg;
 use view::queries::{HostCommand, HostRequest, State};
+use view::store::Store;
+use web_sys::MessagePort;
 use yew::prelude::*;
 
+/// The reader's progress, as the page around an embed keeps it.
+pub(super) fn progress_of(store: &Store) -> String {
+    store.progress().map(|progress| progress.to_string()).unwrap_or_default()
+}
+
 impl App {
+    /// Continues from the host's progress, if it has any, and accepts its port. True if the page must be redrawn.
+    pub(super) fn connect_host(
+        &mut self,
+        ctx: &Context<Self>,
+        port: MessagePort,
+        progress: &str,
+    ) -> bool {
+        let progress = Progress::parse(progress);
+        let continues = progress.is_some();
+        let mut redraws = false;
+        if let Some(progress) = progress {
+            redraws = self.handle(ctx, Msg::Resume(Box::new(progress)));
+        }
+
+        if let Some(host) = &mut self.host {
+            host.connect(port, &self.store, &self.page.chrome, continues);
+        }
+        self.refresh(ctx) || redraws
+    }
+
     /// Carries out a query of the embedding page, and responds. True if the page must be redrawn.
     pub(super) fn answer_query(&mut self, ctx: &Context<Self>, query: &HostRequest) -> bool {
-        if query.command == HostCommand::Open
-            && let Some(host) = &self.host
-            && opening::names_puzzle(&fragment_of(&query.argument))
+        if opens_puzzle(query)
+            && let Some(host) = &mut self.host
         {
-            host.open_other_screen(query);
+            let check = PUZZLE_CHECK.get().expect("the query has waited for the puzzles");
+            let validity = check(&fragment_of(&query.argument), self.store.language());
+            host.open_other_screen(query, validity);
             return false;
         }
 
-        if query.command == HostCommand::Act {
-            self.store.leave_default_outcome();
+        let messages = query.messages(&self.store);
+        let mut redraws = false;
+        for msg in messages.iter().flatten().cloned() {
+            let may_play = matches!(msg, Msg::Figure(_));
+            redraws |= if may_play { self.play_or_skip(ctx, msg) } else { self.handle(ctx, msg) };
         }
 
-        let msg = query.msg(&self.store);
-        let mut redraws = match &msg {
-            Ok(Some(msg @ Msg::Figure(_))) => self.play_or_skip(ctx, msg.clone()),
-            Ok(Some(msg)) => self.handle(ctx, msg.clone()),
-            Ok(None) | Err(_) => false,
-        };
-        if self.deferred.is_stale {
-            // The host gets the events of each move before its answer.
-            redraws |= self.refresh(ctx);
-        }
-
-        let response = match &msg {
+        let response = match &messages {
             Err(error) => Err(error.as_str()),
             Ok(_) if query.command == HostCommand::State => Ok(Some(State::of(&self.store))),
             Ok(_) => Ok(None),

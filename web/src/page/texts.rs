@@ -1,20 +1,40 @@
-//! The messages that wait for a language or for the lessons.
+//! The messages that wait for a language, for the lessons or for the puzzles.
 
 use super::app::App;
 use super::events::AppMsg;
 use super::host::FromHost;
-use super::opening::names_lesson;
+use super::host::fragment_of;
+use super::opening::{names_lesson, names_puzzle};
 use crate::downloads::{self, Failure, Request};
+use crate::split::split;
 use scenario::{has_lessons, text};
+use std::cell::Cell;
 use view::msg::Msg;
+use view::puzzle::Address;
 use view::queries::{HostCommand, HostRequest};
 use view::words::{self, Language};
 use yew::prelude::*;
+
+/// The function that checks a puzzle's fragment. It needs the levels, which the player lacks.
+type PuzzleCheck = fn(&str, Language) -> Result<(), String>;
+
+thread_local! {
+    /// That function, once it has arrived.
+    pub(super) static PUZZLE_CHECK: Cell<Option<PuzzleCheck>> = const { Cell::new(None) };
+}
+
+split!(
+    puzzles,
+    fn puzzle_check() -> PuzzleCheck {
+        Address::check_fragment
+    }
+);
 
 /// A download with texts.
 #[derive(Clone, Copy)]
 enum Texts {
     Lessons,
+    Puzzles,
     Language(Language),
 }
 
@@ -25,6 +45,13 @@ impl Texts {
             return Some(Self::Lessons);
         }
 
+        if let AppMsg::Host(FromHost::Query(query)) = msg
+            && opens_puzzle(query)
+            && PUZZLE_CHECK.get().is_none()
+        {
+            return Some(Self::Puzzles);
+        }
+
         let language = chosen_language(msg)?;
         let has_arrived = downloads::usable(language) == language;
         if has_arrived { None } else { Some(Self::Language(language)) }
@@ -33,9 +60,14 @@ impl Texts {
     async fn download(self) -> Result<(), Failure> {
         match self {
             Self::Lessons => downloads::lessons().await,
+            Self::Puzzles => puzzle_check().await.map(|check| PUZZLE_CHECK.set(Some(check))),
             Self::Language(language) => downloads::fetch_language(language).await,
         }
     }
+}
+
+pub(super) fn opens_puzzle(query: &HostRequest) -> bool {
+    query.command == HostCommand::Open && names_puzzle(&fragment_of(&query.argument))
 }
 
 #[allow(clippy::wildcard_enum_match_arm, reason = "only these open a run")]

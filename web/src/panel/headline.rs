@@ -5,7 +5,7 @@ use crate::dispatch::Dispatch;
 use crate::ports;
 use scenario::text;
 use scenario::typography::join;
-use sim::LinkAction;
+use sim::{Action, LinkAction};
 use std::rc::Rc;
 use view::msg::Msg;
 use view::panel::Headline;
@@ -155,6 +155,9 @@ fn Contents(props: &Props) -> Html {
 
 /// True for a plain Heal. The ring has that button, where it stays in place while the sentence changes.
 fn is_heal(msg: &Msg) -> bool {
-    let heal = sim::Action::from(LinkAction::Heal());
-    *msg == Msg::Act(heal.clone()) || *msg == Msg::ActAll(vec![heal])
+    let is_heal = |action: &Action| matches!(action, Action::Link(LinkAction::Heal()));
+    if let Msg::ActAll(actions) = msg {
+        return matches!(&actions[..], [action] if is_heal(action));
+    }
+    matches!(msg, Msg::Act(action) if is_heal(action))
 }

@@ -5,7 +5,7 @@ use super::progress;
 use super::side::{HEADING, Side, levels};
 use crate::dispatch::Dispatch;
 use crate::event_loop::EventLoop;
-use crate::page::host::{FromHost, Host};
+use crate::page::host::{FromHost, Host, fragment_of};
 use crate::page::motion::Animator;
 use crate::page::panes::{Pane, PaneObserver, Sizes};
 use crate::panel::scrubber::EMBED;
@@ -23,6 +23,7 @@ use view::tools::is_local;
 use view::words::Language;
 use view::{Route, Section};
 use wasm_bindgen::JsCast;
+use web_sys::MessagePort;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -122,7 +123,7 @@ impl Component for Puzzle {
         if let Ok((session, view)) = &mut self.open {
             *view = PuzzleView::of(session);
             if let Some(host) = &mut self.host {
-                host.send_events(session.store(), &view.chrome);
+                host.send_events(session.store(), &view.chrome, session.address().moves);
             }
         }
         true
@@ -247,13 +248,9 @@ impl Puzzle {
     }
 
     fn on_host_message(&mut self, ctx: &Context<Self>, message: FromHost) {
-        let Some(host) = &mut self.host else { return };
-        match (message, &self.open) {
-            (FromHost::Connected(port), Ok((session, view))) => {
-                host.connect(port, session.store(), &view.chrome);
-            }
-            (FromHost::Connected(port), Err(why)) => host.connect_without_run(port, why),
-            (FromHost::Query(query), _) => {
+        match message {
+            FromHost::Connected(port, moves) => self.connect_host(port, moves),
+            FromHost::Query(query) => {
                 self.answer(ctx, &query);
                 if query.command == HostCommand::Reset {
                     self.handle(PuzzleMsg::StartAgain);
@@ -262,15 +259,37 @@ impl Puzzle {
         }
     }
 
-    fn answer(&self, ctx: &Context<Self>, query: &HostRequest) {
-        let Some(host) = &self.host else { return };
+    /// Plays the moves that the reader has made in an earlier frame, and accepts the host's port.
+    fn connect_host(&mut self, port: MessagePort, moves: String) {
+        let Some(host) = &mut self.host else { return };
+        let (session, view) = match &mut self.open {
+            Ok(open) => open,
+            Err(why) => return host.connect_without_run(port, why),
+        };
+
+        let continues = !moves.is_empty();
+        let address = Address { moves, ..session.address() };
+        if continues && let Ok(resumed) = Session::open(&address, self.language, self.theme) {
+            *session = resumed;
+        }
+        host.connect(port, session.store(), &view.chrome, continues);
+    }
+
+    fn answer(&mut self, ctx: &Context<Self>, query: &HostRequest) {
         let response = match (query.command, &self.open) {
-            (HostCommand::Open, _) => return host.open_other_screen(query),
+            (HostCommand::Open, _) => {
+                let validity =
+                    Address::check_fragment(&fragment_of(&query.argument), self.language);
+                if let Some(host) = &mut self.host {
+                    host.open_other_screen(query, validity);
+                }
+                return;
+            }
             (HostCommand::Set, _) => {
                 self.set_option(ctx, &query.argument);
                 Ok(None)
             }
-            (HostCommand::Reset, _) => Ok(None),
+            (HostCommand::Reset | HostCommand::Unset, _) => Ok(None),
             (HostCommand::Click, _) => Err(text!(self.language, "puzzle-only-moves")),
             (_, Err(why)) => Err(why.as_str()),
             (HostCommand::State, Ok((session, _))) => Ok(Some(State::of(session.store()))),
@@ -279,7 +298,9 @@ impl Puzzle {
                 Err(text!(self.language, "puzzle-only-moves"))
             }
         };
-        host.answer(query.id, response);
+        if let Some(host) = &self.host {
+            host.answer(query.id, response);
+        }
     }
 
     /// Follows the host's `theme=…` or `lang=…`. The other options do not apply to a puzzle.

@@ -9,6 +9,7 @@ mod course;
 mod dialogs;
 mod find;
 mod import;
+mod overview;
 mod scenario;
 mod settings;
 mod share;
@@ -30,7 +31,15 @@ use wasm_bindgen::JsValue;
 pub(crate) type Factory = fn() -> (ToolSet, Vec<Rc<dyn Tool>>);
 
 pub(crate) const CARD: Factory = || {
-    (ToolSet::card(), vec![Rc::new(card::Card), Rc::new(story::Story), Rc::new(dialogs::Dialogs)])
+    (
+        ToolSet::card(),
+        vec![
+            Rc::new(card::Card),
+            Rc::new(story::Story),
+            Rc::new(dialogs::Dialogs),
+            Rc::new(overview::Overview),
+        ],
+    )
 };
 
 split!(

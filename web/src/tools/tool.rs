@@ -4,7 +4,8 @@ use crate::dispatch::Dispatch;
 use crate::screen::DroppedFile;
 use std::rc::Rc;
 use view::choice::Theme;
-use view::panel::{BranchView, Header, MenuView};
+use view::geometry::Size;
+use view::panel::{BranchView, Header, MenuView, TimelinePanel};
 use view::store::Store;
 use view::tools::{AlgorithmView, CardView, EditorView, StoryView, ViolationView};
 use view::tools::{Dialog, DrawerPanel};
@@ -24,6 +25,8 @@ pub(crate) enum Slot<'a> {
     Algorithm(&'a AlgorithmView, &'a Html),
     Violation(&'a ViolationView),
     Recoveries(&'a MenuView),
+    /// The row above the tracks of the expanded timeline, and the size of its strip.
+    Overview(&'a Rc<TimelinePanel>, Size),
     /// The whole page below the header.
     Editor(&'a Rc<EditorView>),
 }

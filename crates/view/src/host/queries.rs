@@ -12,7 +12,7 @@ use json_types::ServerSummary;
 use scenario::limits::MAX_TIME;
 use scenario::{described, text};
 use serde::{Deserialize, Serialize};
-use sim::Time;
+use sim::{Time, World};
 
 /// One question.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -44,12 +44,14 @@ pub enum HostCommand {
     Open,
     /// Change an option: `theme=dark`.
     Set,
+    /// Give the option of this name its default.
+    Unset,
     /// Return the state of the cluster.
     State,
     /// Click the button of a task at this position, from 0.
     #[serde(rename = "press")]
     Click,
-    /// Start a task again.
+    /// Return to the run as it was opened.
     Reset,
 }
 
@@ -74,36 +76,38 @@ pub struct State {
 }
 
 impl HostRequest {
-    /// The message that carries out the query; none if nothing needs to change.
+    /// The messages that carry out the query; none if nothing needs to change.
     ///
     /// # Errors
     /// Why it cannot be done, in the page's language.
-    pub fn msg(&self, store: &Store) -> Result<Option<Msg>, String> {
-        let needs_run = !matches!(
-            self.command,
-            HostCommand::Open | HostCommand::Set | HostCommand::Click | HostCommand::Reset
-        );
+    pub fn messages(&self, store: &Store) -> Result<Vec<Msg>, String> {
+        let needs_run =
+            !matches!(self.command, HostCommand::Open | HostCommand::Set | HostCommand::Unset);
         if needs_run && let Some(error) = store.embed_error() {
             return Err(error.text(store.language));
         }
-        let msg = match self.command {
-            HostCommand::Play => (!store.is_moving()).then_some(Msg::PlayOrPause),
-            HostCommand::Pause => store.is_moving().then_some(Msg::PlayOrPause),
-            HostCommand::Seek => Some(Msg::Seek(self.time(store)?)),
-            HostCommand::Act => Some(self.action(store)?),
-            HostCommand::Open => Some(self.open(store)?),
-            HostCommand::Set => Some(self.option(store)?),
-            HostCommand::State => None,
-            HostCommand::Click => Some(Msg::Figure(task::click(store, &self.argument)?)),
-            HostCommand::Reset => Some(Msg::Figure(FigureMsg::StartAgain)),
-        };
-        let embed = store.embedded.as_ref().map(|embedded| &embedded.embed);
-        match msg {
-            Some(msg) if embed.is_some_and(|embed| !embed.accepts(&msg.clone())) => {
-                Err(text!(store.language, "only-to-look-at").to_owned())
+
+        let messages = match self.command {
+            HostCommand::Play if !store.is_moving() => vec![Msg::PlayOrPause],
+            HostCommand::Pause if store.is_moving() => vec![Msg::PlayOrPause],
+            HostCommand::Play | HostCommand::Pause | HostCommand::State => Vec::new(),
+            HostCommand::Seek | HostCommand::Act if store.attempt().is_some() => {
+                return Err(text!(store.language, "task-only-buttons").to_owned());
             }
-            msg => Ok(msg),
+            HostCommand::Seek => vec![Msg::Figure(FigureMsg::Seek(self.time(store)?))],
+            HostCommand::Act => self.action(store)?,
+            HostCommand::Open => vec![self.open(store)?],
+            HostCommand::Set => vec![self.option(store)?],
+            HostCommand::Unset => vec![Msg::SetEmbedOption(self.argument.clone(), None)],
+            HostCommand::Click => vec![Msg::Figure(task::click(store, &self.argument)?)],
+            HostCommand::Reset => vec![Msg::Figure(FigureMsg::StartAgain)],
+        };
+
+        let embed = store.embedded.as_ref().map(|embedded| &embedded.embed);
+        if embed.is_some_and(|embed| !messages.iter().all(|msg| embed.accepts(msg))) {
+            return Err(text!(store.language, "only-to-look-at").to_owned());
         }
+        Ok(messages)
     }
 
     fn time(&self, store: &Store) -> Result<Time, String> {
@@ -113,8 +117,24 @@ impl HostRequest {
         micros.map(Time).ok_or_else(wrong)
     }
 
-    fn action(&self, store: &Store) -> Result<Msg, String> {
-        let world = store.timeline().world();
+    /// The messages of an action. A script that has named no moment expects to act at the start, although a default
+    /// figure shows its outcome. An action that is impossible there, such as `crash leader`, means what is shown.
+    fn action(&self, store: &Store) -> Result<Vec<Msg>, String> {
+        if let Some(embedded) = &store.embedded
+            && embedded.defaults_to_outcome()
+            && store.is_at_outcome()
+        {
+            let start = embedded.opened.moment.time;
+            let mut timeline = store.timeline().clone();
+            timeline.seek(start);
+            if let Ok(action) = self.action_in(timeline.world(), store) {
+                return Ok(vec![Msg::Figure(FigureMsg::Seek(start)), action]);
+            }
+        }
+        Ok(vec![self.action_in(store.timeline().world(), store)?])
+    }
+
+    fn action_in(&self, world: &World, store: &Store) -> Result<Msg, String> {
         let actions = scenario::actions(&self.argument, world)
             .map_err(|error| error.full_text(store.language))?;
 
@@ -144,11 +164,13 @@ impl HostRequest {
 
     fn option(&self, store: &Store) -> Result<Msg, String> {
         let (name, value) = self.argument.split_once('=').unwrap_or((&self.argument, ""));
-        let tried = EmbedOptions::default().set(name, value);
+        let tried = EmbedOptions::default().set(name, value.trim());
         let wrong = |expected: String| {
             text!(store.language, "bad-option", name = name, expected = expected, found = value)
         };
-        tried.map_err(wrong).map(|()| Msg::SetEmbedOption(name.to_owned(), value.to_owned()))
+        tried
+            .map_err(wrong)
+            .map(|()| Msg::SetEmbedOption(name.to_owned(), Some(value.trim().to_owned())))
     }
 }
 
@@ -174,30 +196,3 @@ impl State {
 
 /// A time in milliseconds.
 pub use scenario::described::ms;
-
-impl Store {
-    /// The page around it changes an option; it was found good before.
-    pub(crate) fn set_option(&mut self, name: &str, value: &str) {
-        let Some(embedded) = &mut self.embedded else { return };
-        let had_algorithm = embedded.embed.has_algorithm();
-        drop(embedded.embed.set(name, value));
-        drop(embedded.author_options.set(name, value));
-        embedded.follow_task();
-        embedded.fitted = None;
-        let embed = embedded.embed.clone();
-        self.theme = embed.theme;
-        self.language = embed.language.unwrap_or(self.language);
-        if embed.has_algorithm() != had_algorithm {
-            self.story.wants_records = Some(embed.has_algorithm());
-        }
-
-        // The reader may have chosen another speed since.
-        if let Some(speed) = embed.speed
-            && name == "speed"
-        {
-            self.player.choose_speed(speed);
-        }
-        self.follow_embed();
-        self.scroll_window_to_now();
-    }
-}

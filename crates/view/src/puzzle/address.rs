@@ -49,6 +49,19 @@ impl Address {
         Some(Self { level: level.to_owned(), moves: moves.to_owned() })
     }
 
+    /// Checks that a fragment opens, on the puzzle screen or on any other.
+    ///
+    /// # Errors
+    /// The reason why it does not, as a sentence.
+    pub fn check_fragment(fragment: &str, language: Language) -> Result<(), String> {
+        match Self::parse(fragment) {
+            // The screen chooses a level.
+            Some(address) if address.level.is_empty() => Ok(()),
+            Some(address) => address.open(language).map(drop),
+            None => open_built_in(fragment).map(drop).map_err(|error| error.text(language)),
+        }
+    }
+
     /// Opens the level.
     ///
     /// # Errors

@@ -2,12 +2,10 @@
 //! `?embed&panels=cluster,logs&theme=dark&autoplay&start=1s&end=2s&speed=1/10&loop&readonly`.
 
 use crate::state::choice::{Panel, Tab, Theme};
-use crate::state::lost_write::LostWrite;
 use crate::state::msg::Msg;
 use crate::state::player::{Player, Speed};
 use crate::text::decimal::decimal;
 use crate::text::words::{self, Language};
-use scenario::Attempt;
 use sim::Time;
 use std::fmt;
 
@@ -34,9 +32,6 @@ pub struct EmbedOptions {
     pub(crate) start: Option<Start>,
     /// True if it shows its outcome at first, and plays from the beginning: `start=end`.
     pub(crate) shows_outcome: bool,
-    /// The first moment shown, if it differs from the start: an element that was moved in its page
-    /// keeps its moment.
-    pub(crate) at: Option<Time>,
     /// The end, if it has one.
     pub(crate) end: Option<Time>,
     /// The speed, if an option has chosen one.
@@ -48,7 +43,7 @@ pub struct EmbedOptions {
 }
 
 /// The moment at which an embed starts: `600ms`, or `600ms:57`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Start {
     pub(crate) time: Time,
     /// The last record, if later ones have the same time.
@@ -60,7 +55,7 @@ impl Start {
         Self { time, record: None }
     }
 
-    fn parse(value: &str) -> Result<Self, String> {
+    pub(crate) fn parse(value: &str) -> Result<Self, String> {
         let Some((time, record)) = value.split_once(':') else {
             return moment(value).map(Self::at);
         };
@@ -75,90 +70,6 @@ impl fmt::Display for Start {
             Some(record) => write!(f, "{}:{record}", self.time),
             None => self.time.fmt(f),
         }
-    }
-}
-
-/// The state of an embedded playground.
-#[derive(Clone, Debug)]
-pub(crate) struct EmbedState {
-    /// The options in force. A task or a reader's action overrides some of those written.
-    pub(crate) embed: EmbedOptions,
-    /// The options as the author wrote them.
-    pub(crate) author_options: EmbedOptions,
-    /// The run that Start again opens.
-    pub(crate) fragment: String,
-    /// The task at the end of the current turn, if the run has buttons.
-    pub(crate) attempt: Option<Box<Attempt>>,
-    /// True if no few further clicks win that task.
-    pub(crate) is_stuck: bool,
-    /// The task at its start, from which a click after a win continues.
-    pub(crate) first_attempt: Option<Box<Attempt>>,
-    /// True if the last click came after a win, and so started from the beginning.
-    pub(crate) has_restarted: bool,
-    /// The first write that the current turn removes from a log.
-    pub(crate) lost_write: Option<LostWrite>,
-    /// The time of the reader's last action, if that has moved the end.
-    pub(crate) acted_at: Option<Time>,
-    /// The run's own opening moment, if the figure shows the outcome instead without an option that asks for it.
-    pub(crate) replaced_start: Option<Time>,
-    /// True if the run, as it was opened, has requests of clients.
-    pub(crate) has_requests: bool,
-    /// The span to which the speed was fitted.
-    pub(crate) fitted: Option<(Time, Time)>,
-    /// The link to this moment for the full playground.
-    pub(crate) link: String,
-    /// The time of the outcome that it showed at first, and the number of actions in that run, until the first Play.
-    pub(crate) outcome: Option<(Time, usize)>,
-}
-
-impl EmbedState {
-    pub(crate) fn new(written: EmbedOptions, fragment: &str) -> Self {
-        Self {
-            embed: written.clone(),
-            author_options: written,
-            fragment: fragment.to_owned(),
-            attempt: None,
-            is_stuck: false,
-            first_attempt: None,
-            has_restarted: false,
-            lost_write: None,
-            acted_at: None,
-            replaced_start: None,
-            has_requests: false,
-            fitted: None,
-            link: String::new(),
-            outcome: None,
-        }
-    }
-
-    /// True if the logs are added to the default panel, so that the run's writes show.
-    pub(crate) const fn shows_writes(&self) -> bool {
-        self.has_requests && self.embed.has_auto_height && !self.embed.names_panels
-    }
-
-    /// Overrides the options that a task decides, if there is one.
-    pub(crate) fn follow_task(&mut self) {
-        let Some(attempt) = &self.attempt else { return };
-        let panels = if self.author_options.names_panels {
-            self.author_options.panels.clone()
-        } else {
-            vec![Panel::Stage]
-        };
-        self.embed = EmbedOptions {
-            panels,
-            names_panels: true,
-            has_controls: false,
-            is_readonly: true,
-            autoplay: false,
-            loops: false,
-            start: Some(Start::at(attempt.goal.moment.at)),
-            shows_outcome: false,
-            line: String::new(),
-            at: None,
-            end: Some(attempt.world().now()),
-            speed: self.author_options.speed.or(Some(Speed::Fit)),
-            ..self.author_options.clone()
-        };
     }
 }
 
@@ -195,7 +106,6 @@ impl Default for EmbedOptions {
             loops: false,
             start: None,
             shows_outcome: false,
-            at: None,
             end: None,
             speed: None,
             language: None,
@@ -235,7 +145,7 @@ impl EmbedOptions {
 
     /// The start, if it differs from the link's moment.
     #[must_use]
-    pub(crate) fn start(&self) -> Option<Time> {
+    pub fn start(&self) -> Option<Time> {
         self.start.map(|start| start.time)
     }
 
@@ -296,9 +206,10 @@ impl EmbedOptions {
             "readonly" => self.is_readonly = switch(value)?,
             "autoplay" => self.autoplay = switch(value)?,
             "loop" => self.loops = switch(value)?,
-            "start" if value == OUTCOME => self.shows_outcome = true,
-            "start" => self.start = Some(Start::parse(value)?),
-            "at" => self.at = Some(moment(value)?),
+            "start" => {
+                self.start = if value == OUTCOME { None } else { Some(Start::parse(value)?) };
+                self.shows_outcome = value == OUTCOME;
+            }
             "end" => self.end = Some(moment(value)?),
             "speed" => self.speed = Some(speed(value)?),
             "theme" => self.theme = theme(value)?,
@@ -306,6 +217,31 @@ impl EmbedOptions {
             _ => {}
         }
         Ok(())
+    }
+
+    /// Gives an option its default. The language stays, because only the page knows the browser's.
+    pub(crate) fn unset(&mut self, name: &str) {
+        let default = Self::default();
+        match name {
+            "panels" => {
+                self.panels = default.panels;
+                self.names_panels = false;
+            }
+            "auto-height" => self.has_auto_height = default.has_auto_height,
+            "line" => self.line.clear(),
+            "controls" => self.has_controls = default.has_controls,
+            "readonly" => self.is_readonly = default.is_readonly,
+            "autoplay" => self.autoplay = default.autoplay,
+            "loop" => self.loops = default.loops,
+            "start" => {
+                self.start = None;
+                self.shows_outcome = false;
+            }
+            "end" => self.end = None,
+            "speed" => self.speed = None,
+            "theme" => self.theme = default.theme,
+            _ => {}
+        }
     }
 
     /// True if the message is accepted: its panel exists here, and it changes nothing in a
@@ -408,7 +344,7 @@ mod tests {
     #[test]
     fn every_option_is_read() {
         let all = "?embed&panels=cluster%2Clogs,settings&controls=no&theme=dark&lang=ko-KR&autoplay\
-            &start=400ms&at=1s&end=2s&speed=1%2F20&loop&line=read.confirm&readonly=true&utm_source=x";
+            &start=400ms&end=2s&speed=1%2F20&loop&line=read.confirm&readonly=true&utm_source=x";
         let (embed, errors) = EmbedOptions::of(all).unwrap();
         assert_eq!(errors, []);
         let panels = vec![Panel::Cluster, Panel::Tab(Tab::Logs), Panel::Tool(Tool::Settings)];
@@ -423,7 +359,6 @@ mod tests {
             autoplay: true,
             loops: true,
             start: Some(Start::at(Time::ms(400))),
-            at: Some(Time::ms(1_000)),
             end: Some(Time::ms(2_000)),
             speed: Some(Speed::Fixed(17)),
             language: Some(Language::KOREAN),

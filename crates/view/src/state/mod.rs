@@ -8,6 +8,7 @@ pub(crate) mod dialogs;
 pub(crate) mod drawer;
 pub(crate) mod effect;
 pub mod embed;
+pub(crate) mod embedded;
 pub(crate) mod export;
 pub(crate) mod figure;
 pub(crate) mod groups;

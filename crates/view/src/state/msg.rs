@@ -1,6 +1,6 @@
 //! The input of [`Store::dispatch`](crate::state::store::Store::dispatch).
 
-use super::figure::FigureMsg;
+use super::figure::{FigureMsg, Progress};
 use super::msg_class::{ADDRESS, CHANGES, MsgClass, MsgKind, OPENS, RUN, VIEW};
 use super::stage::Screen;
 use crate::geometry::logs::LogColumn;
@@ -224,8 +224,10 @@ pub enum Msg {
     // The browser.
     /// The fragment of the address changed: a link was opened.
     OpenFragment(String),
-    /// The page around this one changes an option of its frame.
-    SetEmbedOption(String, String),
+    /// The page around this one changes an option of its frame, or without a value restores its default.
+    SetEmbedOption(String, Option<String>),
+    /// The page around an embed restores its reader's progress.
+    Resume(Box<Progress>),
     /// Back or forward in the browser's history.
     Navigate(Box<Visit>),
     /// The page was reloaded at this visit.
@@ -367,7 +369,7 @@ impl Msg {
             | Self::EndComparison
             | Self::Share(_) => RUN,
             // A task is read-only apart from its buttons, and has no Undo.
-            Self::Figure(_) => RUN,
+            Self::Figure(_) | Self::Resume(_) => RUN,
             Self::SetEmbedOption(..) | Self::SetScreen(_) => RUN.background(),
             Self::TogglePin(_) | Self::TogglePinOfSelected | Self::TypeNote(_) => RUN.draft(),
             Self::TypeRequest(_) => RUN.prepares().draft(),

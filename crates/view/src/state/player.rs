@@ -111,6 +111,11 @@ impl Player {
         }
     }
 
+    /// Returns to the usual speed of the run.
+    pub(crate) fn reset_speed(&mut self) {
+        self.set_speed(self.default_speed);
+    }
+
     /// Chooses the automatic speed at which this much simulated time is neither missed nor tedious.
     pub(crate) fn fit(&mut self, micros: f64) {
         // The scale's steps change these by up to an eighth.

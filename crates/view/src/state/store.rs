@@ -10,7 +10,7 @@ use crate::state::course_progress::CourseProgress;
 use crate::state::dialogs::Dialogs;
 use crate::state::drawer::Drawer;
 use crate::state::effect::Effect;
-use crate::state::embed::EmbedState;
+use crate::state::embedded::EmbedState;
 use crate::state::groups::GroupDraft;
 use crate::state::headline::DisplayedHealth;
 use crate::state::layout::Layout;

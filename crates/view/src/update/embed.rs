@@ -1,13 +1,15 @@
 //! An embedded playground: the start and the end of its run, and the link to the full playground.
 
 use crate::state::choice::{Panel, Tab};
-use crate::state::embed::{EmbedOptions, EmbedState, OptionError, Start};
+use crate::state::embed::{EmbedOptions, OptionError, Start};
+use crate::state::embedded::{EmbedState, Opened};
 use crate::state::msg::Msg;
 use crate::state::notice::Notice;
 use crate::state::store::{Store, Toolbox};
 use crate::state::window::Window;
 use crate::text::words::Language;
 use crate::tools::list::ToolSet;
+use scenario::Attempt;
 use sim::{Duration, Time};
 
 impl Store {
@@ -27,7 +29,7 @@ impl Store {
     pub fn embedded_with(
         address: &str,
         fragment: &str,
-        (mut embed, errors): (EmbedOptions, Vec<OptionError>),
+        (embed, errors): (EmbedOptions, Vec<OptionError>),
         preferred: Language,
         tools: Toolbox,
     ) -> Self {
@@ -35,27 +37,12 @@ impl Store {
         let address = address.split('?').next().unwrap_or(address);
         let mut store = Self::open_with(address, fragment, language, embed.theme, tools);
 
-        let mut replaced_start = None;
-        if store.hides_writes_at_start(&embed, fragment) {
-            embed.shows_outcome = true;
-            replaced_start = Some(store.playback.destination().0);
-        }
-        store.embedded = Some(EmbedState { replaced_start, ..EmbedState::new(embed, fragment) });
+        store.embedded = Some(EmbedState::new(embed, fragment));
         store.begin();
         if !errors.is_empty() && store.embed_error().is_none() {
             store.notices.show(Notice::BadOptions(errors));
         }
         store
-    }
-
-    /// True if a default figure of a scenario would open before the scenario's first write.
-    fn hides_writes_at_start(&self, embed: &EmbedOptions, fragment: &str) -> bool {
-        let has_moment = embed.start.is_some()
-            || embed.shows_outcome
-            || embed.autoplay
-            || !embed.line.is_empty();
-        let is_default = embed.has_auto_height && !embed.names_panels && !has_moment;
-        is_default && fragment.starts_with("scenario/") && self.awaits_requests()
     }
 
     /// True if the script has requests, and the run has opened before all of them. A task waits for its reader instead.
@@ -66,17 +53,11 @@ impl Store {
             && self.first_request().is_some_and(|time| time >= opening)
     }
 
-    /// Returns from a default outcome to the start, where a script that has named no moment expects to act.
-    pub fn leave_default_outcome(&mut self) {
-        let Some(embedded) = &mut self.embedded else { return };
-        let is_at_outcome =
-            embedded.outcome.is_some_and(|(time, _)| time == self.playback.destination().0);
-        if let Some(start) = embedded.replaced_start.take()
-            && is_at_outcome
-        {
-            embedded.outcome = None;
-            self.seek(start);
-        }
+    /// True if it still shows the outcome with which it opened. Play then starts from the beginning.
+    pub(crate) fn is_at_outcome(&self) -> bool {
+        let (time, _) = self.playback.destination();
+        let actions = self.timeline().branch().script().actions.len();
+        self.embedded.as_ref().is_some_and(|embedded| embedded.outcome == Some((time, actions)))
     }
 
     /// True if a client sends a request in the run's script.
@@ -101,52 +82,45 @@ impl Store {
         self.open_fragment(fragment);
         if let Some(embedded) = &mut self.embedded {
             let mut embed = embedded.author_options.clone();
-            embed.start = None;
-            embed.shows_outcome = false;
-            embed.at = None;
-            embed.line.clear();
-            embed.end = None;
-            embed.autoplay = false;
+            for option in ["start", "end", "line", "autoplay"] {
+                embed.unset(option);
+            }
             *embedded = EmbedState::new(embed, fragment);
         }
         self.begin();
     }
 
-    /// Starts as the options ask: at a moment, playing or not.
+    /// Starts a run that has just been opened as the options ask: at a moment, playing or not.
     pub(crate) fn begin(&mut self) {
-        self.begin_task();
-        let Some(embed) = self.embed().cloned() else { return };
+        let Some(embedded) = &self.embedded else { return };
+        let (time, record) = self.playback.destination();
+        let opened = Opened {
+            revision: self.undo_history.revision,
+            moment: Start { time, record: Some(record) },
+            end: self.outcome_time(),
+            has_requests: self.has_requests(),
+            hides_writes: embedded.fragment.starts_with("scenario/") && self.awaits_requests(),
+        };
+
+        let attempt = self.playback.lesson().and_then(|lesson| Attempt::start(&lesson.scenario));
+        let Some(embedded) = &mut self.embedded else { return };
+        embedded.opened = opened;
+        embedded.attempt = attempt.map(Box::new);
+        embedded.first_attempt = embedded.attempt.clone();
+        embedded.derive_options();
+        let embed = embedded.embed.clone();
         if self.embed_error().is_some() {
             return self.player.pause();
         }
-        let outcome = if embed.shows_outcome && embed.at.is_none() && !embed.autoplay {
-            Some(embed.end.unwrap_or_else(|| self.outcome_time()))
-        } else {
-            None
-        };
-        let actions = self.timeline().branch().script().actions.len();
-        let has_requests = self.has_requests();
-        if let Some(embedded) = &mut self.embedded {
-            embedded.outcome = outcome.map(|time| (time, actions));
-            embedded.has_requests = has_requests;
-        }
-        if let Some(Start { time, record }) =
-            embed.at.map(Start::at).or(embed.start).or(outcome.map(Start::at))
-        {
-            let notice = match record {
-                Some(record) => self.playback.start_seek_within(time, record),
-                None => self.playback.seek(playback::Destination::Time(time)),
-            };
-            self.notices.show_notice(notice);
-            self.playback.show_note_at(time);
-        }
+
         if let Some(speed) = embed.speed {
             self.player.choose_speed(speed);
         }
-        self.follow_embed();
         if embed.has_algorithm() {
             self.story.wants_records = Some(true);
         }
+        self.go_to_start();
+        self.follow_embed();
         self.open_at_line();
 
         if embed.autoplay {
@@ -156,6 +130,72 @@ impl Store {
         }
         self.scroll_window_to_now();
         self.update_embed_link();
+    }
+
+    /// Goes to the moment that the options ask for, if they ask for one.
+    fn go_to_start(&mut self) {
+        let actions = self.timeline().branch().script().actions.len();
+        let Some(embedded) = &mut self.embedded else { return };
+        let embed = &embedded.embed;
+
+        let shows_outcome =
+            (embed.shows_outcome && !embed.autoplay) || embedded.defaults_to_outcome();
+        if shows_outcome {
+            let time = embed.end.unwrap_or(embedded.opened.end);
+            embedded.outcome = Some((time, actions));
+            self.go_to(Start::at(time));
+        } else if let Some(start) = embed.start {
+            self.go_to(start);
+        }
+    }
+
+    /// Starts a seek to a moment, and shows its note.
+    pub(crate) fn go_to(&mut self, Start { time, record }: Start) {
+        let notice = match record {
+            Some(record) => self.playback.start_seek_within(time, record),
+            None => self.playback.seek(playback::Destination::Time(time)),
+        };
+        self.notices.show_notice(notice);
+        self.playback.show_note_at(time);
+    }
+
+    /// Changes an option, or without a value gives it its default. The value was found valid before.
+    pub(crate) fn set_option(&mut self, name: &str, value: Option<&str>) {
+        let Some(embedded) = &mut self.embedded else { return };
+        let had_algorithm = embedded.embed.has_algorithm();
+        match value {
+            Some(value) => drop(embedded.author_options.set(name, value)),
+            None => embedded.author_options.unset(name),
+        }
+        if name == "end" {
+            embedded.moved_end = None;
+        }
+        embedded.fitted = None;
+        embedded.derive_options();
+
+        let embed = embedded.embed.clone();
+        let author_speed = embedded.author_options.speed;
+        let opening_moment = embedded.opened.moment;
+        self.theme = embed.theme;
+        self.language = embed.language.unwrap_or(self.language);
+        if embed.has_algorithm() != had_algorithm {
+            self.story.wants_records = Some(embed.has_algorithm());
+        }
+
+        // The reader may have chosen another speed or moment since, which any other option leaves alone.
+        if name == "speed" {
+            match author_speed.or(embed.speed) {
+                Some(speed) => self.player.choose_speed(speed),
+                None => self.player.reset_speed(),
+            }
+        }
+        if name == "line" && !embed.line.is_empty() {
+            self.go_to(opening_moment);
+            self.go_to_start();
+            self.open_at_line();
+        }
+        self.follow_embed();
+        self.scroll_window_to_now();
     }
 
     /// Lets the note of an embed follow its time, unless the reader has a question or a goal before them.
@@ -173,11 +213,12 @@ impl Store {
         if self.is_moving() {
             self.dispatch(Msg::PlayOrPause);
         }
-        let end = self.outcome_time();
         let is_empty = self.playback.now() == Time::ZERO;
-        let Some(EmbedState { embed, .. }) = &mut self.embedded else { return };
-        if embed.line.is_empty() && (is_empty || !embed.has_controls) {
-            let end = *embed.end.get_or_insert(end);
+        let Some(embedded) = &mut self.embedded else { return };
+        if embedded.embed.line.is_empty() && (is_empty || !embedded.embed.has_controls) {
+            let end = embedded.embed.end.unwrap_or(embedded.opened.end);
+            embedded.moved_end = Some(end);
+            embedded.derive_options();
             self.seek(end.max(self.playback.now()));
             self.update_embed_note();
             self.scroll_window_to_now();
@@ -185,13 +226,9 @@ impl Store {
         }
     }
 
-    /// Applies the consequences of changed options: the end of a loop, and the open tool.
+    /// Opens the tool and the stage that the options name.
     pub(crate) fn follow_embed(&mut self) {
-        let end = self.outcome_time();
-        let Some(EmbedState { embed, .. }) = &mut self.embedded else { return };
-        if embed.loops {
-            embed.end.get_or_insert(end);
-        }
+        let Some(EmbedState { embed, .. }) = &self.embedded else { return };
         self.drawer.tool = embed.panels.iter().find_map(|panel| match panel {
             Panel::Tool(tool) => Some(*tool),
             Panel::Cluster | Panel::Timeline | Panel::Tab(_) | Panel::Stage | Panel::Algorithm => {
@@ -264,11 +301,10 @@ impl Store {
             return;
         }
 
-        let outcome = self.embedded.as_mut().and_then(|it| it.outcome.take());
-        let actions = self.timeline().branch().script().actions.len();
-        let is_at_outcome = outcome.is_some_and(|(time, written)| {
-            written == actions && (time == self.playback.now() || self.playback.is_seeking())
-        });
+        let is_at_outcome = self.is_at_outcome();
+        if let Some(embedded) = &mut self.embedded {
+            embedded.outcome = None;
+        }
         if !self.player.is_playing() && (is_at_outcome || self.is_at_end()) {
             self.seek(self.start());
         }
@@ -294,6 +330,11 @@ impl Store {
         let loops = self.embed().is_some_and(|embed| embed.loops);
         self.player.pause();
         if loops && self.start() < self.timeline().now() {
+            let record = self.timeline().record();
+            if let Some(embedded) = &mut self.embedded {
+                embedded.laps += 1;
+                embedded.lap_end = record;
+            }
             self.seek(self.start());
             self.player.play();
         }
@@ -470,7 +511,7 @@ mod tests {
         for msg in [
             Msg::DismissNotice,
             Msg::PlayOrPause,
-            Msg::SetEmbedOption("theme".into(), "dark".into()),
+            Msg::SetEmbedOption("theme".into(), Some("dark".into())),
         ] {
             store.dispatch(msg);
         }
@@ -485,7 +526,7 @@ mod tests {
         assert!(!store.is_moving());
         for ask in [HostCommand::State, HostCommand::Play] {
             assert_eq!(
-                HostRequest { id: 1, command: ask, argument: String::new() }.msg(&store),
+                HostRequest { id: 1, command: ask, argument: String::new() }.messages(&store),
                 Err(text.clone())
             );
         }
@@ -505,15 +546,6 @@ mod tests {
     }
 
     #[test]
-    fn an_element_that_was_moved_stays_where_it_was_and_begins_where_it_began() {
-        let mut store = embedded("?embed&start=500ms&end=600ms&at=600ms", "");
-        assert_eq!(store.timeline().now(), Time::ms(600));
-        store.dispatch(Msg::PlayOrPause);
-        assert!(store.is_moving());
-        assert_eq!(store.timeline().now(), Time::ms(500));
-    }
-
-    #[test]
     fn the_note_is_that_of_the_moment_at_the_start_and_while_playing() {
         let run = "raft-scenario 1\nat 400ms\nnote First.\nat 1.5s\nnote Second.\nend 3s";
         let note = |store: &Store| Page::of_one_run(store).lesson.unwrap().note.clone();
@@ -527,7 +559,7 @@ mod tests {
     #[test]
     fn options_that_change_later_are_followed_and_undo_nothing_of_the_readers() {
         let option =
-            |name: &str, value: &str| Msg::SetEmbedOption(name.to_owned(), value.to_owned());
+            |name: &str, value: &str| Msg::SetEmbedOption(name.to_owned(), Some(value.to_owned()));
         let mut store = embedded("?embed&speed=1", "lesson/clean-election");
         store.dispatch(Msg::SetSpeed(5));
         store.dispatch(option("theme", "dark"));
@@ -552,7 +584,7 @@ mod tests {
         {
             let content =
                 HostRequest { id: 1, command: HostCommand::Open, argument: with.to_owned() };
-            assert!(content.msg(&store).is_err(), "{with}");
+            assert!(content.messages(&store).is_err(), "{with}");
         }
         assert_eq!(store.timeline().branch().script().actions.len(), 1);
         let content = HostRequest {
@@ -560,7 +592,7 @@ mod tests {
             command: HostCommand::Open,
             argument: "lesson/stale-read;S9".to_owned(),
         };
-        assert!(matches!(content.msg(&store), Ok(Some(Msg::OpenFragment(_)))));
+        assert!(matches!(content.messages(&store).as_deref(), Ok([Msg::OpenFragment(_)])));
     }
 
     #[test]
@@ -568,7 +600,7 @@ mod tests {
         const BUSY: &str =
             "servers=25&seed=7&election.timeout=1ms..2ms&heartbeat=200us&network.latency=1ms..9ms";
         let mut store = embedded("?embed&autoplay&start=3s", BUSY);
-        store.dispatch(Msg::SetEmbedOption("theme".to_owned(), "dark".to_owned()));
+        store.dispatch(Msg::SetEmbedOption("theme".to_owned(), Some("dark".to_owned())));
         assert!(store.is_seeking());
         store.dispatch(Msg::PlayOrPause);
         assert!(!store.is_moving());

@@ -1,13 +1,14 @@
 //! A figure that its reader operates: the turns of a task, and a fault in a recording.
 
-use crate::state::embed::{EmbedOptions, EmbedState};
-use crate::state::figure::FigureMsg;
+use crate::state::embed::{EmbedOptions, Start};
+use crate::state::embedded::EmbedState;
+use crate::state::figure::{FigureMsg, Progress};
 use crate::state::lost_write::LostWrite;
 use crate::state::msg::Msg;
 use crate::state::player::Speed;
 use crate::state::store::Store;
 use scenario::Attempt;
-use sim::Duration;
+use sim::{Duration, Time};
 
 /// The number of election timeouts that play after a reader's action: enough for an election with split votes.
 const TIMEOUTS_AFTER_ACTION: u64 = 4;
@@ -54,15 +55,7 @@ impl Store {
             FigureMsg::PlayOn => self.play_on(),
             FigureMsg::Skip => self.skip_to_end(),
             FigureMsg::StartAgain => self.reopen_figure(),
-        }
-    }
-
-    /// Sets up the task, if the embedded run has buttons.
-    pub(super) fn begin_task(&mut self) {
-        if let Some((embedded, lesson)) = self.embedded.as_mut().zip(self.playback.lesson()) {
-            embedded.attempt = Attempt::start(&lesson.scenario).map(Box::new);
-            embedded.first_attempt = embedded.attempt.clone();
-            embedded.follow_task();
+            FigureMsg::Seek(time) => self.seek_for_host(time),
         }
     }
 
@@ -85,7 +78,7 @@ impl Store {
             embedded.lost_write = lost_write;
             embedded.attempt = Some(Box::new(attempt));
             embedded.acted_at = Some(self.playback.now());
-            embedded.follow_task();
+            embedded.derive_options();
         }
         self.player.play();
     }
@@ -94,19 +87,22 @@ impl Store {
     fn play_on(&mut self) {
         let now = self.playback.now();
         let timeout = self.timeline().world().settings().longest_timeout();
-        let Some(EmbedState { embed, acted_at, fitted, .. }) = &mut self.embedded else { return };
-        *acted_at = Some(now);
-        embed.loops = false;
+        let is_manual = self.playback.is_manual();
+        let Some(embedded) = &mut self.embedded else { return };
+        embedded.acted_at = Some(now);
 
         // In manual mode, nothing follows by itself.
-        if self.playback.is_manual() {
-            embed.end = embed.end.max(Some(now));
+        embedded.moved_end = if is_manual {
+            embedded.embed.end.max(Some(now))
+        } else {
+            Some(now + Duration(TIMEOUTS_AFTER_ACTION * timeout.0))
+        };
+        embedded.derive_options();
+        if is_manual {
             return;
         }
 
-        embed.end = Some(now + Duration(TIMEOUTS_AFTER_ACTION * timeout.0));
-        embed.speed = Some(Speed::Fit);
-        *fitted = None;
+        embedded.fitted = None;
         self.player.choose_speed(Speed::Fit);
         self.player.play();
     }
@@ -118,10 +114,61 @@ impl Store {
         }
     }
 
+    /// Goes to a time at once, because a frame that nobody sees gets no further animation frames.
+    fn seek_for_host(&mut self, time: Time) {
+        if let Some(embedded) = &mut self.embedded {
+            embedded.outcome = None;
+        }
+        self.seek(time);
+        let notice = self.playback.finish_seek();
+        self.notices.show_notice(notice);
+    }
+
+    /// The reader's changes since the run was opened. A task has none, because it starts again.
+    #[must_use]
+    pub fn progress(&self) -> Option<Progress> {
+        let embedded = self.embedded.as_ref()?;
+        if embedded.attempt.is_some() || self.embed_error().is_some() {
+            return None;
+        }
+
+        let is_changed = self.undo_history.revision != embedded.opened.revision;
+        let (time, record) = self.playback.destination();
+        Some(Progress {
+            link: if is_changed { embedded.link.clone() } else { String::new() },
+            moment: Start { time, record: Some(record) },
+            acted_at: embedded.acted_at,
+            moved_end: embedded.moved_end,
+            is_at_outcome: self.is_at_outcome(),
+        })
+    }
+
+    /// Continues where another frame with the same run has stopped.
+    pub(super) fn resume_figure(&mut self, progress: &Progress) {
+        if !progress.link.is_empty() {
+            self.open_fragment(&progress.link);
+        }
+        self.player.pause();
+        self.go_to(progress.moment);
+        self.playback.finish_seek();
+
+        let outcome = (self.playback.now(), self.timeline().branch().script().actions.len());
+        let Some(embedded) = &mut self.embedded else { return };
+        embedded.outcome = if progress.is_at_outcome { Some(outcome) } else { None };
+        embedded.acted_at = progress.acted_at;
+        embedded.moved_end = progress.moved_end;
+        embedded.derive_options();
+
+        if let Some(speed) = embedded.embed.speed {
+            self.player.choose_speed(speed);
+        }
+        self.follow_embed();
+    }
+
     fn reopen_figure(&mut self) {
         let Some(embedded) = &mut self.embedded else { return };
         let fragment = embedded.fragment.clone();
-        let written = EmbedOptions { at: None, autoplay: false, ..embedded.author_options.clone() };
+        let written = EmbedOptions { autoplay: false, ..embedded.author_options.clone() };
         *embedded = EmbedState::new(written, &fragment);
 
         self.player = Default::default();

@@ -25,8 +25,7 @@ impl Store {
     /// True if a violation does not stop playback: a turn and a fitted span have their subject at their end.
     pub(super) fn plays_whole_span(&self) -> bool {
         let Some(embedded) = &self.embedded else { return false };
-        let is_fitted =
-            embedded.author_options.speed == Some(Speed::Fit) && embedded.embed.end.is_some();
+        let is_fitted = embedded.author_options.speed == Some(Speed::Fit);
         let is_at_violation = !self.timeline().world().record().consequences.violations.is_empty();
         is_at_violation && (is_fitted || embedded.attempt.is_some())
     }

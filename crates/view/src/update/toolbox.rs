@@ -103,6 +103,7 @@ impl Store {
             }),
             (self.selected.selection.is_some() || self.selected.is_menu_open)
                 .then_some(ToolId::Card),
+            self.layout.is_expanded.then_some(ToolId::Card),
             needs_story.then_some(ToolId::Story),
             needs_violation.then_some(ToolId::Violation),
             needs_algorithm.then_some(ToolId::Algorithm),

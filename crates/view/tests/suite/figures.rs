@@ -22,7 +22,9 @@ fn embed(options: &str, run: &str) -> Store {
 
 fn press(store: &mut Store, button: usize) -> Result<(), String> {
     let request = HostRequest { id: 1, command: HostCommand::Click, argument: button.to_string() };
-    store.dispatch(request.msg(store)?.expect("a message"));
+    for msg in request.messages(store)? {
+        store.dispatch(msg);
+    }
     Ok(())
 }
 
@@ -106,7 +108,7 @@ fn the_run_is_the_plain_scenario_of_the_clicks_at_any_click_rate() {
         for _ in 0..frames {
             store.dispatch(Msg::Tick(16.0));
         }
-        store.dispatch(Msg::SetEmbedOption("theme".into(), "dark".into()));
+        store.dispatch(Msg::SetEmbedOption("theme".into(), Some("dark".into())));
         press(&mut store, 1).unwrap();
         rest(&mut store);
         assert_eq!(store.timeline().world().digest(), expected, "{frames}");

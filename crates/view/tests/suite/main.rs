@@ -18,6 +18,7 @@ mod forecast;
 mod groups;
 mod health;
 mod history;
+mod host;
 mod lanes;
 mod leaders;
 mod lessons;

@@ -1,15 +1,13 @@
 //! The timeline: the deck at the left, the tracks beside it.
 
 mod gestures;
-mod overview;
 mod tracks;
 mod transport;
 
 use super::undo::Undo;
 use crate::dispatch::Dispatch;
-use crate::panel::button::{on_click, sign_button};
+use crate::panel::button::on_click;
 use crate::panel::pending::mode;
-pub(crate) use overview::{NOW, OVERVIEW};
 use std::rc::Rc;
 pub(crate) use tracks::{FUTURE_OVERLAY, PLAYHEAD, kind_class};
 pub(crate) use transport::{BACK, CLOCK, FORWARD, PAUSE, TO_START, icon, icon_button};
@@ -20,13 +18,11 @@ use super::note;
 use super::overflow::{command, overflow_menu};
 pub(crate) use gestures::pointer_x;
 use gestures::{Phase, Pointers, pointer_handler, use_wheel};
-use overview::Overview;
 use scenario::text;
 use sim::Time;
-use transport::{jumps, transport};
+use transport::transport;
 use view::choice::DialogKind;
 use view::geometry::{Round, Size};
-use view::keys::ZOOM;
 use view::msg::Msg;
 use view::panel::RunNames;
 use view::words::Language;
@@ -34,14 +30,17 @@ use yew::prelude::*;
 
 /// The area of the tracks.
 pub(crate) const TRACKS: &str = "tracks";
+/// The area of the overview, and its line for the shown moment.
+pub(crate) const OVERVIEW: &str = "overview";
+pub(crate) const NOW: &str = "overview-now";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) panel: Rc<TimelinePanel>,
     pub(crate) now: Time,
     pub(crate) size: Size,
-    /// The size of the overview.
-    pub(crate) strip: Size,
+    /// The row above the tracks, while the timeline is expanded.
+    pub(crate) overview: Html,
     /// True if the page is embedded in another, which then keeps the wheel.
     pub(crate) is_embedded: bool,
     pub(crate) is_log: bool,
@@ -55,7 +54,7 @@ pub(crate) struct Props {
 /// The panel.
 #[component]
 pub(crate) fn Timeline(props: &Props) -> Html {
-    let Props { panel, now, size, strip, is_embedded, pending, language, dispatch, .. } = props;
+    let Props { panel, now, size, overview, is_embedded, pending, language, dispatch, .. } = props;
 
     let timeline = &panel;
     let drawing = TimelineDrawing::of(panel, *now, *size, *language);
@@ -87,18 +86,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
                 if !*is_embedded { { run_controls(props) } }
             </div>
             <div class="time-sheet">
-                <div class="reach">
-                    { jumps(*language, dispatch) }
-                    { sign_button("icon", text!(language, "zoom-out"), "−", Msg::Zoom(ZOOM), dispatch) }
-                    { sign_button("icon", text!(language, "zoom-in"), "+", Msg::Zoom(1.0 / ZOOM), dispatch) }
-                    { sign_button("icon", text!(language, "zoom-fit"), "↔", Msg::Fit, dispatch) }
-                    <Overview
-                        timeline={Rc::clone(panel)}
-                        size={*strip}
-                        language={*language}
-                        dispatch={dispatch.clone()}
-                    />
-                </div>
+                { overview.clone() }
                 if let Some(compared) = &timeline.compared { { names(&compared.names, dispatch) } }
                 <div data-name={TRACKS} class="tracks" translate="no">
                     <svg

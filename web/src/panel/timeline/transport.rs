@@ -1,9 +1,8 @@
-//! The controls of time: play, step, clock, speed and jumps.
+//! The controls of time: play, step, clock and speed.
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use scenario::text;
-use view::choice::JumpTarget;
 use view::msg::Msg;
 use view::panel::{PendingPanel, TimelinePanel};
 use view::words::Language;
@@ -77,33 +76,6 @@ fn speed_menu(
     }
 }
 
-/// The buttons that go to the previous and the next election, commit and fault.
-pub(crate) fn jumps(language: Language, dispatch: &Dispatch) -> Html {
-    let election_labels = [
-        text!(language, "elections"),
-        text!(language, "previous-election"),
-        text!(language, "next-election"),
-    ];
-    let commit_labels = [
-        text!(language, "commits"),
-        text!(language, "previous-commit"),
-        text!(language, "next-commit"),
-    ];
-    let fault_labels = [
-        text!(language, "faults"),
-        text!(language, "previous-fault"),
-        text!(language, "next-fault"),
-    ];
-
-    html! {
-        <div class="jumps">
-            { jump(JumpTarget::Election, election_labels, dispatch) }
-            { jump(JumpTarget::Commit, commit_labels, dispatch) }
-            { jump(JumpTarget::Fault, fault_labels, dispatch) }
-        </div>
-    }
-}
-
 /// A button that shows one of the icons above.
 pub(crate) fn icon_button(
     class: &'static str,
@@ -127,29 +99,4 @@ pub(crate) fn icon_button(
 /// One of the pictures above.
 pub(crate) fn icon(path: &'static str) -> Html {
     html! { <svg viewBox="0 0 12 12" aria-hidden="true"><path d={path} /></svg> }
-}
-
-/// The arrows to the previous and the next event of a kind, with its name between them.
-fn jump(jump: JumpTarget, [name, before, after]: [&'static str; 3], dispatch: &Dispatch) -> Html {
-    html! {
-        <span class="jump">
-            { arrow(jump, false, before, dispatch) }
-            <span class="of">{ name }</span>
-            { arrow(jump, true, after, dispatch) }
-        </span>
-    }
-}
-
-fn arrow(jump: JumpTarget, forward: bool, label: &'static str, dispatch: &Dispatch) -> Html {
-    let path = if forward { "m2 1 4 4-4 4" } else { "M6 1 2 5l4 4" };
-    html! {
-        <button
-            class="plain arrow"
-            aria-label={label}
-            title={label}
-            onclick={on_click(dispatch, Msg::Jump(jump, forward))}
-        >
-            <svg viewBox="0 0 8 10" aria-hidden="true"><path d={path} /></svg>
-        </button>
-    }
 }

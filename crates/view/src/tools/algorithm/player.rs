@@ -63,10 +63,10 @@ impl Store {
         }
     }
 
-    /// Goes to the line that an embed's options name. An element that was moved in its page keeps its moment.
+    /// Goes to the line that an embed's options name.
     pub(crate) fn open_at_line(&mut self) {
         let Some(embed) = self.embedded.as_ref().map(|embedded| &embedded.embed) else { return };
-        if embed.line.is_empty() || embed.at.is_some() {
+        if embed.line.is_empty() {
             return;
         }
 

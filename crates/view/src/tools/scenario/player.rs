@@ -49,7 +49,8 @@ impl Store {
                 | Msg::Scenario(ScenarioMsg::Correct(_))
                 | Msg::Scenario(ScenarioMsg::Run)
         );
-        let is_corrected = draft.is_applied && *msg == Msg::Trials(TrialsMsg::UseRealProfile);
+        let is_corrected =
+            draft.is_applied && matches!(msg, Msg::Trials(TrialsMsg::UseRealProfile));
         if continues || is_corrected || msg.class().kind == MsgKind::View {
             return None;
         }

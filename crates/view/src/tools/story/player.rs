@@ -102,7 +102,7 @@ impl Store {
             _ => {
                 // An action was meant for the moment on the screen, which is not that of the run.
                 self.walkthrough = None;
-                let is_dropped = class.kind == MsgKind::Changes || msg == Msg::CloseLesson;
+                let is_dropped = class.kind == MsgKind::Changes || matches!(msg, Msg::CloseLesson);
                 return if is_dropped { None } else { Some(msg) };
             }
         };

@@ -3,6 +3,7 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, on_key_press};
 use crate::panel::term_class;
+use crate::panel::timeline::{NOW, OVERVIEW};
 use litemap::LiteMap;
 use scenario::text;
 use std::fmt::Write as _;
@@ -15,20 +16,16 @@ use view::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The area of the strip, and the line that is the moment.
-pub(crate) const OVERVIEW: &str = "overview";
-pub(crate) const NOW: &str = "overview-now";
-
 /// The distance of a name from the end of its line, and the size of its letters.
 const NAME_GAP: f64 = 8.0;
 const NAME_SIZE: f64 = 12.0;
 
 #[derive(Properties)]
-pub(crate) struct Props {
-    pub(crate) timeline: Rc<TimelinePanel>,
-    pub(crate) size: Size,
-    pub(crate) language: Language,
-    pub(crate) dispatch: Dispatch,
+pub(super) struct Props {
+    pub(super) timeline: Rc<TimelinePanel>,
+    pub(super) size: Size,
+    pub(super) language: Language,
+    pub(super) dispatch: Dispatch,
 }
 
 /// The rest of the timeline changes more often, and is not drawn here.
@@ -42,7 +39,7 @@ impl PartialEq for Props {
 
 /// The strip. Its frame is the window, and can be dragged; beside it a click moves it there.
 #[component]
-pub(crate) fn Overview(Props { timeline, size, language, dispatch }: &Props) -> Html {
+pub(super) fn Strip(Props { timeline, size, language, dispatch }: &Props) -> Html {
     let overview = &timeline.overview;
     let layout = OverviewLayout::of(overview.lanes.len(), overview.to, *size);
     let strip = use_node_ref();
