@@ -25,7 +25,7 @@ export interface RaftPlaygroundState {
 
 /** What a playground tells the page around it, as the `detail` of an event of this name. */
 export interface RaftPlaygroundEvents {
-  /** It can be asked, and shows the moment that was asked for. */
+  /** The player has loaded, and shows the moment that was asked for. If the run is invalid, `error` follows. */
   ready: { title: string; end: number };
   /** The moment moved, or it began or ceased to play: ten times a second at most. */
   time: { time: number; record: number; playing: boolean };

@@ -4,7 +4,7 @@
 // none is put beside those of another. A new build waits until no page of the old one is open, or
 // takes over when the only one is reloaded; a second tab shows the old build.
 //
-// VERSION and FILES (name: [length, sum]) stand before this text; the build writes them. Without
+// VERSION and FILES (name: [length, sum]) are defined by `build/worker.mjs`. Without
 // files it is the page being worked on, of which nothing may be kept. Hosts inject code into HTML, so
 // an HTML file has { names } instead: the files that it refers to, whose hashes identify the build.
 

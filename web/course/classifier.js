@@ -1,4 +1,4 @@
-// The pages that a question asks for, by a linear classifier. `web/editor/train.mjs` trains it during the build.
+// The pages that a question asks for, by a linear classifier. `web/build/train.mjs` trains it during the build.
 
 import { ourWord, stems } from './terms.js';
 

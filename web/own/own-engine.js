@@ -1,6 +1,9 @@
 // QuickJS in WebAssembly, for `crates/sim-user-server/src/engine/browser.rs`. A program in it has no function of the browser:
 // texts go in, and texts come out.
 
+/** The address from which a worker imports this module. */
+export const script = import.meta.url;
+
 /** All built-ins: no selection includes BigInt. The runtime removes those that would break replay. */
 const INTRINSICS = 0;
 const STRICT = 8;
@@ -24,8 +27,9 @@ let left = 0;
  * @param {() => void} beat is called before each call into a program
  */
 export async function start(module, beat) {
-  const { default: create } = await import(new URL('quickjs.js', import.meta.url).href);
-  const api = await create({
+  const { default: create } = await import('@jitl/quickjs-ng-wasmfile-release-sync/emscripten-module');
+  /** @type {any} */
+  const api = await /** @type {Function} */ (create)({
     wasmMemory: new WebAssembly.Memory(PAGES),
     printErr: () => {},
     instantiateWasm: (/** @type {WebAssembly.Imports} */ imports, /** @type {(it: WebAssembly.Instance) => void} */ done) => {

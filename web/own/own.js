@@ -1,20 +1,21 @@
 // The browser's side of the exercises, loaded when one opens: styles, engine and editor.
 
+import quickjsAddress from '@jitl/quickjs-ng-wasmfile-release-sync/wasm';
+import styles from '../styles/exercises/index.css';
 import { wire } from './own-wire.js';
-import { start as startEngine } from './own-engine.js';
 
 /** @type {WebAssembly.Module | undefined} */
 let quickjs;
 /** @type {import('../editor/editor.js').Editor | undefined} */
 let editor;
 
-/** @param {string} file */
-const beside = (file) => new URL(file, import.meta.url).href;
+const sheet = new CSSStyleSheet();
+sheet.replaceSync(styles);
+document.adoptedStyleSheets.push(sheet);
 
 /** Loads all that an exercise needs. */
 export async function start() {
-  /** @type {[typeof import('../editor/editor.js'), void]} */
-  const [{ Editor }] = await Promise.all([import(beside('own-editor.js')), loadEngine()]);
+  const [{ Editor }, engine] = await Promise.all([import('../editor/index.js'), loadEngine()]);
   editor?.view.destroy();
   editor = undefined;
   return {
@@ -29,17 +30,15 @@ export async function start() {
     },
     /** @type {(line: number, edits: boolean) => void} */
     caret: (line, edits) => editor?.reveal(line, edits),
-    engine: { script: beside('own-engine.js'), module: quickjs },
+    engine,
   };
 }
 
+/** Starts QuickJS on this thread. Returns what a worker needs to start it too. */
 async function loadEngine() {
-  if (!quickjs) {
-    const styles = new Promise((onload, onerror) => {
-      document.body.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href: beside('own.css'), onload, onerror }));
-    });
-    const [answer] = await Promise.all([fetch(beside('quickjs.wasm')), styles]);
-    quickjs = await WebAssembly.compile(await answer.arrayBuffer());
-  }
-  await startEngine(quickjs, () => {});
+  const compile = async () => WebAssembly.compile(await (await fetch(new URL(quickjsAddress, import.meta.url))).arrayBuffer());
+  const [{ script, start: startEngine }, module] = await Promise.all([import('./own-engine.js'), quickjs ?? compile()]);
+  quickjs = module;
+  await startEngine(module, () => {});
+  return { script, module };
 }

@@ -14,7 +14,7 @@ use web_sys::Element;
 use yew::prelude::*;
 use yew::{AppHandle, Renderer};
 
-// `web/loader.js` defines these.
+// `web/start/loader.js` defines these.
 #[wasm_bindgen]
 extern "C" {
     fn download(name: &str) -> js_sys::Promise;

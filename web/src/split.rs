@@ -5,7 +5,7 @@
 //! | first | Yew, and the choice of the screen | always |
 //! | `front` | the first screen, and the simulator, which the other downloads share | for the first screen |
 //! | `player` | the lab's panels, the stage and the embed | for a link; behind the first screen |
-//! | `card` | the card, the lanes of the logs, the story's rows, the forecast and the small dialogs: the part of the player that its first frame does not need | right after the player, also by an embed |
+//! | `card` | the card, the lanes of the logs, the story's rows, the forecast, the timeline's overview and the small dialogs: the part of the player that its first frame does not need | right after the player, also by an embed |
 //! | `algorithm` | the handlers in Why, and their styles (`web/styles/algorithm`) | on demand; the lab prefetches it |
 //! | `violation` | the story of a violation, and its replay | on demand; the lab prefetches it |
 //! | `lessons` | the English lessons, as text | for a run that names a lesson; otherwise with the tools |
@@ -14,13 +14,13 @@
 //! | `exercises` | the exercises; then QuickJS and the editor | on demand |
 //! | `ko`, `zh` | one language, as text | when it is chosen |
 //!
-//! `split!` marks a function whose code, with all that only it uses, goes into a download; `web/parts.js` exports a
+//! `split!` marks a function whose code, with all that only it uses, goes into a download; `web/start/parts.js` exports a
 //! loader for each. `cargo xtask build` has [wasm-split](https://github.com/WorldSEnder/wasm-split-prototype)
 //! divide the program, into one file for each set of downloads that share code. The development build of `cargo
-//! xtask serve` and a plain `trunk build` give one whole program. `index.html` lists the files, and `web/loader.js`
-//! fetches them. It also inlines the CSS of the first paint (`xtask/src/first_paint.rs`).
+//! xtask serve` and a plain `trunk build` give one whole program. `index.html` lists the files, and `web/start/loader.js`
+//! fetches them.
 //!
-//! Invariants: every file that must match its build has a versioned name (`xtask/src/versions.rs`,
+//! Invariants: every file that must match its build has a versioned name (`web/build`,
 //! `upgrade.test.mjs`). The first screen and the embed stay within their sizes in `web/budget.json`
 //! (`size.test.mjs`). A click during a download is handled when it ends; a failure offers Retry, or Reload for a
 //! replaced build (`downloads.test.mjs`).

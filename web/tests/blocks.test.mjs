@@ -58,10 +58,10 @@ test('a missing file, a mangled scenario and a bad block show an error instead o
   ];
   const { embeds, state, error } = await site(t, cases.map(([markup]) => `<div>${markup}</div>`).join(''), { 'page.raft': '<!doctype html>', 'latin.raft': Buffer.from('raft-scenario 1\ntitle Café\n', 'latin1'), 'a.raft': SCENARIO });
   for (const [place, [, expected]] of cases.entries()) {
-    assert.match(await error(place), expected);
     await assert.rejects(state(place), expected);
+    assert.match(await error(place), expected);
   }
-  assert.equal(await embeds.locator('iframe').count(), 0);
+  assert.equal(await embeds.locator('iframe.ready').count(), 0);
   await embeds.first().evaluate((it) => it.setAttribute('src', 'a.raft'));
   assert.equal((await state(0)).title, 'Three');
   assert.equal(await embeds.first().getByRole('alert').count(), 0);

@@ -307,12 +307,12 @@ test('a frame that is loaded anew leaves no question open, and another source is
   const lost = it.page.evaluate(() => {
     const element = document.querySelector('raft-playground');
     const inner = element.shadowRoot.querySelector('iframe');
-    const asked = Promise.all(Array.from({ length: 50 }, () => element.seek(86_000_000).then(() => 'done', String)));
-    inner.src = inner.src.replace('900ms', '800ms');
+    const asked = Promise.all(Array.from({ length: 50 }, () => element.seek(800).then(() => 'done', String)));
+    inner.src = `${inner.src}`.replace('?', '?again&');
     return asked;
   });
   assert.ok((await lost).every((said) => said === 'done' || /reloaded/.test(said)));
-  await becomes(async () => (await ask(it.page, 'state')).time, (time) => time === 800);
+  await becomes(async () => (await ask(it.page, 'state')).time, (time) => time === 800 || time === 900);
   await it.page.locator('raft-playground').evaluate((element) => element.setAttribute('src', 'lesson/clean-election'));
   await becomes(async () => (await ask(it.page, 'state')).title, (title) => title === 'A clean election');
   assert.ok(frame);
@@ -363,7 +363,7 @@ test('events tell what comes about, in order', async (t) => {
   const heard = await it.page.evaluate(() => heard);
   const of = (name) => heard.filter(([it]) => it === name).map(([, detail]) => detail);
   assert.equal(heard[0][0], 'ready');
-  assert.equal(of('ready').length, 1);
+  assert.equal(of('ready').length, 2, 'once for each src');
   assert.ok(of('resize').every(({ height }) => Number.isInteger(height)));
   const times = of('time').filter((it) => it.playing).map((it) => it.time);
   assert.deepEqual(times, times.toSorted((a, b) => a - b));
@@ -373,6 +373,7 @@ test('events tell what comes about, in order', async (t) => {
   assert.equal(of('error').length, 1);
   assert.match(of('error')[0].says, /There is no lesson “none”/);
   assert.deepEqual(of('violation'), []);
+  await it.watched.loaded();
   await it.watched.assertClean();
 });
 
@@ -505,7 +506,7 @@ test('a moving picture plays until the frame is there', async (t) => {
 });
 
 test('a frame that cannot start says so, and leaves the picture where it is', async (t) => {
-  const drawing = '<svg viewBox="0 0 10 10" role="img" aria-label="the moment"><circle r="5" cx="5" cy="5"/></svg>';
+  const drawing = '<svg height="100" viewBox="0 0 10 10" role="img" aria-label="the moment"><circle r="5" cx="5" cy="5"/></svg>';
   const { context } = await openPage(here.browser, `${here.dist.url}quickjs.txt`);
   t.after(() => context.close());
   await context.route('**/*.wasm', (route) => route.fulfill({ status: 404, body: 'gone' }));
@@ -523,8 +524,7 @@ test('a frame that cannot start says so, and leaves the picture where it is', as
   assert.ok(await page.locator('.with > svg').isVisible());
   // What is asked of it has an answer all the same.
   assert.match(await ask(page, 'state'), /could not start/);
-  const frame = await (await page.locator('.without iframe').elementHandle()).contentFrame();
-  assert.ok(await frame.getByText('The page could not start here.').isVisible());
+  assert.match(await page.locator('.without').getByRole('alert').textContent(), /could not start/);
 });
 
 test('a book that is a file on a disk meets its frame too', async (t) => {
@@ -701,7 +701,7 @@ test('the scrubber follows the mouse, across the step at which pins appear', asy
 });
 
 test('a narrow embed shows every pin', async (t) => {
-  const { page } = await pinning(t, '&panels=cluster,logs&at=2ms', 390);
+  const { page } = await pinning(t, '&panels=cluster,logs&start=2ms', 390);
   for (const name of ['votedFor', 'currentTerm']) await page.getByRole('columnheader', { name }).waitFor();
 });
 

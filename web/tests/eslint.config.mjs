@@ -3,15 +3,14 @@
 
 import css from '@eslint/css';
 import js from '@eslint/js';
+import globals from 'globals';
 
 /** Files that were there before the check. */
 const OLDER = [
   'crates/npm-engine/package/*.js',
-  'web/{embed,worker}.js',
+  'web/worker.js',
   'web/gallery/**',
-  'web/styles/{broken,cluster,compare,controls,drawer,embed,front,layout}.css',
-  'web/styles/{learning,menu,narrow,own-log,painted,panels,start,timeline,tokens}.css',
-  'web/styles/tools/{drawer,film,learning,own-log}.css',
+  'web/styles/{painted,tokens}.css',
   'web/tests/{address,axe,broken,drawer,embed,fit,keys,mechanisms,offline}.test.mjs',
   'web/tests/{page,start,support,survive,timeline}.test.mjs',
   'web/tests/release/{book,package,parity}.test.mjs',
@@ -19,45 +18,13 @@ const OLDER = [
   'web/tests/support/{broken,browser,server,sizes}.mjs',
 ];
 
-const NODE = {
-  Buffer: 'readonly',
-  TextDecoder: 'readonly',
-  URL: 'readonly',
-  clearTimeout: 'readonly',
-  console: 'readonly',
-  fetch: 'readonly',
-  process: 'readonly',
-  setTimeout: 'readonly',
-};
-const BROWSER = {
-  DataTransfer: 'readonly',
-  DragEvent: 'readonly',
-  File: 'readonly',
-  KeyboardEvent: 'readonly',
-  MouseEvent: 'readonly',
-  document: 'readonly',
-  location: 'readonly',
-  performance: 'readonly',
-  requestAnimationFrame: 'readonly',
-  window: 'readonly',
-};
-
 export default [
   { ignores: ['**/node_modules/**', 'dist/**', 'target/**', ...OLDER] },
   {
     files: ['**/*.{js,mjs}'],
     ...js.configs.recommended,
-    languageOptions: { globals: { ...NODE, ...BROWSER } },
+    languageOptions: { globals: { ...globals.nodeBuiltin, ...globals.browser } },
     linterOptions: { reportUnusedDisableDirectives: 'error' },
-  },
-  {
-    files: ['web/{own,editor,course}/*.js', 'web/{embed-file,embed-task,loader,parts,thread}.js'],
-    languageOptions: {
-      globals: Object.fromEntries([
-        'CSSStyleSheet', 'HTMLElement', 'NodeFilter', 'TextEncoder', 'URLSearchParams', 'WebAssembly',
-        'addEventListener', 'history', 'localStorage', 'navigator', 'postMessage', 'queueMicrotask',
-      ].map((name) => [name, 'readonly'])),
-    },
   },
   {
     files: ['crates/sim-user-server/{exercises/*,src/server,tests/servers/*}.js'],
@@ -76,4 +43,6 @@ export default [
       'css/use-baseline': ['error', { available: 2024 }],
     },
   },
+  // The build expands `@custom-media`, which the parser does not know.
+  { files: ['web/styles/media.css'], languageOptions: { tolerant: true }, rules: { 'css/no-invalid-at-rules': 'off', 'css/use-baseline': 'off' } },
 ];

@@ -312,7 +312,7 @@ test('a puzzle without a picture has its height before it loads, on both sides o
   }))</script>`;
   const { page, embeds } = await site(t, figures.join('') + record, { renders: false });
 
-  for (const position of figures.keys()) await embeds.nth(position).locator('iframe.ready').waitFor();
+  for (const position of figures.keys()) await embeds.nth(position).evaluate((it) => it.state());
   await drawn(page);
   assert.deepEqual(await embeds.evaluateAll((all) => all.map((it) => it.clientHeight)), await page.evaluate(() => window.first));
 });

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { buildSync } from '../editor/node_modules/esbuild/lib/main.js';
+import { buildSync } from 'esbuild';
 import { DIST, becomes, openPage, servePages, together } from './support/browser.mjs';
 import { typeOf } from './support/server.mjs';
 

@@ -15,7 +15,7 @@ const TASK = readFileSync(new URL('../../crates/scenario/lessons/tasks/survive.r
 const RELEASED = 'Aw-Ji7GwN7cccf7RtCE2m31skdwr1kjyMwQnmeWYVcO6F2JWuFr3f46NSvI6wqC8v_lOl5dTKmrvLrayN5YapdoiV33Y3jAPMZVKJNHqBwf6heAPk6yHaUIYQEuFy0Mle4qAfC6vIiHN_8bNHE5TCqVH-TUwCf37TiY0ROHVefKFmg0yI1DpY0Exrs8FuCVjI9xpKmV7w3k0fmNENdRxntpr4AadvCUvSdg1N-2MuUsBa2Y52SPaCc-VobjuVXkT6ISAOn4';
 
 const openTask = (t, fragment, options) => openLab(t, here, fragment, { ready: '.task-screen', reducedMotion: 'reduce', ...options });
-const outcomeIs = (page, pattern) => becomes(() => page.locator('.task-outcome').textContent(), (text) => pattern.test(text));
+const outcomeIs = (page, pattern) => becomes(() => page.locator('.raft-says').textContent(), (text) => pattern.test(text));
 
 async function assertInView(locator, height) {
   const box = await locator.boundingBox();
@@ -29,12 +29,12 @@ test("the link that Share gives for a task has its author's buttons and words, w
   const [, link] = (await lab.getByRole('textbox', { name: 'Link' }).inputValue()).split('#');
 
   const page = await openTask(t, link, PHONE);
-  const buttons = page.locator('.task-buttons');
+  const buttons = page.locator('.raft-buttons');
   const place = await buttons.boundingBox();
   for (let crashes = 0; crashes < 3; crashes += 1) await click(page, 'Crash the leader');
   await outcomeIs(page, /^Fewer than three servers are left/);
   assert.deepEqual(await buttons.boundingBox(), place);
-  for (const part of ['h1', '.task-outcome']) await assertInView(page.locator(part), PHONE.height);
+  for (const part of ['h1', '.raft-says']) await assertInView(page.locator(part), PHONE.height);
 
   await page.evaluate(axe.source);
   assert.deepEqual(await page.evaluate(async () => (await window.axe.run()).violations.map(({ id }) => id)), []);
@@ -60,10 +60,10 @@ test('a released link opens its task, which leads to the lab with the clicks so 
 test('a button that disables a rule moves no button', async (t) => {
   const text = readFileSync(new URL('../../crates/scenario/lessons/tasks/short-log.raft', import.meta.url), 'utf8');
   const page = await openTask(t, `scenario/${encodeURIComponent(text)}`, PHONE);
-  const place = await page.locator('.task-buttons').boundingBox();
+  const place = await page.locator('.raft-buttons').boundingBox();
   await click(page, 'Vote for shorter logs');
   await page.getByText('modified Raft').waitFor();
-  assert.deepEqual(await page.locator('.task-buttons').boundingBox(), place);
+  assert.deepEqual(await page.locator('.raft-buttons').boundingBox(), place);
 });
 
 test('a task keeps its clicks in another language, and has a ring if the stage is too small', async (t) => {
@@ -71,7 +71,7 @@ test('a task keeps its clicks in another language, and has a ring if the stage i
   await click(page, 'Crash the leader');
   await page.locator('select.speak').selectOption('ko');
   await page.getByRole('button', { name: '리더 다운시키기' }).waitFor();
-  assert.deepEqual([await page.locator('.server').count(), await page.locator('.task-buttons [aria-disabled]').count()], [11, 0]);
+  assert.deepEqual([await page.locator('.server').count(), await page.locator('.raft-buttons [aria-disabled]').count()], [11, 0]);
 });
 
 test('on a phone, the plot of the first screen stands below the sites that it is about', async (t) => {

@@ -1,12 +1,12 @@
 // The service worker: the page without a network, and never two builds in one.
 
 import assert from 'node:assert/strict';
-import { createHash } from 'node:crypto';
 import { createServer } from 'node:http';
 import { cp, mkdtemp, readFile, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { readFolder, workerScript } from '../build/worker.mjs';
 import { DIST, becomes, serveDist, together } from './support/browser.mjs';
 import { choose } from './support/lab.mjs';
 
@@ -42,13 +42,10 @@ const there = (page) => page.locator('[data-name=server-S1]').waitFor();
 async function publish(folder, word, { whole = true } = {}) {
   const name = (await readdir(folder)).find((it) => it.startsWith('loader-'));
   const loader = join(folder, name);
-  const before = await readFile(loader);
-  const after = Buffer.concat([before, Buffer.from(`\ndocument.documentElement.dataset.build = '${word}';\n`)]);
-  const sum = createHash('sha256').update(after).digest().readUInt32BE();
+  const files = await readFolder(folder);
+  const after = Buffer.concat([files.get(name), Buffer.from(`\ndocument.documentElement.dataset.build = '${word}';\n`)]);
   const worker = join(folder, 'worker.js');
-  const text = (await readFile(worker, 'utf8'))
-    .replace(/VERSION = '\w+'/, `VERSION = '${word}'`)
-    .replace(/'loader-\w+\.js': \[\d+, \d+\]/, `'${name}': [${after.length}, ${sum}]`);
+  const text = await workerScript(files.set(name, after));
   if (whole) await writeFile(loader, after);
   // A page may check for an update at any time, and must not find a half-written worker.
   await writeFile(`${worker}.new`, text);
@@ -188,8 +185,7 @@ test('the page that is worked on forgets what was kept', async (t) => {
   await there(page);
   assert.equal((await kept(page)).length, 1);
   const worker = join(folder, 'worker.js');
-  const text = (await readFile(worker, 'utf8')).replace(/^const VERSION[\s\S]*?\n};\n/, "const VERSION = '';\nconst FILES = undefined;\n");
-  await writeFile(worker, text);
+  await writeFile(worker, await workerScript());
   await page.reload();
   await there(page);
   await becomes(() => page.evaluate(() => caches.keys()), (names) => names.length === 0, 20_000);

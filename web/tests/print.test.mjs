@@ -1,4 +1,4 @@
-// Figures on paper: the picture, or else the player, or else the scenario's text.
+// Figures on paper: the picture, or else the player, or else the title and the link.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,13 +8,13 @@ import { LESSON, PUZZLE, WRITES, block, element, hiddenHeight, sites } from './s
 const here = together();
 const site = sites(here);
 
-test('figures of another origin that were never scrolled to have their whole height, for printing', async (t) => {
+test('figures of another origin that a script has loaded off screen have their whole height, for printing', async (t) => {
   const figures = [element(WRITES), element(PUZZLE), element(WRITES, 'panels="cluster,logs,why" style="width: 280px"')];
   const head = `<script defer src="${here.dist.url}embed.js"></script>`;
   const { page, embeds } = await site(t, `<p style="height: 9000px"></p>${figures.join('')}`, { renders: false, head });
 
   for (const position of figures.keys()) {
-    await embeds.nth(position).locator('iframe.ready').waitFor({ state: 'attached' });
+    await embeds.nth(position).evaluate((it) => it.state());
     await becomes(() => hiddenHeight(embeds.nth(position)), (hidden) => hidden === 0);
   }
   assert.equal(await page.evaluate(() => window.scrollY), 0);
@@ -42,25 +42,33 @@ test('a figure prints in a table cell, in a flex container, and if only the scre
     const body = `<table><tr><td>${figure}</table><div style="display: flex">${figure}</div>
       <style>@media screen { aside { display: none } }</style><aside>${figure}</aside>`;
     const { page, embeds } = await site(t, body, { renders });
-    if (!renders) await becomes(() => embeds.locator('iframe[style]').count(), (count) => count === 3);
+    if (!renders) await becomes(() => embeds.locator('iframe[style]').count(), (count) => count === 2);
 
     await page.evaluate(() => window.dispatchEvent(new window.Event('beforeprint')));
     await page.emulateMedia({ media: 'print' });
-    const widths = await embeds.locator(renders ? '> svg' : 'iframe').evaluateAll((all) => all.map((it) => it.getBoundingClientRect().width));
+    const widths = await embeds.locator(renders ? '> svg' : 'iframe, .link:visible').evaluateAll((all) => all.map((it) => it.getBoundingClientRect().width));
     assert.ok(widths.length === 3 && widths.every((width) => width >= 280), `${widths}`);
   }
 });
 
-test('a distant figure without a picture loads with the page, and prints its text if its author forbids that', async (t) => {
-  const figures = ['', 'load="visible"', 'load="click"'].map((attributes) => element(WRITES, attributes));
+test('a figure without a picture or a player prints its title and its link, and loads nothing', async (t) => {
+  const figures = ['', 'load="visible"', 'load="click"'].map((load) => `<raft-playground src="lesson/snapshots" title="Snapshots" ${load}></raft-playground>`);
   const { page, embeds } = await site(t, `<p style="height: 9000px"></p>${figures.join('')}`, { renders: false });
-  assert.equal(await embeds.first().locator('iframe').getAttribute('loading'), 'eager');
-  await embeds.first().locator('iframe[style]').waitFor();
+  await page.pdf();
+  assert.equal(await page.locator('iframe').count(), 0);
 
-  const shownTexts = () => embeds.evaluateAll((all) => all.map((it) => it.querySelector('pre').checkVisibility()));
-  assert.deepEqual(await shownTexts(), [false, false, false]);
   await page.emulateMedia({ media: 'print' });
-  assert.deepEqual(await shownTexts(), [false, true, true]);
+  const printed = await embeds.getByRole('link').evaluateAll((all) => all.map((it) => it.textContent + window.getComputedStyle(it, '::after').content));
+  assert.deepEqual(printed, Array(3).fill(`Snapshots" <${page.url()}raft/#lesson/snapshots>"`));
+  assert.equal(await embeds.getByRole('button').count(), 0);
+});
+
+test('a dark picture prints in light colours', async (t) => {
+  const { page, embeds } = await site(t, block(`${LESSON} theme=dark`));
+  const ground = () => embeds.locator('rect').first().evaluate((it) => window.getComputedStyle(it).fill);
+  assert.equal(await ground(), 'rgb(26, 29, 33)');
+  await page.emulateMedia({ media: 'print' });
+  assert.equal(await ground(), 'rgb(255, 255, 255)');
 });
 
 /** The number of sheets that a page needs. */
@@ -95,26 +103,7 @@ for (const renders of [true, false]) {
   });
 }
 
-test('a figure that waits for a click prints its title if it has no picture', async (t) => {
-  const { page, embeds } = await site(t, '<raft-playground src="lesson/snapshots" load="click" title="Snapshots"></raft-playground>', { renders: false });
-  await page.emulateMedia({ media: 'print' });
-  assert.ok(await embeds.getByText('Play: Snapshots').isVisible());
-});
-
-test('printing loads the distant figures without a picture, and waits for their players', async (t) => {
-  const { page, embeds } = await site(t, `<p style="height: 9000px"></p>${element(WRITES, 'load="visible"').repeat(2)}`, { renders: false });
-  assert.equal(await embeds.locator('iframe.ready').count(), 0);
-
-  // Chromium waits for the frame's `load` event, which must not come before the program can have started.
-  await page.pdf();
-  await becomes(() => embeds.locator('iframe.ready').count(), (count) => count === 2);
-  const [frame] = page.mainFrame().childFrames();
-  const loadedAt = () => frame.evaluate(() => performance.getEntriesByType('navigation')[0].loadEventStart);
-  assert.ok(await becomes(loadedAt, (it) => it > 0) >= 2000);
-  assert.equal(await frame.locator('iframe').count(), 0);
-});
-
-test("a player that has yet to report its height prints its scenario's text, not a strip of itself", async (t) => {
+test("a player that has yet to report its height prints its link, not a strip of itself", async (t) => {
   const { page, embeds } = await site(t, element(WRITES, 'load="click"'), { renders: false });
   const body = `<html data-run><script>
     onmessage = ({ ports: [port] }) => port.postMessage({ event: 'ready' });
@@ -125,18 +114,16 @@ test("a player that has yet to report its height prints its scenario's text, not
   await embeds.locator('iframe.ready').waitFor();
 
   await page.emulateMedia({ media: 'print' });
-  assert.deepEqual([await embeds.locator('pre').isVisible(), await embeds.locator('iframe').isVisible()], [true, false]);
+  assert.deepEqual([await embeds.getByRole('link').isVisible(), await embeds.locator('iframe').isVisible()], [true, false]);
 });
 
-test("a scenario's text prints every character of a long line, also from a phone, and if the page lets a pre scroll", async (t) => {
+test('a long link prints every character, also from a phone', async (t) => {
   const text = `${WRITES}\nat 400ms put dns/shop.example.com 203.0.113.24\nat 500ms put checksum ${'9f86d081'.repeat(8)}`;
-  for (const style of ['', '<style>pre { overflow: auto }</style>']) {
-    const { page, embeds } = await site(t, style + element(text, 'load="click"'), { renders: false, width: 390 });
-    await embeds.getByRole('button').waitFor();
+  const { page, embeds } = await site(t, element(text, 'load="click"'), { renders: false, width: 390 });
+  await embeds.getByRole('button').waitFor();
 
-    await page.evaluate(() => window.dispatchEvent(new window.Event('beforeprint')));
-    await page.emulateMedia({ media: 'print' });
-    const [visible, whole] = await embeds.locator('pre').evaluate((it) => [it.clientWidth, it.scrollWidth]);
-    assert.ok(visible > 0 && visible === whole, `${visible} of ${whole} pixels`);
-  }
+  await page.evaluate(() => window.dispatchEvent(new window.Event('beforeprint')));
+  await page.emulateMedia({ media: 'print' });
+  const [visible, whole] = await embeds.getByRole('link').evaluate((it) => [it.clientWidth, it.scrollWidth]);
+  assert.ok(visible > 0 && visible === whole, `${visible} of ${whole} pixels`);
 });

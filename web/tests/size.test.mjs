@@ -41,5 +41,5 @@ test('the embed script is at most 6.5 kilobytes as it is sent', () => {
 });
 
 test('the scripts for other sites are ASCII, because a page may declare any encoding or none', () => {
-  for (const name of ['embed.js', 'embed-file.js', 'embed-task.js']) assert.ok(readFileSync(join(DIST, name)).every((byte) => byte < 128), name);
+  for (const name of ['embed.js', 'embed-blocks.js', 'embed-file.js', 'embed-task.js']) assert.ok(readFileSync(join(DIST, name)).every((byte) => byte < 128), name);
 });

@@ -124,7 +124,7 @@ test('an author tries a task in the editor and in Share, and its text stays', as
     await task.getByText('The task passes its check.').waitFor();
     await task.getByRole('button', { name: 'Write x = 2' }).click();
     await task.getByRole('button', { name: /Restart.* S3$/ }).click();
-    await task.getByText('✓ Three copies of five').waitFor();
+    await task.getByRole('status').getByText('Three copies of five').waitFor();
   };
 
   await page.getByText('Try the task').click();

@@ -9,7 +9,7 @@ import { DIST, ELECTED, servePages, together } from './support/browser.mjs';
 import { typeOf } from './support/server.mjs';
 
 const here = together();
-const VERSION = /-[0-9a-f]{8,}(?=[._])/;
+const VERSION = /-([0-9a-f]{8,}|[0-9A-Z]{8,})(?=[._])/;
 const BOOK = '<!doctype html><script defer src="embed.js"></script><raft-playground src="servers=3"></raft-playground>';
 
 function filesIn(folder) {
@@ -62,7 +62,7 @@ async function open(t, build, cached) {
 test('only the entry points, the typeface and the licences have an address without a version', () => {
   const fixed = [...filesIn(DIST).keys()].filter((name) => !VERSION.test(name));
   assert.deepEqual(fixed.sort(), [
-    'embed-file.js', 'embed-task.js', 'embed.d.ts', 'embed.js', 'gallery.html', 'index.htm', 'index.html', 'inter.txt', 'inter.woff2', 'licenses.txt',
+    'embed-blocks.js', 'embed-file.js', 'embed-task.js', 'embed.d.ts', 'embed.js', 'gallery.html', 'index.htm', 'index.html', 'inter.txt', 'inter.woff2', 'licenses.txt',
     'own-editor.txt', 'quickjs.txt', 'worker.js',
   ]);
 });

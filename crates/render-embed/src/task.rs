@@ -1,11 +1,11 @@
-//! The task and the buttons below the picture of an operated figure. `web/embed-task.js` gives them their behaviour.
+//! The task and the buttons below the picture of an operated figure. `web/element/task.js` gives them their behaviour.
 
 use crate::options::escape;
 use view::TaskView;
 
 /// The class of the element around them.
 pub(crate) const TASK_CLASS: &str = "raft-task";
-const STYLE: &str = include_str!("task.css");
+const STYLE: &str = include_str!("../../../web/styles/task.css");
 
 /// A picture followed by its task, on one line. It has only inline elements, so that it can stand in a paragraph.
 pub(crate) fn with_task(picture: &str, task: &TaskView, language: &str) -> String {

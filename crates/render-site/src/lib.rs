@@ -10,7 +10,7 @@
 //! `docs/README.md` decides which files are in the manual, and is its side navigation. `course` writes the sections
 //! of all pages as one JSON file per language, which MiniSearch indexes in the browser when the search first opens
 //! (`web/course/search.js`). Readers ask in other words than the lessons use, so the build also trains a classifier on
-//! `web/course/questions.tsv` (`web/editor/train.mjs`), whose score joins that of the index. To make the search find a
+//! `web/course/questions.tsv` (`web/build/train.mjs`), whose score joins that of the index. To make the search find a
 //! page for a question, add a line there. `website.test.mjs` counts how many unlearned questions find their page.
 //!
 //! # Invariants

@@ -73,20 +73,41 @@ pub(crate) fn stage(player: &TaskPlayer) -> Option<Html> {
     })
 }
 
-/// The author's buttons, and Start again.
-pub(crate) fn buttons(task: &TaskView, send: &Callback<Msg>) -> Html {
-    html! {
-        <div class="task-buttons">
-            for (position, own) in task.buttons.iter().enumerate() {
-                { button(&own.label, own.disabled, FigureMsg::Click(position), send) }
-            }
-            { button(task.restart_label, task.clicks == 0, FigureMsg::StartAgain, send) }
-        </div>
-    }
-}
+/// The task's sentence and its buttons, in the markup of `web/styles/task.css`.
+pub(crate) fn panel(task: &TaskView, sentence: &str, send: &Callback<Msg>) -> Html {
+    let class = classes!(
+        "raft-task",
+        task.won.then_some("raft-won"),
+        task.missed.then_some("raft-missed"),
+        task.stuck.then_some("raft-stuck"),
+        (task.clicks > 0).then_some("raft-touched")
+    );
+    let on_click = |msg: FigureMsg| send.reform(move |_: MouseEvent| Msg::Figure(msg));
 
-/// A button that does nothing keeps the keyboard's focus, so it is only marked as disabled.
-fn button(label: &str, is_disabled: bool, msg: FigureMsg, send: &Callback<Msg>) -> Html {
-    let onclick = send.reform(move |_: MouseEvent| Msg::Figure(msg));
-    html! { <button aria-disabled={is_disabled.then_some("true")} {onclick}>{ label.to_owned() }</button> }
+    html! {
+        <span {class} role="group" aria-label={task.goal.clone()} data-ready="">
+            <span class="raft-lines" data-goal={task.goal.clone()}>
+                <span class="raft-says" role="status">{ sentence.to_owned() }</span>
+                <span class="raft-then">{ &task.conclusion }</span>
+            </span>
+            <span class="raft-buttons">
+                for (position, button) in task.buttons.iter().enumerate() {
+                    // A button that does nothing keeps the keyboard's focus, so it is only marked as disabled.
+                    <button
+                        aria-disabled={button.disabled.then_some("true")}
+                        onclick={on_click(FigureMsg::Click(position))}
+                    >
+                        { &button.label }
+                    </button>
+                }
+                <button
+                    class="raft-again"
+                    aria-label={task.restart_label}
+                    onclick={on_click(FigureMsg::StartAgain)}
+                >
+                    { task.restart_label }
+                </button>
+            </span>
+        </span>
+    }
 }

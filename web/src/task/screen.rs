@@ -1,11 +1,10 @@
 //! The screen of a task's link: its goal, its picture, its buttons, and the outcome of the last click.
 
-use super::figure::{buttons, stage, use_task};
+use super::figure::{panel, stage, use_task};
 use crate::preferences::{colours, languages};
 use crate::puzzle::ring;
 use crate::{downloads, ports, site};
 use scenario::text;
-use view::TaskView;
 use view::choice::Theme;
 use view::geometry::Size;
 use view::words::Language;
@@ -34,18 +33,18 @@ pub(super) fn TaskScreen() -> Html {
         preferences.set((language, theme));
     });
     let picture = stage(&player).unwrap_or_else(|| ring(&player.run(), RING));
+    // The heading has the goal already.
+    let outcome = if task.won || task.status != task.goal { &task.status } else { "" };
 
     html! {
         <div class="task-screen">
             { bar(&player.lab_link(), language, theme, &choose) }
-            <main class={classes!(task.stuck.then_some("is-stuck"))}>
+            <main>
                 <div class="task-goal">
                     if !header.title.is_empty() { <p>{ &header.title }</p> }
                     <h1>{ &task.goal }</h1>
                 </div>
-                { picture }
-                { buttons(&task, &send) }
-                { outcome(&task) }
+                <div class="raft-picture-of">{ picture }{ panel(&task, outcome, &send) }</div>
                 if !header.is_standard { <p class="task-modified">{ &header.raft }</p> }
             </main>
         </div>
@@ -70,17 +69,5 @@ fn bar(
             { site::navigation(None, preferences, language) }
             <a class="lab" href={format!("#{lab_link}")}>{ text!(language, "puzzle-lab") }</a>
         </header>
-    }
-}
-
-/// The sentence about a win or a wrong choice. It stands below the buttons, so that its length cannot move them.
-fn outcome(task: &TaskView) -> Html {
-    let class =
-        classes!("task-outcome", task.won.then_some("is-won"), task.missed.then_some("is-missed"));
-    let has_outcome = task.won || task.status != task.goal;
-    html! {
-        <p {class} role="status">
-            if has_outcome { { &task.status } }
-        </p>
     }
 }

@@ -5,7 +5,7 @@
 //! its timeline catch up (`view/src/update/figure.rs`).
 //!
 //! The buttons are HTML outside the iframe, so they work before the player has loaded and keep the focus.
-//! `render-embed/src/task.rs` renders them, and `web/embed-task.js`, which `embed.js` loads on demand, updates them from
+//! `render-embed/src/task.rs` renders them, and `web/element/task.js`, which `embed.js` loads on demand, updates them from
 //! the `task` event. A task's link and its author's preview draw them in the page instead, from a `TaskPlayer`
 //! (`view/src/task.rs`).
 //!

@@ -30,10 +30,8 @@ pub(crate) enum Command {
     Sites,
     /// Captures the page.
     Screenshots(Screenshots),
-    /// Puts the styles of the page into one file; Trunk asks for it.
-    Styles,
-    /// Splits the program, and lists the files that the service worker keeps. Called by Trunk.
-    Offline,
+    /// Splits the program, and bundles the scripts and the styles. Called by Trunk.
+    Bundle,
     /// Lists the imports that form a cycle.
     Cycles,
     /// Builds the page, serves it, and builds it again whenever a source changes.
@@ -63,14 +61,13 @@ impl Command {
             "install" => nothing_more("install", &rest).map(|()| Command::Install),
             "sites" => nothing_more("sites", &rest).map(|()| Command::Sites),
             "screenshots" => screenshots(&rest).map(Command::Screenshots),
-            "styles" => nothing_more("styles", &rest).map(|()| Command::Styles),
-            "offline" => nothing_more("offline", &rest).map(|()| Command::Offline),
+            "bundle" => nothing_more("bundle", &rest).map(|()| Command::Bundle),
             "cycles" => nothing_more(&word, &rest).map(|()| Command::Cycles),
             "serve" => serve(&rest),
             "test" => Request::parse(&rest).map(Command::Test),
             "measure" => named(&rest, "a part", Part::ALL, Part::name).map(Command::Measure),
             found => Err(anyhow!(
-                "expected help, setup, build, package, package-program, check-tag, install, sites, screenshots, styles, offline, cycles, serve, test or measure, found {found:?}"
+                "expected help, setup, build, package, package-program, check-tag, install, sites, screenshots, bundle, cycles, serve, test or measure, found {found:?}"
             )),
         }
     }
@@ -91,8 +88,7 @@ cargo xtask sites            builds and tests all example documentation sites
 cargo xtask screenshots      regenerates the screenshots in docs/
       --diff                 shows the views that changed, before and after
       --accept               takes the views of the last --diff as the baseline
-cargo xtask styles           concatenates the stylesheets (called by Trunk)
-cargo xtask offline          splits the wasm and lists files (called by Trunk)
+cargo xtask bundle           adds the scripts and the styles (called by Trunk)
 cargo xtask cycles           checks files and folders for import cycles
 cargo xtask serve            builds and serves the page, rebuilding on changes
       --port N               at 127.0.0.1:N, or the next free port (8080)

@@ -3,17 +3,12 @@
 //! Invariant: what is there is used as it is; only what is missing is fetched, and that is said.
 //! Invariant: no tool is written into the repository; tools live in a cache folder of the user.
 
+mod bundle;
 mod command;
 mod cycles;
-mod first_paint;
-mod languages;
-mod layouts;
-mod loader;
 mod lock;
 mod measure;
-mod minify;
 mod notices;
-mod offline;
 mod package;
 mod page;
 mod project;
@@ -27,10 +22,8 @@ mod serve;
 mod setup;
 mod site;
 mod split;
-mod styles;
 mod test;
 mod tree;
-mod versions;
 mod workspace;
 
 use command::Command;
@@ -40,9 +33,6 @@ use std::process::ExitCode;
 type Outcome<T = ()> = anyhow::Result<T>;
 
 fn main() -> ExitCode {
-    if let Some(code) = setup::stand_in::play(std::env::args_os()) {
-        return code;
-    }
     if let Some(code) = rustc_wrapper::run_if_wrapper() {
         return code;
     }
@@ -73,19 +63,7 @@ fn run_command(command: Command) -> Outcome<ExitCode> {
         Command::Package => package::build()?,
         Command::PackageProgram => package::program()?,
         Command::CheckTag(tag) => package::check_tag(&tag)?,
-        Command::Styles => styles::write()?,
-        Command::Offline => {
-            split::write()?;
-            first_paint::write()?;
-            loader::write()?;
-            minify::write()?;
-            setup::quickjs::copy_to(&offline::stage()?)?;
-            setup::editor::bundle_into(&offline::stage()?)?;
-            setup::editor::subset_font_into(&offline::stage()?)?;
-            versions::write()?;
-            offline::write(minify::script)?;
-            notices::write("web", setup::wasm_target()?, &offline::stage()?)?;
-        }
+        Command::Bundle => bundle::page()?,
         Command::Install => package::install()?,
         Command::Sites => test::sites()?,
         Command::Screenshots(purpose) => screenshots::run(purpose)?,

@@ -1,6 +1,6 @@
 //! Building the page with Trunk.
 
-use crate::{Outcome, lock, offline, project, run, setup, split};
+use crate::{Outcome, lock, project, run, setup, split};
 use anyhow::{Context, anyhow, bail};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -78,11 +78,7 @@ impl Builder {
     fn set_up(profile: Profile) -> Outcome<Builder> {
         let mut folders = vec![setup::wasm_bindgen()?];
         let trunk = setup::trunk()?.join("trunk");
-        setup::editor::packages()?;
-        setup::quickjs::folder()?;
-        if profile == Profile::Release {
-            folders.push(setup::stand_in::folder()?);
-        }
+        setup::website_packages()?;
         let inherited = env::var_os("PATH").unwrap_or_default();
         let inherited: Vec<PathBuf> = env::split_paths(&inherited).collect();
         // Programs from PATH are found there again. Before the others, their folder could hide one
@@ -107,10 +103,9 @@ impl Builder {
             trunk.env("NO_COLOR", "true");
         }
         trunk.args(["--cargo-profile", self.profile.name()]);
-        match self.profile {
-            Profile::Release => trunk.arg("--release").env(split::WASM_OPT, setup::wasm_opt()?),
-            Profile::Development => trunk.env(offline::IN_DEVELOPMENT, "1"),
-        };
+        if self.profile == Profile::Release {
+            trunk.arg("--release").env(split::WASM_OPT, setup::wasm_opt()?);
+        }
 
         // All builds of the page in this checkout share intermediate files.
         let _lock = lock::acquire("page", "waiting for another build of the page")?;

@@ -1,7 +1,7 @@
 //! The published site: the playground in `dist/`, with the static pages of the course and the manual.
 
 use crate::page::{self, Profile};
-use crate::{Outcome, project, public_url, run, setup, workspace};
+use crate::{Outcome, bundle, project, public_url, run, workspace};
 use anyhow::bail;
 use fs_err as fs;
 use std::path::Path;
@@ -39,20 +39,18 @@ impl Options {
 /// Builds the site into `dist/`.
 pub(crate) fn build(options: &Options) -> Outcome {
     page::build(Profile::Release)?;
-    setup::editor::bundle_search_into(&project::dist())?;
+    bundle::search(&project::dist())?;
     workspace::build_site_renderer()?;
     let course = project::root().join("target/debug/render-site");
     run::succeed(run::program(course).arg(project::dist()).args(&options.url))?;
-    setup::editor::train_search_in(&project::dist())?;
+    bundle::train_search(&project::dist())?;
     if let Some(url) = &options.url {
         // `index.htm` stays without it: a packaged player links to its own host.
         public_url::write_into(&project::dist().join("index.html"), url)?;
     }
 
     if options.has_brotli {
-        setup::node()?;
-        let script = project::root().join("web/compress.mjs");
-        run::succeed(run::program("node").arg(script).arg(project::dist()))?;
+        bundle::compress(&project::dist())?;
     }
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! The preview of a task with buttons, for the scenario editor and Share.
 
-use crate::task::figure::{buttons, stage, use_task};
+use crate::task::figure::{panel, stage, use_task};
 use scenario::text;
 use view::tools::TaskPreview;
 use view::words::Language;
@@ -49,12 +49,10 @@ fn Figure(props: &Props) -> Html {
     html! {
         <details open={!props.is_folded}>
             <summary>{ text!(props.language, "task-try") }</summary>
-            <p role="status">
-                if task.won { { "✓ " } }
-                { &task.status }
-            </p>
-            { buttons(&task, &send) }
-            { stage(&player).unwrap_or_default() }
+            <div class="raft-picture-of">
+                { panel(&task, &task.status, &send) }
+                { stage(&player).unwrap_or_default() }
+            </div>
         </details>
     }
 }

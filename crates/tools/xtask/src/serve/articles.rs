@@ -1,6 +1,6 @@
 //! The articles of the served page. A thread builds them, so that the page never waits for them.
 
-use crate::{Outcome, project, report, run, setup, workspace};
+use crate::{Outcome, bundle, project, report, run, workspace};
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{self, Sender};
 use std::thread;
@@ -38,10 +38,10 @@ impl Job {
         course.arg(folder);
         match self {
             Self::All => {
-                setup::editor::bundle_search_into(folder)?;
+                bundle::search(folder)?;
                 workspace::build_site_renderer()?;
                 run::succeed(&mut course)?;
-                setup::editor::train_search_in(folder)
+                bundle::train_search(folder)
             }
             Self::One(name) => run::succeed(course.args(["--only", name])),
         }

@@ -1,6 +1,6 @@
 //! The pages that stand in for the articles and the manual while those are being built.
 
-use crate::{Outcome, languages, project};
+use crate::{Outcome, project};
 use std::path::Path;
 use std::{fs, io};
 
@@ -20,7 +20,8 @@ pub(super) fn write(folder: &Path) -> Outcome {
     let files = fs::read_dir(root.join("crates/scenario/lessons"))?;
     let files: Vec<String> =
         files.flatten().map(|file| file.file_name().display().to_string()).collect();
-    for code in languages::codes()? {
+    for language in fs::read_dir(root.join("crates/scenario/src/languages"))? {
+        let code = language?.file_name();
         let articles = files
             .iter()
             .filter_map(|file| file.strip_suffix(".md"))

@@ -8,23 +8,19 @@ mod cache;
 mod cargo_tool;
 mod chromium;
 mod clusters;
-pub(crate) mod editor;
 pub(crate) mod licenses;
 mod node;
-mod npm_package;
 mod others;
 mod path;
-pub(crate) mod quickjs;
 mod rust;
 mod sites;
-pub(crate) mod stand_in;
 mod tables;
 mod wasm_opt;
 
 pub(crate) use cargo_tool::{mdbook, trunk, wasm_bindgen};
 pub(crate) use chromium::{chromium, headless};
 pub(crate) use clusters::clusters;
-pub(crate) use node::{node, test_packages};
+pub(crate) use node::{node, test_packages, website_packages};
 pub(crate) use others::{firefox, webkit};
 pub(crate) use path::find_any;
 pub(crate) use rust::{bare_target, components, crates, wasm_target};
@@ -54,8 +50,7 @@ pub(crate) fn for_tests() -> Outcome {
         ("wasm-bindgen", wasm_bindgen().map(shown)),
         ("trunk", trunk().map(shown)),
         ("node", node().map(|version| format!("version {version}"))),
-        ("quickjs", quickjs::folder().map(shown)),
-        ("editor", editor::packages().map(shown)),
+        ("website", website_packages().map(shown)),
         ("packages", test_packages().map(shown)),
         ("browser", headless().map(shown)),
     ]

@@ -1,4 +1,4 @@
-//! Node and the packages of the browser tests.
+//! Node and the npm packages of the website and of its tests.
 
 use super::{apt, may_fetch};
 use crate::{Outcome, project, run};
@@ -49,6 +49,11 @@ fn installed_version() -> Outcome<String> {
 /// Installs the packages in `web/tests/package-lock.json`, unless they are installed already.
 pub(crate) fn test_packages() -> Outcome<PathBuf> {
     packages(&project::browser_tests())
+}
+
+/// The same for `web/package-lock.json`: the bundler, the editor, QuickJS, the search and the typeface.
+pub(crate) fn website_packages() -> Outcome<PathBuf> {
+    packages(&project::root().join("web"))
 }
 
 /// Installs the locked packages of a folder, unless they are installed already.

@@ -37,7 +37,7 @@ pub(super) fn clippy_of_tools() -> Outcome {
 pub(super) fn lint() -> Outcome {
     setup::node()?;
     setup::test_packages()?;
-    setup::editor::packages()?;
+    setup::website_packages()?;
     let packages = project::browser_tests().join("node_modules");
     let mut eslint = run::program("node");
     eslint.arg(packages.join("eslint/bin/eslint.js")).args(["--max-warnings", "0"]);
