@@ -1,6 +1,6 @@
 //! The `raft` code blocks, the elements and the player's script in an HTML page.
 //!
-//! `BLOCKS` in `web/embed.js` matches the same code blocks.
+//! `BLOCKS` in `web/element/syntax.js` matches the same code blocks.
 
 use crate::task::TASK_CLASS;
 use encoding_rs::{Encoding, UTF_8};

@@ -4,7 +4,7 @@ use view::first_screen::PRERENDERED_MS;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, Window};
 
-// The layouts of `crates/tools/xtask/src/layouts.rs`.
+// The layouts of `web/styles/media.css`.
 const PHONE: &str = "(max-width: 47.55em)";
 const DESKTOP: &str = "(min-width: 80em)";
 const WIDE: &str = "(min-width: 106.25em)";

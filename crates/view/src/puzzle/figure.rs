@@ -1,4 +1,4 @@
-//! The measures of a puzzle in another page, in pixels. Its picture and its player (`web/styles/puzzles/embed.css`)
+//! The measures of a puzzle in another page, in pixels. Its picture and its player (`web/styles/puzzles/embedded-puzzle.css`)
 //! have the same height, from the first move to the replay.
 
 use super::view::PuzzleView;
