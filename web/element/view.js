@@ -77,9 +77,9 @@ export class View {
   #drawFailure({ message, retry }, href) {
     this.#alert.replaceChildren(create('span', { textContent: `${PRODUCT}: ${message}` }));
     if (!retry) return;
-    this.#alert.append(
-      create('button', { textContent: 'Retry', onclick: retry }),
-      create('a', { textContent: 'Open in the playground', target: '_blank', href }),
-    );
+
+    this.#alert.append(create('button', { textContent: 'Retry', onclick: retry }));
+    // The link of a scenario file leads to that file.
+    if (href.includes('#')) this.#alert.append(create('a', { textContent: 'Open in the playground', target: '_blank', href }));
   }
 }

@@ -62,6 +62,7 @@ test('a missing file, a mangled scenario and a bad block show an error instead o
     assert.match(await error(place), expected);
   }
   assert.equal(await embeds.locator('iframe.ready').count(), 0);
+  assert.equal(await embeds.first().getByRole('link').count(), 0);
   await embeds.first().evaluate((it) => it.setAttribute('src', 'a.raft'));
   assert.equal((await state(0)).title, 'Three');
   assert.equal(await embeds.first().getByRole('alert').count(), 0);
