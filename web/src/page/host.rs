@@ -229,6 +229,11 @@ impl Drop for Host {
     }
 }
 
+/// The reader's progress, as the page around an embed keeps it.
+pub(super) fn progress_of(store: &Store) -> String {
+    store.progress().map(|progress| progress.to_string()).unwrap_or_default()
+}
+
 /// The fragment of a run that the host has given as a scenario's text, a fragment or a whole link.
 pub(crate) fn fragment_of(run: &str) -> String {
     if run.trim().contains('\n') {

@@ -6,14 +6,8 @@ use super::texts::{PUZZLE_CHECK, opens_puzzle};
 use view::Progress;
 use view::msg::Msg;
 use view::queries::{HostCommand, HostRequest, State};
-use view::store::Store;
 use web_sys::MessagePort;
 use yew::prelude::*;
-
-/// The reader's progress, as the page around an embed keeps it.
-pub(super) fn progress_of(store: &Store) -> String {
-    store.progress().map(|progress| progress.to_string()).unwrap_or_default()
-}
 
 impl App {
     /// Continues from the host's progress, if it has any, and accepts its port. True if the page must be redrawn.

@@ -4,6 +4,7 @@
 use crate::state::choice::{Panel, Tab, Theme};
 use crate::state::msg::Msg;
 use crate::state::player::{Player, Speed};
+use crate::state::start::{Start, moment};
 use crate::text::decimal::decimal;
 use crate::text::words::{self, Language};
 use sim::Time;
@@ -40,37 +41,6 @@ pub struct EmbedOptions {
     pub language: Option<Language>,
     /// The colour theme, if it differs from the page's around it.
     pub theme: Theme,
-}
-
-/// The moment at which an embed starts: `600ms`, or `600ms:57`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Start {
-    pub(crate) time: Time,
-    /// The last record, if later ones have the same time.
-    pub(crate) record: Option<u64>,
-}
-
-impl Start {
-    pub(crate) const fn at(time: Time) -> Self {
-        Self { time, record: None }
-    }
-
-    pub(crate) fn parse(value: &str) -> Result<Self, String> {
-        let Some((time, record)) = value.split_once(':') else {
-            return moment(value).map(Self::at);
-        };
-        let record = record.parse().map_err(|_| "1.6s, 400ms, 400ms:57".to_owned())?;
-        Ok(Self { time: moment(time)?, record: Some(record) })
-    }
-}
-
-impl fmt::Display for Start {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.record {
-            Some(record) => write!(f, "{}:{record}", self.time),
-            None => self.time.fmt(f),
-        }
-    }
 }
 
 /// An option that cannot be.
@@ -289,10 +259,6 @@ fn switch(value: &str) -> Result<bool, String> {
         "false" | "no" | "off" | "0" | "none" => Ok(false),
         _ => Err("true, false".to_owned()),
     }
-}
-
-fn moment(value: &str) -> Result<Time, String> {
-    scenario::moment(value).map_err(|_| "1.6s, 400ms".to_owned())
 }
 
 /// `auto`, `fit`, or the nearest that there is to `1/20`, `0.5`, `2` or `2×`.

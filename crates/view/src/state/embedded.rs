@@ -1,9 +1,10 @@
 //! The state of an embedded playground: the run that was opened, its options, and what its reader has done since.
 
 use crate::state::choice::Panel;
-use crate::state::embed::{EmbedOptions, Start};
+use crate::state::embed::EmbedOptions;
 use crate::state::lost_write::LostWrite;
 use crate::state::player::Speed;
+use crate::state::start::Start;
 use scenario::Attempt;
 use sim::Time;
 

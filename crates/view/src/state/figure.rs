@@ -1,6 +1,6 @@
 //! The messages of a figure that its reader operates, and the reader's progress.
 
-use crate::state::embed::Start;
+use crate::state::start::Start;
 use sim::Time;
 use std::fmt;
 

@@ -24,6 +24,7 @@ pub(crate) mod selection;
 pub(crate) mod shown;
 pub(crate) mod stage;
 pub(crate) mod stage_size;
+pub(crate) mod start;
 pub mod store;
 pub(crate) mod tool_id;
 pub(crate) mod undo_history;

@@ -1,10 +1,11 @@
 //! An embedded playground: the start and the end of its run, and the link to the full playground.
 
 use crate::state::choice::{Panel, Tab};
-use crate::state::embed::{EmbedOptions, OptionError, Start};
+use crate::state::embed::{EmbedOptions, OptionError};
 use crate::state::embedded::{EmbedState, Opened};
 use crate::state::msg::Msg;
 use crate::state::notice::Notice;
+use crate::state::start::Start;
 use crate::state::store::{Store, Toolbox};
 use crate::state::window::Window;
 use crate::text::words::Language;

@@ -1,11 +1,12 @@
 //! A figure that its reader operates: the turns of a task, and a fault in a recording.
 
-use crate::state::embed::{EmbedOptions, Start};
+use crate::state::embed::EmbedOptions;
 use crate::state::embedded::EmbedState;
 use crate::state::figure::{FigureMsg, Progress};
 use crate::state::lost_write::LostWrite;
 use crate::state::msg::Msg;
 use crate::state::player::Speed;
+use crate::state::start::Start;
 use crate::state::store::Store;
 use scenario::Attempt;
 use sim::{Duration, Time};

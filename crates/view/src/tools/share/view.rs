@@ -2,8 +2,8 @@
 
 use super::animation::AnimationOptions;
 use crate::panel::clock::clock;
-use crate::state::embed::Start;
 use crate::state::stage_size::StageSize;
+use crate::state::start::Start;
 use crate::state::store::Store;
 use crate::text::file_name;
 use crate::tools::algorithm::view::AlgorithmView;

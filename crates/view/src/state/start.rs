@@ -1,0 +1,40 @@
+//! The moments that an embed's options name.
+
+use sim::Time;
+use std::fmt;
+
+/// The moment at which an embed starts: `600ms`, or `600ms:57`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Start {
+    pub(crate) time: Time,
+    /// The last record, if later ones have the same time.
+    pub(crate) record: Option<u64>,
+}
+
+impl Start {
+    pub(crate) const fn at(time: Time) -> Self {
+        Self { time, record: None }
+    }
+
+    pub(crate) fn parse(value: &str) -> Result<Self, String> {
+        let Some((time, record)) = value.split_once(':') else {
+            return moment(value).map(Self::at);
+        };
+        let record = record.parse().map_err(|_| "1.6s, 400ms, 400ms:57".to_owned())?;
+        Ok(Self { time: moment(time)?, record: Some(record) })
+    }
+}
+
+impl fmt::Display for Start {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.record {
+            Some(record) => write!(f, "{}:{record}", self.time),
+            None => self.time.fmt(f),
+        }
+    }
+}
+
+/// Reads a time. The error has examples.
+pub(super) fn moment(value: &str) -> Result<Time, String> {
+    scenario::moment(value).map_err(|_| "1.6s, 400ms".to_owned())
+}
