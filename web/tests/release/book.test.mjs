@@ -106,7 +106,7 @@ test('without scripts, and on paper, the book shows the moment', { skip }, async
 test('a book without a playground has pictures, and asks for no script', { skip }, async (t) => {
   const { folder } = await build(t, CHAPTER);
   const html = await readFile(join(folder, 'book/split.html'), 'utf8');
-  assert.equal(html.match(/<svg xmlns/g).length, 2);
+  assert.equal(html.match(/<svg xmlns[^>]* class="raft-picture/g).length, 2);
   assert.ok(!html.includes('embed.js') && !html.includes('<raft-playground'));
 });
 
