@@ -66,7 +66,14 @@ impl Decoder {
             }
             Wrapper::Json => each_line(&text, |line| unwrap(line, pieces)).into(),
             Wrapper::Cri => each_line(&text, |line| joined_cri(line, pieces)).into(),
-            Wrapper::Table(table) => each_line(&text, |line| table.rewrite(line)).into(),
+            Wrapper::Table(table) => {
+                let mut later = text.lines();
+                let rewrite = |line: &str| {
+                    later.next();
+                    table.rewrite(line, later.clone())
+                };
+                each_line(&text, rewrite).into()
+            }
         }
     }
 }

@@ -4,6 +4,8 @@ use crate::text::field::Field;
 use alloc::boxed::Box;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::iter;
+use core::str::Lines;
 use csv_core::{ReadFieldResult, Reader, ReaderBuilder};
 
 /// The names of the columns and labels that identify a line's writer.
@@ -29,16 +31,18 @@ impl Table {
             }
 
             for separator in *b",;\t" {
-                let Some(names) = RowReader::new(separator).read_line(line) else { continue };
+                let mut reader = RowReader::new(separator);
+                let Some(names) = reader.read_line(line, "".lines()) else { continue };
                 if !are_column_names(&names) {
                     continue;
                 }
 
                 // Titles may stand above the names, but a row follows them.
-                let mut reader = RowReader::new(separator);
+                let mut lines = text.lines();
+                lines.nth(number);
                 let next_rows =
-                    text.lines().skip(number + 1).filter_map(|line| reader.read_line(line));
-                if next_rows.take(3).any(|row| row.len() == names.len()) {
+                    iter::from_fn(|| Some(reader.read_line(lines.next()?, lines.clone())));
+                if next_rows.flatten().take(3).any(|row| row.len() == names.len()) {
                     let rows = Box::new(RowReader::new(separator));
                     return Some(Self { rows, names, titles: number });
                 }
@@ -49,14 +53,14 @@ impl Table {
 
     /// Rewrites the next line as its message with the writer and the time before it, or else as an object.
     /// A title, a header and a line that does not end its row become empty lines.
-    pub(super) fn rewrite(&mut self, line: &str) -> String {
+    pub(super) fn rewrite(&mut self, line: &str, later: Lines) -> String {
         let is_title = self.titles > 0;
         self.titles = self.titles.saturating_sub(1);
         if is_title {
             return String::new();
         }
 
-        let Some(cells) = self.rows.read_line(line) else { return String::new() };
+        let Some(cells) = self.rows.read_line(line, later) else { return String::new() };
         let names = self.names.iter().map(String::as_str);
         let row: Vec<(&str, &str)> = names.zip(cells.iter().map(String::as_str)).collect();
 
@@ -114,6 +118,7 @@ fn is_message(name: &str) -> bool {
 #[derive(Clone, Debug)]
 struct RowReader {
     reader: Reader,
+    separator: u8,
     /// The complete cells of the current row.
     cells: Vec<String>,
     /// The bytes so far of the cell after them.
@@ -123,11 +128,13 @@ struct RowReader {
 impl RowReader {
     fn new(separator: u8) -> Self {
         let reader = ReaderBuilder::new().delimiter(separator).build();
-        Self { reader, cells: Vec::new(), cell: Vec::new() }
+        Self { reader, separator, cells: Vec::new(), cell: Vec::new() }
     }
 
     /// The cells of the row that this line ends, without the quotes and spaces around them.
-    fn read_line(&mut self, line: &str) -> Option<Vec<String>> {
+    /// A quote that none of the `later` lines closes ends with its line, so a truncated row hides no others.
+    fn read_line(&mut self, line: &str, later: Lines) -> Option<Vec<String>> {
+        let mut is_new_cell = self.cell.is_empty();
         let line = [line, "\n"].concat();
         let mut output = alloc::vec![0; line.len()];
         let mut rest = line.as_bytes();
@@ -137,12 +144,34 @@ impl RowReader {
             self.cell.extend_from_slice(&output[..written]);
 
             let ReadFieldResult::Field { record_end } = result else { continue };
-            self.cells.push(String::from_utf8_lossy(&self.cell).trim().into());
-            self.cell.clear();
+            self.end_cell();
+            is_new_cell = true;
             if record_end {
                 return Some(core::mem::take(&mut self.cells));
             }
         }
-        None
+
+        let opens_quote = is_new_cell && !self.cell.is_empty();
+        if !opens_quote || self.is_closed_in(later) {
+            return None;
+        }
+        self.end_cell();
+        self.reader.reset();
+        Some(core::mem::take(&mut self.cells))
+    }
+
+    fn end_cell(&mut self) {
+        self.cells.push(String::from_utf8_lossy(&self.cell).trim().into());
+        self.cell.clear();
+    }
+
+    /// True if the first quote in these lines that is not doubled stands at the end of a cell.
+    fn is_closed_in(&self, lines: Lines) -> bool {
+        for line in lines {
+            if let Some((_, after)) = line.replace("\"\"", "").split_once('"') {
+                return after.trim().is_empty() || after.starts_with(char::from(self.separator));
+            }
+        }
+        false
     }
 }

@@ -264,6 +264,20 @@ fn a_quoted_cell_may_have_line_breaks() {
 }
 
 #[test]
+fn a_quote_that_is_never_closed_ends_with_its_line() {
+    for rows in [
+        "12:00:02,n3,\"cut off\n12:00:03,n2,became leader in term 2\n",
+        "12:00:02,n3,\"cut off\n12:00:03,n2,\"became leader in term 2\"\n",
+        "12:00:02,n3,\"cut off\r\n\r\n\"12:00:03\",\"n2\",\"became leader in term 2\"\r\n",
+        "12:00:03,n2,\"became leader in term 2",
+    ] {
+        let trace =
+            read(&format!("time,node,message\n12:00:01,n1,became leader in term 2\n{rows}"));
+        assert_eq!([1, 2].map(|id| last(&trace, id).role), [RoleKind::Leader; 2], "{rows}");
+    }
+}
+
+#[test]
 fn a_log_may_pass_midnight() {
     for [before, after] in [
         ["2026-01-02 23:59:59", "2026-01-03 00:00:01"],
