@@ -41,5 +41,3 @@ export async function read(src) {
   }
   return text;
 }
-
-Object.assign(document.currentScript ?? {}, { read });

@@ -138,5 +138,3 @@ export function show(player, task) {
   panels.set(player, panel);
   panel.show(task);
 }
-
-Object.assign(document.currentScript ?? {}, { show });
