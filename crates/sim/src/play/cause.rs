@@ -358,7 +358,8 @@ impl Timeline {
         }
 
         steps.extend(search.faults_among(&steps));
-        steps.extend(search.reads_answered_in(world.record()));
+        // A read's request stands for the append in its record, which would not name it.
+        steps.splice(1..1, search.reads_answered_in(world.record()));
         condense(&mut steps);
         Some(CausalChain { violation, record: record_number, steps })
     }

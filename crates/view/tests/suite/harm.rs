@@ -11,8 +11,7 @@ use view::msg::Msg;
 use view::tools::SettingsMsg;
 
 /// The rules whose run ends at an internal property. `docs/rules.md` says what each shows.
-const WITHOUT_HARM: [&str; 4] =
-    ["conflict-deleted", "current-term-only", "drops-log", "learns-commit"];
+const WITHOUT_HARM: [&str; 2] = ["current-term-only", "drops-log"];
 
 /// Each rule that protects an internal property, with the time and the kind of its harm.
 fn harms() -> Vec<(Rule, Time, Property)> {
@@ -31,7 +30,7 @@ fn harms() -> Vec<(Rule, Time, Property)> {
         };
         harms.push((rule, at, property));
     }
-    assert_eq!(harms.len(), 27);
+    assert_eq!(harms.len(), 29);
     harms
 }
 
@@ -83,6 +82,8 @@ fn it_plays_to_the_harm_at_once_and_tells_a_short_story_with_the_mistake() {
 
         let rows = Page::of(&mut store, false).run.causes.unwrap().rows.clone();
         let mut skipped = rows.iter().filter_map(|row| row.skipped_rule.as_ref());
+        let names_write = rows.iter().any(|row| row.headline.contains(" was acknowledged at "));
+        assert!(names_write, "{}: {rows:#?}", rule.id());
         assert!(rows.len() <= 8 && skipped.any(|it| it.rule == rule), "{}: {rows:#?}", rule.id());
     }
 }

@@ -65,6 +65,12 @@ pub fn causes(playback: &Playback, steps: &[StepView], language: Language) -> Ve
         }
     }
 
+    if let Some(last) = rows.last_mut()
+        && let Some(write) = harmed_write(&narrator, chain)
+    {
+        last.view.headline = join([&last.view.headline, &write]);
+    }
+
     let departures = chain.steps.iter().filter(|step| step.is_outside_raft()).count();
     while rows.len() > MAX_ROWS + departures.saturating_sub(1)
         && let Some(oldest) = rows.iter().position(|row| !row.is_essential)
@@ -80,6 +86,24 @@ struct Cause {
     is_essential: bool,
     /// True if it has its final sentence: that of a fault, or of the record's first event in the story.
     is_worded: bool,
+}
+
+/// The sentence about the write that a read misses or an action destroys, which their own rows do not name.
+fn harmed_write(narrator: &Narrator<'_>, chain: &CausalChain) -> Option<String> {
+    let story = narrator.story;
+    let entries = story.entries_of(chain.record, &chain.violation);
+    let mut writes = entries.iter().map(|entry| story.write(entry));
+    let write =
+        writes.find(|it| it.acknowledged.is_some_and(|event| event.record < chain.record))?;
+
+    let is_action = chain.steps.last()?.record.action().is_some();
+    if chain.violation.property == Property::LinearizableReads {
+        Some(narrator.kept(&write))
+    } else if chain.violation.property == Property::WriteDurability && is_action {
+        Some(narrator.write(&write))
+    } else {
+        None
+    }
 }
 
 /// True for a timeout before the violation. The election that it starts has a row if it matters.

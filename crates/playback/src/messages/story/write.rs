@@ -34,24 +34,27 @@ impl Narrator<'_> {
                 let cause = self.cause(event);
                 text!(language, "write-superseded", progress = progress, cause = cause, time = time)
             }
-            WriteState::Appended | WriteState::Committed => {
-                let progress = self.progress(write, u64::MAX);
-                match late_commit(write) {
-                    Some(end) => {
-                        text!(
-                            language,
-                            "write-late",
-                            progress = progress,
-                            time = clock::brief(end.time)
-                        )
-                    }
-                    None => text!(language, "write-kept", progress = progress),
+            WriteState::Appended | WriteState::Committed => match late_commit(write) {
+                Some(end) => {
+                    let progress = self.progress(write, u64::MAX);
+                    text!(
+                        language,
+                        "write-late",
+                        progress = progress,
+                        time = clock::brief(end.time)
+                    )
                 }
-            }
+                None => self.kept(write),
+            },
         }
     }
 
-    /// The same for the row of an event that removed the last copy of an entry. None unless the entry was
+    /// The furthest that a write has got, as a sentence: `x = 1 was acknowledged at 0.501.`
+    pub(super) fn kept(&self, write: &WriteHistory<'_>) -> String {
+        text!(self.language, "write-kept", progress = self.progress(write, u64::MAX))
+    }
+
+    /// The history for the row of an event that removed the last copy of an entry. None unless the entry was
     /// committed or acknowledged.
     pub(super) fn lost_promise(&self, loss: &Event) -> Option<String> {
         let write = self.story.up_to(loss.record).write(loss.entry()?);
