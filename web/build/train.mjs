@@ -43,7 +43,8 @@ function questions(sections) {
 
 /** The heading of each section, and in a lesson also its sentences. @param {Section[]} sections @returns {Example[]} */
 function sentences(sections) {
-  return sections.flatMap(({ id, heading, text }) => {
+  // The page of mistakes mentions every subject, and would take the questions about each.
+  return sections.filter(({ id }) => nameOf(id) !== 'mistakes').flatMap(({ id, heading, text }) => {
     const texts = [heading];
     if (id.startsWith('course/')) texts.push(...text.split(/(?<=[.?])\s+/).filter((it) => it.length > MIN_SENTENCE));
     return texts.map((it) => ({ text: it, pages: [nameOf(id)] }));

@@ -10,6 +10,8 @@ import { CJK, SYNONYMS, stems, tokenize } from './terms.js';
  * @property {string} id its address, with its anchor
  * @property {string} area Learn or Docs
  * @property {boolean} [isForContributors]
+ * @property {boolean} [standsAlone] true if it counts as a page
+ * @property {string[]} [keywords] the everyday names of its mistake
  * @property {string} title the title of its page
  * @property {string | null} [alias] the title of that page's lesson
  * @property {string} heading
@@ -23,14 +25,20 @@ import { CJK, SYNONYMS, stems, tokenize } from './terms.js';
 const PAGE_WEIGHT = 2.5;
 /** The weight of the classifier for each word of a query. It is good at questions, and the index at keywords. */
 const CLASSIFIER_WEIGHT = 4;
+/** The score of a keyword in the place of the classifier's: below that of a lesson which surely answers the query. */
+const KEYWORD_SCORE = 0.6;
 /** The factor by which a section must score higher than its lesson's opening. */
 const OPENING_FACTOR = 5;
+/** The most words that only name a subject. The lesson about it then ranks above a section with that heading. */
+const MAX_KEYWORDS = 2;
+/** The order of the results, before their scores count. */
+const GROUPS = { quoted: 0, others: 1, contributors: 2 };
 /** The factor for the area that the reader is in. The manual has few questions, so it needs more. @type {Record<string, number>} */
 const OWN_AREA = { course: 2, manual: 3 };
 
-/** The address of a section's page. @param {string} id */
-function pageOf(id) {
-  return id.split('#')[0];
+/** The address of a section's page. @param {Section | Hit} section */
+function pageOf({ id, standsAlone }) {
+  return standsAlone ? id : id.split('#')[0];
 }
 
 /** The name of a section's file, which is the same in every language. @param {string} id */
@@ -43,7 +51,7 @@ function wholePages(sections) {
   /** @type {Map<string, Section>} */
   const pages = new Map();
   for (const section of sections) {
-    const id = pageOf(section.id);
+    const id = pageOf(section);
     const page = pages.get(id) ?? { ...section, id, heading: '', text: '' };
     page.heading += ` ${section.heading}`;
     page.text += ` ${section.text}`;
@@ -81,13 +89,18 @@ function optionsFor(meanings, last) {
 function byPage(hits) {
   /** @type {Map<string, Hit[]>} */
   const pages = new Map();
-  for (const hit of hits) pages.set(pageOf(hit.id), [...pages.get(pageOf(hit.id)) ?? [], hit]);
+  for (const hit of hits) pages.set(pageOf(hit), [...pages.get(pageOf(hit)) ?? [], hit]);
   return pages;
 }
 
 /** @param {Hit} hit */
 function termsInHeading({ match }) {
   return Object.values(match).filter((fields) => fields.includes('heading')).length;
+}
+
+/** The words of a heading or a query, for an exact comparison. @param {string} text */
+function wording(text) {
+  return text.normalize('NFKC').toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
 }
 
 /**
@@ -97,7 +110,7 @@ function termsInHeading({ match }) {
  */
 function bestSection(hits) {
   const [best] = hits;
-  const opening = hits.find(({ id }) => id === pageOf(id));
+  const opening = hits.find((hit) => hit.id === pageOf(hit));
   if (!opening || !opening.id.startsWith('course/')) return best;
 
   return termsInHeading(best) > termsInHeading(opening) || best.score > OPENING_FACTOR * opening.score ? best : opening;
@@ -116,8 +129,8 @@ export function searchIn(sections, model) {
     counts.set(word.toLowerCase(), (counts.get(word.toLowerCase()) ?? 0) + 1);
     return stems(word);
   };
-  const [sectionIndex, pageIndex] = [sections, wholePages(sections)].map((documents) => {
-    const index = new MiniSearch({ fields: ['title', 'alias', 'heading', 'text'], tokenize, processTerm });
+  const [sectionIndex, pageIndex] = [sections, wholePages(sections.filter((it) => !it.standsAlone))].map((documents) => {
+    const index = new MiniSearch({ fields: ['title', 'alias', 'heading', 'text'], storeFields: ['standsAlone'], tokenize, processTerm });
     index.addAll(documents);
     return index;
   });
@@ -132,18 +145,25 @@ export function searchIn(sections, model) {
     const pageScores = new Map(ranked(pageIndex.search(query, options)).map(({ id, score }) => [id, score]));
     const classScores = classify(model, words.map((word) => meanings.get(word)?.[0] ?? word));
     const classWeight = CLASSIFIER_WEIGHT * words.length;
+    const isPhrase = words.length > MAX_KEYWORDS || /[?？]/.test(query);
 
     const results = [];
     for (const [page, hits] of byPage(ranked(sectionIndex.search(query, options)))) {
-      const { id, terms } = bestSection(hits);
+      const quoted = hits.find((hit) => wording(byId.get(hit.id)?.heading ?? '') === wording(query));
+      const { id, terms } = quoted ?? bestSection(hits);
       const section = byId.get(id);
       if (!section) continue;
 
-      const sum = hits[0].score + PAGE_WEIGHT * (pageScores.get(page) ?? 0) + classWeight * (classScores.get(nameOf(page)) ?? 0);
-      results.push({ section, terms, score: page.startsWith(folder) ? OWN_AREA[folder] * sum : sum });
-    }
+      const isKeyword = section.keywords?.some((keyword) => wording(keyword) === wording(query));
+      const classScore = isKeyword ? KEYWORD_SCORE : classScores.get(nameOf(page)) ?? 0;
+      const pageScore = section.standsAlone ? hits[0].score : pageScores.get(page) ?? 0;
+      const sum = hits[0].score + PAGE_WEIGHT * pageScore + classWeight * classScore;
+      const score = page.startsWith(folder) ? OWN_AREA[folder] * sum : sum;
 
-    const group = (/** @type {Result} */ { section }) => (section.isForContributors ? 1 : 0);
-    return results.sort((one, other) => group(one) - group(other) || other.score - one.score);
+      let group = section.isForContributors ? GROUPS.contributors : GROUPS.others;
+      if (quoted && isPhrase) group = GROUPS.quoted;
+      results.push({ section, terms, score, group });
+    }
+    return results.sort((one, other) => one.group - other.group || other.score - one.score);
   };
 }

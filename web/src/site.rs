@@ -1,9 +1,10 @@
 //! The header of the website. `crates/render-site/src/course/header.rs` writes the same for the static pages.
 
 use crate::ports;
+use raft::Rule;
 use scenario::text;
 use view::words::Language;
-use view::{Route, Section};
+use view::{MISTAKES, Route, Section};
 use yew::prelude::*;
 
 /// The product's name, the links, and the menu into which the links and these preferences fold.
@@ -89,6 +90,14 @@ pub(crate) fn help_link(part: &str, language: Language) -> Html {
     html! {
         <a class="manual-link" href={manual + part} target="_blank" aria-label={label} title={label}>{ "?" }</a>
     }
+}
+
+/// The link to the mistake that disabling a rule makes; nothing in a copy without the articles.
+pub(crate) fn mistake_link(rule: Rule, language: Language) -> Html {
+    let Some(folder) = ports::reachable_course(language) else { return Html::default() };
+
+    let href = format!("{folder}{MISTAKES}.html#{}", rule.id());
+    html! { <a class="mistake-link" {href}>{ text!(language, "read-mistake") }</a> }
 }
 
 /// The address of a page beside the articles; none in a copy without them.

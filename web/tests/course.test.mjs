@@ -28,7 +28,7 @@ async function open(t, path, options = {}) {
 
 test('each lesson has a valid and small page in each language, with a title and a description of its own', async () => {
   const lessons = readdirSync(new URL('../../crates/scenario/lessons/', import.meta.url)).filter((it) => it.endsWith('.raft'));
-  assert.equal(PAGES.length, CODES.length * (lessons.length + 4));
+  assert.equal(PAGES.length, CODES.length * (lessons.length + 5));
   const validator = new HtmlValidate({ extends: ['html-validate:standard'] });
   assert.ok(!(await validator.validateString('<p><div></div></p>')).valid);
   const descriptions = new Set();
@@ -84,6 +84,25 @@ test('the text below a question is blurred until the reader chooses or scrolls p
     await goOn();
     await blurs(question, false);
   }
+});
+
+test('a mistake loads only the pictures nearby, plays to its harm, and is linked with its lesson and its puzzle', async (t) => {
+  const watched = await open(t, 'course/en/power-cut.html', { pace: 8 });
+  const { page, requests } = watched;
+  await page.getByRole('link', { name: 'Acknowledges entries before persisting them' }).click();
+  const figure = page.locator('#entries-on-disk ~ figure raft-playground').first();
+  await becomes(() => figure.locator('img').evaluate((it) => it.naturalWidth), (width) => width > 0);
+  assert.ok(requests.filter((it) => it.url.endsWith('.svg')).length < 24);
+
+  await figure.getByRole('button', { name: 'Play' }).click();
+  await figure.frameLocator('iframe').getByText('x = 1 was acknowledged at 0.262, and lost').first().waitFor();
+
+  const facts = page.locator('#entries-on-disk ~ ul').first();
+  assert.equal(await facts.locator('a[href="power-cut.html"]').count(), 1);
+  await facts.locator('a[href*="#puzzle/"]').click();
+  await page.getByRole('link', { name: 'Read about this mistake' }).click();
+  await page.waitForURL(/course\/en\/mistakes\.html#entries-on-disk$/);
+  assert.deepEqual([watched.consoleErrors, watched.violations], [[], []]);
 });
 
 const CORE_LESSONS = [

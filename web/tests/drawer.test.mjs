@@ -151,15 +151,18 @@ test('a rule is found, switched off and put back; what became of it is said', as
   const { page } = watched;
   await page.locator('.stage .is-leader').first().waitFor();
   await openTool(page, 'Rules');
-  await page.locator('.drawer', { hasText: '98 rules' }).waitFor();
+  await page.locator('.drawer', { hasText: '99 rules' }).waitFor();
   assert.equal(await page.locator('.rule').count(), 0);
-  // By chapter, by kind, by words.
-  await page.locator('.chapter button', { hasText: '§5.1' }).click();
-  assert.equal(await page.locator('.rule').count(), 4);
-  await page.locator('.chapter button', { hasText: '§5.1' }).click();
-  await page.getByRole('button', { name: 'Can be disabled' }).click();
-  assert.equal(await page.locator('.rule').count(), 47);
-  await page.locator('.seek input').fill('vote');
+  // By mistake, by chapter, by words.
+  assert.equal(await page.locator('.subject-item').count(), 48);
+  const mistake = page.getByRole('button', { name: 'acknowledges entries before persisting them' });
+  await mistake.click();
+  assert.match(await page.getByRole('link', { name: 'Read about this mistake' }).getAttribute('href'), /course\/en\/mistakes\.html#entries-on-disk$/);
+  await mistake.click();
+  await page.locator('.chapter button', { hasText: '§5.4' }).click();
+  assert.equal(await page.locator('.rule').count(), 1);
+  await page.locator('.chapter button', { hasText: '§5.4' }).click();
+  await page.locator('.seek input').fill('duplicate vote');
   await becomes(() => page.locator('.rule').count(), (count) => 0 < count && count < 20);
   const rule = page.getByRole('switch', { name: /persisted before it is granted/ });
   assert.equal(await rule.getAttribute('aria-checked'), 'true');
@@ -174,7 +177,7 @@ test('a rule is found, switched off and put back; what became of it is said', as
   // When a rule decided last is a moment to go to.
   await page.locator('.seek input').fill('');
   await page.getByRole('button', { name: 'Fired', exact: true }).click();
-  await page.locator('.chapter button', { hasText: '§5.2' }).click();
+  await page.getByRole('button', { name: 'wins with half of the voters' }).click();
   await page.keyboard.press(' ');
   const won = page.locator('.rule', { hasText: 'wins-election' }).locator('.link');
   const at = (await won.textContent()).match(/last (\S+) s, S/)[1];

@@ -7,6 +7,7 @@ import { test } from 'node:test';
 import { becomes, DIST, openPage, resize, together } from './support/browser.mjs';
 import { describeHeader } from './support/header.mjs';
 import { faults } from './support/faults.mjs';
+import { CODES } from './support/languages.mjs';
 import { sample } from './support/sample.mjs';
 
 const here = together();
@@ -146,6 +147,20 @@ test('at least 33 of 36 typical queries have their page among the first three re
   assert.ok(queries.length - missed.length >= 33);
 });
 
+test('a mistake is among the first five results for its everyday name', async () => {
+  for (const [language, query, rule] of [
+    ['en', 'fsync', 'entries-on-disk'],
+    ['en', 'duplicate vote', 'counts-vote'],
+    ['en', 'truncate', 'has-entries'],
+    ['ko', '중복 투표', 'one-vote-per-term'],
+    ['ko', 'fsync', 'entries-on-disk'],
+    ['zh', '脑裂', 'reverts-to-follower'],
+  ]) {
+    const found = (await searchFor(language))(query).slice(0, 5).map(({ section }) => section.id);
+    assert.ok(found.includes(`course/${language}/mistakes.html#${rule}`), `${query}: ${found}`);
+  }
+});
+
 test('16 of 20 public questions that the search has not learned have their page first', async (t) => {
   const search = await searchFor('en');
   const questions = rowsOf('questions.tsv');
@@ -227,6 +242,22 @@ test("a general question leads to a lesson's opening, and a specific one to its 
   for (const [query, address] of cases) {
     const [, found] = /([^/]+)$/.exec(search(query)[0].section.id);
     assert.ok(address.includes('#') ? found.startsWith(address) : found === address, `${query}: ${found}`);
+  }
+});
+
+test("a query that is a heading opens that section, and first if it is more than a subject's name", async () => {
+  for (const language of CODES) {
+    const search = await searchFor(language);
+    const sections = JSON.parse(read(`course/${language}/search.json`)).filter(({ id }) => id.startsWith('course/'));
+    assert.ok(sections.length > 200);
+
+    const missed = sections.filter(({ heading }) => {
+      const found = search(heading).map(({ section }) => section.heading.toLowerCase());
+      const isPhrase = /[?？]/.test(heading) || heading.length > 30;
+      return !(isPhrase ? found.slice(0, 1) : found).includes(heading.toLowerCase());
+    });
+    // The index has no word of this one.
+    assert.deepEqual(missed.map(({ heading }) => heading), language === 'en' ? ['Which should I use?'] : []);
   }
 });
 

@@ -1,6 +1,7 @@
 //! Remarks to the user who asked for something.
 
 use scenario::limits::MAX_RECORDS;
+use scenario::typography::capitalized;
 use scenario::{Language, text};
 use sim::{ActionError, ENGINE_VERSION, Refusal, Timeline};
 
@@ -50,13 +51,5 @@ impl RunNotice {
 /// The reason of a refusal as a sentence of its own.
 #[must_use]
 pub fn refusal(refusal: &Refusal, language: Language) -> String {
-    capitalized(scenario::refusal_text(refusal, language))
-}
-
-fn capitalized(mut why: String) -> String {
-    // The capitals of every script are a table of twelve kilobytes, and no language here has others.
-    if let Some(first) = why.get_mut(..1) {
-        first.make_ascii_uppercase();
-    }
-    why
+    capitalized(&scenario::refusal_text(refusal, language))
 }

@@ -76,13 +76,19 @@ pub struct FigureOptions<'a> {
 /// Draws the moment that an embedded store shows.
 #[must_use]
 pub fn responsive_svg(store: &Store, options: FigureOptions) -> String {
+    let (description, layouts) = described_layouts(store, options);
+    framed(store, &description, layouts, options)
+}
+
+/// The moment that an embedded store shows: in words, and in the wide and the narrow layout.
+pub(crate) fn described_layouts(store: &Store, options: FigureOptions) -> (String, [Layout; 2]) {
     let chrome = Chrome::of(store);
     let table = LogTable::of_picture(store, WIDE);
     let run = RunView::with_table(store, table, ScreenSpeed::Paused, Highlight::default());
 
     let wide = layout(store, &chrome, options, WIDE);
     let narrow = layout(store, &chrome, options, NARROW);
-    framed(store, &description(store, &run), [wide, narrow], options)
+    (description(store, &run), [wide, narrow])
 }
 
 /// The height of an embedded store's player, in the taller of its layouts.
@@ -228,8 +234,8 @@ fn body(store: &Store, chrome: &Chrome, options: FigureOptions, width: f64) -> B
 /// The picture for one width.
 pub(crate) struct Layout {
     /// An SVG that is centred in a wider parent and shrinks in a narrower one.
-    svg: String,
-    height: u32,
+    pub(crate) svg: String,
+    pub(crate) height: u32,
     /// The distance of the Play button from the top; none if it is at the bottom.
     button_top: Option<u32>,
 }

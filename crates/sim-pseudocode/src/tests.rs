@@ -139,7 +139,13 @@ fn an_error_that_is_planted_in_a_line_is_caught() {
     let mut tries = BTreeMap::<String, usize>::new();
     let mut caught = BTreeSet::new();
     let mut missed = BTreeSet::new();
-    for step in (0..100).flat_map(|seed| random_steps(Level::Broken, seed)) {
+    let steps = |seed| random_steps(Level::Broken, seed).into_iter().map(move |it| (seed, it));
+    for (seed, step) in (0..1_000).flat_map(steps) {
+        // Only one seed in about fifty reaches the line of a disabled rule.
+        if seed >= 100 && missed.is_subset(&caught) {
+            break;
+        }
+
         let Ok(right) = Listing::of(&step) else { continue };
         for row in right.rows.iter().filter(|row| row.state.is_reached()) {
             let name = LineId { handler: right.handler, id: row.line.id }.to_string();

@@ -73,7 +73,7 @@ pub use playback::messages::{RowReason, RowStep};
 pub use route::{Location, Route, puzzle_fragment};
 pub use run::RunView;
 pub use sim_pseudocode::{Handler, LineState};
-pub use site::{PUZZLES, Section};
+pub use site::{MISTAKES, PUZZLES, Section};
 pub use state::effect::Effect;
 pub use state::figure::{FigureMsg, Progress};
 pub use state::moment::EmbedMoment;

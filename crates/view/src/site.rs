@@ -10,6 +10,9 @@ use scenario::text;
 /// The first word in the address of a puzzle.
 pub const PUZZLES: &str = "puzzle";
 
+/// The name of the page that lists the mistakes, each under the id of its rule.
+pub const MISTAKES: &str = "mistakes";
+
 /// A link of the header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Section {

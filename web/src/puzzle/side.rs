@@ -3,6 +3,7 @@
 use super::progress;
 use crate::panel::listing::{facts, line_class, line_text};
 use crate::ports;
+use crate::site::mistake_link;
 use scenario::text;
 use view::panel::ListingView;
 use view::puzzle::{Address, LEVELS, Phase, PuzzleMsg, PuzzleView};
@@ -147,6 +148,7 @@ impl Side<'_> {
                 <a href={lab} {target}>{ text!(language, "puzzle-lab") }</a>
                 if let (Some(position), false) = (view.position, is_embedded) {
                     <a href={article(LEVELS[position].lesson, language)}>{ text!(language, "puzzle-article") }</a>
+                    { mistake_link(view.rule, language) }
                     if view.phase == Phase::Replay { { next_link(position, language) } }
                 }
                 if view.phase == Phase::Won {

@@ -35,7 +35,7 @@ impl Node {
         if theirs < ours && self.enforces_up_to_date_log(ours, theirs, out) {
             return self.deny_vote(candidate, Fired::LogNotUpToDate { ours, theirs }, out);
         }
-        if let Some(reason) = self.denial_by_disabled_rule(candidate, out) {
+        if let Some(reason) = self.denial_by_disabled_rule(candidate, theirs, out) {
             return self.deny_vote(candidate, reason, out);
         }
 

@@ -177,18 +177,25 @@ impl Node {
         None
     }
 
-    /// None in Raft. With [`Rule::VotesForNonMembers`] disabled, a vote is denied unless both servers are voters in
-    /// this server's configuration.
+    /// None in Raft. With [`Rule::LaterTermWins`] disabled, a shorter log is denied whatever its last term. With
+    /// [`Rule::VotesForNonMembers`] disabled, a vote is denied unless both servers are voters in this server's
+    /// configuration.
     pub(crate) fn denial_by_disabled_rule(
         &self,
         candidate: NodeId,
+        theirs: LogPosition,
         out: &mut impl Out,
     ) -> Option<Fired> {
-        let rule = Rule::VotesForNonMembers;
+        let ours = self.log().last_position();
+        let is_later_but_shorter = theirs.term > ours.term && theirs.index < ours.index;
+        if is_later_but_shorter && self.config.skips_rule(Rule::LaterTermWins, out) {
+            return Some(Fired::SkipsDisabledRule { rule: Rule::LaterTermWins });
+        }
+
         let latest = self.configurations.latest;
         let are_voters = latest.is_voter(candidate) && latest.is_voter(self.id);
-        if !are_voters && self.config.skips_rule(rule, out) {
-            return Some(Fired::SkipsDisabledRule { rule });
+        if !are_voters && self.config.skips_rule(Rule::VotesForNonMembers, out) {
+            return Some(Fired::SkipsDisabledRule { rule: Rule::VotesForNonMembers });
         }
         None
     }

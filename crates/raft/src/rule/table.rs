@@ -413,4 +413,8 @@ rules! {
     /// A leader that told another server to start an election has no lease.
     LeaseEndsWithTransfer = 83 "lease-ends-with-transfer" "thesis §6.4.1"
     "A leader that told another server to start an election no longer has a lease." => Linearizability
+
+    /// A log that ends in a later term gets the vote, even if it is shorter than the voter's.
+    LaterTermWins = 99 "later-term-wins" "§5.4.1"
+    "“If the logs have last entries with different terms, then the log with the later term is more up-to-date.”" => Liveness
 }

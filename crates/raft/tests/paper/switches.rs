@@ -449,6 +449,17 @@ fn votes_for_strangers() {
     }
 }
 
+/// §5.4.1: the length of the logs matters only if they end in the same term.
+#[test]
+fn later_term_wins() {
+    for (last, expected) in [(at(1, 2), (true, false)), (at(2, 2), (true, true))] {
+        let s1 = follower(3).in_term(2).with_log(&[1, 1]);
+        let voted =
+            with_and_without(Rule::LaterTermWins, s1, |s1| grants(s1, vote_request(S2, 3, last)));
+        assert_eq!(voted, expected);
+    }
+}
+
 /// A log before which a snapshot of term 2 comes in, up to index 2.
 fn given_a_snapshot(s1: &mut Server) -> Vec<u64> {
     s1.receive(chunk(S2, 2, at(2, 2), (0, &[], true)));

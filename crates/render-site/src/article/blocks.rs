@@ -51,10 +51,26 @@ pub(crate) enum Kind {
     },
     /// The pseudocode of a handler, without values.
     Listing(sim_pseudocode::Handler),
+    /// The line that a rule is about, beside the wrong one.
+    Contrast(Contrast),
+    /// The figure of the run that breaks without a rule.
+    Counterexample(raft::Rule),
     /// The start of a fold, with its label.
     Fold(Text),
     /// The end of a fold.
     End,
+}
+
+/// A few lines of pseudocode, as they are in Raft and with a mistake.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(crate) struct Contrast {
+    /// The line that opens the block around them.
+    pub(crate) before: Option<&'static str>,
+    pub(crate) right: &'static str,
+    /// The line in its place; none if the mistake is to leave it out.
+    pub(crate) wrong: Option<&'static str>,
+    /// The first line of the block that they open.
+    pub(crate) after: Option<&'static str>,
 }
 
 /// The part of the run that a figure plays, as far as its author has chosen it.

@@ -143,6 +143,13 @@ impl Article {
     }
 }
 
+impl Text {
+    /// Parses Markdown that is in no file, and so has no lines.
+    pub(crate) fn generated(markdown: &str) -> Self {
+        Self(Parser::new(markdown).map(|event| (event.into_static(), 0)).collect())
+    }
+}
+
 /// The front matter with its fences, and the rest. The library would also take two rules in the text for front matter.
 fn split_front_matter(text: &str) -> (&str, &str) {
     let options = Options::ENABLE_YAML_STYLE_METADATA_BLOCKS

@@ -6,4 +6,4 @@ mod markdown;
 mod notes;
 mod source;
 
-pub(crate) use blocks::{Article, Block, Heading, Kind, Span, Text, decoded};
+pub(crate) use blocks::{Article, Block, Contrast, Heading, Kind, Span, Text, decoded};

@@ -1,7 +1,7 @@
 //! The articles of the course, in all languages.
 
-use super::glossary;
 use super::site::page_address;
+use super::{glossary, mistakes};
 use crate::Outcome;
 use crate::article::Article;
 use crate::lesson::Lesson;
@@ -9,8 +9,9 @@ use crate::texts::Texts;
 use scenario::lessons::heading_of;
 use scenario::{Language, lessons};
 use std::path::{Path, PathBuf};
+use view::MISTAKES;
 
-/// The articles without a lesson: one before the lessons, and one after them.
+/// The articles without a lesson: one before the lessons, and one after them, which the mistakes follow.
 pub(super) const OVERVIEW: &str = "how-raft-works";
 const REFERENCE: &str = "raft-on-one-page";
 
@@ -106,6 +107,13 @@ impl Edition {
                 lesson: None,
                 article,
             });
+        }
+        if let Some(mut article) = read_article(&folder.join(file_name(MISTAKES, language)))? {
+            let lesson_title = |name: &str| {
+                entries.iter().find(|it| it.name == name).map(|it| it.article.title.clone())
+            };
+            mistakes::add_to(&mut article, &lesson_title, &texts)?;
+            entries.push(Entry { name: MISTAKES, chapter: chapter.clone(), lesson: None, article });
         }
         entries.push(Entry {
             name: "glossary",

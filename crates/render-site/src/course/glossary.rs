@@ -5,7 +5,7 @@ use crate::Outcome;
 use crate::article::{Article, Block, Heading, Kind, Text};
 use crate::render::term_name;
 use crate::texts::Texts;
-use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
+use pulldown_cmark::HeadingLevel;
 use scenario::{GlossaryTerm, Language};
 
 /// The glossary for readers of the repository. A test writes its Raft terms from the same table.
@@ -42,7 +42,7 @@ pub(super) fn article(texts: &Texts) -> Outcome<Article> {
             text: Text::literal(&name),
         };
         blocks.push(Block { line: 0, kind: Kind::Heading(heading) });
-        blocks.push(Block { line: 0, kind: Kind::Prose(paragraph(definition)) });
+        blocks.push(Block { line: 0, kind: Kind::Prose(Text::generated(definition)) });
     }
 
     if language == Language::ENGLISH {
@@ -59,11 +59,4 @@ fn playground_terms() -> Outcome<impl Iterator<Item = Block>> {
     Ok(blocks.skip_while(
         |block| !matches!(&block.kind, Kind::Heading(heading) if heading.id == "playground-terms"),
     ))
-}
-
-fn paragraph(words: &str) -> Text {
-    let mut text = Text::literal(words);
-    text.0.insert(0, (Event::Start(Tag::Paragraph), 0));
-    text.0.push((Event::End(TagEnd::Paragraph), 0));
-    text
 }

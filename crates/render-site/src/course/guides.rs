@@ -1,8 +1,10 @@
-//! The puzzles, guides and tools that continue the subject of an article.
+//! The mistakes, puzzles, guides and tools that continue the subject of an article.
 
+use super::mistakes;
 use super::site::HOME;
 use crate::texts::Texts;
 use maud::{Markup, html};
+use view::MISTAKES;
 use view::puzzle::{Address, LEVELS};
 
 /// The key of each link's text, its address, and the articles that have it.
@@ -23,7 +25,16 @@ const GUIDES: [(&str, &str, &[&str]); 4] = [
 
 pub(super) fn link(article: &str, texts: &Texts) -> Markup {
     let guide = GUIDES.iter().find(|(.., articles)| articles.contains(&article));
+    let rules = mistakes::of_lesson(article);
     html! {
+        @if !rules.is_empty() {
+            p.guide { (texts.get("guide-mistakes")) }
+            ul {
+                @for &rule in rules {
+                    li { a href={ (MISTAKES) ".html#" (rule.id()) } { (mistakes::title(rule, texts.language)) } }
+                }
+            }
+        }
         @for level in LEVELS.iter().filter(|level| level.lesson == article) {
             p.guide {
                 a href={ (HOME) "#" (Address::new(level.name, &[]).to_string()) } {

@@ -6,6 +6,7 @@ mod guides;
 mod header;
 mod index;
 mod manual;
+mod mistakes;
 mod pages;
 mod preview;
 mod search;
@@ -14,11 +15,13 @@ mod site;
 mod translations;
 
 use crate::Outcome;
+use crate::article::Kind;
 use crate::files::{checked_scenario, read_text, write};
-use catalog::Catalog;
+use crate::render::counterexample;
+use catalog::{Catalog, Entry};
 use manual::{Guide, Manual};
 use pages::Pages;
-use scenario::lessons;
+use scenario::{Language, lessons};
 use site::Site;
 use std::path::Path;
 use std::thread;
@@ -101,6 +104,7 @@ fn write_edition(folder: &Path, pages: &Pages<'_>, only: Option<&str>) -> Outcom
         if only.is_some_and(|name| name != entry.name) {
             continue;
         }
+        write_pictures(folder, entry, language)?;
         match pages.article(position) {
             Ok(page) => {
                 write(folder, &site::page_path(language, Some(entry.name)), page.as_bytes())?
@@ -109,4 +113,16 @@ fn write_edition(folder: &Path, pages: &Pages<'_>, only: Option<&str>) -> Outcom
         }
     }
     if errors.is_empty() { Ok(()) } else { Err(errors.join("\n")) }
+}
+
+/// Writes the pictures that an article does not have inline.
+fn write_pictures(folder: &Path, entry: &Entry, language: Language) -> Outcome {
+    let home = site::page_address(language, None);
+    for block in &entry.article.blocks {
+        let Kind::Counterexample(rule) = block.kind else { continue };
+        for (path, svg) in counterexample::files(rule, language)? {
+            write(folder, &format!("{home}{path}"), svg.as_bytes())?;
+        }
+    }
+    Ok(())
 }

@@ -2,11 +2,14 @@
 
 use super::catalog::Edition;
 use super::manual::Manual;
+use super::mistakes;
 use super::site::page_path;
 use crate::article::{Article, Kind, Text};
 use pulldown_cmark::{Event, TagEnd};
+use raft::Rule;
+use scenario::Language;
 use serde_json::{Value, json};
-use view::Section;
+use view::{MISTAKES, Section};
 
 /// The sections of an edition, and those of the manual, which is English in all.
 pub(super) fn index(edition: &Edition, manual: &Manual) -> String {
@@ -16,7 +19,11 @@ pub(super) fn index(edition: &Edition, manual: &Manual) -> String {
         let address = page_path(language, Some(entry.name));
         let lesson = entry.lesson.as_ref().map(|(_, lesson)| lesson.scenario.title.read(language));
         let page = json!({ "area": Section::Learn.label(language), "alias": lesson });
-        all.extend(sections(&entry.article, &address, &page));
+        let mut parts = sections(&entry.article, &address, &page);
+        if entry.name == MISTAKES {
+            separate_mistakes(&mut parts, language);
+        }
+        all.extend(parts);
     }
 
     for guide in manual.guides() {
@@ -24,6 +31,20 @@ pub(super) fn index(edition: &Edition, manual: &Manual) -> String {
         all.extend(sections(&guide.article, &guide.path(), &page));
     }
     Value::from(all).to_string()
+}
+
+/// Makes each mistake a result of its own, because one word can name several.
+fn separate_mistakes(sections: &mut Vec<Value>, language: Language) {
+    // The heading of a subject has no text to find.
+    sections.retain(|section| section["text"] != "");
+
+    for section in sections {
+        let anchor = section["id"].as_str().and_then(|id| id.rsplit('#').next());
+        if let Some(rule) = anchor.and_then(Rule::from_id) {
+            section["standsAlone"] = true.into();
+            section["keywords"] = mistakes::keywords(rule, language).into();
+        }
+    }
 }
 
 /// The opening of an article and the text below each heading, each with the fields of its page.
@@ -46,7 +67,13 @@ fn sections(article: &Article, address: &str, page: &Value) -> Vec<Value> {
                     *all += &words(text);
                 }
             }
-            Kind::Anchor(_) | Kind::Listing(_) | Kind::Question(_) | Kind::Fold(_) | Kind::End => {}
+            Kind::Anchor(_)
+            | Kind::Contrast(_)
+            | Kind::Counterexample(_)
+            | Kind::Listing(_)
+            | Kind::Question(_)
+            | Kind::Fold(_)
+            | Kind::End => {}
         }
     }
 

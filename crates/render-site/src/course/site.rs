@@ -139,7 +139,7 @@ mod tests {
 
         let site = Site::new(PAGE.to_owned(), Some("https://a.example/r&d")).unwrap();
         let sitemap = site.sitemap(&Catalog::read().unwrap().addresses()).unwrap();
-        let pages = Language::ALL.len() * (scenario::lessons::ALL.len() + 4) + 1;
+        let pages = Language::ALL.len() * (scenario::lessons::ALL.len() + 5) + 1;
         assert_eq!(sitemap.matches("<loc>https://a.example/r&amp;d/").count(), pages);
         let image = "content=\"https://a.example/r&amp;d/course/previews/playground.png\"";
         assert!(site.playground().unwrap().contains(image));

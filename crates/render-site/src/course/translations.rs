@@ -40,7 +40,12 @@ fn outline(article: &Article) -> Vec<(String, usize)> {
             }
             Kind::Plot { file, caption } => format!("plot {file} with {}", shape(caption)),
             Kind::Fold(_) => "a fold".to_owned(),
-            kind @ (Kind::Anchor(_) | Kind::Listing(_) | Kind::Question(_) | Kind::End) => {
+            kind @ (Kind::Anchor(_)
+            | Kind::Contrast(_)
+            | Kind::Counterexample(_)
+            | Kind::Listing(_)
+            | Kind::Question(_)
+            | Kind::End) => {
                 format!("{kind:?}")
             }
         };

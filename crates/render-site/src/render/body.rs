@@ -3,7 +3,7 @@
 use super::context::Context;
 use super::links::markup;
 use super::prose::{answer, with_servers};
-use super::{code, figure, plot, runs, sources, terms};
+use super::{code, counterexample, figure, plot, runs, sources, terms};
 use crate::Outcome;
 use crate::article::{Block, Heading, Kind, Span, Text};
 use crate::lesson::Lesson;
@@ -85,6 +85,8 @@ impl Renderer<'_> {
                 plot::figure(file, self.caption(caption)?, context).map_err(located)
             }
             Kind::Listing(handler) => Ok(code::listing(*handler)),
+            Kind::Contrast(contrast) => Ok(code::contrast(contrast, context.texts)),
+            Kind::Counterexample(rule) => counterexample::figure(*rule, context).map_err(located),
             Kind::Fold(label) => {
                 let label = markup(label, context)?.0;
                 Ok(PreEscaped(format!("<details class=\"fold\"><summary>{label}</summary>")))

@@ -1,5 +1,7 @@
-//! Code blocks: the name of a file, and the pseudocode of a handler.
+//! Code blocks: the name of a file, the pseudocode of a handler, and a right line beside a wrong one.
 
+use crate::article::Contrast;
+use crate::texts::Texts;
 use maud::{Markup, html};
 use sim::Settings;
 use sim_pseudocode::{Handler, Row};
@@ -17,4 +19,28 @@ pub(super) fn listing(handler: Handler) -> Markup {
         text += &format!("{}{}\n", "  ".repeat(usize::from(line.depth) + 1), line.text);
     }
     html! { pre lang="en" translate="no" { code { (text) } } }
+}
+
+/// The right lines beside the wrong ones. A line that the mistake leaves out is struck out.
+pub(super) fn contrast(contrast: &Contrast, texts: &Texts) -> Markup {
+    let Contrast { before, right, wrong, after } = *contrast;
+    let wrong = match wrong {
+        Some(line) => html! { b { (line) } },
+        None => html! { del { (right) } },
+    };
+
+    html! {
+        div.contrast {
+            @for (side, line) in [("right", html! { b { (right) } }), ("wrong", wrong)] {
+                div class=(side) {
+                    p { (texts.get(&format!("line-{side}"))) }
+                    pre lang="en" translate="no" {
+                        @if let Some(before) = before { (before) "\n  " }
+                        (line)
+                        @if let Some(after) = after { "\n  " @if before.is_some() { "  " } (after) }
+                    }
+                }
+            }
+        }
+    }
 }

@@ -11,6 +11,7 @@ use maud::{Markup, PreEscaped, html};
 use pulldown_cmark::{Alignment, CodeBlockKind, Event, LinkType, Tag, TagEnd};
 use scenario::Language;
 use view::panel::Chrome;
+use view::puzzle::Address;
 
 /// The start of a link to an address in the playground.
 const PLAYGROUND: &str = "playground:";
@@ -112,6 +113,9 @@ fn check_address(fragment: &str) -> Outcome {
     let mut exercises =
         view::user_code::LESSONS.into_iter().filter_map(view::user_code::exercise_after);
     if exercises.any(|address| address.strip_prefix('#') == Some(fragment)) {
+        return Ok(());
+    }
+    if Address::parse(fragment).is_some_and(|puzzle| puzzle.text(Language::ENGLISH).is_ok()) {
         return Ok(());
     }
     match Chrome::of(&lesson::open(fragment, Language::ENGLISH)).notice {

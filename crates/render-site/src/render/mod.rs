@@ -4,6 +4,7 @@ mod body;
 mod clip;
 mod code;
 mod context;
+pub(crate) mod counterexample;
 pub(crate) mod document;
 mod example;
 mod figure;

@@ -3,6 +3,17 @@
 use super::Language;
 use alloc::string::String;
 
+/// A text with a capital first letter.
+#[must_use]
+pub fn capitalized(text: &str) -> String {
+    let mut text = String::from(text);
+    // The capitals of every script are a table of twelve kilobytes, and no language here has others.
+    if let Some(first) = text.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    text
+}
+
 /// The full-width marks that never start a line.
 const CLOSING: &str = "，。、；：？！）》」』】";
 /// The full-width marks that never end a line.

@@ -10,57 +10,133 @@ macro_rules! runs {
     };
 }
 
-/// By the rule's name.
-const RUNS: &[(&str, &str)] = runs![
-    "rules":
-    "acknowledges",
-    "both-majorities",
-    "changes-after-own-commit",
-    "commits",
-    "compacted-matches",
-    "confirms-leadership",
-    "conflict-deleted",
-    "consistency-check",
-    "counts-acknowledgement",
-    "counts-itself",
-    "counts-round",
-    "counts-vote",
-    "current-term-only",
-    "drops-log",
-    "entries-on-disk",
-    "grants-vote",
-    "has-entries",
-    "has-snapshot",
-    "keeps-suffix",
-    "keeps-vote",
-    "learns-commit",
-    "lease-allows-for-drift",
-    "lease-ends-with-transfer",
-    "leaves-itself-out",
-    "lost-its-identity",
-    "newer-term",
-    "one-change-at-a-time",
-    "one-vote-per-term",
-    "pre-vote-is-no-vote",
-    "reads-after-own-commit",
-    "refusal-keeps-timer",
-    "refusal-matches-nothing",
-    "removed-leader-steps-down",
-    "repeats-response",
-    "reverts-to-follower",
-    "rolls-back-configuration",
-    "snapshot-holds-sessions",
-    "snapshot-when-behind",
-    "stale-request",
-    "stale-response",
-    "stands-though-removed",
-    "steps-back",
-    "unknown-session",
-    "up-to-date-log",
-    "vote-on-disk",
-    "votes-for-strangers",
-    "wins-election",
+/// The mistakes in one part of Raft. Each is a rule that is off.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Subject {
+    /// The name in addresses.
+    pub id: &'static str,
+    /// The name of each rule, with the run that breaks without it.
+    runs: &'static [(&'static str, &'static str)],
+}
+
+/// Every rule that can be off, in the order in which lists show them.
+pub static SUBJECTS: [Subject; 9] = [
+    Subject {
+        id: "terms",
+        runs: runs![
+            "rules":
+            "newer-term",
+            "reverts-to-follower",
+            "stale-request",
+            "stale-response",
+        ],
+    },
+    Subject {
+        id: "elections",
+        runs: runs![
+            "rules":
+            "one-vote-per-term",
+            "keeps-vote",
+            "counts-vote",
+            "wins-election",
+            "pre-vote-is-no-vote",
+            "up-to-date-log",
+            "grants-vote",
+            "later-term-wins",
+            "refusal-keeps-timer",
+        ],
+    },
+    Subject {
+        id: "replication",
+        runs: runs![
+            "rules":
+            "consistency-check",
+            "conflict-deleted",
+            "has-entries",
+            "acknowledges",
+            "refusal-matches-nothing",
+            "steps-back",
+            "counts-acknowledgement",
+        ],
+    },
+    Subject {
+        id: "commitment",
+        runs: runs![
+            "rules":
+            "current-term-only",
+            "commits",
+            "learns-commit",
+        ],
+    },
+    Subject {
+        id: "persistence",
+        runs: runs![
+            "rules":
+            "entries-on-disk",
+            "vote-on-disk",
+            "counts-itself",
+            "lost-its-identity",
+        ],
+    },
+    Subject {
+        id: "snapshots",
+        runs: runs![
+            "rules":
+            "keeps-suffix",
+            "drops-log",
+            "has-snapshot",
+            "compacted-matches",
+            "snapshot-when-behind",
+        ],
+    },
+    Subject {
+        id: "membership",
+        runs: runs![
+            "rules":
+            "one-change-at-a-time",
+            "changes-after-own-commit",
+            "both-majorities",
+            "rolls-back-configuration",
+            "leaves-itself-out",
+            "removed-leader-steps-down",
+            "stands-though-removed",
+            "votes-for-strangers",
+        ],
+    },
+    Subject {
+        id: "reads",
+        runs: runs![
+            "rules":
+            "confirms-leadership",
+            "reads-after-own-commit",
+            "counts-round",
+            "lease-allows-for-drift",
+            "lease-ends-with-transfer",
+        ],
+    },
+    Subject {
+        id: "sessions",
+        runs: runs![
+            "rules":
+            "repeats-response",
+            "unknown-session",
+            "snapshot-holds-sessions",
+        ],
+    },
 ];
+
+impl Subject {
+    /// The heading.
+    #[must_use]
+    pub fn name(&self, language: Language) -> &'static str {
+        language.part(crate::rows!("subject"), self.id, 0)
+    }
+
+    /// The rules.
+    pub fn rules(&self) -> impl Iterator<Item = Rule> {
+        self.runs.iter().filter_map(|(id, _)| Rule::from_id(id))
+    }
+}
 
 /// Runs with partial connectivity, by name. Their results depend on the mechanisms of the thesis
 /// that are on.
@@ -109,7 +185,8 @@ pub fn named(name: &str) -> Option<&'static str> {
 /// The text of the run that breaks without this rule.
 #[must_use]
 pub fn run_without(rule: Rule) -> Option<&'static str> {
-    RUNS.iter().find(|(id, _)| *id == rule.id()).map(|(_, text)| *text)
+    let mut runs = SUBJECTS.iter().flat_map(|subject| subject.runs);
+    runs.find(|(id, _)| *id == rule.id()).map(|(_, text)| *text)
 }
 
 /// The title of one of these runs, without reading the rest of it: a list is drawn in every frame.

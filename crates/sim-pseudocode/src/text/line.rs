@@ -16,7 +16,7 @@ pub struct Line {
     pub rule: Rule,
     /// True if it is struck out while that rule is disabled.
     pub can_be_disabled: bool,
-    /// True if it is shown only while that rule is disabled, in place of the line above.
+    /// True if it is shown only while that rule is disabled, in place of the line above if that is struck out.
     pub is_replacement: bool,
     /// True if it is shown only when its condition holds.
     pub(crate) is_rare: bool,

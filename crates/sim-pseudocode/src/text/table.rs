@@ -98,6 +98,7 @@ pub(super) const REQUEST_VOTE: &[Item] = &[
     Own(Line::new("older", "if lastLogTerm < log.lastTerm: deny", Rule::LogNotUpToDate).switch()),
     Own(Line::new("older-off", "if lastLogTerm < log.lastTerm and lastLogIndex < log.lastIndex: deny", Rule::LogNotUpToDate).replacement()),
     Own(Line::new("shorter", "if lastLogTerm = log.lastTerm and lastLogIndex < log.lastIndex: deny", Rule::GrantsVote).switch()),
+    Own(Line::new("later-off", "if lastLogTerm > log.lastTerm and lastLogIndex < log.lastIndex: deny", Rule::LaterTermWins).replacement()),
     Own(Line::new("yield", "if role ≠ follower: become follower; matched ← 0", Rule::GrantsVote).rare()),
     Own(Line::new("vote", "votedFor ← sender; reset election timer", Rule::GrantsVote)),
     Own(Line::new("grant", "once on disk: grant the vote", Rule::VoteOnDisk).switch()),

@@ -139,15 +139,21 @@ impl Walk<'_> {
         } else {
             self.reply_if("older", is_older, denial)?;
         }
-        if struck.contains(Rule::GrantsVote) {
-            return Flow::Continue(());
+
+        if !struck.contains(Rule::GrantsVote) {
+            self.mark(ours.index);
+            self.mark_on(candidate, theirs.index, theirs.index);
+            let has_same_term = self.compare(terms[0], terms[1]).is_eq();
+            let is_shorter = self.compare(indexes[0], indexes[1]).is_lt();
+            self.reply_if("shorter", has_same_term && is_shorter, denial)?;
         }
 
-        self.mark(ours.index);
-        self.mark_on(candidate, theirs.index, theirs.index);
-        let has_same_term = self.compare(terms[0], terms[1]).is_eq();
-        let is_shorter = self.compare(indexes[0], indexes[1]).is_lt();
-        self.reply_if("shorter", has_same_term && is_shorter, denial)
+        if struck.contains(Rule::LaterTermWins) {
+            let is_later = self.compare(terms[0], terms[1]).is_gt();
+            let is_shorter = self.compare(indexes[0], indexes[1]).is_lt();
+            self.reply_if("later-off", is_later && is_shorter, denial)?;
+        }
+        Flow::Continue(())
     }
 
     pub(super) fn vote_reply(&mut self, reply: &Message, is_granted: bool) -> Flow {

@@ -74,6 +74,7 @@ impl Theme {
             | "consistency-check"
             | "conflict-deleted"
             | "counts-acknowledgement"
+            | "later-term-wins"
             | "refusal-keeps-timer" => Self::Log,
             "compacted-matches"
             | "drops-log"

@@ -13,7 +13,7 @@ use crate::panel::listing::ListingView;
 use crate::panel::logs::table::LogTable;
 use crate::run::RunView;
 use crate::tools::algorithm::view::{Highlight, with_values, without_values};
-use raft::NodeId;
+use raft::{NodeId, Rule};
 use scenario::typography::join;
 use scenario::{Game, Language, MAX_MOVES, Obstacle, Text, rows, text};
 use sim_pseudocode::{Handler, LineState, Row};
@@ -36,6 +36,8 @@ pub struct PuzzleView {
     pub phase: Phase,
     /// The position of a built-in level.
     pub position: Option<usize>,
+    /// The rule that the level disables.
+    pub rule: Rule,
     /// The goal, or the result.
     pub heading: String,
     /// The set-up, or the reason for the result.
@@ -98,6 +100,7 @@ impl PuzzleView {
         Self {
             phase,
             position: LEVELS.iter().position(|level| level.name == session.level),
+            rule: game.level.rule,
             heading,
             text,
             violation: if phase == Phase::Won { violation(game, language) } else { None },

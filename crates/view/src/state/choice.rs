@@ -249,16 +249,13 @@ pub enum RuleFilter {
     /// All.
     #[default]
     All,
-    /// The rules that can be off.
-    CanBeOff,
     /// The rules that fired.
     Fired,
 }
 
 impl RuleFilter {
     /// All of them, and their names among the sentences.
-    pub const ALL: [(Self, &'static str); 3] =
-        [(Self::All, "all"), (Self::CanBeOff, "can-be-off"), (Self::Fired, "fired")];
+    pub const ALL: [(Self, &'static str); 2] = [(Self::All, "all"), (Self::Fired, "fired")];
 }
 
 #[cfg(test)]

@@ -73,7 +73,7 @@ pub use scenario::view::{ErrorView, ScenarioView, State, VerdictView};
 pub use settings::network::{
     LinkCell, LinkSettingView, LinkSettingsView, NetworkView, RandomFaultsView,
 };
-pub use settings::rules::{ChapterView, RuleRow, RulesView, Runs};
+pub use settings::rules::{ChapterView, MistakeView, RuleRow, RulesView, Runs, SubjectView};
 pub use settings::sites::{LAYOUTS, SiteInput, SitesView};
 pub use settings::state::{SettingsMsg, SiteField, SitesMsg};
 pub use settings::view::{GroupView, RowView, SettingsView};

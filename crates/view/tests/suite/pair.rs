@@ -174,12 +174,8 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
         else {
             panic!()
         };
-        rules
-            .chapters
-            .into_iter()
-            .flat_map(|chapter| chapter.rules)
-            .find(|row| row.rule == rule)
-            .unwrap()
+        let mut mistakes = rules.subjects.into_iter().flat_map(|subject| subject.mistakes);
+        mistakes.find(|mistake| mistake.rule == rule).unwrap().row.unwrap()
     };
     let (setting_of_rules, off) = row(&store).switch.unwrap();
     tell(&mut store, [Msg::Compare(CompareMsg::Choose(Change::Setting(setting_of_rules, off)))]);
@@ -358,8 +354,8 @@ fn comparing_one_struck_rule_leaves_the_times_of_the_others() {
         else {
             panic!()
         };
-        let mut rows = rules.chapters.iter().flat_map(|chapter| &chapter.rules);
-        rows.find(|row| row.rule == Rule::Commits).unwrap().change.unwrap()
+        let mut mistakes = rules.subjects.into_iter().flat_map(|subject| subject.mistakes);
+        mistakes.find(|it| it.rule == Rule::Commits).unwrap().row.unwrap().change.unwrap()
     });
 
     assert_eq!(pair(&store).names.subject, "commits");

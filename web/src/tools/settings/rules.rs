@@ -1,17 +1,18 @@
-//! The rules tool: the rules by chapter. Each that can be off has a switch, and a run that breaks
-//! without it.
+//! The rules tool: the mistakes by subject, each with its switch and its run, and then the other rules by chapter.
 
 use super::switch::switch;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
 use crate::panel::term_class;
+use crate::site::mistake_link;
 use crate::tools::compare::panel::{choosing, compare_button};
-use scenario::typography::colon;
 use scenario::{rows, text};
 use view::choice::RuleFilter;
 use view::msg::Msg;
 use view::sources::cited;
-use view::tools::{ChapterView, FindMsg, RuleRow, RulesView, Runs, SettingsMsg};
+use view::tools::{
+    ChapterView, FindMsg, MistakeView, RuleRow, RulesView, Runs, SettingsMsg, SubjectView,
+};
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -59,12 +60,19 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
                     }) }
                     </dl>
                 }
+                if !view.subjects.is_empty() {
+                    <p class="rules-group">{ text!(language, "rules-mistakes") }</p>
+                }
+                { for view.subjects.iter().map(|it| subject(it, language, dispatch)) }
+                if !view.chapters.is_empty() {
+                    <p class="rules-group">{ text!(language, "rules-others") }</p>
+                }
                 { for view.chapters.iter().map(|it| chapter(it, language, dispatch)) }
                 { for view.runs.iter().map(|it| runs(it, dispatch)) }
                 <p>
                     <a class="write-it" href="#own">{ text!(language, "user-server-rules") }</a>
                 </p>
-                if view.chapters.is_empty() && explained.is_empty() {
+                if view.subjects.is_empty() && view.chapters.is_empty() && explained.is_empty() {
                     <p class="hint">{ text!(language, "rules-none") }</p>
                 }
             </div>
@@ -105,9 +113,36 @@ fn reset_settings(
     on_click(dispatch, Msg::Settings(SettingsMsg::Set(setting, none)))
 }
 
+fn subject(view: &SubjectView, language: Language, dispatch: &Dispatch) -> Html {
+    html! {
+        <section class="subject" key={view.name}>
+            <h3>{ view.name }</h3>
+            { for view.mistakes.iter().map(|it| mistake(it, language, dispatch)) }
+        </section>
+    }
+}
+
+fn mistake(view: &MistakeView, language: Language, dispatch: &Dispatch) -> Html {
+    let id = view.rule.id();
+    let fold = on_click(dispatch, Msg::Settings(SettingsMsg::ToggleRules(id)));
+    let is_off = view.row.as_ref().is_some_and(|row| row.is_off);
+    html! {
+        <div class="subject-item" key={id}>
+            <button
+                class={classes!("plain", is_off.then_some("is-modified"))}
+                aria-expanded={view.row.is_some().to_string()}
+                onclick={fold}
+            >
+                { view.behaviour }
+            </button>
+            { for view.row.iter().map(|it| rule(it, language, dispatch)) }
+        </div>
+    }
+}
+
 fn chapter(view: &ChapterView, language: Language, dispatch: &Dispatch) -> Html {
     let section = view.section;
-    let fold = on_click(dispatch, Msg::Settings(SettingsMsg::ToggleChapter(section)));
+    let fold = on_click(dispatch, Msg::Settings(SettingsMsg::ToggleRules(section)));
     html! {
         <section class="chapter" key={section}>
             <h3>
@@ -153,13 +188,6 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
             </div>
             if has_user_code && !row.protection.is_empty() { <p>{ row.protection }</p> }
             if let Some(open) = &row.draft { { choosing(open, language, dispatch) } }
-            if !row.behaviour_when_off.is_empty() {
-                <p class={row.is_off.then_some("is-modified")}>
-                    { text!(language, "is-off") }
-                    { colon(language) }
-                    { row.behaviour_when_off }
-                </p>
-            }
             <p
                 class="hint"
             >
@@ -184,6 +212,7 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
                         { text!(language, "find-run") }
                     </button>
                 }
+                { mistake_link(rule, language) }
             }
         </div>
     }

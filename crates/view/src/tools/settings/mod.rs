@@ -58,7 +58,7 @@ impl Handler for Settings {
                     RuleList { query: rule.id().to_owned(), ..RuleList::default() };
                 store.drawer.tool = Some(Tool::Rules);
             }
-            SettingsMsg::ToggleChapter(chapter) => store.settings.rules.toggle(chapter),
+            SettingsMsg::ToggleRules(name) => store.settings.rules.toggle(name),
             SettingsMsg::RunWithout(rule) => {
                 update::show_run(store, scenario::corpus::run_without(rule))
             }

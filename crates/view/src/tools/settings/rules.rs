@@ -1,4 +1,4 @@
-//! The rules tool: the rules by chapter, their counts in this run, and those that can be off.
+//! The rules tool: the mistakes by subject, the other rules by chapter, and their counts in this run.
 
 use crate::panel::clock;
 use crate::state::choice::RuleFilter;
@@ -18,7 +18,9 @@ pub struct RulesView {
     pub filter: RuleFilter,
     /// Words that each of them has.
     pub query: String,
-    /// The listed chapters.
+    /// The listed rules that can be off.
+    pub subjects: Vec<SubjectView>,
+    /// The other listed rules.
     pub chapters: Vec<ChapterView>,
     /// Runs with partial connectivity, by name and title.
     pub runs: Vec<Runs>,
@@ -26,7 +28,27 @@ pub struct RulesView {
     pub off: Option<(String, &'static Setting, SettingValue)>,
 }
 
-/// The rules of a chapter.
+/// The mistakes in one part of Raft.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SubjectView {
+    /// The heading.
+    pub name: &'static str,
+    /// The listed mistakes.
+    pub mistakes: Vec<MistakeView>,
+}
+
+/// A rule that can be off, by what a server then does.
+#[derive(Clone, Debug, PartialEq)]
+pub struct MistakeView {
+    /// The rule.
+    pub rule: Rule,
+    /// `acknowledges entries before persisting them`.
+    pub behaviour: &'static str,
+    /// The rule with its switch; none while it is on and folded.
+    pub row: Option<RuleRow>,
+}
+
+/// The rules of a chapter that cannot be off.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ChapterView {
     /// `§5.2`, `thesis §4.1`.
@@ -48,8 +70,6 @@ pub struct RuleRow {
     pub rule: Rule,
     /// A short name of the protection that it gives, if it can be off.
     pub protection: &'static str,
-    /// The behaviour of servers while it is off; empty if it cannot be.
-    pub behaviour_when_off: &'static str,
     /// The number of times it fired: `fired ×3`, `not fired yet`, `disregarded ×2`.
     pub fired: String,
     /// The record in which it last fired, with its time, server and term.
@@ -79,7 +99,7 @@ impl RulesView {
         let off = store.timeline().world().settings().raft.off;
         let of_raft = || Rule::ALL.iter().copied().filter(|rule| rule.section().contains('§'));
         let mut chapters: Vec<ChapterView> = Vec::new();
-        for rule in of_raft().filter(|rule| is_listed(store, *rule)) {
+        for rule in of_raft().filter(|rule| !rule.can_be_off() && is_listed(store, *rule)) {
             let section = chapter_of(rule);
             let at = chapters.iter().position(|chapter| chapter.section == section);
             let at = at.unwrap_or_else(|| {
@@ -87,7 +107,7 @@ impl RulesView {
                 chapters.len() - 1
             });
             let Some(chapter) = chapters.get_mut(at) else { continue };
-            if chapter.is_open || off.contains(rule) {
+            if chapter.is_open {
                 chapter.rules.push(row(store, rule, off));
             }
         }
@@ -102,6 +122,7 @@ impl RulesView {
             ),
             filter: list.filter,
             query: list.query.clone(),
+            subjects: subjects(store, off),
             chapters,
             runs: runs(store),
             off: if count > 0 {
@@ -112,6 +133,26 @@ impl RulesView {
             },
         }
     }
+}
+
+/// The subjects that have a listed mistake.
+fn subjects(store: &Store, off: RuleSet) -> Vec<SubjectView> {
+    let language = store.language;
+    let mut subjects = Vec::new();
+    for subject in &corpus::SUBJECTS {
+        let mut mistakes = Vec::new();
+        for rule in subject.rules().filter(|rule| is_listed(store, *rule)) {
+            let is_open = store.settings.rules.is_open(rule.id()) || off.contains(rule);
+            let row = if is_open { Some(row(store, rule, off)) } else { None };
+            let behaviour = language.part(rows!("off"), rule.id(), 0);
+            mistakes.push(MistakeView { rule, behaviour, row });
+        }
+
+        if !mistakes.is_empty() {
+            subjects.push(SubjectView { name: subject.name(language), mistakes });
+        }
+    }
+    subjects
 }
 
 /// The words that are sought by one of their forms, or by its beginning.
@@ -135,7 +176,7 @@ pub type Runs = (&'static str, &'static str, Vec<(&'static str, &'static str)>);
 fn runs(store: &Store) -> Vec<Runs> {
     let list = &store.settings.rules;
     let language = store.language;
-    if list.filter != RuleFilter::All || !list.query.trim().is_empty() {
+    if list.filter != RuleFilter::All || list.has_query() {
         return Vec::new();
     }
     let titles = |runs: &[(&'static str, &'static str)]| {
@@ -162,10 +203,9 @@ fn is_listed(store: &Store, rule: Rule) -> bool {
     let RuleCount { count, skipped: missed, .. } = store.timeline().world().rule_count(rule);
     let is_kind = match list.filter {
         RuleFilter::All => true,
-        RuleFilter::CanBeOff => rule.can_be_off(),
         RuleFilter::Fired => 0 < count + missed,
     };
-    if !is_kind || list.query.trim().is_empty() {
+    if !is_kind || !list.has_query() {
         return is_kind;
     }
     let describe = |kind| store.language.find(kind, rule.id(), "").unwrap_or_default();
@@ -196,7 +236,8 @@ fn chapter(store: &Store, section: &'static str) -> ChapterView {
     let list = &store.settings.rules;
     let language = store.language;
     let world = store.timeline().world();
-    let rules = Rule::ALL.iter().copied().filter(|rule| chapter_of(*rule) == section);
+    let rules =
+        Rule::ALL.iter().copied().filter(|rule| !rule.can_be_off() && chapter_of(*rule) == section);
     let fired: u32 = rules.clone().map(|rule| world.fired(rule)).sum();
     ChapterView {
         section,
@@ -250,11 +291,6 @@ fn row(store: &Store, rule: Rule, off: RuleSet) -> RuleRow {
     RuleRow {
         rule,
         protection: protection_name(language, rule),
-        behaviour_when_off: if rule.can_be_off() {
-            language.part(rows!("off"), rule.id(), 0)
-        } else {
-            ""
-        },
         fired,
         last,
         property: protection(rule, language),
@@ -326,6 +362,24 @@ mod tests {
         }
         assert_eq!(chapter_of(Rule::OldTermNotCounted), "§5.4");
         assert!(order("§8") < order("thesis §3.8") && order("thesis §9.6") < order("thesis §10.2"));
+    }
+
+    #[test]
+    fn each_rule_is_listed_once_and_as_a_mistake_if_it_can_be_off() {
+        let mut store = Store::open("", "", Language::ENGLISH, Theme::System);
+        // Every section has this sign, and a search unfolds what it finds.
+        store.settings.rules.query = "§".to_owned();
+        let view = RulesView::of(&store);
+
+        let mistakes = view.subjects.iter().flat_map(|it| &it.mistakes);
+        let mut listed: Vec<_> = mistakes.map(|it| (it.row.as_ref().unwrap().rule, true)).collect();
+        listed.extend(view.chapters.iter().flat_map(|it| &it.rules).map(|it| (it.rule, false)));
+        listed.sort();
+
+        let of_raft = Rule::ALL.iter().filter(|rule| **rule != Rule::SkipsDisabledRule);
+        let mut expected: Vec<_> = of_raft.map(|rule| (*rule, rule.can_be_off())).collect();
+        expected.sort();
+        assert_eq!(listed, expected);
     }
 
     #[test]

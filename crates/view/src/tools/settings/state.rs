@@ -56,29 +56,29 @@ pub(crate) struct RuleList {
     pub(crate) filter: RuleFilter,
     /// Words that each of them has.
     pub(crate) query: String,
-    /// The chapters that the user unfolded in the whole list.
+    /// The mistakes and the chapters that the user unfolded in the whole list.
     pub(crate) unfolded: Vec<&'static str>,
-    /// The chapters that the user folded while something is sought; the others are open.
+    /// Those that the user folded while something is sought; the others are open.
     pub(crate) folded: Vec<&'static str>,
 }
 
 impl RuleList {
-    fn is_filtered(&self) -> bool {
-        self.filter == RuleFilter::CanBeOff || !self.query.trim().is_empty()
+    pub(crate) fn has_query(&self) -> bool {
+        !self.query.trim().is_empty()
     }
 
-    /// True if the rules of this chapter are shown.
-    pub(crate) fn is_open(&self, chapter: &str) -> bool {
-        let is_in = |list: &[&str]| list.contains(&chapter);
-        if self.is_filtered() { !is_in(&self.folded) } else { is_in(&self.unfolded) }
+    /// True if the mistake with this rule's id, or the chapter with this section, is unfolded.
+    pub(crate) fn is_open(&self, name: &str) -> bool {
+        let is_in = |list: &[&str]| list.contains(&name);
+        if self.has_query() { !is_in(&self.folded) } else { is_in(&self.unfolded) }
     }
 
-    /// Folds an open chapter, and unfolds another.
-    pub(crate) fn toggle(&mut self, chapter: &'static str) {
-        let turned = if self.is_filtered() { &mut self.folded } else { &mut self.unfolded };
-        match turned.iter().position(|it| *it == chapter) {
+    /// Folds or unfolds a mistake or a chapter.
+    pub(crate) fn toggle(&mut self, name: &'static str) {
+        let turned = if self.has_query() { &mut self.folded } else { &mut self.unfolded };
+        match turned.iter().position(|it| *it == name) {
             Some(position) => drop(turned.remove(position)),
-            None => turned.push(chapter),
+            None => turned.push(name),
         }
     }
 }
@@ -104,8 +104,8 @@ pub enum SettingsMsg {
     SearchRules(String),
     /// Show this rule in the list of all.
     ShowRule(Rule),
-    /// Fold this chapter, or unfold it.
-    ToggleChapter(&'static str),
+    /// Folds or unfolds a mistake, by its rule's id, or a chapter, by its section.
+    ToggleRules(&'static str),
     /// Show the run that breaks without this rule.
     RunWithout(Rule),
     /// Show the run of this name that shows something which is no rule.
@@ -131,7 +131,7 @@ impl SettingsMsg {
         match self {
             Self::FilterRules(_)
             | Self::SearchRules(_)
-            | Self::ToggleChapter(_)
+            | Self::ToggleRules(_)
             | Self::SetSeed(_)
             | Self::TypeSeed(_)
             | Self::Discard => RUN,

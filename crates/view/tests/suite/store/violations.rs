@@ -129,23 +129,22 @@ fn a_rule_that_is_off_says_how_often_it_was_passed_over_and_where_last() {
     else {
         panic!("the rules are open")
     };
-    // The chapter is folded, and the rule is seen all the same.
-    let safety = rules.chapters.iter().find(|chapter| chapter.section == "§5.4").expect("§5.4");
-    assert!(!safety.is_open);
-    let [row] = safety.rules.as_slice() else { panic!("{safety:?}") };
+    // Every mistake is folded, and the disabled rule is seen all the same.
+    let mistakes = rules.subjects.iter().flat_map(|subject| &subject.mistakes);
+    let rows: Vec<_> = mistakes.filter_map(|mistake| mistake.row.as_ref()).collect();
+    let [row] = rows.as_slice() else { panic!("{rows:?}") };
     assert!(row.is_off && row.fired == "skipped ×2", "{row:?}");
     let (record, text, _) = row.last.clone().expect("it was passed over");
     assert!(text.starts_with("last 0.584 s, S"), "{text}");
     store.dispatch(Msg::SeekRecord(record));
     assert_eq!(Page::of_one_run(&store).run.timeline.record, record);
     assert!(rules.off.is_some());
-    store.dispatch(Msg::Settings(SettingsMsg::FilterRules(view::choice::RuleFilter::CanBeOff)));
     store.dispatch(Msg::Settings(SettingsMsg::SearchRules("candidate".into())));
     let Some(Content::Rules(rules)) =
         Page::of_one_run(&store).drawer.map(|it| it.content.as_ref().clone())
     else {
         panic!("the rules are open")
     };
-    let listed: usize = rules.chapters.iter().map(|chapter| chapter.rules.len()).sum();
+    let listed: usize = rules.subjects.iter().map(|subject| subject.mistakes.len()).sum();
     assert!((1..15).contains(&listed), "{listed}");
 }
