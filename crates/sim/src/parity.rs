@@ -316,7 +316,10 @@ fn any_value(bounds: Bounds, draw: u64) -> SettingValue {
         }
         Bounds::Switch => SettingValue::Switch(draw.is_multiple_of(2)),
         Bounds::Rules => {
-            let is_drawn = |rule: &Rule| rule.can_be_off() && !LATER_SWITCHES.contains(rule);
+            // One more rule here or in `LATER_SWITCHES` would give the pinned runs other scripts.
+            let is_drawn = |rule: &Rule| {
+                rule.can_be_off() && !LATER_SWITCHES.contains(rule) && *rule != Rule::LaterTermWins
+            };
             let rules: Vec<Rule> = Rule::ALL.iter().copied().filter(is_drawn).collect();
             SettingValue::Rules(RuleSet::NONE.with(rules[place(draw, rules.len())]))
         }
