@@ -37,7 +37,7 @@ test('a violation stops play, and reads as a headline and a short story', async 
 
   const rows = page.locator('.broken li.step');
   assert.match(await rows.first().textContent(), /S3 won term 4/);
-  assert.match(await page.locator('.broken .missed').textContent(), /^Without entries-on-disk, .* With the rule: S2 is waiting/);
+  assert.match(await page.locator('.broken .missed').textContent(), /^Without the rule entries-on-disk, .* With the rule: S2 is waiting/);
   assert.equal(await page.locator('.stage .concern').count(), 1);
   assert.equal(await page.locator('.entry.is-concerned').count(), 2);
   assert.ok(await rows.count() <= 8);

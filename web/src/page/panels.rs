@@ -201,6 +201,7 @@ impl App {
             is_log: page.run.is_log,
             has_user_code: page.chrome.has_user_code,
             is_manual: page.pending.is_some(),
+            has_closed_notes: page.run.timeline.has_closed_notes,
         };
         html! {
             <DialogHost

@@ -41,6 +41,7 @@ pub(crate) struct DialogContext {
     pub(crate) is_log: bool,
     pub(crate) has_user_code: bool,
     pub(crate) is_manual: bool,
+    pub(crate) has_closed_notes: bool,
 }
 
 /// The browser's side of a tool. The lab calls it only through this trait, so that it can be downloaded later.

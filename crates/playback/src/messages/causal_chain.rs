@@ -120,7 +120,7 @@ fn view(
     }
 }
 
-fn skipped_rule_view(step: &Step, language: Language) -> Option<SkippedRuleView> {
+pub(super) fn skipped_rule_view(step: &Step, language: Language) -> Option<SkippedRuleView> {
     let SkippedRule { rule, corrected } = step.skipped_rule.as_ref()?;
     let server = step.server?;
     let records = [Some(step.record.clone()), Some(corrected.clone())];

@@ -75,7 +75,7 @@ pub struct SkippedRuleView {
     pub sentence: String,
     /// True if that sentence names the mistake, as in `S1 counted S3's vote from an older term`.
     pub(crate) names_mistake: bool,
-    /// `Without one-vote-per-term, a server votes again for another candidate.`
+    /// `Without the rule one-vote-per-term, a server votes again for another candidate.`
     pub without: String,
     /// `With the rule: S4 denied S3 its vote`; empty if the step then only lacks the mistake.
     pub with: String,

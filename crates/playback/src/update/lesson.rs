@@ -2,7 +2,7 @@
 
 use crate::notice::RunNotice;
 use crate::playback::Playback;
-use crate::state::lesson::{GivenAnswer, Passage};
+use crate::state::lesson::{GivenAnswer, Lesson, Passage};
 use crate::update::open::OpenRequest;
 use scenario::{Choice, Goal, Language, Moment, Question, progress};
 use sim::{Action, MarkKind, Time};
@@ -167,6 +167,12 @@ impl Playback {
             self.lesson = None;
         }
         is_read
+    }
+
+    /// The reader's own scenario, if it has notes and its panel is closed.
+    #[must_use]
+    pub fn closed_notes(&self) -> Option<&Lesson> {
+        self.lesson().filter(|lesson| lesson.is_closed && !lesson.scenario.notes.is_empty())
     }
 
     /// Shows the panel of the reader's own scenario again, at the note where it was closed.

@@ -143,7 +143,8 @@ impl Playback {
             let pins = pins.iter().copied().map(Some).chain(pins.is_empty().then_some(None));
             let end = teaching.marks.partition_point(|(at, _)| *at <= moment);
             teaching.marks.splice(end..end, pins.map(|it| (moment, Highlight::Pin(it))));
-            self.pins = None;
+            // Before the first `pin` line, the user's choice remains.
+            self.pins.take_if(|(replaces, _)| replaces.is_some());
         }
         scenario.end = if had_default_end {
             scenario.default_end()

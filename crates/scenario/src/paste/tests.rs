@@ -517,6 +517,7 @@ fn the_empty_columns_and_rows_of_a_spreadsheet_change_nothing() {
     for saved in [
         "server,currentTerm,1,2,3,\nS1,3,1,1,2,\nS2,3,1,1,,\nS3,3,1,1,3,\n",
         "server,currentTerm,1,2,3\r\nS1,3,1,1,2\r\nS2,3,1,1,\r\nS3,3,1,1,3\r\n,,,,\r\n,,,,\r\n",
+        "server,currentTerm,1,2,3\nS1,3,1,1,2.0\nS2,3,1,1,\nS3,3,1,1,3.0\n",
     ] {
         assert_eq!(read(saved), clean, "{saved}");
     }

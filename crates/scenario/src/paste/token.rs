@@ -124,6 +124,14 @@ pub(super) fn tokens(line: &str) -> Vec<Token<'_>> {
             all.push(Token { kind, text: &rest[..length], start });
         }
         start += length;
+
+        // A data frame saves 2 as `2.0` if its column has an empty cell.
+        if kind == Kind::Number
+            && let Some(after) = line[start..].strip_prefix(".0")
+            && is_gap(after.chars().next())
+        {
+            start += ".0".len();
+        }
     }
     all
 }

@@ -5,7 +5,8 @@
 use crate::action::Action;
 use crate::action::event::Event;
 use crate::action::input::WorldInput;
-use crate::check::violation::Violation;
+use crate::check::reads::stale_read_witness;
+use crate::check::violation::{Property, Violation};
 use crate::client::request::ClientRequest;
 use crate::cluster::consequences::Consequences;
 use crate::cluster::faults::RandomFaults;
@@ -409,6 +410,14 @@ impl World {
     /// The completed requests in order of completion, from this position on.
     pub fn completed_from(&self, position: usize) -> impl Iterator<Item = &ClientRequest> {
         self.cluster.requests.completed().iter_from(position)
+    }
+
+    /// True if the history of requests proves that this one has read a stale value.
+    #[must_use]
+    pub fn is_stale_read(&self, request: &ClientRequest) -> bool {
+        // Only a run's first such read is reported as a violation.
+        self.cluster.checks.is_violated(Property::LinearizableReads)
+            && stale_read_witness(&self.cluster.requests, request).is_some()
     }
 
     /// The number of requests that ended before `time`.

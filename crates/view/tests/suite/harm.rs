@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use crate::support::open;
+use crate::walkthrough::watch;
 use raft::{Guarantee, Rule, RuleSet};
 use scenario::{Claim, corpus};
 use sim::{Duration, Property, Script, Time, Timeline};
@@ -9,6 +10,7 @@ use sim_search::history::{self, Verdict};
 use view::Page;
 use view::msg::Msg;
 use view::tools::SettingsMsg;
+use view::words::Language;
 
 /// The rules whose run ends at an internal property. `docs/rules.md` says what each shows.
 const WITHOUT_HARM: [&str; 2] = ["current-term-only", "drops-log"];
@@ -85,5 +87,36 @@ fn it_plays_to_the_harm_at_once_and_tells_a_short_story_with_the_mistake() {
         let names_write = rows.iter().any(|row| row.headline.contains(" was acknowledged at "));
         assert!(names_write, "{}: {rows:#?}", rule.id());
         assert!(rows.len() <= 8 && skipped.any(|it| it.rule == rule), "{}: {rows:#?}", rule.id());
+    }
+}
+
+#[test]
+fn its_walkthrough_has_the_mistake_once_and_ends_with_the_harm_alone() {
+    for (rule, at, _) in harms() {
+        let mut store = open("");
+        store.dispatch(Msg::Settings(SettingsMsg::RunWithout(rule)));
+        store.dispatch(Msg::Seek(at));
+        let notes = watch(&mut open(&store.link().unwrap()));
+
+        let instead = Language::ENGLISH.part(scenario::rows!("off"), rule.id(), 0);
+        let mistake = notes.iter().find(|note| note.starts_with("The mistake: S"));
+        assert_eq!(mistake.map(|it| it.matches(instead).count()), Some(1), "{notes:#?}");
+
+        let last = notes.last().unwrap();
+        assert_eq!(last.matches("Violated: ").count(), 1, "{last}");
+        assert!(last.contains("The outcome: ") && !last.contains("Writes can commit"), "{last}");
+    }
+}
+
+#[test]
+fn the_client_marks_each_read_that_misses_a_write_and_no_other() {
+    for (rule, at, property) in harms() {
+        let mut store = open("");
+        store.dispatch(Msg::Settings(SettingsMsg::RunWithout(rule)));
+        store.dispatch(Msg::Seek(at));
+
+        let requests = Page::of(&mut store, false).run.client.requests.clone();
+        let stale = requests.iter().filter(|it| it.outcome == "stale").count();
+        assert_eq!(stale, usize::from(property == Property::LinearizableReads), "{requests:#?}");
     }
 }

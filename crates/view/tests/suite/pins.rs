@@ -169,3 +169,21 @@ fn a_pinned_next_index_says_that_it_advances_on_sending() {
         assert_eq!(footnote.is_some_and(|it| it.contains("advances on sending")), is_explained);
     }
 }
+
+#[test]
+fn a_note_leaves_the_users_pin_before_it_and_its_menu_reopens_it() {
+    let mut store = open("servers=3&seed=7&at=500ms");
+    store.dispatch(Msg::TogglePin(VOTE));
+    note(&mut store, "All voted.");
+    store.dispatch(Msg::Seek(Time::ms(100)));
+    for other in [shared(&mut store, &[]), reloaded(&store), store.clone()] {
+        assert_eq!(other.playback().pins(), [VOTE]);
+    }
+
+    for (msg, is_closed) in [(Msg::CloseLesson, true), (Msg::ReopenLesson, false)] {
+        store.dispatch(msg);
+        let page = Page::of(&mut store, false);
+        assert_eq!(page.run.timeline.has_closed_notes, is_closed);
+        assert_eq!(page.lesson.is_none(), is_closed);
+    }
+}

@@ -36,7 +36,7 @@ fn digest(store: &Store) -> impl PartialEq + std::fmt::Debug + use<> {
 }
 
 /// The texts that a reader sees who presses nothing but Watch.
-fn watch(store: &mut Store) -> Vec<String> {
+pub(crate) fn watch(store: &mut Store) -> Vec<String> {
     store.dispatch(Msg::Story(StoryMsg::Watch(true)));
     let mut notes = vec![note(store)];
     for _ in 0..1_000 {

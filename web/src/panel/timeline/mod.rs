@@ -123,6 +123,9 @@ fn run_controls(Props { panel, is_log, undo, pending, language, dispatch, .. }: 
     let items = html! {
         <>
             { command(text!(language, "note-add"), Msg::BeginNote, dispatch) }
+            if panel.has_closed_notes {
+                { command(text!(language, "notes-show"), Msg::ReopenLesson, dispatch) }
+            }
             { command(text!(language, "branches"), Msg::OpenDialog(DialogKind::Branches), dispatch) }
         </>
     };

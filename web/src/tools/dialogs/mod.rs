@@ -84,6 +84,9 @@ fn menu(context: &DialogContext, language: Language, dispatch: &Dispatch) -> Htm
                     { for mode_item }
                     { item(text!(language, "note-add"), None, Msg::BeginNote) }
                 }
+                if context.has_closed_notes {
+                    { item(text!(language, "notes-show"), None, Msg::ReopenLesson) }
+                }
                 { for tool_items }
             </ul>
             <ul class="choices">

@@ -1,18 +1,20 @@
 //! The story in about a dozen steps, for a reader who was not there.
 
 mod focus;
+mod mistake;
 mod priority;
 
 use super::narrator::Narrator;
 use crate::clock;
 pub use focus::StepFocus;
-use priority::{Priority, Ranked, is_action, most_important, step_times};
+use mistake::{is_skipped_rule, mistakes};
+use priority::{Priority, Ranked, is_action, most_important, step_times, telling_violation};
 use raft::Rule;
 use scenario::limits::MAX_TEXT_BYTES;
 use scenario::typography::join;
 use scenario::{explain_violation_in, text};
-use sim::story::{EventKind, Step};
-use sim::{Branch, History, RoleKind, Settings, Time};
+use sim::story::{Event, EventKind, Step};
+use sim::{History, RoleKind, Settings, Time, Timeline};
 
 /// One step of a walkthrough.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,16 +28,20 @@ pub struct StoryStep {
 }
 
 impl Narrator<'_> {
-    /// The steps of this story's branch. The first introduces the cluster, and the last, at `end`, has the outcome.
+    /// The steps up to the timeline's moment. The first introduces the cluster, and the last has the outcome: its own
+    /// violation, or else `state`.
     #[must_use]
-    pub fn walkthrough(&self, branch: &Branch, end: Time, outcome: &str) -> Vec<StoryStep> {
+    pub fn walkthrough(&self, timeline: &Timeline, state: &str) -> Vec<StoryStep> {
         let language = self.language;
+        let branch = timeline.branch();
+        let end = timeline.now();
         let rows = self.ranked_rows();
+        let mistakes = mistakes(timeline, language);
 
         let mut steps = Vec::new();
         let mut explained = Vec::new();
         let mut rest = rows.as_slice();
-        for time in step_times(&rows, end) {
+        for time in step_times(&rows, &mistakes, end) {
             let earlier = &rows[..rows.len() - rest.len()];
             let (skipped, later) =
                 rest.split_at(rest.partition_point(|it| it.row.event.time < time));
@@ -43,26 +49,53 @@ impl Narrator<'_> {
                 later.split_at(later.partition_point(|it| it.row.event.time == time));
             rest = later;
 
-            let (included, omitted) = most_important(here.iter(), Priority::Detail);
-            let mut sentences = self.sentences(&included);
+            let mut sentences = Vec::new();
+            let mut focus = StepFocus::default();
             if time == Time::ZERO {
-                sentences.insert(0, self.introduction(&branch.script().settings));
+                sentences.push(self.introduction(&branch.script().settings));
+            }
+            let mistakes_here: Vec<_> = mistakes.iter().filter(|it| it.time == time).collect();
+            for mistake in &mistakes_here {
+                sentences.push(mistake.text.clone());
+                focus.servers.insert(mistake.server);
+            }
+
+            let violation = telling_violation(here);
+            let told = here.iter().filter(|it| match it.row.event.kind {
+                EventKind::Violation(..) => {
+                    violation.is_some_and(|chosen| chosen.row.position == it.row.position)
+                }
+                EventKind::Server(..) => mistakes_here.is_empty() || !is_skipped_rule(it.row.event),
+                EventKind::Action(_) | EventKind::Refused(..) => true,
+            });
+            let (included, omitted) = most_important(told, Priority::Detail);
+            for sentence in self.sentences(&included) {
+                if !mistakes_here.iter().any(|it| it.text.contains(&sentence)) {
+                    sentences.push(sentence);
+                }
+            }
+
+            let mut repeated: &[Ranked<'_>] = &[];
+            if time < end {
+                sentences.extend(self.other_leaders(&included, branch.history()));
+                sentences.extend(self.explanation(&included, &mut explained));
+            } else if let Some(harm) = violation.and_then(|it| self.violation_text(it.row.event)) {
+                sentences.push(text!(language, "watch-end", outcome = harm));
+            } else {
+                sentences.push(text!(language, "watch-end", outcome = state));
+                sentences.extend(self.explanation(&included, &mut explained));
+                // The state does not show the lost writes.
+                repeated = earlier;
             }
             if time == end {
-                sentences.push(text!(language, "watch-end", outcome = outcome));
                 sentences.extend(self.limit());
-            } else {
-                sentences.extend(self.other_leaders(&included, branch.history()));
             }
-            sentences.extend(self.explanation(&included, &mut explained));
 
-            // The outcome repeats the lost writes, which its own sentence does not show.
-            let repeated = if time == end { earlier } else { &[] };
             let repeated = repeated.iter().filter(|it| it.row.event.step().is_some());
             let without_step = skipped.iter().chain(omitted).collect();
             sentences.extend(self.look_back(&included, repeated, without_step, time));
+            sentences.extend(mistakes_here.iter().map(|it| it.correction.clone()));
 
-            let mut focus = StepFocus::default();
             for row in included {
                 focus.add(row, self);
             }
@@ -152,9 +185,8 @@ impl Narrator<'_> {
         let Ranked { row, priority, split } = rows.iter().min_by_key(|it| it.priority)?;
         let event = row.event;
 
-        // The writes of a violation have rows of their own.
-        if let EventKind::Violation(violation, _) = &event.kind {
-            return Some(explain_violation_in(self.world?, event.record, violation, language));
+        if let Some(text) = self.violation_text(event) {
+            return Some(text);
         }
 
         let (text, rule) = match event.step() {
@@ -178,6 +210,12 @@ impl Narrator<'_> {
         }
         explained.push(rule);
         Some(text)
+    }
+
+    /// The meaning of a violation, without its writes, which have rows of their own. None for another event.
+    fn violation_text(&self, event: &Event) -> Option<String> {
+        let EventKind::Violation(violation, _) = &event.kind else { return None };
+        Some(explain_violation_in(self.world?, event.record, violation, self.language))
     }
 
     /// The sentences about rows that a step's picture does not show, the oldest first: the losses, the first

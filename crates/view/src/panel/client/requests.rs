@@ -230,6 +230,7 @@ fn outcome_text(
     let is_undone = matches!(state, Some(WriteState::Lost(_) | WriteState::Superseded(_)))
         && attempts.applied_commits().next().is_none();
     let is_local = matches!(request.operation, ClientOperation::Read(_, ReadMethod::Local));
+    let is_proven_stale = store.timeline().world().is_stale_read(request);
     let (state, text) = match outcome {
         Outcome::Acknowledged { response: Response::NoSession, .. } => {
             (RequestState::Failed, text!(language, "no-session"))
@@ -238,6 +239,9 @@ fn outcome_text(
             (RequestState::Failed, text!(language, "refused"))
         }
         Outcome::Read { is_stale: true, .. } => {
+            (RequestState::Stale, text!(language, "read-stale"))
+        }
+        Outcome::Acknowledged { .. } | Outcome::Read { .. } if is_proven_stale => {
             (RequestState::Stale, text!(language, "read-stale"))
         }
         Outcome::Read { .. } if is_local => (RequestState::Stale, text!(language, "read-local")),

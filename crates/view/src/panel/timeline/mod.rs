@@ -37,6 +37,8 @@ pub struct TimelinePanel {
     pub record: u64,
     /// True if the whole timeline is open over the panels.
     pub is_expanded: bool,
+    /// True if the run has notes, and their panel is closed.
+    pub has_closed_notes: bool,
     /// True if the run is playing.
     pub is_playing: bool,
     /// The position on the scale of speeds, from 0 (1/1000) to 40 (10×): ten steps a decade.
@@ -112,6 +114,7 @@ impl TimelinePanel {
             end,
             record: shown.record,
             is_expanded: store.layout.is_expanded,
+            has_closed_notes: store.playback.closed_notes().is_some(),
             is_playing: store.is_moving(),
             speed: store.player.speed(),
             speed_label: store.player.speed_label(),

@@ -139,8 +139,7 @@ impl Course {
 
 /// The name of the reader's own scenario, if it has notes and its panel is closed.
 fn closed_scenario(store: &Store) -> Option<String> {
-    let lesson = store.playback.lesson().filter(|lesson| lesson.is_closed)?;
-    lesson.scenario.notes.first()?;
+    let lesson = store.playback.closed_notes()?;
     Some(match lesson.scenario.title.read(store.language) {
         "" => text!(store.language, "user-scenario-untitled").to_owned(),
         title => text!(store.language, "user-scenario", title = title),

@@ -112,13 +112,8 @@ impl Store {
             self.resume_work();
         }
 
-        let outcome = self.report(&Health::of(self.timeline().world())).without_numbers();
-        let branch = self.timeline().branch();
-        Narrator::of(&self.playback, self.language).walkthrough(
-            branch,
-            self.playback.now(),
-            &outcome,
-        )
+        let state = self.report(&Health::of(self.timeline().world())).without_numbers();
+        Narrator::of(&self.playback, self.language).walkthrough(self.timeline(), &state)
     }
 
     /// Plays towards the next step, or waits until this one has been read.

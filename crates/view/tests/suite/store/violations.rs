@@ -49,7 +49,7 @@ fn where_a_property_is_violated_play_stops_and_the_page_explains_it() {
         told.steps.iter().find_map(|step| step.skipped_rule.clone()).expect("a rule was missed");
     assert_eq!(
         off.without,
-        "Without entries-on-disk, a server acknowledges entries before persisting them."
+        "Without the rule entries-on-disk, a server acknowledges entries before persisting them."
     );
     // The ring marks only the selected step, and Logs the conflicting entries.
     let of = |number: u8| {

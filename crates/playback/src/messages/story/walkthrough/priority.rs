@@ -1,5 +1,6 @@
 //! The choice of the rows that get a step.
 
+use super::mistake::Mistake;
 use crate::messages::story::narrator::Narrator;
 use raft::Rule;
 use sim::story::{Event, EventKind, Row, SplitVote, Step};
@@ -143,8 +144,10 @@ impl<'a> Narrator<'a> {
 }
 
 /// The times of the steps, in order. Among equally important rows, the later ones explain more of the outcome.
-pub(super) fn step_times(rows: &[Ranked<'_>], end: Time) -> Vec<Time> {
-    let mut times = vec![Time::ZERO, end];
+pub(super) fn step_times(rows: &[Ranked<'_>], mistakes: &[Mistake], end: Time) -> Vec<Time> {
+    let mut times = vec![Time::ZERO];
+    times.extend(mistakes.iter().map(|mistake| mistake.time));
+    times.push(end);
     times.dedup();
 
     let priorities = priorities(rows);
@@ -230,6 +233,14 @@ pub(super) fn most_important<'r>(
         }
     }
     (included, omitted)
+}
+
+/// The violation that stands for those among simultaneous rows: one that a client sees, or else the first.
+pub(super) fn telling_violation<'r>(rows: &'r [Ranked<'r>]) -> Option<&'r Ranked<'r>> {
+    let harm = rows.iter().find(|it| {
+        matches!(it.row.event.kind, EventKind::Violation(violation, _) if violation.property.harms_client())
+    });
+    harm.or_else(|| rows.iter().find(|it| matches!(it.row.event.kind, EventKind::Violation(..))))
 }
 
 pub(super) const fn is_action(event: &Event) -> bool {
