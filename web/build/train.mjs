@@ -41,13 +41,16 @@ function questions(sections) {
   });
 }
 
-/** The heading of each section, and in a lesson also its sentences. @param {Section[]} sections @returns {Example[]} */
+/** The heading of each section, in a lesson also its sentences, and the descriptions of mistakes. @param {Section[]} sections @returns {Example[]} */
 function sentences(sections) {
-  // The page of mistakes mentions every subject, and would take the questions about each.
-  return sections.filter(({ id }) => nameOf(id) !== 'mistakes').flatMap(({ id, heading, text }) => {
+  return sections.flatMap(({ id, heading, text, descriptions = [] }) => {
+    const page = nameOf(id);
+    // The page of mistakes mentions every subject, and would take the questions about each.
+    if (page === 'mistakes') return descriptions.map((it) => ({ text: it, pages: [page] }));
+
     const texts = [heading];
     if (id.startsWith('course/')) texts.push(...text.split(/(?<=[.?])\s+/).filter((it) => it.length > MIN_SENTENCE));
-    return texts.map((it) => ({ text: it, pages: [nameOf(id)] }));
+    return texts.map((it) => ({ text: it, pages: [page] }));
   });
 }
 

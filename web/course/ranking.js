@@ -12,6 +12,7 @@ import { CJK, SYNONYMS, stems, tokenize } from './terms.js';
  * @property {boolean} [isForContributors]
  * @property {boolean} [standsAlone] true if it counts as a page
  * @property {string[]} [keywords] the everyday names of its mistake
+ * @property {string[]} [descriptions] that mistake in the words of bug reports
  * @property {string} title the title of its page
  * @property {string | null} [alias] the title of that page's lesson
  * @property {string} heading
@@ -27,6 +28,8 @@ const PAGE_WEIGHT = 2.5;
 const CLASSIFIER_WEIGHT = 4;
 /** The score of a keyword in the place of the classifier's: below that of a lesson which surely answers the query. */
 const KEYWORD_SCORE = 0.6;
+/** The factor for the classifier's score of a mistake, which competes with the lesson about the same rule. */
+const MISTAKE_FACTOR = 1.5;
 /** The factor by which a section must score higher than its lesson's opening. */
 const OPENING_FACTOR = 5;
 /** The most words that only name a subject. The lesson about it then ranks above a section with that heading. */
@@ -130,7 +133,7 @@ export function searchIn(sections, model) {
     return stems(word);
   };
   const [sectionIndex, pageIndex] = [sections, wholePages(sections.filter((it) => !it.standsAlone))].map((documents) => {
-    const index = new MiniSearch({ fields: ['title', 'alias', 'heading', 'text'], storeFields: ['standsAlone'], tokenize, processTerm });
+    const index = new MiniSearch({ fields: ['title', 'alias', 'heading', 'text', 'descriptions'], storeFields: ['standsAlone'], tokenize, processTerm });
     index.addAll(documents);
     return index;
   });
@@ -147,15 +150,25 @@ export function searchIn(sections, model) {
     const classWeight = CLASSIFIER_WEIGHT * words.length;
     const isPhrase = words.length > MAX_KEYWORDS || /[?？]/.test(query);
 
+    const found = ranked(sectionIndex.search(query, options));
+    if (found.length === 0) {
+      // The index lacks a heading that has only stop words.
+      return sections.filter(({ heading }) => wording(heading) === wording(query)).map((section) => ({ section, terms: [] }));
+    }
+    const bestMistake = found.find((hit) => hit.standsAlone)?.score ?? 1;
+
     const results = [];
-    for (const [page, hits] of byPage(ranked(sectionIndex.search(query, options)))) {
+    for (const [page, hits] of byPage(found)) {
       const quoted = hits.find((hit) => wording(byId.get(hit.id)?.heading ?? '') === wording(query));
       const { id, terms } = quoted ?? bestSection(hits);
       const section = byId.get(id);
       if (!section) continue;
 
       const isKeyword = section.keywords?.some((keyword) => wording(keyword) === wording(query));
-      const classScore = isKeyword ? KEYWORD_SCORE : classScores.get(nameOf(page)) ?? 0;
+      let classScore = classScores.get(nameOf(page)) ?? 0;
+      // The classifier tells that a query describes a bug, and the index tells which.
+      if (section.standsAlone) classScore *= MISTAKE_FACTOR * (hits[0].score / bestMistake) ** 2;
+      if (isKeyword) classScore = KEYWORD_SCORE;
       const pageScore = section.standsAlone ? hits[0].score : pageScores.get(page) ?? 0;
       const sum = hits[0].score + PAGE_WEIGHT * pageScore + classWeight * classScore;
       const score = page.startsWith(folder) ? OWN_AREA[folder] * sum : sum;

@@ -41,6 +41,8 @@ function element(tag, ...children) {
 
 /** The text around the first match, with the matches marked. @param {Result} result */
 function excerpt({ section: { text }, terms }) {
+  if (terms.length === 0) return element('span', text.slice(0, EXCERPT).replace(/\w*$/, '…'));
+
   // Terms have only letters and digits. A stem such as `recoveri` differs from its word in the last letter.
   const stems = terms.map((term) => term.replace(/(?<=...)i$/, ''));
   const match = new RegExp(`((?<![a-z])(?:${stems.join('|')})[a-z]*)`, 'i');

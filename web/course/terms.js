@@ -22,7 +22,7 @@ export const SYNONYMS = {
   behavior: 'behaviour', neighbor: 'neighbour', license: 'licence', gray: 'grey', acknowledgment: 'acknowledgement',
   analyse: 'analyze', linearisable: 'linearizable', linearisability: 'linearizability', randomised: 'randomized', downtime: 'outage',
   quiz: 'question', die: 'crash', dies: 'crash', dead: 'crash', killed: 'crash', replica: 'server', peer: 'server',
-  reelection: 'election', reelect: 'elect', rtt: 'round trip', resend: 'retry', retransmit: 'retry', reboot: 'restart',
+  reelection: 'election', reelect: 'elect', rtt: 'round trip', resend: 'retry', retransmit: 'retry', reboot: 'restart', added: 'add',
 };
 const OUR_WORDS = new Map(Object.entries(SYNONYMS));
 const OUR_STEMS = new Map(Object.entries(SYNONYMS).map(([theirs, ours]) => [stemmer(theirs), ours.split(' ').map(stemmer)]));
@@ -43,8 +43,9 @@ function words(run) {
 
 /** @param {string} text */
 export function tokenize(text) {
-  // Otherwise the program would count as a node of a cluster.
-  const plain = text.normalize('NFKC').replace(/\bnode\.js\b/giu, 'nodejs').replace(CONTRACTION, '').replace(CHINESE_STOP_WORDS, ' ');
+  // Node.js is no node of a cluster, and any machine but a state machine is one.
+  const named = text.normalize('NFKC').replace(/\bnode\.js\b/giu, 'nodejs').replace(/(?<!state[ -])\bmachine/giu, 'server');
+  const plain = named.replace(CONTRACTION, '').replace(CHINESE_STOP_WORDS, ' ');
   return plain.split(CJK).flatMap((run, position) => (position % 2 ? pairs(run) : words(run)));
 }
 

@@ -157,6 +157,23 @@ test('a mistake is among the first five results for its everyday name', async ()
   }
 });
 
+test('the words of a bug report find its mistake among the listed results, and mostly among the first three', async () => {
+  const search = await searchFor('en');
+  const ranks = rowsOf('bug-reports.tsv').map(([query, rules]) => (
+    search(query).findIndex(({ section }) => rules.split(',').some((rule) => section.id.endsWith(`mistakes.html#${rule}`)))
+  ));
+  assert.ok(ranks.length === 30 && ranks.every((rank) => rank >= 0 && rank < 8), `${ranks}`);
+  assert.ok(ranks.filter((rank) => rank < 3).length >= 24, `${ranks}`);
+});
+
+test('34 of 40 Korean and Chinese questions have their page among the first three results', async () => {
+  const searches = { ko: await searchFor('ko'), zh: await searchFor('zh') };
+  const found = rowsOf('translated-questions.tsv').filter(([language, question, pages]) => (
+    searches[language](question).slice(0, 3).some(({ section }) => pages.split(' ').some((page) => section.id.includes(`/${page}.html`)))
+  ));
+  assert.ok(found.length >= 34, `${found.length}`);
+});
+
 test('16 of 20 public questions that the search has not learned have their page first', async (t) => {
   const search = await searchFor('en');
   const questions = rowsOf('questions.tsv');
@@ -194,6 +211,7 @@ test('the search takes synonyms and half words, and ranks the pages for contribu
   const ids = (query) => english(query).map(({ section }) => section.id);
 
   assert.deepEqual(ids('node failure'), ids('server failure'));
+  assert.equal(ids('how do I add a new machine to the cluster')[0], 'course/en/changing-members.html');
   assert.match(ids('without node.js')[0], /^manual\/embed\.html#without/);
   for (const query of ['datacenter', 'data centers', 'datacen']) assert.match(ids(query)[0], /two-data-centres/, query);
   for (const word of ['availability', 'linearizability', 'installation', 'configuration', 'behavior']) {
@@ -252,8 +270,7 @@ test("a query that is a heading opens that section, and first if it is more than
       const isPhrase = /[?？]/.test(heading) || heading.length > 30;
       return !(isPhrase ? found.slice(0, 1) : found).includes(heading.toLowerCase());
     });
-    // The index has no word of this one.
-    assert.deepEqual(missed.map(({ heading }) => heading), language === 'en' ? ['Which should I use?'] : []);
+    assert.deepEqual(missed.map(({ heading }) => heading), []);
   }
 });
 

@@ -43,6 +43,7 @@ fn separate_mistakes(sections: &mut Vec<Value>, language: Language) {
         if let Some(rule) = anchor.and_then(Rule::from_id) {
             section["standsAlone"] = true.into();
             section["keywords"] = mistakes::keywords(rule, language).into();
+            section["descriptions"] = mistakes::descriptions(rule).into();
         }
     }
 }

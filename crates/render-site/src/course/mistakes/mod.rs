@@ -1,6 +1,7 @@
 //! The entries of “Mistakes in Raft implementations”: one for each rule that can be off.
 //!
 //! `mistakes.md` has the text around them, each language's `course.txt` their harm, and `reports.tsv` the public bugs.
+//! The search also finds a mistake by its lines in `descriptions.tsv`.
 
 mod lines;
 
@@ -13,6 +14,7 @@ use scenario::typography::{capitalized, colon, comma};
 use scenario::{Language, corpus, rows};
 use view::puzzle::{Address, LEVELS};
 
+const DESCRIPTIONS: &str = include_str!("descriptions.tsv");
 const REPORTS: &str = include_str!("reports.tsv");
 
 /// The lessons that explain a rule, each with its rules.
@@ -151,6 +153,12 @@ pub(super) fn keywords(rule: Rule, language: Language) -> Vec<String> {
     words
 }
 
+/// The mistake in the words of bug reports, in English.
+pub(super) fn descriptions(rule: Rule) -> Vec<&'static str> {
+    let rows = DESCRIPTIONS.lines().filter_map(|row| row.split_once('\t'));
+    rows.filter(|(id, _)| *id == rule.id()).map(|(_, text)| text).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -158,6 +166,13 @@ mod tests {
 
     fn switchable() -> impl Iterator<Item = Rule> {
         Rule::ALL.iter().copied().filter(|rule| rule.can_be_off())
+    }
+
+    #[test]
+    fn every_mistake_has_descriptions_and_every_description_a_mistake() {
+        let counts: Vec<usize> = switchable().map(|rule| descriptions(rule).len()).collect();
+        assert!(!counts.contains(&0));
+        assert_eq!(counts.iter().sum::<usize>(), DESCRIPTIONS.lines().count() - 1);
     }
 
     #[test]
