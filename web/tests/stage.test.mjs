@@ -97,6 +97,14 @@ test('a word explains itself, and Present has large text that a remote turns', a
   await watched.assertClean();
 });
 
+test('Next lesson stays in a presentation', async (t) => {
+  const { page, button } = await open(t, '#lesson/why-consensus;step.7');
+  await button('Present').click();
+  await button('Next lesson').click();
+  await page.waitForURL(/#lesson\/three-roles/);
+  await page.locator('.is-presented').waitFor();
+});
+
 test('an embedded stage has its title, fits 600×540, and plays from its footer', async (t) => {
   const { watched, page } = await open(t, '?embed&panels=stage&start=700ms&speed=1/4#lesson/leader-crashes', { width: 600, height: 540 });
   const says = () => page.locator('.is-embedded h2').textContent();

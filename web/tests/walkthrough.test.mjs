@@ -60,8 +60,8 @@ test('Share previews the steps, and turns them into notes', async (t) => {
   await page.locator('.telling').waitFor();
   await click(page, 'Close');
   await click(page, 'Turn the steps into notes');
-  await page.locator('.drawer').getByText(/S1 won term 1/).first().waitFor();
-  assert.equal(await page.locator('.watch').count(), 0);
+  await page.locator('.lesson').getByText(/The outcome: /).waitFor();
+  assert.equal(await page.locator('.watch, .drawer').count(), 0);
 });
 
 test('short notes leave a phone’s height to the picture, and nothing covers them', async (t) => {

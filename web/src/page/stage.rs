@@ -98,7 +98,7 @@ impl App {
                             if lesson.is_last && stage.walkthrough.is_some() {
                                 { button("primary", text!(language, "watch-done"), Msg::CloseLesson, dispatch) }
                             } else {
-                                { next_link(lesson, language, dispatch) }
+                                { next_link(lesson, presents, language, dispatch) }
                             }
                             if presents {
                                 <button

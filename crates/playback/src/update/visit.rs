@@ -101,7 +101,7 @@ pub struct SavedView {
     pub selection: Option<String>,
     /// The position of the speed slider.
     pub speed: u8,
-    /// The start and the length of the timeline's window, in microseconds.
+    /// The start and the length of the timeline's window, in microseconds. The length 0 leaves it as it is.
     pub window: (u64, u64),
     /// The text in the client's input.
     pub input: String,

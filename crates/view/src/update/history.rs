@@ -285,6 +285,11 @@ impl Store {
             Some(Selection::Message(id)) => Some(Pin::Message(id).option()),
             Some(Selection::Server(_)) | None => None,
         };
+        // A visit has the run behind an imported log, which the log's window would hide.
+        let window = match self.playback.log() {
+            Some(_) => (0, 0),
+            None => (self.window.from.0, self.window.length.0),
+        };
         SavedView {
             tool: self.drawer.tool.map(|it| it.id().into()),
             is_wide: self.drawer.is_wide,
@@ -292,7 +297,7 @@ impl Store {
             tab: self.tab().id().into(),
             selection,
             speed: self.player.speed(),
-            window: (self.window.from.0, self.window.length.0),
+            window,
             input: self.console.input.clone(),
             trials: self.compare.trials.words.clone(),
             trial_origin: self.compare.trials.origin.clone(),
@@ -396,7 +401,9 @@ impl Store {
         if view.speed != self.player.speed() {
             self.player.set_speed(view.speed);
         }
-        self.window = Window { from: Time(view.window.0), length: Duration(view.window.1.max(1)) };
+        if let (from, length @ 1..) = view.window {
+            self.window = Window { from: Time(from), length: Duration(length) };
+        }
         self.console.type_in(view.input.clone());
         if let Some(name) = &view.algorithm {
             self.choose_in_algorithm(name.clone());

@@ -68,6 +68,17 @@ fn the_sentence_names_the_failed_site_and_the_one_for_which_writes_wait() {
 }
 
 #[test]
+fn two_sites_can_swap_their_names() {
+    let mut store = at_end("seed 7; end 1s");
+    store.dispatch(Msg::Sites(SitesMsg::Layout(1)));
+    for (position, name) in [(0, "backup"), (1, ""), (1, "main")] {
+        store.dispatch(Msg::Sites(SitesMsg::Type(SiteField::Name(position), name.to_owned())));
+    }
+    store.dispatch(Msg::Settings(SettingsMsg::Start));
+    assert!(text(&store).contains("site backup S1 S2 S3\nsite main S4 S5\n"), "{}", text(&store));
+}
+
+#[test]
 fn settings_build_a_deployment_and_keep_it_through_a_mistake() {
     let mut store = at_end("seed 7; end 1s");
     store.dispatch(Msg::OpenTool(Tool::Settings));

@@ -199,6 +199,20 @@ fn a_history_plays_in_the_lesson_view_and_names_the_voters_and_undo_returns() {
 }
 
 #[test]
+fn closing_the_editor_of_a_lessons_logs_returns_to_the_moment_of_its_note() {
+    let text = "raft-scenario 1\nservers 3\nlog S1 1 1\nat 0us note Before.\nat 1s note After.";
+    let mut store = open_any(text);
+    store.dispatch(Msg::NextNote);
+    store.dispatch(Msg::NextNote);
+    let moment = store.timeline().now();
+    assert!(moment > sim::Time::ZERO);
+
+    store.dispatch(Msg::Table(TableMsg::OpenInitial));
+    store.dispatch(Msg::Table(TableMsg::Close));
+    assert_eq!(store.timeline().now(), moment);
+}
+
+#[test]
 fn links_are_drawn_only_for_faults_that_a_partition_line_cannot_show() {
     let links = |actions: &str| {
         let run = format!("raft-scenario 1\nservers 4\n{actions}\nat 50ms\nnote Look.");

@@ -65,7 +65,7 @@ impl Drawing for Lesson {
                         >
                             { text!(language, "back") }
                         </button>
-                        { next_link(lesson, *language, dispatch) }
+                        { next_link(lesson, lesson.is_presented, *language, dispatch) }
                     </span>
                     { sign_button(screen_class, screen_label, sign, Msg::SetScreen(screen), dispatch) }
                     { sign_button("plain icon small", text!(language, "leave-lesson"), "×", Msg::CloseLesson, dispatch) }
@@ -143,7 +143,13 @@ pub(crate) fn steps(lesson: &LessonPanel) -> Html {
 }
 
 /// The button that leads to the next note. At the last one, it opens the next article or lesson, or lets the run play on.
-pub(crate) fn next_link(lesson: &LessonPanel, language: Language, dispatch: &Dispatch) -> Html {
+/// A presentation skips the article.
+pub(crate) fn next_link(
+    lesson: &LessonPanel,
+    is_presented: bool,
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
     let (key, text, msg) = match lesson.next_lesson {
         _ if !lesson.is_last || lesson.has_diverged => {
             ("next", text!(language, "next"), Msg::NextNote)
@@ -159,7 +165,7 @@ pub(crate) fn next_link(lesson: &LessonPanel, language: Language, dispatch: &Dis
 
     let dispatch = dispatch.clone();
     let onclick = move |_: MouseEvent| match (&msg, crate::ports::reachable_course(language)) {
-        (Msg::OpenLesson(name), Some(folder)) => {
+        (Msg::OpenLesson(name), Some(folder)) if !is_presented => {
             drop(crate::ports::window().location().set_href(&format!("{folder}{name}.html")));
         }
         _ => dispatch.emit(msg.clone()),

@@ -294,6 +294,19 @@ mod tests {
     }
 
     #[test]
+    fn a_reload_does_not_give_the_zoom_of_a_log_to_the_run() {
+        let open = || Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        let mut store = open();
+        let log = "09:00:00 a1 became leader\n12:00:00 b2 became leader\n";
+        store.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log.into())));
+        assert!(store.window.from > Time::ms(60_000));
+
+        let mut reloaded = open();
+        reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
+        assert_eq!(reloaded.window.from, Time::ZERO);
+    }
+
+    #[test]
     fn a_log_opens_on_its_last_leader_and_lists_all_in_its_own_times() {
         let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
         let log =

@@ -87,12 +87,33 @@ pub(super) fn update(store: &mut Store, msg: SitesMsg) {
         SitesMsg::Layout(_) | SitesMsg::Remove(_) => false,
     });
     if let Some(new) = new {
-        store.settings.sites =
-            Some(new).filter(|new| *new != store.timeline().world().settings().sites);
-        store.settings.planned.retain(|(setting, _)| new.is_empty() || setting.name != "servers");
+        plan(store, new);
     } else if let SitesMsg::Type(field, text) = msg {
         store.settings.invalid_sites.push((field, text));
     }
+
+    // Names can be valid only together, as when two sites swap theirs.
+    if let Some(renamed) = with_names(&planned(store), &store.settings.invalid_sites) {
+        store.settings.invalid_sites.retain(|(field, _)| !matches!(field, SiteField::Name(_)));
+        plan(store, renamed);
+    }
+}
+
+fn plan(store: &mut Store, sites: Sites) {
+    store.settings.sites =
+        Some(sites).filter(|it| *it != store.timeline().world().settings().sites);
+    store.settings.planned.retain(|(setting, _)| sites.is_empty() || setting.name != "servers");
+}
+
+/// The sites with all names among these typed values, if that is valid.
+fn with_names(sites: &Sites, typed: &[(SiteField, String)]) -> Option<Sites> {
+    let mut groups: Vec<_> = sites.iter().map(|site| (site.name(), site.servers())).collect();
+    for (field, text) in typed {
+        if let SiteField::Name(position) = field {
+            groups.get_mut(*position)?.0 = text.trim();
+        }
+    }
+    Sites::new(&groups, |one, other| sites.round_trip(one, other))
 }
 
 fn with_another(sites: &Sites) -> Option<Sites> {
@@ -116,13 +137,9 @@ fn without(sites: &Sites, removed: usize) -> Option<Sites> {
 }
 
 fn with_value(sites: &Sites, field: SiteField, text: &str) -> Option<Sites> {
-    let mut groups: Vec<_> = sites.iter().map(|site| (site.name(), site.servers())).collect();
     let unchanged = |one, other| sites.round_trip(one, other);
     match field {
-        SiteField::Name(position) => {
-            groups.get_mut(position)?.0 = text;
-            Sites::new(&groups, unchanged)
-        }
+        SiteField::Name(_) => with_names(sites, &[(field, text.to_owned())]),
         SiteField::Size(position) => {
             let mut sizes = sizes(sites);
             sizes.get_mut(position)?.1 = text.parse().ok()?;
@@ -132,6 +149,7 @@ fn with_value(sites: &Sites, field: SiteField, text: &str) -> Option<Sites> {
             let text: String = text.split_whitespace().collect();
             let duration =
                 scenario::duration(&text).or_else(|| scenario::duration(&format!("{text}ms")))?;
+            let groups: Vec<_> = sites.iter().map(|site| (site.name(), site.servers())).collect();
             Sites::new(&groups, |one, other| {
                 if (one, other) == (first, second) { duration } else { unchanged(one, other) }
             })

@@ -5,7 +5,7 @@
 //! marks (`stage/focus.rs`).
 
 use super::state::{Moment, Pace};
-use crate::state::choice::{FocusTarget, Tab, Tool};
+use crate::state::choice::{FocusTarget, Tab};
 use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::stage::Screen;
@@ -45,7 +45,7 @@ impl Store {
         Some(Effect::Focus(FocusTarget::Lesson))
     }
 
-    /// Adds the steps to the run as notes, and opens them in the scenario editor.
+    /// Adds the steps to the run as notes, and shows them.
     pub(super) fn turn_steps_into_notes(&mut self) -> Option<Effect> {
         if !self.has_walkthrough() {
             return None;
@@ -59,8 +59,7 @@ impl Store {
         self.dialogs.close();
         self.plan_stage();
         self.show_panel(Tab::Lesson);
-        self.drawer.tool = Some(Tool::Scenario);
-        Some(Effect::Focus(FocusTarget::Drawer))
+        Some(Effect::Focus(FocusTarget::Lesson))
     }
 
     /// Passes a message to the open walkthrough.

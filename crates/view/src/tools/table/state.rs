@@ -121,6 +121,8 @@ pub(crate) struct Editor {
     pub(crate) is_copy: bool,
     /// The note that the link carries.
     pub(crate) note: String,
+    /// The number of the lesson's note from which it was opened, and to which closing it returns.
+    pub(crate) left_note: Option<usize>,
     /// The text in the field for pasting.
     pub(crate) text: Option<String>,
     /// The readings of a text that needs a confirmation, or the reason why it has none.
@@ -187,6 +189,7 @@ impl Editor {
             undo: Vec::new(),
             redo: Vec::new(),
             is_copy: false,
+            left_note: None,
             note: String::new(),
             text: None,
             pasted: None,

@@ -19,8 +19,12 @@ pub(super) fn edit(store: &mut Store, edit: TableMsg) {
         match edit {
             TableMsg::Open => open_editor(store),
             TableMsg::OpenInitial => {
+                let note = store.playback.lesson().map(|lesson| lesson.note_index);
                 store.seek(sim::Time::ZERO);
                 open_editor(store);
+                if let Some(editor) = &mut store.editor {
+                    editor.left_note = note;
+                }
             }
             TableMsg::Select(server, index) => ask_about(store, server, index),
             // All others need the editor.
@@ -40,7 +44,12 @@ fn edit_table(store: &mut Store, edit: TableMsg) {
             editor.text = None;
             editor.pasted = None;
         }
-        TableMsg::Close => store.editor = None,
+        TableMsg::Close => {
+            if let Some(note) = editor.left_note {
+                store.playback.go_to_note(note);
+            }
+            store.editor = None;
+        }
         TableMsg::Run => store.run_table(),
         TableMsg::Search => {
             let (server, index) = editor.cursor;
