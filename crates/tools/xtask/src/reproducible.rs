@@ -5,6 +5,7 @@
 use crate::tree::Tree;
 use crate::{Outcome, project, report, run};
 use anyhow::{Context, anyhow, bail};
+use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::Child;
@@ -63,8 +64,8 @@ fn compare(copy: &Path) -> Outcome {
     let second = copy.join("dist");
     let names = files(&first)?;
     let others = files(&second)?;
-    if names != others {
-        bail!("two builds made different files: {names:?} and {others:?}");
+    if let Some(name) = names.symmetric_difference(&others).next() {
+        bail!("only one of two builds made {name}");
     }
     let read = |folder: &Path, name: &str| {
         fs::read(folder.join(name)).map_err(|error| anyhow!("{name}: {error}"))
@@ -78,15 +79,14 @@ fn compare(copy: &Path) -> Outcome {
     Ok(())
 }
 
-/// The paths of the files in a folder and its subfolders, sorted.
-fn files(folder: &Path) -> Outcome<Vec<String>> {
-    let mut names = Vec::new();
+/// The paths of the files in a folder and its subfolders.
+fn files(folder: &Path) -> Outcome<BTreeSet<String>> {
+    let mut names = BTreeSet::new();
     for entry in WalkDir::new(folder) {
         let entry = entry?;
         if !entry.file_type().is_dir() {
-            names.push(entry.path().strip_prefix(folder)?.to_string_lossy().into_owned());
+            names.insert(entry.path().strip_prefix(folder)?.to_string_lossy().into_owned());
         }
     }
-    names.sort();
     Ok(names)
 }
