@@ -6,8 +6,9 @@ mod common;
 use common::{Dice, do_something, report};
 use raft::{Index, NodeId, NodeSet, Payload, Rule, Term};
 use sim::{
-    Action, Clock, ClockAction, DiskAction, DiskState, Duration, DurationRange, LinkAction,
-    MemberAction, Refusal, RoleKind, Run, Script, ServerAction, Settings, Time, TimedAction, World,
+    Action, ClientAction, Clock, ClockAction, DiskAction, DiskState, Duration, DurationRange,
+    LinkAction, MemberAction, ReadMethod, Refusal, RoleKind, Run, Script, ServerAction, Settings,
+    Target, Time, TimedAction, World,
 };
 
 /// The number of worlds among the tests.
@@ -57,6 +58,17 @@ impl Storm {
     fn go_on(&mut self, until: Time) -> Judged {
         while self.run.step(&self.script, until).is_some() {
             self.judge()?;
+
+            // A stale read is most likely while the adopted entries commit. Random reads rarely meet that moment.
+            let consequences = &self.run.world().record().consequences;
+            let has_adopted = consequences.rules.iter().any(|it| it.rule() == Rule::AdoptsEntries);
+            if let Some(leader) = consequences.server
+                && has_adopted
+                && self.script.seed % 2 == 1
+            {
+                let target = Target::Server(leader);
+                self.act(ClientAction::Read("x".into(), ReadMethod::ReadIndex, target))?;
+            }
         }
         Ok(())
     }
