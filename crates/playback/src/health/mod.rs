@@ -52,8 +52,8 @@ impl Health {
     pub fn of(world: &World) -> Self {
         let survey = Survey::of(world);
         let mut conditions = Vec::new();
-        if let Some((record, violation)) = world.violations().first() {
-            conditions.push(Condition::Violated { record: *record, property: violation.property });
+        if let Some((record, violation)) = world.gravest_violation() {
+            conditions.push(Condition::Violated { record, property: violation.property });
         }
         conditions.extend(survey.conditions());
 
@@ -66,7 +66,7 @@ impl Health {
         Self { conditions, repairs }
     }
 
-    /// The property that was violated first.
+    /// The property of the gravest violation.
     #[must_use]
     pub fn violated(&self) -> Option<Property> {
         let Condition::Violated { property, .. } = self.conditions.first()? else { return None };

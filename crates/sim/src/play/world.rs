@@ -412,6 +412,14 @@ impl World {
         self.cluster.requests.completed().iter_from(position)
     }
 
+    /// The first violation that a client can see, or else the first of all, with its record.
+    #[must_use]
+    pub fn gravest_violation(&self) -> Option<(u64, Violation)> {
+        let violations = self.violations();
+        let harm = violations.iter().find(|(_, violation)| violation.property.harms_client());
+        harm.or(violations.first()).copied()
+    }
+
     /// True if the history of requests proves that this one has read a stale value.
     #[must_use]
     pub fn is_stale_read(&self, request: &ClientRequest) -> bool {

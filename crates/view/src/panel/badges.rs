@@ -36,7 +36,10 @@ impl PropertyBadges {
 
         let mut badges = Self { named: Vec::new(), others: Vec::new() };
         for badge in property_badges {
-            if badge.violation.is_some() {
+            if badge.violation.is_some() && badge.property.harms_client() {
+                // A crowded row cuts off its last badges.
+                badges.named.insert(0, badge);
+            } else if badge.violation.is_some() {
                 badges.named.push(badge);
             } else if Property::FIGURE_3.contains(&badge.property) && space > 0 {
                 space -= 1;

@@ -120,3 +120,15 @@ fn the_client_marks_each_read_that_misses_a_write_and_no_other() {
         assert_eq!(stale, usize::from(property == Property::LinearizableReads), "{requests:#?}");
     }
 }
+
+#[test]
+fn a_forgotten_vote_is_blamed_on_the_first_vote_and_the_crash() {
+    let mut store = open("");
+    store.dispatch(Msg::Settings(SettingsMsg::RunWithout(Rule::VoteOnDisk)));
+    store.dispatch(Msg::Seek(Time::ms(240)));
+
+    let rows = Page::of(&mut store, false).run.causes.unwrap().rows.clone();
+    let mistake = rows.iter().find(|row| row.skipped_rule.is_some()).unwrap();
+    assert_eq!(mistake.headline, "S2 voted for S3 in term 1.");
+    assert!(rows.iter().any(|row| row.headline.starts_with("S2 crashed")), "{rows:#?}");
+}

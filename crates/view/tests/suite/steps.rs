@@ -64,7 +64,7 @@ fn a_truncation_is_one_sentence_that_strikes_its_own_entries() {
     assert_eq!(cells(stage, |it| it.is_highlighted), []);
     let struck = cells(stage, |it| it.conflicts);
     assert_eq!(struck, [1, 5].map(|id| [4, 5, 6, 7].map(|index| (id, index))).concat());
-    assert_eq!(find(&steps, "S5 is a second leader").1.leaders().count(), 2);
+    assert_eq!(find(&steps, "S5 is a leader too").1.leaders().count(), 2);
 }
 
 #[test]

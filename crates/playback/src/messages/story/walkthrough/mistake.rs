@@ -17,11 +17,9 @@ pub(super) struct Mistake {
     pub(super) correction: String,
 }
 
-/// The first mistake against each rule on the way to the first harm to a client, or else to the first violation.
+/// The first mistake against each rule on the way to the gravest violation.
 pub(super) fn mistakes(timeline: &Timeline, language: Language) -> Vec<Mistake> {
-    let violations = timeline.world().violations();
-    let harm = violations.iter().find(|(_, violation)| violation.property.harms_client());
-    let Some(&(record, violation)) = harm.or(violations.first()) else { return Vec::new() };
+    let Some((record, violation)) = timeline.world().gravest_violation() else { return Vec::new() };
     let Some(chain) = timeline.causal_chain_of(record, violation) else { return Vec::new() };
 
     let mut mistakes: Vec<Mistake> = Vec::new();
