@@ -67,6 +67,7 @@ function wholePages(sections) {
  * The hits with scores of up to 1, the best first. MiniSearch multiplies a score by the number of words that matched,
  * which lets a long question's incidental words outweigh its subject. The square root of that number remains.
  * @param {Hit[]} hits
+ * @returns {Hit[]}
  */
 function ranked(hits) {
   const plain = hits.map((hit) => ({ ...hit, score: hit.score / Math.sqrt(hit.queryTerms.length) }));
