@@ -60,7 +60,7 @@ test('Share previews the steps, and turns them into notes', async (t) => {
   await page.locator('.telling').waitFor();
   await click(page, 'Close');
   await click(page, 'Turn the steps into notes');
-  await page.locator('.lesson').getByText(/The outcome: /).waitFor();
+  await page.locator('.lesson').getByText('1 of 10').waitFor();
   assert.equal(await page.locator('.watch, .drawer').count(), 0);
 });
 
