@@ -140,7 +140,13 @@ fn decides(story: Story<'_>, record: u64) -> bool {
 
 /// True for a commit, and for the votes and wins that a violation about an election consists of.
 fn is_essential(event: &Event, violation: &Violation) -> bool {
-    matches!(event.step(), Some(Step::Committed(..))) || is_about_votes(violation)
+    if matches!(event.step(), Some(Step::Committed(..))) {
+        return true;
+    }
+    if violation.property == Property::OneVotePerTerm && is_vote(event) {
+        return event.server() == Some(violation.server);
+    }
+    is_about_votes(violation)
 }
 
 fn is_about_votes(violation: &Violation) -> bool {
