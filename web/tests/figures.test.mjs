@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { becomes, drawn, openPage, passes, together } from './support/browser.mjs';
 import { LESSON, PUZZLE, WRITES, block, build, element, hiddenHeight, sites } from './support/figures.mjs';
+import { stall } from './support/patient.mjs';
 import { sample } from './support/sample.mjs';
 
 const here = together();
@@ -140,6 +141,33 @@ test('a player that is taller than its picture grows only off screen or after a 
   assert.equal((await becomes(heights, (now) => before[1] < now[1]))[0], before[0]);
   await page.evaluate(() => window.scrollTo(0, 3000));
   assert.equal((await becomes(heights, (now) => before[0] < now[0]))[2], 300);
+});
+
+test('a busy player reports no height from before its tool arrived', async (t) => {
+  const { page, embeds, state } = await site(t, block(`${LESSON} panels=cluster,rules`));
+  const before = (await embeds.boundingBox()).height;
+  const heights = await embeds.evaluateHandle((it) => {
+    const all = [];
+    it.addEventListener('resize', (event) => all.push(event.detail.height));
+    return all;
+  });
+  const narrow = (width) => embeds.evaluate((it, value) => { it.style.width = value; }, width).then(() => drawn(page));
+
+  // The first change of width makes Yew give way. The tools and the second measurement then wait for it together.
+  await page.route(/_tools\.wasm$/, async (route) => {
+    const player = embeds.frameLocator('iframe').locator('.embed');
+    const resume = await player.evaluateHandle(stall);
+    await narrow('715px');
+    await route.continue();
+    await passes(page, 1000);
+    await narrow('710px');
+    await resume.evaluate((it) => it());
+  });
+
+  await state();
+  const reported = await becomes(() => heights.jsonValue(), (all) => before < all.at(-1));
+  assert.deepEqual(reported.filter((it) => it <= before), []);
+  assert.equal((await embeds.boundingBox()).height, before);
 });
 
 test('a figure has a width in a table cell and in a flex container', async (t) => {

@@ -79,6 +79,22 @@ export function busy() {
   Object.assign(window, { setTimeout: (/** @type {() => void} */ then, ms = 0) => later(then, ms || 20) });
 }
 
+/** Runs in a page: Yew gives way after its next piece of work, and goes on only when the returned function is called. */
+export function stall() {
+  const [now, later] = [Date.now, window.setTimeout];
+  /** @type {(() => void)[]} */
+  const held = [];
+  let ahead = 0;
+  Date.now = () => now() + (ahead += 16);
+  Object.assign(window, { setTimeout: (/** @type {() => void} */ then, ms = 0) => (ms ? later(then, ms) : held.push(then)) });
+
+  return () => {
+    Date.now = now;
+    window.setTimeout = later;
+    for (const then of held) later(then);
+  };
+}
+
 /**
  * Runs in a page: its animation frames report `pace` times the time that has passed, so a run plays that much
  * faster. The page counts at most 100 ms for one frame.
