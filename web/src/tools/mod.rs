@@ -102,7 +102,11 @@ pub(crate) async fn load(group: ToolGroup) -> Result<Factory, Failure> {
             downloads::fetch("algorithm-styles").await?;
             algorithm().await
         }
-        ToolGroup::Violation => explanation().await,
+        ToolGroup::Violation => {
+            downloads::prefetch("violation");
+            downloads::fetch("card-styles").await?;
+            explanation().await
+        }
         ToolGroup::Tools => {
             load_shared("tools").await?;
             tools().await
