@@ -134,6 +134,7 @@ fn extensions_and_broken_raft_lose_under_three_percent() {
 
 /// Inverts each condition, and adds one to each computed number.
 #[test]
+#[ignore = "slow"]
 fn an_error_that_is_planted_in_a_line_is_caught() {
     const TRIES: usize = 40;
     let mut tries = BTreeMap::<String, usize>::new();

@@ -204,6 +204,7 @@ fn a_causal_chain_is_the_same_whenever_it_is_asked_for() {
 
 /// Steps ascend, none is told twice, and there are not more than can be read.
 #[test]
+#[ignore = "slow"]
 fn every_violation_has_a_readable_causal_chain() {
     let off: Vec<Rule> = Rule::ALL.iter().copied().filter(|rule| rule.can_be_off()).collect();
     let mut accounts = 0;

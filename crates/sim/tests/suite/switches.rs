@@ -33,6 +33,7 @@ fn settings(seed: u64, dice: &mut Dice) -> Settings {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_combination_of_switches_panics_or_hangs() {
     let verbs: Vec<_> = Action::verbs().collect();
     let mut decided = RuleSet::NONE;

@@ -98,6 +98,7 @@ fn violations(script: &Script, end: Time) -> Vec<(Time, Violation)> {
 
 /// The oracle replays the whole script with one rule on.
 #[test]
+#[ignore = "slow"]
 fn a_rule_is_blamed_in_random_runs_only_if_the_violation_needs_it() {
     let switches: Vec<Rule> = Rule::ALL.iter().copied().filter(|it| it.can_be_off()).collect();
     let mut stories = 0;

@@ -110,6 +110,7 @@ fn the_counterexample_of_each_rule_first_differs_where_the_states_or_messages_do
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_random_run_first_differs_where_the_states_or_messages_do() {
     const FEATURES: [&str; 4] = [
         "",

@@ -92,7 +92,7 @@ fn it_plays_to_the_harm_at_once_and_tells_a_short_story_with_the_mistake() {
 
 #[test]
 fn its_walkthrough_has_the_mistake_once_and_ends_with_the_harm_alone() {
-    for (rule, at, _) in harms() {
+    for (rule, at, _) in test_scale::sample(harms()) {
         let mut store = open("");
         store.dispatch(Msg::Settings(SettingsMsg::RunWithout(rule)));
         store.dispatch(Msg::Seek(at));

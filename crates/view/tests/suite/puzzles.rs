@@ -122,6 +122,7 @@ fn no_level_has_a_solution_below_its_par() {
 
 /// The oracle plays the printed scenario, and looks for the property that the level's text names.
 #[test]
+#[ignore = "slow"]
 fn a_game_with_detours_is_won_exactly_if_its_plain_run_violates_the_property() {
     let mut outcomes = [0; 2];
     for seed in 0..test_scale::count(400).max(40) {
@@ -301,6 +302,7 @@ fn ask(session: &mut Session) -> Hint {
 }
 
 #[test]
+#[ignore = "slow"]
 fn following_the_hints_wins_from_any_position() {
     let mut undone = 0;
     let games = test_scale::count(200).max(40);

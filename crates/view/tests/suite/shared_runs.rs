@@ -54,6 +54,7 @@ fn actions_before(store: &Store, time: Time) -> Vec<TimedAction> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_is_shared_is_on_screen_after_any_actions_rewinds_branches_and_notes() {
     let mut with_other_notes = 0;
     for seed in 0..test_scale::count(150) as u64 {

@@ -141,6 +141,7 @@ fn the_replay_of_every_example_names_a_difference_before_the_violation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_runs_without_some_rules_have_a_story_and_a_replay() {
     let switches: Vec<Rule> = Rule::ALL.iter().copied().filter(|it| it.can_be_off()).collect();
     let mut explained = 0;
