@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ELECTED, openPage, settles, together } from './support/browser.mjs';
-import { breaks } from './support/broken.mjs';
+import { LOST, breaks } from './support/broken.mjs';
 import { click } from './support/lab.mjs';
 
 const here = together();
@@ -116,4 +116,13 @@ test('on a phone it is shown at once, and its rows can be touched', async (t) =>
   await page.getByRole('button', { name: 'Replay with the rule on' }).tap();
   await page.locator('.notice').waitFor();
   await watched.assertClean();
+});
+
+test('an embed explains it once, whatever its panels', async (t) => {
+  for (const panels of ['cluster', 'cluster,why', 'why', 'stage,why', 'algorithm']) {
+    const address = `${here.dist.url}?embed&autoplay&speed=1&start=1.4s&panels=${panels}#scenario/${encodeURIComponent(LOST)}`;
+    const watched = await openPage(here.browser, address, { ready: '.broken', reducedMotion: 'no-preference' });
+    t.after(() => watched.close());
+    assert.equal(await watched.page.locator('.broken').count(), 1, panels);
+  }
 });

@@ -48,6 +48,7 @@ impl App {
             };
         }
         let has_why = embed.panels.contains(&Panel::Tab(Tab::Why));
+        let has_story = has_why && !run.why.wants_algorithm;
         let has_logs = embed.panels.contains(&Panel::Tab(Tab::Logs));
         let class = classes!(
             "embed",
@@ -99,7 +100,7 @@ impl App {
                 if let Some(panel) = first { { self.panel(panel) } }
                 { self.recoveries() }
                 if let Some(it) = pins { { pinned(it, language) } }
-                if run.causes.is_some() && !embed_chrome.is_bare {
+                if run.causes.is_some() && !has_story && !embed_chrome.is_bare {
                     { self.panel(Panel::Tab(Tab::Why)) }
                 } else if !has_why && stage.is_none() {
                     { self.embedded_sentence() }
@@ -124,7 +125,7 @@ impl App {
             || matches!(first, Some(Panel::Timeline | Panel::Tab(Tab::Roles | Tab::Why)))
     }
 
-    /// A violation has its own place above the panels, so it does not take that of the algorithm.
+    /// A violation takes the place of the story. Beside the algorithm, it has its own place above the panels.
     fn embedded_panel(&self, panel: Panel) -> Html {
         if panel == Panel::Tab(Tab::Why) && self.page.run.why.wants_algorithm {
             return self.why(&self.page.run);

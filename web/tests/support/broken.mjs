@@ -2,7 +2,7 @@
 
 import { editorOf } from './editor.mjs';
 
-const LOST = `raft-scenario 1
+export const LOST = `raft-scenario 1
 title Lost
 servers 3
 seed 7
