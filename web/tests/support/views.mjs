@@ -24,6 +24,7 @@ const RECOVERY = 'raft-scenario 1\nservers 3\nseed 72\nat 500ms crash S3\nat 550
 const OVERWRITE = 'raft-scenario 1\nseed 7\nat 600ms partition S1 S2\nat 620ms put x 5\nat 630ms put user:42 alice\nat 1.2s heal\nend 1.6s\n';
 const DEAF = 'raft-scenario 1\nseed 7\nat 500ms cut all->S1\nat 500ms link S2->S3 network latency 12ms\nat 600ms put x 5\nend 1s\n';
 const SITES = 'raft-scenario 1\nprofile etcd-3.6\nsite virginia S1 S2\nsite ohio S3 S4\nsite oregon S5\nrtt virginia ohio 12ms\nrtt all 50ms\nat 0us timeout S3\nat 2s crash virginia\nend 3s\n';
+const COMPARED = 'raft-scenario 1\nservers 3\ncompare raft pre-vote on\nat 300ms put x 1\nend 1s\n';
 const LOG = '12:00:01 vault-b2 became follower in term 5\n12:00:02 vault-a1 became leader in term 5\n';
 
 /** @param {string[]} keys */
@@ -108,6 +109,7 @@ export const VIEWS = {
     { name: 'snapshots', address: written(5, 'raft snapshot-every 4\n'), ready: '.logs .is-snapshot', tab: 'logs' },
     { name: 'violations and conflicts', address: `#scenario/${encodeURIComponent(RECOVERY)};lab`, ready: '.entry.is-conflict', tab: 'logs' },
     { name: 'pinned values', address: written(2, 'pin matchIndex, store\n'), ready: '.logs .is-pinned', tab: 'logs' },
+    { name: 'compared logs', address: `#scenario/${encodeURIComponent(COMPARED)}`, act: press('End'), ready: '.logs .command', tab: 'logs' },
     { name: 'imported names', address: `${RUN};log`, act: importLog, ready: '.logs .has-names', tab: 'logs' },
   ],
 };
