@@ -1,20 +1,22 @@
-// The storage and the history entries of a browser that ran release 18f2abe5 open whole.
+// The storage and the history entries of a browser that ran an earlier release open whole, and so do its links.
 // The files in `stored/` are never regenerated: a later release adds its own.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { ELECTED, becomes, together } from './support/browser.mjs';
+import { ELECTED, becomes, servePages, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
 import { click, listLessons, openLab } from './support/lab.mjs';
 
 const here = together();
-const { storage, visits, exercise, puzzle } = JSON.parse(readFileSync(new URL('stored/18f2abe5.json', import.meta.url), 'utf8'));
+const read = (release) => JSON.parse(readFileSync(new URL(`stored/${release}.json`, import.meta.url), 'utf8'));
+const RELEASES = ['18f2abe5', '16b0899f'].map(read);
+const [{ storage, exercise, puzzle }, { figures }] = RELEASES;
 
 /** Opens an address in a browser that has the stored values. */
-async function open(t, address) {
+async function open(t, address, values = storage) {
   const first = await openLab(t, here, ELECTED.slice(1), { reducedMotion: 'reduce' });
-  await first.evaluate((items) => Object.assign(window.localStorage, items), storage);
+  await first.evaluate((items) => Object.assign(window.localStorage, items), values);
   const page = await first.context().newPage();
   page.on('pageerror', assert.ifError);
   await page.goto(here.dist.url + address);
@@ -22,24 +24,55 @@ async function open(t, address) {
   return page;
 }
 
+const showsDigest = (page, digest) => becomes(() => page.locator('.bar .badge').getAttribute('data-engine'), (it) => it === digest);
+
 async function assertShows(page, { shows, digest, state }) {
   for (const [selector, hasText] of shows) await page.locator(selector, { hasText }).first().waitFor();
-  await becomes(() => page.locator('.bar .badge').getAttribute('data-engine'), (it) => it === digest);
+  await showsDigest(page, digest);
   if (state.note) assert.equal(await page.locator('.note-form textarea').inputValue(), state.note);
 }
 
-for (const visit of visits) {
+for (const [values, visit] of RELEASES.flatMap((release) => release.visits.map((it) => [release.storage, it]))) {
   test(`${visit.name} opens from the saved runs and from the browser's history`, async (t) => {
-    const { id } = JSON.parse(storage['raft-playground.runs']).find((run) => run.visit.fragment === visit.state.fragment);
-    await assertShows(await open(t, `#continue/${id}`), visit);
+    const { id } = JSON.parse(values['raft-playground.runs']).find((run) => run.visit.fragment === visit.state.fragment);
+    const continued = await open(t, `#continue/${id}`, values);
+    await assertShows(continued, visit);
+    for (const digest of visit.undone ?? []) {
+      await click(continued, 'Undo');
+      await showsDigest(continued, digest);
+    }
 
-    const page = await open(t, ELECTED);
+    const page = await open(t, ELECTED, values);
     await page.evaluate(({ state, fragment }) => {
       window.history.pushState(state, '', fragment);
       window.history.pushState(null, '', '#other');
       window.history.back();
     }, visit);
     await assertShows(page, visit);
+  });
+}
+
+for (const { fragment, element, digest, ...expected } of figures) {
+  test(`the figure “${expected.title}” keeps its panels and its range, as a link and as an element`, async (t) => {
+    const page = await open(t, fragment);
+    await showsDigest(page, digest);
+
+    const { url } = here.dist;
+    const host = await servePages({
+      '/': `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,"><script defer src="${url}embed.js"></script>
+        <iframe src="${url}${fragment}" width="708" height="400"></iframe>${element.replaceAll('PLAYGROUND/', url)}`,
+    });
+    t.after(() => host.close());
+    await page.goto(host.url);
+    for (const frame of [page.frameLocator('body > iframe'), page.frameLocator('raft-playground iframe')]) {
+      const slider = frame.getByRole('slider').first();
+      await slider.waitFor();
+      assert.deepEqual({
+        title: await frame.locator('h1').textContent(),
+        panels: await frame.locator('.embed > .panel:not(.why-line)').evaluateAll((all) => all.map((it) => it.classList[1])),
+        range: [await slider.getAttribute('aria-valuemin'), await slider.getAttribute('aria-valuemax')].map(Number),
+      }, expected);
+    }
   });
 }
 
