@@ -79,7 +79,7 @@ fn without_a_playground_or_a_browser_there_is_the_picture_alone() {
 fn a_picture_may_play_from_the_start_to_the_end() {
     let text =
         played("```raft src=lesson/cut-off-leader start=860ms end=1.2s moving\n```\n").unwrap();
-    assert!(text.contains("<animateMotion ") && !text.contains(" moving"), "{text}");
+    assert!(text.contains("<animateMotion ") && text.contains(" moving"), "{text}");
     let why = played("```raft src=lesson/cut-off-leader start=1.1s moving\n```\n").unwrap_err();
     assert!(why[0].contains("expected an end after 1.1s, such as end=3s"), "{why:?}");
 }

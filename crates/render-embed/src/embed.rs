@@ -255,7 +255,7 @@ impl Figure {
     pub(crate) fn attributes<'a>(&'a self, src: &'a str) -> Vec<(&'a str, &'a str)> {
         let mut attributes = vec![("src", src)];
         for (name, value) in &self.options.0 {
-            if name != "src" && name != MOVING {
+            if name != "src" {
                 attributes.push((name, value));
             }
         }

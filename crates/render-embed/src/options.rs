@@ -1,11 +1,11 @@
-//! The options of a figure: the attributes of its element, and `moving`.
+//! The options of a figure: the attributes of its element.
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use view::embed::EmbedOptions;
 
 /// The attributes that the element handles itself. The player handles those of [`EmbedOptions`].
 const ELEMENT: [&str; 4] = ["src", "height", "title", "load"];
-/// The option that animates the picture.
+/// The option that animates the picture. The element ignores it, and keeps it for the next rendering.
 pub(crate) const MOVING: &str = "moving";
 const LOAD_VALUES: [&str; 2] = ["click", "visible"];
 

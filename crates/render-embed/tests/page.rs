@@ -328,3 +328,18 @@ fn a_task_follows_its_picture_once_however_often_it_is_rendered() {
         assert_eq!(page.matches(">&lt;b&gt;Go</button>").count(), 1, "{page}");
     }
 }
+
+/// `render_with` renders twice, and the second time draws a file's figure again from its element.
+#[test]
+fn the_element_of_a_block_keeps_every_option() {
+    let options = "panels=roles,logs moving start=0.7s end=1.6s controls=no readonly autoplay loop \
+                   speed=2 theme=dark lang=ko title=Mine height=500 load=visible";
+    let block = format!("<pre class=raft># embed: src=../my%20run.raft {options}</pre>");
+    let html = render(&block, None);
+    assert!(html.contains("<animate"));
+
+    let tag = html.split_once('>').expect("a tag").0.replace('"', "") + " ";
+    for option in options.split_whitespace() {
+        assert!(tag.contains(&format!(" {option} ")), "{option}: {tag}");
+    }
+}
