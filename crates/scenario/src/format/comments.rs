@@ -2,19 +2,20 @@
 
 use crate::format::parse::{split_program, with_line_feeds};
 use crate::format::tidy::split_comment;
+use alloc::borrow::Cow;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The comments of one line.
 #[derive(Clone, Debug, Default)]
 struct Comments<'a> {
-    above: Vec<&'a str>,
+    above: Vec<Cow<'a, str>>,
     trailing: Option<&'a str>,
 }
 
 /// Adds the comments of `written` to `printed`, the canonical text of a later version of its scenario.
 ///
-/// A comment stays above or beside its line. If that is gone, it moves above the next line that remains.
+/// A comment stays above or beside its line. If that is gone, it stands there as a comment too.
 #[must_use]
 pub fn with_comments(printed: &str, written: &str) -> String {
     let written = with_line_feeds(written);
@@ -25,6 +26,8 @@ pub fn with_comments(printed: &str, written: &str) -> String {
     // For each printed line: its comments, once a written line has been matched with it.
     let mut matched: Vec<Option<Comments<'_>>> = alloc::vec![None; lines.len()];
     let mut pending = Vec::new();
+    // True if the last pending comment still waits for its line.
+    let mut is_commented = false;
     for line in written.lines().map(str::trim).filter(|line| !line.is_empty()) {
         let (code, trailing) = split_comment(line);
         let is_free_match = |position: &usize| {
@@ -35,8 +38,14 @@ pub fn with_comments(printed: &str, written: &str) -> String {
                 matched[position] =
                     Some(Comments { above: core::mem::take(&mut pending), trailing })
             }
-            None => pending.extend(trailing),
+            None if code.is_empty() => pending.extend(trailing.map(Cow::Borrowed)),
+            None if is_commented || trailing.is_some() => {
+                pending.push(Cow::Owned(alloc::format!("# {line}")));
+                pending.push(Cow::Borrowed(""));
+            }
+            None => {}
         }
+        is_commented = code.is_empty();
     }
 
     let mut text = String::new();
@@ -50,6 +59,7 @@ pub fn with_comments(printed: &str, written: &str) -> String {
         }
         text.push('\n');
     }
+    pending.pop_if(|line| line.is_empty());
     push_lines(&mut text, &pending);
     text + &printed[body.len()..]
 }
@@ -62,7 +72,7 @@ fn is_same_line(printed: &str, written: &str) -> bool {
     !written.is_empty() && (printed == written || is_wrapped)
 }
 
-fn push_lines(text: &mut String, lines: &[&str]) {
+fn push_lines(text: &mut String, lines: &[Cow<'_, str>]) {
     for line in lines {
         *text += line;
         text.push('\n');
@@ -94,11 +104,15 @@ mod tests {
     }
 
     #[test]
-    fn the_comments_of_a_removed_line_move_to_the_next() {
-        let written = "raft-scenario 1\n# First\nat 1s crash S1 # gone\nat 2s crash S2\n";
-        assert!(
-            revised(written, "at 1s crash S1", "").ends_with("# First\n# gone\nat 2s crash S2\n")
-        );
+    fn a_removed_line_stays_as_a_comment_below_its_own() {
+        let written = "raft-scenario 1\n# First\nat 1s crash S1\nat 2s crash S2 # second\n\
+                       at 3s crash S3\nat 4s crash S4\n";
+        let text = revised(written, "at 1s crash S1\nat 2s crash S2 # second\nat 3s crash S3", "");
+        let expected = "# First\n# at 1s crash S1\n\n# at 2s crash S2 # second\n\nat 4s crash S4\n";
+        assert!(text.ends_with(expected), "{text}");
+
+        let text = revised(written, "at 1s crash S1\nat 2s crash S2 # second", "at 500ms heal");
+        assert!(text.contains("\nat 500ms heal\n# First\n# at 1s crash S1\n\n"), "{text}");
     }
 
     #[test]
