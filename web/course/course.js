@@ -111,18 +111,18 @@
     for (const heading of document.querySelectorAll('.question h2')) observer.observe(heading);
   };
 
-  /** Remembers the clicks that have won each task, and repeats them after a reload. */
+  /** Remembers the clicks that have won each task, and repeats them at the next visit. */
   const watchTasks = () => {
     for (const [position, task] of document.querySelectorAll('.raft-task').entries()) {
       const player = /** @type {import('../embed.d.ts').RaftPlaygroundElement | null} */ (task.closest('raft-playground'));
-      const name = `task-${position}`;
-      /** @type {number[]} */
-      const won = recallHere(name) ?? [];
+      // All languages of an article have the same tasks.
+      const key = `raft-playground.task.${location.pathname.split('/').at(-1)?.replace(/\.html$/, '')}.${position}`;
+      const won = recall(key)?.match(/\d+/g)?.map(Number) ?? [];
       let hasClicks = false;
 
       player?.addEventListener('task', ({ detail }) => {
         // The player reports its start before the clicks are repeated, and after Start again.
-        if (detail.won || hasClicks && detail.clicks === 0) keepHere(name, detail.pressed);
+        if (detail.won || hasClicks && detail.clicks === 0) keep(key, detail.pressed.join(' '));
         hasClicks = detail.clicks > 0;
       });
       if (won.length === 0) continue;

@@ -14,7 +14,7 @@ import { theme } from './theme.js';
 /**
  * @typedef {{ line: number, column: number, message: string, is_error: boolean, fix?: string }} Problem
  * @typedef {{ text: string, label: string, problems: Problem[] }} Contents
- * @typedef {{ Write: string } | { Follow: number } | { Fix: [number, number] } | 'Run'} Input
+ * @typedef {{ Write: string } | { TypeOver: string } | { PasteOver: string } | { Follow: number } | { Fix: [number, number] } | 'Run'} Input
  */
 
 /** The pause in typing after which the run follows, in milliseconds. */
@@ -31,6 +31,24 @@ const look = [
     '.cm-tooltip .cm-completionDetail': { marginLeft: '1em' },
   }),
 ];
+
+/**
+ * The input for a changed text. One that keeps nothing of the old text but white space starts another run.
+ * @param {import('@codemirror/view').ViewUpdate} update
+ * @returns {Input}
+ */
+function inputOf({ changes, startState, state, transactions }) {
+  const text = state.sliceDoc();
+  let kept = '';
+  changes.iterGaps((from, _, length) => { kept += startState.sliceDoc(from, from + length); });
+
+  // An input method replaces its own letters while it composes them.
+  const isComposing = transactions.some((it) => it.isUserEvent('input.type.compose') && !it.isUserEvent('input.type.compose.start'));
+  if (kept.trim() || isComposing) return { Write: text };
+
+  const isTyped = transactions.some((it) => it.isUserEvent('input.type') || it.isUserEvent('delete'));
+  return isTyped ? { TypeOver: text } : { PasteOver: text };
+}
 
 export class ScenarioEditor {
   /** The texts that were typed and that the page has not shown yet. @type {string[]} */
@@ -78,11 +96,12 @@ export class ScenarioEditor {
   }
 
   /** @param {import('@codemirror/view').ViewUpdate} update */
-  #changed({ docChanged, transactions, state }) {
+  #changed(update) {
+    const { docChanged, transactions, state } = update;
     if (transactions.some((it) => it.annotation(Transaction.remote))) return;
     if (docChanged) {
       this.#sent.push(state.sliceDoc());
-      this.#notify({ Write: state.sliceDoc() });
+      this.#notify(inputOf(update));
     }
     if (docChanged || transactions.some((it) => it.isUserEvent('select')) && state.selection.main.empty) this.#follow();
   }

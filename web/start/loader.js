@@ -16,27 +16,33 @@ import { currentLocation, screenAt } from './route.js';
  */
 
 /**
- * Carries the history's entry through a reload. If the address changes while a reload waits for the network, Chromium
- * loads the old address without its saved visit.
+ * Carries the history's entry through a reload, which reads it before the page has saved its last change. If the address
+ * changes while a reload waits for the network, Chromium even loads the old address without its saved visit.
  */
 function keepVisitThroughReload() {
   const key = 'raft-playground.reload';
   let requested = '';
-  addEventListener('beforeunload', () => { requested = location.href; });
-  addEventListener('pagehide', () => {
+  const carry = () => {
     try {
       sessionStorage.removeItem(key);
-      if (requested !== location.href) sessionStorage.setItem(key, JSON.stringify({ requested, address: location.href, state: history.state }));
+      if (history.state) sessionStorage.setItem(key, JSON.stringify({ requested, address: location.href, state: history.state }));
     } catch {
       // The storage is full or disabled.
     }
+  };
+  addEventListener('pagehide', carry);
+  addEventListener('beforeunload', () => {
+    requested = location.href;
+    // The program's own listener, which saves, must come first.
+    removeEventListener('pagehide', carry);
+    addEventListener('pagehide', carry);
   });
 
   try {
     const saved = JSON.parse(sessionStorage.getItem(key) ?? '{}');
     sessionStorage.removeItem(key);
     const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
-    if (navigation?.type === 'reload' && saved.requested === location.href) history.replaceState(saved.state, '', saved.address);
+    if (navigation?.type === 'reload' && [saved.requested, saved.address].includes(location.href)) history.replaceState(saved.state, '', saved.address);
   } catch {
     // Without storage, the address alone opens the run.
   }

@@ -349,11 +349,12 @@ test('the overview opens with a task, which keeps the clicks that come before it
   }
 });
 
-test('a reload keeps a won task, and the credit for reading up to there', async (t) => {
+test('a later visit keeps a won task, and a reload the credit for reading up to there', async (t) => {
   const { page } = await open(t, 'course/en/how-raft-works.html', { pace: 8 });
   const figure = page.locator('figure').first();
   for (const name of ['Crash the leader', 'Write x = 2']) await figure.getByRole('button', { name }).click();
   await figure.locator('.raft-won').waitFor();
+  await page.evaluate(() => window.sessionStorage.clear());
   await page.reload();
   await figure.locator('.raft-won').waitFor();
 

@@ -84,15 +84,18 @@ test('a run that two tabs continue keeps both versions, and Undo in a third eras
   await addNote(first, 'From the first tab');
   await click(third, 'Undo');
   await second.reload();
-  assert.deepEqual(await names(third), ['From the first tab', 'From the second tab']);
+  const runs = await recentRuns(third);
+  await click(third, 'Other versions: 1');
+  assert.deepEqual(await runs.locator('span').allTextContents(), ['From the first tab', 'From the second tab']);
 });
 
 test('the drafts of two tabs are both kept, each as one run', async (t) => {
   const open = await browser(t);
   const tabs = [await open(`${ELECTED};text`), await open(`${ELECTED};text`)];
-  for (const text of ['unfinished', 'still unfinished']) {
+  for (const tab of tabs) await editorOf(tab).field.press('ControlOrMeta+a');
+  for (const text of ['still', ' unfinished']) {
     for (const [place, tab] of tabs.entries()) {
-      await editorOf(tab).fill(`${text} ${place}`);
+      await tab.keyboard.type(`${text}${place}`);
       await settles(tab);
     }
   }
@@ -101,7 +104,7 @@ test('the drafts of two tabs are both kept, each as one run', async (t) => {
   const runs = await recentRuns(later);
   assert.equal(await runs.count(), 2);
   await runs.last().click();
-  assert.equal(await editorOf(later).text(), 'still unfinished 0');
+  assert.equal(await editorOf(later).text(), 'still0 unfinished0');
 });
 
 test('every run with a note is kept, and each opens from the menu', async (t) => {
@@ -145,17 +148,19 @@ test('a typed run and one with a note outlast five newer runs, and the edits of 
   const tab = await (await browser(t))(ELECTED);
   await addNote(tab, 'Keep me');
   await tab.goto(`${here.dist.url}#servers=3&at=1s;text`);
-  for (const time of [12, 13, 14]) {
-    await editorOf(tab).fill(`raft-scenario 1\nsite a S1 S2\nsite b S3\nrtt a b ${time}ms\nat 1s crash b\n`);
+  await editorOf(tab).fill('raft-scenario 1\nservers 3\nat 1s put x 1');
+  for (const digit of ['2', '3', '4']) {
+    await editorOf(tab).field.press('ControlOrMeta+End');
+    await tab.keyboard.type(digit);
     await click(tab, 'Run');
   }
-  assert.deepEqual(await names(tab), ['Untitled run', 'Keep me']);
+  assert.match((await names(tab)).join(), /^[^,]*1234,Keep me$/);
 
   for (const seed of [1, 2, 3, 4, 5]) {
     await tab.goto(`${here.dist.url}#servers=3&seed=${seed}&at=1s`);
     await click(tab, 'Crash the leader');
   }
-  assert.deepEqual(await names(tab), [...Array(6).fill('Untitled run'), 'Keep me']);
+  assert.match((await names(tab)).join(), /^(S\d crashes,){5}[^,]*1234,Keep me$/);
 });
 
 test('a saved run stays deleted, also while it is open, unless it is restored', async (t) => {

@@ -36,6 +36,7 @@ pub use health::{
 pub use notice::{RunNotice, refusal};
 pub use observed::{ObservedCluster, ObservedServer, UnknownValues};
 pub use playback::Playback;
+pub use state::address::Address;
 pub use state::explanation::Explanation;
 pub use state::lesson::{GivenAnswer, Lesson, Passage};
 pub use state::log::{LogPosition, OpenLog, record_of};
@@ -45,5 +46,6 @@ pub use update::actions::ActionResult;
 pub use update::lesson::{Next, is_harmful};
 pub use update::open::{DEFAULT_SEED, OpenRequest, OpenResult};
 pub use update::replay::Correction;
+pub use update::run_state::RunState;
 pub use update::seek::Destination;
-pub use update::visit::{SavedView, Visit};
+pub use update::visit::{Opened, SavedView, Visit};

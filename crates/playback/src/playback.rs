@@ -1,12 +1,12 @@
 //! The run, with all that belongs to it.
 
 use crate::health::forecast::Origin;
+use crate::state::address::Address;
 use crate::state::explanation::Explanation;
 use crate::state::lesson::Lesson;
 use crate::state::log::OpenLog;
 use crate::state::pair::Pair;
 use crate::state::seek_target::SeekTarget;
-use crate::state::undo::UndoStack;
 use litemap::LiteMap;
 use scenario::link::{LinkError, ShareLink};
 use scenario::{Moment, Pin, Scenario, Text};
@@ -33,7 +33,6 @@ pub struct Playback {
     pub(crate) pins: Option<(Option<Moment>, Vec<Pin>)>,
     pub(crate) explanation: Explanation,
     pub(crate) names: LiteMap<BranchId, String>,
-    pub(crate) undo_stack: UndoStack,
 }
 
 impl Playback {
@@ -56,7 +55,6 @@ impl Playback {
             pins: None,
             explanation: Explanation::default(),
             names: LiteMap::new(),
-            undo_stack: UndoStack::default(),
         }
     }
 
@@ -209,6 +207,10 @@ impl Playback {
     /// # Errors
     /// What of it no link can hold.
     pub fn link(&self) -> Result<String, LinkError> {
+        scenario::link::encode(&self.share_link())
+    }
+
+    fn share_link(&self) -> ShareLink {
         let (branch, world) = self.user_run();
         let mut lesson = self.shared_lesson().map(|lesson| lesson.position());
         if let Some(reading) = &mut lesson
@@ -218,21 +220,25 @@ impl Playback {
             reading.note = position as u32;
         }
 
-        let link = ShareLink { lesson, ..ShareLink::to(branch.script().clone(), world) };
-        scenario::link::encode(&link)
+        ShareLink { lesson, ..ShareLink::to(branch.script().clone(), world) }
     }
 
-    /// The address of this moment: the name of a lesson at its beginning, otherwise the link. Empty
-    /// if the run is longer than a link can hold.
+    /// The address of this moment: the name of a lesson at its beginning, otherwise the link.
     #[must_use]
-    pub fn fragment(&self) -> String {
+    pub fn address(&self) -> Address {
         if self.is_at_first_note()
             && self.is_as_written()
             && let Some(name) = self.shared_lesson().and_then(|lesson| lesson.name_in_address())
         {
-            return format!("lesson/{name}");
+            return Address::Fragment(format!("lesson/{name}"));
         }
-        self.link().unwrap_or_default()
+        Address::Link(Box::new(self.share_link()))
+    }
+
+    /// The same as a fragment. Empty if the run is longer than a link can hold.
+    #[must_use]
+    pub fn fragment(&self) -> String {
+        self.address().fragment()
     }
 
     /// The run as a scenario, with the notes about this branch. The title of a built-in lesson belongs to its own

@@ -6,7 +6,7 @@
 //!
 //! # Layout
 //!
-//! From the top layer down: `page`, `run`, `host`, `update`, `tools`, `drawing`, `panel`, `state`, `geometry`,
+//! From the top layer down: `page`, `run`, `host`, `saved`, `update`, `tools`, `drawing`, `panel`, `state`, `geometry`,
 //! `text`. A layer imports only from lower ones, except that the store in `state` holds the tools' state and
 //! messages. A panel has the same name in each layer. `stage` is the simplified view of a lesson; `first_screen`
 //! and `puzzle` are screens with their own state and messages.
@@ -23,9 +23,8 @@
 //! # Invariants
 //!
 //! - Undo reverses the last change, Back closes the last view, and a reload keeps the run and its
-//!   `SavedView`. All three restore a `Visit`;
-//!   `update/history.rs` compares the state before and after each message,
-//!   so handlers record nothing (`tests/suite/history.rs`).
+//!   `SavedView`. All three restore a `LabState`, and `update/history.rs` compares that before and after each
+//!   message, so handlers record no step (`tests/suite/history.rs`).
 //! - A page is a pure function of the state (`tests/suite/store`), and computing it changes nothing
 //!   (`tests/suite/deferred.rs`). It may only fill two caches: the algorithm's listing, and the forecast of a store
 //!   that defers no work.
@@ -54,6 +53,7 @@ pub mod portable;
 pub mod puzzle;
 mod route;
 mod run;
+pub mod saved;
 mod site;
 pub mod stage;
 mod state;
@@ -87,7 +87,6 @@ pub use text::decimal::decimal;
 pub use text::{file_name, sources};
 pub use tools::card::state::{CardMsg, CardSection};
 pub use tools::find::{finder, found};
-pub use update::recent::{RecentRun, RunKeeper};
 
 /// Languages, and helpers for their texts.
 pub mod words {

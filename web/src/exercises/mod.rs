@@ -39,7 +39,8 @@ fn store_for_lab(playback: Playback, code: UserCode) -> Box<Store> {
     let theme = ports::theme();
     let store =
         Store::user_code_with(&address, (playback, code), language, theme, Toolbox::default());
-    let mut store = Box::new(store.with_course_progress(ports::course_progress()));
+    let store = store.with_course_progress(ports::course_progress());
+    let mut store = Box::new(store.with_run_ids(ports::random_id()));
     // Back returns to the code, unless the address has asked for the lab itself.
     let words: Vec<String> =
         scenario::unescaped(&fragment).split(';').skip(1).map(str::to_owned).collect();

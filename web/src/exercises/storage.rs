@@ -1,11 +1,8 @@
 //! The code of each exercise in the browser's storage.
 
-use crate::ports;
+use crate::ports::{self, BETWEEN_VERSIONS, EXERCISE};
 use std::cell::RefCell;
 use view_exercises::{Effect, Exercise, ExerciseState, Msg, SavedExercise};
-
-/// The separator between earlier versions of the code.
-const BETWEEN: &str = "\0";
 
 thread_local! {
     /// The versions that could not be stored, the newest last, by exercise. They last as long as the tab.
@@ -29,7 +26,7 @@ pub(super) fn restore_unsaved(state: &mut ExerciseState, has_link: bool) -> Vec<
 }
 
 fn key(exercise: &Exercise, part: &str) -> String {
-    format!("raft-playground.own.{}.{part}", exercise.name)
+    format!("{EXERCISE}{}.{part}", exercise.name)
 }
 
 pub(super) fn load(exercise: &Exercise) -> SavedExercise {
@@ -60,7 +57,7 @@ impl Stored {
         if self.earlier != known.earlier
             && let Some(earlier) = &self.earlier
         {
-            for version in earlier.split(BETWEEN) {
+            for version in earlier.split(BETWEEN_VERSIONS) {
                 view_exercises::archive(state, version);
             }
         }
@@ -80,12 +77,14 @@ impl Stored {
         }
         let exercise = state.exercise();
         let write = |part, value: Option<&str>| {
-            value.is_none_or(|value| {
-                ports::storage().is_some_and(|it| it.set_item(&key(exercise, part), value).is_ok())
-            })
+            value.is_none_or(|value| ports::store(&key(exercise, part), value))
         };
+        if saved.code.is_some() {
+            ports::request_persistence();
+        }
+
         // The stored code is overwritten only once its archived copy is safe.
-        let earlier = view_exercises::earlier(state).join(BETWEEN);
+        let earlier = view_exercises::earlier(state).join(BETWEEN_VERSIONS);
         let is_saved = write("earlier", Some(&earlier))
             && write("code", saved.code.as_deref())
             && write("done", saved.is_done.then_some("yes"));

@@ -72,8 +72,7 @@ impl App {
     /// Starts a timer if there is work. One that starts during a frame fires after its paint.
     fn schedule_work(&mut self, ctx: &Context<Self>, delay_ms: u32) {
         let deferred = &mut self.deferred;
-        let is_busy =
-            deferred.is_stale || deferred.unsaved.is_some() || self.store.has_deferred_work();
+        let is_busy = deferred.is_stale || deferred.is_unsaved || self.store.has_deferred_work();
         drop(ctx.props().playground.toggle_attribute_with_force(BUSY, is_busy));
         if is_busy {
             let link = ctx.link().clone();
@@ -83,7 +82,7 @@ impl App {
 
     /// Runs one slice of the deferred work. True if the page must be redrawn.
     pub(super) fn work(&mut self, ctx: &Context<Self>) -> bool {
-        let has_other_header = self.save_change();
+        let has_other_header = self.save_change(ctx);
         let mut needs_refresh = self.deferred.is_stale;
 
         let end = js_sys::Date::now() + SLICE_MS;
@@ -98,26 +97,5 @@ impl App {
         let redraws = needs_refresh && self.refresh(ctx);
         self.schedule_work(ctx, 0);
         redraws || has_other_header
-    }
-
-    /// Adds the last change of the run to the recent runs, unless that is done. True if the header's offer of the
-    /// last run has changed.
-    pub(super) fn save_change(&mut self) -> bool {
-        let offered_last_run = self.stored.offers_last_run;
-        if let Some(is_undo) = self.deferred.unsaved.take() {
-            self.save_work(is_undo);
-        }
-        self.stored.offers_last_run != offered_last_run
-    }
-
-    /// Stores the run, and the lessons if that has failed before. The page shows what remains unsaved.
-    pub(super) fn save_work(&mut self, is_undo: bool) {
-        self.stored.save_run(&self.store, is_undo);
-        if !ports::is_saved(ports::Work::Lessons) {
-            self.stored.save_course_progress(&mut self.store);
-        }
-        if let Some(msg) = self.stored.unsaved_change() {
-            self.dispatch.emit(msg);
-        }
     }
 }

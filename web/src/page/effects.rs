@@ -1,14 +1,15 @@
 //! The browser's side of the store's effects: history, storage, files and focus.
 
-use super::app::{ADDRESS_RETRY_MS, App, FOCUS_TRIES};
+use super::app::{App, FOCUS_TRIES};
 use super::events::AppMsg;
+use super::waiting::EntryWrite;
 use crate::panel::{MENU_FOCUS_NAME, client, drawer, lesson};
 use crate::ports;
 use gloo_timers::callback::Timeout;
 use view::choice::FocusTarget;
 use view::msg::Msg;
 use view::stage::Screen;
-use view::{Effect, HistoryStep, Visit};
+use view::{Effect, HistoryStep};
 use yew::prelude::*;
 
 /// The delay before the address is updated, in milliseconds. Browsers limit how often it may change.
@@ -17,8 +18,8 @@ const FOLLOW_MS: u32 = 250;
 const FOCUS_MS: u32 = 30;
 
 impl App {
-    /// Carries out an effect. `before` is the visit that a step in the history leaves.
-    pub(super) fn perform(&mut self, ctx: &Context<Self>, effect: Effect, before: Option<&Visit>) {
+    /// Carries out an effect.
+    pub(super) fn perform(&mut self, ctx: &Context<Self>, effect: Effect) {
         for tool in &self.tools.0 {
             tool.perform(&effect, &self.store, &self.dispatch);
         }
@@ -36,17 +37,11 @@ impl App {
             | Effect::SaveLog => {}
             Effect::Save(name, text) => ports::save(&name, &text, "text/plain"),
             Effect::History(_) if self.is_embedded => {}
-            Effect::History(HistoryStep::Replace(_)) => self.update_address(ctx),
-            Effect::History(HistoryStep::Back) => ports::go_back(),
-            Effect::History(HistoryStep::Push) => {
-                self.address_timer = None;
-                if let Some(before) = before {
-                    let kept = ports::replace_visit(before);
-                    if !(ports::push_visit(&self.store.visit()) && kept) {
-                        self.schedule_address_update(ctx, ADDRESS_RETRY_MS);
-                    }
-                }
+            Effect::History(HistoryStep::Replace) => {
+                self.deferred.entry = Some(EntryWrite::Replace);
             }
+            Effect::History(HistoryStep::Push) => self.deferred.entry = Some(EntryWrite::Push),
+            Effect::History(HistoryStep::Back) => ports::go_back(),
             Effect::UpdateAddress => self.schedule_address_update(ctx, FOLLOW_MS),
             Effect::Copy(text) => {
                 let link = ctx.link().clone();
@@ -62,27 +57,6 @@ impl App {
                 ports::save_last_screen(screen == Screen::Lab);
             }
         }
-    }
-
-    /// Updates the address, and tries again later if the browser refuses.
-    pub(super) fn update_address(&mut self, ctx: &Context<Self>) {
-        self.address_timer = None;
-        if self.is_embedded {
-            return;
-        }
-
-        let is_undo = self.deferred.unsaved.take().unwrap_or_default();
-        self.save_work(is_undo);
-        if !self.is_leaving && !ports::replace_visit(&self.store.visit()) {
-            self.schedule_address_update(ctx, ADDRESS_RETRY_MS);
-        }
-    }
-
-    /// Updates the address after this many milliseconds.
-    pub(super) fn schedule_address_update(&mut self, ctx: &Context<Self>, ms: u32) {
-        let link = ctx.link().clone();
-        let follow = move || link.send_message(AppMsg::UpdateAddress);
-        self.address_timer = Some(Timeout::new(ms, follow));
     }
 
     /// The focus goes there as soon as it can: now, or once it is drawn and no dialog covers it.

@@ -34,6 +34,8 @@ pub(crate) enum AppMsg {
     Focus(String, u8),
     /// Updates the address, because the run has paused or the page is left.
     UpdateAddress,
+    /// Saves the last change at once, because a link or a reload is about to leave its entry of the history.
+    Save,
     /// The address has changed: true if it names another screen, which may still have to be downloaded.
     Leaving(bool),
     /// Opens the exercise of a user server, with the run up to this moment.
@@ -51,7 +53,7 @@ pub(crate) enum AppMsg {
 }
 
 /// The listeners of the document and the handler of its keys. Their events go to `sender`.
-pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<KeyboardEvent>) {
+pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 9], Callback<KeyboardEvent>) {
     // A control that was clicked with a pointer lets the keys go: they are the page's again.
     // The list of a select opens with a click, and lets them go once something was chosen.
     let by_pointer = Rc::new(Cell::new(false));
@@ -61,7 +63,11 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<K
         if let Some(word) = glossary::clicked_term(&event) {
             words.emit(AppMsg::Store(Msg::ExplainTerm(word)));
         }
-        ports::close_dropdown(event.target().and_then(|it| it.dyn_into().ok()).as_ref());
+        let target: Option<Element> = event.target().and_then(|it| it.dyn_into().ok());
+        if target.as_ref().is_some_and(|it| it.closest("a[href]").ok().flatten().is_some()) {
+            words.emit(AppMsg::Save);
+        }
+        ports::close_dropdown(target.as_ref());
         let is_pointers = event.dyn_ref::<MouseEvent>().is_some_and(|event| 0 < event.detail());
         pressed.set(is_pointers);
         if is_pointers {
@@ -94,7 +100,9 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<K
         }
     };
     let leave = sender.clone();
+    let unload = sender.clone();
     let popped = sender.clone();
+    let on_unload = move |_: Event| unload.emit(AppMsg::Save);
     let on_leave = move |_: Event| leave.emit(AppMsg::UpdateAddress);
     // Back and Forward bring what was kept; an address that the user typed has nothing with it.
     let on_pop = move |_: Event| {
@@ -124,6 +132,7 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<K
         Listener::new(window.clone().into(), "click", on_click),
         Listener::new(window.clone().into(), "change", on_change),
         Listener::new(window.clone().into(), "paste", on_paste),
+        Listener::new(window.clone().into(), "beforeunload", on_unload),
         Listener::new(window.clone().into(), "pagehide", on_leave),
         Listener::new(window.clone().into(), "popstate", on_pop),
         Listener::new(window.clone().into(), "focusin", |_| ports::mark_focus_in_panel()),

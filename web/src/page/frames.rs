@@ -27,7 +27,7 @@ impl App {
 
         self.last_focus = KeyboardFocus::now();
         for effect in effects {
-            self.perform(ctx, effect, None);
+            self.perform(ctx, effect);
         }
         self.refresh(ctx)
     }

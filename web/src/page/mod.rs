@@ -28,6 +28,7 @@ mod other;
 mod panels;
 pub(crate) mod panes;
 mod queries;
+mod saving;
 mod stage;
 pub(crate) mod stage_parts;
 mod stored;

@@ -15,11 +15,14 @@ pub(super) fn visit_at(fragment: &str) -> Option<Visit> {
         return ports::saved_visit().filter(|visit| visit.fragment == fragment);
     }
 
-    let mut runs = ports::recent_runs().into_iter();
-    let mut visit = match fragment.split_once('/') {
-        Some((_, id)) => runs.find(|run| run.id.to_string() == id)?.visit,
-        None => runs.next()?.visit,
-    };
+    let mut ids = fragment.split('/').skip(1).map(|id| id.parse().ok());
+    let version = ports::with_saved_runs(|runs| match (ids.next(), ids.next()) {
+        (None, _) => runs.all().into_iter().next(),
+        (Some(run), None) => runs.versions(run?).into_iter().next(),
+        (Some(run), Some(version)) => runs.get(run?, version?),
+    });
+
+    let mut visit = version?.visit;
     if let Some(view) = &mut visit.view {
         view.dialog = None;
         view.walkthrough = None;
@@ -89,7 +92,8 @@ pub(super) fn store(is_embedded: bool) -> Store {
     let mut store = match embed {
         Some(embed) => Store::embedded_with(&address, fragment, embed, language, tools),
         None => Store::open_with(&address, fragment, language, ports::theme(), tools)
-            .with_course_progress(ports::course_progress()),
+            .with_course_progress(ports::course_progress())
+            .with_run_ids(ports::random_id()),
     };
 
     if is_embedded && !has_options {

@@ -1,9 +1,9 @@
-//! The lab's changes to what all tabs share: the recent runs, the progress and the reader's own lessons.
+//! The lab's changes to what all tabs share: the saved runs, the progress and the reader's own lessons.
 
 use crate::ports::{self, Work};
-use view::RunKeeper;
 use view::course_progress::CourseProgress;
 use view::msg::Msg;
+use view::saved::RunKeeper;
 use view::store::Store;
 
 /// The relation of this page to the browser's storage.
@@ -19,25 +19,23 @@ pub(super) struct Stored {
 }
 
 impl Stored {
-    /// Loads the reader's progress, and saves the run that has just been opened if it holds the user's work.
-    pub(super) fn load_and_save_run(store: &Store) -> Self {
+    /// Loads the reader's progress, and looks for the opened run among the saved ones.
+    pub(super) fn load(store: &mut Store) -> Self {
         let mut stored = Self { course_progress: ports::course_progress(), ..Self::default() };
-        stored.save_run(store, false);
+        stored.save_run(store);
         stored
     }
 
     /// Stores the shown run if it holds the user's work. Undoing all of that removes it again.
-    pub(super) fn save_run(&mut self, store: &Store, is_undo: bool) {
-        let mut runs = ports::recent_runs();
-        let is_changed = self.keeper.follow(store, is_undo, &mut runs, js_sys::Date::now() as u64);
+    pub(super) fn save_run(&mut self, store: &mut Store) {
+        let now = js_sys::Date::now() as u64;
+        ports::with_saved_runs(|runs| self.keeper.follow(store, runs, now));
         ports::set_saved(Work::LongRun, !self.keeper.is_too_long());
 
-        self.offers_last_run = !store.has_work()
-            && runs.first().is_some_and(|last| !last.visit.has_same_run(&store.playback().visit()));
-
-        // An earlier failure is retried, because the user may have made room.
-        if is_changed || !ports::is_saved(Work::Runs) {
-            ports::save_recent_runs(runs);
+        let version = self.keeper.version();
+        self.offers_last_run = version.is_none() && !store.has_work() && ports::has_last_run();
+        if version.is_some_and(|version| version.changed_at >= now && version.visit.has_writing()) {
+            ports::request_persistence();
         }
     }
 
@@ -45,7 +43,7 @@ impl Stored {
     pub(super) fn unsaved_change(&mut self) -> Option<Msg> {
         let others =
             [Work::LongRun, Work::Lessons].into_iter().filter(|work| !ports::is_saved(*work));
-        let count = ports::unsaved_runs().len() + others.count();
+        let count = ports::unsaved_versions().len() + others.count();
         if core::mem::replace(&mut self.reported_unsaved, count) == count {
             None
         } else {

@@ -35,7 +35,16 @@ pub(super) struct Deferred {
     pub(super) is_in_frame: bool,
     /// True if the story's open row or the algorithm's line must be scrolled into view.
     pub(super) reveals_row: bool,
-    /// The change of the run that is not among the recent runs yet: true for an Undo.
-    pub(super) unsaved: Option<bool>,
+    /// True if the effect of a message is not among the saved runs yet.
+    pub(super) is_unsaved: bool,
+    /// The write to the browser's history that this message has asked for.
+    pub(super) entry: Option<EntryWrite>,
     pub(super) timer: Option<Timeout>,
+}
+
+/// A write to the browser's history.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum EntryWrite {
+    Replace,
+    Push,
 }

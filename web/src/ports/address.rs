@@ -3,6 +3,7 @@
 use super::document::{document, find, window};
 use js_sys::Reflect;
 use view::Visit;
+use view::embed::EmbedOptions;
 use view::words::Language;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{History, HtmlElement, Url};
@@ -25,7 +26,7 @@ pub(crate) fn share_address() -> String {
     }
 
     // The folders of a file are private, and mean nothing to the recipient.
-    let (mut address, _) = address();
+    let mut address = EmbedOptions::without_foreign_query(&address().0);
     if !address.starts_with("http") {
         let name_start = address.bytes().rposition(|it| it == b'/').map_or(0, |slash| slash + 1);
         address = address.split_off(name_start);

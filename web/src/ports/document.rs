@@ -77,6 +77,11 @@ pub(crate) fn short_seed() -> u64 {
     seed() >> 48
 }
 
+/// A random number after which this tab's ids start. JavaScript's numbers hold all of them exactly.
+pub(crate) fn random_id() -> u64 {
+    seed() >> 12
+}
+
 /// A random seed. Constant where a browser provides no randomness.
 pub(crate) fn seed() -> u64 {
     getrandom::u64().unwrap_or_default()

@@ -1,11 +1,15 @@
 //! Files and the clipboard.
 
 use super::document::{document, window};
+use gloo_timers::callback::Timeout;
 use js_sys::Promise;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, BlobPropertyBag, DragEvent, Event, File, FileReader, HtmlElement, Url};
+
+/// The time for which a download's address stays valid, in milliseconds.
+const REVOKE_MS: u32 = 60_000;
 
 /// The address of a picture that is there already.
 pub(crate) fn svg_address(svg: &str) -> String {
@@ -39,7 +43,7 @@ pub(crate) fn save_bytes(name: &str, bytes: &[u8], kind: &str) {
     }
 }
 
-/// Saves the blob at an object URL as a file, and revokes the URL.
+/// Saves the blob at an object URL as a file, and later revokes the URL.
 pub(super) fn download(name: &str, url: &str) {
     let link = document().create_element("a").ok().and_then(|it| it.dyn_into::<HtmlElement>().ok());
     if let Some(link) = link {
@@ -47,7 +51,10 @@ pub(super) fn download(name: &str, url: &str) {
         drop(link.set_attribute("download", name));
         link.click();
     }
-    drop(Url::revoke_object_url(url));
+
+    // Safari may start to read the blob only after the click has returned.
+    let url = url.to_owned();
+    Timeout::new(REVOKE_MS, move || drop(Url::revoke_object_url(&url))).forget();
 }
 
 /// Puts `text` into the clipboard, and then calls `done`; where that is forbidden, `refused`.

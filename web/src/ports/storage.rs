@@ -4,16 +4,25 @@
 
 use super::address::is_embedded;
 use super::document::{document, media_matches, window};
+use std::cell::Cell;
 use view::choice::Theme;
 use view::course_progress::CourseProgress;
 use view::panel::Chrome;
 use view::words::{self, Language};
 use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Storage;
 
 const LANGUAGE: &str = "raft-playground.language";
 const THEME: &str = "raft-playground.theme";
-const COURSE_PROGRESS: &str = "raft-playground.lessons";
+pub(crate) const COURSE_PROGRESS: &str = "raft-playground.lessons";
+/// The start of an exercise's keys, which go on with its name and `code`, `earlier` or `done`.
+pub(crate) const EXERCISE: &str = "raft-playground.own.";
+/// The separator between the earlier versions of an exercise's code.
+pub(crate) const BETWEEN_VERSIONS: &str = "\0";
+/// The start of the keys of the puzzles' moves, and of the articles' won tasks (`web/course/course.js`).
+pub(crate) const PUZZLE: &str = "raft-playground.puzzle.";
+pub(crate) const TASK: &str = "raft-playground.task.";
 /// The screen that was left last, which the page asks for before it draws anything.
 const LAST_SCREEN: &str = "raft-playground.place";
 
@@ -77,10 +86,7 @@ pub(super) fn load_json(key: &str) -> Option<JsValue> {
 
 /// Stores a value. True if that worked; a full storage keeps the previous one.
 pub(super) fn save_json(key: &str, value: &JsValue) -> bool {
-    let (Some(storage), Ok(text)) = (storage(), js_sys::JSON::stringify(value)) else {
-        return false;
-    };
-    storage.set_item(key, &String::from(text)).is_ok()
+    js_sys::JSON::stringify(value).is_ok_and(|text| store(key, &String::from(text)))
 }
 
 /// Sets the document's language, colour theme and title.
@@ -145,4 +151,37 @@ pub(crate) fn storage() -> Option<Storage> {
 /// The value that the storage has under this key.
 pub(crate) fn load(key: &str) -> Option<String> {
     storage()?.get_item(key).ok().flatten()
+}
+
+/// Stores a text under a key. True if that worked; a full storage keeps the previous one.
+pub(crate) fn store(key: &str, text: &str) -> bool {
+    storage().is_some_and(|storage| storage.set_item(key, text).is_ok())
+}
+
+pub(super) fn remove(key: &str) {
+    if let Some(storage) = storage() {
+        drop(storage.remove_item(key));
+    }
+}
+
+/// The keys of the storage.
+pub(crate) fn keys() -> impl Iterator<Item = String> {
+    let storage = storage();
+    (0..).map_while(move |position| storage.as_ref()?.key(position).ok()?)
+}
+
+/// Asks the browser, once in this tab, not to delete the storage by itself. It may refuse, or ask the user.
+pub(crate) fn request_persistence() {
+    thread_local! {
+        static HAS_ASKED: Cell<bool> = const { Cell::new(false) };
+    }
+
+    // Only a secure context has the manager.
+    let manager = window().navigator().storage();
+    if !HAS_ASKED.replace(true)
+        && !manager.is_undefined()
+        && let Ok(answer) = manager.persist()
+    {
+        spawn_local(async { drop(JsFuture::from(answer).await) });
+    }
 }

@@ -3,9 +3,10 @@
 use crate::ports;
 use view::puzzle::{Address, LEVELS, Session};
 
-/// The prefixes of the keys, which end with the level.
-const MOVES: &str = "raft-playground.puzzle.moves.";
-const SOLVED: &str = "raft-playground.puzzle.solved.";
+/// The key of a level's `moves`, or of those that have `solved` it.
+fn key(part: &str, level: &str) -> String {
+    format!("{}{part}.{level}", ports::PUZZLE)
+}
 
 /// Completes an address: with the first unsolved level if it has none, and with the stored moves if it has none.
 pub(super) fn resume(mut address: Address) -> Address {
@@ -14,23 +15,22 @@ pub(super) fn resume(mut address: Address) -> Address {
         address.level = unsolved.unwrap_or(&LEVELS[0]).name.to_owned();
     }
     if address.moves.is_empty() && !ports::is_embedded() {
-        address.moves = ports::load(&[MOVES, &address.level].concat()).unwrap_or_default();
+        address.moves = ports::load(&key("moves", &address.level)).unwrap_or_default();
     }
     address
 }
 
 /// Stores a game that the reader has changed. A level stays solved after Undo.
 pub(super) fn save(session: &Session) {
-    let Some(storage) = ports::storage() else { return };
     let Address { level, moves } = session.address();
 
     // If the storage is full, the address still has the moves.
-    drop(storage.set_item(&[MOVES, &level].concat(), &moves));
+    ports::store(&key("moves", &level), &moves);
     if session.game().is_won() {
-        drop(storage.set_item(&[SOLVED, &level].concat(), &moves));
+        ports::store(&key("solved", &level), &moves);
     }
 }
 
 pub(super) fn is_solved(level: &str) -> bool {
-    ports::load(&[SOLVED, level].concat()).is_some()
+    ports::load(&key("solved", level)).is_some()
 }

@@ -186,13 +186,7 @@ impl Lesson {
     #[must_use]
     pub(crate) fn text_without_actions(&self) -> String {
         // The texts may name servers that join by an action.
-        let Script { settings: Settings { servers, .. }, actions, .. } = &self.scenario.script;
-        let joined = actions
-            .iter()
-            .filter_map(|timed| timed.action.joining_server())
-            .map(|id| id.number())
-            .max();
-        let servers = joined.unwrap_or_default().max(*servers);
+        let servers = self.scenario.script.all_servers().len() as u8;
         let settings = Settings { servers, ..Settings::default() };
         let script = Script { settings, ..Script::default() };
         scenario::print(&Scenario { script, ..self.scenario.clone() })
@@ -236,7 +230,7 @@ impl Lesson {
         let parent = Some((BranchId::default(), shared));
         let left =
             BranchScript { script: script.clone(), parent, end: (moment.time, moment.record) };
-        Timeline::restore(vec![own, left], BranchId(1)).unwrap_or_else(alone)
+        Timeline::restore(&[own, left], BranchId(1), &mut Vec::new()).unwrap_or_else(alone)
     }
 }
 

@@ -29,7 +29,28 @@ impl Pair {
     }
 }
 
-/// Two runs that are compared.
+/// Two runs that are compared, without what can be computed again.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct PairState {
+    pub(crate) comparison: Comparison,
+    pub(crate) compared: BranchId,
+    /// True if the current branch has the difference.
+    pub(crate) is_changed: bool,
+}
+
+impl PairState {
+    pub(crate) fn saved(self) -> SavedPair {
+        let Self { comparison, compared, is_changed } = self;
+        SavedPair { comparison: comparison.to_string(), compared: compared.0, is_changed }
+    }
+
+    pub(crate) fn restored(saved: &SavedPair) -> Option<Self> {
+        let comparison = Comparison::read(&saved.comparison).ok()?;
+        Some(Self { comparison, compared: BranchId(saved.compared), is_changed: saved.is_changed })
+    }
+}
+
+/// The same as a visit keeps it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SavedPair {
     /// The difference, as a scenario says it.

@@ -1,6 +1,7 @@
 //! The operations on a playback, one file for each subject.
 
 pub(crate) mod actions;
+mod counted_actions;
 mod explanation;
 pub(crate) mod lesson;
 mod log;
@@ -9,6 +10,7 @@ mod notes;
 pub(crate) mod open;
 mod pair;
 pub(crate) mod replay;
+pub(crate) mod run_state;
 pub(crate) mod seek;
 mod user_branch;
 pub(crate) mod visit;

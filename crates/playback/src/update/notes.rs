@@ -74,12 +74,10 @@ impl Playback {
     /// Continues this moment with a scenario, on a new branch with its notes and its title. The other branches
     /// keep their own notes, or none. True if that is possible: not during a comparison, or with too many branches.
     pub fn branch_to(&mut self, scenario: &Scenario) -> bool {
-        let question = (self.timeline.current(), self.timeline.now(), self.timeline.record());
         if self.pair.is_some() || self.timeline.branch_to(scenario.script.clone()).is_err() {
             return false;
         }
         self.leave_passage();
-        self.undo_stack.push_question(question);
         self.swap_notes(self.user_branch(), Lesson::of(scenario.clone(), 0));
         for other in (0..self.lesson_branch.0).map(BranchId) {
             if self.other_lessons.get(&other).is_none() {

@@ -2,7 +2,7 @@
 
 use crate::notice::RunNotice;
 use crate::playback::Playback;
-use crate::state::pair::{Pair, SavedPair};
+use crate::state::pair::{Pair, PairState};
 use scenario::Comparison;
 use sim::{Action, ActionError, Baseline, BranchId, DivergenceSearch, SettingAction, Time};
 
@@ -37,18 +37,17 @@ impl Playback {
         self.unnamed_branch.take()
     }
 
-    /// The pair as a visit keeps it.
-    pub(crate) fn saved_pair(&self) -> Option<SavedPair> {
-        let Pair { comparison, is_changed, .. } = self.pair.as_ref()?;
+    /// The pair without what can be computed again.
+    pub(crate) fn pair_state(&self) -> Option<PairState> {
+        let Pair { comparison, is_changed, .. } = *self.pair.as_ref()?;
         let (compared, _) = self.timeline.compared()?;
-        let comparison = comparison.to_string();
-        Some(SavedPair { comparison, compared: compared.0, is_changed: *is_changed })
+        Some(PairState { comparison, compared, is_changed })
     }
 
-    /// Compares again what a visit compared. Both branches are there already.
-    pub(crate) fn resume_pair(&mut self, kept: &SavedPair) {
-        let Ok(comparison) = Comparison::read(&kept.comparison) else { return };
-        self.timeline.set_compared(BranchId(kept.compared));
+    /// Compares again what was compared before. Both branches are there already.
+    pub(crate) fn resume_pair(&mut self, kept: PairState) {
+        let comparison = kept.comparison;
+        self.timeline.set_compared(kept.compared);
         if kept.is_changed {
             self.timeline.swap_compared();
         }
@@ -175,15 +174,6 @@ impl Playback {
             pair.divergence = divergence;
         }
         done
-    }
-
-    /// After `count` actions were undone: undoes them in the other run too, unless it was not there yet.
-    pub(crate) fn undo_in_compared_run(&mut self, count: usize) {
-        let Some(pair) = &self.pair else { return };
-        let begins = pair.comparison.from.unwrap_or(Time::ZERO);
-        if self.timeline.now() < begins || self.timeline.undo_in_compared(count).is_err() {
-            self.end_comparison();
-        }
     }
 
     /// The comparison with which a lesson begins.

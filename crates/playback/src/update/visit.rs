@@ -1,14 +1,16 @@
 //! A run with everything that belongs to it, as a browser keeps it beside the address: a reload, Back and
 //! Forward restore every branch and not only the one in the link.
 
+use super::counted_actions::CountedActions;
+use super::run_state::RunState;
 use crate::playback::Playback;
 use crate::state::lesson::{Lesson, SavedProgress};
-use crate::state::pair::SavedPair;
-use crate::state::undo::{SavedActions, UndoStack};
+use crate::state::pair::{PairState, SavedPair};
+use litemap::LiteMap;
 use scenario::link::{self, RunPosition, ShareLink};
 use scenario::{Pin, Scenario};
 use serde::{Deserialize, Serialize};
-use sim::{Branch, BranchId, BranchScript, ENGINE_VERSION, Time, Timeline};
+use sim::{Branch, BranchId, BranchScript, ENGINE_VERSION, Time, Timeline, UserServers};
 
 /// One entry of the browser's history: the address, and what does not fit into it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -30,10 +32,16 @@ pub struct Visit {
     /// True if its lesson is shown on the stage. Older visits are in the lab.
     #[serde(default)]
     pub is_on_stage: bool,
-    /// The actions that can be undone. Older visits have none.
+    /// The id of the saved run to which it belongs. Older visits have none.
+    #[serde(default)]
+    pub run: Option<u64>,
+    /// True if the user has changed that run, and not only opened it.
+    #[serde(default)]
+    pub has_work: bool,
+    /// The actions that an older visit can undo without an entry in `undo`.
     #[serde(default)]
     #[serde(rename = "own")]
-    pub(crate) undoable_actions: SavedActions,
+    pub(crate) counted_actions: Option<CountedActions>,
     /// The run beside the current one. Older visits have none.
     #[serde(default)]
     pub(crate) pair: Option<SavedPair>,
@@ -63,6 +71,9 @@ pub struct Visit {
     /// The table in the log editor as a link, and on further lines a pasted text that has not been read.
     #[serde(default)]
     pub table: Option<String>,
+    /// The same table as a link, with the rows that its unknown logs hide.
+    #[serde(default)]
+    pub known_table: Option<String>,
     /// The entry that was asked about, by the number of its server and its index.
     #[serde(default)]
     pub entry: Option<(u8, usize)>,
@@ -78,9 +89,22 @@ pub struct Visit {
     /// The open panels and their state. Older visits have none.
     #[serde(default)]
     pub view: Option<SavedView>,
+    /// In a step of `undo`, the kind of run that its change opened.
+    #[serde(default)]
+    pub opened: Option<Opened>,
     /// The changes that can be undone, oldest first: the actions of each as text, and the state before it.
     #[serde(default)]
     pub undo: Vec<(Vec<String>, Visit)>,
+}
+
+/// The kind of run that a change has opened.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Opened {
+    /// The run of an answer, on a branch.
+    Answer,
+    /// Another run.
+    Run,
 }
 
 /// The open panels of the page and their state, by the names that addresses use.
@@ -142,8 +166,7 @@ impl Visit {
     }
 
     /// True if the branches of both have the same scripts.
-    #[must_use]
-    pub fn has_same_actions(&self, other: &Self) -> bool {
+    fn has_same_actions(&self, other: &Self) -> bool {
         let script = |it: &SavedBranch| it.restore().map(|it| it.script);
         let is_same = |(one, other): (&SavedBranch, &SavedBranch)| {
             one.link == other.link || script(one) == script(other)
@@ -189,12 +212,6 @@ impl Visit {
         !self.branches.is_empty()
     }
 
-    /// True if it has more than one branch.
-    #[must_use]
-    pub fn has_branches(&self) -> bool {
-        self.branches.len() > 1
-    }
-
     /// True if it has anything that was typed, and so cannot be repeated with a few clicks.
     #[must_use]
     pub fn has_writing(&self) -> bool {
@@ -222,16 +239,17 @@ impl Visit {
         self.view.as_ref()?.trial_origin.as_deref()
     }
 
-    /// True if both show the same moment with other pins.
+    /// True if each of its branches can be read.
     #[must_use]
-    pub fn has_other_pins(&self, other: &Self) -> bool {
-        (self.time, self.record) == (other.time, other.record) && self.pins != other.pins
+    pub fn is_intact(&self) -> bool {
+        self.current < self.branches.len()
+            && self.branches.iter().all(|branch| branch.restore().is_some())
     }
 
-    /// True if [`Playback::reloaded`] gives its run back, up to its moment.
+    /// True if it holds its whole run, which needs no user code.
     #[must_use]
-    pub fn is_complete(&self) -> bool {
-        self.has_run() && !self.has_user_code && self.record < Timeline::MAX_RESTORED
+    pub fn is_restorable(&self) -> bool {
+        self.has_run() && !self.has_user_code
     }
 
     /// The approximate number of bytes in the browser's history.
@@ -242,6 +260,7 @@ impl Visit {
         500 + self.fragment.len()
             + self.lesson_text.as_ref().map_or(0, |it| it.0.len())
             + self.text.as_ref().map_or(0, String::len)
+            + self.table.as_ref().map_or(0, String::len)
             + self.trial_origin().map_or(0, Self::bytes)
             + branches.sum::<usize>()
     }
@@ -259,7 +278,20 @@ pub(crate) struct SavedBranch {
 }
 
 impl SavedBranch {
-    pub(crate) fn restore(&self) -> Option<BranchScript> {
+    fn of(branch: &BranchScript) -> Option<Self> {
+        let BranchScript { mut script, parent, end: (time, record) } = branch.clone();
+        script.settings.user_servers = None;
+        let moment = RunPosition { time, record };
+        let link = ShareLink { script, moment, engine: ENGINE_VERSION, digest: 0, lesson: None };
+        Some(Self {
+            link: link::encode(&link).ok()?,
+            parent: parent.map(|(id, shared)| (id.0, shared)),
+            name: None,
+            notes: None,
+        })
+    }
+
+    fn restore(&self) -> Option<BranchScript> {
         let ShareLink { script, moment: RunPosition { time, record }, .. } =
             link::decode(&self.link).ok()?;
         let parent = self.parent.map(|(id, shared)| (BranchId(id), shared));
@@ -267,19 +299,75 @@ impl SavedBranch {
     }
 }
 
-impl Playback {
-    /// The state to keep beside the address of this moment. If a branch is longer than a link can hold,
-    /// the fragment is empty rather than outdated.
+impl Visit {
+    /// Branches at a moment, and nothing else. It has none if one is longer than a link can hold.
+    fn of_branches(branches: &[BranchScript], current: BranchId, moment: RunPosition) -> Self {
+        let saved: Option<Vec<SavedBranch>> = branches.iter().map(SavedBranch::of).collect();
+        Self {
+            fragment: String::new(),
+            engine: ENGINE_VERSION,
+            branches: saved.unwrap_or_default(),
+            current: current.0,
+            time: moment.time.0,
+            record: moment.record,
+            lesson: None,
+            lesson_text: None,
+            selected: None,
+            is_on_stage: false,
+            run: None,
+            has_work: false,
+            counted_actions: None,
+            pair: None,
+            has_user_code: branches[current.0].script.settings.user_servers.is_some(),
+            lesson_branch: 0,
+            pins: None,
+            text: None,
+            draft: None,
+            note: None,
+            table: None,
+            known_table: None,
+            entry: None,
+            search: None,
+            old_drafts: Vec::new(),
+            progress: SavedProgress::default(),
+            is_playing: false,
+            view: None,
+            opened: None,
+            undo: Vec::new(),
+        }
+    }
+}
+
+impl RunState {
+    /// The state as the browser stores it, without an address.
     #[must_use]
     pub fn visit(&self) -> Visit {
-        let mut visit = self.visit_of_run(self.fragment());
+        let Self {
+            branches,
+            current,
+            time,
+            record,
+            pair,
+            lesson,
+            lesson_branch,
+            other_lessons,
+            pins,
+            names,
+        } = self;
+        let moment = RunPosition { time: *time, record: *record };
+        let mut visit = Visit::of_branches(branches, *current, moment);
+        visit.pair = pair.map(PairState::saved);
+        visit.lesson_branch = lesson_branch.0;
+        visit.pins = pins.as_ref().map(|pins| pins.iter().map(|pin| pin.option()).collect());
+
         for (position, branch) in visit.branches.iter_mut().enumerate() {
-            let lesson = self.other_lessons.get(&BranchId(position));
+            let lesson = other_lessons.get(&BranchId(position));
+            branch.name = names.get(&BranchId(position)).cloned();
             branch.notes =
                 lesson.map(|it| it.as_ref().map(Lesson::text_without_actions).unwrap_or_default());
         }
 
-        if let Some(lesson) = &self.lesson {
+        if let Some(lesson) = lesson {
             match lesson.name {
                 Some(name) => visit.lesson = Some((name.to_owned(), lesson.note_index)),
                 None => {
@@ -288,135 +376,95 @@ impl Playback {
             }
             visit.progress = lesson.progress();
         }
-        visit.pair = self.saved_pair();
         visit
     }
 
-    /// Like [`Self::visit`], but without a lesson, notes or a comparison. The first screen has none of
-    /// these, and so does not download the code that saves them.
+    /// The state that a visit has stored; none if another engine made it, or if it is damaged. No visit holds the
+    /// program of its servers, so that is an argument.
     #[must_use]
-    pub fn visit_without_texts(&self) -> Visit {
-        let link = ShareLink::to(self.timeline.branch().script().clone(), self.timeline.world());
-        self.visit_of_run(link::encode(&link).unwrap_or_default())
-    }
-
-    fn visit_of_run(&self, fragment: String) -> Visit {
-        let branches = self.timeline.branches().iter().enumerate();
-        let branches: Option<Vec<SavedBranch>> = branches
-            .map(|(position, branch)| self.save_branch(BranchId(position), branch))
-            .collect();
-        Visit {
-            fragment,
-            engine: ENGINE_VERSION,
-            branches: branches.unwrap_or_default(),
-            current: self.timeline.current().0,
-            time: self.timeline.now().0,
-            record: self.timeline.record(),
-            lesson: None,
-            lesson_text: None,
-            selected: None,
-            is_on_stage: false,
-            undoable_actions: self.undo_stack.save(),
-            pair: None,
-            has_user_code: self.timeline.world().settings().user_servers.is_some(),
-            lesson_branch: self.lesson_branch.0,
-            pins: self.chosen_pins().map(|pins| pins.iter().map(|it| it.option()).collect()),
-            text: None,
-            draft: None,
-            note: None,
-            table: None,
-            entry: None,
-            search: None,
-            old_drafts: Vec::new(),
-            progress: SavedProgress::default(),
-            is_playing: false,
-            view: None,
-            undo: Vec::new(),
-        }
-    }
-
-    /// The run of a visit; none if another engine made it, or if it cannot be restored. After Back and
-    /// Forward, which undo each other, there is nothing to undo.
-    #[must_use]
-    pub fn from_visit(visit: &Visit) -> Option<Self> {
-        Self::restored(visit, None)
-    }
-
-    /// The same with the program that the servers of this run have, which no visit holds.
-    #[must_use]
-    pub fn with_branches_of(&self, visit: &Visit) -> Option<Self> {
-        Self::restored(visit, self.timeline.world().settings().user_servers)
-    }
-
-    fn restored(visit: &Visit, user_servers: Option<sim::UserServers>) -> Option<Self> {
-        let scripts =
-            visit.branches.iter().map(SavedBranch::restore).collect::<Option<Vec<BranchScript>>>();
-        if visit.engine != ENGINE_VERSION || visit.has_user_code != user_servers.is_some() {
+    pub fn of_visit(visit: &Visit, user_servers: Option<UserServers>) -> Option<Self> {
+        let is_playable = visit.engine == ENGINE_VERSION
+            && visit.has_user_code == user_servers.is_some()
+            && visit.branches.len() <= Timeline::MAX_BRANCHES;
+        if !is_playable {
             return None;
         }
-        let mut scripts = scripts?;
-        for it in &mut scripts {
-            it.script.settings.user_servers = user_servers;
-        }
-        let mut playback = Self::of(Timeline::restore(scripts, BranchId(visit.current))?);
-        if let Some(pair) = &visit.pair {
-            playback.resume_pair(pair);
-        }
-        let max = Timeline::MAX_RESTORED as usize;
-        playback.timeline.seek_within(Time(visit.time), visit.record, max);
-        for (position, branch) in visit.branches.iter().enumerate() {
-            if let Some(name) = &branch.name {
-                playback.names.insert(BranchId(position), name.clone());
+
+        let mut branches = Vec::new();
+        let mut other_lessons = LiteMap::new();
+        let mut names = LiteMap::new();
+        for (position, saved) in visit.branches.iter().enumerate() {
+            let mut branch = saved.restore()?;
+            branch.script.settings.user_servers = user_servers;
+            if let Some(name) = &saved.name {
+                names.insert(BranchId(position), name.clone());
             }
+            if let Some(text) = &saved.notes {
+                other_lessons
+                    .insert(BranchId(position), Lesson::from_text(text, &branch.script, 0));
+            }
+            branches.push(branch);
         }
-        let named = visit.lesson.as_ref().and_then(|(name, position)| {
-            Lesson::open_for(name, playback.timeline.branch().script(), *position)
+
+        let script = &branches.get(visit.current)?.script;
+        let home = &branches.get(visit.lesson_branch)?.script;
+        let lesson = match (&visit.lesson, &visit.lesson_text) {
+            (Some((name, position)), _) => Lesson::open_for(name, script, *position),
+            (None, Some((text, position))) => Lesson::from_text(text, home, *position),
+            (None, None) => None,
+        };
+        let servers = script.all_servers();
+        let pins = visit.pins.as_ref().map(|options| {
+            options.iter().filter_map(|option| Pin::of_option(option, servers)).collect()
         });
-        playback.lesson_branch = BranchId(visit.lesson_branch);
-        let first = playback
-            .timeline
-            .branches()
-            .get(visit.lesson_branch)
-            .map(|branch| branch.script().clone());
-        let written = visit.lesson_text.as_ref().zip(first);
-        let written =
-            || written.and_then(|((words, position), it)| Lesson::from_text(words, &it, *position));
-        playback.lesson = named.or_else(written).map(|it| it.with_progress(&visit.progress));
-        for (position, (kept, branch)) in
-            visit.branches.iter().zip(playback.timeline.branches()).enumerate()
-        {
-            if let Some(words) = &kept.notes {
-                playback
-                    .other_lessons
-                    .insert(BranchId(position), Lesson::from_text(words, branch.script(), 0));
-            }
-        }
-        if let Some(pins) = &visit.pins {
-            let servers = playback.timeline.world().all_servers();
-            playback.set_pins(pins.iter().filter_map(|it| Pin::of_option(it, servers)).collect());
-        }
-        Some(playback)
-    }
 
-    /// The same for a reloaded page, with the actions that can be undone.
-    #[must_use]
-    pub fn reloaded(visit: &Visit) -> Option<Self> {
-        let mut playback = Self::from_visit(visit)?;
-        playback.undo_stack =
-            UndoStack::restore(&visit.undoable_actions, playback.timeline.world().all_servers());
-        Some(playback)
-    }
-
-    fn save_branch(&self, id: BranchId, branch: &Branch) -> Option<SavedBranch> {
-        let BranchScript { mut script, parent, end: (time, record) } = branch.save();
-        script.settings.user_servers = None;
-        let moment = RunPosition { time, record };
-        let link = ShareLink { script, moment, engine: ENGINE_VERSION, digest: 0, lesson: None };
-        Some(SavedBranch {
-            link: link::encode(&link).ok()?,
-            parent: parent.map(|(id, shared)| (id.0, shared)),
-            name: self.names.get(&id).cloned(),
-            notes: None,
+        Some(Self {
+            current: BranchId(visit.current),
+            time: Time(visit.time),
+            record: visit.record,
+            pair: visit.pair.as_ref().and_then(PairState::restored),
+            lesson: lesson.map(|lesson| lesson.with_progress(&visit.progress)),
+            lesson_branch: BranchId(visit.lesson_branch),
+            branches,
+            other_lessons,
+            pins,
+            names,
         })
+    }
+}
+
+impl Playback {
+    /// The state to keep beside the address of this moment. If a branch is longer than a link can hold,
+    /// the fragment is empty rather than outdated.
+    #[must_use]
+    pub fn visit(&self) -> Visit {
+        Visit { fragment: self.fragment(), ..self.state().visit() }
+    }
+
+    /// Like [`Self::visit`], but with nothing besides the branches. The first screen has no more, and so does not
+    /// download the code that saves the rest.
+    #[must_use]
+    pub fn visit_without_texts(&self) -> Visit {
+        let timeline = &self.timeline;
+        let link = ShareLink::to(timeline.branch().script().clone(), timeline.world());
+        let branches: Vec<BranchScript> = timeline.branches().iter().map(Branch::save).collect();
+        let moment = RunPosition { time: timeline.now(), record: timeline.record() };
+
+        let mut visit = Visit::of_branches(&branches, timeline.current(), moment);
+        visit.fragment = link::encode(&link).unwrap_or_default();
+        visit
+    }
+
+    /// The run of a visit; none if another engine made it, or if it cannot be restored.
+    #[must_use]
+    pub fn from_visit(visit: &Visit) -> Option<Self> {
+        Some(RunState::of_visit(visit, None)?.restore(&mut Vec::new()))
+    }
+
+    /// The same with the program that the servers of this run have.
+    #[must_use]
+    pub fn with_branches_of(&self, visit: &Visit) -> Option<Self> {
+        let user_servers = self.timeline.world().settings().user_servers;
+        Some(RunState::of_visit(visit, user_servers)?.restore(&mut Vec::new()))
     }
 }

@@ -139,25 +139,6 @@ impl Timeline {
         self.act_before(timed.action, step_time, future)
     }
 
-    /// Undoes the last `count` actions before this moment in the compared run, whether they were possible there
-    /// or not.
-    ///
-    /// # Errors
-    /// There are too many branches; then nothing changed.
-    pub fn undo_in_compared(&mut self, count: usize) -> Result<(), ActionError> {
-        let keeps_future = !self.future_actions().is_empty();
-        self.with_compared(|other| other.remove_last_actions(count, keeps_future)).unwrap_or(Ok(()))
-    }
-
-    fn remove_last_actions(&mut self, count: usize, keeps_future: bool) -> Result<(), ActionError> {
-        let future = if keeps_future { self.future_actions().to_vec() } else { Vec::new() };
-        let first_removed = self.run.actions_done().saturating_sub(count);
-        let Some(record) = self.record_of_action(first_removed) else { return Ok(()) };
-
-        self.seek_record(record - 1);
-        self.branch_off_before(future)
-    }
-
     /// The past actions that name a request by a number which stands for another request in the compared run.
     /// A session's registration, for example, takes a number in only one of the runs.
     pub fn renumbered(&self) -> impl Iterator<Item = &TimedAction> {

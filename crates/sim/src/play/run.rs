@@ -6,6 +6,7 @@ use crate::records::record::Record;
 use crate::settings::values::Settings;
 use crate::time::Time;
 use alloc::vec::Vec;
+use raft::{NodeId, NodeSet};
 
 /// All that the user decided. The rest follows from the seed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -19,6 +20,13 @@ pub struct Script {
 }
 
 impl Script {
+    /// The servers of the start, and those that an action adds.
+    #[must_use]
+    pub fn all_servers(&self) -> NodeSet {
+        let joined = self.actions.iter().filter_map(|timed| timed.action.joining_server());
+        NodeSet::first(joined.map(NodeId::number).fold(self.settings.servers, u8::max))
+    }
+
     /// True if both differ at most in their revision, as a stored run and its text do.
     #[must_use]
     pub fn is_same_but_for_revision(&self, other: &Self) -> bool {

@@ -1,9 +1,10 @@
 //! A script being played: advancing, seeking and switching between its branches.
 
 mod branching;
+mod restore;
 
 use crate::cluster::refusal::Refusal;
-use crate::play::branch::{Branch, BranchId, BranchScript, ComparedPosition};
+use crate::play::branch::{Branch, BranchId, ComparedPosition};
 use crate::play::observer::Observer;
 use crate::play::run::{Run, Script};
 use crate::play::world::World;
@@ -57,71 +58,6 @@ impl Timeline {
             recent: VecDeque::new(),
             compared: None,
         }
-    }
-
-    /// The maximum number of records that are replayed to restore a timeline.
-    pub const MAX_RESTORED: u64 = 400_000;
-
-    /// Restores branches by replaying them, `current` first, and goes to its end. Branches beyond
-    /// [`Timeline::MAX_RESTORED`] records are shorter, and continue when they are played. None
-    /// without a branch.
-    #[must_use]
-    pub fn restore(scripts: Vec<BranchScript>, current: BranchId) -> Option<Self> {
-        let mut timeline = Self::new(scripts.get(current.0)?.script.clone());
-        if scripts.len() > Self::MAX_BRANCHES {
-            return None;
-        }
-        timeline.branches = scripts.iter().map(|saved| Branch::new(saved.script.clone())).collect();
-
-        // The current branch comes first, because all branches share one budget of records.
-        let mut budget = Self::MAX_RESTORED;
-        let others = (0..scripts.len()).filter(|position| *position != current.0);
-        for position in core::iter::once(current.0).chain(others) {
-            let saved = &scripts[position];
-            timeline.current = BranchId(position);
-            timeline.run = Run::new(&saved.script);
-            timeline.recent.clear();
-            budget -= timeline.replay(saved, budget);
-        }
-
-        timeline.current = current;
-        timeline.load_keyframe(|_| true, true);
-        timeline.seek(timeline.branch().end);
-        Some(timeline)
-    }
-
-    /// Replays a saved branch to its end, or for `budget` records, and finds the moment at which it
-    /// left its parent. Returns the number of records played.
-    fn replay(&mut self, saved: &BranchScript, budget: u64) -> u64 {
-        let (end, last_record) = saved.end;
-        let parent = saved.parent.filter(|(parent_id, _)| *parent_id < self.current);
-        while self.record() < last_record.min(budget) && self.advance(end).is_some() {
-            let branch = &mut self.branches[self.current.0];
-            if let Some((parent_id, shared)) = parent
-                && self.run.actions_done() > shared
-                && branch.parent.is_none()
-            {
-                let record = self.run.world().record();
-                branch.parent = Some((parent_id, record.time, record.number - 1));
-                branch.shared = shared;
-            }
-        }
-
-        let branch = &mut self.branches[self.current.0];
-        if last_record <= budget {
-            self.run.wait(&branch.script, end);
-            branch.end = branch.end.max(self.run.world().now());
-        }
-
-        // A branch may not have played its first own action yet.
-        if let Some((parent_id, shared)) = parent
-            && saved.script.actions.len() > shared
-            && branch.parent.is_none()
-        {
-            branch.parent = Some((parent_id, branch.end, branch.last_record));
-            branch.shared = shared;
-        }
-        self.record().min(last_record)
     }
 
     /// Plays the next action or event, and adds its record to the branch. If nothing is due by `until`,

@@ -156,25 +156,3 @@ fn an_action_between_two_events_happens_between_them_in_both_runs() {
         assert_is_its_script(&timeline);
     }
 }
-
-#[test]
-fn undone_is_what_was_done_in_both() {
-    let mut timeline = Timeline::new(Script { seed: 7, ..Script::default() });
-    timeline.compare(&[(setting("servers"), SettingValue::Number(3))], true).unwrap();
-    timeline.seek(Time::ms(400));
-    for server in [5, 1] {
-        timeline.act(ServerAction::Crash(id(server))).unwrap();
-        timeline.repeat_in_compared().unwrap();
-        timeline.seek(timeline.now() + sim::Duration::ms(100));
-        timeline.advance_compared(usize::MAX);
-    }
-    for left in [1, 0] {
-        let (_, record, _) = timeline.last_action().unwrap();
-        timeline.undo_actions(record).unwrap();
-        timeline.undo_in_compared(1).unwrap();
-        timeline.advance_compared(usize::MAX);
-        let (other, world) = timeline.compared().unwrap();
-        assert_eq!(timeline.branches()[other.0].script().actions.len(), left);
-        assert_eq!(world.now(), timeline.now());
-    }
-}

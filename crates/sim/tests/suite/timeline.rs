@@ -481,7 +481,8 @@ fn a_timeline_that_was_kept_comes_back_with_every_branch() {
         }
         assert!(1 < timeline.branches().len(), "seed {seed}: no branch");
         let scripts: Vec<_> = timeline.branches().iter().map(sim::Branch::save).collect();
-        let mut back = Timeline::restore(scripts, timeline.current()).expect("there are branches");
+        let mut back = Timeline::restore(&scripts, timeline.current(), &mut Vec::new())
+            .expect("there are branches");
         assert_eq!(back.current(), timeline.current());
         for position in 0..timeline.branches().len() {
             for one in [&mut timeline, &mut back] {
@@ -503,9 +504,10 @@ fn of_a_run_that_is_too_long_to_be_played_again_as_much_comes_back_as_there_is_t
     let mut timeline = Timeline::new(Script::default());
     timeline.play_to(Time::NEVER, Timeline::MAX_RESTORED as usize + 5_000);
     let scripts = vec![timeline.branch().save()];
-    let back = Timeline::restore(scripts, BranchId(0)).expect("there is a branch");
+    let back =
+        Timeline::restore(&scripts, BranchId(0), &mut Vec::new()).expect("there is a branch");
     assert_eq!(back.record(), Timeline::MAX_RESTORED);
-    assert!(Timeline::restore(Vec::new(), BranchId(0)).is_none());
+    assert!(Timeline::restore(&[], BranchId(0), &mut Vec::new()).is_none());
 }
 
 /// The indexes answer what a walk over everything would.
@@ -582,53 +584,54 @@ fn what_is_remembered_is_found_as_if_all_of_it_were_walked() {
     }
 }
 
-/// The record of what was done last.
-fn last(timeline: &Timeline) -> u64 {
-    timeline.last_action().map_or(0, |(_, record, _)| record)
+fn scripts_of(timeline: &Timeline) -> Vec<sim::BranchScript> {
+    timeline.branches().iter().map(sim::Branch::save).collect()
 }
 
+/// The oracle is a replay from time zero, which shares no keyframe.
 #[test]
-fn what_was_done_last_can_be_taken_back_and_its_branch_stays() {
-    for past in [false, true] {
-        let mut timeline = crate::common::lived(Settings::default(), 3, Time::ms(1_500), 4);
-        if past {
-            timeline.seek(Time::ms(700));
-            timeline.step_forward();
+fn a_timeline_restored_from_played_branches_equals_one_that_is_replayed() {
+    for (seed, settings) in (0..).zip(settings().into_iter().cycle().take(8)) {
+        let mut dice = Dice::new(seed + 5);
+        let mut timeline = Timeline::new(Script { seed, settings, ..Script::default() });
+        let mut states = Vec::new();
+        for value in 0..12 {
+            let later = timeline.branch().end().0 + dice.below(700_000);
+            timeline.seek(Time(if dice.below(4) == 0 { later / 2 } else { later }));
+            states.push((scripts_of(&timeline), timeline.current()));
+            let action = do_something(timeline.world(), &mut dice, value);
+            let _ = timeline.act(action);
         }
-        let before = (crate::common::view(timeline.world()), timeline.moment(), timeline.record());
-        let digest = timeline.world().digest();
-        let server = crate::common::server(1);
-        let action = if timeline.world().server(server).is_some_and(|it| it.running().is_some()) {
-            ServerAction::Crash(server)
-        } else {
-            ServerAction::Restart(server)
-        };
-        timeline.act(action.clone()).expect("it can be done");
-        let with_it = timeline.current();
-        timeline.seek(Time(timeline.now().0 + 200_000));
-        assert_eq!(timeline.last_action().map(|(action, ..)| action.clone()), Some(action.into()));
-        timeline.undo_actions(last(&timeline)).expect("there are few branches");
-        assert_eq!(crate::common::view(timeline.world()), before.0);
-        assert_eq!((timeline.moment(), timeline.record()), (before.1, before.2));
-        assert_eq!(timeline.world().digest(), digest);
-        assert_ne!(timeline.current(), with_it);
-        // Later records are as if the action had not been done, and the action can be done again.
-        let actions = timeline.branch().script().actions.clone();
-        assert!(
-            timeline.branches()[with_it.0].script().actions.len()
-                > if past { 0 } else { actions.len() }
-        );
-        timeline.switch(with_it);
-        assert!(!timeline.branch().script().actions.is_empty());
-        // All of it can be taken back, one after the other.
-        let mut count = 0;
-        while timeline.last_action().is_some() {
-            timeline.undo_actions(last(&timeline)).expect("there are few branches");
-            count += 1;
+
+        for _ in 0..10 {
+            let (scripts, current) = &states[dice.below(states.len() as u64) as usize];
+            let replayed = Timeline::restore(scripts, *current, &mut Vec::new()).unwrap();
+            timeline = Timeline::restore(scripts, *current, &mut timeline.into_branches()).unwrap();
+
+            assert_eq!(&scripts_of(&timeline), scripts, "seed {seed}");
+            assert_eq!(timeline.world().digest(), replayed.world().digest(), "seed {seed}");
+            for (ours, theirs) in timeline.branches().iter().zip(replayed.branches()) {
+                assert_eq!(ours.parent(), theirs.parent(), "seed {seed}");
+                assert_eq!(ours.history().markers(), theirs.history().markers(), "seed {seed}");
+                assert_eq!(ours.history().changes(), theirs.history().changes(), "seed {seed}");
+                assert_eq!(ours.history().leader_changes(), theirs.history().leader_changes());
+            }
         }
-        assert!(0 < count && count < 10, "{count}");
-        assert_eq!(timeline.world().violations(), []);
     }
+}
+
+/// A replay from time zero would stop at the limit, before that moment.
+#[test]
+fn the_moment_before_an_action_in_a_long_run_is_restored_from_its_keyframes() {
+    let mut timeline = Timeline::new(Script::default());
+    timeline.play_to(Time::NEVER, Timeline::MAX_RESTORED as usize + 20_000);
+    let before = scripts_of(&timeline);
+    let digest = timeline.world().digest();
+    timeline.act(ServerAction::Crash(crate::common::server(1))).unwrap();
+
+    let back = Timeline::restore(&before, BranchId(0), &mut timeline.into_branches()).unwrap();
+    assert_eq!(scripts_of(&back), before);
+    assert_eq!(back.world().digest(), digest);
 }
 
 #[test]
@@ -651,12 +654,4 @@ fn a_setting_that_changes_in_the_past_keeps_what_was_done_later() {
     timeline.seek(Time::ms(900));
     assert_eq!(timeline.world().server(id(2)).unwrap().role(), RoleKind::Down);
     assert!(timeline.world().settings().raft.pre_vote);
-    // Undo removes the setting alone there.
-    timeline.seek(Time::ms(350));
-    let (_, record, _) = timeline.last_action().unwrap();
-    timeline.undo_actions(record).unwrap();
-    timeline.seek(Time::ms(900));
-    assert_eq!(timeline.world().server(id(2)).unwrap().role(), RoleKind::Down);
-    assert!(timeline.world().settings().raft.pre_vote);
-    assert!(!timeline.world().settings().raft.check_quorum);
 }

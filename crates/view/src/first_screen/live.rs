@@ -5,9 +5,10 @@
 
 use super::caption::{Caption, Suggestion};
 use crate::stage::{has, saved};
+use crate::state::undo_history::MAX_CHANGES;
 use crate::text::reading_time;
 use crate::text::words::Language;
-use playback::{ObservedCluster, ObservedServer, Playback};
+use playback::{ObservedCluster, ObservedServer, Playback, Visit};
 use raft::{LogPosition, NodeId, NodeSet, Term};
 use scenario::typography::join;
 use scenario::{Line, key};
@@ -21,6 +22,8 @@ use sim::{
 #[derive(Clone, Debug)]
 pub(super) struct LiveCluster {
     pub(super) playback: Playback,
+    /// The last actions, each with the run before it, so that the lab can undo them.
+    pub(super) undo: Vec<(Vec<String>, Visit)>,
     pub(super) caption: Caption,
     /// The sentence that the cluster alone gives, without a client's value.
     base: Caption,
@@ -54,6 +57,7 @@ impl LiveCluster {
         playback.seek_at_once(at);
         Self {
             playback,
+            undo: Vec::new(),
             caption: Caption::Healthy,
             base: Caption::Healthy,
             crashed: Vec::new(),
@@ -136,7 +140,7 @@ impl LiveCluster {
         let left = NodeSet::first(columns as u8);
         let groups = vec![left, NodeSet::first(all).without(left)];
         let action = if is_cut { LinkAction::Heal() } else { LinkAction::Partition(groups) };
-        self.faults += u32::from(0 < self.playback.act([Action::from(action)]).count && !is_cut);
+        self.faults += u32::from(self.perform(action.into()) && !is_cut);
         self.update_caption(language);
     }
 
@@ -150,6 +154,20 @@ impl LiveCluster {
         self.adjust_pace(language);
     }
 
+    /// Performs an action. True if it was possible.
+    fn perform(&mut self, action: Action) -> bool {
+        let step = (vec![scenario::action_text(&action)], self.playback.visit_without_texts());
+        if self.playback.act([action]).performed.is_empty() {
+            return false;
+        }
+
+        if self.undo.len() == MAX_CHANGES {
+            self.undo.remove(0);
+        }
+        self.undo.push(step);
+        true
+    }
+
     fn do_all(
         &mut self,
         actions: impl IntoIterator<Item = (ServerAction, NodeId)>,
@@ -158,7 +176,7 @@ impl LiveCluster {
         let led = self.playback.timeline().world().leader();
         for (action, id) in actions {
             let crashes = matches!(action, ServerAction::Crash(_));
-            if self.playback.act([Action::from(action)]).count == 0 {
+            if !self.perform(action.into()) {
                 continue;
             }
             self.crashed.retain(|other| *other != id);
@@ -215,8 +233,7 @@ impl LiveCluster {
         {
             self.entries.push(LogPosition { term, index: log.last_index().next() });
             let command = Command::Put { key: "x".into(), value };
-            self.playback
-                .act([Action::from(ClientAction::from_operation(Target::Leader, command))]);
+            self.perform(ClientAction::from_operation(Target::Leader, command).into());
         }
         let is_new = self.asked_term.replace(term) != Some(term);
         is_new || self.caption == Caption::Writing

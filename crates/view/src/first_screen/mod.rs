@@ -239,7 +239,15 @@ impl FirstScreen {
     /// The same run for the lab, as it is kept beside its address.
     #[must_use]
     pub fn visit(&self) -> Visit {
-        self.playback().visit_without_texts()
+        let mut visit = self.playback().visit_without_texts();
+        match &self.question {
+            None => visit.undo.clone_from(&self.live.undo),
+            Some(OpenQuestion { run: QuestionRun::Free(live), .. }) => {
+                visit.undo.clone_from(&live.undo);
+            }
+            Some(OpenQuestion { run: QuestionRun::Guided(_), .. }) => {}
+        }
+        visit
     }
 
     /// The language and the colours.

@@ -105,6 +105,11 @@ impl CourseProgress {
         }
     }
 
+    /// Adds the progress and the lessons of another browser, and removes nothing.
+    pub fn add(&mut self, other: &Self) {
+        self.merge(&Self::default(), other);
+    }
+
     /// The titles of the reader's own lessons, with their minutes.
     pub(crate) fn titles(&self, language: Language) -> Vec<(String, u32)> {
         let describe = |text: &String| {

@@ -192,6 +192,21 @@ impl EmbedOptions {
         Some((embed, errors))
     }
 
+    /// An address without the parameters that are not the playground's, such as its host's tokens.
+    #[must_use]
+    pub fn without_foreign_query(address: &str) -> String {
+        let Some((path, query)) = address.split_once('?') else { return address.to_owned() };
+        let is_own = |pair: &&str| {
+            let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
+            *pair == "embed"
+                || Self::OPTIONS.contains(&name)
+                    && Self::default().set(name, &scenario::decoded(value)).is_ok()
+        };
+
+        let own: Vec<&str> = query.split('&').filter(is_own).collect();
+        if own.is_empty() { path.to_owned() } else { format!("{path}?{}", own.join("&")) }
+    }
+
     /// Sets an option; on an invalid value returns the allowed ones. Unknown names are ignored.
     pub(crate) fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         match name {

@@ -15,6 +15,31 @@ pub(crate) enum Selection {
     Site(usize),
 }
 
+impl Selection {
+    /// The server, link or site that a word of an address names: `S1`, `S1-S2` or `site.1`.
+    pub(crate) fn named(word: &str) -> Option<Self> {
+        if let Some(number) = word.strip_prefix("site.") {
+            return Some(Self::Site(number.parse::<usize>().ok()?.checked_sub(1)?));
+        }
+
+        let server = |name: &str| NodeId::new(name.strip_prefix('S')?.parse().ok()?);
+        let Some((one, other)) = word.split_once('-') else {
+            return server(word).map(Self::Server);
+        };
+        let (one, other) = (server(one)?, server(other)?);
+        if one == other { None } else { Some(Self::Link(one.min(other), one.max(other))) }
+    }
+
+    /// True if a world has the selected thing.
+    pub(crate) fn is_in(self, world: &World) -> bool {
+        match self {
+            Self::Server(id) | Self::Link(_, id) => world.server(id).is_some(),
+            Self::Site(position) => position < world.settings().sites.len(),
+            Self::Message(id) => world.message(id).is_some(),
+        }
+    }
+}
+
 /// The selection, and its place on the page.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct SelectionState {

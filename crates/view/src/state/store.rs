@@ -13,6 +13,7 @@ use crate::state::effect::Effect;
 use crate::state::embedded::EmbedState;
 use crate::state::groups::GroupDraft;
 use crate::state::headline::DisplayedHealth;
+use crate::state::lab_state::ChangeLabel;
 use crate::state::layout::Layout;
 use crate::state::msg::Msg;
 use crate::state::notice::{Notice, Notices};
@@ -20,9 +21,10 @@ use crate::state::player::Player;
 use crate::state::request::OpenRequest;
 use crate::state::selection::SelectionState;
 use crate::state::tool_id::ToolId;
-use crate::state::undo_history::{ChangeLabel, UndoHistory};
+use crate::state::undo_history::UndoHistory;
 use crate::state::user_code::UserCode;
 use crate::state::window::Window;
+use crate::state::work::Work;
 use crate::state::writes::Writes;
 use crate::text::words::Language;
 use crate::tools::algorithm::state::AlgorithmState;
@@ -53,7 +55,7 @@ pub struct Store {
     /// The things that each step marks, in the store of a walkthrough.
     pub(crate) step_focuses: Vec<StepFocus>,
     /// The long election timeout to which the speed and the window are adapted.
-    long_timeout: Option<Duration>,
+    pub(crate) long_timeout: Option<Duration>,
     /// The health that is shown while the run plays; none while it shows the current one.
     pub(crate) displayed_health: Option<DisplayedHealth>,
     /// The number of times that actions were added to this run.
@@ -105,6 +107,7 @@ pub struct Store {
     pub(crate) language: Language,
     pub(crate) theme: Theme,
     pub(crate) undo_history: UndoHistory,
+    pub(crate) work: Work,
     pub(crate) course_progress: CourseProgress,
     /// The page's address without a fragment.
     pub(crate) address: String,
@@ -226,6 +229,7 @@ impl Store {
             language,
             theme,
             undo_history: UndoHistory::default(),
+            work: Work::default(),
             course_progress: CourseProgress::default(),
             address,
             embedded: None,
@@ -245,6 +249,12 @@ impl Store {
     #[must_use]
     pub fn with_course_progress(self, progress: CourseProgress) -> Self {
         Self { course_progress: progress, ..self }
+    }
+
+    /// The same page with ids for its runs that follow this number. Each tab needs a random one.
+    #[must_use]
+    pub fn with_run_ids(self, after: u64) -> Self {
+        Self { work: Work::after(after), ..self }
     }
 
     /// Takes over what other tabs have stored since `base` was read, and returns the result.
@@ -362,21 +372,21 @@ impl Store {
             self.notices.show(Notice::Refused(why));
             return false;
         }
-        let ActionResult { count, refusal: refused } = self.playback.act(actions);
+        let ActionResult { performed, refusal } = self.playback.act(actions);
+        let has_acted = !performed.is_empty();
         self.name_pair();
-        if 0 < count {
+        if has_acted {
             self.action_count += 1;
             self.story.received = None;
             self.undo_history.revision += 1;
-            self.undo_history.label =
-                self.playback.last_actions().map_or(ChangeLabel::Other, ChangeLabel::Actions);
+            self.undo_history.label = ChangeLabel::Actions(performed);
         }
         // The last refusal is out of date.
         self.notices.dismiss();
-        if let Some(error) = refused {
+        if let Some(error) = refusal {
             self.notices.show(Notice::Run(RunNotice::ActionFailed(error)));
         }
-        0 < count
+        has_acted
     }
 }
 

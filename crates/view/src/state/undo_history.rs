@@ -1,12 +1,13 @@
 //! The state behind Undo and the browser's Back.
 
-use playback::{Playback, Visit};
-use sim::Action;
+use super::lab_state::{ChangeLabel, PendingVisit, Step};
+use sim::Branch;
+use std::rc::Rc;
 
 /// The maximum number of changes that can be undone.
-const MAX_CHANGES: usize = 100;
-/// The maximum number of those that hold a whole run in memory.
-const MAX_WHOLE_RUNS: usize = 8;
+pub(crate) const MAX_CHANGES: usize = 100;
+/// The number of the latest changes that keep what was played, in each direction.
+const MAX_PLAYED: usize = 8;
 
 /// The state behind Undo and the browser's Back.
 #[derive(Clone, Debug, Default)]
@@ -17,12 +18,12 @@ pub(crate) struct UndoHistory {
     pub(crate) undone: Vec<Change>,
     /// The description of the change that the current message makes.
     pub(crate) label: ChangeLabel,
-    /// True if the user has changed this run in the lab, and not only opened it.
-    pub(crate) has_work: bool,
+    /// The branches that the current message has replaced.
+    pub(crate) replaced: Rc<Vec<Branch>>,
     /// Grows whenever the run is changed or replaced.
     pub(crate) revision: u64,
-    /// Grows whenever the run is replaced by another.
-    pub(crate) run_number: u64,
+    /// The state before the last [`HistoryStep::Push`], until the page has written it into the entry that it leaves.
+    pub(crate) left: Option<Box<PendingVisit>>,
     /// The view whose opening added the current entry to the browser's history, if that is all that the entry adds.
     pub(crate) entry_view: Option<OpenView>,
     /// The views that are open in the entry before that one.
@@ -46,40 +47,34 @@ pub(crate) enum TypedField {
 }
 
 impl UndoHistory {
-    /// Adds a change, and drops the oldest ones beyond the limits.
-    pub(crate) fn push(&mut self, change: Change) {
-        self.changes.push(change);
-        while self.changes.len() > MAX_CHANGES || self.whole_runs() > MAX_WHOLE_RUNS {
-            self.changes.remove(0);
-        }
+    /// Adds a change that Undo reverses. It gets the branches that have just been replaced.
+    pub(crate) fn push(&mut self, step: Rc<Step>) {
+        push(&mut self.changes, Change { step, played: core::mem::take(&mut self.replaced) });
     }
 
-    fn whole_runs(&self) -> usize {
-        self.changes.iter().filter(|change| change.run.is_some()).count()
+    /// The same for Redo.
+    pub(crate) fn push_undone(&mut self, step: Rc<Step>) {
+        push(&mut self.undone, Change { step, played: core::mem::take(&mut self.replaced) });
     }
 }
 
-/// A change, as the state before it.
+/// Adds a change, and drops what is beyond the limits.
+fn push(changes: &mut Vec<Change>, change: Change) {
+    changes.push(change);
+    if changes.len() > MAX_CHANGES {
+        changes.remove(0);
+    }
+    if let Some(older) = changes.iter_mut().rev().nth(MAX_PLAYED) {
+        older.played = Rc::default();
+    }
+}
+
+/// A change that can be reversed.
 #[derive(Clone, Debug)]
 pub(crate) struct Change {
-    pub(crate) label: ChangeLabel,
-    pub(crate) visit: Visit,
-    /// True if the run held work of the user.
-    pub(crate) has_work: bool,
-    /// The run itself, if a visit cannot restore it: it has user code, or is too long.
-    pub(crate) run: Option<Box<Playback>>,
-}
-
-/// The description of a change, for the Undo button.
-#[derive(Clone, Debug, Default)]
-pub(crate) enum ChangeLabel {
-    Actions(Vec<Action>),
-    /// The run of an answer was opened.
-    Answer,
-    /// Another run was opened.
-    Run,
-    #[default]
-    Other,
+    pub(crate) step: Rc<Step>,
+    /// The branches that it has replaced, which need no replay when it is reversed.
+    pub(crate) played: Rc<Vec<Branch>>,
 }
 
 /// A view that Back closes.
@@ -98,8 +93,8 @@ pub(crate) enum OpenView {
 pub enum HistoryStep {
     /// Adds an entry, because the run has changed or a view was opened.
     Push,
-    /// Overwrites the current entry, because a view was closed, or because it adds nothing to the one before. True if the run has changed.
-    Replace(bool),
+    /// Overwrites the current entry, because a view was closed, or because it adds nothing to the one before.
+    Replace,
     /// Goes back once more, because the last step back changed nothing.
     Back,
 }

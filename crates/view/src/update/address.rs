@@ -13,7 +13,6 @@ use crate::state::view_options::{BETWEEN, NO_PINS, pin_options, with_options, wi
 use crate::tools::algorithm::state::{AlgorithmMsg, Purpose};
 use crate::tools::table::state::TableMsg;
 use playback::failover::Bracket;
-use raft::NodeId;
 use scenario::link::LinkError;
 use scenario::{Pin, ViewOption};
 
@@ -274,24 +273,8 @@ impl Store {
     }
 
     /// The server `S2`, the links between `S1-S2`, or the first site `site.1`, if they exist.
-    pub(super) fn named(&self, word: &str) -> Option<Selection> {
-        if let Some(number) = word.strip_prefix("site.") {
-            let position = number.parse::<usize>().ok()?.checked_sub(1)?;
-            let count = self.timeline().world().settings().sites.len();
-            return if position < count { Some(Selection::Site(position)) } else { None };
-        }
-
-        let server = |name: &str| {
-            let id = NodeId::new(name.strip_prefix('S')?.parse().ok()?)?;
-            self.timeline().world().server(id).map(|_| id)
-        };
-        match word.split_once('-') {
-            None => server(word).map(Selection::Server),
-            Some((one, other)) => {
-                let (one, other) = (server(one)?, server(other)?);
-                (one != other).then(|| Selection::Link(one.min(other), one.max(other)))
-            }
-        }
+    fn named(&self, word: &str) -> Option<Selection> {
+        Selection::named(word).filter(|selection| selection.is_in(self.timeline().world()))
     }
 }
 
@@ -302,6 +285,7 @@ mod tests {
     use crate::state::choice::{MenuTarget, Theme};
     use crate::state::msg::Msg;
     use crate::text::words::Language;
+    use raft::NodeId;
 
     fn open(fragment: &str) -> Store {
         Store::open("https://a.example/", fragment, Language::ENGLISH, Theme::System)

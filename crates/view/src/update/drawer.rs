@@ -17,7 +17,7 @@ impl Store {
         if !self.save_typed_note() {
             return None;
         }
-        Some(Effect::Copy(format!("{}#{}", self.address, self.visit().fragment)))
+        Some(Effect::Copy(format!("{}#{}", self.address, self.moment_address().fragment())))
     }
 
     /// Pauses, and opens the questions about this moment.

@@ -66,7 +66,9 @@ impl Store {
     /// Returns to the moment of the goal, without the actions that came after it.
     pub(crate) fn start_again(&mut self) {
         if let Some(before) = self.playback.before_goal() {
+            let identity = self.work.identity;
             self.open_chosen(before);
+            self.work.resume(identity);
         }
     }
 }

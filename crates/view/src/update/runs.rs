@@ -1,15 +1,31 @@
 //! Opening a run: as a new page, or in the place of the current run.
 
 use crate::state::choice::{Tab, Theme, Tool};
+use crate::state::console::Console;
+use crate::state::lab_state::ChangeLabel;
 use crate::state::notice::Notice;
 use crate::state::stage::Screen;
 use crate::state::store::{Store, Toolbox};
-use crate::state::undo_history::{ChangeLabel, UndoHistory};
+use crate::state::undo_history::UndoHistory;
+use crate::state::work::Edit;
 use crate::text::words::Language;
+use crate::tools::compare::state::ChangeDraft;
 use crate::tools::list::ToolSet;
+use crate::tools::scenario::state::Draft;
+use crate::tools::settings::state::SettingsState;
 use playback::{DEFAULT_SEED, OpenRequest, OpenResult, Playback};
 use scenario::{OpenedRun, RunSource, Scenario, UnrealProfile};
 use sim::{BranchId, Script};
+use std::rc::Rc;
+
+/// The input that has not changed the run yet. Another run starts without it, and Undo keeps it.
+pub(crate) struct Inputs {
+    pub(super) console: Console,
+    pub(super) settings: SettingsState,
+    pub(super) draft: Option<Draft>,
+    pub(super) note: Option<String>,
+    pub(super) difference: Option<ChangeDraft>,
+}
 
 impl Store {
     /// Opens a run, as [`scenario::open`] reads it. If that fails, shows a fresh cluster with the
@@ -141,9 +157,19 @@ impl Store {
     /// Replaces the run by the one that starts from the edited table, if the editor is open.
     pub(crate) fn run_table(&mut self) {
         if let Some(run) = self.edited_run() {
+            let identity = self.work.identity;
             self.replace(run);
+            self.work.resume(identity);
+            self.work.edit = Edit::Confirm;
             self.show_notes();
         }
+    }
+
+    /// Shows the next version of the user's work in the place of this one.
+    pub(crate) fn open_version(&mut self, opening: impl Into<OpenRequest>) {
+        let identity = self.work.identity;
+        self.open_run(opening);
+        self.work.resume(identity);
     }
 
     pub(crate) fn replace_script(&mut self, script: Script) {
@@ -151,36 +177,87 @@ impl Store {
         self.player.play();
     }
 
-    /// Replaces the run by one that is paused.
-    pub(crate) fn replace(&mut self, playback: Playback) {
+    /// Replaces the run by one that is paused and has a new identity. Returns the input that is cleared.
+    pub(crate) fn replace(&mut self, playback: Playback) -> Inputs {
         let address = core::mem::take(&mut self.address);
-        let fresh = Self::with_playback(
+        let toolbox = self.toolbox.for_another_run();
+        let fresh = Self::with_playback(playback, address, self.language, self.theme, toolbox);
+        let Self {
             playback,
-            address,
-            self.language,
-            self.theme,
-            self.toolbox.for_another_run(),
-        );
-        let old = core::mem::replace(self, fresh);
+            player,
+            layout,
+            story,
+            drawer,
+            find,
+            share,
+            compare,
+            forecasts,
+            searches,
+            undo_history,
+            work,
+            course_progress,
+            embedded,
+            user_code,
+            console,
+            settings,
+            scenario,
+            note,
+            // The fresh store has these already.
+            address: _,
+            language: _,
+            theme: _,
+            toolbox: _,
+            // These are about the old run.
+            action_count: _,
+            algorithm: _,
+            dialogs: _,
+            displayed_health: _,
+            edited_value: _,
+            editor: _,
+            group_draft: _,
+            import: _,
+            is_start_impossible: _,
+            log_columns: _,
+            log_columns_record: _,
+            long_timeout: _,
+            notices: _,
+            open_request: _,
+            queried_entry: _,
+            selected: _,
+            shows_causal_chain: _,
+            stage: _,
+            step_focuses: _,
+            table_analysis: _,
+            walkthrough: _,
+            window: _,
+            writes: _,
+        } = core::mem::replace(self, fresh);
+
         self.undo_history = UndoHistory {
-            revision: old.undo_history.revision + 1,
+            revision: undo_history.revision + 1,
             label: ChangeLabel::Run,
-            ..old.undo_history
+            replaced: Rc::new(playback.into_timeline().into_branches()),
+            ..undo_history
         };
+        self.work = work;
+        self.work.start();
+
         self.player.pause();
-        self.player.take_speed_of(&old.player);
-        self.layout = old.layout.for_another_run();
-        self.story.wants_records = old.story.wants_records;
-        self.embedded = old.embedded;
-        self.course_progress = old.course_progress;
-        self.user_code = old.user_code;
-        self.drawer = old.drawer;
-        self.find = old.find;
-        self.share.preferences = old.share.preferences;
+        self.player.take_speed_of(&player);
+        self.layout = layout.for_another_run();
+        self.story.wants_records = story.wants_records;
+        self.embedded = embedded;
+        self.course_progress = course_progress;
+        self.user_code = user_code;
+        self.drawer = drawer;
+        self.find = find;
+        self.share.preferences = share.preferences;
         // The last forecast's words may still hold, as after an Undo.
-        self.forecasts = old.forecasts;
-        self.compare.trials = old.compare.trials.for_another_run();
-        self.searches = old.searches.for_another_run();
+        self.forecasts = forecasts;
+        self.compare.trials = compare.trials.for_another_run();
+        self.searches = searches.for_another_run();
+
+        Inputs { console, settings, draft: scenario.draft, note, difference: compare.draft }
     }
 
     pub(crate) fn rename(&mut self, id: BranchId, name: &str) {

@@ -1,83 +1,161 @@
-//! Undo and Redo. `history.rs` records the changes that they restore.
+//! Undo and Redo. `history.rs` records the changes that they reverse.
 
-use crate::state::notice::Notice;
+use super::runs::Inputs;
+use crate::state::choice::Tool;
+use crate::state::lab_state::{ChangeLabel, LabState, Place, Step};
+use crate::state::stage::Screen;
 use crate::state::store::Store;
 use crate::state::undo_history::Change;
-use playback::{Playback, RunNotice, SavedView};
+use playback::Playback;
+use raft::NodeId;
+use sim::{Branch, Script};
+use std::rc::Rc;
 
 impl Store {
     /// Restores the state before the last change.
     pub(crate) fn undo(&mut self) {
-        if let Some(editor) = &mut self.editor
-            && !editor.undo.is_empty()
-        {
-            return editor.undo();
-        }
-        match self.undo_history.changes.pop() {
-            Some(change) => self.restore_change(change),
-            None => self.undo_actions(),
+        if let Some(change) = self.undo_history.changes.pop() {
+            let opposite = self.reverse(change);
+            self.undo_history.push_undone(opposite);
         }
     }
 
     /// Restores the state before the last Undo.
     pub(crate) fn redo(&mut self) {
-        if let Some(editor) = &mut self.editor
-            && !editor.redo.is_empty()
-        {
-            return editor.redo();
-        }
         if let Some(change) = self.undo_history.undone.pop() {
-            self.restore_change(change);
+            let opposite = self.reverse(change);
+            self.undo_history.push(opposite);
         }
     }
 
     /// True if Redo would change something.
     pub(crate) fn can_redo(&self) -> bool {
-        let has_edit = self.editor.as_ref().is_some_and(|editor| !editor.redo.is_empty());
-        self.playback.log().is_none() && (has_edit || !self.undo_history.undone.is_empty())
+        self.playback.log().is_none() && !self.undo_history.undone.is_empty()
     }
 
-    /// The open tool and unsaved texts stay.
-    fn restore_change(&mut self, Change { label, mut visit, has_work, run }: Change) {
-        let Some(playback) = run.map(|it| *it).or_else(|| Playback::reloaded(&visit)) else {
-            return;
-        };
+    /// Returns to the state of a change, and gives the step that leads back here.
+    fn reverse(&mut self, Change { step, played }: Change) -> Rc<Step> {
+        let present = Rc::new(self.lab_state());
+        let opposite = Step::new(step.label.clone(), present.clone());
+        let state = &*step.state;
 
-        let draft = self.scenario.draft.clone().filter(|it| !it.is_applied);
-        let current = self.saved_view();
-        let is_suggested = current.input == self.writes.suggestion();
-        visit.note = self.note.take();
-        visit.is_on_stage &= current.tool.is_none();
-        visit.view = visit.view.map(|old| SavedView {
-            tab: old.tab,
-            selection: old.selection,
-            window: old.window,
-            trial_origin: old.trial_origin,
-            bracket: old.bracket,
-            received: old.received,
-            story_left_at: old.story_left_at,
-            dialog: None,
-            ..current
-        });
-
-        self.restore(&visit, playback);
-        self.undo_history.label = label;
-        self.undo_history.has_work = has_work;
-        self.scenario.draft = draft;
-        if is_suggested {
-            self.console.input = self.writes.suggestion();
+        if let (Some(editor), Some(earlier)) = (&mut self.editor, state.editor())
+            && present.run.has_same_run(&state.run)
+            && !present.run.has_other_pins(&state.run)
+        {
+            editor.return_to(earlier);
+            return opposite;
         }
-    }
 
-    /// Undoes an action that a visit has kept without the state before it.
-    fn undo_actions(&mut self) {
-        match self.playback.undo_actions() {
-            Ok(false) => {}
-            Ok(true) => {
-                self.player.pause();
-                self.undo_history.revision += 1;
+        let screen = self.screen();
+        let line = self.algorithm_choice();
+        let was_manual = self.playback.is_manual();
+        let had_notes = self.has_notes();
+        self.return_to_state(state, Rc::unwrap_or_clone(played));
+
+        // A draft that the run has followed goes with its run, and Redo brings it back.
+        self.scenario
+            .draft
+            .take_if(|draft| draft.is_applied && Some(&draft.text) != state.text.as_ref());
+        if let Some(line) = line {
+            self.choose_in_algorithm(line);
+        }
+
+        let mut place = state.place.clone();
+        if !is_switch(&step.label, present.run.script(), state.run.script()) {
+            place.screen = screen;
+            place.selection = present.place.selection;
+            if self.has_notes() == had_notes {
+                place.tab = present.place.tab;
             }
-            Err(error) => self.notices.show(Notice::Run(RunNotice::ActionFailed(error))),
+            if self.playback.is_manual() == was_manual {
+                place.window = present.place.window;
+            }
+            if self.drawer.tool != Some(Tool::Find) {
+                place.queried_entry = None;
+                place.search = None;
+            }
+        }
+        self.return_to_place(&place);
+        opposite
+    }
+
+    /// Shows the run of a state, and keeps the user's input. `played` may have its branches, as may the shown run.
+    pub(super) fn return_to_state(&mut self, state: &LabState, mut played: Vec<Branch>) {
+        let was_suggested = self.console.input == self.writes.suggestion();
+        let shown = core::mem::replace(&mut self.playback, Playback::new(Script::default()));
+        played.extend(shown.into_timeline().into_branches());
+
+        let Inputs { console, settings, draft, note, difference } =
+            self.replace(state.run.restore(&mut played));
+        self.undo_history.replaced = Rc::new(played);
+        self.settings = settings;
+        self.scenario.draft = draft;
+        self.note = note;
+        self.compare.draft = difference;
+        self.console.reads = console.reads;
+        self.console.target =
+            console.target.filter(|id| self.timeline().world().server(*id).is_some());
+        if !was_suggested {
+            self.console.type_in(console.input);
+        }
+
+        self.work.resume(state.identity);
+        self.scenario.user_text.clone_from(&state.text);
+        self.editor = state.table.as_ref().map(|table| table.editor.clone());
+        self.compare.trials.origin.clone_from(&state.trial_origin);
+        self.compare.trials.bracket = state.bracket;
+        self.story.received = state.story_end;
+        self.story.left_at = state.story_left_at;
+        self.show_notes();
+    }
+
+    /// Looks at this part of the run. An open tool stays open.
+    pub(super) fn return_to_place(&mut self, place: &Place) {
+        let Place { screen, tab, selection, window, queried_entry, search } = place;
+        self.return_to_question(*queried_entry, search.as_ref());
+        if *screen != Screen::Lab && self.drawer.tool.is_none() {
+            self.enter(*screen);
+        }
+        self.selected.selection = selection.filter(|it| it.is_in(self.timeline().world()));
+        if let Some(tab) = *tab
+            && tab != self.tab()
+        {
+            self.layout.tab = Some(tab);
+        }
+
+        self.scroll_window_to_now();
+        if let Some(window) = window {
+            self.window = *window;
         }
     }
+
+    /// Asks about this entry and resumes this search, in the tool that they need.
+    pub(super) fn return_to_question(
+        &mut self,
+        entry: Option<(NodeId, usize)>,
+        search: Option<&String>,
+    ) {
+        self.queried_entry = entry;
+        if let Some(word) = search
+            && search != self.search_option().as_ref()
+        {
+            self.resume_search(word, false);
+        }
+        if entry.is_some() || search.is_some() {
+            self.drawer.tool = Some(Tool::Find);
+        }
+    }
+
+    fn has_notes(&self) -> bool {
+        let lesson = self.playback.lesson();
+        lesson.is_some_and(|lesson| !lesson.is_closed && !lesson.scenario.notes.is_empty())
+    }
+}
+
+/// True if a change leads to another run. The steps of an older visit have no such label.
+fn is_switch(label: &ChangeLabel, one: &Script, other: &Script) -> bool {
+    matches!(label, ChangeLabel::Run | ChangeLabel::Answer)
+        || one.seed != other.seed
+        || one.settings != other.settings
 }

@@ -1,13 +1,14 @@
 //! The small dialogs: the menu, the keys, the branches and a refused copy.
 
-mod recent_runs;
+mod backup;
+mod saved_runs;
 
 use super::tool::{DialogContext, Slot, Tool as ToolComponents};
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use crate::panel::learn::learn_link;
 use crate::{ports, site};
-use recent_runs::RecentRuns;
+use saved_runs::SavedRuns;
 use scenario::{rows, text};
 use view::Section;
 use view::choice::{DialogKind, Tab, Tool};
@@ -105,7 +106,9 @@ fn menu(context: &DialogContext, language: Language, dispatch: &Dispatch) -> Htm
             <ul class="choices is-row">
                 { for language_items }
             </ul>
-            <RecentRuns language={language} />
+            if !ports::is_embedded() {
+                <SavedRuns {language} />
+            }
             <p class="hint">
                 { ports::VERSION }
                 { " · " }

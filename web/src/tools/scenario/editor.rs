@@ -118,6 +118,8 @@ fn input(dispatch: &Dispatch) -> Callback<Input> {
     let send = dispatch.clone();
     Callback::from(move |input| match input {
         Input::Edit(text) => send.emit(Msg::Scenario(ScenarioMsg::Edit(text))),
+        Input::TypeOver(text) => send.emit(Msg::Scenario(ScenarioMsg::TypeOver(text))),
+        Input::PasteOver(text) => send.emit(Msg::Scenario(ScenarioMsg::PasteOver(text))),
         Input::MoveCaret(line) => send.emit(Msg::Scenario(ScenarioMsg::SeekToLine(line))),
         Input::Fix(index, line) => {
             send.emit(Msg::Scenario(ScenarioMsg::Correct(index)));

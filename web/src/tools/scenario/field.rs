@@ -48,6 +48,10 @@ struct Contents {
 pub(super) enum Input {
     #[serde(rename = "Write")]
     Edit(String),
+    /// A key has replaced the whole text.
+    TypeOver(String),
+    /// The clipboard or the editor's Undo has replaced the whole text.
+    PasteOver(String),
     /// The caret rests in this line.
     #[serde(rename = "Follow")]
     MoveCaret(u32),
@@ -157,9 +161,7 @@ pub(super) fn Field(props: &Props) -> Html {
         }
     });
     if *loading == Loading::Failed {
-        let oninput = input.reform(|event: InputEvent| {
-            Input::Edit(event.target_unchecked_into::<HtmlTextAreaElement>().value())
-        });
+        let oninput = input.reform(|event: InputEvent| plain_input(&event));
         return html! {
             <textarea
                 aria-label={label}
@@ -178,5 +180,19 @@ pub(super) fn Field(props: &Props) -> Html {
             translate="no"
             aria-busy={(*loading == Loading::Pending).to_string()}
         />
+    }
+}
+
+/// The input of the plain field. It replaces the whole text if the field then has nothing else.
+fn plain_input(event: &InputEvent) -> Input {
+    let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+    let inserted = event.data().unwrap_or_default();
+    if !inserted.split_whitespace().eq(text.split_whitespace()) {
+        return Input::Edit(text);
+    }
+    if event.input_type().starts_with("insertFrom") {
+        Input::PasteOver(text)
+    } else {
+        Input::TypeOver(text)
     }
 }

@@ -1,4 +1,4 @@
-//! Changes to a timeline's script: actions, Undo, and the branches that they start.
+//! Changes to a timeline's script: actions, and the branches that they start.
 
 use super::{ActionError, Timeline, is_at_or_before};
 use crate::action::Action;
@@ -6,7 +6,6 @@ use crate::cluster::manual::MANUAL_STEP;
 use crate::play::branch::{Branch, BranchId};
 use crate::play::observer::Observer;
 use crate::play::run::{Script, TimedAction};
-use crate::records::mark::Mark;
 use crate::time::Time;
 use alloc::vec::Vec;
 
@@ -106,75 +105,6 @@ impl Timeline {
             let truncated = self.branch_from_here(script);
             self.branches[self.current.0] = Branch { parent, shared, ..truncated };
         }
-    }
-
-    /// The number of the record of the script's action at this position, if it has been performed.
-    pub(crate) fn record_of_action(&self, position: usize) -> Option<u64> {
-        let script = &self.branch().script;
-        let mut run = self.run_at_keyframe_before(script.actions.get(position)?.at);
-        while run.actions_done() <= position {
-            run.step(script, self.now())?;
-        }
-        Some(run.world().record().number)
-    }
-
-    /// The last action up to this moment, with its record and its time.
-    #[must_use]
-    pub fn last_action(&self) -> Option<(&Action, u64, Time)> {
-        self.actions_newest_first().next()
-    }
-
-    /// The actions up to this moment, from the last one back.
-    fn actions_newest_first(&self) -> impl Iterator<Item = (&Action, u64, Time)> {
-        let markers = self.branch().history().markers();
-        let past = markers.partition_point(|marker| marker.record <= self.record());
-        markers[..past].iter().rev().filter_map(|marker| match &marker.mark {
-            Mark::Action(action) => Some((action, marker.record, marker.time)),
-            Mark::RandomFault(_) | Mark::Election(..) | Mark::Commit(_) | Mark::Violation(_) => {
-                None
-            }
-        })
-    }
-
-    /// Undoes the actions from this record on: goes to the moment before them, on the branch that it
-    /// left, or on a new one. The old branch stays. After a changed setting, the actions to come stay too.
-    ///
-    /// # Errors
-    /// There are too many branches already; then nothing changed.
-    pub fn undo_actions(&mut self, from: u64) -> Result<(), ActionError> {
-        let undone: Vec<_> =
-            self.actions_newest_first().take_while(|(_, record, _)| *record >= from).collect();
-        let Some(&(_, first_record, mut time)) = undone.last() else { return Ok(()) };
-        let previous_record = first_record - 1;
-        let steps = &self.branch().history().steps;
-        let is_step = steps.iter().any(|(_, record, ..)| *record == first_record);
-
-        let are_settings = undone.iter().all(|(action, ..)| matches!(action, Action::Setting(_)));
-        let later = if are_settings { self.future_actions().to_vec() } else { Vec::new() };
-
-        // If these actions started the branch, its parent is already the run without them.
-        let fork = self.branch().parent.filter(|(_, fork_time, fork_record)| {
-            *fork_record == previous_record && (is_step || *fork_time == time)
-        });
-        if let Some((parent, ..)) = fork {
-            self.current = parent;
-        } else if self.branches.len() >= Self::MAX_BRANCHES {
-            return Err(ActionError::TooManyBranches);
-        }
-
-        if is_step {
-            self.seek_record(previous_record);
-            time = self.now();
-        }
-        self.seek_moment(time, previous_record);
-        if fork.is_some() { Ok(()) } else { self.branch_off_before(later) }
-    }
-
-    /// Starts a branch now, on which these actions are to come.
-    pub(crate) fn branch_off_before(&mut self, later: Vec<TimedAction>) -> Result<(), ActionError> {
-        self.branch_off()?;
-        self.branches[self.current.0].script.actions.extend(later);
-        Ok(())
     }
 
     /// True if more has happened after this moment, or the script has more actions.

@@ -1,7 +1,7 @@
 //! The bar on top.
 
+use crate::state::lab_state::ChangeLabel;
 use crate::state::store::Store;
-use crate::state::undo_history::ChangeLabel;
 use playback::OpenLog;
 use playback::messages::{profile_name, summary};
 use scenario::typography::{colon, comma};
@@ -131,13 +131,9 @@ pub(crate) fn other_settings(settings: &Settings, language: Language) -> Vec<Str
 
 fn undo(store: &Store) -> Option<String> {
     let language = store.language;
-    if store.editor.as_ref().is_some_and(|it| !it.undo.is_empty()) {
-        return Some(text!(language, "undo-change").to_owned());
-    }
-    let kept = || store.playback.last_actions().map(ChangeLabel::Actions);
-    Some(match store.undo_history.changes.last().map(|it| it.label.clone()).or_else(kept)? {
+    Some(match &store.undo_history.changes.last()?.step.label {
         ChangeLabel::Actions(actions) => {
-            text!(language, "undo-action", act = marks(store, &actions))
+            text!(language, "undo-action", act = marks(store, actions))
         }
         ChangeLabel::Answer => text!(language, "undo-answer").to_owned(),
         ChangeLabel::Run => text!(language, "undo-hint").to_owned(),

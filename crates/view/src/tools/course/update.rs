@@ -1,6 +1,7 @@
 //! Opening a lesson from the list, and removing the user's own lessons.
 
 use crate::state::store::Store;
+use crate::state::work::Edit;
 use playback::OpenRequest;
 
 pub(super) fn resume(store: &mut Store, name: &'static str) {
@@ -17,6 +18,7 @@ pub(super) fn open_user_lesson(store: &mut Store, position: usize) {
         store.course_progress.edited = Some(text.clone());
         store.open_chosen(OpenRequest::scenario(scenario));
         store.scenario.user_text = Some(text);
+        store.work.edit = Edit::Open;
     }
 }
 

@@ -12,6 +12,7 @@ use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::store::{Handler, Store};
 use crate::state::tool_id::ToolId;
+use crate::state::work::Edit;
 use crate::tools::drawer::Content;
 use crate::tools::scenario::state::ScenarioMsg;
 use view::ScenarioView;
@@ -28,14 +29,15 @@ impl Handler for Scenario {
         let Msg::Scenario(msg) = msg else { return None };
         match msg {
             ScenarioMsg::Edit(text) => update::edit_text(store, text),
+            ScenarioMsg::TypeOver(text) => update::start_text(store, text, Edit::Type),
+            ScenarioMsg::PasteOver(text) => update::start_text(store, text, Edit::Confirm),
             ScenarioMsg::File(text) => update::read_file(store, text),
             ScenarioMsg::Run => update::run(store),
             ScenarioMsg::Correct(position) => update::correct(store, position),
             ScenarioMsg::NewLesson => {
-                store.course_progress.edited = None;
-                update::write(store, scenario::template(store.language));
+                update::start_text(store, scenario::template(store.language), Edit::Type);
             }
-            ScenarioMsg::DiscardDraft => store.scenario.draft = None,
+            ScenarioMsg::DiscardDraft => update::discard_draft(store),
             ScenarioMsg::Save => return Some(update::saved(store)),
             ScenarioMsg::CopyText => {
                 return Some(Effect::Copy(update::editor_text(store)));

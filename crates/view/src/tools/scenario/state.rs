@@ -55,6 +55,10 @@ pub(crate) struct Verdicts {
 pub enum ScenarioMsg {
     /// The scenario is written like this.
     Edit(String),
+    /// The whole text was selected, and a key has replaced it by this one.
+    TypeOver(String),
+    /// The whole text was replaced by this one, from the clipboard or by the editor's Undo.
+    PasteOver(String),
     /// Puts a file's contents into the editor.
     File(String),
     /// Opens the edited scenario.
@@ -84,6 +88,8 @@ impl ScenarioMsg {
         match self {
             Self::Save | Self::CopyText | Self::CopyTrace => RUN,
             Self::Edit(_)
+            | Self::TypeOver(_)
+            | Self::PasteOver(_)
             | Self::File(_)
             | Self::Correct(_)
             | Self::NewLesson

@@ -6,16 +6,34 @@ use crate::state::effect::Effect;
 use crate::state::notice::Notice;
 use crate::state::stage::Screen;
 use crate::state::store::Store;
+use crate::state::work::Edit;
 use crate::text::file_name;
 use playback::OpenRequest;
 use scenario::{Scenario, Verdict, all_warnings, outline, text};
 use sim::Time;
 
-pub(super) fn write(store: &mut Store, text: String) {
+fn write(store: &mut Store, text: String) {
     store.scenario.draft = Some(Draft::new(text));
     // A file and a new lesson may come from the list of lessons.
     store.drawer.tool = Some(Tool::Scenario);
     store.dialogs.close();
+}
+
+/// Puts a text in the place of the whole previous one, as the start of another run.
+pub(super) fn start_text(store: &mut Store, text: String, edit: Edit) {
+    store.work.replace_text(editor_text(store), &text);
+    store.work.edit = edit;
+    store.undo_history.typing = None;
+    write(store, text);
+}
+
+/// Returns to the text of the shown run, and to its identity.
+pub(super) fn discard_draft(store: &mut Store) {
+    store.scenario.draft = None;
+    if let Some(identity) = store.work.behind_draft {
+        store.work.resume(identity);
+        store.work.edit = Edit::Open;
+    }
 }
 
 /// Changes the text, which stays outdated if it was.
@@ -29,6 +47,7 @@ pub(super) fn edit_text(store: &mut Store, text: String) {
     }
 
     let is_outdated = store.scenario.draft.as_ref().is_some_and(|it| it.is_outdated);
+    store.work.edit = Edit::Type;
     write(store, text);
     if let Some(it) = &mut store.scenario.draft {
         it.is_outdated = is_outdated;
@@ -39,7 +58,7 @@ pub(super) fn edit_text(store: &mut Store, text: String) {
 pub(super) fn read_file(store: &mut Store, text: String) {
     let checked = scenario::check_decoded(&text);
     let is_lesson = store.dialogs.open == Some(crate::state::choice::DialogKind::Lessons);
-    write(store, text);
+    start_text(store, text, Edit::Confirm);
 
     match (checked, &mut store.scenario.draft) {
         (Err(error), Some(draft)) => draft.errors = vec![error],
@@ -87,6 +106,7 @@ pub(super) fn run(store: &mut Store) {
         } else {
             replace_run(store, runnable);
         }
+        store.work.edit = Edit::Confirm;
         set_written(store, text);
     }
 }
@@ -178,7 +198,7 @@ fn replace_run(store: &mut Store, scenario: Scenario) {
     let branches = store.timeline().branches().len();
     let had_other_branches = branches > if store.playback.pair().is_some() { 2 } else { 1 };
 
-    store.open_run(OpenRequest::scenario(scenario));
+    store.open_version(OpenRequest::scenario(scenario));
     if had_other_branches && store.notices.shown.is_none() {
         store.notices.show(Notice::BranchesReplaced);
     }
@@ -188,6 +208,8 @@ fn replace_run(store: &mut Store, scenario: Scenario) {
 fn set_written(store: &mut Store, text: String) {
     store.scenario.user_text = Some(text);
     store.scenario.verdicts = None;
+    store.work.identity.has_work = true;
+    store.work.behind_draft = None;
 }
 
 /// Judges the expectations again if the run has changed and the tool is open.

@@ -7,6 +7,7 @@ use crate::state::notice::Notice;
 use crate::state::player::BEFORE_VIOLATION;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
+use crate::state::work::Edit;
 use playback::OpenRequest;
 use raft::NodeId;
 use scenario::{Claim, text};
@@ -209,6 +210,7 @@ pub(super) fn show_run(store: &mut Store, text: Option<&str>) {
     let begin = breaks.into_iter().chain(actions).min().unwrap_or_default();
     let rules = core::mem::take(&mut store.settings.rules);
     store.open_run(OpenRequest::scenario(scenario));
+    store.work.edit = Edit::Open;
     store.playback.seek_at_once(Time::ZERO + begin);
     // The explanation of the violated property stands in the place of the drawer.
     store.settings.rules = rules;

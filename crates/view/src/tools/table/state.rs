@@ -2,10 +2,10 @@
 
 use crate::state::msg_class::{MsgClass, OPENS, RUN};
 use crate::tools::find::question::model::Answers;
-use playback::Playback;
+use playback::{Playback, Visit};
 use raft::{NodeId, NodeSet};
-use scenario::{Language, Pasted, Scenario, TableReading};
-use sim::{InitialLogs, InitialRow, Time};
+use scenario::{Language, Pasted, Scenario, TableReading, link};
+use sim::{InitialLogs, InitialRow, Script, Settings, Time};
 
 /// A message to the log editor, or a question about an entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -72,7 +72,7 @@ pub enum RowEdit {
     Leader(bool),
     /// Keep it down, or let it run.
     Down(bool),
-    /// Forget its log, or make it empty.
+    /// Mark its log as unknown, or bring the log back.
     Unknown(bool),
     /// Set `commitIndex`, as it was typed.
     CommitIndex(String),
@@ -115,8 +115,8 @@ pub(crate) struct Editor {
     pub(crate) cursor: (NodeId, usize),
     /// The digits that the next one continues, until the cursor is moved.
     typing: Option<Typing>,
-    pub(crate) undo: Vec<(InitialLogs, u8)>,
-    pub(crate) redo: Vec<(InitialLogs, u8)>,
+    /// The table before a log was marked as unknown, with the rows that are hidden since.
+    known: InitialLogs,
     /// True if the table came from the run, so that closing it unchanged loses nothing.
     pub(crate) is_copy: bool,
     /// The note that the link carries.
@@ -175,9 +175,6 @@ pub(super) struct RowAnswers {
     pub(super) can_be_elected: Option<bool>,
 }
 
-/// The most changes that can be undone.
-const MAX_UNDONE: usize = 500;
-
 impl Editor {
     pub(crate) fn new(start: InitialLogs, servers: u8) -> Option<Self> {
         let servers = servers.clamp(1, InitialLogs::MAX_SERVERS as u8);
@@ -186,8 +183,7 @@ impl Editor {
             servers,
             cursor: (NodeId::new(1)?, 1),
             typing: None,
-            undo: Vec::new(),
-            redo: Vec::new(),
+            known: InitialLogs::default(),
             is_copy: false,
             left_note: None,
             note: String::new(),
@@ -197,12 +193,15 @@ impl Editor {
     }
 
     /// The editor of a visit.
-    pub(crate) fn restored(kept: &str) -> Option<Box<Self>> {
+    pub(crate) fn restored(visit: &Visit) -> Option<Box<Self>> {
+        let kept = visit.table.as_deref()?;
         let (link, text) =
             kept.split_once('\n').map_or((kept, None), |(link, it)| (link, Some(it)));
         let scenario = Playback::open(scenario::open(link).ok()?.run).playback.scenario();
         let editor = Self::new(scenario.script.settings.start, scenario.script.settings.servers)?;
+        let known = visit.known_table.as_deref().and_then(|text| link::decode(text).ok());
         Some(Box::new(Self {
+            known: known.map(|link| link.script.settings.start).unwrap_or_default(),
             text: text.map(str::to_owned),
             note: note_of(&scenario, Language::ENGLISH),
             ..editor
@@ -211,7 +210,31 @@ impl Editor {
 
     /// True if closing it would lose something that the user has entered.
     pub(crate) fn is_edited(&self) -> bool {
-        !self.is_copy || !self.undo.is_empty()
+        !self.is_copy
+    }
+
+    /// True if both have the same rows.
+    pub(crate) fn has_table_of(&self, other: &Self) -> bool {
+        (self.start, self.servers) == (other.start, other.servers)
+    }
+
+    /// Takes the rows of an earlier state. The cursor and the typed texts stay.
+    pub(crate) fn return_to(&mut self, earlier: &Self) {
+        self.start = earlier.start;
+        self.servers = earlier.servers;
+        self.known = earlier.known;
+        self.is_copy = earlier.is_copy && self.note == earlier.note;
+        self.select(self.cursor.0, self.cursor.1);
+    }
+
+    /// The hidden rows as a link, for a visit; none if there are none.
+    pub(crate) fn known_link(&self) -> Option<String> {
+        if self.known == InitialLogs::default() {
+            return None;
+        }
+        let servers = InitialLogs::MAX_SERVERS as u8;
+        let settings = Settings { start: self.known, servers, ..Settings::default() };
+        Playback::new(Script { settings, ..Script::default() }).link().ok()
     }
 
     /// The readings from which the user chooses.
@@ -223,7 +246,7 @@ impl Editor {
         self.start.rows(self.servers)
     }
 
-    /// Replaces the rows, as a change that can be undone. Indexes follow a log that has shrunk. False, without a change,
+    /// Replaces the rows. Indexes follow a log that has shrunk. False, without a change,
     /// if the rows exceed a limit.
     fn change(&mut self, mut rows: Vec<InitialRow>) -> bool {
         let last_next = rows.iter().find(|it| it.is_leader).map(|it| it.entries.len() as u8 + 1);
@@ -238,11 +261,7 @@ impl Editor {
         let Some(new) = InitialLogs::from_rows(&rows).map(|it| (it, rows.len() as u8)) else {
             return false;
         };
-        if new != (self.start, self.servers) {
-            self.undo.drain(..self.undo.len().saturating_sub(MAX_UNDONE));
-            self.undo.push((self.start, self.servers));
-            self.redo.clear();
-        }
+        self.is_copy &= new == (self.start, self.servers);
         (self.start, self.servers) = new;
         true
     }
@@ -268,15 +287,17 @@ impl Editor {
             typed_index = Some(text.trim().parse().map_err(|_| InputError::Index(text.clone()))?);
         }
 
+        if edit == RowEdit::Unknown(true) {
+            self.hide_log();
+        } else if matches!(edit, RowEdit::Unknown(false) | RowEdit::Leader(true)) {
+            self.reveal_log();
+        }
+
         let (id, index) = self.cursor;
         let is_changed = self.change_row(|row| match edit {
             RowEdit::Leader(is) => row.is_leader = is,
             RowEdit::Down(is) => row.is_down = is,
-            RowEdit::Unknown(is) => {
-                row.is_unknown = is;
-                row.is_leader = false;
-                row.entries = Vec::new();
-            }
+            RowEdit::Unknown(is) => row.is_unknown = is,
             RowEdit::CommitIndex(_) => row.commit_index = typed_index.unwrap_or_default(),
             RowEdit::NextIndex(_) => row.next_index = typed_index,
             RowEdit::Label(text) => text.trim().clone_into(&mut row.label),
@@ -290,21 +311,50 @@ impl Editor {
         if is_changed { Ok(()) } else { Err(InputError::Text) }
     }
 
-    pub(crate) fn undo(&mut self) {
-        let Some(table) = self.undo.pop() else { return };
-        self.redo.push((self.start, self.servers));
-        self.show(table);
+    /// Marks the selected server's log as unknown, and remembers what that hides.
+    fn hide_log(&mut self) {
+        let rows = self.rows();
+        let mut known = self.known.rows(self.servers);
+        for (known, row) in known.iter_mut().zip(&rows) {
+            if !row.is_unknown {
+                // Without a leader, the table has lost its values of `nextIndex`.
+                let next_index = row.next_index.or(known.next_index);
+                *known = InitialRow { next_index, ..row.clone() };
+            } else if rows.iter().any(|other| other.is_leader) {
+                known.is_leader = false;
+            }
+        }
+        self.known = InitialLogs::from_rows(&known).unwrap_or(self.start);
+
+        self.change_row(|row| {
+            row.is_unknown = true;
+            row.is_leader = false;
+            row.entries = Vec::new();
+        });
     }
 
-    pub(crate) fn redo(&mut self) {
-        let Some(table) = self.redo.pop() else { return };
-        self.undo.push((self.start, self.servers));
-        self.show(table);
-    }
+    /// Brings back what the selected server had before its log was marked as unknown.
+    fn reveal_log(&mut self) {
+        let position = usize::from(self.cursor.0.number()) - 1;
+        let mut rows = self.rows();
+        if !rows[position].is_unknown {
+            return;
+        }
 
-    fn show(&mut self, table: (InitialLogs, u8)) {
-        (self.start, self.servers) = table;
-        self.select(self.cursor.0, self.cursor.1);
+        let known = self.known.rows(self.servers);
+        let leads = known[position].is_leader && rows.iter().all(|row| !row.is_leader);
+        if leads {
+            for (row, known) in rows.iter_mut().zip(&known) {
+                row.next_index = known.next_index;
+            }
+        }
+
+        let row = &mut rows[position];
+        row.is_unknown = false;
+        row.is_leader = leads;
+        row.entries.clone_from(&known[position].entries);
+        row.commit_index = known[position].commit_index;
+        self.change(rows);
     }
 
     /// Moves the cursor, at most to the first free cell of a row.
@@ -317,6 +367,7 @@ impl Editor {
     /// Replaces the table.
     pub(crate) fn load(&mut self, rows: Vec<InitialRow>) {
         self.change(rows);
+        self.known = InitialLogs::default();
         self.text = None;
         self.pasted = None;
         self.select(self.cursor.0, 1);

@@ -2,6 +2,7 @@
 
 use crate::state::notice::Notice;
 use crate::state::store::Store;
+use crate::state::work::Edit;
 use crate::tools::table::state::{Claim, Editor, InputError, PRESETS, TableMsg, note_of};
 use playback::OpenRequest;
 use playback::messages::table;
@@ -38,6 +39,10 @@ fn edit_table(store: &mut Store, edit: TableMsg) {
     let has_sites = !store.timeline().world().settings().sites.is_empty();
     let Some(editor) = store.editor.as_deref_mut() else { return };
     let is_paste_box_open = editor.text.is_some();
+    if edit != TableMsg::Close {
+        store.work.edit = Edit::Type;
+    }
+
     match edit {
         TableMsg::Open | TableMsg::OpenInitial | TableMsg::Show(_) => {}
         TableMsg::Close if is_paste_box_open => {

@@ -231,3 +231,142 @@ fn work_that_is_undone_and_redone_after_a_reload_is_still_work() {
     store.dispatch(view::msg::Msg::Redo);
     assert!(store.has_work());
 }
+
+#[test]
+fn undo_and_redo_keep_what_the_user_has_entered_or_looks_at() {
+    use view::choice::Tool;
+    use view::tools::{ScenarioMsg, SettingsMsg, SitesMsg};
+
+    let changes = [Msg::Act(ServerAction::Crash(server(2)).into()), Msg::Restart(3)];
+    for change in changes {
+        let mut store = led();
+        store.dispatch(change.clone());
+        for msg in [
+            Msg::Scenario(ScenarioMsg::Edit("unfinished".into())),
+            Msg::OpenTool(Tool::Settings),
+            Msg::Sites(SitesMsg::Layout(1)),
+            Msg::Settings(SettingsMsg::TypeSeed("4242".into())),
+            Msg::SetTarget(Some(server(3))),
+            Msg::SetReadMethod(Some(sim::ReadMethod::ALL[0])),
+            Msg::TypeRequest("get y".into()),
+            Msg::TypeNote(Some("Half".into())),
+            Msg::Select(server(4)),
+            Msg::Zoom(2.0),
+        ] {
+            store.dispatch(msg);
+        }
+        let before = store.visit();
+        let client = |store: &Store| {
+            let client = Page::of_one_run(store).run.client.clone();
+            (client.target, client.reads, client.input.clone())
+        };
+        let entered = client(&store);
+
+        for msg in [Msg::Undo, Msg::Redo] {
+            store.dispatch(msg.clone());
+            let after = store.visit();
+            assert_eq!(after.has_same_run(&before), msg == Msg::Redo);
+            assert_eq!((&after.draft, &after.note), (&before.draft, &before.note), "{change:?}");
+            assert_eq!(client(&store), entered, "{change:?}");
+            if matches!(change, Msg::Act(_)) {
+                assert_eq!(after.selected, Some(4));
+                assert_eq!(after.view.unwrap().window, before.view.clone().unwrap().window);
+            }
+
+            let mut started = store.clone();
+            started.dispatch(Msg::Settings(SettingsMsg::Start));
+            let script = started.timeline().branch().script();
+            assert_eq!(script.seed, 4242, "{change:?}");
+            assert!(!script.settings.sites.is_empty(), "{change:?}");
+        }
+    }
+}
+
+#[test]
+fn the_edits_of_a_table_are_steps_of_the_same_undo_and_survive_a_reload() {
+    use view::tools::TableMsg;
+
+    let mut store = led();
+    store.dispatch(Msg::Act(ServerAction::Crash(server(2)).into()));
+    let mut scenarios = Vec::new();
+    for edit in [TableMsg::Open, TableMsg::Key("4".into()), TableMsg::Servers(3)] {
+        store.dispatch(Msg::Table(edit));
+        scenarios.push(store.scenario());
+    }
+    store.dispatch(Msg::Table(TableMsg::Run));
+
+    for mut store in [visited_again(&store), store] {
+        for expected in scenarios.iter().rev() {
+            store.dispatch(Msg::Undo);
+            assert_eq!(&store.scenario(), expected);
+        }
+        assert_eq!(
+            Page::of_one_run(&store).chrome.header.undo.as_deref(),
+            Some("Undo: S2 crashes")
+        );
+    }
+}
+
+#[test]
+fn a_log_that_was_unknown_returns_whole_also_after_a_reload() {
+    use view::tools::{RowEdit, TableMsg};
+
+    let mut store = led();
+    for edit in [
+        TableMsg::Open,
+        TableMsg::Paste("S1 (leader, commitIndex 2): 1:x=3 1:y=1 2:x=4\nS2: 1 1\nS3: 1".into()),
+        TableMsg::Select(server(2), 1),
+        TableMsg::Row(RowEdit::NextIndex("2".into())),
+    ] {
+        store.dispatch(Msg::Table(edit));
+    }
+    let whole = store.scenario();
+    let set_unknown = |store: &mut Store, is_unknown| {
+        for number in [1, 2] {
+            store.dispatch(Msg::Table(TableMsg::Select(server(number), 1)));
+            store.dispatch(Msg::Table(TableMsg::Row(RowEdit::Unknown(is_unknown))));
+        }
+    };
+    set_unknown(&mut store, true);
+    assert_ne!(store.scenario(), whole);
+
+    for mut store in [visited_again(&store), store] {
+        set_unknown(&mut store, false);
+        assert_eq!(scenario::print(&store.scenario()), scenario::print(&whole));
+    }
+}
+
+#[test]
+fn the_lab_undoes_what_was_done_on_the_first_screen() {
+    use view::first_screen::{FirstScreen, Msg as Click};
+
+    let mut screen = FirstScreen::new(Language::ENGLISH, view::choice::Theme::System);
+    let mut digests = Vec::new();
+    for click in [Click::Act, Click::Server(server(2))] {
+        screen.update(Click::Tick(50.0));
+        digests.push(screen.playback().timeline().world().digest());
+        screen.update(click);
+    }
+
+    let mut store = led();
+    store.dispatch(Msg::Reload(Box::new(screen.visit())));
+    for expected in digests.into_iter().rev() {
+        store.dispatch(Msg::Undo);
+        assert_eq!(store.timeline().world().digest(), expected);
+    }
+    assert_eq!(Page::of_one_run(&store).chrome.header.undo, None);
+}
+
+#[test]
+fn a_share_link_keeps_only_the_playgrounds_own_parameters() {
+    use view::embed::EmbedOptions;
+
+    for (address, expected) in [
+        ("https://a.example/?token=SECRET123", "https://a.example/"),
+        ("https://a.example/?lang=ko&sig=a%3Db&from=SECRET", "https://a.example/?lang=ko"),
+        ("https://a.example/r/?embed&key&panels=logs", "https://a.example/r/?embed&panels=logs"),
+        ("https://a.example/r/", "https://a.example/r/"),
+    ] {
+        assert_eq!(EmbedOptions::without_foreign_query(address), expected);
+    }
+}

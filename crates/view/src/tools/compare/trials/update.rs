@@ -6,9 +6,10 @@ use crate::state::effect::Effect;
 use crate::state::notice::Notice;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
+use crate::state::work::{Edit, Identity};
 use playback::failover::{Measure, Options, Outage, Study};
 use playback::messages::failover::{Example, csv_header, csv_row};
-use playback::{OpenRequest, Playback};
+use playback::{OpenRequest, Playback, Visit};
 use scenario::link::LinkError;
 use scenario::{Change, RunSource, UnrealProfile, link};
 use sim::Time;
@@ -111,7 +112,7 @@ fn use_real_profiles(store: &mut Store) {
         corrected = shown;
     }
 
-    store.open_run(OpenRequest::scenario(corrected));
+    store.open_version(OpenRequest::scenario(corrected));
     store.player.pause();
     store.scenario.user_text = Some(text);
     store.drawer.tool = Some(Tool::Compare);
@@ -141,8 +142,7 @@ fn open_trial(store: &mut Store, example: Example, measure: Measure) {
     if store.playback.pair().is_some_and(|pair| pair.is_changed) {
         store.swap_pair();
     }
-    let origin =
-        store.compare.trials.origin.clone().unwrap_or_else(|| Box::new(store.playback.visit()));
+    let origin = store.compare.trials.origin.clone().unwrap_or_else(|| origin_of(store));
     let link = trial.link.as_ref().and_then(|text| link::decode(text).ok());
     let (Some(link), Some(_)) = (link, origin.scenario()) else {
         return store.notices.show(Notice::NoLink(LinkError::TooLong));
@@ -166,16 +166,30 @@ fn open_trial(store: &mut Store, example: Example, measure: Measure) {
     }
 }
 
+/// The user's run with its text and its identity, to which a trial returns.
+fn origin_of(store: &Store) -> Box<Visit> {
+    let Identity { run, has_work } = store.work.of_shown_run();
+    let mut visit = store.playback.visit();
+    visit.text.clone_from(&store.scenario.user_text);
+    visit.run = Some(run);
+    visit.has_work = has_work;
+    Box::new(visit)
+}
+
 fn return_to_origin(store: &mut Store) {
     let Some(origin) = store.compare.trials.origin.take() else { return };
-    match Playback::reloaded(&origin) {
-        Some(playback) => {
-            store.replace(playback);
-            store.show_notes();
-            store.scroll_window_to_now();
-        }
-        None => store.open_fragment(&origin.fragment),
+    store.work.edit = Edit::Open;
+    let Some(playback) = Playback::from_visit(&origin) else {
+        return store.open_fragment(&origin.fragment);
+    };
+
+    store.replace(playback);
+    if let Some(run) = origin.run {
+        store.work.resume(Identity { run, has_work: origin.has_work });
     }
+    store.scenario.user_text = origin.text;
+    store.show_notes();
+    store.scroll_window_to_now();
 }
 
 fn csv(study: &Study, address: &str) -> String {

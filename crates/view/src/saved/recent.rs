@@ -1,0 +1,263 @@
+//! The state machine that decides, after each message, which version of a run the lab writes.
+
+use super::runs::{SavedRuns, Storage, without_undo};
+use super::version::{Version, is_same_work, text_of};
+use crate::state::choice::Tool;
+use crate::state::store::Store;
+use crate::state::work::Edit;
+use playback::{Playback, SavedView, Visit};
+use scenario::limits::MAX_BYTES;
+use sim::Script;
+
+/// The relation of one tab to the saved runs.
+#[derive(Debug, Default)]
+pub struct RunKeeper {
+    state: State,
+    is_too_long: bool,
+}
+
+#[derive(Debug, Default)]
+enum State {
+    /// The tab has shown nothing yet.
+    #[default]
+    Starting,
+    /// The shown state is not stored, such as a link that nobody has changed.
+    Unlisted(Box<Visit>),
+    /// The shown state is this version, as the tab has read or written it last.
+    Listed(Box<Version>, Phase),
+}
+
+/// The part of a version that its tab may still overwrite.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Phase {
+    /// The draft, and the run that follows it.
+    Typing,
+    /// Only the run, by that of the draft. The draft was pasted, opened or shared.
+    Drafted,
+    /// Neither. Actions and notes still change the run.
+    Settled,
+}
+
+/// The effect of a message on the storage.
+#[derive(Clone, Copy, Debug)]
+enum Transition {
+    /// Continues the version that has the shown work, if there is one.
+    Find,
+    /// Stores the moment and the open panels, since the work is the same.
+    Refresh,
+    Overwrite,
+    /// Starts another version, and leaves the previous one as it is.
+    Add,
+    /// Deletes the version, because its only change was taken back.
+    Remove,
+    /// Stores nothing.
+    Leave,
+}
+
+impl Phase {
+    /// True if an edit that leads from `old` to `new` may overwrite the version.
+    fn allows(self, edit: Edit, old: &Visit, new: &Visit) -> bool {
+        let keeps_text = text_of(old).is_none() || text_of(old) == text_of(new);
+        let keeps_table = old.table.is_none() || old.table == new.table;
+
+        match (edit, self) {
+            (Edit::Type, Self::Typing) => true,
+            (Edit::Type, Self::Drafted | Self::Settled) => false,
+            (Edit::Follow | Edit::Confirm, Self::Typing | Self::Drafted)
+            | (Edit::Undo, Self::Typing) => keeps_text,
+            (Edit::Follow | Edit::Confirm, Self::Settled) => {
+                keeps_text && keeps_table && old.has_same_run(new)
+            }
+            (Edit::Undo, Self::Drafted | Self::Settled)
+            | (Edit::Open | Edit::Share | Edit::Other, _) => keeps_text && keeps_table,
+        }
+    }
+
+    /// The phase after an edit that has changed the work to this.
+    const fn after_change(self, edit: Edit, new: &Visit) -> Self {
+        let has_draft = new.draft.is_some() || new.table.is_some();
+        match (edit, self) {
+            (Edit::Type, _) | (Edit::Follow, Self::Typing) => Self::Typing,
+            (Edit::Undo, Self::Typing) if new.table.is_some() => Self::Typing,
+            (Edit::Follow | Edit::Confirm, _) if has_draft => Self::Drafted,
+            (Edit::Follow | Edit::Confirm | Edit::Undo, _)
+            | (Edit::Open | Edit::Share | Edit::Other, _) => Self::Settled,
+        }
+    }
+}
+
+impl State {
+    /// The effect of an edit that has led to this visit. `is_due` is true if that holds anything of the user's.
+    fn transition(&self, edit: Edit, visit: &Visit, is_due: bool) -> Transition {
+        let previous = match self {
+            Self::Starting => return Transition::Find,
+            Self::Unlisted(previous) => previous,
+            Self::Listed(version, _) => &version.visit,
+        };
+        let is_same_run = previous.run == visit.run;
+        let is_unchanged = is_same_run && is_same_work(previous, visit);
+
+        match self {
+            Self::Listed(..) if is_unchanged => Transition::Refresh,
+            _ if edit == Edit::Open => Transition::Find,
+            Self::Listed(_, phase) if is_same_run && phase.allows(edit, previous, visit) => {
+                if is_due {
+                    Transition::Overwrite
+                } else if edit == Edit::Undo || !previous.has_work {
+                    Transition::Remove
+                } else {
+                    Transition::Leave
+                }
+            }
+            _ if is_due && (!is_unchanged || must_stay(edit)) => Transition::Add,
+            Self::Starting | Self::Unlisted(_) | Self::Listed(..) => Transition::Leave,
+        }
+    }
+}
+
+impl RunKeeper {
+    /// Saves the effect of the store's last message. Every message that may add a step needs its own call.
+    pub fn follow(&mut self, store: &mut Store, runs: &mut SavedRuns<impl Storage>, now: u64) {
+        let edit = core::mem::take(&mut store.work.edit);
+        let run = store.work.identity.run;
+        let (visit, is_due) = self.storable(store);
+        let transition = self.state.transition(edit, &visit, is_due);
+
+        // Another tab may have changed or deleted this tab's version.
+        let mut phase = Phase::Settled;
+        let mut own = None;
+        if let State::Listed(version, old_phase) = &self.state
+            && version.run == run
+        {
+            phase = *old_phase;
+            own =
+                runs.get(run, version.id).filter(|stored| stored.changed_at == version.changed_at);
+        }
+
+        self.state = match (transition, own) {
+            (Transition::Find, _) => match runs.find(run, &visit) {
+                Some(version) => State::Listed(Box::new(version), Phase::Settled),
+                None => State::Unlisted(Box::new(visit)),
+            },
+            (Transition::Refresh, Some(own)) if must_stay(edit) => {
+                // The new time keeps another tab from typing over it.
+                let phase = if phase == Phase::Typing { Phase::Drafted } else { phase };
+                save(changed(own, visit, now), phase, runs)
+            }
+            (Transition::Refresh, Some(own)) => save(Version { visit, ..own }, phase, runs),
+            (Transition::Overwrite, Some(own)) => {
+                let phase = phase.after_change(edit, &visit);
+                save(changed(own, visit, now), phase, runs)
+            }
+            (Transition::Remove, Some(own)) => {
+                runs.remove(&own);
+                State::Unlisted(Box::new(visit))
+            }
+            (Transition::Refresh, None) if must_stay(edit) => {
+                add(run, visit, edit, None, runs, now)
+            }
+            (Transition::Overwrite | Transition::Add, own) => add(run, visit, edit, own, runs, now),
+            (Transition::Refresh | Transition::Remove, None) | (Transition::Leave, _) => {
+                State::Unlisted(Box::new(visit))
+            }
+        };
+    }
+
+    /// The version that the lab shows, if that is saved.
+    #[must_use]
+    pub fn version(&self) -> Option<&Version> {
+        match &self.state {
+            State::Listed(version, _) => Some(version),
+            State::Starting | State::Unlisted(_) => None,
+        }
+    }
+
+    /// True if the lab holds work that is too long to be stored.
+    #[must_use]
+    pub const fn is_too_long(&self) -> bool {
+        self.is_too_long
+    }
+
+    /// The part of the lab that can be stored, and true if it holds anything of the user's.
+    fn storable(&mut self, store: &Store) -> (Visit, bool) {
+        let mut visit = store.visit();
+        // Each of these is a version already.
+        visit.old_drafts.clear();
+        if !store.editor.as_ref().is_some_and(|editor| editor.is_edited()) {
+            visit.table = None;
+        }
+
+        // A longer text is no scenario but a file that was opened by mistake, and would fill the storage.
+        let has_long_draft = visit.draft.take_if(|text| text.len() > MAX_BYTES).is_some();
+        self.is_too_long = has_long_draft || store.has_work() && !visit.has_run();
+
+        let mut has_work = store.has_work();
+        if !visit.is_restorable() {
+            visit = text_alone(&visit);
+            has_work = false;
+        }
+
+        let is_template = text_of(&visit) == Some(&scenario::template(store.language));
+        let has_input = [&visit.draft, &visit.note, &visit.table]
+            .into_iter()
+            .any(|input| input.as_ref().is_some_and(|text| !text.trim().is_empty()));
+        let is_untouched = is_template && visit.draft.is_some();
+        (visit, (has_work || has_input) && !is_untouched)
+    }
+}
+
+/// True if the edit makes the shown text one that stays.
+const fn must_stay(edit: Edit) -> bool {
+    matches!(edit, Edit::Confirm | Edit::Share)
+}
+
+/// The text of a run that needs user code or exceeds a link, as a draft beside a new cluster.
+fn text_alone(of: &Visit) -> Visit {
+    let mut visit = Playback::new(Script::default()).visit();
+    let tool = Some(Tool::Scenario.id().to_owned());
+    let speed = of.view.as_ref().map_or(0, |view| view.speed);
+    visit.view = Some(SavedView { tool, speed, ..SavedView::default() });
+    visit.run = of.run;
+    visit.draft = text_of(of).map(str::to_owned);
+    visit
+}
+
+/// A version with other work. Its time differs from the old one even within a millisecond.
+fn changed(version: Version, visit: Visit, now: u64) -> Version {
+    Version { changed_at: now.max(version.changed_at + 1), visit, ..version }
+}
+
+fn save(version: Version, phase: Phase, runs: &mut SavedRuns<impl Storage>) -> State {
+    runs.put(version.clone());
+    State::Listed(Box::new(version), phase)
+}
+
+/// Makes a visit the latest version of its run, after the `previous` one of this tab.
+fn add(
+    run: u64,
+    visit: Visit,
+    edit: Edit,
+    previous: Option<Version>,
+    runs: &mut SavedRuns<impl Storage>,
+    now: u64,
+) -> State {
+    let mut now = now;
+    if let Some(previous) = previous {
+        now = now.max(previous.changed_at + 1);
+        // The new version has these steps too.
+        runs.put(without_undo(&previous));
+    }
+
+    // Typing would overwrite an equal version, which must stay.
+    let equal = if edit == Edit::Type { None } else { runs.find(run, &visit) };
+    let state = match equal {
+        Some(equal) => save(changed(equal, visit, now), Phase::Settled, runs),
+        None => {
+            let phase = Phase::Settled.after_change(edit, &visit);
+            let id = runs.free_id(run, now);
+            save(Version { run, id, changed_at: now, visit }, phase, runs)
+        }
+    };
+    runs.limit_clicks();
+    state
+}
