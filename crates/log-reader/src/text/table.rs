@@ -115,7 +115,7 @@ fn is_message(name: &str) -> bool {
 }
 
 /// The rows of a table, which arrives line by line. A quoted cell can span lines.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 struct RowReader {
     reader: Reader,
     separator: u8,
@@ -123,6 +123,21 @@ struct RowReader {
     cells: Vec<String>,
     /// The bytes so far of the cell after them.
     cell: Vec<u8>,
+}
+
+/// A clone of `csv_core`'s reader lacks some of its tables, and parses nothing. So this one starts a new reader.
+impl Clone for RowReader {
+    fn clone(&self) -> Self {
+        let mut copy = Self::new(self.separator);
+        copy.cells.clone_from(&self.cells);
+        copy.cell.clone_from(&self.cell);
+
+        // Between two lines, only a quoted cell can be unfinished.
+        if !self.cell.is_empty() {
+            copy.reader.read_field(b"\"", &mut [0]);
+        }
+        copy
+    }
 }
 
 impl RowReader {

@@ -52,6 +52,31 @@ fn summary(trace: &Trace) -> String {
     )
 }
 
+/// The page keeps each trace while it reads on, so the log copies its state at every step.
+#[test]
+fn a_table_that_grows_while_its_trace_is_held_ends_as_the_whole_one() {
+    let rows = ["100,1,leader,1", "200,2,follower,1", "300,\"2\",leader,2", "400,3,leader,2"];
+    for separator in [",", ";", "\t"] {
+        let line = |row: &str| row.replace(',', separator) + "\n";
+        let mut whole = Log::new(&["a.csv"], Options::default());
+        let mut grown = Log::new(&["a.csv"], Options::default());
+        let start = line("time,node,role,term") + &line(rows[0]);
+        whole
+            .push(0, &(start.clone() + &rows[1..].iter().map(|row| line(row)).collect::<String>()));
+
+        grown.push(0, &start);
+        let mut held = Vec::new();
+        for row in &rows[1..] {
+            held.push(grown.clusters().to_vec());
+            grown.push(0, &line(row));
+        }
+
+        let whole = &whole.clusters()[0];
+        assert_eq!(whole.leaders().len(), 3, "{separator}");
+        assert_eq!(summary(&grown.clusters()[0]), summary(whole), "{separator}");
+    }
+}
+
 /// Lines of every format, and the patterns themselves.
 fn corpus() -> Vec<String> {
     let files =
