@@ -5,7 +5,7 @@ use crate::input::Source;
 use crate::judge::{Checked, examine};
 use crate::parallel::Workers;
 use crate::user_server::Server;
-use crate::{FAILED, Result, UNREADABLE, junit, print, processors, user_server};
+use crate::{FAILED, NO_VERDICT, Result, UNREADABLE, junit, print, processors, user_server};
 use output_files::{File, Replaces};
 use scenario::Language;
 use std::collections::BTreeSet;
@@ -13,18 +13,24 @@ use std::path::Path;
 use std::process::ExitCode;
 use std::time::Instant;
 
+/// The error in the report until all scenarios are checked.
+const UNFINISHED: &str = "no verdict: the check did not finish; see the output of raft-lab";
+
 pub(crate) fn check(args: &Check) -> Result<ExitCode> {
-    let sources = Source::all(&args.runs)?;
+    // However this command ends, the report of an earlier one must not remain.
     let start = Instant::now();
+    let is_stream = args.junit.as_ref().is_some_and(|path| path.exists() && !path.is_file());
+    if !is_stream {
+        write_errors(args, &args.runs, UNFINISHED, start)?;
+    }
+
+    let sources = Source::all(&args.runs)?;
     let server = match Server::load(args.server.as_deref()) {
         Ok(server) => server,
         Err(why) => {
-            // A file that does not load must not leave the report of an earlier one in place.
             let names =
                 sources.iter().map(|it| it.as_ref().map_or_else(|it| &it.name, |it| &it.name));
-            let unreadable: Vec<_> =
-                names.map(|name| Checked::unreadable(name, why.clone())).collect();
-            write_junit(args, &unreadable, start)?;
+            write_errors(args, names, &why, start)?;
             return Err(why);
         }
     };
@@ -63,11 +69,24 @@ pub(crate) fn check(args: &Check) -> Result<ExitCode> {
 
     if checked.iter().any(|case| case.result.is_err()) {
         Ok(ExitCode::from(UNREADABLE))
+    } else if checked.iter().any(|case| case.has_reached_limit) {
+        Ok(ExitCode::from(NO_VERDICT))
     } else if checked.iter().all(Checked::has_passed) {
         Ok(ExitCode::SUCCESS)
     } else {
         Ok(ExitCode::from(FAILED))
     }
+}
+
+/// Writes a report in which each of these scenarios has this error.
+fn write_errors<'a>(
+    args: &Check,
+    names: impl IntoIterator<Item = &'a String>,
+    why: &str,
+    start: Instant,
+) -> Result<()> {
+    let cases = names.into_iter().map(|name| Checked::unreadable(name, why.to_owned()));
+    write_junit(args, &cases.collect::<Vec<_>>(), start)
 }
 
 /// Writes the report that `--junit` asks for.
@@ -112,6 +131,7 @@ fn check_source(source: &Source, server: Option<&Server>) -> Checked {
             name: source.name.clone(),
             result: Ok(examined.failures),
             expectations: examined.scenario.expectations.len(),
+            has_reached_limit: examined.played.limit.is_some(),
             took: start.elapsed(),
             warnings: examined.warnings,
             tested: user_server::implementation_name(examined.server.as_ref()),

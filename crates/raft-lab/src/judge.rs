@@ -92,6 +92,8 @@ pub(crate) struct Checked {
     pub(crate) warnings: Vec<String>,
     /// The implementation that ran; empty if none did.
     pub(crate) tested: String,
+    /// True if the run stopped at the limit of events or of waiting messages.
+    pub(crate) has_reached_limit: bool,
 }
 
 impl Checked {
@@ -105,6 +107,7 @@ impl Checked {
             took,
             warnings: Vec::new(),
             tested: String::new(),
+            has_reached_limit: false,
         }
     }
 
@@ -299,7 +302,12 @@ fn failed_expectations(scenario: &Scenario, played: &Played) -> Vec<Failed> {
     for verdict in &played.verdicts {
         if let Some(found) = &verdict.found {
             let line = if verdict.line > 0 { Some(verdict.line) } else { None };
-            failed.push(Failed::new(line, &verdict.expected, found.clone()));
+            // The run has not come as far as this expectation.
+            let has_no_verdict = played.limit.is_some() && verdict.at >= played.world.now();
+            failed.push(Failed {
+                has_no_verdict,
+                ..Failed::new(line, &verdict.expected, found.clone())
+            });
         }
     }
 

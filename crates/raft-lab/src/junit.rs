@@ -64,6 +64,7 @@ mod tests {
             name: odd.into(),
             result,
             expectations: 1,
+            has_reached_limit: false,
             took: Duration::ZERO,
             warnings: Vec::new(),
             tested: odd.into(),

@@ -74,7 +74,7 @@ impl<T, E: Display> Context<T> for Result<T, E> {
 const FAILED: u8 = 1;
 /// The exit code if an argument, a file or a run cannot be read.
 const UNREADABLE: u8 = 2;
-/// The exit code if a search has stopped before it had an answer.
+/// The exit code if a search or a run has stopped before it had an answer, or the model can give none.
 const NO_VERDICT: u8 = 2;
 
 fn main() -> ExitCode {

@@ -9,7 +9,7 @@ mod violations;
 use crate::arguments::Run;
 use crate::input::Source;
 use crate::judge::{Examined, Failed, examine};
-use crate::{FAILED, Result, print, user_server};
+use crate::{FAILED, NO_VERDICT, Result, print, user_server};
 use json_types::{ClusterState, ServerState};
 use playback::messages::{Narrator, StateReport, fault_label, network_labels};
 use playback::{Destination, Forecast, Health, Playback, removed_servers};
@@ -41,6 +41,10 @@ pub(crate) fn run(args: &Run) -> Result<ExitCode> {
         }
     } else {
         print_text(&source, &examined, &state, language)?;
+    }
+
+    if examined.played.limit.is_some() {
+        return Ok(ExitCode::from(NO_VERDICT));
     }
     Ok(if examined.failures.is_empty() { ExitCode::SUCCESS } else { ExitCode::from(FAILED) })
 }

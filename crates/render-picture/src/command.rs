@@ -8,7 +8,7 @@ use output_files::{File, Replaces};
 use scenario::{OpenError, OpenedRun, RunSource, ViewOption};
 use sim::Time;
 use std::fs;
-use std::io::{Write, stdin, stdout};
+use std::io::{ErrorKind, Write, stdin, stdout};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use view::EmbedMoment;
@@ -29,7 +29,7 @@ struct Arguments {
     /// The time to draw, or end for the outcome [default: the moment at which the run opens].
     #[arg(long, value_name = "1.5s|end", value_parser = moment_or_end)]
     at: Option<Moment>,
-    /// Output file; a name that ends in .png or .gif selects that format [default: standard output].
+    /// Output file; its ending selects the format: .svg, .png or .gif [default: standard output].
     #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
     /// Comma-separated panels: cluster or stage, logs, roles, timeline, why or algorithm.
@@ -130,7 +130,13 @@ fn write(bytes: Vec<u8>, args: &Arguments) -> Result<(), String> {
             &[File::new(path, bytes, Replaces::SameType)],
             &[Path::new(&args.run)],
         ),
-        None => stdout().write_all(&bytes).map_err(|error| error.to_string()),
+        // A reader that has seen enough, such as `head`, is no error.
+        None => match stdout().write_all(&bytes) {
+            Err(error) if error.kind() != ErrorKind::BrokenPipe => {
+                Err(format!("standard output: {error}"))
+            }
+            Ok(()) | Err(_) => Ok(()),
+        },
     }
 }
 
@@ -145,18 +151,25 @@ enum Format {
 
 impl Format {
     fn of(args: &Arguments) -> Result<Self, String> {
-        let extension = args.output.as_ref().and_then(|file| file.extension());
-        let is_named = |name: &str| extension.is_some_and(|it| it.eq_ignore_ascii_case(name));
-        let is_other_output = args.png.is_some() || args.text || args.mermaid.is_some();
+        let file = args.output.as_deref().unwrap_or(Path::new(""));
+        let extension = file.extension().map(|it| it.to_string_lossy().to_lowercase());
+        let is_text = args.text || args.mermaid.is_some();
+        let refuse = |expected: &str| {
+            Err(format!("--output: expected {expected}, found {}", file.display()))
+        };
 
-        match args.png {
-            _ if is_named("gif") && is_other_output => {
-                Err("--output: expected no .gif name with --png, --text or --mermaid".to_owned())
+        match (extension.as_deref(), args.png) {
+            _ if file == Path::new("-") => refuse("a file (omit the option for standard output)"),
+            (Some("svg" | "png" | "gif"), _) if is_text => {
+                refuse("no picture's name with --text or --mermaid")
             }
-            Some(scale) => Ok(Self::Png(scale)),
-            None if is_named("png") => Ok(Self::Png(2.0)),
-            None if is_named("gif") => Ok(Self::Gif),
-            None => Ok(Self::Svg),
+            _ if is_text => Ok(Self::Svg),
+            (Some("png") | None, Some(scale)) => Ok(Self::Png(scale)),
+            (Some(_), Some(_)) => refuse("a name that ends in .png with --png"),
+            (Some("svg") | None, None) => Ok(Self::Svg),
+            (Some("png"), None) => Ok(Self::Png(2.0)),
+            (Some("gif"), None) => Ok(Self::Gif),
+            (Some(_), None) => refuse("a name that ends in .svg, .png or .gif"),
         }
     }
 }

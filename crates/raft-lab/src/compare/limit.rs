@@ -1,8 +1,9 @@
 //! `compare --max-outage`: the check of a procedure in CI.
 
+use crate::NO_VERDICT;
 use crate::parallel::Workers;
 use playback::failover::{Bracket, BracketKind, Check, Failure, Outcome, Series, Study, Trial};
-use playback::messages::failover::{exact_time, grouped, skip_reason, step_phrase};
+use playback::messages::failover::{Validity, exact_time, grouped, skip_reason, step_phrase};
 use scenario::Language;
 use sim::{Duration, Property};
 use std::process::ExitCode;
@@ -25,6 +26,15 @@ pub(super) fn report(
     limit: Duration,
     home: &str,
 ) -> ExitCode {
+    let validity = Validity::of(study);
+    if validity == Validity::None {
+        note!(
+            "--max-outage {limit}: no verdict, because a real cluster holds far more elections under random loss; \
+             check the procedure without the loss, or with a cut link in its place"
+        );
+        return ExitCode::from(NO_VERDICT);
+    }
+
     let mut failures = Vec::new();
     for (series, trials) in study.variants().iter().zip(trials.chunks(study.options.seeds as usize))
     {
@@ -36,7 +46,8 @@ pub(super) fn report(
     let all = grouped(trials.len());
     let worst = failures.iter().rev().max_by_key(|(failure, ..)| *failure);
     let Some(&(failure, series, position)) = worst else {
-        note!("--max-outage {limit}: {all} of {all} runs passed");
+        let scope = if validity == Validity::ActiveRegions { ", for active regions" } else { "" };
+        note!("--max-outage {limit}: {all} of {all} runs passed{scope}");
         return ExitCode::SUCCESS;
     };
 

@@ -8,7 +8,8 @@ use crate::table::aligned;
 use crate::{Result, print, processors, stream};
 use playback::failover::{Check, Measure, Obstacle, Options, Study};
 use playback::messages::failover::{
-    Report, Row, csv_header, csv_row, failure_headline, measure_name, obstacle_reason, step_columns,
+    Report, Row, Validity, csv_header, csv_row, failure_headline, measure_name, obstacle_reason,
+    step_columns,
 };
 use scenario::typography::join;
 use scenario::{Language, Scenario};
@@ -47,6 +48,7 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> R
     let report = Report::of(&study, language);
     if args.is_text() {
         if let Some((failures, limit)) = &checked
+            && Validity::of(&study) != Validity::None
             && let Some(headline) = failure_headline(failures, *limit, language)
         {
             print(&format!("{headline}\n"))?;

@@ -75,7 +75,9 @@ impl Status {
             Outcome::Acknowledged { .. } if unfinished_joint(request, world).is_some() => {
                 Self::Unfinished
             }
-            Outcome::Acknowledged { .. } if is_stale_get(request, world) => Self::Stale,
+            Outcome::Acknowledged { .. } | Outcome::Read { .. } if is_stale(request, world) => {
+                Self::Stale
+            }
             Outcome::Read { is_stale: true, .. } => Self::Stale,
             Outcome::Acknowledged { .. } | Outcome::Read { .. } => Self::Succeeded,
             Outcome::Failed { .. } | Outcome::Refused => Self::Rejected,
@@ -115,8 +117,8 @@ fn unfinished_joint(request: &ClientRequest, world: &World) -> Option<Configurat
     if is_own && configuration.is_joint() { Some(configuration) } else { None }
 }
 
-/// True for a read through the log whose reply has violated a property.
-fn is_stale_get(request: &ClientRequest, world: &World) -> bool {
+/// True for a read whose reply has violated a property. Its index may be current, and its state wrong.
+fn is_stale(request: &ClientRequest, world: &World) -> bool {
     let mut violations =
         world.violations().iter().filter(|(record, _)| *record == request.records.1);
     Kind::of(&request.operation) == Some(Kind::Read)

@@ -100,3 +100,31 @@ fn an_exhaustive_search_without_an_answer_exits_with_two() {
     assert_eq!(find("--bounds terms=2 --seconds 600"), 0);
     assert_eq!(find("--memory 1 --seconds 600"), 0);
 }
+
+#[test]
+fn a_real_system_with_random_loss_gets_no_verdict_and_tikv_one_for_active_regions() {
+    let check = |lines: &str| {
+        let words = ["compare", "-", "--seeds", "2", "--max-outage", "60s"];
+        on(&words, &lines.replace("; ", "\n"))
+    };
+    for loss in ["network loss 5%; at 3s crash S2", "at 3s link all loss 20%"] {
+        let (code, text) = check(&format!("profile etcd-3.6; servers 3; {loss}; end 6s"));
+        assert!(code == 2 && text.contains("no verdict") && !text.contains("passed"), "{text}");
+        assert_eq!(check(&format!("servers 3; {loss}; end 6s")).0, 0, "{loss}");
+    }
+
+    let (code, text) = check("profile tikv-real; servers 3; at 0us timeout S1; at 3s crash S2");
+    assert!(code == 0 && text.contains("runs passed, for active regions"), "{text}");
+}
+
+#[test]
+fn a_read_at_a_current_index_from_a_wrong_state_is_stale() {
+    let lines = "servers 3; seed 3; rules off conflict-deleted; at 0us timeout S1; at 20ms timeout S2; \
+        at 30ms put y 2; at 30ms partition S1; at 60ms heal; at 60ms put x 1; \
+        at 90ms read x read-index to S1; end 200ms";
+    let (_, text) = on(&["run", "-"], &lines.replace("; ", "\n"));
+    assert!(text.contains("1 read was stale") && text.contains("which was stale"), "{text}");
+
+    let correct = lines.replace("rules off conflict-deleted; ", "").replace("; ", "\n");
+    assert!(!on(&["run", "-"], &correct).1.contains("stale"));
+}

@@ -13,8 +13,13 @@ fn flood() -> String {
 #[test]
 fn too_many_waiting_messages_give_no_verdict() {
     let (code, out, _) = lab(&["check", "-"], &flood());
-    assert_eq!(code, 1, "{out}");
+    assert_eq!(code, 2, "{out}");
     assert_says(&out, &["no verdict", "limit of 200000 waiting messages was reached at 10ms"], &[]);
+
+    let expecting = flood() + "expect always all\n";
+    let (code, out, _) = lab(&["check", "-"], &expecting);
+    assert!(code == 2 && out.contains("(1 without a verdict)"), "{out}");
+    assert_eq!(lab(&["run", "-"], &expecting).0, 2);
 
     let (code, _, errors) = lab(&["link", "-", "--at", "1s"], &flood());
     assert_eq!(code, 2, "{errors}");

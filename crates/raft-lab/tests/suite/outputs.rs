@@ -227,3 +227,21 @@ mod unix {
         assert_eq!(Vec::from_iter(files.keys().map(|path| mode(path))), [0o600]);
     }
 }
+
+#[test]
+fn a_picture_is_never_written_under_the_name_of_another_format() {
+    let folder = crate::command::folder("picture-names");
+    for (name, options) in [
+        ("a.jpg", &[][..]),
+        ("a.pdf", &[]),
+        ("a.svg", &["--png", "2"]),
+        ("a.png", &["--text"]),
+        ("a.SVG", &["--mermaid", "0s..1s"]),
+    ] {
+        let file = folder.join(name);
+        let words =
+            [&["picture", "servers=3&at=1s", "-o", file.to_str().unwrap()], options].concat();
+        let (code, _, errors) = crate::command::lab(&words, "");
+        assert!(code == 2 && errors.contains("--output: expected") && !file.exists(), "{errors}");
+    }
+}

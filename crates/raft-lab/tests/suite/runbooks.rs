@@ -271,8 +271,13 @@ fn a_network_that_allows_no_first_election_is_an_outage_from_the_start() {
         "network latency 10s; at 20s set network latency 1ms",
         "network loss 99%; at 20s set network loss 0%",
     ] {
-        let checked = Checked::of(&format!("profile etcd-3.6; servers 3; {faults}"), "15s");
-        assert_eq!(checked.code, 1, "{faults}: {} {}", checked.headline, checked.errors);
+        // A real system's profile gives no verdict under random loss.
+        let timing = "election timeout 1s..2s; heartbeat 100ms";
+        let etcd_code = if faults.contains("loss") { 2 } else { 1 };
+        for (settings, code) in [("profile etcd-3.6", etcd_code), (timing, 1)] {
+            let checked = Checked::of(&format!("{settings}; servers 3; {faults}"), "15s");
+            assert_eq!(checked.code, code, "{faults}: {} {}", checked.headline, checked.errors);
+        }
     }
 }
 

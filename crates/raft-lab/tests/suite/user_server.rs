@@ -238,3 +238,20 @@ fn the_time_limit_holds_inside_built_in_functions() {
         }
     });
 }
+
+#[test]
+fn the_report_of_an_earlier_check_never_survives_a_failed_one() {
+    let folder = prepared("earlier-report", sim_user_server::SERVER, "");
+    let hang = "server({ requestVote() { const big = new Array(60000).fill(1); while (true) big.join() } })";
+    fs::write(folder.join("hang.js"), hang).unwrap();
+    fs::create_dir_all(folder.join("empty")).unwrap();
+    let check = |run: &str, server: &str| {
+        let (code, ..) = lab(&folder, &["check", run, "--server", server, "--junit", "r.xml"]);
+        (code == 0, fs::read_to_string(folder.join("r.xml")).unwrap().contains("<error"))
+    };
+
+    for (run, server) in [("a.raft", "hang.js"), ("empty", "s.js")] {
+        assert_eq!(check("a.raft", "s.js"), (true, false));
+        assert_eq!(check(run, server), (false, true), "{run} {server}");
+    }
+}

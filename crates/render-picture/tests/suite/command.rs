@@ -61,7 +61,7 @@ fn a_name_that_ends_in_gif_gets_a_gif_that_holds_its_last_frame() {
 
     for (arguments, expected) in [
         (&["--theme", "auto"][..], "--theme: expected light or dark"),
-        (&["--png", "2"], "--output: expected no .gif name"),
+        (&["--png", "2"], "--output: expected a name that ends in .png"),
         (&["--speed", "1/1000"], "--speed: expected a GIF of at most 60 s"),
         (&["--from", "9s"], "--to: expected a moment after 9s"),
     ] {

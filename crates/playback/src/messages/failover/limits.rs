@@ -8,6 +8,8 @@ use sim::{
     Settings,
 };
 
+const TIKV: &str = "tikv-real";
+
 /// A sentence for each limit that affects some variant. It has that variant's name, unless it is the original.
 pub(super) fn limits(study: &Study, names: &[String], language: Language) -> Vec<String> {
     let mut limits = Vec::new();
@@ -27,6 +29,30 @@ pub(super) fn limits(study: &Study, names: &[String], language: Language) -> Vec
     sentences
 }
 
+/// The reach of a study's verdict on the system that it names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Validity {
+    /// No known limit of the model affects it.
+    Whole,
+    /// It holds only for TiKV's active regions.
+    ActiveRegions,
+    /// The model of a real system is too optimistic about random loss, so there is no verdict.
+    None,
+}
+
+impl Validity {
+    /// The least among the variants of a study.
+    #[must_use]
+    pub fn of(study: &Study) -> Self {
+        let of_series = |series: &Series| match Profile::base_of(&series.plan.settings()) {
+            Some(_) if Exposure::of(&series.plan.script).random_loss => Self::None,
+            Some(profile) if profile.id == TIKV => Self::ActiveRegions,
+            Some(_) | None => Self::Whole,
+        };
+        study.variants().iter().map(of_series).max().unwrap_or(Self::Whole)
+    }
+}
+
 fn of_series(series: &Series, language: Language) -> Vec<&'static str> {
     let settings = series.plan.settings();
     let system = Profile::base_of(&settings).map(|profile| profile.id);
@@ -34,7 +60,7 @@ fn of_series(series: &Series, language: Language) -> Vec<&'static str> {
     let has_outage = series.trials.iter().any(|trial| !trial.outages.is_empty());
 
     let mut texts = Vec::new();
-    if system == Some("tikv-real") && has_outage {
+    if system == Some(TIKV) && has_outage {
         texts.push(text!(language, "trials-hibernation"));
     }
     if exposure.random_loss {

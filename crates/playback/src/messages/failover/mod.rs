@@ -11,6 +11,7 @@ mod steps;
 mod verdict;
 
 pub use csv::{csv_header, csv_row};
+pub use limits::Validity;
 pub use notes::{Example, Note, skip_reason};
 pub use numbers::{bracket_label, exact_time, grouped, rounded_time};
 pub use report::{Curve, Plot, Report, Row, measure_name};
