@@ -67,7 +67,7 @@ test('what was done while the browser ignored changes of the address survives a 
   await crash(page, 'S5');
   const digest = await page.locator('.bar .badge').getAttribute('data-engine');
   await page.waitForFunction(() => history.state?.fragment && location.hash === `#${history.state.fragment}`, null, { timeout: 30_000 });
-  await becomes(() => page.evaluate(() => history.state.own.count), (count) => count === 1, 30_000);
+  await becomes(() => page.evaluate(() => history.state.undo.length), (count) => count === 1, 30_000);
   await page.reload();
   await page.locator('.stage .server').first().waitFor();
   assert.equal(await page.locator('.bar .badge').getAttribute('data-engine'), digest);

@@ -113,6 +113,15 @@ test('a reload in the same task as a key loses nothing', async (t) => {
   assert.deepEqual(await names(page), ['재고 15']);
 });
 
+test('a reload keeps the text of a field that still has the focus', async (t) => {
+  const page = await open(t, ';edit');
+  const label = page.getByRole('textbox', { name: 'Label' });
+  await label.click();
+  await page.keyboard.type('(a)');
+  await page.reload();
+  assert.equal(await label.inputValue(), '(a)');
+});
+
 test('the first typed work asks for persistent storage, once', async (t) => {
   const page = await open(t, ';text');
   await page.evaluate(() => {

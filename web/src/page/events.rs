@@ -15,7 +15,7 @@ use view::stage::Screen;
 use view::tools::TableMsg;
 use view::{Route, ToolGroup};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, KeyboardEvent, MouseEvent};
+use web_sys::{Element, Event, HtmlElement, KeyboardEvent, MouseEvent};
 use yew::prelude::*;
 
 /// A message to the root component.
@@ -102,7 +102,13 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 9], Callback<K
     let leave = sender.clone();
     let unload = sender.clone();
     let popped = sender.clone();
-    let on_unload = move |_: Event| unload.emit(AppMsg::Save);
+    let on_unload = move |_: Event| {
+        // Some fields report their text only when they lose the focus.
+        if let Some(field) = ports::find("input:focus") {
+            drop(field.unchecked_into::<HtmlElement>().blur());
+        }
+        unload.emit(AppMsg::Save);
+    };
     let on_leave = move |_: Event| leave.emit(AppMsg::UpdateAddress);
     // Back and Forward bring what was kept; an address that the user typed has nothing with it.
     let on_pop = move |_: Event| {

@@ -165,6 +165,19 @@ impl Visit {
             && self.has_same_actions(other)
     }
 
+    /// True if it has each title, note and name of a branch that the other one has.
+    #[must_use]
+    pub fn has_notes_of(&self, other: &Self) -> bool {
+        let ours = self.notes();
+        other.notes().iter().all(|text| ours.contains(text))
+    }
+
+    fn notes(&self) -> Vec<&String> {
+        let of_branches = self.branches.iter().flat_map(|branch| [&branch.notes, &branch.name]);
+        let shown = self.lesson_text.as_ref().map(|(text, _)| text);
+        of_branches.flatten().chain(shown).filter(|text| !text.is_empty()).collect()
+    }
+
     /// True if the branches of both have the same scripts.
     fn has_same_actions(&self, other: &Self) -> bool {
         let script = |it: &SavedBranch| it.restore().map(|it| it.script);

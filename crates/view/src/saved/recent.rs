@@ -62,14 +62,17 @@ impl Phase {
 
         match (edit, self) {
             (Edit::Type, Self::Typing) => true,
-            (Edit::Type, Self::Drafted | Self::Settled) => false,
-            (Edit::Follow | Edit::Confirm, Self::Typing | Self::Drafted)
-            | (Edit::Undo, Self::Typing) => keeps_text,
+            (Edit::Type, Self::Drafted | Self::Settled) | (Edit::ReplaceTable, _) => false,
+            (Edit::Follow | Edit::Confirm, Self::Typing | Self::Drafted) => keeps_text,
             (Edit::Follow | Edit::Confirm, Self::Settled) => {
                 keeps_text && keeps_table && old.has_same_run(new)
             }
-            (Edit::Undo, Self::Drafted | Self::Settled)
-            | (Edit::Open | Edit::Share | Edit::Other, _) => keeps_text && keeps_table,
+            // Redo does not survive a reload, so a note that Undo takes back stays in its version.
+            (Edit::Undo, Self::Typing) => keeps_text && new.has_notes_of(old),
+            (Edit::Undo, Self::Drafted | Self::Settled) => {
+                keeps_text && keeps_table && new.has_notes_of(old)
+            }
+            (Edit::Open | Edit::Share | Edit::Other, _) => keeps_text && keeps_table,
         }
     }
 
@@ -79,8 +82,8 @@ impl Phase {
         match (edit, self) {
             (Edit::Type, _) | (Edit::Follow, Self::Typing) => Self::Typing,
             (Edit::Undo, Self::Typing) if new.table.is_some() => Self::Typing,
-            (Edit::Follow | Edit::Confirm, _) if has_draft => Self::Drafted,
-            (Edit::Follow | Edit::Confirm | Edit::Undo, _)
+            (Edit::Follow | Edit::Confirm | Edit::ReplaceTable, _) if has_draft => Self::Drafted,
+            (Edit::Follow | Edit::Confirm | Edit::ReplaceTable | Edit::Undo, _)
             | (Edit::Open | Edit::Share | Edit::Other, _) => Self::Settled,
         }
     }
@@ -147,7 +150,12 @@ impl RunKeeper {
             (Transition::Refresh, Some(own)) => save(Version { visit, ..own }, phase, runs),
             (Transition::Overwrite, Some(own)) => {
                 let phase = phase.after_change(edit, &visit);
-                save(changed(own, visit, now), phase, runs)
+                let version = changed(own, visit, now);
+                let state = save(version.clone(), phase, runs);
+                if phase != Phase::Typing && matches!(edit, Edit::Follow | Edit::Confirm) {
+                    runs.remove_copies(&version);
+                }
+                state
             }
             (Transition::Remove, Some(own)) => {
                 runs.remove(&own);

@@ -1,6 +1,6 @@
 //! The versions of all runs in a storage that may be full or disabled.
 
-use super::version::{Version, is_same_work};
+use super::version::{Version, is_copy};
 use playback::Visit;
 use std::cmp::Reverse;
 
@@ -98,7 +98,19 @@ impl<S: Storage> SavedRuns<S> {
 
     /// The version of a run that has the same work as a visit.
     pub(super) fn find(&self, run: u64, visit: &Visit) -> Option<Version> {
-        self.versions(run).into_iter().find(|version| is_same_work(&version.visit, visit))
+        self.versions(run).into_iter().find(|version| is_copy(&version.visit, visit))
+    }
+
+    /// Deletes the other versions of a run that equal this one, provided that it is stored.
+    pub(super) fn remove_copies(&mut self, version: &Version) {
+        if self.unsaved.contains(version) {
+            return;
+        }
+        for other in self.versions(version.run) {
+            if other.id != version.id && is_copy(&other.visit, &version.visit) {
+                self.remove(&other);
+            }
+        }
     }
 
     /// The first id from `start` on that no version of this run has.

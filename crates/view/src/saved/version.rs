@@ -2,7 +2,7 @@
 
 use crate::state::choice::Tool;
 use playback::Visit;
-use scenario::{Language, Scenario, text};
+use scenario::{Language, Scenario, link, text};
 use serde::{Deserialize, Serialize};
 use sim::{Script, TimedAction};
 
@@ -72,10 +72,10 @@ impl Version {
         let drafted = self.visit.draft.as_deref().map(scenario::parse);
         let invalid_draft =
             if matches!(drafted, Some(Err(_))) { self.visit.draft.as_deref() } else { None };
-        let scenario = drafted.and_then(Result::ok).or_else(|| self.visit.scenario());
-        let scenario = scenario.unwrap_or_default();
+        let scenario = self.table().or(drafted.and_then(Result::ok));
+        let scenario = scenario.or_else(|| self.visit.scenario()).unwrap_or_default();
 
-        let full_name = match invalid_draft.and_then(first_words) {
+        let full_name = match invalid_draft.and_then(draft_name) {
             Some(words) => words.to_owned(),
             None => self.name(&scenario, language),
         };
@@ -97,12 +97,20 @@ impl Version {
         (name, size)
     }
 
+    /// The table in its log editor, as the run that starts from it.
+    fn table(&self) -> Option<Scenario> {
+        let table = link::decode(self.visit.table.as_deref()?.lines().next()?).ok()?;
+        let texts = table.lesson.and_then(|lesson| scenario::parse(&lesson.text).ok());
+        Some(Scenario { script: table.script, ..texts.unwrap_or_default() })
+    }
+
     /// The title, or else the first note or comment, or else the last actions.
     fn name(&self, scenario: &Scenario, language: Language) -> String {
         let first_note = scenario.notes.first().map_or("", |note| note.text.read(language));
         let mut lines = self.text().unwrap_or_default().lines();
         let first_comment = lines.find_map(|line| line.strip_prefix('#')).unwrap_or_default();
-        let written = [scenario.title.read(language), first_note, first_comment.trim()];
+        let typed_note = self.visit.note.as_deref().unwrap_or_default().trim();
+        let written = [scenario.title.read(language), first_note, first_comment.trim(), typed_note];
         if let Some(text) = written.into_iter().find(|text| !text.is_empty()) {
             return text.to_owned();
         }
@@ -129,14 +137,12 @@ fn events(actions: &[TimedAction], language: Language) -> String {
     labels.join(" → ")
 }
 
-/// The title of a text with a mistake, or else its first line after the header.
-fn first_words(text: &str) -> Option<&str> {
-    let mut lines = text.lines().map(str::trim);
-    if let Some(title) = lines.clone().find_map(|line| line.strip_prefix("title ")) {
-        return Some(title.trim());
-    }
-    let first = lines.find(|line| !line.is_empty() && !line.starts_with("raft-scenario"))?;
-    Some(first.trim_start_matches(['#', ' ']))
+/// The title of a text with a mistake, or else its first comment, or else its last line.
+fn draft_name(text: &str) -> Option<&str> {
+    let after = |start: &str| text.lines().find_map(|line| line.trim().strip_prefix(start));
+    let last_line = text.lines().rfind(|line| !line.trim().is_empty());
+    let words = [after("title "), after("#"), last_line].into_iter().flatten();
+    words.map(str::trim).find(|words| !words.is_empty())
 }
 
 /// The text in the scenario editor of a visit, if the user has written one.
@@ -144,11 +150,15 @@ pub(super) fn text_of(visit: &Visit) -> Option<&str> {
     visit.draft.as_deref().or(visit.text.as_deref())
 }
 
-/// True if both have the same run and the same texts.
-pub(super) fn is_same_work(one: &Visit, other: &Visit) -> bool {
-    one.text == other.text
-        && one.draft == other.draft
+/// True if both show the same run and the same texts, whether or not the scenario is still a draft.
+pub(super) fn is_copy(one: &Visit, other: &Visit) -> bool {
+    text_of(one) == text_of(other)
         && one.note == other.note
         && one.table == other.table
         && one.has_same_run(other)
+}
+
+/// True if they also agree in what has been run.
+pub(super) fn is_same_work(one: &Visit, other: &Visit) -> bool {
+    one.text == other.text && one.draft == other.draft && is_copy(one, other)
 }

@@ -15,6 +15,8 @@ pub(crate) enum Edit {
     Open,
     /// Changes the draft of a scenario or of a table by a key.
     Type,
+    /// Replaces a whole table, by an example or from the clipboard.
+    ReplaceTable,
     /// Lets the run follow the draft.
     Follow,
     /// Runs the draft, or brings a finished one from a file or the clipboard.

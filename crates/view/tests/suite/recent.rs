@@ -192,7 +192,11 @@ fn a_text_that_the_editor_brings_back_returns_to_its_run() {
     tab.run(ScenarioMsg::Edit, "seed 1");
     tab.enter(ScenarioMsg::PasteOver, "seed 2");
     tab.enter(ScenarioMsg::PasteOver, "seed 1");
-    assert_eq!(browser.list().len(), 2);
+    assert_eq!(browser.texts(), [["seed 1"], ["seed 2"]]);
+    tab.send(Msg::Undo);
+    tab.send(Msg::Redo);
+    assert_eq!(browser.texts(), [["seed 1"], ["seed 2"]]);
+    tab.enter(ScenarioMsg::Edit, "seed 1");
 
     tab.edit(ScenarioMsg::Run);
     tab.enter(ScenarioMsg::PasteOver, "a mistake");
@@ -200,6 +204,26 @@ fn a_text_that_the_editor_brings_back_returns_to_its_run() {
     tab.crash(1);
     assert_eq!(browser.names(), ["S1 crashes", "a mistake", "Untitled run"]);
     assert_eq!(browser.texts()[0][0], "seed 1");
+}
+
+#[test]
+fn an_undone_note_and_a_replaced_table_stay() {
+    let browser = Browser::default();
+    let mut tab = browser.tab();
+    tab.note("Taken back");
+    tab.send(Msg::Undo);
+    assert_eq!(browser.names(), ["Taken back"]);
+
+    for edit in [TableMsg::Open, TableMsg::Key("4".into()), TableMsg::Preset(1), TableMsg::Run] {
+        tab.send(Msg::Table(edit));
+    }
+    let versions = browser.list().concat();
+    let sizes: Vec<String> = versions.iter().map(|it| it.describe(Language::ENGLISH).1).collect();
+    assert_eq!(
+        sizes.iter().map(|size| &size[..10]).collect::<Vec<_>>(),
+        ["servers: 7", "servers: 3", "servers: 3"]
+    );
+    assert!(versions[1].visit.table.is_some());
 }
 
 #[test]
@@ -257,7 +281,7 @@ fn of_the_runs_that_consist_of_clicks_the_last_five_stay() {
         "S2 crashes → S3 crashes",
         "Table of logs",
         "A note",
-        "Untitled run",
+        "Half a note",
         "at 1s crush",
         "Only a comment",
         "S1 crashes",

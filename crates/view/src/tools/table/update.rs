@@ -39,7 +39,12 @@ fn edit_table(store: &mut Store, edit: TableMsg) {
     let has_sites = !store.timeline().world().settings().sites.is_empty();
     let Some(editor) = store.editor.as_deref_mut() else { return };
     let is_paste_box_open = editor.text.is_some();
-    if edit != TableMsg::Close {
+    if matches!(
+        edit,
+        TableMsg::Preset(_) | TableMsg::Paste(_) | TableMsg::Choose(_) | TableMsg::Clear
+    ) {
+        store.work.edit = Edit::ReplaceTable;
+    } else if edit != TableMsg::Close {
         store.work.edit = Edit::Type;
     }
 
