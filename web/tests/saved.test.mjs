@@ -165,6 +165,23 @@ test('the download brings runs, lessons, code and progress into another browser,
   assert.deepEqual(await stored(second), after);
 });
 
+test('a deleted run can be restored after a file was opened, and a file can bring it back', async (t) => {
+  const page = await open(t);
+  await openMenu(page);
+  const empty = await download(page);
+  await page.keyboard.press('Escape');
+  await click(page, 'Crash the leader');
+  await openMenu(page);
+  const file = await download(page);
+
+  await click(page, /^Delete/);
+  await upload(page, 'empty.json', empty);
+  await click(page, /^Restore/);
+  await click(page, /^Delete/);
+  assert.match(await upload(page, 'work.json', file), /Runs added: 1/);
+  assert.equal(await page.locator('.recent-runs a[href]').count(), 1);
+});
+
 test('a damaged file gets an error, and changes nothing', async (t) => {
   const first = await open(t);
   await first.evaluate((items) => Object.assign(window.localStorage, items), EARLIER);

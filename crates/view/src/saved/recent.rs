@@ -1,7 +1,7 @@
 //! The state machine that decides, after each message, which version of a run the lab writes.
 
 use super::runs::{SavedRuns, Storage, without_undo};
-use super::version::{Version, is_same_work, text_of};
+use super::version::{Version, has_table_text, is_same_work, text_of};
 use crate::state::choice::Tool;
 use crate::state::store::Store;
 use crate::state::work::Edit;
@@ -62,18 +62,25 @@ impl Phase {
 
         match (edit, self) {
             (Edit::Type, Self::Typing) => true,
-            (Edit::Type, Self::Drafted | Self::Settled) | (Edit::ReplaceTable, _) => false,
+            (Edit::Type, Self::Drafted | Self::Settled) | (Edit::Replace, _) => false,
             (Edit::Follow | Edit::Confirm, Self::Typing | Self::Drafted) => keeps_text,
             (Edit::Follow | Edit::Confirm, Self::Settled) => {
                 keeps_text && keeps_table && old.has_same_run(new)
             }
             // Redo does not survive a reload, so a note that Undo takes back stays in its version.
-            (Edit::Undo, Self::Typing) => keeps_text && new.has_notes_of(old),
+            (Edit::Undo, Self::Typing) => {
+                keeps_text && new.has_notes_of(old) && (new.table.is_some() || !has_table_text(old))
+            }
             (Edit::Undo, Self::Drafted | Self::Settled) => {
                 keeps_text && keeps_table && new.has_notes_of(old)
             }
             (Edit::Open | Edit::Share | Edit::Other, _) => keeps_text && keeps_table,
         }
+    }
+
+    /// The phase after an edit that has left the work as it was.
+    const fn after_same_work(self, edit: Edit) -> Self {
+        if must_stay(edit) && matches!(self, Self::Typing) { Self::Drafted } else { self }
     }
 
     /// The phase after an edit that has changed the work to this.
@@ -82,8 +89,8 @@ impl Phase {
         match (edit, self) {
             (Edit::Type, _) | (Edit::Follow, Self::Typing) => Self::Typing,
             (Edit::Undo, Self::Typing) if new.table.is_some() => Self::Typing,
-            (Edit::Follow | Edit::Confirm | Edit::ReplaceTable, _) if has_draft => Self::Drafted,
-            (Edit::Follow | Edit::Confirm | Edit::ReplaceTable | Edit::Undo, _)
+            (Edit::Follow | Edit::Confirm | Edit::Replace, _) if has_draft => Self::Drafted,
+            (Edit::Follow | Edit::Confirm | Edit::Replace | Edit::Undo, _)
             | (Edit::Open | Edit::Share | Edit::Other, _) => Self::Settled,
         }
     }
@@ -121,9 +128,29 @@ impl State {
 impl RunKeeper {
     /// Saves the effect of the store's last message. Every message that may add a step needs its own call.
     pub fn follow(&mut self, store: &mut Store, runs: &mut SavedRuns<impl Storage>, now: u64) {
-        let edit = core::mem::take(&mut store.work.edit);
+        let mut edit = core::mem::take(&mut store.work.edit);
         let run = store.work.identity.run;
-        let (visit, is_due) = self.storable(store);
+        let mut visit = self.storable(store);
+        let mut has_work = store.has_work();
+
+        // Of a run that no visit holds, only the text is stored, and never in the place of the run.
+        if !visit.is_restorable() {
+            if let State::Listed(version, phase) = &mut self.state
+                && version.run == run
+                && version.text() == text_of(&visit)
+            {
+                *phase = phase.after_same_work(edit);
+                return;
+            }
+            visit = text_alone(&visit);
+            has_work = false;
+            if !matches!(edit, Edit::Open | Edit::Type) {
+                edit = Edit::Replace;
+            }
+        }
+
+        let is_due = (has_work || has_input(&visit))
+            && visit.draft != Some(scenario::template(store.language));
         let transition = self.state.transition(edit, &visit, is_due);
 
         // Another tab may have changed or deleted this tab's version.
@@ -144,8 +171,7 @@ impl RunKeeper {
             },
             (Transition::Refresh, Some(own)) if must_stay(edit) => {
                 // The new time keeps another tab from typing over it.
-                let phase = if phase == Phase::Typing { Phase::Drafted } else { phase };
-                save(changed(own, visit, now), phase, runs)
+                save(changed(own, visit, now), phase.after_same_work(edit), runs)
             }
             (Transition::Refresh, Some(own)) => save(Version { visit, ..own }, phase, runs),
             (Transition::Overwrite, Some(own)) => {
@@ -186,8 +212,8 @@ impl RunKeeper {
         self.is_too_long
     }
 
-    /// The part of the lab that can be stored, and true if it holds anything of the user's.
-    fn storable(&mut self, store: &Store) -> (Visit, bool) {
+    /// The lab's visit, without what no version keeps.
+    fn storable(&mut self, store: &Store) -> Visit {
         let mut visit = store.visit();
         // Each of these is a version already.
         visit.old_drafts.clear();
@@ -198,20 +224,14 @@ impl RunKeeper {
         // A longer text is no scenario but a file that was opened by mistake, and would fill the storage.
         let has_long_draft = visit.draft.take_if(|text| text.len() > MAX_BYTES).is_some();
         self.is_too_long = has_long_draft || store.has_work() && !visit.has_run();
-
-        let mut has_work = store.has_work();
-        if !visit.is_restorable() {
-            visit = text_alone(&visit);
-            has_work = false;
-        }
-
-        let is_template = text_of(&visit) == Some(&scenario::template(store.language));
-        let has_input = [&visit.draft, &visit.note, &visit.table]
-            .into_iter()
-            .any(|input| input.as_ref().is_some_and(|text| !text.trim().is_empty()));
-        let is_untouched = is_template && visit.draft.is_some();
-        (visit, (has_work || has_input) && !is_untouched)
+        visit
     }
+}
+
+/// True if a visit has a draft, a note or a table that is not part of its run yet.
+fn has_input(visit: &Visit) -> bool {
+    let mut inputs = [&visit.draft, &visit.note, &visit.table].into_iter().flatten();
+    inputs.any(|text| !text.trim().is_empty())
 }
 
 /// True if the edit makes the shown text one that stays.
@@ -261,7 +281,9 @@ fn add(
     let state = match equal {
         Some(equal) => save(changed(equal, visit, now), Phase::Settled, runs),
         None => {
-            let phase = Phase::Settled.after_change(edit, &visit);
+            // Further steps of Undo in a table overwrite this version, like keys.
+            let start = if edit == Edit::Undo { Phase::Typing } else { Phase::Settled };
+            let phase = start.after_change(edit, &visit);
             let id = runs.free_id(run, now);
             save(Version { run, id, changed_at: now, visit }, phase, runs)
         }

@@ -150,6 +150,12 @@ pub(super) fn text_of(visit: &Visit) -> Option<&str> {
     visit.draft.as_deref().or(visit.text.as_deref())
 }
 
+/// True if the log editor of a visit has a note, or a text in its field for pasting.
+pub(super) fn has_table_text(visit: &Visit) -> bool {
+    let Some(table) = &visit.table else { return false };
+    table.contains('\n') || link::decode(table).is_ok_and(|link| link.lesson.is_some())
+}
+
 /// True if both show the same run and the same texts, whether or not the scenario is still a draft.
 pub(super) fn is_copy(one: &Visit, other: &Visit) -> bool {
     text_of(one) == text_of(other)

@@ -15,8 +15,8 @@ pub(crate) enum Edit {
     Open,
     /// Changes the draft of a scenario or of a table by a key.
     Type,
-    /// Replaces a whole table, by an example or from the clipboard.
-    ReplaceTable,
+    /// Puts another draft in the place of the whole one, such as an example for a table.
+    Replace,
     /// Lets the run follow the draft.
     Follow,
     /// Runs the draft, or brings a finished one from a file or the clipboard.

@@ -227,6 +227,49 @@ fn an_undone_note_and_a_replaced_table_stay() {
 }
 
 #[test]
+fn undo_in_a_table_adds_one_version_and_loses_no_note() {
+    let browser = Browser::default();
+    let mut tab = browser.tab();
+    tab.crash(1);
+    tab.send(Msg::Table(TableMsg::Open));
+    tab.send(Msg::Table(TableMsg::Note("About the logs".into())));
+    for edit in [TableMsg::Close, TableMsg::Open] {
+        tab.send(Msg::Table(edit));
+    }
+    tab.send(Msg::Undo);
+    assert_eq!(tab.store.scenario().notes.len(), 1);
+
+    tab.send(Msg::Table(TableMsg::Note("Typed last".into())));
+    tab.send(Msg::Undo);
+    assert_eq!(browser.names(), ["Typed last"]);
+
+    let browser = Browser::default();
+    let mut tab = browser.tab();
+    tab.send(Msg::Table(TableMsg::Open));
+    for key in "4 4 5 5 6 6".chars() {
+        tab.send(Msg::Table(TableMsg::Key(key.into())));
+    }
+    tab.send(Msg::Table(TableMsg::Run));
+    (0..5).for_each(|_| tab.send(Msg::Undo));
+    assert_eq!(browser.versions.borrow().len(), 2);
+}
+
+#[test]
+fn a_run_that_outgrows_a_link_keeps_its_last_version() {
+    let browser = Browser::default();
+    let mut tab = browser.tab();
+    tab.run(ScenarioMsg::Edit, "servers 3");
+    tab.note("Clicked later");
+    let stored = browser.list();
+
+    let restart = [sim::ServerAction::Crash(server(1)), sim::ServerAction::Restart(server(1))];
+    let actions = restart.into_iter().cycle().take(scenario::limits::MAX_ACTIONS + 1);
+    tab.send(Msg::ActAll(actions.map(Into::into).collect()));
+    assert!(tab.keeper.is_too_long());
+    assert_eq!(browser.list(), stored);
+}
+
+#[test]
 fn what_is_only_opened_is_not_listed() {
     let browser = Browser::default();
     let mut tab = browser.tab();

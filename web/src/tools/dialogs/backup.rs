@@ -14,7 +14,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
     pub(super) language: Language,
-    /// Called after a file was read.
+    /// Called after a file has added its work.
     pub(super) on_added: Callback<()>,
 }
 
@@ -35,11 +35,14 @@ pub(super) fn BackupButtons(Props { language, on_added }: &Props) -> Html {
             let on_added = on_added.clone();
             spawn_local(async move {
                 let name = file.name();
-                outcome.set(Some(match open(&file).await {
+                let result = open(&file).await;
+                if matches!(result, Ok(_) | Err(BackupError::Full)) {
+                    on_added.emit(());
+                }
+                outcome.set(Some(match result {
                     Ok(count) => Ok(text!(language, "backup-added", file = name, count = count)),
                     Err(error) => Err(error.text(&name, language)),
                 }));
-                on_added.emit(());
             });
         }
     };

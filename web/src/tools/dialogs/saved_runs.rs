@@ -17,10 +17,10 @@ pub(super) struct Props {
 /// The list, as it was when the menu opened or a file was added.
 #[component]
 pub(super) fn SavedRuns(&Props { language }: &Props) -> Html {
-    let runs = use_state(list);
+    let runs = use_state(|| list(0));
     let on_added = {
         let runs = runs.clone();
-        Callback::from(move |()| runs.set(list()))
+        Callback::from(move |()| runs.set(read_again(&runs)))
     };
 
     html! {
@@ -29,8 +29,12 @@ pub(super) fn SavedRuns(&Props { language }: &Props) -> Html {
             <BackupButtons {language} {on_added} />
             if !runs.is_empty() {
                 <ul class="choices">
-                    for versions in runs.iter() {
-                        <Run key={versions[0].run} versions={versions.clone()} {language} />
+                    for Row { reading, versions } in runs.iter() {
+                        <Run
+                            key={format!("{reading}.{}", versions[0].run)}
+                            versions={versions.clone()}
+                            {language}
+                        />
                     }
                 </ul>
             }
@@ -38,8 +42,28 @@ pub(super) fn SavedRuns(&Props { language }: &Props) -> Html {
     }
 }
 
-fn list() -> Vec<Rc<[Version]>> {
-    ports::with_saved_runs(|runs| runs.list()).into_iter().map(Rc::from).collect()
+/// A run of the list.
+#[derive(Clone)]
+struct Row {
+    /// The number of the reading of the storage that it comes from. A row of a new reading has nothing deleted.
+    reading: usize,
+    versions: Rc<[Version]>,
+}
+
+fn list(reading: usize) -> Vec<Row> {
+    let runs = ports::with_saved_runs(|runs| runs.list());
+    runs.into_iter().map(|versions| Row { reading, versions: versions.into() }).collect()
+}
+
+/// The stored runs, and after them the old rows of deleted ones, which can still be restored.
+fn read_again(old: &[Row]) -> Vec<Row> {
+    let mut rows = list(old.iter().map(|row| row.reading + 1).max().unwrap_or_default());
+    for row in old {
+        if rows.iter().all(|new| new.versions[0].run != row.versions[0].run) {
+            rows.push(row.clone());
+        }
+    }
+    rows
 }
 
 #[derive(Properties, PartialEq)]

@@ -220,6 +220,12 @@ impl Editor {
 
     /// Takes the rows of an earlier state. The cursor and the typed texts stay.
     pub(crate) fn return_to(&mut self, earlier: &Self) {
+        // An editor in which nothing is typed may have been opened after the earlier one was closed.
+        if self.is_copy && self.text.is_none() {
+            self.note.clone_from(&earlier.note);
+            self.text.clone_from(&earlier.text);
+        }
+
         self.start = earlier.start;
         self.servers = earlier.servers;
         self.known = earlier.known;

@@ -43,7 +43,7 @@ fn edit_table(store: &mut Store, edit: TableMsg) {
         edit,
         TableMsg::Preset(_) | TableMsg::Paste(_) | TableMsg::Choose(_) | TableMsg::Clear
     ) {
-        store.work.edit = Edit::ReplaceTable;
+        store.work.edit = Edit::Replace;
     } else if edit != TableMsg::Close {
         store.work.edit = Edit::Type;
     }
