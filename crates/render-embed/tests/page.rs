@@ -336,7 +336,7 @@ fn the_element_of_a_block_keeps_every_option() {
                    speed=2 theme=dark lang=ko title=Mine height=500 load=visible";
     let block = format!("<pre class=raft># embed: src=../my%20run.raft {options}</pre>");
     let html = render(&block, None);
-    assert!(html.contains("<animate"));
+    assert!(html.contains("0:00.700&#8211;0:01.600"));
 
     let tag = html.split_once('>').expect("a tag").0.replace('"', "") + " ";
     for option in options.split_whitespace() {
