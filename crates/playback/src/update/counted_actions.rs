@@ -1,21 +1,9 @@
 //! The undo steps of a visit that only counts the user's actions, as all releases up to 16b0899f stored some.
 
 use super::run_state::RunState;
-use super::visit::Visit;
+use super::visit::{CountedActions, Visit};
 use crate::playback::Playback;
-use serde::{Deserialize, Serialize};
 use sim::{Action, BranchId, Mark, Time, Timeline};
-
-/// The actions of the user in a stored visit.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct CountedActions {
-    count: usize,
-    /// The actions that were done together, each with its record and as scenario text.
-    together: Vec<Vec<(u64, String)>>,
-    /// For each opened answer: the count with it, and the branch, time and record of its question.
-    #[serde(default)]
-    questions: Vec<(usize, usize, u64, u64)>,
-}
 
 impl Visit {
     /// The states before the last counted actions, at most `max` and the oldest first, each with those actions.

@@ -1,7 +1,6 @@
 //! A run with everything that belongs to it, as a browser keeps it beside the address: a reload, Back and
 //! Forward restore every branch and not only the one in the link.
 
-use super::counted_actions::CountedActions;
 use super::run_state::RunState;
 use crate::playback::Playback;
 use crate::state::lesson::{Lesson, SavedProgress};
@@ -95,6 +94,17 @@ pub struct Visit {
     /// The changes that can be undone, oldest first: the actions of each as text, and the state before it.
     #[serde(default)]
     pub undo: Vec<(Vec<String>, Visit)>,
+}
+
+/// The actions of the user in an older visit, which `counted_actions.rs` turns into steps.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct CountedActions {
+    pub(super) count: usize,
+    /// The actions that were done together, each with its record and as scenario text.
+    pub(super) together: Vec<Vec<(u64, String)>>,
+    /// For each opened answer: the count with it, and the branch, time and record of its question.
+    #[serde(default)]
+    pub(super) questions: Vec<(usize, usize, u64, u64)>,
 }
 
 /// The kind of run that a change has opened.

@@ -32,9 +32,9 @@ pub(super) fn limits(study: &Study, names: &[String], language: Language) -> Vec
 /// The reach of a study's verdict on the system that it names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Validity {
-    /// No known limit of the model affects it.
+    /// No known limit of the model affects the verdict.
     Whole,
-    /// It holds only for TiKV's active regions.
+    /// The verdict holds only for TiKV's active regions.
     ActiveRegions,
     /// The model of a real system is too optimistic about random loss, so there is no verdict.
     None,
