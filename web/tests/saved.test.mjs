@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { ELECTED, becomes, settles, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
 import { click, openLab } from './support/lab.mjs';
+import { stall } from './support/patient.mjs';
 
 const here = together();
 const STILL = { reducedMotion: 'reduce', ready: '.stage .server' };
@@ -98,20 +99,23 @@ test('a change is saved after its paint, and a key touches no other run', async 
   assert.equal(new Set(keys.flatMap((key) => key.match(/saved\.\d+/) ?? [])).size, 1);
 });
 
-test('a reload in the same task as a key loses nothing', async (t) => {
-  const page = await open(t, ';text');
-  await editorOf(page).text();
-  await Promise.all([page.waitForEvent('load'), editorOf(page).field.evaluate((field) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData('text/plain', '# 재고 15\n');
-    field.dispatchEvent(new window.ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
-    location.reload();
-  })]);
+for (const isStalled of [false, true]) {
+  test(`a reload in the same task as a key loses nothing${isStalled ? ', also if Yew has given way' : ''}`, async (t) => {
+    const page = await open(t, ';text');
+    await editorOf(page).text();
+    if (isStalled) await page.evaluate(`void (${stall})()`);
+    await Promise.all([page.waitForEvent('load'), editorOf(page).field.evaluate((field) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', '# 재고 15\n');
+      field.dispatchEvent(new window.ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+      location.reload();
+    })]);
 
-  assert.match(await editorOf(page).text(), /# 재고 15/);
-  await openMenu(page);
-  assert.deepEqual(await names(page), ['재고 15']);
-});
+    assert.match(await editorOf(page).text(), /# 재고 15/);
+    await openMenu(page);
+    assert.deepEqual(await names(page), ['재고 15']);
+  });
+}
 
 test('a reload keeps the text of a field that still has the focus', async (t) => {
   const page = await open(t, ';edit');

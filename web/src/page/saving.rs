@@ -6,7 +6,7 @@
 use super::app::App;
 use super::events::AppMsg;
 use super::waiting::EntryWrite;
-use crate::ports;
+use crate::ports::{self, Listener};
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -35,6 +35,22 @@ impl App {
         self.deferred.is_unsaved = true;
         self.deferred.entry.get_or_insert(EntryWrite::Replace);
         self.save_change(ctx)
+    }
+
+    /// A listener that saves what is still unsaved at the end of the page. While Yew has given way to the browser, it
+    /// handles messages only from a timer, which then never fires.
+    pub(super) fn last_save(ctx: &Context<Self>) -> Listener {
+        let link = ctx.link().clone();
+        Listener::new(ports::window().into(), "pagehide", move |_: Event| {
+            if let Some(app) = link.get_component()
+                && app.deferred.is_unsaved
+            {
+                app.stored.save_last(&app.store);
+                if !app.is_leaving {
+                    ports::replace_visit(&app.store.visit());
+                }
+            }
+        })
     }
 
     /// Updates the address after this many milliseconds.

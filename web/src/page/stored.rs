@@ -39,6 +39,12 @@ impl Stored {
         }
     }
 
+    /// Stores the shown run at the end of the page.
+    pub(super) fn save_last(&self, store: &Store) {
+        let now = js_sys::Date::now() as u64;
+        ports::with_saved_runs(|runs| self.keeper.follow_last(store, runs, now));
+    }
+
     /// The message for the store if the number of unsaved runs and lessons has changed.
     pub(super) fn unsaved_change(&mut self) -> Option<Msg> {
         let others =

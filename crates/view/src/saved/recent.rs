@@ -10,13 +10,13 @@ use scenario::limits::MAX_BYTES;
 use sim::Script;
 
 /// The relation of one tab to the saved runs.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct RunKeeper {
     state: State,
     is_too_long: bool,
 }
 
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 enum State {
     /// The tab has shown nothing yet.
     #[default]
@@ -128,7 +128,17 @@ impl State {
 impl RunKeeper {
     /// Saves the effect of the store's last message. Every message that may add a step needs its own call.
     pub fn follow(&mut self, store: &mut Store, runs: &mut SavedRuns<impl Storage>, now: u64) {
-        let mut edit = core::mem::take(&mut store.work.edit);
+        self.apply(store, runs, now);
+        store.work.edit = Edit::default();
+    }
+
+    /// The same for a page that is about to end, and can no longer change its own state.
+    pub fn follow_last(&self, store: &Store, runs: &mut SavedRuns<impl Storage>, now: u64) {
+        self.clone().apply(store, runs, now);
+    }
+
+    fn apply(&mut self, store: &Store, runs: &mut SavedRuns<impl Storage>, now: u64) {
+        let mut edit = store.work.edit;
         let run = store.work.identity.run;
         let mut visit = self.storable(store);
         let mut has_work = store.has_work();
