@@ -69,8 +69,10 @@ impl Work {
         self.behind_draft = None;
     }
 
-    /// Starts another run for a text that replaces the `old` one, unless this very text was replaced before.
-    pub(crate) fn replace_text(&mut self, old: String, new: &str) {
+    /// Starts another run for a text that replaces the `old` one, unless this very text was replaced before and
+    /// now comes back whole. A typed start, such as one letter, always gets a new run, since it would overwrite a draft.
+    pub(crate) fn replace_text(&mut self, old: String, new: &str, edit: Edit) {
+        self.edit = edit;
         self.behind_draft.get_or_insert(self.identity);
         self.replaced_texts.retain(|(_, text)| *text != old);
         self.replaced_texts.push((self.identity.run, old));
@@ -78,8 +80,8 @@ impl Work {
         let earlier =
             self.replaced_texts.iter().find(|(_, text)| text == new && !text.trim().is_empty());
         self.identity = match earlier {
-            Some(&(run, _)) => Identity { run, has_work: false },
-            None => self.new_identity(),
+            Some(&(run, _)) if edit != Edit::Type => Identity { run, has_work: false },
+            Some(_) | None => self.new_identity(),
         };
     }
 

@@ -207,6 +207,19 @@ fn a_text_that_the_editor_brings_back_returns_to_its_run() {
 }
 
 #[test]
+fn starting_over_in_the_same_way_again_keeps_the_draft() {
+    for start in [ScenarioMsg::NewLesson, ScenarioMsg::TypeOver("r".into())] {
+        let browser = Browser::default();
+        let mut tab = browser.tab();
+        tab.edit(start.clone());
+        tab.edit(start.clone());
+        tab.edit(ScenarioMsg::Edit("my draft".into()));
+        tab.edit(start.clone());
+        assert!(browser.texts().concat().contains(&"my draft".to_owned()), "{start:?}");
+    }
+}
+
+#[test]
 fn an_undone_note_and_a_replaced_table_stay() {
     let browser = Browser::default();
     let mut tab = browser.tab();

@@ -21,8 +21,7 @@ fn write(store: &mut Store, text: String) {
 
 /// Puts a text in the place of the whole previous one, as the start of another run.
 pub(super) fn start_text(store: &mut Store, text: String, edit: Edit) {
-    store.work.replace_text(editor_text(store), &text);
-    store.work.edit = edit;
+    store.work.replace_text(editor_text(store), &text, edit);
     store.undo_history.typing = None;
     write(store, text);
 }
