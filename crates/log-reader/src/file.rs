@@ -33,6 +33,8 @@ pub(crate) struct File {
     /// True if the unit is a guess from the distance between timestamps.
     pub(crate) is_unit_guessed: bool,
     pub(crate) is_date_guessed: bool,
+    /// The lines whose date does not exist.
+    pub(crate) impossible_dates: Vec<u32>,
     pub(crate) date_doubt: Option<DateDoubt>,
     /// The first lines that name a role and were not understood.
     pub(crate) unread: Vec<u32>,

@@ -138,7 +138,10 @@ fn messages(reader: &Reader, events: &[Event], roster: &Roster, start: i64) -> H
         Timestamp::Seconds(stamp) => {
             u64::try_from(stamp.microseconds(Unit::Seconds) - start).ok().map(Time)
         }
-        Timestamp::Number(_) | Timestamp::Cyclic(..) | Timestamp::Numeric(..) => None,
+        Timestamp::Number(_)
+        | Timestamp::Cyclic(..)
+        | Timestamp::Numeric(..)
+        | Timestamp::Impossible => None,
     };
     History::of(Vec::new(), Vec::new(), flights(&sent, roster, time_of))
 }

@@ -98,6 +98,7 @@ impl Assembly {
         file.unit = self.times.unit;
         file.is_unit_guessed = self.times.is_unit_guessed;
         file.is_date_guessed = self.times.is_date_guessed;
+        file.impossible_dates.clone_from(&self.times.impossible_dates);
         file.date_doubt.clone_from(&self.times.calendar.doubt);
         file.has_terms = self.traces.iter().any(|trace| {
             trace.has_own_terms || trace.leaders.last().is_some_and(|leader| leader.term.is_some())

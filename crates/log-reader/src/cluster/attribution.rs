@@ -15,6 +15,7 @@ use crate::line::message::Message;
 use crate::line::names::{NameId, Names, Roster};
 use crate::line::report::{LineKind, Number, Origin, Report};
 use crate::line::{Reader, SilentWriter};
+use crate::text::server_names::is_numbered_word;
 use alloc::vec::Vec;
 use litemap::LiteMap;
 use sim::RoleKind;
@@ -45,6 +46,10 @@ pub(crate) struct Attribution {
     /// The other hosts and files, which report only symptoms.
     symptom_writers: Vec<NameId>,
     words_are_names: bool,
+    /// The uncertain names that end in a number, as those of threads do.
+    tags: LiteMap<NameId, ()>,
+    /// True if a line names one of them as a leader, a candidate or a peer, so that they are servers.
+    tags_are_names: bool,
     /// True if a line names its server with certainty.
     has_names: bool,
     /// The number of files and headings that hold one server each.
@@ -56,21 +61,27 @@ pub(crate) struct Attribution {
 impl Attribution {
     /// Infers from all reports of a cluster which server each writer is, and which names belong to one server.
     pub(crate) fn of<'a>(
-        reports: impl Iterator<Item = &'a Report>,
+        mut reports: impl Iterator<Item = &'a Report> + Clone,
         reader: &Reader,
     ) -> Result<Self, Limit> {
-        let combinations = distinct_line_names(reports)?;
+        let combinations = distinct_line_names(reports.clone())?;
         let has_names =
             combinations.iter().any(|line| line.server.is_some() && !line.is_name_uncertain);
+        let is_tag = |line: &LineNames| {
+            line.is_name_uncertain
+                && line.server.is_some_and(|name| is_numbered_word(reader.names.get(name)))
+        };
+        let (tagged, others): (Vec<_>, Vec<_>) = combinations.iter().copied().partition(is_tag);
         let mut attribution = Self {
+            tags: tagged.iter().filter_map(|line| Some((line.server?, ()))).collect(),
             combinations: combinations.iter().map(|line| (*line, ())).collect(),
             has_names,
-            words_are_names: words_are_names(
-                &combinations,
-                has_names || reader.sources.has_several(),
-            ),
+            words_are_names: words_are_names(&others, has_names || reader.sources.has_several()),
             ..Self::default()
         };
+
+        attribution.tags_are_names =
+            !tagged.is_empty() && reports.any(|report| attribution.mentions_tag(report));
 
         let subjects_by_writer = attribution.subjects_by_writer(&combinations);
         attribution.relate(&subjects_by_writer, reader);
@@ -174,13 +185,27 @@ impl Attribution {
 
     /// True if an earlier line used the same names in the same way, so that this one changes no relation.
     pub(crate) fn knows(&self, report: &Report) -> bool {
-        self.combinations.get(&LineNames::of(report)).is_some()
+        let is_first_proof = !self.tags_are_names && self.mentions_tag(report);
+        !is_first_proof && self.combinations.get(&LineNames::of(report)).is_some()
+    }
+
+    fn mentions_tag(&self, report: &Report) -> bool {
+        let mut others = [report.vote.flatten(), report.leader, report.peer].into_iter().flatten();
+        others.any(|name| self.tags.get(&name).is_some())
     }
 
     /// Removes a plain word that has turned out not to be a name. If other lines name their servers, this one is then
     /// attributed to nobody, so its writer is removed too.
     fn without_false_name(&self, line: LineNames) -> LineNames {
-        if !line.is_name_uncertain || self.words_are_names {
+        if !line.is_name_uncertain {
+            return line;
+        }
+
+        let is_tag = line.server.is_some_and(|name| self.tags.get(&name).is_some());
+        if is_tag && self.tags_are_names {
+            return LineNames { is_name_uncertain: false, ..line };
+        }
+        if !is_tag && self.words_are_names {
             return line;
         }
         LineNames {

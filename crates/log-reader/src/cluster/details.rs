@@ -118,6 +118,12 @@ impl Trace {
         self.file.date_doubt.as_ref()
     }
 
+    /// The lines whose date does not exist. Each has the time of the line before it.
+    #[must_use]
+    pub fn impossible_dates(&self) -> &[u32] {
+        &self.file.impossible_dates
+    }
+
     /// True if no line has a timestamp.
     #[must_use]
     pub fn is_timeless(&self) -> bool {

@@ -7,8 +7,9 @@
 use crate::cluster::event::{Event, has_several_streams};
 use crate::format::symptom::Symptom;
 use crate::line::Reader;
-use crate::line::names::{NameId, numbered};
+use crate::line::names::NameId;
 use crate::line::report::{LineKind, Origin, Report};
+use crate::text::server_names::numbered;
 use alloc::string::String;
 use alloc::vec::Vec;
 use litemap::LiteMap;

@@ -5,8 +5,8 @@
 //! A period starts when a server notices the loss, which can be an election timeout after the
 //! leader failed. Many products do not log a follower's leader, so 20 silent seconds of a follower
 //! make a period uncertain. If that follower then times out again and no leader is known to have
-//! failed, the period starts there. Otherwise it has a gap, and counts from the first line after
-//! the last silence of ten minutes.
+//! failed, the period starts there. Otherwise it has a gap, as it has if a start follows ten minutes
+//! of silence. A gap of ten minutes leaves its length unknown, and it counts from the line after that.
 
 use crate::cluster::elections::is_campaigning;
 use crate::cluster::findings::{Finding, Quote};
@@ -26,6 +26,8 @@ pub struct Outage {
     pub start: Quote,
     /// The first line after the last long silence of the log, during which there may have been a leader.
     pub since: Quote,
+    /// True if a server starts in that line.
+    pub is_since_start: bool,
     /// The event that shows it best, with its server and its line.
     pub start_event: OutageStart,
     /// The server of that event.
@@ -38,7 +40,7 @@ pub struct Outage {
     pub end: Option<(Quote, usize)>,
     /// True if the previous leader kept acting as one, so that perhaps only `server` had no leader.
     pub is_partial: bool,
-    /// True if a follower was silent for so long that it may have had a leader whom no line names.
+    /// True if a follower, or the whole log, was silent for so long that there may have been a leader meanwhile.
     pub has_gap: bool,
     /// The number of elections, including pre-votes that led to none.
     pub elections: u32,

@@ -7,6 +7,7 @@ use crate::cluster::leaders::Current;
 use crate::cluster::opening::{OutageStart, opening};
 use crate::cluster::state::{StateAt, Update};
 use crate::format::symptom::Symptom;
+use crate::text::stamp::Timestamp;
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet, Term};
 use sim::{Duration, RoleKind, Time};
@@ -19,8 +20,8 @@ pub(crate) struct Outages {
     recent: Vec<Finding>,
     /// The time of the last line, if its server was a follower.
     last_follower_line_at: Option<Time>,
-    /// The time of the last line.
-    last_line_at: Time,
+    /// The time of the last line, unless its date does not exist.
+    last_line_at: Option<Time>,
     /// The greatest term that a server has entered.
     highest_term: Term,
     elections: Elections,
@@ -186,8 +187,9 @@ impl Outages {
 
         let is_following =
             now.state.role == RoleKind::Follower && report.symptom != Some(Symptom::Stop);
-        self.last_follower_line_at = if is_following { Some(now.time) } else { None };
-        self.last_line_at = now.time;
+        self.last_line_at =
+            if report.stamp == Some(Timestamp::Impossible) { None } else { Some(now.time) };
+        self.last_follower_line_at = if is_following { self.last_line_at } else { None };
     }
 
     /// Notes a silence before this line, during which the cluster may have had a leader.
@@ -197,7 +199,12 @@ impl Outages {
         if was_following && !now.starts {
             open.has_gap = true;
         }
-        if open.has_gap && now.time.0 > self.last_line_at.0 + LONG_SILENCE {
+
+        // A server that starts knows nothing about the time before.
+        let is_long = self.last_line_at.is_some_and(|last| now.time.0 > last.0 + LONG_SILENCE);
+        if is_long && (open.has_gap || now.starts) {
+            open.has_gap = true;
+            open.is_since_start = now.starts;
             open.since = quote;
         }
     }
@@ -294,6 +301,7 @@ impl Outages {
         Outage {
             start: quote,
             since: quote,
+            is_since_start: false,
             shown_by: quote,
             server: now.server,
             start_event: opening,

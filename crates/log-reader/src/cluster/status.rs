@@ -208,7 +208,10 @@ fn shows_no_leader(finding: &Finding, outage: &Outage) -> bool {
         Symptom::VoteRequested,
     ];
 
-    let is_repeated = finding.count > 1 && finding.last != outage.since;
+    // Lines before a long silence say nothing about the time after it.
+    let recent = finding.window.iter().filter(|quote| quote.time >= outage.since.time);
+    let is_repeated =
+        if outage.since == outage.start { finding.count > 1 } else { recent.count() > 1 };
     LASTING.contains(&finding.symptom) || (MOMENTARY.contains(&finding.symptom) && is_repeated)
 }
 

@@ -24,6 +24,8 @@ pub(crate) struct Times {
     pub(crate) is_timeless: bool,
     /// The number of reports without a time. They have that of the line before.
     pub(crate) timeless: usize,
+    /// The lines among them whose date does not exist.
+    pub(crate) impossible_dates: Vec<u32>,
     /// True if a file has its newest line first, as some viewers of logs export them.
     pub(crate) is_newest_first: bool,
     /// The first complete date, which supplies the day or the year where a timestamp has none.
@@ -166,7 +168,7 @@ impl Times {
                 Timestamp::Cyclic(stamp, _) => {
                     times.first_cyclic.get_or_insert_with(|| stamp.microseconds(Unit::Seconds));
                 }
-                Timestamp::Seconds(_) | Timestamp::Numeric(..) => {}
+                Timestamp::Seconds(_) | Timestamp::Numeric(..) | Timestamp::Impossible => {}
             }
         }
         times.is_timeless = count == 0;
@@ -202,7 +204,7 @@ impl Times {
                 Some(self.complete(stamp.microseconds(Unit::Seconds), cycle))
             }
             (Timestamp::Number(_), None)
-            | (Timestamp::Numeric(..), _)
+            | (Timestamp::Numeric(..) | Timestamp::Impossible, _)
             | (Timestamp::Seconds(_) | Timestamp::Cyclic(..), Some(_)) => None,
         }
     }
@@ -277,6 +279,9 @@ impl Times {
         let is_cyclic = matches!(report.stamp, Some(Timestamp::Cyclic(..)));
         self.is_date_guessed |= is_cyclic && self.anchor.is_some();
         self.timeless += usize::from(written.is_none());
+        if report.stamp == Some(Timestamp::Impossible) {
+            self.impossible_dates.push(report.line);
+        }
 
         self.streams.resize(reader.names.len(), None);
         self.clocks.resize(reader.names.len(), None);

@@ -29,6 +29,8 @@ pub enum Rank {
     Symptom = 4,
     /// The cause of the last change of leader, which is over.
     PastChange = 5,
+    /// The cause of a period that has ended with the leader that there was before it.
+    PastInterruption = 6,
 }
 
 /// The statement of a cause.
@@ -73,7 +75,7 @@ pub fn causes(trace: &Trace) -> Vec<OutageCause<'_>> {
 
     sim::sort_by_key(&mut causes, |cause| cause.rank);
     causes.dedup_by(|later, earlier| {
-        later.rank == Rank::PastChange && is_same_cause(later.finding, earlier.finding)
+        later.rank >= Rank::PastChange && is_same_cause(later.finding, earlier.finding)
     });
     causes
 }
@@ -293,7 +295,10 @@ fn of_last_change(trace: &Trace) -> Option<OutageCause<'_>> {
 
     let explanations = findings(outage).filter(|finding| explains_change(finding, trace, outage));
     let best = explanations.min_by_key(|finding| finding.symptom.rank());
-    Some(cause_of(Rank::PastChange, best.or_else(|| lost_leader(outage))?, &[]))
+    let elected = trace.state_at_record(trace.leaders[successor].record)?;
+    let has_same_leader = elected.time < outage.start.time || outage.previous == Some(successor);
+    let rank = if has_same_leader { Rank::PastInterruption } else { Rank::PastChange };
+    Some(cause_of(rank, best.or_else(|| lost_leader(outage))?, &[]))
 }
 
 /// True for a stall of any server, and for a symptom of the previous leader that can end a leadership.

@@ -25,6 +25,16 @@ pub fn open(trace: &Trace) -> Option<&Outage> {
     trace.open_outage()
 }
 
+/// True if the lines show how long a period lasted: it has no long silence, and its dates exist.
+#[must_use]
+pub fn has_length(trace: &Trace, outage: &Outage) -> bool {
+    let last = trace.state_at_record(trace.record_count()).map(|last| last.line);
+    let end = outage.end.map(|(end, _)| end.line).or(last);
+    let mut impossible = trace.impossible_dates().iter();
+    outage.since == outage.start
+        && !impossible.any(|line| *line == outage.start.line || Some(*line) == end)
+}
+
 /// The leader before a period, if no line shows that it stepped down or stopped.
 #[must_use]
 pub fn silent_leader<'a>(trace: &'a Trace, outage: &Outage) -> Option<&'a str> {

@@ -126,6 +126,8 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
         | Symptom::DeniedLog
         | Symptom::Slow
         | Symptom::Stalled
+        | Symptom::AwaitsPeer
+        | Symptom::ChangeRefused
         | Symptom::NoVoters
         | Symptom::ClockSkew
         | Symptom::NoQuorum

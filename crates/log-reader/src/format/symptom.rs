@@ -69,6 +69,10 @@ pub enum Symptom {
     ElectionTimeout,
     /// A request on the server timed out.
     RequestTimeout,
+    /// The leader waits for the peer to catch up, before a membership change gives that a vote.
+    AwaitsPeer,
+    /// The leader refused a membership change, because another one is in progress.
+    ChangeRefused,
     /// The server started without knowing any voter, as a new observer also does.
     NoVoters,
     /// The peer answered a vote request.
@@ -89,7 +93,7 @@ pub enum Symptom {
 
 impl Symptom {
     /// All symptoms with their names. The order is their [rank](Self::rank): the first explains an outage best.
-    pub const ALL: [(Self, &str); 41] = [
+    pub const ALL: [(Self, &str); 43] = [
         (Self::Corrupt, "corrupt"),
         (Self::NoSpace, "no-space"),
         (Self::LostQuorum, "lost-quorum"),
@@ -123,6 +127,8 @@ impl Symptom {
         (Self::ElectionLost, "election-lost"),
         (Self::ElectionTimeout, "election-timeout"),
         (Self::RequestTimeout, "request-timeout"),
+        (Self::AwaitsPeer, "awaits-peer"),
+        (Self::ChangeRefused, "change-refused"),
         (Self::NoVoters, "no-voters"),
         (Self::Answered, "answered"),
         (Self::Reachable, "reachable"),

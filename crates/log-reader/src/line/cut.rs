@@ -1,8 +1,8 @@
 //! Lines that end in the middle of their term, such as `term 6` after `term 61`.
 
 use super::Reader;
-use crate::line::names::numbered;
 use crate::line::report::Report;
+use crate::text::server_names::numbered;
 use raft::Term;
 
 impl Reader {

@@ -1,6 +1,6 @@
 //! Compares the names of servers, files and hosts by their form.
 
-use crate::line::names::numbered;
+use crate::text::server_names::numbered;
 use crate::text::words::{has_digit, is_number, is_one_of};
 use alloc::string::String;
 

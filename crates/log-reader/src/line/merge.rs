@@ -70,6 +70,13 @@ impl<'a> Match<'a> {
                 | Capture::Nothing => {}
             }
         }
+
+        // No election has term 0, but some versions of hashicorp/raft print that before they know theirs.
+        let role = values.get(Field::Role).and_then(|role| field::role(role.0));
+        let is_term_zero = values.get(Field::Term).and_then(Value::number) == Some(0);
+        if self.origin == Origin::Product && role == Some(RoleKind::Candidate) && is_term_zero {
+            values.set(Field::Term, None);
+        }
         values
     }
 }

@@ -10,6 +10,7 @@ pub(crate) mod likeness;
 mod merge;
 pub(crate) mod message;
 pub(crate) mod names;
+mod previous_state;
 pub(crate) mod process;
 pub(crate) mod prose;
 pub(crate) mod report;

@@ -1,6 +1,7 @@
 //! The names in a file, and the numbers of its servers here.
 
 use crate::text::scan::unescaped;
+use crate::text::server_names::numbered;
 use crate::text::words::has_digit;
 use alloc::borrow::ToOwned;
 use alloc::collections::BTreeMap;
@@ -76,13 +77,6 @@ impl Names {
         NOBODY.iter().any(|nobody| name.eq_ignore_ascii_case(nobody))
             || name == "18446744073709551615"
     }
-}
-
-/// Splits a name into its prefix and the number at its end.
-pub(crate) fn numbered(name: &str) -> (&str, Option<u64>) {
-    let digits = name.bytes().rev().take_while(u8::is_ascii_digit).count();
-    let (before, number) = name.split_at(name.len() - digits);
-    (before, number.parse().ok())
 }
 
 /// The servers of a cluster.

@@ -193,6 +193,7 @@ impl Reader {
         }
 
         let writer_in_fields = fill_in_server(&mut values, fields);
+        self.report_previous_state(line, &values)?;
         self.build_report(line, &values, LineKind::Event, writer_in_fields.or(writer_of(line)))
     }
 

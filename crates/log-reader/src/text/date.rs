@@ -29,6 +29,16 @@ enum Day {
     Numeric(NumericDate),
 }
 
+impl Day {
+    /// True if the numbers are meant as a date even if there is no such day. `1.13.2` is a version.
+    fn is_clearly_date(self) -> bool {
+        match self {
+            Self::Known(month, day, year) => year.is_some() || (1..=12).contains(&month) && day > 0,
+            Self::Numeric(date) => date.has_century(),
+        }
+    }
+}
+
 impl Date {
     /// The most words up to the time of day.
     const MAX_WORDS: usize = 7;
@@ -93,6 +103,17 @@ impl Date {
                 is_of_glog: false,
             });
         }
+        if let Some(rest) = after_iso_date(text) {
+            let (time, word_count) = if rest.is_empty() { (next, 2) } else { (rest, 1) };
+            time_of_day(time)?;
+            let time = Timestamp::Impossible;
+            return Some(Self {
+                words: index..index + word_count,
+                time,
+                has_year: true,
+                is_of_glog: false,
+            });
+        }
         if let Some((time, _)) = time_of_day(text) {
             return Some(Self::with_day(words, index, "", time.with_am_pm(next)));
         }
@@ -126,10 +147,13 @@ impl Date {
             (0, None)
         };
 
+        let is_date = day.is_some_and(Day::is_clearly_date);
+        let undated =
+            if is_date { Timestamp::Impossible } else { Timestamp::Cyclic(time, Cycle::Day) };
         let dated = day.and_then(|day| on_day(time, day));
         Self {
             words: index - earlier_words..index + 1,
-            time: dated.unwrap_or(Timestamp::Cyclic(time, Cycle::Day)),
+            time: dated.unwrap_or(undated),
             // This is also true without a day, so that no year is sought after a bare time.
             has_year: !matches!(day, Some(Day::Known(_, _, None))),
             is_of_glog,
@@ -161,6 +185,16 @@ impl Date {
         };
         date.words.start..end + later_words
     }
+}
+
+/// The text after something of the form `2026-01-02` or `2026/01/02`, whether or not that day exists.
+fn after_iso_date(text: &str) -> Option<&str> {
+    let (date, rest) = text.split_at_checked(10)?;
+    let mut parts = date.split(['-', '/']);
+    let has_form = [4, 2, 2].into_iter().all(|length| {
+        parts.next().is_some_and(|part| part.len() == length && has_only_digits(part))
+    });
+    if has_form { Some(rest.trim_start_matches(['T', 't'])) } else { None }
 }
 
 fn has_only_digits(word: &str) -> bool {
@@ -292,7 +326,7 @@ mod tests {
                 let day = date.days(crate::DateOrder::MonthFirst).unwrap_or_default();
                 time.on(day).microseconds(Unit::Seconds) / 1_000_000
             }
-            Some(Timestamp::Number(_)) | None => 0,
+            Some(Timestamp::Number(_) | Timestamp::Impossible) | None => 0,
         };
         let noon = 1_767_355_200;
         assert_eq!(seconds("2026/01/02 12:00:00 S1 leads"), noon);

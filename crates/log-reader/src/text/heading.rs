@@ -1,6 +1,8 @@
 //! Headings between the parts of a file: those of tests, and of files that were put together.
 
-use crate::text::words::is_number;
+use crate::text::server_names::{has_server_noun, is_numbered_word};
+use crate::text::words::{has_digit, is_number, is_one_of, offset_in};
+use alloc::vec::Vec;
 
 /// A heading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,6 +23,9 @@ pub(crate) fn heading(line: &str) -> Option<Heading<'_>> {
     if line.starts_with('{') {
         return None;
     }
+    if let Some(name) = server_label(line) {
+        return Some(Heading::File(name));
+    }
     if !starts_like_heading(line) && !line.contains(".py::") {
         return junit(line).map(Heading::Test);
     }
@@ -36,6 +41,31 @@ pub(crate) fn heading(line: &str) -> Option<Heading<'_>> {
         return Some(Heading::End(name));
     }
     test_heading(line).or_else(|| markdown_title(line)).or_else(|| banner(line))
+}
+
+/// Parses a line that only names the server of the following ones: `Node 1:`, `**n2**` or `Logs from server B:`.
+fn server_label(line: &str) -> Option<&str> {
+    const MAX_BYTES: usize = 48;
+    if line.len() > MAX_BYTES || line.starts_with([' ', '\t']) {
+        return None;
+    }
+
+    let text = line.trim_matches(['*', '_', '`', ':', ' ']);
+    let text = text.strip_suffix(')').map_or(text, |rest| before(rest, " ("));
+    let is_filler = |word: &&str| is_one_of(word, &["log", "logs", "of", "from", "for", "on"]);
+    let words: Vec<&str> = text.split(' ').filter(|word| !is_filler(word)).collect();
+    let (first, last) = match words[..] {
+        [name] if is_numbered_word(name) && has_server_noun(name) => (name, name),
+        [noun, id] if !has_digit(noun) && has_server_noun(noun) && is_id(id) => (noun, id),
+        _ => return None,
+    };
+    text.get(offset_in(text, first)..offset_in(text, last) + last.len())
+}
+
+/// True for `2`, `#2` or `B`.
+fn is_id(word: &str) -> bool {
+    let is_letter = word.len() == 1 && word.starts_with(|it: char| it.is_ascii_uppercase());
+    is_letter || is_number(word.trim_start_matches('#'))
 }
 
 /// True if some heading starts with the first character of this line.
@@ -246,6 +276,10 @@ mod tests {
             ("===== Test 1: election =====", Heading::Test("Test 1: election")),
             ("--- scenario: crash ---", Heading::Test("scenario: crash")),
             ("----- node 2 -----", Heading::File("node 2")),
+            ("Node 1:", Heading::File("Node 1")),
+            ("**Server 2** ", Heading::File("Server 2")),
+            ("Logs from node-3 (the leader):", Heading::File("node-3")),
+            ("replica B logs:", Heading::File("replica B")),
         ] {
             assert_eq!(heading(line), Some(expected), "{line}");
         }

@@ -9,6 +9,7 @@ pub(crate) mod heading;
 pub(crate) mod path;
 pub(crate) mod plain;
 pub(crate) mod scan;
+pub(crate) mod server_names;
 pub(crate) mod stamp;
 pub(crate) mod syslog;
 mod table;

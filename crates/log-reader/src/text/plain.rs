@@ -13,18 +13,24 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use litemap::LiteMap;
 
-/// The wrapper around the lines of one file. The first text of the file decides which one it is.
+/// The wrapper around the lines of one file. The first lines of the file decide which one it is.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Decoder {
-    wrapper: Option<Wrapper>,
+    wrapper: Wrapper,
+    /// The first lines, while they show no wrapper and later ones still can.
+    sample: String,
+    /// The lines of an object or a row whose end has not arrived.
+    unfinished: String,
     /// The pieces of a long line that a container runtime has split.
     pieces: String,
     /// The boot id of each host's last entry in the journal.
     boots: LiteMap<String, String>,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 enum Wrapper {
+    #[default]
+    Undecided,
     None,
     /// JSON objects that span several lines.
     Indented,
@@ -50,17 +56,54 @@ impl Decoder {
             text = text.replace('\r', "\n").into();
         }
 
-        if text.trim().is_empty() {
-            return text;
+        if matches!(self.wrapper, Wrapper::Undecided) {
+            self.recognize(&text);
+        }
+        if !matches!(self.wrapper, Wrapper::Indented | Wrapper::Table(_)) {
+            return self.unwrap(text);
         }
 
-        let Self { wrapper, pieces, boots } = self;
+        // A followed file can end within an object or a row. Those lines are empty for now, and count with their end.
+        let earlier_lines = self.unfinished.lines().count();
+        let mut whole = core::mem::take(&mut self.unfinished) + &text;
+        if whole.ends_with('\n') {
+            self.unfinished = whole.split_off(self.wrapper.finished_length(&whole));
+        }
+
+        let lines =
+            self.unwrap(whole.into()).into_owned() + &"\n".repeat(self.unfinished.lines().count());
+        let mut surplus = earlier_lines;
+        let kept = lines.split_inclusive('\n').filter(|line| {
+            let is_dropped = surplus > 0 && *line == "\n";
+            surplus -= usize::from(is_dropped);
+            !is_dropped
+        });
+        kept.collect::<String>().into()
+    }
+
+    /// Decides the wrapper if the lines so far show one, or are enough to show that there is none.
+    fn recognize(&mut self, text: &str) {
+        let sample = core::mem::take(&mut self.sample);
+        let start =
+            if sample.is_empty() { Cow::Borrowed(text) } else { (sample.clone() + text).into() };
+        self.wrapper = Wrapper::of(&start);
+
+        match &mut self.wrapper {
+            Wrapper::Undecided => self.sample = start.into_owned(),
+            Wrapper::Table(table) => table.skip_titles(sample.lines().count()),
+            Wrapper::Indented => self.unfinished = sample,
+            Wrapper::None | Wrapper::Json | Wrapper::Cri => {}
+        }
+    }
+
+    fn unwrap<'a>(&mut self, text: Cow<'a, str>) -> Cow<'a, str> {
+        let Self { wrapper, pieces, boots, .. } = self;
         let mut unwrap = |line: &str, pieces: &mut String| {
             let text = unwrapped(line, pieces).unwrap_or(line.into());
             if has_rebooted(line, boots) { ["-- Reboot --", &text].join(" ") } else { text }
         };
-        match wrapper.get_or_insert_with(|| Wrapper::of(&text)) {
-            Wrapper::None => text,
+        match wrapper {
+            Wrapper::Undecided | Wrapper::None => text,
             Wrapper::Indented => {
                 each_line(&join_objects(&text), |line| unwrap(line, pieces)).into()
             }
@@ -81,18 +124,30 @@ impl Decoder {
 impl Wrapper {
     /// Recognizes the wrapper by the first lines of a file.
     fn of(text: &str) -> Self {
-        let mut sample = text.lines().filter(|line| !line.trim().is_empty()).take(SAMPLE_LINES);
+        let sample = text.lines().filter(|line| !line.trim().is_empty()).take(SAMPLE_LINES);
         if starts_with_multiline_object(text) {
             Self::Indented
         } else if let Some(table) = Table::of(text, SAMPLE_LINES) {
             Self::Table(table)
         } else if sample.clone().any(|line| unwrapped(line, &mut String::new()).is_some()) {
             Self::Json
-        } else if sample.any(|line| cri(line).is_some()) {
+        } else if sample.clone().any(|line| cri(line).is_some()) {
             Self::Cri
+        } else if sample.count() < SAMPLE_LINES && text.len() < MAX_SAMPLE_BYTES {
+            Self::Undecided
         } else {
             Self::None
         }
+    }
+
+    /// The length of these lines without a last object or row that continues.
+    fn finished_length(&self, text: &str) -> usize {
+        let unfinished = match self {
+            Self::Table(table) => table.unfinished_row(text),
+            Self::Indented => unfinished_object(text),
+            Self::Undecided | Self::None | Self::Json | Self::Cri => None,
+        };
+        unfinished.filter(|start| text[*start..].lines().count() < MAX_LINES).unwrap_or(text.len())
     }
 }
 
@@ -125,6 +180,8 @@ fn joined_cri(line: &str, pieces: &mut String) -> String {
 const DOCKER_SPLIT_BYTES: usize = 16_000;
 /// The number of first lines that decide which kind of file it is.
 const SAMPLE_LINES: usize = 20;
+/// The most bytes of such lines that are kept until more arrive.
+const MAX_SAMPLE_BYTES: usize = 1 << 20;
 /// The most lines that one object may have.
 const MAX_LINES: usize = 400;
 
@@ -168,6 +225,21 @@ fn starts_with_multiline_object(text: &str) -> bool {
         && first.starts_with(['[', '{']);
     let line = object.lines().next().unwrap_or_default();
     is_object && end_of(line).is_none()
+}
+
+/// The offset of the line that starts the last object, if no line ends that.
+fn unfinished_object(text: &str) -> Option<usize> {
+    let mut offset = 0;
+    while let Some(line) = text[offset..].split_inclusive('\n').next() {
+        let object = text[offset..].trim_start_matches([' ', '\t', ',']);
+        let mut end = offset + line.len();
+        if object.starts_with('{') {
+            let Some(length) = end_of(object) else { return Some(offset) };
+            end = text.len() - object.len() + length;
+        }
+        offset = end;
+    }
+    None
 }
 
 /// Puts each object into its first line, and leaves its other lines empty.

@@ -22,6 +22,8 @@ pub(crate) enum Timestamp {
     Cyclic(Stamp, Cycle),
     /// The time of day on a date whose order the whole file decides.
     Numeric(Stamp, NumericDate),
+    /// A time on a day that does not exist, such as 31 February.
+    Impossible,
 }
 
 /// The least number that is taken for a Unix timestamp in milliseconds. It is a day in 1973.
@@ -238,7 +240,7 @@ impl Timestamp {
             Stamp { whole: if is_ahead { whole.saturating_sub(DAY) } else { whole }, ..stamp }
         };
         match self {
-            Self::Number(_) | Self::Numeric(..) => self,
+            Self::Number(_) | Self::Numeric(..) | Self::Impossible => self,
             Self::Seconds(stamp) => Self::Seconds(shift(stamp)),
             Self::Cyclic(stamp, Cycle::Year) => Self::Cyclic(shift(stamp), Cycle::Year),
             Self::Cyclic(stamp, Cycle::Day) => {
@@ -250,7 +252,7 @@ impl Timestamp {
     /// The whole seconds since midnight; none for a number without a unit.
     const fn time_of_day(self) -> Option<u64> {
         match self {
-            Self::Number(_) => None,
+            Self::Number(_) | Self::Impossible => None,
             Self::Seconds(stamp) | Self::Cyclic(stamp, _) | Self::Numeric(stamp, _) => {
                 Some(stamp.whole % DAY)
             }
@@ -261,7 +263,14 @@ impl Timestamp {
     pub(crate) fn counted_in(self, unit: Option<Unit>) -> Self {
         match (self, unit) {
             (Self::Number(stamp), Some(unit)) => Self::Seconds(stamp.in_seconds(unit)),
-            (Self::Number(_) | Self::Seconds(_) | Self::Cyclic(..) | Self::Numeric(..), _) => self,
+            (
+                Self::Number(_)
+                | Self::Seconds(_)
+                | Self::Cyclic(..)
+                | Self::Numeric(..)
+                | Self::Impossible,
+                _,
+            ) => self,
         }
     }
 
@@ -377,7 +386,7 @@ mod tests {
             Timestamp::Seconds(stamp) | Timestamp::Cyclic(stamp, _) => {
                 Some(stamp.microseconds(Unit::Seconds))
             }
-            Timestamp::Number(_) | Timestamp::Numeric(..) => None,
+            Timestamp::Number(_) | Timestamp::Numeric(..) | Timestamp::Impossible => None,
         }
     }
 
@@ -410,7 +419,9 @@ mod tests {
             Some(Timestamp::Seconds(stamp) | Timestamp::Cyclic(stamp, _)) => {
                 Some(stamp.microseconds(Unit::Seconds))
             }
-            Some(Timestamp::Number(_) | Timestamp::Numeric(..)) | None => None,
+            Some(Timestamp::Number(_) | Timestamp::Numeric(..) | Timestamp::Impossible) | None => {
+                None
+            }
         };
         assert_eq!(micros("2026/01/02 12:00:00 S1 leads"), Some(1_767_355_200_000_000));
         assert_eq!(micros("[12:00:00.5] S1 leads"), Some(43_200_500_000));

@@ -1,6 +1,7 @@
 //! CSV and TSV tables, rewritten as lines of a log.
 
 use crate::text::field::Field;
+use crate::text::words::offset_in;
 use alloc::boxed::Box;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -42,13 +43,43 @@ impl Table {
                 lines.nth(number);
                 let next_rows =
                     iter::from_fn(|| Some(reader.read_line(lines.next()?, lines.clone())));
-                if next_rows.flatten().take(3).any(|row| row.len() == names.len()) {
-                    let rows = Box::new(RowReader::new(separator));
-                    return Some(Self { rows, names, titles: number });
+                let has_row = next_rows.flatten().take(3).any(|row| row.len() == names.len());
+
+                // In a followed file, the first row may be unfinished.
+                let table =
+                    Self { rows: Box::new(RowReader::new(separator)), names, titles: number };
+                let (_, rest) = text[offset_in(text, line)..].split_once('\n').unwrap_or_default();
+                if has_row || table.unfinished_row(rest) == Some(0) {
+                    return Some(table);
                 }
             }
         }
         None
+    }
+
+    /// Notes that this many lines were read before the table was recognized.
+    pub(super) const fn skip_titles(&mut self, lines: usize) {
+        self.titles = self.titles.saturating_sub(lines);
+    }
+
+    /// The offset of the last row, if one of its cells opens a quote that is still to be closed. A quote before a
+    /// complete row is no such one: its own row was truncated.
+    pub(super) fn unfinished_row(&self, text: &str) -> Option<usize> {
+        let separator = char::from(self.rows.separator);
+        let mut start = None;
+        let mut is_quoted = false;
+        for line in text.split_inclusive('\n') {
+            let is_row = line.split(separator).count() >= self.names.len();
+            let toggles = line.matches('"').count() % 2 == 1;
+            if is_quoted && is_row && !toggles {
+                is_quoted = false;
+            }
+            if !is_quoted {
+                start = Some(offset_in(text, line));
+            }
+            is_quoted ^= toggles;
+        }
+        if is_quoted { start } else { None }
     }
 
     /// Rewrites the next line as its message with the writer and the time before it, or else as an object.

@@ -168,3 +168,72 @@ proptest! {
         }
     }
 }
+
+/// The leaders and the violations of each cluster.
+fn verdicts(log: &mut Log) -> Vec<String> {
+    let clusters = log.clusters().iter().map(|trace| {
+        let leaders: Vec<_> = trace.leaders().iter().map(|it| (it.term, &it.server)).collect();
+        let violations: Vec<_> =
+            trace.violations().iter().map(|it| it.violation.property).collect();
+        format!("{leaders:?} {violations:?}")
+    });
+    clusters.collect()
+}
+
+/// Appends a text line by line, and in pairs of lines, while the page holds the previous clusters.
+fn assert_follows(text: &str) -> Vec<String> {
+    let mut whole = Log::new(&["a.log"], Options::default());
+    whole.push(0, text);
+    let expected = verdicts(&mut whole);
+
+    let lines: Vec<&str> = text.split_inclusive('\n').collect();
+    for count in [1, 2] {
+        let mut grown = Log::new(&["a.log"], Options::default());
+        let mut held = Vec::new();
+        for chunk in lines.chunks(count) {
+            held.push(grown.clusters().to_vec());
+            grown.push(0, &chunk.concat());
+        }
+        assert_eq!(verdicts(&mut grown), expected, "{count} at a time:\n{text}");
+    }
+    expected
+}
+
+#[test]
+fn a_followed_log_of_any_product_ends_with_the_leaders_and_violations_of_the_whole_file() {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/samples");
+    for file in std::fs::read_dir(folder).expect("samples") {
+        let path = file.expect("a file").path();
+        if path.extension().is_some_and(|it| it == "log") {
+            assert_follows(&std::fs::read_to_string(path).expect("text"));
+        }
+    }
+}
+
+#[test]
+fn a_followed_log_in_any_wrapper_ends_with_the_leaders_and_violations_of_the_whole_file() {
+    for (start, row) in [
+        ("time,node,role,term\n", "TIME,NODE,leader,2\n"),
+        ("Export\n\ntime;node;role;term\n", "TIME;\"NODE\";leader;2\n"),
+        ("time,message,host\n", "TIME,\"note:\nnode NODE became leader in term 2\n\",hNODE\n"),
+        ("", "{\n  \"t\": TIME,\n  \"node\": NODE,\n  \"role\": \"leader\",\n  \"term\": 2\n}\n"),
+        ("[\n", "  {\n    \"node\": NODE, \"role\": \"leader\",\n    \"term\": 2\n  },\n"),
+        (
+            "Attaching\n",
+            "{\"log\":\"node NODE became leader in term 2\\n\",\"stream\":\"stdout\"}\n",
+        ),
+        (
+            "Attaching\n",
+            "2026-01-02T12:00:00.TIMEZ stdout P node NODE became\n2026-01-02T12:00:00.TIMEZ stdout F  leader in term 2\n",
+        ),
+        ("", "TIME:node NODE became leader in term 2\n"),
+        ("", "nNODE.log:TIME:node NODE became leader in term 2\n"),
+        ("", "==> nNODE.log <==\n12:00:00.TIME node NODE became leader in term 2\n"),
+    ] {
+        let rows =
+            ["1", "2", "3"].map(|id| row.replace("NODE", id).replace("TIME", &format!("{id}00")));
+        let text = [start, &rows.concat()].concat();
+        let verdicts = assert_follows(&text);
+        assert!(verdicts[0].contains("ElectionSafety"), "{text}{verdicts:?}");
+    }
+}

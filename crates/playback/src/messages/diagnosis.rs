@@ -4,7 +4,7 @@ use super::findings::{opening, quoted, select};
 use super::quote::{Nouns, Quoted, range, when};
 use super::status::{missing, status};
 use crate::clock::duration_text;
-use log_reader::diagnosis::{findings, lost_contact, symptoms};
+use log_reader::diagnosis::{findings, has_length, lost_contact, symptoms};
 use log_reader::{Exit, Finding, Outage, OutageStart, Status, Symptom, Trace};
 use scenario::typography::{comma, parenthesized};
 use scenario::{Language, lessons, text};
@@ -225,6 +225,10 @@ fn title(trace: &Trace, outage: &Outage, nouns: &Nouns<'_>) -> String {
     let server = nouns.server(trace, outage.server);
     let is_only_server = outage.end.is_none() && (outage.is_partial || trace.cut_off().is_some());
     let mut lines = Vec::from([match outage.end {
+        Some(_) if outage.since != outage.start => {
+            text!(language, "outage-between-silent", from = from, to = to)
+        }
+        Some(_) if from == to => text!(language, "outage-brief", time = from),
         Some(_) if outage.has_gap => {
             text!(language, "outage-between-unknown", from = from, to = to)
         }
@@ -234,7 +238,10 @@ fn title(trace: &Trace, outage: &Outage, nouns: &Nouns<'_>) -> String {
     }]);
 
     let end = outage.end.map_or(trace.end(), |(end, _)| end.time);
-    let has_times = !trace.is_unit_guessed() && !trace.is_timeless() && !starts_with_reboot(outage);
+    let has_times = !trace.is_unit_guessed()
+        && !trace.is_timeless()
+        && !starts_with_reboot(outage)
+        && has_length(trace, outage);
     let is_end_rough = outage.end.is_some_and(|(end, _)| trace.has_second_precision(end.line));
     let is_rough = |start: u32| is_end_rough || trace.has_second_precision(start);
     if has_times && outage.start.time < end {
@@ -258,6 +265,15 @@ fn title(trace: &Trace, outage: &Outage, nouns: &Nouns<'_>) -> String {
         let time = duration(end.since(lost.time), is_rough(lost.line), language);
         let from = when(trace, lost.line, language);
         lines.push(text!(language, "outage-from-contact", time = time, from = from));
+    }
+
+    if outage.end.is_none() && outage.since != outage.start {
+        let time = when(trace, outage.since.line, language);
+        lines.push(if outage.is_since_start {
+            text!(language, "outage-silent-until-start", time = time)
+        } else {
+            text!(language, "outage-silent-until", time = time)
+        });
     }
 
     match outage.elections {

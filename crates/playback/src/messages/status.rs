@@ -91,10 +91,10 @@ pub fn cause(cause: &OutageCause<'_>, nouns: &Nouns<'_>) -> String {
         }
     };
     let text = with_errors(text, &cause.failures, language);
-    if cause.rank == Rank::PastChange {
-        text!(language, "log-status-before", sentence = text)
-    } else {
-        text
+    match cause.rank {
+        Rank::PastChange => text!(language, "log-status-before", sentence = text),
+        Rank::PastInterruption => text!(language, "log-status-later", sentence = text),
+        Rank::LostLeader | Rank::Fault | Rank::Majority | Rank::Symptom => text,
     }
 }
 

@@ -1,7 +1,7 @@
 //! The verdict on an imported log: what was checked, its violations and warnings, and every guess.
 
 use super::health::with_or;
-use super::quote::{Nouns, Quoted, named, sentence, when};
+use super::quote::{Nouns, Quoted, location, named, sentence, when};
 use crate::clock::duration_text;
 use log_reader::{
     DateDoubt, DateOrder, Fact, FileSkipReason, Limit, LogViolation, Quote, SkippedFile, Suspect,
@@ -201,6 +201,9 @@ pub fn file_notes(trace: &Trace, max: usize, language: Language) -> Vec<String> 
         notes.push(text!(language, "log-date-guessed").to_owned());
     }
     notes.extend(trace.date_doubt().map(|doubt| date_doubt(doubt, language)));
+    if let Some(line) = trace.impossible_dates().first() {
+        notes.push(text!(language, "log-impossible-date", line = location(trace, *line, language)));
+    }
     if trace.is_exported() {
         notes.push(text!(language, "log-exported").to_owned());
     }

@@ -287,7 +287,7 @@ fn summary(trace: &Trace, language: Language) -> Summary<'_> {
             end: outage.end.map(|(end, _)| line(trace, end)),
             lost_contact: diagnosis::lost_contact(trace, outage).map(|quote| line(trace, quote)),
             partial: outage.is_partial,
-            uncertain: outage.has_gap,
+            uncertain: outage.has_gap || !diagnosis::has_length(trace, outage),
             elections: outage.elections,
             opening: Trigger {
                 event: match outage.start_event {

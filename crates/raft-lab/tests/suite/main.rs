@@ -14,6 +14,7 @@ mod docs;
 mod downtime;
 mod emitters;
 mod etcd_outages;
+mod evidence;
 mod exports;
 mod failover;
 mod false_passes;

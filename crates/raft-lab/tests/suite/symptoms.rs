@@ -85,7 +85,7 @@ fn complaints_that_are_days_apart_are_not_one_outage() {
     };
     let log = [11, 14, 17].map(line).concat();
     assert_says(&first_line(&log), &["Cannot tell"], &[]);
-    assert_says(&report(&log), &["(144 h 0 min"], &[]);
+    assert_says(&report(&log), &["a long gap before 2026/06/17"], &["144 h"]);
     let log = log + &line(17).replace(":00.0", ":05.0");
     assert_says(&first_line(&log), &["No leader since 2026/06/17", "long gaps"], &[]);
 }

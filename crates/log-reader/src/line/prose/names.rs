@@ -2,9 +2,9 @@
 
 use super::Sentence;
 use super::vocabulary::{
-    BECOMES, CHANGES, FIELDS, LEVELS, NO_NAMES, OTHERS, REFUSES, SERVERS, is_in,
+    BECOMES, CHANGES, FIELDS, FOR, LEVELS, NO_NAMES, OTHERS, REFUSES, SERVERS, THREADS, is_in,
 };
-use crate::line::names::numbered;
+use crate::text::server_names::{has_server_noun, is_numbered_word, last_noun, numbered};
 use crate::text::words::{has_digit, is_number, is_thread_id};
 
 impl Sentence<'_> {
@@ -30,7 +30,42 @@ impl Sentence<'_> {
                 return false;
             }
         }
-        looks_like_name(word)
+        looks_like_name(word) && !self.is_unproven_tag(index)
+    }
+
+    /// True if the word only ends in a number, and stands apart from the sentence, where a logger prints its thread:
+    /// `[io-2] became leader`. It is a server only if other lines show that.
+    pub(super) fn is_unproven_tag(&self, index: usize) -> bool {
+        let word = self.text(index);
+        if !looks_like_name(word) || !is_numbered_word(word) || has_server_noun(word) {
+            return false;
+        }
+
+        // Docker Compose prints a container there, and a line has only one thread.
+        let is_container = index == 0 && self.gap(1).contains('|');
+        let next = self.text(index + 1);
+        let precedes_thread = self.gap(index + 1).contains('[')
+            && is_numbered_word(next)
+            && is_in(last_noun(next), THREADS);
+
+        // Elasticsearch and OpenSearch print the node after the logger.
+        let logger = self.text(index.wrapping_sub(1));
+        let is_search_node = logger.starts_with("o.e.") || logger.starts_with("o.o.");
+        if is_container || precedes_thread || is_search_node {
+            return false;
+        }
+
+        // `voted for kv-1` and `leader=kv-1` name a server, as does `kv-1 became leader`.
+        let previous = index.wrapping_sub(1);
+        let follows_word = self.text(previous).starts_with(char::is_alphabetic)
+            && !self.word_is(previous, LEVELS)
+            && !self.gap(index).contains([']', '|']);
+        let is_object =
+            follows_word && (self.word_is(previous, FOR) || !self.is_in_brackets(index));
+        let is_subject = self.gap(index + 1) == " "
+            && self.text(index + 1).starts_with(char::is_lowercase)
+            && !self.word_is(index + 1, LEVELS);
+        !is_object && !is_subject
     }
 
     /// True for a name at the start of the line, in brackets, or after a noun such as `node`. One in the middle of a
@@ -195,9 +230,7 @@ fn looks_like_name(word: &str) -> bool {
         return false;
     }
 
-    let compound = prefix.trim_end_matches(['-', '_', ':', '.', '#']);
-    let noun = compound.rsplit(['-', '_']).next().unwrap_or(compound);
-    !is_in(noun, OTHERS)
+    !is_in(last_noun(word), OTHERS)
 }
 
 /// True if this punctuation joins a noun with its name: `node 3`, `peer=2`, `Node(2)`, `id: 1`.

@@ -2,7 +2,7 @@
 
 use super::vocabulary::is_in;
 use super::{Sentence, is_arrow};
-use crate::line::names::numbered;
+use crate::text::server_names::numbered;
 use crate::text::words::is_number;
 use core::ops::Range;
 

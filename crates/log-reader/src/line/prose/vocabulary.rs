@@ -65,6 +65,9 @@ pub(super) const OTHERS: &str = "t term thread worker pool goroutine v version l
     stdout stderr core cpu at entry entries commit step job main partitions rpc timer scheduler eventloop dispatcher netty \
     time tick ticks";
 
+/// Those of them that name a thread.
+pub(super) const THREADS: &str = "thread worker goroutine exec executor actor actors";
+
 /// The words that may stand between a vote and the server that gets it.
 pub(super) const FOR: &str = "for to the its a node server peer replica member candidate given goes granted vote \
     msgvote id";
