@@ -45,7 +45,12 @@ impl File {
 
     /// The reason why it must not be written, if there is one.
     fn objection(&self, inputs: &[&Path]) -> io::Result<Option<String>> {
-        let Ok(old) = fs::metadata(&self.path) else { return Ok(None) };
+        let Ok(old) = fs::metadata(&self.path) else {
+            let target = fs::read_link(&self.path).ok();
+            return Ok(
+                target.map(|it| format!("is a link to {}, which does not exist", it.display()))
+            );
+        };
         if old.is_dir() {
             return Ok(Some("is a folder".to_owned()));
         }

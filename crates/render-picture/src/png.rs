@@ -4,7 +4,7 @@ use crate::frames::Frames;
 use crate::gif::{GIF_SCALE, GifWriter, Pixels, rgb};
 use resvg::tiny_skia::{Color, Pixmap, Transform};
 use resvg::usvg::fontdb::{Database, Family, ID, Query};
-use resvg::usvg::{FontResolver, FontdbResolver, Options, Resolvers, Tree};
+use resvg::usvg::{FontResolver, FontdbResolver, Group, Node, Options, Resolvers, Tree};
 use view::words::Language;
 
 /// The fonts, in order of preference.
@@ -29,7 +29,7 @@ const MAX: f32 = 8_192.0;
 pub(crate) fn png(svg: &str, scale: f32, language: Language) -> Result<Vec<u8>, String> {
     let (options, fonts) = system_fonts(language)?;
     let fonts = FontdbResolver::new(move || fonts);
-    let pixels = render(svg, scale, &options, &fonts, Color::TRANSPARENT)?;
+    let pixels = render(&legible_tree(svg, &options, &fonts)?, scale, Color::TRANSPARENT)?;
     pixels.encode_png().map_err(|error| error.to_string())
 }
 
@@ -48,7 +48,8 @@ pub(crate) fn gif(mut frames: Frames, language: Language) -> Result<Vec<u8>, Str
     let [red, green, blue] = rgb(frames.palette().panel);
     let background = Color::from_rgba8(red, green, blue, 255);
     let pixels = |position: usize| -> Result<Pixels, String> {
-        let pixels = render(&frames.svg(position), GIF_SCALE as f32, &options, &fonts, background)?;
+        let tree = legible_tree(&frames.svg(position), &options, &fonts)?;
+        let pixels = render(&tree, GIF_SCALE as f32, background)?;
         Ok(Pixels { width: pixels.width() as u16, rgba: pixels.take() })
     };
 
@@ -138,19 +139,41 @@ pub fn png_with_fonts(svg: &str, fonts: Fonts<'_>) -> Result<Vec<u8>, String> {
     known.set_monospace_family(fonts.code);
 
     let fonts = FontdbResolver::new(move || known);
-    let pixels = render(svg, 1.0, &Options::default(), &fonts, Color::TRANSPARENT)?;
+    let pixels = render(&tree(svg, &Options::default(), &fonts)?, 1.0, Color::TRANSPARENT)?;
     pixels.encode_png().map_err(|error| error.to_string())
 }
 
-fn render(
-    svg: &str,
-    scale: f32,
-    options: &Options,
-    font: &dyn FontResolver,
-    background: Color,
-) -> Result<Pixmap, String> {
+fn tree(svg: &str, options: &Options, font: &dyn FontResolver) -> Result<Tree, String> {
     let resolvers = Resolvers { font, ..Resolvers::default() };
-    let tree = Tree::from_str(svg, options, &resolvers).map_err(|error| error.to_string())?;
+    Tree::from_str(svg, options, &resolvers).map_err(|error| error.to_string())
+}
+
+/// The tree of a picture, unless one of its letters would be an empty box.
+fn legible_tree(svg: &str, options: &Options, font: &dyn FontResolver) -> Result<Tree, String> {
+    let tree = tree(svg, options, font)?;
+    if let Some(letter) = missing_letter(tree.root()) {
+        let advice = "install one, such as Noto Sans CJK or Noto Color Emoji, or write an SVG";
+        return Err(format!(
+            "expected a font with “{letter}” on this machine, found none: {advice}"
+        ));
+    }
+    Ok(tree)
+}
+
+/// The first letter that no font has. It gets glyph 0.
+fn missing_letter(group: &Group) -> Option<&str> {
+    group.children().iter().find_map(|node| match node {
+        Node::Group(group) => missing_letter(group),
+        Node::Text(text) => {
+            let mut glyphs = text.layouted().iter().flat_map(|span| &span.positioned_glyphs);
+            let missing = glyphs.find(|glyph| glyph.id.0 == 0 && !glyph.text.trim().is_empty());
+            missing.map(|glyph| glyph.text.as_str())
+        }
+        Node::Path(_) | Node::Image(_) => None,
+    })
+}
+
+fn render(tree: &Tree, scale: f32, background: Color) -> Result<Pixmap, String> {
     let (width, height) = (tree.size().width() * scale, tree.size().height() * scale);
     if !(1.0..=MAX).contains(&width) || !(1.0..=MAX).contains(&height) {
         return Err(format!("expected at most {MAX} × {MAX} pixels, found {width} × {height}"));
@@ -158,6 +181,6 @@ fn render(
     let mut pixels = Pixmap::new(width.ceil() as u32, height.ceil() as u32)
         .ok_or("expected a picture of some pixels, found none")?;
     pixels.fill(background);
-    resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixels.as_mut());
+    resvg::render(tree, Transform::from_scale(scale, scale), &mut pixels.as_mut());
     Ok(pixels)
 }

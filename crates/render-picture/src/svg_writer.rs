@@ -123,24 +123,39 @@ pub(crate) fn escaped(text: &str) -> String {
 /// A sentence in lines of at most this width.
 pub(crate) fn lines(text: &str, width: f64, size: f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    let width_of = |text: &str| text_width(text.trim_end(), size);
+    let width_of = |text: &str| line_width(text.trim_end(), size);
     for part in breakable(text) {
         match lines.last_mut() {
             Some(line) if width_of(line) + width_of(part) + size * 0.3 < width => {
                 line.push_str(part)
             }
-            _ => lines.extend(break_word(part, width, Font::new(size))),
+            _ => lines.extend(break_word(part, width, size)),
         }
     }
     lines.iter().map(|line| line.trim_end().to_owned()).collect()
 }
 
+/// The width of a line: that of average letters, or more if its own are wide. Theirs are those of DejaVu Sans, the
+/// widest of the usual fonts.
+fn line_width(text: &str, size: f64) -> f64 {
+    let ems = |letter: char| match letter {
+        'W' | 'M' | 'm' | '@' | '%' => 0.99,
+        'w' | '#' | '+' | '<' | '=' | '>' | '^' | '~' => 0.84,
+        'I' | 'J' | 'i' | 'j' | 'l' | ' ' | '.' | ',' | ':' | ';' | '\'' => 0.3,
+        'f' | 'r' | 't' | '(' | ')' | '-' | '/' => 0.39,
+        'A'..='Z' => 0.73,
+        '\0'..='\x7f' => 0.62,
+        _ => text_width(letter.encode_utf8(&mut [0; 4]), 1.0),
+    };
+    text_width(text, size).max(text.chars().map(ems).sum::<f64>() * size)
+}
+
 /// A word in pieces of at most this width.
-fn break_word(word: &str, width: f64, font: Font) -> Vec<String> {
+fn break_word(word: &str, width: f64, size: f64) -> Vec<String> {
     let mut pieces = Vec::new();
     let mut rest = word;
-    while font.width(rest.trim_end()) > width {
-        let piece = fitting_prefix(rest, width, font);
+    while line_width(rest.trim_end(), size) > width {
+        let piece = fitting_prefix(rest, |prefix| line_width(prefix, size) <= width);
         if piece.is_empty() {
             break;
         }
@@ -157,18 +172,24 @@ pub(crate) fn shortened(text: &str, width: f64, font: Font) -> String {
     if font.width(text) <= width + 0.01 {
         return text.to_owned();
     }
-    format!("{}…", fitting_prefix(text, width - font.width("…"), font))
+    let room = width - font.width("…");
+    format!("{}…", fitting_prefix(text, |prefix| font.width(prefix) <= room))
 }
 
-fn fitting_prefix(text: &str, width: f64, font: Font) -> &str {
+fn fitting_prefix(text: &str, fits: impl Fn(&str) -> bool) -> &str {
     let mut ends =
         text.char_indices().map(|(start, character)| (start, start + character.len_utf8()));
-    ends.find(|(_, end)| font.width(&text[..*end]) > width)
-        .map_or(text, |(start, _)| &text[..start])
+    ends.find(|(_, end)| !fits(&text[..*end])).map_or(text, |(start, _)| &text[..start])
 }
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn a_word_of_wide_letters_breaks_earlier() {
+        let lines = super::lines(&format!("x = {}", "W".repeat(25)), 100.0, 10.0);
+        assert_eq!(lines, ["x =", "WWWWWWWWWW", "WWWWWWWWWW", "WWWWW"]);
+    }
+
     #[test]
     fn a_chinese_sentence_breaks_between_characters_and_stays_within_the_width() {
         let lines = super::lines("领导者会定期发送心跳，而跟随者没能按时收到。", 110.0, 10.0);

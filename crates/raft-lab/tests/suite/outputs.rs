@@ -212,6 +212,28 @@ mod unix {
     }
 
     #[test]
+    fn a_link_that_leads_nowhere_is_named() {
+        let workspace = Workspace::new("outputs-dangling");
+        symlink("missing/a.svg", workspace.0.join("link.svg")).unwrap();
+        let output = workspace.command("picture a.raft -o link.svg").output().unwrap();
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert!(
+            output.status.code() == Some(2) && error.contains("link to missing/a.svg"),
+            "{error}"
+        );
+    }
+
+    #[test]
+    fn a_picture_with_a_letter_that_no_font_has_is_refused() {
+        let workspace = Workspace::new("outputs-letters");
+        workspace
+            .write("odd.raft", "raft-scenario 1\ntitle An unassigned letter: \u{2fe0}\nend 10ms\n");
+        workspace.refuses("picture odd.raft -o odd.png", "a font with “\u{2fe0}”");
+        workspace.refuses("picture odd.raft -o odd.gif", "a font with “\u{2fe0}”");
+        workspace.succeeds("picture odd.raft -o odd.svg");
+    }
+
+    #[test]
     fn an_opened_log_is_in_a_new_private_file() {
         let workspace = Workspace::new("outputs-open");
         workspace.write("tmp/n1.log.html", "mine");
