@@ -99,11 +99,9 @@ async function playRound(page, times) {
   await page.keyboard.press('Escape');
   for (let count = 0; count < 5; count += 1) await time('step', key('ArrowRight'));
 
-  // Write plays on, so it is paused again.
   await page.locator('.write:visible').first().hover();
   await page.mouse.down();
   await time('write', () => page.mouse.up());
-  await page.keyboard.press('End');
 
   const tracks = await page.locator('.tracks').boundingBox();
   if (!tracks) throw new Error('the timeline is not shown');

@@ -15,15 +15,21 @@ impl Store {
         Some(NextWrite::new(command, self.timeline().world()))
     }
 
-    /// Sends a fresh value to this server, or else to the newest leader, and lets the run play.
+    /// Sends a fresh value to this server, or else to the newest leader.
     pub(super) fn write(&mut self, server: Option<NodeId>) {
         let target = server.map_or(Target::Leader, Target::Server);
         let value = self.writes.next_value.to_string();
         self.act(ClientAction::Put(Writes::KEY.into(), value, target));
         self.layout.opened_stack = None;
-        if !self.playback.is_manual() {
-            self.player.play();
-        }
+    }
+
+    /// True if the lab is paused right at a client's request, which gets nowhere until the run plays.
+    pub(crate) fn request_awaits_play(&self) -> bool {
+        let action = self.timeline().world().record().action();
+        let is_request = action.is_some_and(|action| action.client_request().is_some());
+        let is_paused_lab =
+            !self.is_moving() && !self.playback.is_manual() && self.embedded.is_none();
+        is_request && is_paused_lab && !self.playback.is_at_note()
     }
 
     /// Follows a change of the script. A command that the user has typed stays.

@@ -23,7 +23,7 @@ fn offers(store: &mut Store) -> [String; 2] {
 fn write_and_send_count_on_from_the_highest_value_also_after_undo_and_reload() {
     let mut store = at_end("at 400ms put x 7; at 410ms put x blue; at 420ms put y 99");
     store.dispatch(Msg::Write(None));
-    assert!(store.is_moving() && last_action(&store) == "put x 8");
+    assert_eq!(last_action(&store), "put x 8");
     store.dispatch(Msg::SendRequest);
     assert_eq!(offers(&mut store), ["x=10", "put x 10"]);
 
@@ -76,4 +76,24 @@ fn play_is_the_first_offer_only_if_time_alone_brings_a_leader() {
         let first = headline(&mut store).repairs.first().map(|(_, msg)| msg.clone());
         assert_eq!(first == Some(Msg::PlayOrPause), is_offered, "{crashed}");
     }
+}
+
+#[test]
+fn a_paused_run_stays_paused_after_a_request_or_a_fault_and_a_request_points_at_play() {
+    let is_awaited = |store: &mut Store| Page::of(store, false).run.timeline.is_play_awaited;
+    for request in [Msg::Write(None), Msg::Write(Some(server(1))), Msg::SendRequest] {
+        let mut store = at_end("at 0us timeout S1; end 200ms");
+        assert!(!store.is_moving() && !is_awaited(&mut store));
+
+        store.dispatch(request.clone());
+        assert!(!store.is_moving() && is_awaited(&mut store), "{request:?}");
+        store.dispatch(Msg::Act(sim::ServerAction::Crash(server(1)).into()));
+        assert!(!store.is_moving() && !is_awaited(&mut store));
+        assert_eq!(store.timeline().world().commands_acknowledged(), 0);
+    }
+
+    let mut store = at_end("at 0us timeout S1; end 200ms");
+    store.dispatch(Msg::PlayOrPause);
+    store.dispatch(Msg::Write(None));
+    assert!(store.is_moving() && !is_awaited(&mut store));
 }

@@ -34,12 +34,13 @@ pub(crate) fn transport(
     let is_at_end = pending.is_some_and(|pending| pending.is_at_end);
     let forward =
         pending.and_then(|pending| pending.next.clone()).map_or(Msg::StepForward, Msg::Act);
+    let play_class = classes!("primary", "play", panel.is_play_awaited.then_some("is-awaited"));
 
     html! {
         <div class="drive">
             { icon_button("start", TO_START, text!(language, "to-start"), Msg::ToStart, dispatch) }
             { icon_button("", BACK, text!(language, "step-back"), Msg::StepBack, dispatch) }
-            <button class="primary play" disabled={is_at_end} onclick={on_click(dispatch, Msg::PlayOrPause)}>
+            <button class={play_class} disabled={is_at_end} onclick={on_click(dispatch, Msg::PlayOrPause)}>
                 { icon(playing) }
                 <span key={label}>{ label }</span>
             </button>

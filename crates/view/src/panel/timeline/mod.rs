@@ -41,6 +41,8 @@ pub struct TimelinePanel {
     pub has_closed_notes: bool,
     /// True if the run is playing.
     pub is_playing: bool,
+    /// True if Play draws attention to itself.
+    pub is_play_awaited: bool,
     /// The position on the scale of speeds, from 0 (1/1000) to 40 (10×): ten steps a decade.
     pub speed: u8,
     /// `1/20×`.
@@ -116,6 +118,7 @@ impl TimelinePanel {
             is_expanded: store.layout.is_expanded,
             has_closed_notes: store.playback.closed_notes().is_some(),
             is_playing: store.is_moving(),
+            is_play_awaited: store.request_awaits_play(),
             speed: store.player.speed(),
             speed_label: store.player.speed_label(),
             jumps: past.jumps(),
