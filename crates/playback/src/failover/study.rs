@@ -4,7 +4,7 @@ use super::options::Options;
 use super::plan::{Obstacle, Plan};
 use super::trial::{Outcome, Trial};
 use scenario::link::{self, ShareLink};
-use scenario::{Change, Scenario};
+use scenario::{Change, Comparison, Scenario};
 use sim::{Run, Script, Time};
 
 /// The trials of all variants and sites.
@@ -80,6 +80,15 @@ impl Study {
             }
             series.push(Series::new(change.to_string(), Some(*change), plan));
         }
+
+        // A variant can have the original's value at the last step, and differ only at other times.
+        if let Some(twin) = series[1..].iter().find(|variant| variant.name == series[0].name)
+            && let Some(change) = twin.change
+        {
+            let [name, _] = Comparison { from, change }.names([&base.script, &twin.plan.script]);
+            series[0].name = name;
+        }
+
         series.append(&mut sites);
         Ok(Self { original, options, series })
     }

@@ -40,6 +40,17 @@ impl Script {
         self.settings_after(self.actions.partition_point(|timed| timed.at <= time))
     }
 
+    /// The settings that the last fault meets, or else the last request. Without either, those at the end.
+    #[must_use]
+    pub fn settings_at_last_fault(&self) -> Settings {
+        let is_step = |timed: &TimedAction| assignment(&timed.action).is_none();
+        let is_fault =
+            |timed: &TimedAction| is_step(timed) && timed.action.client_request().is_none();
+        let fault = self.actions.iter().rposition(is_fault);
+        let position = fault.or_else(|| self.actions.iter().rposition(is_step));
+        self.settings_after(position.unwrap_or(self.actions.len()))
+    }
+
     fn settings_after(&self, count: usize) -> Settings {
         let mut settings = self.settings;
         for (setting, value) in self.actions[..count].iter().filter_map(|it| assignment(&it.action))

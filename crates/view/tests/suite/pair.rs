@@ -391,3 +391,44 @@ fn before_the_first_leader_the_texts_fit_the_picture() {
     assert_eq!(figures[0], ("Time without a leader", ["no leader yet"; 2].map(String::from)));
     assert_eq!(crate::support::run_view(&store).why.hint, "No election has started yet.");
 }
+
+#[test]
+fn a_remedy_that_was_switched_on_after_the_faults_is_offered_from_the_start() {
+    let offered = |store: &Store| {
+        let mut changes = view(store).choices.into_iter().flat_map(|(_, changes)| changes);
+        changes.find(|(it, _)| it.setting() == pre_vote().setting()).unwrap().0
+    };
+    let faults = "at 600ms isolate S3\nat 1s heal";
+    let off = Change::read("raft pre-vote off").unwrap();
+    for (actions, expected) in [
+        (format!("{faults}\nat 1.2s set raft pre-vote on"), pre_vote()),
+        (format!("{faults}\nat 1s set raft pre-vote on\nat 1.2s put x 1"), pre_vote()),
+        (format!("at 300ms set raft pre-vote on\n{faults}"), off),
+        (faults.to_owned(), pre_vote()),
+    ] {
+        let mut store = open_paused(&format!("raft-scenario 1\n{actions}\n"));
+        tell(&mut store, [Msg::Seek(Time::ms(1_500)), Msg::OpenTool(Tool::Compare)]);
+        assert_eq!(offered(&store), expected, "{actions}");
+
+        tell(&mut store, [CompareMsg::Choose(expected), CompareMsg::Start].map(Msg::Compare));
+        let [original, changed] = pair(&store).names.runs;
+        assert_ne!(original, changed, "{actions}");
+
+        store.dispatch(Msg::Trials(view::tools::TrialsMsg::Show(true)));
+        let saved = format!("{:?}", Page::of(&mut store, false).drawer);
+        assert!(saved.contains("Pre-vote on") && saved.contains("Pre-vote off"), "{actions}");
+    }
+}
+
+#[test]
+fn a_variant_that_equals_the_original_is_refused() {
+    let mut store = open_paused(RUN);
+    tell(&mut store, [Msg::OpenTool(Tool::Compare)]);
+    let same = Change::read("heartbeat 50ms").unwrap();
+    tell(&mut store, [Msg::Compare(CompareMsg::Choose(same))]);
+    let draft = view(&store).draft.unwrap();
+    assert!(!draft.is_possible && draft.summary.contains("would be the same"));
+
+    tell(&mut store, [Msg::Compare(CompareMsg::Start)]);
+    assert!(view(&store).pair.is_none());
+}

@@ -6,9 +6,9 @@ use super::numbers::{grouped, rounded, rounded_bound, rounded_time};
 use super::steps::StepRow;
 use super::{conditions, notes, sentence, steps};
 use crate::failover::{Distribution, Measure, Outcome, Series, Study};
-use crate::messages::change::change_names;
+use crate::messages::change::{change_names, run_names};
 use scenario::typography::join;
-use scenario::{Language, text};
+use scenario::{Comparison, Language, text};
 
 /// The text in the place of a value that no trial has.
 const NONE: &str = "–";
@@ -155,9 +155,20 @@ struct Names {
 
 impl Names {
     fn of(study: &Study, language: Language) -> Self {
-        let settings = study.series[0].plan.settings();
-        let changes = study.options.changes.iter();
-        let changes: Vec<_> = changes.map(|it| change_names(*it, &settings, language)).collect();
+        let original = &study.series[0].plan;
+        let settings = original.settings();
+        let mut changes = Vec::new();
+        for series in study.variants() {
+            let Some(change) = series.change else { continue };
+
+            // A variant with the original's values at the last step differs at other times, which the names then show.
+            changes.push(if change.values(&settings).is_empty() {
+                let comparison = Comparison { from: study.options.from, change };
+                run_names(&comparison, [&original.script, &series.plan.script], language)
+            } else {
+                change_names(change, &settings, language)
+            });
+        }
 
         // Each rule is a subject of its own, although all are one setting.
         let common = changes.first().filter(|(first, _)| {

@@ -13,7 +13,7 @@ use crate::state::store::{Handler, Store};
 use crate::state::tool_id::ToolId;
 use crate::tools::drawer::Content;
 use trials::view::TrialsView;
-use view::CompareView;
+use view::{CompareView, compared_script};
 
 #[derive(Debug)]
 pub(super) struct Compare;
@@ -31,6 +31,11 @@ impl Handler for Compare {
         };
 
         let comparison = store.compare.update(msg, store.playback.timeline())?;
+        let script = compared_script(&store.compare, &store.playback);
+        if comparison.changed(script) == *script {
+            return None;
+        }
+
         if store.compare.trials.study().is_some() {
             trials::update::add_difference(store, comparison.change);
             return Some(Effect::UpdateAddress);

@@ -62,12 +62,24 @@ impl ChangeDraft {
     /// The comparison that the form describes at the timeline's moment.
     pub(super) fn comparison(&self, timeline: &Timeline) -> Comparison {
         let from = if self.is_from_start { None } else { Some(timeline.now()) };
+        let script = timeline.branch().script();
+
+        // A remedy that is offered from the start is in effect by now.
+        if let Some(now) = from
+            && let Change::Setting(setting, SettingValue::Switch(_)) = self.change
+            && let SettingValue::Switch(is_on) = setting.get(&script.settings_at(now))
+        {
+            return Comparison {
+                from,
+                change: Change::Setting(setting, SettingValue::Switch(!is_on)),
+            };
+        }
+
         let Change::Setting(setting, SettingValue::Rules(rules)) = self.change else {
             return Comparison { from, change: self.change };
         };
 
         // A rule's button names the other disabled rules too. Those that are on again by now stay on.
-        let script = timeline.branch().script();
         let ever_off = script.disabled_rules(None);
         let still_off = script.disabled_rules(from);
         let rules = rules.iter().filter(|it| still_off.contains(*it) || !ever_off.contains(*it));

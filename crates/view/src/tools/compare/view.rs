@@ -10,7 +10,8 @@ use playback::{Pair, Playback};
 use raft::{Fired, Rule};
 use scenario::{Change, Profile, by_weight, explain_difference, print_value, rows, text};
 use sim::{
-    Bounds, Difference, Disruptions, Duration, RunStats, Section, Setting, SettingValue, Settings,
+    Bounds, Difference, Disruptions, Duration, RunStats, Script, Section, Setting, SettingValue,
+    Time,
 };
 
 /// The compare tool.
@@ -70,9 +71,16 @@ pub struct DifferenceView {
     pub rule: Option<Rule>,
 }
 
-/// The difference that is proposed for a setting: its other value, or one that is far from it.
-pub(crate) fn other_value(setting: &'static Setting, settings: &Settings) -> Change {
+/// The difference that is proposed for a setting: the value that it got only after the faults, or else its other
+/// value, or one that is far from it.
+pub(crate) fn other_value(setting: &'static Setting, script: &Script) -> Change {
+    let settings = &script.settings_at_last_fault();
     let now = setting.get(settings);
+    let remedy = setting.get(&script.settings_at(Time::NEVER));
+    if remedy != now {
+        return Change::Setting(setting, remedy);
+    }
+
     let twice = |duration: Duration| Duration(duration.0.saturating_mul(2).max(1_000));
     let other = match now {
         SettingValue::Switch(on) => SettingValue::Switch(!on),
@@ -92,11 +100,11 @@ pub(crate) fn other_value(setting: &'static Setting, settings: &Settings) -> Cha
     Change::Setting(setting, other.unwrap_or(now))
 }
 
-/// The settings from which a difference starts. An open trial may have those of a variant.
-fn compared_settings(state: &CompareState, playback: &Playback) -> Settings {
+/// The script from which a difference starts. An open trial may have that of a variant.
+pub(crate) fn compared_script<'a>(state: &'a CompareState, playback: &'a Playback) -> &'a Script {
     match state.trials.study() {
-        Some(study) => study.series[0].plan.settings(),
-        None => *playback.timeline().world().settings(),
+        Some(study) => &study.series[0].plan.script,
+        None => playback.timeline().branch().script(),
     }
 }
 
@@ -107,18 +115,12 @@ impl ChangeDraftView {
         language: Language,
     ) -> Option<Self> {
         let open = state.draft.as_ref()?;
-        let settings = &compared_settings(state, playback);
         let is_study = state.trials.study().is_some();
-        let script = playback.timeline().branch().script();
+        let script = compared_script(state, playback);
         let comparison = open.comparison(playback.timeline());
         let changed = comparison.changed(script);
-        let (subject, [_, other]) = if is_study {
-            change_names(open.change, settings, language)
-        } else {
-            run_names(&comparison, [script, &changed], language)
-        };
-        let differs =
-            if is_study { !open.change.values(settings).is_empty() } else { changed != *script };
+        let (subject, [_, other]) = run_names(&comparison, [script, &changed], language);
+        let differs = changed != *script;
         let actions = script.actions.len();
         let value = match open.change {
             Change::Setting(setting, setting_value)
@@ -138,6 +140,7 @@ impl ChangeDraftView {
         Some(Self {
             title: text!(language, "compare-same", with = with.trim()),
             summary: match actions {
+                _ if !differs => text!(language, "compare-no-difference").to_owned(),
                 _ if is_study => text!(language, "trials-same-seeds").to_owned(),
                 0 => text!(language, "compare-summary-alone").to_owned(),
                 _ => text!(language, "compare-summary", count = actions),
@@ -175,7 +178,8 @@ fn choices(
     playback: &Playback,
     language: Language,
 ) -> Vec<(&'static str, Vec<(Change, String)>)> {
-    let settings = &compared_settings(state, playback);
+    let script = compared_script(state, playback);
+    let settings = &script.settings_at_last_fault();
     let describe = |change: Change| {
         let (subject, [_, other]) = change_names(change, settings, language);
         (change, format!("{subject} {other}").trim().to_owned())
@@ -186,7 +190,7 @@ fn choices(
         Setting::ALL.iter().filter(|row| row.name == "servers" && settings.sites.is_empty());
     let profiles = Profile::current()
         .filter(|profile| profile.resolve_for(settings) == *profile && !profile.is_of(settings));
-    let other = |row| other_value(row, settings);
+    let other = |row| other_value(row, script);
     let mut choices: Vec<(_, Vec<_>)> = vec![
         (
             language.part(rows!("section"), Section::Mechanisms.id(), 0),

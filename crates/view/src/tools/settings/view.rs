@@ -2,7 +2,7 @@
 
 use crate::state::store::Store;
 use crate::state::user_code::is_reference_only;
-use crate::tools::compare::view::{ChangeDraftView, other_value};
+use crate::tools::compare::view::{ChangeDraftView, compared_script, other_value};
 use crate::tools::settings::update::next_run;
 use scenario::{Change, Profile, print_value, rows, text};
 use sim::{Bounds, Duration, DurationRange, Mutability, Section, Setting, SettingValue, Settings};
@@ -133,7 +133,10 @@ fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowVie
             .then(|| (was, text!(language, "was", value = print_value(was)))),
         needs_new_run: setting.mutability == Mutability::NewRun,
         hint: hint(store, setting, settings),
-        comparable_change: Some(other_value(setting, store.timeline().world().settings())),
+        comparable_change: Some(other_value(
+            setting,
+            compared_script(&store.compare, &store.playback),
+        )),
         draft: if chosen == Some(setting) {
             ChangeDraftView::of(&store.compare, &store.playback, store.language)
         } else {

@@ -9,7 +9,7 @@ use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use playback::failover::{Options, Study};
 use playback::messages::failover::Report;
-use scenario::{Language, UnrealProfile};
+use scenario::{Comparison, Language, UnrealProfile};
 use std::rc::Rc;
 
 /// Updates the results, and starts or stops the workers. They run only while their results are shown.
@@ -60,6 +60,11 @@ fn update_study(store: &mut Store) {
             options.until = None;
         }
     }
+
+    // The run may have been given a variant's value since that was chosen.
+    let from = options.from;
+    let script = &scenario.script;
+    options.changes.retain(|&change| Comparison { from, change }.changed(script) != *script);
 
     // A stored run has an earlier revision than its text, and keeps its plot.
     let revision = scenario.script.settings.revision;
