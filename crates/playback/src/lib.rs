@@ -30,8 +30,8 @@ mod update;
 
 pub use health::forecast::{Forecast, Origin, Outcome, Sliced, pause};
 pub use health::{
-    Condition, Health, Repair, ServerState, Wait, clusters, deciding_configuration, failed_sites,
-    founder, is_cut_off, removed_servers,
+    Condition, Dispute, Health, Repair, ServerState, Wait, clusters, deciding_configuration,
+    failed_sites, founder, is_cut_off, removed_servers,
 };
 pub use notice::{RunNotice, refusal};
 pub use observed::{ObservedCluster, ObservedServer, UnknownValues};

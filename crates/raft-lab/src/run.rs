@@ -183,12 +183,15 @@ fn summary(
     text
 }
 
-/// The leader of the latest term. After a forced recovery or an edit, each cluster can have its own.
+/// The leaders of the latest term. After a forced recovery or an edit, each cluster can have its own.
 fn leaders(state: &ClusterState, world: &World) -> String {
     let leaders = state.servers.iter().filter(|server| server.role == "leader");
-    let leaders: Vec<&str> = leaders.map(|server| server.id.as_str()).collect();
-    if leaders.len() > 1 && world.past_departures().may_be_split() {
-        return leaders.join(", ");
+    let latest = leaders.clone().map(|server| server.term).max();
+    let is_split = world.past_departures().may_be_split();
+    let current = leaders.filter(|server| is_split || Some(server.term) == latest);
+    let names: Vec<&str> = current.map(|server| server.id.as_str()).collect();
+    if names.len() > 1 {
+        return names.join(", ");
     }
     state.leader.clone().unwrap_or_else(|| "none".to_owned())
 }

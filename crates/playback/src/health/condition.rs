@@ -17,7 +17,9 @@ pub enum Condition {
     /// Two running servers use different members after an edit; each is given with its own.
     DifferentMembers([(NodeId, NodeSet); 2]),
     /// Too few voters are up.
-    NoQuorum(VoterCount),
+    NoQuorum(VoterCount, Option<Dispute>),
+    /// These servers all lead the latest term, which violates Election Safety.
+    RivalLeaders(NodeSet, Term),
     /// The `stale` servers still act as leaders of earlier terms.
     Deposed { leader: NodeId, term: Term, stale: NodeSet },
     /// The leader reaches too few voters. `write` is its oldest command on too few of them.
@@ -45,7 +47,7 @@ pub enum Condition {
     /// Manual mode, with the number of waiting messages.
     Manual(usize),
     /// Nobody leads, although a majority is up and connected.
-    Leaderless(VoterCount),
+    Leaderless(VoterCount, Option<Dispute>),
     /// These running members cannot exchange messages with the leader, which does not need them.
     Unreachable { leader: NodeId, servers: NodeSet },
     /// A leader reaches a majority.
@@ -59,6 +61,17 @@ pub enum Condition {
     RemoteMajority(Vec<Site>, Duration),
 }
 
+/// The origin of a count of voters, if a running voter counts other ones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Dispute {
+    /// The server whose configuration the count has.
+    pub counter: NodeId,
+    /// The voter with another configuration.
+    pub other: NodeId,
+    /// The voters in that.
+    pub other_voters: NodeSet,
+}
+
 impl Condition {
     /// True if it says for which site writes wait.
     pub(crate) const fn is_distance(&self) -> bool {
@@ -69,7 +82,7 @@ impl Condition {
     pub(crate) const fn stops_commits(&self) -> bool {
         matches!(
             self,
-            Self::NoQuorum(_)
+            Self::NoQuorum(..)
                 | Self::CutOff { .. }
                 | Self::NoMajority { .. }
                 | Self::NoAcknowledgements { .. }
@@ -82,7 +95,7 @@ impl Condition {
     /// True if it is a reason why writes may not commit.
     pub(crate) const fn is_obstacle(&self) -> bool {
         match self {
-            Self::NoQuorum(_)
+            Self::NoQuorum(..)
             | Self::DifferentMembers(_)
             | Self::CutOff { .. }
             | Self::NoMajority { .. }
@@ -99,7 +112,8 @@ impl Condition {
             | Self::HeartbeatsArrive
             | Self::Joint { .. }
             | Self::Manual(_)
-            | Self::Leaderless(_)
+            | Self::Leaderless(..)
+            | Self::RivalLeaders(..)
             | Self::BackedOff { .. }
             | Self::Unreachable { .. }
             | Self::HasLeader { .. }

@@ -26,7 +26,7 @@ mod sites;
 mod survey;
 
 pub use clusters::{clusters, founder};
-pub use condition::Condition;
+pub use condition::{Condition, Dispute};
 pub use membership::{ServerState, removed_servers};
 pub use reach::is_cut_off;
 pub use repair::Repair;
@@ -64,6 +64,15 @@ impl Health {
             }
         }
         Self { conditions, repairs }
+    }
+
+    /// True if the other has the same gravest violation, and has several leaders of a term only if this one has.
+    #[must_use]
+    pub fn has_same_harm(&self, other: &Self) -> bool {
+        let has_rivals = |health: &Self| {
+            health.conditions.iter().any(|it| matches!(it, Condition::RivalLeaders(..)))
+        };
+        self.violated() == other.violated() && has_rivals(self) == has_rivals(other)
     }
 
     /// The property of the gravest violation.

@@ -61,7 +61,7 @@ impl Repair {
                 let before = world.recoveries().last().map(|it| it.record.saturating_sub(1));
                 [before.map(Self::RewindRecovery), None]
             }
-            Condition::NoQuorum(_) | Condition::Wiped(_) => [revive(), recover()],
+            Condition::NoQuorum(..) | Condition::Wiped(_) => [revive(), recover()],
             Condition::Deposed { .. }
             | Condition::Unreachable { .. }
             | Condition::NoAcknowledgements { .. } => [Some(Self::Heal), None],
@@ -79,7 +79,8 @@ impl Repair {
             Condition::Clusters(_)
             | Condition::DifferentMembers(_)
             | Condition::Joint { .. }
-            | Condition::Leaderless(_)
+            | Condition::Leaderless(..)
+            | Condition::RivalLeaders(..)
             | Condition::BackedOff { .. }
             | Condition::HeartbeatsArrive
             | Condition::LocalMajority(_)

@@ -64,7 +64,7 @@ impl Wait {
             None
         };
         if let Some(entry) = open_change.or(request.entry) {
-            let count = VoterCount::of(world, configuration, copies(world, entry));
+            let count = VoterCount::of(world, configuration, copies(world, id, entry));
             return if count.is_majority() {
                 Self::Acknowledgements(count)
             } else {
@@ -111,9 +111,16 @@ pub(super) fn is_superseded(world: &World, request: &ClientRequest) -> bool {
     is_left_behind && !world.settings().raft.paxos && world.past_departures().guarantees_hold()
 }
 
-/// The servers whose logs hold this entry, without those whose disks cannot store it.
-pub(super) fn copies(world: &World, entry: LogPosition) -> NodeSet {
-    let holds = |log: &raft::Log| log.contains(entry.index, entry.term);
+/// The servers whose logs hold this entry of a leader, without those whose disks cannot store it.
+pub(super) fn copies(world: &World, leader: NodeId, entry: LogPosition) -> NodeSet {
+    // Another leader of the same term can write another command there.
+    let original = world.server(leader).and_then(|it| it.node().log().entry(entry.index));
+    let original = original.filter(|original| original.term == entry.term);
+    let holds = |log: &raft::Log| {
+        let copy = log.entry(entry.index);
+        log.contains(entry.index, entry.term)
+            && original.zip(copy).is_none_or(|(one, other)| one == other)
+    };
     let can_store = |it: &Server| !is_stalled(it) || holds(&it.disk().durable().log);
     servers_where(world, |it| holds(it.node().log()) && can_store(it))
 }

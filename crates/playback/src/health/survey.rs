@@ -1,7 +1,7 @@
 //! Finds the conditions of a cluster from its servers and links.
 
 use super::clusters::clusters;
-use super::condition::Condition;
+use super::condition::{Condition, Dispute};
 use super::request::{copies, is_stalled};
 use super::sites::awaited_sites;
 use raft::{Configuration, Index, NodeId, NodeSet, Role, Rule};
@@ -102,6 +102,17 @@ impl<'a> Survey<'a> {
         None
     }
 
+    /// The first running voter whose own configuration has other voters than the counted one.
+    fn dispute(&self) -> Option<Dispute> {
+        let counter = self.leader.or_else(|| self.best_survivor())?.node().id();
+        self.voters().intersection(self.running).iter().find_map(|other| {
+            let own = self.world.server(other)?.node().configuration().0;
+            let other_voters = own.voters.union(own.outgoing);
+            let differs = !other_voters.is_empty() && other_voters != self.voters();
+            if differs { Some(Dispute { counter, other, other_voters }) } else { None }
+        })
+    }
+
     /// The conditions that follow from the newest configuration.
     fn counted_conditions(&self) -> Vec<Condition> {
         let mut clusters: Vec<NodeSet> =
@@ -120,7 +131,7 @@ impl<'a> Survey<'a> {
 
         let up = self.count(self.running);
         if !up.is_majority() {
-            return vec![Condition::NoQuorum(up), self.absence()];
+            return vec![Condition::NoQuorum(up, self.dispute()), self.absence()];
         }
         let mut conditions = match self.leader {
             Some(leader) => self.with_leader(leader),
@@ -139,6 +150,10 @@ impl<'a> Survey<'a> {
         let leader = server.node().id();
         let term = server.node().current_term();
         let mut conditions = Vec::new();
+        let rivals = servers_where(self.world, |it| leads(it) && it.node().current_term() == term);
+        if rivals.len() > 1 {
+            conditions.push(Condition::RivalLeaders(rivals, term));
+        }
         let stale = servers_where(self.world, |it| leads(it) && it.node().current_term() < term);
         if !stale.is_empty() {
             conditions.push(Condition::Deposed { leader, term, stale });
@@ -186,7 +201,7 @@ impl<'a> Survey<'a> {
         let is_needed = !self.count(served).is_majority();
 
         conditions.extend(self.modes());
-        if stale.is_empty() && !is_needed {
+        if stale.is_empty() && rivals.len() == 1 && !is_needed {
             conditions.push(Condition::HasLeader { leader, term, up: self.count(self.running) });
         }
         if !backed_off.is_empty() {
@@ -221,7 +236,7 @@ impl<'a> Survey<'a> {
         }
 
         let mut conditions = self.modes();
-        conditions.push(Condition::Leaderless(self.count(self.running)));
+        conditions.push(Condition::Leaderless(self.count(self.running), self.dispute()));
         conditions
     }
 
@@ -273,7 +288,7 @@ impl<'a> Survey<'a> {
             if request.server != leader || !is_command {
                 return None;
             }
-            let copies = self.count(copies(self.world, request.entry?));
+            let copies = self.count(copies(self.world, leader, request.entry?));
             if copies.is_majority() {
                 None
             } else {

@@ -79,7 +79,7 @@ impl Forecast {
         // The facts of an unstable cluster change all the time.
         let stays_unstable = self.observation.outcome == Outcome::Unstable
             && has_same_action
-            && health.violated() == earlier.violated();
+            && health.has_same_harm(earlier);
         if (health == earlier || stays_unstable) && premises == self.premises {
             let mut report = self.report(world, health, language);
             if !has_same_action {
@@ -216,7 +216,7 @@ impl Wording<'_> {
         };
 
         match obstacle {
-            Some(Condition::NoQuorum(_)) => self.missing_voters(),
+            Some(Condition::NoQuorum(..)) => self.missing_voters(),
             Some(obstacle) => join([self.added(obstacle), self.cause()]),
             None => join([self.candidates(observation.candidates), self.cause()]),
         }

@@ -1,6 +1,6 @@
 //! The sentences about a cluster's health, its repairs and its pending requests.
 
-use crate::health::{Condition, Repair, ServerState, Wait};
+use crate::health::{Condition, Dispute, Repair, ServerState, Wait};
 use raft::{NodeId, NodeSet, Term};
 use scenario::Line;
 use scenario::counts::{count_of, group};
@@ -28,7 +28,10 @@ impl Condition {
                 let clusters: Vec<String> = clusters.iter().map(ToString::to_string).collect();
                 text!(language, "health-clusters", clusters = clusters.join(" | "))
             }
-            Self::NoQuorum(up) => no_quorum(*up, language),
+            Self::NoQuorum(up, dispute) => attributed(no_quorum(*up, language), *dispute, language),
+            Self::RivalLeaders(leaders, term) => {
+                text!(language, "health-rival-leaders", servers = list(leaders), term = term)
+            }
             Self::Deposed { leader, term, stale } => deposed(*leader, *term, *stale, language),
             Self::CutOff { leader, reach, write: None } => {
                 shortfall(key!("health-cut-off"), *leader, *reach, language)
@@ -70,16 +73,13 @@ impl Condition {
                     second = second
                 )
             }
-            Self::Joint { old, new } => {
-                let old = count_of(VoterCount::majority(*old, VoterGroup::Old), language);
-                let new = count_of(VoterCount::majority(*new, VoterGroup::New), language);
-                text!(language, "health-joint", old = old, new = new)
-            }
+            Self::Joint { old, new } => joint(*old, *new, language),
             Self::Manual(0) => text!(language, "health-manual-none").to_owned(),
             Self::Manual(1) => text!(language, "health-manual-one").to_owned(),
             Self::Manual(count) => text!(language, "health-manual", count = count),
-            Self::Leaderless(up) => {
-                text!(language, "health-leaderless", count = count_of(*up, language))
+            Self::Leaderless(up, dispute) => {
+                let count = text!(language, "health-leaderless", count = count_of(*up, language));
+                attributed(count, *dispute, language)
             }
             Self::Unreachable { leader, servers } if servers.len() == 1 => {
                 text!(language, "health-unreachable-one", servers = list(servers), leader = leader)
@@ -113,6 +113,22 @@ impl Condition {
             }
         }
     }
+}
+
+fn joint(old: usize, new: usize, language: Language) -> String {
+    let old = count_of(VoterCount::majority(old, VoterGroup::Old), language);
+    let new = count_of(VoterCount::majority(new, VoterGroup::New), language);
+    text!(language, "health-joint", old = old, new = new)
+}
+
+/// A sentence with a count of voters, which says whose count that is if another voter disputes it.
+fn attributed(count: String, dispute: Option<Dispute>, language: Language) -> String {
+    let Some(Dispute { counter, other, other_voters }) = dispute else { return count };
+    let voters = list(other_voters, language);
+    join([
+        count,
+        text!(language, "health-disputed", server = counter, other = other, voters = voters),
+    ])
 }
 
 /// The sentence of a leader that has contact with too few voters.

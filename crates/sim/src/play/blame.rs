@@ -11,7 +11,7 @@ use crate::play::world::World;
 use crate::records::record::Record;
 use crate::time::Time;
 use alloc::vec::Vec;
-use raft::{Rule, RuleSet};
+use raft::{Guarantee, Rule, RuleSet};
 
 /// The most records that are replayed for one violation. Beyond that, no further step is blamed.
 const MAX_REPLAYED: u64 = 1_000_000;
@@ -74,6 +74,7 @@ impl<'a> Blame<'a> {
                 );
             }
             if !skipped_rules.is_empty() || skipped.iter().count() < 2 {
+                self.drop_mere_timing(&mut skipped_rules);
                 return skipped_rules;
             }
         }
@@ -81,6 +82,17 @@ impl<'a> Blame<'a> {
         // Each of several rules may cause the violation alone.
         self.add_skipped_rules(skipped, skips, suspects, &mut skipped_rules);
         skipped_rules
+    }
+
+    /// Drops the rules of liveness from the mistakes behind a violation of safety, if it has others. Such a rule
+    /// shifts the timers, so that a replay misses the violation by chance.
+    fn drop_mere_timing(&self, mistakes: &mut Vec<(u64, SkippedRule)>) {
+        let is_timing =
+            |mistake: &SkippedRule| mistake.rule.property() == Some(Guarantee::Liveness);
+        let has_other = mistakes.iter().any(|(_, mistake)| !is_timing(mistake));
+        if has_other && !self.violation.property.is_liveness() {
+            mistakes.retain(|(_, mistake)| !is_timing(mistake));
+        }
     }
 
     /// Adds the steps at which these rules caused the violation, if it does not occur with them.

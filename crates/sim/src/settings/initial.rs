@@ -5,7 +5,7 @@
 use crate::machine::command::Command;
 use alloc::string::String;
 use alloc::vec::Vec;
-use raft::{Entry, NodeId, NodeSet, Payload, Persistent, Term};
+use raft::{Entry, Index, NodeId, NodeSet, Payload, Persistent, Term};
 
 const SERVERS: usize = 9;
 const ENTRIES: usize = 32;
@@ -219,6 +219,15 @@ impl InitialLogs {
             is_unknown: details.unknown.contains(id),
         };
         NodeSet::first(servers.min(SERVERS as u8)).iter().map(of).collect()
+    }
+
+    /// True if some server starts with this entry, and knows that it is committed.
+    pub(crate) fn is_committed(&self, index: Index, term: Term) -> bool {
+        let Some(position) = (index.0 as usize).checked_sub(1) else { return false };
+        self.logs.iter().zip(self.details.commit_indexes).any(|(log, commit_index)| {
+            index.0 <= u64::from(commit_index)
+                && log.get(position).is_some_and(|own| term.0 == u64::from(*own))
+        })
     }
 
     /// True if the table states more than terms.

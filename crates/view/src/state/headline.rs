@@ -43,14 +43,14 @@ impl DisplayedHealth {
         self.is_interim
             || self.unreviewed >= REVIEW_MS
             || self.is_outdated && self.age >= URGENT_REVIEW_MS
-            || current.violated() != self.health.violated()
+            || !current.has_same_harm(&self.health)
     }
 
     /// True if facts must replace it, because the forecast for its review is not ready.
     pub(crate) fn cannot_wait(&self, current: &Health) -> bool {
         self.is_interim
             || self.unreviewed >= 2.0 * REVIEW_MS
-            || current.violated() != self.health.violated()
+            || !current.has_same_harm(&self.health)
     }
 
     /// Shows the current report. The numbers of a forecast stay as long as its words do.
@@ -72,7 +72,7 @@ impl DisplayedHealth {
         let stays_unstable = self.report.outcome == Some(Outcome::Unstable)
             && report.outcome == self.report.outcome
             && report.remedies == self.report.remedies
-            && health.violated() == self.health.violated();
+            && health.has_same_harm(&self.health);
         if stays_unstable && self.age < reading_time(self.report.outlook) {
             self.report.sentence = report.sentence;
             self.report.second_fact = report.second_fact;

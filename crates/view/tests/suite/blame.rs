@@ -197,3 +197,17 @@ fn the_replay_enables_the_blamed_rule_and_leaves_the_others_off() {
     assert_eq!(world.settings().raft.off, RuleSet::NONE.with(Rule::CountsAcknowledgement));
     assert_eq!(world.record().number, mistake.record);
 }
+
+#[test]
+fn a_rule_that_only_shifts_timers_is_not_blamed_for_a_stale_read() {
+    let blamed = blamed(
+        "servers 5; seed 92; rules off refusal-keeps-timer confirms-leadership; network in-order off; \
+        at 150ms crash S5; at 230ms partition leader; at 310ms restart all; at 460ms timeout S5; \
+        at 463ms heal; at 543ms partition leader; at 693ms read x read-index to S3; at 718ms put x 1; \
+        at 721ms timeout S5; at 724ms timeout S4; at 804ms crash S3; at 884ms duplicate-all all; \
+        at 1034ms restart all; at 1074ms put x 2 to S5; at 1084ms get x to S4; at 1109ms put x 3; \
+        at 1259ms read y read-index to S5; end 1859ms",
+    );
+    let rules: Vec<&str> = blamed.iter().map(|(rule, _)| rule.id()).collect();
+    assert_eq!(rules, ["confirms-leadership"]);
+}

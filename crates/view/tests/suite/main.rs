@@ -54,6 +54,7 @@ mod support;
 mod tables;
 mod toolbox;
 mod trials;
+mod true_sentences;
 mod violation_story;
 mod violations;
 mod walkthrough;

@@ -98,7 +98,8 @@ fn digits_in_the_log_editor_are_a_term_or_a_log_or_get_a_message() {
         (log, Page::of_one_run(&store).chrome.notice.map(|notice| notice.text))
     };
     assert_eq!(typed("1114455666 7"), (vec![1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7], None));
-    assert_eq!(typed("12 255"), (vec![12, 255], None));
+    assert_eq!(typed("12 250"), (vec![12, 250], None));
+    assert_eq!(typed("111"), (vec![1, 1, 1], None));
 
     for (keys, error) in
         [("2 300", "found 300"), ("2 0", "found 0"), (&format!("2 {}", "3".repeat(99)), "at most")]

@@ -104,7 +104,8 @@ impl Narrator<'_> {
         steps
     }
 
-    /// The sentences about the committed writes that were lost before this many of the newest rows.
+    /// The sentences about the committed writes that were lost before this many of the newest rows. They have no
+    /// time, which a reader would also give to the sentences after them.
     #[must_use]
     pub fn earlier_losses(&self, newest: usize) -> Vec<String> {
         let earlier = self.rows(usize::MAX).into_iter().skip(newest).rev();
@@ -112,8 +113,8 @@ impl Narrator<'_> {
         rows.retain(|it| it.row.event.step().is_some() && it.priority == Priority::Violation);
 
         let (included, omitted) = most_important(rows.iter(), Priority::Loss);
-        let dated = included.into_iter().map(|it| self.dated_sentence(it));
-        dated.chain(self.more_losses(omitted.len())).collect()
+        let sentences = included.into_iter().map(|it| self.ranked_sentence(it));
+        sentences.chain(self.more_losses(omitted.len())).collect()
     }
 
     fn introduction(&self, settings: &Settings) -> String {
@@ -145,11 +146,6 @@ impl Narrator<'_> {
             Some(split) => self.split_vote(split),
             None => self.sentence(&ranked.row),
         }
-    }
-
-    fn dated_sentence(&self, ranked: &Ranked<'_>) -> String {
-        let time = clock::brief(ranked.row.event.time);
-        text!(self.language, "story-at", time = time, sentence = self.ranked_sentence(ranked))
     }
 
     /// A sentence for each server that goes on leading while one of these rows elects another.
@@ -242,7 +238,9 @@ impl Narrator<'_> {
         {
             included.push(without_step.remove(position));
         }
-        sim::sort_by_key(&mut included, |it| it.row.position);
+
+        // A sentence without a time would take that of an earlier row before it.
+        sim::sort_by_key(&mut included, |it| (it.row.event.time < now, it.row.position));
 
         let mut sentences = Vec::new();
         for ranked in included {

@@ -265,7 +265,8 @@ fn report_committed(
             continue;
         };
         let entry = identify(index, stored, report);
-        if report.story().is_committed(&entry) {
+        let start = &report.world.settings().start;
+        if report.story().is_committed(&entry) || start.is_committed(index, stored.term) {
             continue;
         }
 

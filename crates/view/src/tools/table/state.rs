@@ -2,6 +2,7 @@
 
 use crate::state::msg_class::{MsgClass, OPENS, RUN};
 use crate::tools::find::question::model::Answers;
+use core::num::NonZeroU8;
 use playback::{Playback, Visit};
 use raft::{NodeId, NodeSet};
 use scenario::{Language, Pasted, Scenario, TableReading, link};
@@ -437,8 +438,8 @@ impl Editor {
     }
 }
 
-/// A server with these digits at an index, and the last index that they fill. Digits that are too large for one term
-/// are a log with a digit for each entry, as in a pasted table.
+/// A server with these digits at an index, and the last index that they fill. Three or more digits are a log with
+/// a digit for each entry, as in a pasted table, unless they can only be a term.
 fn with_digits(
     mut row: InitialRow,
     index: usize,
@@ -450,12 +451,11 @@ fn with_digits(
         return Ok((row, index));
     };
 
-    let terms: Vec<u8> = match digits.parse() {
-        Ok(term) => vec![term],
-        Err(_) => digits.bytes().map(|digit| digit - b'0').collect(),
-    };
-    if terms.contains(&0) || !terms.is_sorted() {
-        return Err(invalid());
+    let mut terms: Vec<u8> = digits.bytes().map(|digit| digit - b'0').collect();
+    let is_log = terms.len() > 2 && terms.is_sorted() && !terms.contains(&0);
+    if !is_log {
+        let term: NonZeroU8 = digits.parse().map_err(|_| invalid())?;
+        terms = vec![term.get()];
     }
     let last = first + terms.len();
     if last > InitialLogs::MAX_ENTRIES {
