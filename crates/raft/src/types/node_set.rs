@@ -12,7 +12,7 @@ impl NodeSet {
     pub const EMPTY: Self = Self(0);
 
     /// The set of all possible servers.
-    pub const ALL: Self = Self(u64::MAX);
+    pub const ALL: Self = Self(u64::MAX << 1);
 
     /// The servers S1 to S`count`, at most [`NodeId::MAX`].
     #[must_use]
