@@ -45,7 +45,8 @@ pub struct RunRecord {
     pub action: Option<String>,
     /// The kind of a simulated event: `deliver` or `lose` (a message), `hold` (a message reaches a frozen
     /// server), `sync` (a disk write completes), `timeout` (a server's timer), `batch` (a server handles the
-    /// requests that it has collected), `patience` (a client timeout) or `trouble` (a random fault).
+    /// requests that it has collected), `patience` (a client timeout), `trouble` (a random fault) or `autopilot` (a
+    /// check of a joining server).
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event: Option<&'static str>,

@@ -8,7 +8,7 @@ mod report;
 
 use crate::arguments::find::Find;
 use crate::input::Source;
-use crate::{FAILED, Result, blame, interrupt, print, processors, user_server};
+use crate::{FAILED, NO_VERDICT, Result, blame, interrupt, print, processors, user_server};
 use campaign::Campaign;
 use finding::Finding;
 use raft::{Rule, RuleSet};
@@ -188,6 +188,7 @@ fn search(
         print(&report::scenario_text(finding, code))?;
     }
 
+    let is_too_long = shortest.as_ref().is_some_and(|finding| finding.is_too_long);
     if let Some(blame) = shortest.and_then(|finding| finding.blame) {
         note!("{}", blame::sentence(&blame, Language::ENGLISH));
     }
@@ -195,6 +196,9 @@ fn search(
         note!("tested: {}", user_server::implementation_name(server));
     }
     note!("{}", report::statistics(&result, campaign.jobs, server.is_some()));
+    if is_too_long {
+        return Ok(ExitCode::from(NO_VERDICT));
+    }
     Ok(if result.shortest.is_some() { ExitCode::from(FAILED) } else { ExitCode::SUCCESS })
 }
 

@@ -32,10 +32,12 @@ pub enum Purpose {
     RandomFaultWait,
     /// The length of a server's slow start, and its first timeout after that.
     SlowStart,
+    /// The time until Autopilot first checks a joining server.
+    Autopilot,
 }
 
 impl Purpose {
-    const COUNT: usize = Self::SlowStart as usize + 1;
+    const COUNT: usize = Self::Autopilot as usize + 1;
 }
 
 /// The source of all chance in a world.

@@ -5,8 +5,8 @@
 //! rows. A new verb or setting needs new runs at the end, which `tests/parity.rs` asks for.
 
 use crate::action::{
-    Action, ClientAction, LikelyServer, LinkAction, MessageAction, MessageSelector, OperandKind,
-    OperandValue, ServerAction,
+    Action, ClientAction, LikelyServer, LinkAction, MemberAction, MessageAction, MessageSelector,
+    OperandKind, OperandValue, ServerAction,
 };
 use crate::client::request::{ClientId, Target};
 use crate::cluster::edit::{Edit, EditTarget, Field};
@@ -52,7 +52,9 @@ const STRICT: u64 = 284;
 const EARLIER: u64 = STRICT + LATER_SWITCHES.len() as u64;
 /// The last run without [`PROCEDURE_MECHANISMS`]. Those after it start with all of them, and end with none.
 const LONG_RUNNING: u64 = EARLIER + 12;
-const RUNS: u64 = LONG_RUNNING + 6;
+/// The last run without [`MEMBERSHIP_CHECKS`]. Those after it start with all of them, and end with none.
+const UNCHECKED: u64 = LONG_RUNNING + 6;
+const RUNS: u64 = UNCHECKED + 6;
 const REAL_MECHANISMS: [(&str, SettingValue); 5] = [
     ("disk tail", SettingValue::Fraction(100_000)),
     ("disk tail-length", SettingValue::Duration(Duration::ms(120))),
@@ -64,6 +66,12 @@ const PROCEDURE_MECHANISMS: [(&str, SettingValue); 3] = [
     ("raft slow-start", SettingValue::Switch(true)),
     ("raft transfer-delay", SettingValue::Duration(Duration::ms(60))),
     ("raft strict-reconfig", SettingValue::Switch(true)),
+];
+const MEMBERSHIP_CHECKS: [(&str, SettingValue); 4] = [
+    ("raft strict-reconfig", SettingValue::Switch(true)),
+    ("raft strict-removal", SettingValue::Switch(true)),
+    ("raft max-learners", SettingValue::Number(1)),
+    ("raft autopilot", SettingValue::Switch(true)),
 ];
 const VARIANTS: [&str; 3] = ["raft early-step-down", "raft ignore-stale", "raft early-vote"];
 const ACTIONS: u64 = 100;
@@ -98,10 +106,12 @@ fn script(seed: u64) -> Script {
         if draw(1).is_multiple_of(4) {
             run.step(&script, END);
         }
-        let action = if seed > LONG_RUNNING {
+        // Autopilot first checks a server up to 12 s after it has joined, so many join before the faults.
+        let action = if seed > UNCHECKED && count < 30 {
+            run.world().next_server().map(|id| MemberAction::Add(id).into())
+        } else if seed > LONG_RUNNING {
             let position = count.checked_sub(90);
-            match position.and_then(|position| named(&PROCEDURE_MECHANISMS).nth(position as usize))
-            {
+            match position.and_then(|position| named(mechanisms(seed)).nth(position as usize)) {
                 Some((setting, _)) => crate::set(setting.name, setting.default),
                 None => any_action(run.world(), count, draw),
             }
@@ -176,6 +186,9 @@ fn settings(seed: u64) -> Settings {
         slow_start: false,
         transfer_delay: Duration::ZERO,
         strict_reconfig: false,
+        strict_removal: false,
+        max_learners: 0,
+        autopilot: false,
         start: InitialLogs::default(),
         raft: Config {
             fast_backtracking: nth(&[1, 0], 1) == 1,
@@ -246,6 +259,11 @@ fn named(
     })
 }
 
+/// The settings with which a run after [`LONG_RUNNING`] starts.
+const fn mechanisms(seed: u64) -> &'static [(&'static str, SettingValue)] {
+    if seed > UNCHECKED { &MEMBERSHIP_CHECKS } else { &PROCEDURE_MECHANISMS }
+}
+
 /// Settings of which about every third is not as usual.
 fn any_settings(seed: u64) -> Settings {
     let draw = |what| Randomness::new(seed).draw(Purpose::Action, what, ACTIONS);
@@ -259,7 +277,7 @@ fn any_settings(seed: u64) -> Settings {
     if seed > EARLIER {
         settings.revision = Settings::REVISION;
         if seed > LONG_RUNNING {
-            for (setting, value) in named(&PROCEDURE_MECHANISMS) {
+            for (setting, value) in named(mechanisms(seed)) {
                 setting.set(&mut settings, value);
             }
         }

@@ -58,6 +58,7 @@ fn the_runs_reach_every_action_every_setting_and_both_targets() {
         "RandomFault",
         "ClientTimeout",
         "BatchTimeout",
+        "Autopilot",
     ];
     let targets =
         Action::verbs().filter(|verb| verb.operands.contains(&OperandKind::Target)).count();

@@ -280,7 +280,7 @@ impl ExerciseState {
             .exercise
             .runs()
             .next()
-            .is_some_and(|first| first.script.is_same_but_for_revision(&run.script));
+            .is_some_and(|first| first.script.is_same_but_for_corrections(&run.script));
 
         let (micros, record) = report.stop;
         let end = Time(micros);

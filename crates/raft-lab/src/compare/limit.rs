@@ -27,11 +27,8 @@ pub(super) fn report(
     home: &str,
 ) -> ExitCode {
     let validity = Validity::of(study);
-    if validity == Validity::None {
-        note!(
-            "--max-outage {limit}: no verdict, because a real cluster holds far more elections under random loss; \
-             check the procedure without the loss, or with a cut link in its place"
-        );
+    if !validity.has_verdict() {
+        note!("--max-outage {limit}: no verdict{}", caveat(validity));
         return ExitCode::from(NO_VERDICT);
     }
 
@@ -46,8 +43,7 @@ pub(super) fn report(
     let all = grouped(trials.len());
     let worst = failures.iter().rev().max_by_key(|(failure, ..)| *failure);
     let Some(&(failure, series, position)) = worst else {
-        let scope = if validity == Validity::ActiveRegions { ", for active regions" } else { "" };
-        note!("--max-outage {limit}: {all} of {all} runs passed{scope}");
+        note!("--max-outage {limit}: {all} of {all} runs passed{}", caveat(validity));
         return ExitCode::SUCCESS;
     };
 
@@ -62,6 +58,25 @@ pub(super) fn report(
         None => note!("this run is too long for a link"),
     }
     ExitCode::FAILURE
+}
+
+/// The end of the sentence that gives or withholds a verdict.
+const fn caveat(validity: Validity) -> &'static str {
+    match validity {
+        Validity::Whole => "",
+        Validity::ActiveRegions => ", for active regions",
+        Validity::KeptMembers => {
+            ", if Autopilot removes no server that is down: set its min_quorum to the number of servers"
+        }
+        Validity::NoAutopilot => {
+            ", because this system promotes a new server only through Autopilot, which the run lacks; \
+             write raft autopilot on"
+        }
+        Validity::RandomLoss => {
+            ", because a real cluster holds far more elections under random loss; \
+             check the procedure without the loss, or with a cut link in its place"
+        }
+    }
 }
 
 /// True if a trial fails by a write that is slow, but starts no outage.

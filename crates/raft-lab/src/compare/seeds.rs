@@ -5,8 +5,8 @@ use super::{json, limit};
 use crate::arguments::Compare;
 use crate::parallel::Workers;
 use crate::table::aligned;
-use crate::{Result, print, processors, stream};
-use playback::failover::{Check, Measure, Obstacle, Options, Study};
+use crate::{NO_VERDICT, Result, print, processors, stream};
+use playback::failover::{Check, Measure, Obstacle, Options, Outcome, Skip, Study};
 use playback::messages::failover::{
     Report, Row, Validity, csv_header, csv_row, failure_headline, measure_name, obstacle_reason,
     step_columns,
@@ -45,10 +45,23 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> R
     let checked = check.map(|check| (limit::failures(&study, &check, &workers), check.limit));
     drop(workers);
 
+    for variant in &study.variants()[1..] {
+        if variant.plan == study.series[0].plan {
+            note!(
+                "warning: the scenario has {} already, so that variant equals the original",
+                variant.name
+            );
+        }
+    }
+
+    let trials = study.series.iter().flat_map(|series| &series.trials);
+    let too_long = trials.filter(|trial| trial.outcome == Outcome::Skipped(Skip::TooLong)).count();
+
     let report = Report::of(&study, language);
     if args.is_text() {
         if let Some((failures, limit)) = &checked
-            && Validity::of(&study) != Validity::None
+            && too_long == 0
+            && Validity::of(&study).has_verdict()
             && let Some(headline) = failure_headline(failures, *limit, language)
         {
             print(&format!("{headline}\n"))?;
@@ -67,6 +80,12 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> R
         stream(|out| write(out, &study, home))?;
     }
 
+    if too_long > 0 {
+        note!(
+            "no verdict: {too_long} of {trial_count} runs stopped at a limit; shorten the run or its pauses"
+        );
+        return Ok(ExitCode::from(NO_VERDICT));
+    }
     Ok(match checked {
         Some((failures, limit)) => limit::report(&study, &failures, limit, home),
         None => ExitCode::SUCCESS,

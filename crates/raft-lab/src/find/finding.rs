@@ -15,6 +15,8 @@ pub(super) struct Finding {
     pub(super) kind: &'static str,
     pub(super) explanation: String,
     pub(super) blame: Option<Blame>,
+    /// True if the run stops at the limit of events or of waiting messages.
+    pub(super) is_too_long: bool,
 }
 
 impl Finding {
@@ -59,7 +61,7 @@ impl Finding {
                 "The servers never converge, although all faults have stopped.".to_owned(),
             ),
         };
-        Self { found, kind, explanation, blame: None }
+        Self { found, kind, explanation, blame: None, is_too_long: false }
     }
 
     /// The finding for a judged run of a user server, cut off at its failure.
@@ -74,6 +76,7 @@ impl Finding {
         // `Stuck` stands for every failure but a violation; `kind` distinguishes them.
         found.failure = Failure::Stuck;
 
+        let is_too_long = matches!(outcome, Outcome::TooLong);
         let (kind, explanation) = match outcome {
             Outcome::Violation(violation) => {
                 found.failure = Failure::Violation(violation);
@@ -101,6 +104,6 @@ impl Finding {
                 ));
             }
         };
-        Ok(Self { found, kind, explanation, blame })
+        Ok(Self { found, kind, explanation, blame, is_too_long })
     }
 }

@@ -29,6 +29,12 @@ fn too_many_waiting_messages_give_no_verdict() {
     assert_eq!(code, 2, "{errors}");
     assert_says(&errors, &["limit of 200000 waiting messages was reached"], &[]);
 
+    for check in [&[][..], &["--max-outage", "1s"]] {
+        let (code, _, errors) = lab(&[&["compare", "-", "--seeds", "1"], check].concat(), &flood());
+        assert_eq!(code, 2, "{errors}");
+        assert_says(&errors, &["no verdict: 1 of 1 runs stopped at a limit"], &[]);
+    }
+
     let (code, _, errors) = lab(&["find", "-", "--at", "1s", "--seconds", "1"], &flood());
     assert_eq!(code, 2, "{errors}");
     assert_says(&errors, &["the search cannot start there"], &[]);

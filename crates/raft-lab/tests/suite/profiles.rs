@@ -252,7 +252,8 @@ fn only_a_vault_server_that_has_just_started_has_tripled_timeouts() {
     assert!(outages("nomad-1.10", all_down).1 < 6.0);
 
     // The new server denies pre-votes for at least 15 s from its start.
-    for start in ["at 5s crash S2; at 6s restart S2", "at 5s remove S2; at 6s add S4"] {
+    let replacement = "at 1s set raft autopilot off; at 5s remove S2; at 6s add S4";
+    for start in ["at 5s crash S2; at 6s restart S2", replacement] {
         assert!(outages("vault-1.19", &format!("{start}; at 8s crash S1")).0 >= 13.0, "{start}");
         assert!(outages("consul-1.20", &format!("{start}; at 8s crash S1")).0 < 10.0, "{start}");
         assert!(outages("vault-1.19", &format!("{start}; at 50s crash S1")).1 < 12.0, "{start}");
@@ -299,4 +300,96 @@ fn etcd_adds_a_member_only_after_five_seconds_of_connection_to_every_voter() {
         let has_learner = !world.configuration().0.learners.is_empty();
         assert_eq!((has_fourth, has_learner), (is_added, false), "{steps}");
     }
+}
+
+#[test]
+fn etcd_refuses_a_second_learner_and_a_removal_that_leaves_no_connected_majority() {
+    for (steps, members) in [
+        ("at 2s add S4 learner; at 3s add S5 learner", 4),
+        ("at 2s add S4 learner; at 3s add S4; at 9s add S5 learner", 5),
+        ("at 1s set raft max-learners 2; at 2s add S4 learner; at 3s add S5 learner", 5),
+        ("at 2s remove S3", 2),
+        ("at 2s crash S2; at 3s remove S3", 3),
+        ("at 2s crash S2; at 3s remove S1", 3),
+        ("at 2s crash S2; at 3s remove S2", 2),
+        ("at 2s crash S2; at 3s restart S2; at 7s remove S3", 3),
+        ("at 2s crash S2; at 3s restart S2; at 7s members S1 S2", 3),
+        ("at 2s crash S2; at 3s restart S2; at 9s remove S3", 2),
+        ("at 2s crash S2; at 3s restart S2; at 7s remove S2", 3),
+        ("at 2s add S4 learner; at 3s crash S2; at 4s remove S4", 3),
+        (
+            "at 1s set raft strict-reconfig off; at 2s crash S2; at 3s restart S2; at 7s remove S3",
+            2,
+        ),
+    ] {
+        let text =
+            format!("raft-scenario 1; profile etcd-3.6; servers 3; at 0us timeout S1; {steps}");
+        let world = scenario::play(&scenario::parse(&text.replace("; ", "\n")).unwrap()).world;
+        assert_eq!(world.members().len(), members, "{steps}");
+    }
+}
+
+/// The second at which S4 first is a voter for the leader, within a minute and a half.
+fn promotion(profile: &str, seed: u64, steps: &str) -> Option<u64> {
+    let text = format!(
+        "raft-scenario 1; profile {profile}; servers 3; seed {seed}; at 0us timeout S1; {steps}"
+    );
+    let script = scenario::parse(&text.replace("; ", "\n")).expect(steps).script;
+    let mut run = sim::Run::new(&script);
+    while run.step(&script, sim::Time::ms(90_000)).is_some() {
+        if run.world().configuration().0.voters.contains(raft::NodeId::new(4)?) {
+            return Some(run.world().now().0 / 1_000_000);
+        }
+    }
+    None
+}
+
+#[test]
+fn autopilot_promotes_an_added_server_after_10_to_22_seconds_of_health_under_one_leader() {
+    for profile in ["consul-1.20", "nomad-1.10", "vault-1.19"] {
+        let times: Vec<_> =
+            (1..=20).map(|seed| promotion(profile, seed, "at 5s add S4").unwrap() - 5).collect();
+        assert!(times.iter().all(|time| (10..=22).contains(time)), "{profile}: {times:?}");
+        assert!(times.iter().any(|time| *time < 13) && times.iter().any(|time| *time > 19));
+    }
+
+    for seed in 1..=5 {
+        let after = |steps: &str| promotion("nomad-1.10", seed, steps);
+        assert!(after("at 5s add S4; at 14s crash S4; at 14.5s restart S4").unwrap() >= 24);
+        assert!(after("at 5s add S4; at 14s isolate S4; at 30s heal").unwrap() >= 40);
+        assert!(after("at 5s add S4; at 14s crash S1").unwrap() >= 25);
+        assert!(after("at 5s add S4; at 6s add S4").unwrap() >= 15);
+        for steps in [
+            "at 5s add S4; at 14s crash S4",
+            "at 5s add S4; at 6s remove S4",
+            "at 5s add S4; at 6s remove S4; at 7s add S4 learner",
+            "at 5s add S4 learner; at 6s members S1 S2 S3 S4",
+        ] {
+            assert_eq!(after(steps), None, "{steps}");
+        }
+    }
+}
+
+#[test]
+fn a_replacement_passes_only_if_it_waits_for_autopilot() {
+    let check = |lines: &str| {
+        let lines = format!("{lines}; servers 3; network latency 1ms; end 60s");
+        let steps = lines.split("; ").partition::<Vec<_>, _>(|line| !line.starts_with(['a', 'e']));
+        let text = [steps.0, steps.1].concat().join("\n");
+        on(&["compare", "-", "--seeds", "8", "--max-outage", "1s"], &text)
+    };
+    let added = "at 0us timeout S1; at 20s add S4; at 21s add S5";
+    for profile in ["consul-1.20", "nomad-1.10", "vault-1.19"] {
+        assert_eq!(check(&format!("profile {profile}; {added}; at 26s crash S2 S3")).0, 1);
+        assert_eq!(check(&format!("profile {profile}; {added}; at 44s crash S2 S3")).0, 0);
+    }
+
+    // A stored link has such settings.
+    let (code, text) =
+        check(&format!("profile vault-1.19; raft autopilot off; {added}; at 26s crash S2 S3"));
+    assert!(code == 2 && text.contains("no verdict"), "{text}");
+
+    let restart = "at 0us timeout S1; at 5s crash S2; at 15s restart S2";
+    assert!(check(&format!("profile nomad-1.10; {restart}")).1.contains("min_quorum"));
+    assert!(!check(&format!("profile vault-1.19; {restart}")).1.contains("min_quorum"));
 }

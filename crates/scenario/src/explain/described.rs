@@ -282,6 +282,7 @@ const fn kind_name(event: &Event) -> &'static str {
         Event::BatchTimeout(_) => "batch",
         Event::ClientTimeout(_) => "patience",
         Event::RandomFault => "trouble",
+        Event::Autopilot(_) => "autopilot",
     }
 }
 
@@ -293,6 +294,7 @@ const fn carried(event: &Event) -> Option<MessageId> {
         | Event::Timeout(..)
         | Event::BatchTimeout(_)
         | Event::ClientTimeout(_)
+        | Event::Autopilot(_)
         | Event::RandomFault => None,
     }
 }

@@ -44,6 +44,8 @@ pub fn refusal_text(refusal: &Refusal, language: Language) -> String {
         | Refusal::SameMember(server)
         | Refusal::NoMember(server)
         | Refusal::Unhealthy(server)
+        | Refusal::NoQuorumWithout(server)
+        | Refusal::OnlyAutopilot(server)
         | Refusal::AlreadyTransferring(server) => values.add("server", server),
         Refusal::NotOnDisk(server, index) | Refusal::Corrupt(server, index) => {
             values.add("server", server);
@@ -53,6 +55,7 @@ pub fn refusal_text(refusal: &Refusal, language: Language) -> String {
             values.add("from", from);
             values.add("to", to);
         }
+        Refusal::TooManyLearners(max) => values.add("max", max),
         Refusal::TooManyMessages => values.add("max", sim::World::MAX_MESSAGES),
         Refusal::MessageHeld(id) => values.add("server", id.to),
         Refusal::OnlyForANewRun(setting)

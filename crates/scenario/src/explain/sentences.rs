@@ -68,6 +68,14 @@ pub fn headline(record: &Record, language: Language) -> String {
             let line = language.part(rows!("event"), "written", 0);
             Some(Values::default().with("server", server).fill(line))
         }
+        WorldInput::Event(Event::Autopilot(server)) => {
+            let key = if record.consequences.request.is_some() { "promotes" } else { "checks" };
+            Some(Values::default().with("server", server).fill(language.part(
+                rows!("event"),
+                key,
+                0,
+            )))
+        }
         WorldInput::Event(Event::RandomFault) => {
             record.injected_fault.as_ref().map(|action| done(action, message.as_ref(), language))
         }

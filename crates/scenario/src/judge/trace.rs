@@ -222,6 +222,10 @@ fn write_input(f: &mut String, world: &World) -> fmt::Result {
                 Some(action) => writeln!(f, "{:4}random fault: {}", "", ActionText(action)),
                 None => writeln!(f, "{:4}random fault skipped", ""),
             },
+            (Event::Autopilot(server), _) => match record.consequences.server {
+                Some(leader) => writeln!(f, "{}Autopilot promotes {server}", who(leader)),
+                None => writeln!(f, "{:4}Autopilot checks {server}", ""),
+            },
             (Event::BatchTimeout(server), _) => {
                 writeln!(f, "{}handles a batch of client requests", who(*server))
             }

@@ -95,13 +95,7 @@ impl Profile {
     /// The first profile that has exactly a cluster's settings.
     #[must_use]
     pub fn of(settings: &Settings) -> Option<&'static Self> {
-        let profile = Self::ALL.iter().find(|profile| profile.is_of(settings))?;
-
-        // Consul's settings are those that Vault's profile had before, so a stored run may mean either.
-        if settings.revision < Settings::REVISION && profile.id == "consul-1.20" {
-            return Self::named("hashicorp-back-off");
-        }
-        Some(profile)
+        Self::ALL.iter().find(|profile| profile.is_of(settings))
     }
 
     /// The current profile from which a cluster's settings could derive. A run does not store its profile, and users
@@ -112,14 +106,23 @@ impl Profile {
             return None;
         }
 
-        Self::current().find(|profile| {
-            let mut telling = profile.values().filter(|(setting, value)| {
+        // Systems share some values, so the one with the most matches wins, and of those the first.
+        let mut best = None;
+        let mut most_matches = 0;
+        for profile in Self::current() {
+            let telling = profile.values().filter(|(setting, value)| {
                 setting.section != Section::Timing
                     && !matches!(value, SettingValue::Switch(_))
                     && *value != setting.default
             });
-            telling.any(|(setting, value)| setting.get(settings) == value)
-        })
+            let matches =
+                telling.filter(|(setting, value)| setting.get(settings) == *value).count();
+            if matches > most_matches {
+                best = Some(profile);
+                most_matches = matches;
+            }
+        }
+        best
     }
 
     /// The scaled profile whose timers and counts a cluster has.

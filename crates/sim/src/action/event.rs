@@ -27,6 +27,8 @@ pub enum Event {
     ClientTimeout(RequestId),
     /// A random fault happens, or one is repaired.
     RandomFault,
+    /// Autopilot checks this joining server, and may promote it.
+    Autopilot(NodeId),
 }
 
 impl Event {
@@ -57,6 +59,11 @@ impl Event {
                 *injected_fault = random_faults::inject(cluster, consequences);
                 Ok(())
             }
+            Self::Autopilot(id) => {
+                server(cluster, id)?;
+                cluster.check_joining_server(id, consequences);
+                Ok(())
+            }
             Self::Timeout(id, timer) => {
                 server(cluster, id)?;
                 cluster.defer_liveness_checks();
@@ -76,6 +83,7 @@ impl StableHash for Event {
             Self::Lose(id) => (1_u8, *id).words(sink),
             Self::Sync(server) => (2_u8, *server).words(sink),
             Self::RandomFault => 14_u8.words(sink),
+            Self::Autopilot(server) => (17_u8, *server).words(sink),
             Self::BatchTimeout(server) => (16_u8, *server).words(sink),
             Self::ClientTimeout(request) => (15_u8, *request).words(sink),
             Self::Timeout(server, timer) => (3_u8, (*server, *timer)).words(sink),

@@ -22,7 +22,9 @@ impl WorldInput {
             Self::Event(
                 Event::Sync(server) | Event::BatchTimeout(server) | Event::Timeout(server, _),
             ) => Some(*server),
-            Self::Event(Event::Lose(_) | Event::RandomFault | Event::ClientTimeout(_)) => None,
+            Self::Event(
+                Event::Lose(_) | Event::RandomFault | Event::ClientTimeout(_) | Event::Autopilot(_),
+            ) => None,
             Self::Action(action) => action.server(),
         }
     }

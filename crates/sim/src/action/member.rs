@@ -2,14 +2,14 @@
 
 use super::server::{restart, server};
 use super::verb::{LikelyServer, Operand, OperandKind, OperandValue, Prior, Verb, verbs, words_of};
-use crate::client::request::{ClientId, ClientOperation, Target};
 use crate::cluster::consequences::Consequences;
+use crate::cluster::queue::Alarm;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::settings::setting::Setting;
 use alloc::vec;
 use alloc::vec::Vec;
-use raft::{Change, Configuration, Input, MemberChange, NodeId, NodeSet, StableHash};
+use raft::{Change, Configuration, MemberChange, NodeId, NodeSet, StableHash};
 
 const NEW: OperandKind = OperandKind::Server(LikelyServer::New);
 
@@ -17,8 +17,8 @@ verbs! {
     /// Membership changes, which the leader carries out. A server that does not exist yet starts
     /// with an empty disk and without a configuration.
     MemberAction {
-        /// Makes the server a voter. With rounds of catching up it is a learner first (thesis
-        /// §4.2.1).
+        /// Makes the server a voter. With rounds of catching up (thesis §4.2.1) or Autopilot, it is a
+        /// learner first.
         Add(server: NodeId as NEW) = 38 "add", Prior::LATER;
         /// Makes the server a learner, without a vote.
         AddLearner(server: NodeId as NEW) = 39 "add".."learner", Prior::LATER;
@@ -48,31 +48,48 @@ impl MemberAction {
                     }
                 };
                 if is_so {
-                    Err(Refusal::SameMember(*id))
-                } else if configuration.members().contains(*id) {
-                    Ok(())
-                } else {
-                    cluster.require_healthy_voters(leader)
+                    return Err(Refusal::SameMember(*id));
                 }
+
+                if matches!(self, Self::AddLearner(_)) {
+                    cluster.require_few_learners(configuration.learners.len() + 1)?;
+                } else if cluster.has_autopilot() && configuration.learners.contains(*id) {
+                    return Err(Refusal::OnlyAutopilot(*id));
+                }
+                if configuration.members().contains(*id) {
+                    return Ok(());
+                }
+                cluster.require_healthy_voters(leader)
             }
             Self::Remove(id) => {
                 server(cluster, *id)?;
-                let is_member = configuration.members().contains(*id);
-                if is_member { Ok(()) } else { Err(Refusal::NoMember(*id)) }
+                if !configuration.members().contains(*id) {
+                    return Err(Refusal::NoMember(*id));
+                }
+                cluster.require_quorum_without(leader, [*id].into_iter().collect())
             }
             Self::SetMembers(members) => {
                 let [voters, learners] = voters_and_learners(members).ok_or(Refusal::NotMembers)?;
                 let all = voters.union(learners);
                 let stranger = all.without(cluster.all_servers()).iter().next();
                 stranger.map_or(Ok(()), |id| Err(Refusal::NoSuchServer(id)))?;
-                let is_so = changes(&configuration, voters, learners).is_empty();
-                if is_so {
-                    Err(Refusal::SameMembers)
-                } else if all.without(configuration.members()).is_empty() {
-                    Ok(())
-                } else {
-                    cluster.require_healthy_voters(leader)
+                if changes(&configuration, voters, learners).is_empty() {
+                    return Err(Refusal::SameMembers);
                 }
+
+                if cluster.has_autopilot()
+                    && let Some(id) = voters.without(configuration.voters).iter().next()
+                {
+                    return Err(Refusal::OnlyAutopilot(id));
+                }
+                if !learners.without(configuration.learners).is_empty() {
+                    cluster.require_few_learners(learners.len())?;
+                }
+                cluster.require_quorum_without(leader, configuration.voters.without(all))?;
+                if all.without(configuration.members()).is_empty() {
+                    return Ok(());
+                }
+                cluster.require_healthy_voters(leader)
             }
         }
     }
@@ -90,8 +107,15 @@ impl MemberAction {
             restart(cluster, *id, consequences);
         }
         let change = match self {
+            Self::Add(id) if cluster.has_autopilot() => {
+                cluster.await_promotion(*id);
+                Change::Simple(vec![MemberChange::Learner(*id)])
+            }
             Self::Add(id) => Change::Simple(vec![MemberChange::Voter(*id)]),
-            Self::AddLearner(id) => Change::Simple(vec![MemberChange::Learner(*id)]),
+            Self::AddLearner(id) => {
+                cluster.queue.stop(*id, Alarm::Autopilot);
+                Change::Simple(vec![MemberChange::Learner(*id)])
+            }
             Self::Remove(id) => Change::Simple(vec![MemberChange::Remove(*id)]),
             Self::SetMembers(members) => {
                 let [voters, learners] = voters_and_learners(members).ok_or(Refusal::NotMembers)?;
@@ -100,15 +124,7 @@ impl MemberAction {
                 Change::EnterJoint { changes, auto_leave: true }
             }
         };
-        let operation = ClientOperation::Change(change.clone());
-        let id = cluster.record_request(
-            ClientId::FIRST,
-            Target::Leader,
-            leader,
-            operation,
-            consequences,
-        );
-        cluster.step_server(leader, Input::Change(id, change), consequences);
+        cluster.request_change(leader, change, consequences);
         Ok(())
     }
 }

@@ -85,6 +85,7 @@ macro_rules! subjects {
                 if cluster.settings.strict_reconfig {
                     cluster.note_disconnections();
                 }
+                cluster.note_unstable_servers();
                 match self { $(Self::$name(action) => action.perform(cluster, consequences)),+ }
             }
         }

@@ -1,12 +1,12 @@
-//! etcd's check before it adds a member: the leader must have been connected to every voter for a while
-//! (`mayAddMember` in `server.go`). It applies to learners too, but not to their promotion.
+//! etcd's checks before a membership change (`mayAddMember` and `mayRemoveMember` in `server.go`), and its limit on
+//! learners. The check of a new member applies to learners too, but not to their promotion.
 //!
 //! The initial servers count as long connected.
 
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::time::Duration;
-use raft::NodeId;
+use raft::{NodeId, NodeSet};
 
 /// etcd's `HealthInterval`.
 const HEALTH_INTERVAL: Duration = Duration::ms(5_000);
@@ -33,15 +33,50 @@ impl Cluster {
             return Ok(());
         }
 
-        for server in self.servers.iter().filter(|server| voters.contains(server.node.id())) {
-            let id = server.node.id();
-            let is_connected = server.running().is_some() && self.is_bidirectional(leader, id);
-            let is_new =
-                server.disconnected_at.is_some_and(|at| self.now.since(at) < HEALTH_INTERVAL);
-            if !is_connected || is_new {
-                return Err(Refusal::Unhealthy(id));
-            }
+        match voters.iter().find(|id| !self.is_long_connected(leader, *id)) {
+            Some(id) => Err(Refusal::Unhealthy(id)),
+            None => Ok(()),
         }
-        Ok(())
+    }
+
+    /// Refuses to remove a voter that is connected, unless the long connected voters that remain are a majority.
+    pub(crate) fn require_quorum_without(
+        &self,
+        leader: NodeId,
+        removed: NodeSet,
+    ) -> Result<(), Refusal> {
+        if !self.settings.strict_reconfig || !self.settings.strict_removal {
+            return Ok(());
+        }
+
+        // A voter that is down is no part of the active quorum.
+        let voters = self.servers[self.slot(leader)].node.configuration().0.voters;
+        let removed = voters.intersection(removed);
+        let active = removed.iter().filter(|id| self.is_connected(leader, *id));
+        let Some(first) = active.clone().next() else { return Ok(()) };
+
+        // etcd takes a removed voter for a long connected one, even if its connection is new.
+        let connected = voters.iter().filter(|id| self.is_long_connected(leader, *id)).count();
+        let remaining = connected.saturating_sub(active.count());
+        let majority = (voters.len() - removed.len()) / 2 + 1;
+        if remaining >= majority { Ok(()) } else { Err(Refusal::NoQuorumWithout(first)) }
+    }
+
+    /// Refuses more learners than the settings allow.
+    pub(crate) const fn require_few_learners(&self, learners: usize) -> Result<(), Refusal> {
+        let max = self.settings.max_learners;
+        if max > 0 && learners > max as usize { Err(Refusal::TooManyLearners(max)) } else { Ok(()) }
+    }
+
+    fn is_connected(&self, leader: NodeId, id: NodeId) -> bool {
+        let is_up = self.server(id).is_some_and(|server| server.running().is_some());
+        is_up && self.is_bidirectional(leader, id)
+    }
+
+    /// True if a server has been connected to this leader for the health interval.
+    fn is_long_connected(&self, leader: NodeId, id: NodeId) -> bool {
+        let disconnected_at = self.server(id).and_then(|server| server.disconnected_at);
+        let is_new = disconnected_at.is_some_and(|at| self.now.since(at) < HEALTH_INTERVAL);
+        self.is_connected(leader, id) && !is_new
     }
 }

@@ -1,6 +1,7 @@
 //! The cluster's state, and how it changes: the event queue, the effects that a server asks for,
 //! messages that go out, and clients' requests.
 
+mod autopilot;
 mod back_off;
 pub(crate) mod capture;
 mod caveats;

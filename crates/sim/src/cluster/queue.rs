@@ -33,11 +33,18 @@ pub(crate) enum Alarm {
     Sync,
     /// Clients' requests have waited long enough for more to share a batch.
     Batch,
+    /// Autopilot checks this joining server. The alarm outlasts a crash, because it is the leader's.
+    Autopilot,
 }
 
 impl Alarm {
-    const ALL: [Self; 4] =
-        [Self::Timer(Timer::Election), Self::Timer(Timer::Heartbeat), Self::Sync, Self::Batch];
+    const ALL: [Self; 5] = [
+        Self::Timer(Timer::Election),
+        Self::Timer(Timer::Heartbeat),
+        Self::Sync,
+        Self::Batch,
+        Self::Autopilot,
+    ];
 
     /// The position of a server's alarm in `Queue::alarms`.
     const fn position(self, server: NodeId) -> usize {
@@ -46,6 +53,7 @@ impl Alarm {
             Self::Timer(Timer::Heartbeat) => 1,
             Self::Sync => 2,
             Self::Batch => 3,
+            Self::Autopilot => 4,
         };
         (server.number() as usize - 1) * Self::ALL.len() + offset
     }

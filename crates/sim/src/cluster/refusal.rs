@@ -33,6 +33,12 @@ pub enum Refusal {
     AlreadyTransferring(NodeId),
     /// The leader accepts no new member, because its connection to this voter is down or new.
     Unhealthy(NodeId),
+    /// The leader does not remove this voter, because too few others have been connected to it for long.
+    NoQuorumWithout(NodeId),
+    /// The cluster would have more than this number of learners.
+    TooManyLearners(u32),
+    /// Only Autopilot can make this server a voter.
+    OnlyAutopilot(NodeId),
     /// The server is such a member already.
     SameMember(NodeId),
     /// The server is not a member.
@@ -159,6 +165,9 @@ impl Refusal {
             Self::AlreadyLeader(_) => "leads",
             Self::AlreadyTransferring(_) => "hands-over",
             Self::Unhealthy(_) => "unhealthy",
+            Self::NoQuorumWithout(_) => "no-quorum-without",
+            Self::TooManyLearners(_) => "too-many-learners",
+            Self::OnlyAutopilot(_) => "only-autopilot",
             Self::SameMember(_) => "same-member",
             Self::NoMember(_) => "no-member",
             Self::SameMembers => "same-members",

@@ -17,7 +17,9 @@ use crate::machine::state::EntryContent;
 use crate::time::Duration;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use raft::{Command, Index, Input, LogPosition, NodeId, Payload, ReadMode, Request, RequestId};
+use raft::{
+    Change, Command, Index, Input, LogPosition, NodeId, Payload, ReadMode, Request, RequestId,
+};
 
 /// The meaning of a request's outcome for its client.
 #[derive(Clone, Copy)]
@@ -87,6 +89,19 @@ impl Cluster {
         let id = self.record_request(client, target, server, operation, consequences);
         self.start_client_timeout(id, 0);
         self.deliver_request(id, &mut StepResults::default(), consequences);
+    }
+
+    /// Passes an operator's membership change to the leader.
+    pub(crate) fn request_change(
+        &mut self,
+        leader: NodeId,
+        change: Change,
+        consequences: &mut Consequences,
+    ) {
+        let operation = ClientOperation::Change(change.clone());
+        let id =
+            self.record_request(ClientId::FIRST, Target::Leader, leader, operation, consequences);
+        self.step_server(leader, Input::Change(id, change), consequences);
     }
 
     /// Sends a retry of a request, with the same serial number. `retries` counts the retries after a timeout.

@@ -3,6 +3,7 @@
 use crate::action::Action;
 use crate::play::world::World;
 use crate::records::record::Record;
+use crate::settings::setting::Setting;
 use crate::settings::values::Settings;
 use crate::time::Time;
 use alloc::vec::Vec;
@@ -27,10 +28,13 @@ impl Script {
         NodeSet::first(joined.map(NodeId::number).fold(self.settings.servers, u8::max))
     }
 
-    /// True if both differ at most in their revision, as a stored run and its text do.
+    /// True if both differ at most in [`Setting::corrections`], as a stored run and its text do.
     #[must_use]
-    pub fn is_same_but_for_revision(&self, other: &Self) -> bool {
-        let settings = Settings { revision: other.settings.revision, ..self.settings };
+    pub fn is_same_but_for_corrections(&self, other: &Self) -> bool {
+        let mut settings = self.settings;
+        for setting in Setting::corrections() {
+            setting.set(&mut settings, setting.get(&other.settings));
+        }
         settings == other.settings && self.seed == other.seed && self.actions == other.actions
     }
 }

@@ -7,12 +7,13 @@ use crate::action::event::Event;
 use crate::action::input::WorldInput;
 use crate::check::reads::stale_read_witness;
 use crate::check::violation::{Property, Violation};
-use crate::client::request::ClientRequest;
+use crate::client::request::{ClientOperation, ClientRequest};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::faults::RandomFaults;
 use crate::cluster::queue::{Alarm, Next};
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
+use crate::machine::state::EntryContent;
 use crate::network::message::MessageId;
 use crate::network::message::{Delivery, InFlight};
 use crate::play::departures::Reversible;
@@ -25,7 +26,7 @@ use crate::settings::values::Settings;
 use crate::time::Time;
 use alloc::vec;
 use alloc::vec::Vec;
-use raft::{Configuration, Index, NodeId, NodeSet, Rule, RuleSet};
+use raft::{Configuration, Index, NodeId, NodeSet, Payload, Rule, RuleSet};
 
 /// The whole cluster at one moment.
 #[derive(Clone, Debug)]
@@ -231,6 +232,7 @@ impl World {
             Next::Alarm(server, Alarm::Timer(timer)) => Event::Timeout(server, timer),
             Next::Alarm(server, Alarm::Sync) => Event::Sync(server),
             Next::Alarm(server, Alarm::Batch) => Event::BatchTimeout(server),
+            Next::Alarm(server, Alarm::Autopilot) => Event::Autopilot(server),
             Next::RandomFault => Event::RandomFault,
             Next::ClientTimeout => Event::ClientTimeout(self.cluster.sessions.next_timeout()?.1),
         };
@@ -450,7 +452,21 @@ impl World {
     #[must_use]
     pub fn committed(&self, request: &ClientRequest) -> Option<Index> {
         let entry = request.entry?;
-        self.cluster.checks.is_committed(entry).then_some(entry.index)
+        if !self.cluster.checks.is_committed(entry) {
+            return None;
+        }
+
+        // Two leaders of one term can write different commands at one position.
+        if self.cluster.checks.is_violated(Property::ElectionSafety)
+            && let ClientOperation::Command(own) = &request.operation
+            && let Some(committed) = self.cluster.checks.committed_entry(entry.index)
+        {
+            let Payload::Command(bytes) = committed.payload else { return None };
+            if EntryContent::decode(&bytes)?.command() != Some(own) {
+                return None;
+            }
+        }
+        Some(entry.index)
     }
 
     /// The last index that any server knew to be committed.

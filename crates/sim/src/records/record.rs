@@ -115,7 +115,9 @@ impl Record {
         }
         match &self.input {
             WorldInput::Event(Event::RandomFault) => self.injected_fault.is_some(),
-            WorldInput::Event(Event::ClientTimeout(_)) => self.consequences.request.is_some(),
+            WorldInput::Event(Event::ClientTimeout(_) | Event::Autopilot(_)) => {
+                self.consequences.request.is_some()
+            }
             WorldInput::Event(Event::Deliver(_) | Event::Hold(_) | Event::Lose(_)) => {
                 server.is_none() && !self.is_routine()
             }

@@ -33,6 +33,8 @@ pub struct Server {
     pub(crate) commit_at_crash: Index,
     /// The last time at which it was started by an action, or was known to be cut off from the leader.
     pub(crate) disconnected_at: Option<Time>,
+    /// The leader's term, if it has been healthy since Autopilot's last check.
+    pub(crate) stable_in: Option<Term>,
     /// The end of its slow start.
     pub(crate) slow_until: Option<Time>,
 }
@@ -153,6 +155,7 @@ impl Server {
             restarts_with: None,
             commit_at_crash: Index::ZERO,
             disconnected_at: None,
+            stable_in: None,
             slow_until: None,
         }
     }

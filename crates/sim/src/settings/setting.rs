@@ -222,6 +222,9 @@ impl Setting {
         51 "raft transfer-delay" Mechanisms Live Duration(Duration::ZERO, MAX_DURATION) = Duration::ZERO
             => transfer_delay;
         52 "raft strict-reconfig" Mechanisms Live Switch = false => strict_reconfig;
+        53 "raft strict-removal" Mechanisms Live Switch = false => strict_removal;
+        54 "raft max-learners" Mechanisms Live Number(0, 1_000) = 0 => max_learners;
+        55 "raft autopilot" Mechanisms Live Switch = false => autopilot;
         26 "raft lease-reads" Mechanisms Live Switch = false => raft.lease_reads;
         27 "raft clock-drift" Mechanisms Live Fraction = 10_000 => raft.clock_drift_ppm;
         28 "raft catch-up-rounds" Mechanisms Live Number(0, 1_000) = 0 => raft.catch_up_rounds;
@@ -242,6 +245,13 @@ impl Setting {
     #[must_use]
     pub fn id(&self) -> String {
         self.name.replace(' ', "-")
+    }
+
+    /// The settings whose values a text gets from later releases: the revision, and those that profiles have gained.
+    pub fn corrections() -> impl Iterator<Item = &'static Self> {
+        const NAMES: [&str; 4] =
+            ["revision", "raft strict-removal", "raft max-learners", "raft autopilot"];
+        Self::ALL.iter().filter(|setting| NAMES.contains(&setting.name))
     }
 
     /// The setting of this number.
@@ -423,6 +433,9 @@ mod tests {
             slow_start: _,
             transfer_delay: _,
             strict_reconfig: _,
+            strict_removal: _,
+            max_learners: _,
+            autopilot: _,
             repairs_losses: _,
             revision: _,
             manual: _,
@@ -464,7 +477,7 @@ mod tests {
                         },
                 },
         } = Settings::default();
-        assert_eq!(Setting::ALL.len(), 51, "twenty-eight of the world and twenty-three of Raft");
+        assert_eq!(Setting::ALL.len(), 54, "thirty-one of the world and twenty-three of Raft");
     }
 
     #[test]

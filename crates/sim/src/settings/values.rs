@@ -51,6 +51,12 @@ pub struct Settings {
     pub transfer_delay: Duration,
     /// True if a new member is refused unless the leader has been connected to every voter for five seconds.
     pub strict_reconfig: bool,
+    /// True if `strict_reconfig` also refuses a removal that leaves no majority with five seconds of connection.
+    pub strict_removal: bool,
+    /// The maximum number of learners; 0 for any number.
+    pub max_learners: u32,
+    /// True if an added server is a learner until it has been healthy for ten seconds.
+    pub autopilot: bool,
     /// The logs and terms with which the servers start.
     pub start: InitialLogs,
     /// The sites. If there are any, they have exactly the initial servers.
@@ -92,6 +98,9 @@ impl Default for Settings {
             slow_start: false,
             transfer_delay: Duration::ZERO,
             strict_reconfig: false,
+            strict_removal: false,
+            max_learners: 0,
+            autopilot: false,
             start: InitialLogs::default(),
             sites: Sites::default(),
             user_servers: None,
@@ -188,6 +197,9 @@ impl Settings {
             batch_wait: _,
             clients: _,
             strict_reconfig: _,
+            strict_removal: _,
+            max_learners: _,
+            autopilot: _,
             repairs_losses: _,
             revision: _,
             manual: _,

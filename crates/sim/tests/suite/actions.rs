@@ -420,6 +420,7 @@ fn a_link_keeps_the_order_of_its_messages_and_every_message_ends_once() {
                     | Event::Timeout(..)
                     | Event::BatchTimeout(_)
                     | Event::ClientTimeout(_)
+                    | Event::Autopilot(_)
                     | Event::RandomFault,
                 )
                 | WorldInput::Action(_) => {}

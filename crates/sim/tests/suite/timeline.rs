@@ -451,6 +451,7 @@ fn a_flight_ends_where_its_message_did() {
                 | Event::Timeout(..)
                 | Event::BatchTimeout(_)
                 | Event::ClientTimeout(_)
+                | Event::Autopilot(_)
                 | Event::RandomFault,
             )
             | WorldInput::Action(_) => None,

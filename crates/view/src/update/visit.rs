@@ -206,7 +206,8 @@ impl Store {
         self.undo_history.drafts.retain(|old| old != text);
         let parsed = scenario::parse(text);
         let script = self.timeline().branch().script();
-        let is_applied = parsed.as_ref().is_ok_and(|it| it.script.is_same_but_for_revision(script));
+        let is_applied =
+            parsed.as_ref().is_ok_and(|it| it.script.is_same_but_for_corrections(script));
         // A valid text would have been followed. An invalid one may lack any of the actions.
         let is_outdated = !is_applied && (parsed.is_ok() || !script.actions.is_empty());
         self.scenario.draft = Some(Draft { is_applied, is_outdated, ..Draft::new(text.clone()) });

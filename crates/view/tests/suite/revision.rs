@@ -71,3 +71,18 @@ fn a_stored_run_shows_its_text_as_it_was_typed_with_its_revision() {
     assert!(store.return_to(&visit));
     assert!(!crate::support::sharing(&store).has_draft);
 }
+
+#[test]
+fn a_stored_run_keeps_its_text_although_its_profile_has_gained_autopilot() {
+    let typed = "raft-scenario 1\nprofile consul-1.20 # mine\nat 20s add S6\n";
+    let mut visit = open(&typed.replace("profile", "raft autopilot off\nprofile")).visit();
+    visit.text = Some(typed.to_owned());
+
+    let mut store = open("");
+    assert!(store.return_to(&visit));
+    let saved = format!("{:?}", store.dispatch(Msg::Scenario(ScenarioMsg::Save)));
+    assert!(
+        saved.contains(r"1\nraft autopilot off\nprofile consul-1.20 # mine\nat 20s"),
+        "{saved}"
+    );
+}

@@ -4,11 +4,13 @@ use crate::failover::{Series, Study};
 use scenario::typography::colon;
 use scenario::{Language, Profile, text};
 use sim::{
-    ALL_LOST_PPM, Action, DiskAction, DiskState, Duration, LinkAction, Script, SettingAction,
-    Settings,
+    ALL_LOST_PPM, Action, DiskAction, DiskState, Duration, LinkAction, MemberAction, Script,
+    ServerAction, SettingAction, Settings,
 };
 
 const TIKV: &str = "tikv-real";
+/// The systems in which `cleanup_dead_servers` is on by default.
+const REMOVES_DEAD_SERVERS: [&str; 2] = ["consul-1.20", "nomad-1.10"];
 
 /// A sentence for each limit that affects some variant. It has that variant's name, unless it is the original.
 pub(super) fn limits(study: &Study, names: &[String], language: Language) -> Vec<String> {
@@ -36,20 +38,57 @@ pub enum Validity {
     Whole,
     /// The verdict holds only for TiKV's active regions.
     ActiveRegions,
+    /// The verdict holds only if the Autopilot of Consul or Nomad removes no server that is down.
+    KeptMembers,
+    /// A server is added to a system with Autopilot, but the run lacks that, so there is no verdict.
+    NoAutopilot,
     /// The model of a real system is too optimistic about random loss, so there is no verdict.
-    None,
+    RandomLoss,
 }
 
 impl Validity {
     /// The least among the variants of a study.
     #[must_use]
     pub fn of(study: &Study) -> Self {
-        let of_series = |series: &Series| match Profile::base_of(&series.plan.settings()) {
-            Some(_) if Exposure::of(&series.plan.script).random_loss => Self::None,
-            Some(profile) if profile.id == TIKV => Self::ActiveRegions,
-            Some(_) | None => Self::Whole,
-        };
-        study.variants().iter().map(of_series).max().unwrap_or(Self::Whole)
+        study.variants().iter().map(Self::of_series).max().unwrap_or(Self::Whole)
+    }
+
+    /// True if the study can pass or fail.
+    #[must_use]
+    pub const fn has_verdict(self) -> bool {
+        match self {
+            Self::Whole | Self::ActiveRegions | Self::KeptMembers => true,
+            Self::NoAutopilot | Self::RandomLoss => false,
+        }
+    }
+
+    fn of_series(series: &Series) -> Self {
+        let script = &series.plan.script;
+        let Some(profile) = Profile::base_of(&series.plan.settings()) else { return Self::Whole };
+
+        let has_autopilot = profile.known_settings().any(|known| known.setting == "raft autopilot");
+        let adds_voter_at_once = script.actions.iter().any(|timed| {
+            matches!(
+                timed.action,
+                Action::Member(MemberAction::Add(_) | MemberAction::SetMembers(_))
+            ) && !script.settings_at(timed.at).autopilot
+        });
+        let has_restart = script
+            .actions
+            .iter()
+            .any(|timed| matches!(timed.action, Action::Server(ServerAction::Restart(_))));
+
+        if Exposure::of(script).random_loss {
+            Self::RandomLoss
+        } else if has_autopilot && adds_voter_at_once {
+            Self::NoAutopilot
+        } else if REMOVES_DEAD_SERVERS.contains(&profile.id) && has_restart {
+            Self::KeptMembers
+        } else if profile.id == TIKV {
+            Self::ActiveRegions
+        } else {
+            Self::Whole
+        }
     }
 }
 

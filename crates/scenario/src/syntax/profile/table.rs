@@ -13,9 +13,9 @@ type Groups = &'static [&'static [KnownSetting]];
 pub(super) const ALL: &[Profile] = &[
     current("paper", &[PAPER]),
     current("etcd-3.6", &[ETCD_TIMES, ETCD, ETCD_DISK, ETCD_MEMBERS]),
-    current("vault-1.19", &[SLOW_TIMEOUT, HASHICORP, POLLING, BACK_OFF, VAULT]),
-    current("consul-1.20", &[SLOW_TIMEOUT, HASHICORP, POLLING, BACK_OFF, CONSUL]),
-    current("nomad-1.10", &[NOMAD, HASHICORP, POLLING, BACK_OFF]),
+    current("vault-1.19", &[SLOW_TIMEOUT, HASHICORP, POLLING, BACK_OFF, AUTOPILOT, VAULT]),
+    current("consul-1.20", &[SLOW_TIMEOUT, HASHICORP, POLLING, BACK_OFF, AUTOPILOT, CONSUL]),
+    current("nomad-1.10", &[NOMAD, HASHICORP, POLLING, BACK_OFF, AUTOPILOT]),
     current("tikv-real", &[TIKV_TIMES, TIKV]),
     scaled("etcd", 2, "etcd-3.6", &[ETCD_SCALED, ETCD]),
     scaled("consul", 10, "consul-1.20", &[CONSUL_SCALED, HASHICORP]),
@@ -91,6 +91,10 @@ const ETCD_DISK: &[KnownSetting] = known_settings! {
 const ETCD_MEMBERS: &[KnownSetting] = known_settings! {
     "raft strict-reconfig" = "on", "on: a new member needs 5 s of connection to every voter",
         "etcd-io/etcd server/etcdserver/server.go, mayAddMember";
+    "raft strict-removal" = "on", "the same option checks a removal",
+        "etcd-io/etcd server/etcdserver/server.go, mayRemoveMember";
+    "raft max-learners" = "1", "1 learner",
+        "etcd-io/etcd server/etcdserver/api/membership/cluster_opts.go";
 };
 
 /// The switches of hashicorp/raft.
@@ -132,6 +136,11 @@ const BACK_OFF: &[KnownSetting] = known_settings! {
         "hashicorp/raft @1837036 replication.go:17, 211";
     "raft parallel-disk" = "off", "the leader stores its entries before it replicates them",
         "hashicorp/raft @1837036 raft.go:1270";
+};
+
+const AUTOPILOT: &[KnownSetting] = known_settings! {
+    "raft autopilot" = "on", "on: 10 s of health, sampled every 2 s, and promotions every 10 s",
+        "hashicorp/raft-autopilot @4a9e1e55 autopilot.go, reconcile.go";
 };
 
 const CONSUL: &[KnownSetting] = known_settings! {

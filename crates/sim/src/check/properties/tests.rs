@@ -25,6 +25,7 @@ fn server(number: u8, terms: &[u64]) -> Server {
     let disk = Persistent { current_term, log, ..Persistent::default() };
     Server {
         disconnected_at: None,
+        stable_in: None,
         slow_until: None,
         commit_at_crash: Index::ZERO,
         node: Node::new(id(number), Config::new(NodeSet::first(3)), disk),

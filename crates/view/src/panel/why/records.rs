@@ -87,7 +87,9 @@ impl RecordExplanation {
 pub(crate) fn is_idle_timer(record: &Record) -> bool {
     let is_timer = matches!(
         record.input,
-        WorldInput::Event(Event::Timeout(..) | Event::BatchTimeout(_) | Event::RandomFault)
+        WorldInput::Event(
+            Event::Timeout(..) | Event::BatchTimeout(_) | Event::RandomFault | Event::Autopilot(_)
+        )
     );
     is_timer
         && record.consequences.rules.is_empty()

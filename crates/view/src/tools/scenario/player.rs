@@ -6,8 +6,8 @@ use crate::state::msg_class::MsgKind;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::tools::compare::trials::state::TrialsMsg;
-use scenario::Scenario;
-use sim::Settings;
+use scenario::{Change, Scenario};
+use sim::Setting;
 
 impl Store {
     /// The text of a scenario of this run: as the user wrote it if it is still the same, or else with their comments.
@@ -23,15 +23,21 @@ impl Store {
             return written.clone();
         }
 
-        // The text of a stored run does not name its revision.
-        let revision = scenario.script.settings.revision;
-        if revision < Settings::REVISION
+        // The text of a stored run does not say that it lacks the later corrections.
+        if let Ok(own) = scenario::parse(written)
             && let Some(header) = written.lines().find(|line| line.starts_with("raft-scenario"))
         {
-            let with_revision =
-                written.replacen(header, &format!("{header}\nrevision {revision}"), 1);
-            if is_same(&with_revision) {
-                return with_revision;
+            let mut lines = header.to_owned();
+            for setting in Setting::corrections() {
+                let stored = setting.get(&scenario.script.settings);
+                if stored != setting.get(&own.script.settings) {
+                    lines += &format!("\n{}", Change::Setting(setting, stored));
+                }
+            }
+
+            let uncorrected = written.replacen(header, &lines, 1);
+            if is_same(&uncorrected) {
+                return uncorrected;
             }
         }
         scenario::with_comments(&printed, written)
