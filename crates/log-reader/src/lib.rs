@@ -65,7 +65,7 @@
 //! - An exported log gives the same report, and has no other line (`crates/raft-lab/tests/suite/exports.rs`).
 //! - Arbitrary text causes no panic (`no_text_makes_it_panic`).
 //! - Every format has a sample that is read differently without its patterns (`tests/samples`).
-//! - The reported leaders and outages match those of a real cluster (`crates/raft-lab/tests/real.rs`).
+//! - The reported leaders and outages match those of a real cluster (`crates/raft-lab/tests/suite/real.rs`).
 
 #![no_std]
 #![forbid(unsafe_code)]

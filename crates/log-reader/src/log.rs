@@ -222,6 +222,7 @@ impl Log {
         let mut from = 0;
         for ((line, path), label) in headings.into_iter().zip(labels(&paths)) {
             self.push_part(input, &text[from..line.start]);
+            self.finish(input);
             self.select_part(input, path, label);
             self.file().inputs[input].lines += 1;
             from = line.end;
@@ -229,8 +230,20 @@ impl Log {
         self.push_part(input, &text[from..]);
     }
 
+    /// Ends an input. A last row that lacks its closing quote is then read as it is.
+    pub fn finish(&mut self, input: usize) {
+        let file = self.file();
+        let Input { source, lines, .. } = file.inputs[input];
+        let text = file.sources[source].decoder.finish();
+        if !text.is_empty() && file.limit.is_none() {
+            self.parse(source, &text, lines.saturating_sub(text.lines().count() as u32) + 1);
+        }
+    }
+
     /// Continues an input with a new file of the same name, after rotation or truncation.
     pub fn restart(&mut self, input: usize) {
+        self.finish(input);
+
         let input = &mut self.file().inputs[input];
         let source = input.source;
         input.lines = 0;
@@ -332,6 +345,10 @@ impl Log {
             if !line.trim_start().is_empty() {
                 *lines += 1;
                 is_kept |= read_line(reader, file, left_out, line, above);
+
+                let cursor = reader.sources.current();
+                cursor.starts_without_heading |=
+                    !cursor.has_heading && reader.reports.len() > reports_before;
             }
 
             let has_break = line.len() < whole.len();
@@ -377,7 +394,10 @@ fn read_line(
         reader.sources.apply_heading(heading, &mut reader.names, reader.reports.len());
     }
     // Only the heading that begins a test can have output on the same line.
-    if matches!(heading, Some(Heading::File(_) | Heading::Resumed(_) | Heading::End(_))) {
+    if matches!(
+        heading,
+        Some(Heading::File(_) | Heading::Server(_) | Heading::Resumed(_) | Heading::End(_))
+    ) {
         return true;
     }
 

@@ -33,6 +33,7 @@ impl Trace {
         let mut log =
             Log::new(&[name], Options { patterns: patterns.into(), unit, ..Options::default() });
         log.push(0, &text);
+        log.finish(0);
         drop(text);
         log.clusters();
         log.assembly.traces.into_iter().map(Rc::unwrap_or_clone).collect()

@@ -18,6 +18,7 @@ use crate::line::{Reader, SilentWriter};
 use crate::text::server_names::is_numbered_word;
 use alloc::vec::Vec;
 use litemap::LiteMap;
+use raft::Term;
 use sim::RoleKind;
 
 /// The most servers that are remembered although they have no line of their own.
@@ -50,6 +51,8 @@ pub(crate) struct Attribution {
     tags: LiteMap<NameId, ()>,
     /// True if a line names one of them as a leader, a candidate or a peer, so that they are servers.
     tags_are_names: bool,
+    /// True if two of them lead in one term. They may then be servers, and as one server they would hide that.
+    tags_are_rivals: bool,
     /// True if a line names its server with certainty.
     has_names: bool,
     /// The number of files and headings that hold one server each.
@@ -80,6 +83,8 @@ impl Attribution {
             ..Self::default()
         };
 
+        attribution.tags_are_rivals =
+            !tagged.is_empty() && attribution.has_rival_tags(reports.clone());
         attribution.tags_are_names =
             !tagged.is_empty() && reports.any(|report| attribution.mentions_tag(report));
 
@@ -186,7 +191,24 @@ impl Attribution {
     /// True if an earlier line used the same names in the same way, so that this one changes no relation.
     pub(crate) fn knows(&self, report: &Report) -> bool {
         let is_first_proof = !self.tags_are_names && self.mentions_tag(report);
-        !is_first_proof && self.combinations.get(&LineNames::of(report)).is_some()
+        let may_be_first_rival =
+            !self.tags_are_names && !self.tags_are_rivals && self.leading_tag(report).is_some();
+        !is_first_proof
+            && !may_be_first_rival
+            && self.combinations.get(&LineNames::of(report)).is_some()
+    }
+
+    /// The term and the tag of a line in which that becomes leader.
+    fn leading_tag(&self, report: &Report) -> Option<(Term, NameId)> {
+        let tag = report.server.filter(|name| self.tags.get(name).is_some())?;
+        let wins = report.role == Some(RoleKind::Leader) && report.line_kind == LineKind::Event;
+        if wins { Some((report.own_term()?, tag)) } else { None }
+    }
+
+    fn has_rival_tags<'a>(&self, reports: impl Iterator<Item = &'a Report>) -> bool {
+        let mut leaders = LiteMap::<Term, NameId>::new();
+        let mut wins = reports.filter_map(|report| self.leading_tag(report));
+        wins.any(|(term, tag)| leaders.insert(term, tag).is_some_and(|other| other != tag))
     }
 
     fn mentions_tag(&self, report: &Report) -> bool {
@@ -205,7 +227,8 @@ impl Attribution {
         if is_tag && self.tags_are_names {
             return LineNames { is_name_uncertain: false, ..line };
         }
-        if !is_tag && self.words_are_names {
+        let may_be_name = if is_tag { self.tags_are_rivals } else { self.words_are_names };
+        if may_be_name {
             return line;
         }
         LineNames {

@@ -221,7 +221,9 @@ impl<'a> Selector<'a> {
                 continue;
             };
             match heading(text) {
-                Some(Heading::File(_)) => _ = open.insert((source, false), position),
+                Some(Heading::File(_) | Heading::Server(_)) => {
+                    open.insert((source, false), position);
+                }
                 Some(Heading::Test(name) | Heading::Resumed(name) | Heading::End(name)) => {
                     open.insert((source, true), position);
 

@@ -39,6 +39,10 @@ pub(crate) struct Cursor {
     pub(crate) above: Option<LineContext>,
     /// True if the file was truncated since its last report.
     pub(crate) is_reset: bool,
+    /// True if the file has had a report before any heading.
+    pub(crate) starts_without_heading: bool,
+    /// True if a heading has named a file or a server.
+    pub(crate) has_heading: bool,
 }
 
 /// The facts of a line that also hold for indented lines below it.
@@ -94,7 +98,15 @@ impl Sources {
     pub(crate) fn add(&mut self, names: &mut Names, label: &str) {
         let stream = names.intern(if matches!(label, "" | "-") { NAMELESS } else { label });
         self.uses_mut(stream).is_file = true;
-        self.cursors.push(Cursor { stream, writer: stream, test: 0, above: None, is_reset: false });
+        self.cursors.push(Cursor {
+            stream,
+            writer: stream,
+            test: 0,
+            above: None,
+            is_reset: false,
+            starts_without_heading: false,
+            has_heading: false,
+        });
     }
 
     /// Continues with the file at this position.
@@ -159,8 +171,10 @@ impl Sources {
         reports: usize,
     ) {
         match heading {
-            Heading::File(name) => {
+            Heading::Server(_) if self.current().starts_without_heading => {}
+            Heading::File(name) | Heading::Server(name) => {
                 let name = names.intern(name);
+                self.current().has_heading = true;
                 self.current().writer = name;
                 self.uses_mut(name).is_file = true;
             }

@@ -94,8 +94,11 @@ impl Date {
 
         if let Some((days, rest)) = day(text) {
             let (time, word_count) = if rest.is_empty() { (next, 2) } else { (rest, 1) };
-            let (time, _) = time_of_day(time)?;
-            let time = Timestamp::Seconds(time.on(days));
+            let time = match time_of_day(time) {
+                Some((time, _)) => Timestamp::Seconds(time.on(days)),
+                None if has_form_of_time(time) => Timestamp::Impossible,
+                None => return None,
+            };
             return Some(Self {
                 words: index..index + word_count,
                 time,
@@ -105,7 +108,9 @@ impl Date {
         }
         if let Some(rest) = after_iso_date(text) {
             let (time, word_count) = if rest.is_empty() { (next, 2) } else { (rest, 1) };
-            time_of_day(time)?;
+            if !has_form_of_time(time) {
+                return None;
+            }
             let time = Timestamp::Impossible;
             return Some(Self {
                 words: index..index + word_count,
@@ -195,6 +200,12 @@ fn after_iso_date(text: &str) -> Option<&str> {
         parts.next().is_some_and(|part| part.len() == length && has_only_digits(part))
     });
     if has_form { Some(rest.trim_start_matches(['T', 't'])) } else { None }
+}
+
+/// True for something of the form `12:00:00`, whether or not a day has that time.
+fn has_form_of_time(text: &str) -> bool {
+    let is_numeric = |part: &&str| part.starts_with(|it: char| it.is_ascii_digit());
+    text.splitn(3, ':').filter(is_numeric).count() == 3
 }
 
 fn has_only_digits(word: &str) -> bool {

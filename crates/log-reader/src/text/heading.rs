@@ -9,6 +9,9 @@ use alloc::vec::Vec;
 pub(crate) enum Heading<'a> {
     /// The following lines belong to this file or server.
     File(&'a str),
+    /// The following lines belong to this server, if the file begins with such a heading. Later in a server's own
+    /// log, `Peer 2:` is a part of its output.
+    Server(&'a str),
     /// A test begins, and with it a new cluster.
     Test(&'a str),
     /// The following lines belong to an earlier test.
@@ -24,7 +27,7 @@ pub(crate) fn heading(line: &str) -> Option<Heading<'_>> {
         return None;
     }
     if let Some(name) = server_label(line) {
-        return Some(Heading::File(name));
+        return Some(Heading::Server(name));
     }
     if !starts_like_heading(line) && !line.contains(".py::") {
         return junit(line).map(Heading::Test);
@@ -276,10 +279,10 @@ mod tests {
             ("===== Test 1: election =====", Heading::Test("Test 1: election")),
             ("--- scenario: crash ---", Heading::Test("scenario: crash")),
             ("----- node 2 -----", Heading::File("node 2")),
-            ("Node 1:", Heading::File("Node 1")),
-            ("**Server 2** ", Heading::File("Server 2")),
-            ("Logs from node-3 (the leader):", Heading::File("node-3")),
-            ("replica B logs:", Heading::File("replica B")),
+            ("Node 1:", Heading::Server("Node 1")),
+            ("**Server 2** ", Heading::Server("Server 2")),
+            ("Logs from node-3 (the leader):", Heading::Server("node-3")),
+            ("replica B logs:", Heading::Server("replica B")),
         ] {
             assert_eq!(heading(line), Some(expected), "{line}");
         }

@@ -81,6 +81,12 @@ impl Decoder {
         kept.collect::<String>().into()
     }
 
+    /// Returns the lines that were waiting for the rest of their row or object, when the file has ended without it.
+    pub(crate) fn finish(&mut self) -> String {
+        let unfinished = core::mem::take(&mut self.unfinished);
+        self.unwrap(unfinished.into()).into_owned()
+    }
+
     /// Decides the wrapper if the lines so far show one, or are enough to show that there is none.
     fn recognize(&mut self, text: &str) {
         let sample = core::mem::take(&mut self.sample);

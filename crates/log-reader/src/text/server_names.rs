@@ -35,3 +35,9 @@ pub(crate) fn has_server_noun(name: &str) -> bool {
     let last_word = &noun[noun.rfind(char::is_uppercase).unwrap_or(0)..];
     is_one_of(noun, NOUNS) || is_one_of(last_word, NOUNS) && last_word.len() > 1
 }
+
+/// True if no part of such a name could mean a pool of threads: `raft-node-2`, but not `grpc-server-2`.
+pub(crate) fn is_server_name(name: &str) -> bool {
+    const POOLS: &[&str] = &["grpc", "rpc", "http", "https", "netty", "nio", "io", "tcp", "thread"];
+    has_server_noun(name) && !name.split(['-', '_']).any(|part| is_one_of(part, POOLS))
+}

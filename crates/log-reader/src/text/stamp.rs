@@ -22,7 +22,7 @@ pub(crate) enum Timestamp {
     Cyclic(Stamp, Cycle),
     /// The time of day on a date whose order the whole file decides.
     Numeric(Stamp, NumericDate),
-    /// A time on a day that does not exist, such as 31 February.
+    /// A day or a time that does not exist, such as 31 February.
     Impossible,
 }
 

@@ -114,6 +114,9 @@ impl LogStream {
             self.log.push(tail.input, &tail.text[..end]);
             tail.text = tail.text[end..].to_owned();
         }
+        if chunk.is_last {
+            self.log.finish(tail.input);
+        }
     }
 
     /// Records that a file could not be read.

@@ -15,7 +15,9 @@ fn servers(log: &str) -> Vec<String> {
 
 #[test]
 fn a_name_that_only_ends_in_a_number_is_no_server() {
-    for thread in ["nuraft_w_", "raft-loop-", "tokio-rt-", "io", "Apply_", "qtp1234-"] {
+    for thread in
+        ["nuraft_w_", "raft-loop-", "tokio-rt-", "io", "Apply_", "qtp1234-", "grpc-server-"]
+    {
         for layout in ["[info] [NAME]", "[NAME] [info]", "[NAME]", "INFO NAME:", "NAME INFO"] {
             for [won, lost] in [
                 ["[BECOME LEADER] appended new config at 31", "[BECOME FOLLOWER] term 5"],
@@ -151,4 +153,47 @@ fn a_period_within_one_timestamp_is_a_moment() {
          Aug 19 02:15:31 n1 etcd[1]: a1 became leader at term 6\n",
     );
     assert_says(&text, &["No leader for a moment at Aug 19 02:15:31"], &[]);
+}
+
+#[test]
+fn two_tags_that_win_one_term_are_neither_a_pass_nor_a_proven_violation() {
+    for [one, other] in [["db1:", "db2:"], ["[kv-1]", "[kv-2]"]] {
+        let log = format!(
+            "12:00:00.100 {one} became leader in term 2\n12:00:00.200 {other} became leader in term 2\n"
+        );
+        let said = ["Possibly violated", "are both leaders", "--assume names"];
+        assert_says(&show(&log), &said, &["No violation found"]);
+        assert_eq!(lab(&["show", "-", "--assume", "names"], &log).0, 1);
+    }
+}
+
+#[test]
+fn a_server_named_within_a_log_is_no_heading() {
+    for lines in ["Peer 2:\n  next=4\nPeer 3:\n  next=4", "votes from:\nnode2\nnode3"] {
+        let log = format!(
+            "12:00:00.100 became candidate in term 2\n{lines}\n12:00:01.200 became leader in term 2\n"
+        );
+        assert_eq!(servers(&log), ["this server"], "{log}");
+    }
+}
+
+#[test]
+fn the_last_row_of_a_table_counts_without_its_closing_quote() {
+    for last in
+        ["node 2 became leader in term 2 (disk 3.5\")", "\"node 2 became leader in term 2 with vo"]
+    {
+        let log =
+            format!("time,node,message\n100,1,node 1 became leader in term 2\n200,2,{last}\n");
+        let (code, text, _) = lab(&["show", "-"], &log);
+        assert_eq!(code, 1, "{text}");
+        assert_says(&text, &["are both leaders", "line 3: "], &[]);
+    }
+}
+
+#[test]
+fn a_period_from_an_impossible_time_has_no_length() {
+    let log = "2026-03-01 10:00:01 a1 became leader at term 5\n\
+        2026-03-01 25:61:10 a1 stepped down to follower since quorum is not active\n\
+        2026-03-01 10:00:13 a1 became leader at term 6\n";
+    assert_says(&show(log), &["No leader"], &["12 s"]);
 }

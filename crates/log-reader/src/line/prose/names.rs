@@ -4,7 +4,7 @@ use super::Sentence;
 use super::vocabulary::{
     BECOMES, CHANGES, FIELDS, FOR, LEVELS, NO_NAMES, OTHERS, REFUSES, SERVERS, THREADS, is_in,
 };
-use crate::text::server_names::{has_server_noun, is_numbered_word, last_noun, numbered};
+use crate::text::server_names::{is_numbered_word, is_server_name, last_noun, numbered};
 use crate::text::words::{has_digit, is_number, is_thread_id};
 
 impl Sentence<'_> {
@@ -37,7 +37,7 @@ impl Sentence<'_> {
     /// `[io-2] became leader`. It is a server only if other lines show that.
     pub(super) fn is_unproven_tag(&self, index: usize) -> bool {
         let word = self.text(index);
-        if !looks_like_name(word) || !is_numbered_word(word) || has_server_noun(word) {
+        if !looks_like_name(word) || !is_numbered_word(word) || is_server_name(word) {
             return false;
         }
 
