@@ -439,7 +439,7 @@ test('a server is frozen and wakes, by button and by key', async (t) => {
   await page.keyboard.press('2');
   await page.locator('.lab-card').getByRole('button', { name: 'Freeze', exact: true }).click();
   const said = () => page.locator('[data-name=server-S2]').getAttribute('aria-label');
-  await becomes(said, (said) => /^S2, Follower, term 1, frozen/.test(said));
+  await becomes(said, (said) => /^S2, term 1, frozen.*, Follower/.test(said));
   assert.match(await page.locator('.story-row').first().textContent(), /S2 is frozen: incoming messages are queued\./);
   await page.keyboard.press(' ');
   await page.waitForFunction(() => /frozen, \d+ queued/.test(document.querySelector('[data-name=server-S2]').getAttribute('aria-label')));

@@ -117,6 +117,19 @@ impl Shape {
         Self::new(ShapeKind::Group(shapes))
     }
 
+    /// Its lines of text, in the order of drawing.
+    #[must_use]
+    pub fn texts(&self) -> Vec<&str> {
+        match &self.kind {
+            ShapeKind::Text(text, ..) => vec![text],
+            ShapeKind::Group(shapes) => shapes.iter().flat_map(Self::texts).collect(),
+            ShapeKind::Circle(_)
+            | ShapeKind::Rect(..)
+            | ShapeKind::Path(_)
+            | ShapeKind::Timer { .. } => Vec::new(),
+        }
+    }
+
     /// Sets the fill.
     pub const fn fill(mut self, colour: Colour) -> Self {
         self.paint.fill = Some(colour);

@@ -27,10 +27,10 @@ impl Drawn {
     /// Draws it into `layer`.
     pub(crate) fn new(layer: &Element, moving: &MovingMessage, language: Language) -> Self {
         let MessageId { from, to, number } = moving.id;
-        let name =
-            format!("{} {from} → {to}", language.part(rows!("message"), moving.kind.id(), 0));
+        let kind = language.part(rows!("message"), moving.kind.id(), 0);
+        let label = text!(language, "message-to", server = to);
         let group = child(layer, "g");
-        child(&group, "title").set_text_content(Some(&name));
+        child(&group, "title").set_text_content(Some(&format!("{kind} {from} → {to}")));
         Handle::new(child(&group, "circle")).set("class", "hit".to_owned());
         let shape = Handle::new(child(&group, "use"));
         let mut cross = Handle::new(child(&group, "use"));
@@ -39,7 +39,7 @@ impl Drawn {
 
         // The stylesheet shows it only for the selected message, and for the one under the pointer.
         let receiver = child(&group, "text");
-        receiver.set_text_content(Some(&text!(language, "message-to", server = to)));
+        receiver.set_text_content(Some(&label));
         let mut receiver = Handle::new(receiver);
         receiver.set("class", "receiver".to_owned());
         receiver.set("y", "28".to_owned());
@@ -47,7 +47,7 @@ impl Drawn {
         let mut group = Handle::new(group);
         group.set("data-message", format!("{}-{}-{number}", from.number(), to.number()));
         group.set("role", "button".to_owned());
-        group.set("aria-label", name);
+        group.set("aria-label", format!("{kind} {from} {label}"));
         Self { group, shape }
     }
 

@@ -205,7 +205,20 @@ impl ServerLayout<'_> {
         words
     }
 
-    pub(super) fn description(&self) -> String {
+    /// The words that `shape` shows, and then the other facts. Users of voice control say what they see.
+    pub(super) fn description(&self, shape: &Shape) -> String {
+        let facts = self.facts();
+        let mut words: Vec<&str> =
+            shape.texts().into_iter().flat_map(|text| text.split(" · ")).collect();
+        for fact in &facts {
+            if !words.contains(&fact.as_str()) {
+                words.push(fact);
+            }
+        }
+        words.join(", ")
+    }
+
+    fn facts(&self) -> Vec<String> {
         let Self { server, panel, language, .. } = *self;
         let mut words = vec![server.id.to_string(), self.state_name().to_owned()];
         if !panel.unknown_values.term.contains(server.id) {
@@ -218,6 +231,6 @@ impl ServerLayout<'_> {
             words.extend(self.cut_off_words());
         }
         words.extend(server.activities(language));
-        words.join(", ")
+        words
     }
 }

@@ -71,7 +71,7 @@ impl ServerLayout<'_> {
         ServerDrawing {
             id,
             position,
-            description: self.description(),
+            description: self.description(&shape),
             composed: self.composed,
             shape,
         }
