@@ -17,7 +17,7 @@ jobs:
       # Browsers keep their frames in shared memory, of which a container has 64 MB.
       options: --shm-size=1g
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"

@@ -3,7 +3,7 @@
 use super::mistakes;
 use super::site::HOME;
 use crate::texts::Texts;
-use maud::{Markup, html};
+use maud::{Html, html};
 use view::MISTAKES;
 use view::puzzle::{Address, LEVELS};
 
@@ -23,7 +23,7 @@ const GUIDES: [(&str, &str, &[&str]); 4] = [
     ("guide-own", "manual/own-raft.html", &["first-on-disk", "raft-on-one-page"]),
 ];
 
-pub(super) fn link(article: &str, texts: &Texts) -> Markup {
+pub(super) fn link(article: &str, texts: &Texts) -> Html {
     let guide = GUIDES.iter().find(|(.., articles)| articles.contains(&article));
     let rules = mistakes::of_lesson(article);
     html! {

@@ -3,7 +3,7 @@
 use super::site::page_address;
 use crate::article::Article;
 use crate::texts::Texts;
-use maud::{Markup, html};
+use maud::{Html, html};
 use pulldown_cmark::HeadingLevel;
 use scenario::{Language, text};
 use view::Section;
@@ -17,11 +17,11 @@ pub(super) struct Header<'a> {
     /// The address of this page in each of its languages, from that folder.
     pub(super) translations: Vec<(Language, String)>,
     /// The links to the other pages of its section.
-    pub(super) side: Markup,
+    pub(super) side: Html,
 }
 
 impl Header<'_> {
-    pub(super) fn markup(&self) -> Markup {
+    pub(super) fn markup(&self) -> Html {
         let language = self.texts.language;
         html! {
             header.site {
@@ -51,7 +51,7 @@ impl Header<'_> {
         }
     }
 
-    fn preferences(&self) -> Markup {
+    fn preferences(&self) -> Html {
         let language = self.texts.language;
         html! {
             div.site-preferences {
@@ -65,7 +65,7 @@ impl Header<'_> {
     }
 
     /// The empty dialog, which takes typing while `search.js` loads.
-    fn search(&self) -> Markup {
+    fn search(&self) -> Html {
         let texts = self.texts;
         let label = Section::Search.label(texts.language);
         html! {
@@ -83,7 +83,7 @@ impl Header<'_> {
 }
 
 /// A link of the side navigation. That of the current page is followed by the page's sections.
-pub(super) fn side_link(label: &str, href: &str, current: Option<&Article>) -> Markup {
+pub(super) fn side_link(label: &str, href: &str, current: Option<&Article>) -> Html {
     let headings = current.into_iter().flat_map(Article::headings);
     html! {
         a href=(href) aria-current=[current.map(|_| "page")] { (label) }

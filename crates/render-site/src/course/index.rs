@@ -3,10 +3,10 @@
 use super::catalog::{Edition, Entry};
 use super::site::HOME;
 use crate::texts::Texts;
-use maud::{Markup, html};
+use maud::{Html, html};
 use scenario::text;
 
-pub(super) fn index(Edition { texts, entries }: &Edition, description: &str) -> Markup {
+pub(super) fn index(Edition { texts, entries }: &Edition, description: &str) -> Html {
     html! {
         header.title {
             h1 { (texts.get("index-title")) }
@@ -28,7 +28,7 @@ pub(super) fn index(Edition { texts, entries }: &Edition, description: &str) -> 
 }
 
 /// An article, with the sections to which its author gave an id.
-fn item(Entry { name, article, .. }: &Entry, texts: &Texts) -> Markup {
+fn item(Entry { name, article, .. }: &Entry, texts: &Texts) -> Html {
     html! {
         li data-lesson=(name) {
             a href={ (name) ".html" } { (article.title) }

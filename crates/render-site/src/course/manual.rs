@@ -9,7 +9,7 @@ use crate::render::document::Head;
 use crate::render::{Context, document};
 use crate::texts::Texts;
 use crate::{Outcome, files, render};
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use pulldown_cmark::{Event, Tag, TagEnd};
 use std::path::Path;
 use view::Section;
@@ -142,7 +142,7 @@ impl Manual {
 
         let body = html! {
             (self.header(GALLERY, &Article::default(), catalog)?)
-            main.manual.gallery { (PreEscaped(main.replace("href=\"./", "href=\"../"))) }
+            main.manual.gallery { (Html::from_already_escaped(main.replace("href=\"./", "href=\"../"))) }
         };
         let extra = html! {
             // The names of its files have the version of the build.
@@ -155,7 +155,7 @@ impl Manual {
         Ok(framed("Embed gallery", description, &catalog.0[0].texts, extra, &body))
     }
 
-    fn header(&self, current: &str, article: &Article, catalog: &Catalog) -> Outcome<Markup> {
+    fn header(&self, current: &str, article: &Article, catalog: &Catalog) -> Outcome<Html> {
         let side = html! {
             @for block in &self.0[0].article.blocks {
                 @if let Kind::Heading(heading) = &block.kind {
@@ -200,7 +200,7 @@ impl Manual {
     }
 }
 
-fn framed(title: &str, description: &str, texts: &Texts, extra: Markup, body: &Markup) -> String {
+fn framed(title: &str, description: &str, texts: &Texts, extra: Html, body: &Html) -> String {
     let head =
         Head { title, description, language: texts.language, home: HOME, prefetched: &[], extra };
     document::page(&head, body)

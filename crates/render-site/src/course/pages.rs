@@ -8,7 +8,7 @@ use super::{guides, preview, site};
 use crate::render::document::Head;
 use crate::render::{Context, document};
 use crate::{Outcome, render};
-use maud::{Markup, html};
+use maud::{Html, html};
 use scenario::{Language, lessons};
 use view::Section;
 
@@ -90,7 +90,7 @@ impl Pages<'_> {
         Ok(self.page(Some(entry), &article.title, &article.opening.plain(), &main))
     }
 
-    fn page(&self, entry: Option<&Entry>, title: &str, description: &str, main: &Markup) -> String {
+    fn page(&self, entry: Option<&Entry>, title: &str, description: &str, main: &Html) -> String {
         let language = self.edition.texts.language;
         let prefetched = &self.site.player_files(language);
         let extra = self.metadata(entry);
@@ -109,7 +109,7 @@ impl Pages<'_> {
         having.map(|edition| edition.texts.language).collect()
     }
 
-    fn metadata(&self, entry: Option<&Entry>) -> Markup {
+    fn metadata(&self, entry: Option<&Entry>) -> Html {
         let name = entry.map(|it| it.name);
         let lesson = entry.filter(|it| it.lesson.is_some()).map(|it| it.name);
         let address = |language: Language| {
@@ -136,7 +136,7 @@ impl Pages<'_> {
         }
     }
 
-    fn header(&self, entry: Option<&Entry>) -> Markup {
+    fn header(&self, entry: Option<&Entry>) -> Html {
         let Edition { texts, entries } = self.edition;
         let name = entry.map(|it| it.name);
         let link = |other: &Entry| {
@@ -171,7 +171,7 @@ impl Pages<'_> {
     }
 
     /// The origin of the text, and the way to correct it.
-    fn footer(&self, entry: Option<&Entry>) -> Markup {
+    fn footer(&self, entry: Option<&Entry>) -> Html {
         let texts = &self.edition.texts;
         let written = entry.filter(|it| it.article.file.is_some());
         html! {
@@ -188,7 +188,7 @@ impl Pages<'_> {
     }
 }
 
-fn neighbour(entry: &Entry, relation: &str, label: &str) -> Markup {
+fn neighbour(entry: &Entry, relation: &str, label: &str) -> Html {
     html! {
         a rel=(relation) href={ (entry.name) ".html" } { small { (label) } " " b { (entry.article.title) } }
     }

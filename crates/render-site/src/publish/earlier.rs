@@ -2,7 +2,7 @@
 
 use crate::Outcome;
 use crate::article::decoded;
-use maud::{Markup, html};
+use maud::{Html, html};
 use sha2::{Digest, Sha256};
 use std::fs;
 use std::path::Path;
@@ -48,7 +48,7 @@ impl EarlierArticle {
 }
 
 /// The tags by which a later run recognizes the article of this lesson file.
-pub(super) fn identity(lesson: &Path) -> Markup {
+pub(super) fn identity(lesson: &Path) -> Html {
     // `week1/lesson.raft` is the same in every checkout. It is hashed because the folder's name may be private.
     let path = fs::canonicalize(lesson).unwrap_or_default();
     let mut hash = Sha256::new();

@@ -7,12 +7,12 @@ use super::{code, counterexample, figure, plot, runs, sources, terms};
 use crate::Outcome;
 use crate::article::{Block, Heading, Kind, Span, Text};
 use crate::lesson::Lesson;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use scenario::text;
 use sim::Time;
 
 /// Draws an article, with this line above its title. The error lists all its mistakes.
-pub(crate) fn body(context: Context<'_>, kicker: &Markup) -> Outcome<Markup> {
+pub(crate) fn body(context: Context<'_>, kicker: &Html) -> Outcome<Html> {
     let Context { article, lesson, texts, .. } = context;
     article.check_steps(lesson.map_or(0, Lesson::step_count))?;
 
@@ -21,7 +21,7 @@ pub(crate) fn body(context: Context<'_>, kicker: &Markup) -> Outcome<Markup> {
     let mut errors = Vec::new();
     for block in &article.blocks {
         match renderer.block(block) {
-            Ok(html) => blocks += &html.0,
+            Ok(html) => blocks += &html.into_string(),
             Err(why) => errors.push(why),
         }
     }
@@ -33,7 +33,7 @@ pub(crate) fn body(context: Context<'_>, kicker: &Markup) -> Outcome<Markup> {
     let is_glossary = article.file.is_none() && lesson.is_none();
     let has_terms = !context.is_manual && !is_glossary;
     let glossary = if has_terms {
-        terms::glossary(&(opening.0.clone() + &blocks), texts)
+        terms::glossary(&(opening.clone().into_string() + &blocks), texts)
     } else {
         html! {}
     };
@@ -48,7 +48,7 @@ pub(crate) fn body(context: Context<'_>, kicker: &Markup) -> Outcome<Markup> {
             p.start_event { (opening) }
         }
         @if !opens_with_figure { (glossary) }
-        div.steps data-lesson=[lesson.and_then(Lesson::name)] { (PreEscaped(blocks)) }
+        div.steps data-lesson=[lesson.and_then(Lesson::name)] { (Html::from_already_escaped(blocks)) }
         @if opens_with_figure { (glossary) }
         @if let Some(lesson) = lesson { (ending(lesson, context)) }
     })
@@ -61,7 +61,7 @@ struct Renderer<'a> {
 }
 
 impl Renderer<'_> {
-    fn block(&mut self, Block { line, kind }: &Block) -> Outcome<Markup> {
+    fn block(&mut self, Block { line, kind }: &Block) -> Outcome<Html> {
         let context = self.context;
         let located = |why: String| context.article.error(*line, why);
         match kind {
@@ -88,29 +88,26 @@ impl Renderer<'_> {
             Kind::Contrast(contrast) => Ok(code::contrast(contrast, context.texts)),
             Kind::Counterexample(rule) => counterexample::figure(*rule, context).map_err(located),
             Kind::Fold(label) => {
-                let label = markup(label, context)?.0;
-                Ok(PreEscaped(format!("<details class=\"fold\"><summary>{label}</summary>")))
+                let label = markup(label, context)?.into_string();
+                Ok(Html::from_already_escaped(format!(
+                    "<details class=\"fold\"><summary>{label}</summary>"
+                )))
             }
-            Kind::End => Ok(PreEscaped("</details>".to_owned())),
+            Kind::End => Ok(Html::from_already_escaped("</details>".to_owned())),
         }
     }
 
-    fn heading(&self, Heading { level, id, text, .. }: &Heading) -> Outcome<Markup> {
-        let id = html! { (id) }.0;
-        let text = markup(text, self.context)?.0;
-        Ok(PreEscaped(format!("<{level} id=\"{id}\">{text}</{level}>")))
+    fn heading(&self, Heading { level, id, text, .. }: &Heading) -> Outcome<Html> {
+        let id = html! { (id) }.into_string();
+        let text = markup(text, self.context)?.into_string();
+        Ok(Html::from_already_escaped(format!("<{level} id=\"{id}\">{text}</{level}>")))
     }
 
-    fn caption(&self, text: &Text) -> Outcome<Option<Markup>> {
+    fn caption(&self, text: &Text) -> Outcome<Option<Html>> {
         if text.0.is_empty() { Ok(None) } else { markup(text, self.context).map(Some) }
     }
 
-    fn own_step(
-        &mut self,
-        number: usize,
-        duration: Span,
-        caption: Option<Markup>,
-    ) -> Outcome<Markup> {
+    fn own_step(&mut self, number: usize, duration: Span, caption: Option<Html>) -> Outcome<Html> {
         let lesson = self.context.lesson.ok_or("expected the name of a lesson")?;
         let figure =
             figure::step(lesson, number, self.last_figure, duration, caption, self.context)?;
@@ -124,8 +121,8 @@ impl Renderer<'_> {
         name: &str,
         number: usize,
         duration: Span,
-        caption: Option<Markup>,
-    ) -> Outcome<Markup> {
+        caption: Option<Html>,
+    ) -> Outcome<Html> {
         let lesson = Lesson::built_in(name)?;
         let previous =
             number.checked_sub(2).and_then(|position| lesson.scenario.notes.get(position));
@@ -134,7 +131,7 @@ impl Renderer<'_> {
     }
 
     /// A question whose answers unfold, each with the start of the next note.
-    fn question(&self, number: usize) -> Outcome<Markup> {
+    fn question(&self, number: usize) -> Outcome<Html> {
         let texts = self.context.texts;
         let lesson = self.context.lesson.ok_or("expected an article with a lesson")?;
         let step = lesson.step(number, texts.language)?;
@@ -161,7 +158,7 @@ impl Renderer<'_> {
 }
 
 /// The ways to go on in the playground, and the lesson's sources unless the article has its own.
-fn ending(lesson: &Lesson, context: Context<'_>) -> Markup {
+fn ending(lesson: &Lesson, context: Context<'_>) -> Html {
     let texts = context.texts;
     let language = texts.language;
     let lab = format!("{};lab", lesson.step_address(lesson.step_count()));

@@ -2,19 +2,19 @@
 
 use crate::article::Contrast;
 use crate::texts::Texts;
-use maud::{Markup, html};
+use maud::{Html, html};
 use scenario::{Language, rows};
 use sim::Settings;
 use sim_pseudocode::{Handler, Row};
 
 /// The name in `title="split.raft"` on a block's first line, to which commands refer.
-pub(super) fn file_name(info: &str) -> Markup {
+pub(super) fn file_name(info: &str) -> Html {
     let quoted = info.split_once("title=\"").and_then(|(_, rest)| rest.split_once('"'));
     html! { @if let Some((name, _)) = quoted { p.file-name { (name) } } }
 }
 
 /// The lines that the lab shows for a handler, with the default settings.
-pub(super) fn listing(handler: Handler, language: Language) -> Markup {
+pub(super) fn listing(handler: Handler, language: Language) -> Html {
     let mut text = format!("on {}:\n", handler.id());
     for Row { line, .. } in Row::without_values(handler, &Settings::default()) {
         text += &format!(
@@ -27,7 +27,7 @@ pub(super) fn listing(handler: Handler, language: Language) -> Markup {
 }
 
 /// The right lines beside the wrong ones. A line that the mistake leaves out is struck out.
-pub(super) fn contrast(contrast: &Contrast, texts: &Texts) -> Markup {
+pub(super) fn contrast(contrast: &Contrast, texts: &Texts) -> Html {
     let Contrast { before, right, wrong, after } = *contrast;
     let translate = |line| translated(line, texts.language);
     let right = translate(right);

@@ -6,7 +6,7 @@ use super::context::Context;
 use super::{clip, runs};
 use crate::Outcome;
 use crate::lesson::finish_seek;
-use maud::{Markup, html};
+use maud::{Html, html};
 use raft::Rule;
 use render_embed::percent_encode;
 use render_picture::{FIGURE_CLASS, FigureImages};
@@ -28,7 +28,7 @@ struct Counterexample {
 }
 
 /// The picture that a click plays, and the links that open its run.
-pub(super) fn figure(rule: Rule, context: Context<'_>) -> Outcome<Markup> {
+pub(super) fn figure(rule: Rule, context: Context<'_>) -> Outcome<Html> {
     let texts = context.texts;
     let Counterexample { title, link, from, end, images } =
         Counterexample::of(rule, texts.language)?;

@@ -5,7 +5,7 @@
 use super::figure;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use maud::{DOCTYPE, Markup, PreEscaped, html};
+use maud::{DOCTYPE, Html, html};
 use render_picture::adaptive_colours;
 use scenario::Language;
 use sha2::{Digest, Sha256};
@@ -33,17 +33,18 @@ pub(crate) struct Head<'a> {
     /// The files in that folder to fetch in the background.
     pub(crate) prefetched: &'a [&'a str],
     /// Further elements.
-    pub(crate) extra: Markup,
+    pub(crate) extra: Html,
 }
 
-pub(crate) fn page(head: &Head<'_>, body: &Markup) -> String {
+pub(crate) fn page(head: &Head<'_>, body: &Html) -> String {
+    let body = body.clone().into_string();
     let mut style = compact(TOKENS)
         + &compact(STYLE)
         + &compact(HEADER)
         + &compact(WEBSITE)
         + &compact(FIGURES)
-        + &adaptive_colours(&body.0, figure::CLASS);
-    if body.0.contains("<main class=\"manual") {
+        + &adaptive_colours(&body, figure::CLASS);
+    if body.contains("<main class=\"manual") {
         style += &compact(MANUAL_STYLE);
     }
 
@@ -53,7 +54,7 @@ pub(crate) fn page(head: &Head<'_>, body: &Markup) -> String {
         html lang=(head.language.code()) data-playground=(head.home) data-player=(head.prefetched.join(" ")) {
             head {
                 meta charset="utf-8";
-                meta http-equiv="Content-Security-Policy" content=(policy(&style, &script, &body.0));
+                meta http-equiv="Content-Security-Policy" content=(policy(&style, &script, &body));
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 title { (head.title) " · Raft Playground" }
                 meta name="description" content=(head.description);
@@ -61,10 +62,10 @@ pub(crate) fn page(head: &Head<'_>, body: &Markup) -> String {
                 meta property="og:description" content=(head.description);
                 (head.extra)
                 link rel="icon" href=(ICON);
-                style { (PreEscaped(&style)) }
-                script { (PreEscaped(&script)) }
+                style { (Html::from_already_escaped(style)) }
+                script { (Html::from_already_escaped(script)) }
             }
-            body { (body) }
+            body { (Html::from_already_escaped(body)) }
         }
     };
     page.into_string() + "\n"

@@ -7,18 +7,13 @@ use super::context::Context;
 use super::highlight::highlight;
 use super::{code, plot, runs};
 use crate::Outcome;
-use maud::{Markup, html};
+use maud::{Html, html};
 use render_embed::percent_encode;
 
 const HEADER: &str = "raft-scenario 1";
 
 /// Draws a block that starts in this line. `info` is the rest of that line.
-pub(super) fn example(
-    info: &str,
-    text: &str,
-    line: usize,
-    context: Context<'_>,
-) -> Outcome<Markup> {
+pub(super) fn example(info: &str, text: &str, line: usize, context: Context<'_>) -> Outcome<Html> {
     let scenario = scenario_in(text);
     let written_language = info.split_whitespace().next().unwrap_or("text");
     let language = if scenario.is_some() { "raft-scenario" } else { written_language };
@@ -44,7 +39,7 @@ pub(super) fn example(
     })
 }
 
-fn result(info: &str, text: &str, line: usize, context: Context<'_>) -> Outcome<Markup> {
+fn result(info: &str, text: &str, line: usize, context: Context<'_>) -> Outcome<Html> {
     let located = |why: &str| context.article.error(line, why);
     let scenario =
         scenario_in(text).ok_or_else(|| located("expected a valid scenario in this block"));

@@ -7,7 +7,7 @@ use super::{clip, runs};
 use crate::Outcome;
 use crate::article::Span;
 use crate::lesson::{Lesson, Step};
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use render_picture::{BareStage, FIGURE_CLASS};
 use scenario::text;
 use scenario::typography::colon;
@@ -28,9 +28,9 @@ pub(super) fn step(
     number: usize,
     previous: Time,
     duration: Span,
-    caption: Option<Markup>,
+    caption: Option<Html>,
     context: Context<'_>,
-) -> Outcome<Markup> {
+) -> Outcome<Html> {
     let texts = context.texts;
     let step = lesson.step(number, texts.language)?;
     if let Some(task) = &lesson.task
@@ -90,13 +90,7 @@ fn share_fragment(lesson: &Lesson, number: usize, step: &Step, clip: &Range<Time
 }
 
 /// The element that replaces a picture with the player after a click; the picture alone if no time has passed.
-fn player(
-    lesson: &Lesson,
-    number: usize,
-    step: &Step,
-    clip: &Range<Time>,
-    picture: &Markup,
-) -> Markup {
+fn player(lesson: &Lesson, number: usize, step: &Step, clip: &Range<Time>, picture: &Html) -> Html {
     if clip.is_empty() {
         return picture.clone();
     }
@@ -111,10 +105,12 @@ fn player(
     }
 }
 
-fn picture(step: &Step, scene: &Scene) -> Markup {
+fn picture(step: &Step, scene: &Scene) -> Html {
     let svg = |width: f32, class: &str| {
         let stage = BareStage::new(scene, f64::from(width));
-        PreEscaped(stage.element(&format!("class=\"{class}\" aria-hidden=\"true\"")))
+        Html::from_already_escaped(
+            stage.element(&format!("class=\"{class}\" aria-hidden=\"true\"")),
+        )
     };
     html! {
         div.picture role="img" aria-label=(description(scene)) {
@@ -126,7 +122,7 @@ fn picture(step: &Step, scene: &Scene) -> Markup {
 }
 
 /// The lines above the picture: its run, and that run's departures from Raft.
-fn heading(step: &Step, scene: &Scene) -> Markup {
+fn heading(step: &Step, scene: &Scene) -> Html {
     let shown_run = scene.runs.iter().flatten().find(|run| run.is_shown);
     html! {
         @if let Some(run) = shown_run { (run_name(run)) }
@@ -151,7 +147,7 @@ fn description(scene: &Scene) -> String {
 }
 
 /// The name of the run that the picture shows. A figure cannot switch to the other one, so it has no tabs.
-fn run_name(run: &RunTab) -> Markup {
+fn run_name(run: &RunTab) -> Html {
     html! {
         p.run-name {
             b { (run.name) } " "
@@ -160,7 +156,7 @@ fn run_name(run: &RunTab) -> Markup {
     }
 }
 
-fn pins(pinned: &PinsPanel) -> Markup {
+fn pins(pinned: &PinsPanel) -> Html {
     html! {
         @if !pinned.variables.is_empty() {
             table {

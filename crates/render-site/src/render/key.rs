@@ -1,12 +1,12 @@
 //! The key of a picture: the meaning of each symbol in it.
 
 use crate::texts::Texts;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use render_picture::message_symbol;
 use scenario::{rows, text};
 use view::stage::Scene;
 
-pub(super) fn key(scene: &Scene, texts: &Texts) -> Markup {
+pub(super) fn key(scene: &Scene, texts: &Texts) -> Html {
     let language = texts.language;
     let stage = &scene.stage;
     let entries = || stage.servers.iter().flat_map(|server| &server.log);
@@ -18,7 +18,7 @@ pub(super) fn key(scene: &Scene, texts: &Texts) -> Markup {
         p.key {
             span { (texts.get("key-colour")) }
             @for kind in kinds {
-                span { (PreEscaped(message_symbol(kind))) (language.part(rows!("message"), kind.id(), 1)) }
+                span { (Html::from_already_escaped(message_symbol(kind))) (language.part(rows!("message"), kind.id(), 1)) }
             }
             @if stage.flights.iter().any(|flight| flight.will_be_lost) {
                 span { b { "✕ " } (texts.get("key-lost")) }

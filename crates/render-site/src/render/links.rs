@@ -7,7 +7,7 @@ use crate::article::{Text, decoded};
 use crate::{Outcome, files, lesson};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use pulldown_cmark::{Alignment, CodeBlockKind, Event, LinkType, Tag, TagEnd};
 use scenario::Language;
 use view::panel::Chrome;
@@ -17,7 +17,7 @@ use view::puzzle::Address;
 const PLAYGROUND: &str = "playground:";
 const EXTERNAL: [&str; 3] = ["https://", "http://", "mailto:"];
 
-pub(super) fn markup(text: &Text, context: Context<'_>) -> Outcome<Markup> {
+pub(super) fn markup(text: &Text, context: Context<'_>) -> Outcome<Html> {
     let mut events = Vec::new();
     let mut written = text.0.iter();
     while let Some((event, line)) = written.next() {
@@ -27,10 +27,11 @@ pub(super) fn markup(text: &Text, context: Context<'_>) -> Outcome<Markup> {
                     .by_ref()
                     .take_while(|(event, _)| *event != Event::End(TagEnd::CodeBlock));
                 let code = Text(inside.cloned().collect()).plain();
-                events.push(Event::Html(example(info, &code, *line, context)?.0.into()));
+                events
+                    .push(Event::Html(example(info, &code, *line, context)?.into_string().into()));
                 continue;
             }
-            events.push(Event::Html(code::file_name(info).0.into()));
+            events.push(Event::Html(code::file_name(info).into_string().into()));
         }
 
         let translated = translate(event.clone(), context);
@@ -39,7 +40,11 @@ pub(super) fn markup(text: &Text, context: Context<'_>) -> Outcome<Markup> {
 
     let mut html = String::new();
     pulldown_cmark::html::push_html(&mut html, events.into_iter());
-    Ok(PreEscaped(if context.is_manual { for_manual(html, text, context) } else { html }))
+    Ok(Html::from_already_escaped(if context.is_manual {
+        for_manual(html, text, context)
+    } else {
+        html
+    }))
 }
 
 /// Adds what the library has no events for: tables scroll, and pictures load lazily.
@@ -75,10 +80,11 @@ fn translate(mut event: Event<'static>, context: Context<'_>) -> Outcome<Event<'
         // The library would number the footnotes of each paragraph from 1.
         Event::FootnoteReference(label) => {
             let link = html! { sup { a href={ "#footnote-" (label.to_lowercase()) } { (label) } } };
-            event = Event::InlineHtml(link.0.into());
+            event = Event::InlineHtml(link.into_string().into());
         }
         Event::Start(Tag::FootnoteDefinition(label)) => {
-            let mark = html! { sup id={ "footnote-" (label.to_lowercase()) } { (label) } }.0;
+            let mark =
+                html! { sup id={ "footnote-" (label.to_lowercase()) } { (label) } }.into_string();
             event = Event::Html(format!("<div class=\"footnote\">{mark}").into());
         }
         _ => {}

@@ -5,7 +5,7 @@ use super::figure::CLASS;
 use super::runs;
 use crate::Outcome;
 use crate::files::{checked_scenario, read_text};
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use render_picture::{bare_plot, plot_description};
 use scenario::{Language, Scenario, UnrealProfile};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -16,7 +16,7 @@ use view::tools::failover::{Options, Report, Study, obstacle_reason};
 static STUDIES: Mutex<Vec<(Scenario, u32, Arc<Study>)>> = Mutex::new(Vec::new());
 
 /// The figure for a scenario file. Its `compare` line gives a second curve.
-pub(super) fn figure(file: &str, caption: Option<Markup>, context: Context<'_>) -> Outcome<Markup> {
+pub(super) fn figure(file: &str, caption: Option<Html>, context: Context<'_>) -> Outcome<Html> {
     let path = context.article.resolve_path(file);
     let text = read_text(&path)?;
     checked_scenario(&text, &path, 0)?;
@@ -27,9 +27,9 @@ pub(super) fn figure(file: &str, caption: Option<Markup>, context: Context<'_>) 
 pub(super) fn of_text(
     text: &str,
     seeds: u32,
-    caption: Option<Markup>,
+    caption: Option<Html>,
     context: Context<'_>,
-) -> Outcome<Markup> {
+) -> Outcome<Html> {
     if let Some(unreal) = UnrealProfile::in_text(text) {
         return Err(unreal.refusal(Language::ENGLISH));
     }
@@ -50,7 +50,7 @@ pub(super) fn of_text(
                 p.answer { b { (report.answer) } }
                 @for violation in &report.violations { p.violation { (violation.text) } }
                 div.picture role="img" aria-label=(plot_description(&report, language)) {
-                    (PreEscaped(pictures.concat()))
+                    (Html::from_already_escaped(pictures.concat()))
                 }
                 @for note in &report.notes { p.answer { (note.text) } }
                 p.from-here { a href=(context.playground(&fragment)) { (context.texts.get("open-plot")) } }

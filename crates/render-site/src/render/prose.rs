@@ -1,6 +1,6 @@
 //! The sentences of a note.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use scenario::typography::{reading_length, sentence_end};
 use view::shapes::TERM_COLOURS;
 use view::stage::{Lane, Scene, server_names, with_no_break_spaces};
@@ -23,7 +23,7 @@ pub(super) fn answer(note: &str) -> &str {
 }
 
 /// A text in which each server's name looks like its circle in this scene.
-pub(super) fn with_servers(text: &str, scene: Option<&Scene>) -> Markup {
+pub(super) fn with_servers(text: &str, scene: Option<&Scene>) -> Html {
     let Some(scene) = scene else { return html! { (text) } };
     let text = with_no_break_spaces(text, scene.language);
     let mut parts = Vec::new();

@@ -5,7 +5,7 @@ use super::context::Context;
 use crate::files::{checked_scenario, read_text};
 use crate::lesson::Lesson;
 use crate::{Outcome, lesson};
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use render_embed::{Figure, Source};
 use scenario::{Language, ViewOption};
@@ -13,12 +13,7 @@ use std::path::Path;
 use view::msg::Msg;
 
 /// The embed of a `raft` block that starts in this line, once its expectations have passed, and its link to Share.
-pub(super) fn embed(
-    options: &str,
-    text: &str,
-    line: usize,
-    context: Context<'_>,
-) -> Outcome<Markup> {
+pub(super) fn embed(options: &str, text: &str, line: usize, context: Context<'_>) -> Outcome<Html> {
     let article = context.article;
     let read = |src: &str| {
         let file = article.resolve_path(src);
@@ -51,13 +46,13 @@ pub(super) fn embed(
     figure.stop_at_outcome();
     let start_tag = figure.start_tag(&without_comments(&figure.src));
     Ok(html! {
-        (PreEscaped(format!("{start_tag}{}</raft-playground>", figure.picture)))
+        (Html::from_already_escaped(format!("{start_tag}{}</raft-playground>", figure.picture)))
         @if let Some(fragment) = &figure.share_fragment { (embed_link(fragment, context)) }
     })
 }
 
 /// The link that opens Share with the figure that this fragment names. The manual shows the code of its figures instead.
-pub(super) fn embed_link(fragment: &str, context: Context<'_>) -> Markup {
+pub(super) fn embed_link(fragment: &str, context: Context<'_>) -> Html {
     let address = context.playground(&format!("{fragment};{}", ViewOption::Share.name()));
     html! {
         @if !context.is_manual {

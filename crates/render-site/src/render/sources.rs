@@ -1,7 +1,7 @@
 //! The sources in a lesson's `see` line, as links.
 
 use crate::texts::Texts;
-use maud::{Markup, html};
+use maud::{Html, html};
 use view::sources;
 
 /// The address of each source, by the start of its name in a `see` line.
@@ -30,7 +30,7 @@ const SOURCES: [(&str, &str); 10] = [
     ),
 ];
 
-pub(super) fn list(see: &str, texts: &Texts) -> Markup {
+pub(super) fn list(see: &str, texts: &Texts) -> Html {
     if see.is_empty() {
         return html! {};
     }

@@ -1,11 +1,11 @@
 //! The definitions of the terms on a page, for a reader who starts there.
 
 use crate::texts::Texts;
-use maud::{Markup, html};
+use maud::{Html, html};
 use scenario::{GlossaryTerm, Language};
 
 /// A fold with each word of the glossary that the text or the pictures of this HTML use.
-pub(super) fn glossary(page: &str, texts: &Texts) -> Markup {
+pub(super) fn glossary(page: &str, texts: &Texts) -> Html {
     let language = texts.language;
     let between_tags = page.split('<').map(|part| part.split_once('>').map_or(part, |it| it.1));
     let text = between_tags.collect::<Vec<_>>().join(" ");

@@ -1,6 +1,6 @@
 //! The colours of code, as classes that `web/course/manual.css` paints. Their prefix keeps them apart from the page's.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use std::sync::LazyLock;
 use syntect::easy::ScopeRegionIterator;
 use syntect::parsing::{ParseState, ScopeStack, SyntaxDefinition, SyntaxSet, SyntaxSetBuilder};
@@ -33,7 +33,7 @@ struct Token {
 }
 
 /// The code with a `span` around each token. An unknown language has none.
-pub(super) fn highlight(code: &str, language: &str) -> Markup {
+pub(super) fn highlight(code: &str, language: &str) -> Html {
     let Some(tokens) = tokenize(code, language) else { return html! { (code) } };
 
     html! {

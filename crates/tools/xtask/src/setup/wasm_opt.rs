@@ -6,7 +6,7 @@ use crate::{Outcome, run};
 use anyhow::anyhow;
 use std::path::{Path, PathBuf};
 
-const BINARYEN: &str = "132";
+const BINARYEN: &str = "134";
 
 /// The folder with `wasm-opt`, for which Node is installed too if the system can.
 pub(crate) fn wasm_opt() -> Outcome<PathBuf> {
