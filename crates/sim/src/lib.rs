@@ -38,7 +38,7 @@
 //!
 //! # Invariants
 //!
-//! - A script gives the same records in every build (`tests/parity.rs`, and
+//! - A script gives the same records in every build (`crates/tools/parity/tests/digests.rs`, and
 //!   `web/tests/release/parity.test.mjs` for wasm).
 //! - Adding an action does not change unrelated random values (`an_added_action_draws_nothing_anew`).
 //! - The check of each safety property agrees with an oracle that reads
@@ -50,7 +50,7 @@
 //!   (`crates/view/tests/suite/manual.rs`).
 //! - A forced recovery (`cluster/recovery.rs`) loses exactly the writes that
 //!   `play/recovery_cost.rs` predicts (`tests/suite/recovery.rs`), and the same as real etcd
-//!   (`crates/raft-lab/tests/real.rs`).
+//!   (`crates/raft-lab/tests/suite/real.rs`).
 //! - A link that omits a setting always gets the same value, even if the engine's default changes
 //!   (`crates/scenario/tests/links.txt`).
 //! - A debug build asserts `cluster/invariants.rs` after every step, so that the random tests find

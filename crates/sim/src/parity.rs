@@ -2,7 +2,7 @@
 //! and release, today and in next year's build they have the digests of `tests/digests.txt`.
 //!
 //! The first twenty were written down action by action, and stay as they are. The others are drawn from the
-//! rows. A new verb or setting needs new runs at the end, which `tests/parity.rs` asks for.
+//! rows. A new verb or setting needs new runs at the end, which the tests of `crates/tools/parity` ask for.
 
 use crate::action::{
     Action, ClientAction, LikelyServer, LinkAction, MemberAction, MessageAction, MessageSelector,
@@ -275,7 +275,7 @@ fn any_settings(seed: u64) -> Settings {
         }
     }
     if seed > EARLIER {
-        settings.revision = Settings::REVISION;
+        settings.revision = 2;
         if seed > LONG_RUNNING {
             for (setting, value) in named(mechanisms(seed)) {
                 setting.set(&mut settings, value);

@@ -91,7 +91,8 @@ impl<'a> Check<'a> {
 
     /// The first line without effect, and the first member that is behind. Both get more time than the trial had.
     fn unfinished(&self, plan: &Plan, position: usize, trial: &Trial) -> Vec<Failure> {
-        if trial.without_effect.is_empty() && trial.lagging_member.is_none() {
+        let is_finished = trial.without_effect.is_empty() && trial.lagging_member.is_none();
+        if is_finished && !plan.awaits_autopilot() {
             return Vec::new();
         }
 

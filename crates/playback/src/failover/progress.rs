@@ -1,7 +1,10 @@
 //! The fate of a plan's actions in one trial: which are steps, and which had no effect.
 
 use raft::{Fired, NodeId, RequestId};
-use sim::{Action, ClientRequest, Outcome, Refusal, RequestStatus, Response, Time, World};
+use sim::{
+    Action, ClientRequest, Duration, MemberAction, Outcome, Refusal, RequestStatus, Response, Time,
+    World,
+};
 
 /// The fate of the plan's actions so far. Positions and times are those in the plan's script.
 #[derive(Default)]
@@ -17,7 +20,12 @@ pub(super) struct Progress {
     /// The requests of clients and the membership changes, in order, each with its position.
     requests: Vec<(RequestId, usize)>,
     transfer: Option<Transfer>,
+    /// The added servers that wait for Autopilot, each with the position and the time of its action.
+    joining: Vec<(NodeId, usize, Time)>,
 }
+
+/// The longest time that Autopilot takes to promote a healthy server.
+pub(super) const PROMOTION_TIME: Duration = Duration::ms(23_000);
 
 /// A leadership transfer that has begun.
 #[derive(Clone, Copy)]
@@ -51,6 +59,12 @@ impl Progress {
             }
         }
 
+        if let Some(Action::Member(MemberAction::Add(id))) = world.record().action()
+            && world.settings().autopilot
+        {
+            self.joining.push((*id, self.next, world.now()));
+        }
+
         if let Some(request) = consequences.request {
             self.requests.push((request, self.next));
         }
@@ -58,6 +72,8 @@ impl Progress {
 
     /// Takes in the world's last record.
     pub(super) fn update(&mut self, world: &World) {
+        self.joining.retain(|(id, ..)| !world.configuration().0.voters.contains(*id));
+
         let Some(transfer) = self.transfer else { return };
         let consequences = &world.record().consequences;
         let leader = world.leader();
@@ -73,6 +89,12 @@ impl Progress {
     /// The positions of the actions without effect at the end of the trial.
     pub(super) fn finish(&mut self, world: &World) -> Vec<usize> {
         self.fail_transfer();
+        for &(id, position, time) in &self.joining {
+            let is_overdue = world.now().since(time) >= PROMOTION_TIME;
+            if is_overdue && world.configuration().0.learners.contains(id) {
+                self.without_effect.push(position);
+            }
+        }
 
         let mut has_effect = vec![false; self.requests.len()];
         for attempt in world.completed_from(0).chain(world.pending()) {

@@ -6,12 +6,13 @@ use super::first_election::longest_election;
 use super::needless::{NeedlessElections, is_late_step_down};
 use super::outages::{Wait, Waits, writes_around};
 use super::plan::{Plan, loses_most_round_trips, starts_with_leader, timed};
-use super::progress::Progress;
+use super::progress::{PROMOTION_TIME, Progress};
 use super::trial::{Outage, Outcome, Skip, Trial};
 use scenario::limits::{MAX_ACTIONS, MAX_TIME, RunLimit};
 use scenario::link::{self, ShareLink};
 use sim::{
-    Action, Duration, Property, Refusal, Run, Script, ServerAction, SettingValue, Time, TimedAction,
+    Action, Duration, MemberAction, Property, Refusal, Run, Script, ServerAction, SettingValue,
+    Time, TimedAction,
 };
 
 impl Plan {
@@ -23,11 +24,23 @@ impl Plan {
         runner.into_trial(needs_link)
     }
 
+    /// True if the plan adds a server that only Autopilot can make a voter.
+    pub(super) fn awaits_autopilot(&self) -> bool {
+        self.script.actions.iter().any(|timed| {
+            matches!(timed.action, Action::Member(MemberAction::Add(_)))
+                && self.script.settings_at(timed.at).autopilot
+        })
+    }
+
     /// Plays the same trial for as long as an outage may last, so that a back-off or a retry has time to end.
     pub(super) fn play_longer(&self, position: usize) -> Trial {
         let mut runner = Runner::new(self, self.seed(position));
         runner.play();
-        runner.play_until(runner.now() + self.longest_wait(), |_| false);
+        let mut wait = self.longest_wait();
+        if self.awaits_autopilot() {
+            wait = wait.max(PROMOTION_TIME);
+        }
+        runner.play_until(runner.now() + wait, |_| false);
         runner.into_trial(false)
     }
 

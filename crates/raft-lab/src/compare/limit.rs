@@ -72,6 +72,13 @@ const fn caveat(validity: Validity) -> &'static str {
             ", because this system promotes a new server only through Autopilot, which the run lacks; \
              write raft autopilot on"
         }
+        Validity::NoMemberChecks => {
+            ", because etcd checks each membership change, and the run does not; \
+             write raft strict-removal on, and raft max-learners 1"
+        }
+        Validity::ForeignChange => {
+            ", because etcd has no joint change and no demotion; write one add or remove for each step"
+        }
         Validity::RandomLoss => {
             ", because a real cluster holds far more elections under random loss; \
              check the procedure without the loss, or with a cut link in its place"

@@ -362,6 +362,7 @@ fn autopilot_promotes_an_added_server_after_10_to_22_seconds_of_health_under_one
         for steps in [
             "at 5s add S4; at 14s crash S4",
             "at 5s add S4; at 6s remove S4",
+            "at 5s add S4; at 6s set raft autopilot off",
             "at 5s add S4; at 6s remove S4; at 7s add S4 learner",
             "at 5s add S4 learner; at 6s members S1 S2 S3 S4",
         ] {
@@ -389,7 +390,54 @@ fn a_replacement_passes_only_if_it_waits_for_autopilot() {
         check(&format!("profile vault-1.19; raft autopilot off; {added}; at 26s crash S2 S3"));
     assert!(code == 2 && text.contains("no verdict"), "{text}");
 
+    let learners = "at 0us timeout S1; at 20s add S4 learner; at 21s add S5 learner";
+    let (code, text) = check(&format!("profile etcd-3.6; raft max-learners 0; {learners}"));
+    assert!(code == 2 && text.contains("no verdict"), "{text}");
+
+    for (profile, steps, code) in [
+        ("etcd-3.6", "at 10s add S4 learner; at 11s add S4", 0),
+        ("etcd-3.6", "at 10s add S4 learner; at 10.001s crash S4; at 20s add S4", 1),
+        ("etcd-3.6", "at 10s add S3 learner", 2),
+        ("etcd-3.6", "at 10s add S4 learner; at 11s members S1 S2 S4", 2),
+        ("nomad-1.10", "at 58s add S4", 0),
+        ("nomad-1.10", "at 58s add S4; at 59s isolate S4", 1),
+        ("consul-1.20", "at 5s add S4; at 6s crash S4", 1),
+    ] {
+        let found = check(&format!("profile {profile}; at 0us timeout S1; {steps}"));
+        assert_eq!(found.0, code, "{steps}: {}", found.1);
+    }
+
     let restart = "at 0us timeout S1; at 5s crash S2; at 15s restart S2";
     assert!(check(&format!("profile nomad-1.10; {restart}")).1.contains("min_quorum"));
     assert!(!check(&format!("profile vault-1.19; {restart}")).1.contains("min_quorum"));
+}
+
+#[test]
+fn autopilot_does_not_undo_a_demotion() {
+    for seed in 1..=5 {
+        let demotion = promotion("nomad-1.10", seed, "at 5s add S4").unwrap() + 2;
+        let text = format!(
+            "raft-scenario 1; profile nomad-1.10; servers 3; seed {seed}; at 0us timeout S1; at 5s add S4; \
+             at {demotion}s members S1 S2 S3 | S4; end 90s"
+        );
+        let world = scenario::play(&scenario::parse(&text.replace("; ", "\n")).unwrap()).world;
+        assert_eq!(world.configuration().0.learners.len(), 1, "seed {seed}");
+    }
+}
+
+#[test]
+fn a_stored_comparison_with_a_profile_keeps_its_rules_of_membership() {
+    let stored = sim::Settings { revision: 2, ..sim::Settings::default() };
+    for id in ["etcd-3.6", "vault-1.19", "consul-1.20", "nomad-1.10"] {
+        let change = scenario::Change::read(&format!("profile {id}")).unwrap();
+        let [now, then] = [sim::Settings::default(), stored].map(|settings| {
+            change.values(&settings).into_iter().map(|(it, _)| it.name).collect::<Vec<_>>()
+        });
+        let gained: Vec<_> = now.iter().copied().filter(|name| !then.contains(name)).collect();
+        let expected: &[&str] = match id {
+            "etcd-3.6" => &["raft strict-removal", "raft max-learners"],
+            _ => &["raft autopilot"],
+        };
+        assert_eq!(gained, expected, "{id}");
+    }
 }

@@ -74,7 +74,7 @@ fn a_procedure_whose_lines_all_take_effect_passes() {
         (ETCD, "at 2s crash S2; at 3s restart all"),
         (ETCD, "at 2s transfer follower; at 4s crash S1; at 6s restart S1"),
         (ETCD, "at 2s add S4; at 4s remove S1; at 9s crash S1"),
-        (ETCD, "at 2s add S4 learner; at 3s members S2 S3 S4"),
+        ("servers 3; network latency 1ms", "at 2s add S4 learner; at 3s members S2 S3 S4"),
         (ETCD, "at 2s isolate S1; at 8s heal"),
         (ETCD, "at 2s transfer S1"),
         (ETCD, "at 2s crash S1; at 8s restart S1; at 10s transfer S2; at 12s crash S3"),

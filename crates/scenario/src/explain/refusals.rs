@@ -45,6 +45,7 @@ pub fn refusal_text(refusal: &Refusal, language: Language) -> String {
         | Refusal::NoMember(server)
         | Refusal::Unhealthy(server)
         | Refusal::NoQuorumWithout(server)
+        | Refusal::LearnerBehind(server)
         | Refusal::OnlyAutopilot(server)
         | Refusal::AlreadyTransferring(server) => values.add("server", server),
         Refusal::NotOnDisk(server, index) | Refusal::Corrupt(server, index) => {

@@ -44,6 +44,9 @@ impl Profile {
     /// All of them: the paper's, the current ones, the scaled ones, and the superseded ones.
     pub const ALL: &'static [Self] = table::ALL;
 
+    /// The revision in which the current profiles got their timing.
+    pub const FIRST_REVISION: u32 = 2;
+
     /// The one of this name.
     #[must_use]
     pub fn named(id: &str) -> Option<&'static Self> {
@@ -84,18 +87,21 @@ impl Profile {
             return self;
         }
 
-        let earlier = match self.id {
-            "etcd-3.6" => "etcd-blocking",
-            "vault-1.19" => "hashicorp-back-off",
-            id => id,
+        let superseded = match self.id {
+            _ if settings.revision >= Self::FIRST_REVISION => None,
+            "etcd-3.6" => Self::named("etcd-blocking"),
+            "vault-1.19" => Self::named("hashicorp-back-off"),
+            _ => None,
         };
-        Self::named(earlier).unwrap_or(self)
+        superseded.or(table::OF_REVISION_2.iter().find(|it| it.id == self.id)).unwrap_or(self)
     }
 
     /// The first profile that has exactly a cluster's settings.
     #[must_use]
     pub fn of(settings: &Settings) -> Option<&'static Self> {
-        Self::ALL.iter().find(|profile| profile.is_of(settings))
+        let earlier =
+            if settings.revision == Self::FIRST_REVISION { table::OF_REVISION_2 } else { &[] };
+        earlier.iter().chain(Self::ALL).find(|profile| profile.is_of(settings))
     }
 
     /// The current profile from which a cluster's settings could derive. A run does not store its profile, and users

@@ -121,7 +121,7 @@ fn a_single_edit_is_blamed_and_its_delivery_says_so_even_for_a_duplicate() {
     let votes = "manual on; step timeout S1; step timeout S3; step deliver S1->S2; step deliver S2->S1; \
         step deliver S3->S2; step edit S2->S3 voteGranted true; step duplicate S2->S3; step drop S2->S3";
     for (more, blame) in [
-        ("", "This follows from the edit at 6ms"),
+        ("", "The violation follows from the edit at 6ms"),
         ("step edit S2 votedFor S3", "not standard Raft"),
     ] {
         let run = scenario(&format!("{votes}; {more}; step deliver S2->S3"));

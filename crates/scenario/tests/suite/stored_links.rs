@@ -64,7 +64,7 @@ fn the_stored_links_have_every_format_revision_recovery_and_edit() {
     }
 
     assert_eq!(Vec::from_iter(formats), [1, 2, 3, 4]);
-    assert_eq!(Vec::from_iter(revisions), [0, 1, 2]);
+    assert_eq!(Vec::from_iter(revisions), [0, 1, 2, 3]);
     let kinds =
         "etcd hashicorp voteGranted term data members role currentTerm votedFor lastLogIndex";
     for kind in kinds.split(' ') {

@@ -53,8 +53,11 @@ impl MemberAction {
 
                 if matches!(self, Self::AddLearner(_)) {
                     cluster.require_few_learners(configuration.learners.len() + 1)?;
-                } else if cluster.has_autopilot() && configuration.learners.contains(*id) {
-                    return Err(Refusal::OnlyAutopilot(*id));
+                } else if configuration.learners.contains(*id) {
+                    if cluster.has_autopilot() {
+                        return Err(Refusal::OnlyAutopilot(*id));
+                    }
+                    cluster.require_ready_learner(leader, *id)?;
                 }
                 if configuration.members().contains(*id) {
                     return Ok(());
@@ -121,6 +124,9 @@ impl MemberAction {
                 let [voters, learners] = voters_and_learners(members).ok_or(Refusal::NotMembers)?;
                 let configuration = server(cluster, leader)?.node.configuration().0;
                 let changes = changes(configuration, voters, learners);
+                for demoted in learners.intersection(configuration.voters).iter() {
+                    cluster.queue.stop(demoted, Alarm::Autopilot);
+                }
                 Change::EnterJoint { changes, auto_leave: true }
             }
         };

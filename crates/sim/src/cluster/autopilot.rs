@@ -63,7 +63,7 @@ impl Cluster {
             return;
         }
 
-        if healthy_in.is_some() && healthy_in == stable_in {
+        if self.has_autopilot() && healthy_in.is_some() && healthy_in == stable_in {
             let change = Change::Simple(vec![MemberChange::Voter(id)]);
             self.request_change(leader, change, consequences);
         }

@@ -1,4 +1,4 @@
-//! etcd's checks before a membership change (`mayAddMember` and `mayRemoveMember` in `server.go`), and its limit on
+//! etcd's checks before a membership change (`mayAddMember` and `mayRemoveMember` in `server.go`), and its rules for
 //! learners. The check of a new member applies to learners too, but not to their promotion.
 //!
 //! The initial servers count as long connected.
@@ -66,6 +66,20 @@ impl Cluster {
     pub(crate) const fn require_few_learners(&self, learners: usize) -> Result<(), Refusal> {
         let max = self.settings.max_learners;
         if max > 0 && learners > max as usize { Err(Refusal::TooManyLearners(max)) } else { Ok(()) }
+    }
+
+    /// Refuses to promote a learner that lacks a tenth of the log (`isLearnerReady`), if learners are limited.
+    pub(crate) fn require_ready_learner(&self, leader: NodeId, id: NodeId) -> Result<(), Refusal> {
+        // A simulated log is so short that the entries in flight can be a tenth of it.
+        const IN_FLIGHT: u64 = 2;
+
+        let [own, leaders] = [id, leader]
+            .map(|id| self.server(id).map_or(0, |server| server.node.log().last_index().0));
+        let is_behind = own == 0 || leaders.saturating_sub(own) > IN_FLIGHT.max(leaders / 10);
+        if self.settings.max_learners > 0 && is_behind {
+            return Err(Refusal::LearnerBehind(id));
+        }
+        Ok(())
     }
 
     fn is_connected(&self, leader: NodeId, id: NodeId) -> bool {

@@ -37,6 +37,8 @@ pub enum Refusal {
     NoQuorumWithout(NodeId),
     /// The cluster would have more than this number of learners.
     TooManyLearners(u32),
+    /// The learner lacks too much of the log for a promotion.
+    LearnerBehind(NodeId),
     /// Only Autopilot can make this server a voter.
     OnlyAutopilot(NodeId),
     /// The server is such a member already.
@@ -167,6 +169,7 @@ impl Refusal {
             Self::Unhealthy(_) => "unhealthy",
             Self::NoQuorumWithout(_) => "no-quorum-without",
             Self::TooManyLearners(_) => "too-many-learners",
+            Self::LearnerBehind(_) => "learner-behind",
             Self::OnlyAutopilot(_) => "only-autopilot",
             Self::SameMember(_) => "same-member",
             Self::NoMember(_) => "no-member",

@@ -110,7 +110,7 @@ impl Default for Settings {
 
 impl Settings {
     /// The revision of new runs.
-    pub const REVISION: u32 = 2;
+    pub const REVISION: u32 = 3;
 
     /// All servers.
     #[must_use]

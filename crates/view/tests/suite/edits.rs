@@ -156,7 +156,7 @@ fn the_story_and_the_lesson_view_name_a_forged_vote() {
 
     let mut lesson = open_any(&scenario::print(&store.scenario()));
     let scene = Page::of(&mut lesson, true).stage.unwrap().narration.scene;
-    assert!(format!("{scene:?}").contains("This follows from the edit"), "{scene:?}");
+    assert!(format!("{scene:?}").contains("The violation follows from the edit"), "{scene:?}");
     assert_eq!(scene.replay, Some("Replay without the edit"));
 
     let modifications = Page::of(&mut lesson, true).stage.unwrap().modifications.unwrap();

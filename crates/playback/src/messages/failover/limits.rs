@@ -8,6 +8,7 @@ use sim::{
     ServerAction, SettingAction, Settings,
 };
 
+const ETCD: &str = "etcd-3.6";
 const TIKV: &str = "tikv-real";
 /// The systems in which `cleanup_dead_servers` is on by default.
 const REMOVES_DEAD_SERVERS: [&str; 2] = ["consul-1.20", "nomad-1.10"];
@@ -42,6 +43,10 @@ pub enum Validity {
     KeptMembers,
     /// A server is added to a system with Autopilot, but the run lacks that, so there is no verdict.
     NoAutopilot,
+    /// The members of etcd change, but the run lacks its checks of that, so there is no verdict.
+    NoMemberChecks,
+    /// The run changes the members in a way that etcd does not offer, so there is no verdict.
+    ForeignChange,
     /// The model of a real system is too optimistic about random loss, so there is no verdict.
     RandomLoss,
 }
@@ -58,7 +63,9 @@ impl Validity {
     pub const fn has_verdict(self) -> bool {
         match self {
             Self::Whole | Self::ActiveRegions | Self::KeptMembers => true,
-            Self::NoAutopilot | Self::RandomLoss => false,
+            Self::NoAutopilot | Self::NoMemberChecks | Self::ForeignChange | Self::RandomLoss => {
+                false
+            }
         }
     }
 
@@ -73,6 +80,10 @@ impl Validity {
                 Action::Member(MemberAction::Add(_) | MemberAction::SetMembers(_))
             ) && !script.settings_at(timed.at).autopilot
         });
+        let has_unchecked_change = script.actions.iter().any(|timed| {
+            matches!(timed.action, Action::Member(_))
+                && script.settings_at(timed.at).max_learners == 0
+        });
         let has_restart = script
             .actions
             .iter()
@@ -82,6 +93,10 @@ impl Validity {
             Self::RandomLoss
         } else if has_autopilot && adds_voter_at_once {
             Self::NoAutopilot
+        } else if profile.id == ETCD && has_unchecked_change {
+            Self::NoMemberChecks
+        } else if profile.id == ETCD && has_joint_change_or_demotion(script) {
+            Self::ForeignChange
         } else if REMOVES_DEAD_SERVERS.contains(&profile.id) && has_restart {
             Self::KeptMembers
         } else if profile.id == TIKV {
@@ -90,6 +105,21 @@ impl Validity {
             Self::Whole
         }
     }
+}
+
+fn has_joint_change_or_demotion(script: &Script) -> bool {
+    let mut voters = script.settings.all_servers();
+    for timed in &script.actions {
+        let Action::Member(action) = &timed.action else { continue };
+        match action {
+            MemberAction::SetMembers(_) => return true,
+            MemberAction::AddLearner(id) if voters.contains(*id) => return true,
+            MemberAction::AddLearner(_) => {}
+            MemberAction::Add(id) => _ = voters.insert(*id),
+            MemberAction::Remove(id) => _ = voters.remove(*id),
+        }
+    }
+    false
 }
 
 fn of_series(series: &Series, language: Language) -> Vec<&'static str> {
@@ -107,7 +137,7 @@ fn of_series(series: &Series, language: Language) -> Vec<&'static str> {
     }
 
     // hashicorp/raft sends its heartbeats apart from its syncs, and TiKV was not checked.
-    if exposure.long_sync_without_blocking && matches!(system, None | Some("etcd-3.6")) {
+    if exposure.long_sync_without_blocking && matches!(system, None | Some(ETCD)) {
         texts.push(text!(language, "trials-etcd-disk"));
     } else if system.is_some() && series.trials.iter().any(|trial| trial.has_bypassed_disk) {
         texts.push(text!(language, "trials-bypassed-disk"));
@@ -116,9 +146,9 @@ fn of_series(series: &Series, language: Language) -> Vec<&'static str> {
         texts.push(text!(language, "trials-blocking"));
     }
 
-    // A stored plot lacks mechanisms of etcd, so it is not compared with etcd.
-    if system == Some("etcd-3.6")
-        && settings.revision == Settings::REVISION
+    // An older plot lacks mechanisms of etcd, so it is not compared with etcd.
+    if system == Some(ETCD)
+        && settings.revision >= Profile::FIRST_REVISION
         && series.trials.iter().any(|trial| trial.has_waited_for_step_down)
     {
         texts.push(text!(language, "trials-etcd-step-down"));

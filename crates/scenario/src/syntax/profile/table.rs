@@ -12,7 +12,7 @@ type Groups = &'static [&'static [KnownSetting]];
 
 pub(super) const ALL: &[Profile] = &[
     current("paper", &[PAPER]),
-    current("etcd-3.6", &[ETCD_TIMES, ETCD, ETCD_DISK, ETCD_MEMBERS]),
+    current("etcd-3.6", &[ETCD_TIMES, ETCD, ETCD_DISK, ETCD_ADDITIONS, ETCD_MEMBERS]),
     current("vault-1.19", &[SLOW_TIMEOUT, HASHICORP, POLLING, BACK_OFF, AUTOPILOT, VAULT]),
     current("consul-1.20", &[SLOW_TIMEOUT, HASHICORP, POLLING, BACK_OFF, AUTOPILOT, CONSUL]),
     current("nomad-1.10", &[NOMAD, HASHICORP, POLLING, BACK_OFF, AUTOPILOT]),
@@ -29,6 +29,14 @@ pub(super) const ALL: &[Profile] = &[
         "vault-1.19",
         &[SLOW_TIMEOUT, HASHICORP, POLLING, BACK_OFF, CONSUL],
     ),
+];
+
+/// The profiles that have since gained rules for membership changes, as stored comparisons know them.
+pub(super) const OF_REVISION_2: &[Profile] = &[
+    current("etcd-3.6", &[ETCD_TIMES, ETCD, ETCD_DISK, ETCD_ADDITIONS]),
+    current("vault-1.19", &[SLOW_TIMEOUT, HASHICORP, POLLING, BACK_OFF, VAULT]),
+    current("consul-1.20", &[SLOW_TIMEOUT, HASHICORP, POLLING, BACK_OFF, CONSUL]),
+    current("nomad-1.10", &[NOMAD, HASHICORP, POLLING, BACK_OFF]),
 ];
 
 const fn current(id: &'static str, groups: Groups) -> Profile {
@@ -88,9 +96,12 @@ const ETCD_DISK: &[KnownSetting] = known_settings! {
         "etcd-io/etcd @07bebc43 server/etcdserver/raft.go, raftNode.start";
 };
 
-const ETCD_MEMBERS: &[KnownSetting] = known_settings! {
+const ETCD_ADDITIONS: &[KnownSetting] = known_settings! {
     "raft strict-reconfig" = "on", "on: a new member needs 5 s of connection to every voter",
         "etcd-io/etcd server/etcdserver/server.go, mayAddMember";
+};
+
+const ETCD_MEMBERS: &[KnownSetting] = known_settings! {
     "raft strict-removal" = "on", "the same option checks a removal",
         "etcd-io/etcd server/etcdserver/server.go, mayRemoveMember";
     "raft max-learners" = "1", "1 learner",
