@@ -50,36 +50,3 @@ fn problem(kind: NonSuccessKind, text: &str) -> TestCaseStatus {
 fn printable(text: &str) -> String {
     text.replace(render_picture::is_forbidden_in_xml, "\u{fffd}")
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_report_is_well_formed_whatever_a_name_or_a_message_holds() {
-        let odd = "a<b>&\"c\"\u{1b}\u{ffff}";
-        let failed = Failed::new(Some(3), odd, "x\ny".into());
-        let results = [Ok(vec![]), Ok(vec![failed]), Err(odd.to_owned())];
-        let checked = results.map(|result| Checked {
-            name: odd.into(),
-            result,
-            expectations: 1,
-            has_reached_limit: false,
-            took: Duration::ZERO,
-            warnings: Vec::new(),
-            tested: odd.into(),
-        });
-        let text = report(&checked, Duration::from_millis(1_500));
-        let document =
-            roxmltree::Document::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
-        let suite = document.root_element().first_element_child().expect("a suite");
-        assert_eq!(suite.attribute("tests"), Some("3"));
-        assert_eq!(
-            (suite.attribute("failures"), suite.attribute("errors")),
-            (Some("1"), Some("1"))
-        );
-        let cases: Vec<_> = suite.children().filter(roxmltree::Node::is_element).collect();
-        assert_eq!(cases.len(), 3);
-        assert!(cases[1].first_element_child().is_some_and(|it| it.has_tag_name("failure")));
-    }
-}

@@ -105,7 +105,8 @@ type Panels = Vec<Panel>;
 /// it cannot read them or the run, or cannot write.
 pub fn command(name: &str, words: &[String]) -> ExitCode {
     let words = [name].into_iter().chain(words.iter().map(String::as_str));
-    let command = Arguments::command().bin_name(name);
+    let example = format!("Example: {name} split.raft --at 1.5s -o moment.svg");
+    let command = Arguments::command().bin_name(name).after_help(example);
     let args =
         match command.try_get_matches_from(words).and_then(|it| Arguments::from_arg_matches(&it)) {
             Ok(args) => args,

@@ -38,21 +38,21 @@
 //!
 //! # Invariants
 //!
-//! - A seed always finds the same run, however the work is sliced (`tests/search.rs`).
+//! - A seed always finds the same run, however the work is sliced (`tests/suite/search.rs`).
 //! - With all rules enabled nothing fails, and every rule fires in some cluster
-//!   (`tests/search.rs`).
+//!   (`tests/suite/search.rs`).
 //! - The search finds bugs that no disabled rule can simulate, planted in a copy of the algorithm
 //!   (`cargo xtask test planted`).
 //! - The exhaustive search shows a run only after the simulator has replayed it. Its reductions
 //!   keep the reachable logs and commit indexes, and random walks in the simulator reach no others
-//!   (`tests/exhaustive.rs`).
+//!   (`tests/suite/exhaustive.rs`).
 //! - Without reductions, it counts the same states as stateright
-//!   (`crates/tools/peers/tests/exhaustive.rs`).
+//!   (`crates/tools/peers/tests/suite/exhaustive.rs`).
 //! - The answer that logs can occur, or that an entry can be lost, comes with a run that shows it.
 //!   The opposite answers agree with brute force on small tables, also with a leader, commit
-//!   indexes, unknown logs and servers that stay down (`tests/tables.rs`).
+//!   indexes, unknown logs and servers that stay down (`tests/suite/tables.rs`).
 //! - The linearizability checker agrees with an independent one
-//!   (`crates/tools/peers/tests/histories.rs`).
+//!   (`crates/tools/peers/tests/suite/histories.rs`).
 //! - A found run violates its property again whenever its script is played.
 
 #![no_std]

@@ -23,7 +23,7 @@
 //!   (`what_would_fail_in_silence_is_refused_with_its_line_and_a_correction`).
 //! - A branch equals a fresh run of its script
 //!   (`a_branch_from_the_past_is_the_run_that_its_script_gives`).
-//! - Correct servers in many styles pass without blame (`tests/judge.rs`).
+//! - Correct servers in many styles pass without blame (`tests/suite/judge.rs`).
 //! - The page and the CLI report the same line and rule (`crates/raft-lab/tests/suite/user_server.rs`).
 //! - Both QuickJS builds give the same digest, and user code cannot reach the browser
 //!   (`web/tests/own.test.mjs`).

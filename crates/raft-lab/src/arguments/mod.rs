@@ -411,19 +411,3 @@ pub(crate) struct LanguageOption {
     #[arg(help = format!("Output language: {}", language_codes()))]
     pub(crate) value: Language,
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use clap::CommandFactory;
-
-    #[test]
-    fn the_command_line_is_consistent_and_every_command_has_an_example() {
-        let command = Arguments::command();
-        command.clone().debug_assert();
-        for one in command.get_subcommands().filter(|one| !one.is_hide_set()) {
-            let help = one.get_after_help().map(ToString::to_string).unwrap_or_default();
-            assert!(help.starts_with("Example: raft-lab "), "{}: {help}", one.get_name());
-        }
-    }
-}

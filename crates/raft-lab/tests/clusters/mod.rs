@@ -1,4 +1,4 @@
-//! Real clusters on the loopback interface, for `tests/real.rs` and `benches/etcd.rs`.
+//! Real clusters on the loopback interface, for `tests/suite/real.rs` and `benches/etcd.rs`.
 
 pub(crate) mod failovers;
 

@@ -63,6 +63,50 @@ fn a_failure_is_reported_with_file_line_expectation_and_finding() {
 }
 
 #[test]
+fn a_report_is_well_formed_whatever_a_name_or_a_message_holds() {
+    let folder = folder("odd-names");
+    let odd = "a<b>&\"c\"\u{1b}\u{ffff}";
+    let failing = GOOD.replace("x = 1", "x = 2");
+    let invalid = format!("{GOOD}{odd}\n");
+    for (number, text) in [GOOD, &failing, &invalid].into_iter().enumerate() {
+        fs::write(folder.join(format!("{number}{odd}.raft")), text).expect("written");
+    }
+    let report = folder.join("report.xml");
+    let [location, junit] = [&folder, &report].map(|path| path.to_str().expect("UTF-8"));
+
+    lab(&["check", location, "--junit", junit], "");
+
+    let text = fs::read_to_string(report).expect("a report");
+    let document =
+        roxmltree::Document::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let suite = document.root_element().first_element_child().expect("a suite");
+    let counts = ["tests", "failures", "errors"].map(|name| suite.attribute(name));
+    assert_eq!(counts, [Some("3"), Some("1"), Some("1")]);
+    let cases: Vec<_> = suite.children().filter(roxmltree::Node::is_element).collect();
+    assert_eq!(cases.len(), 3);
+    assert!(cases[1].first_element_child().is_some_and(|it| it.has_tag_name("failure")));
+}
+
+/// In a debug build, clap checks the arguments of a command before it prints their help.
+#[test]
+fn the_command_line_is_consistent_and_every_command_has_an_example() {
+    let (_, help, _) = lab(&["--help"], "");
+    let listed = help.lines().skip_while(|line| *line != "Commands:").skip(1);
+    let names: Vec<&str> = listed
+        .take_while(|line| !line.is_empty())
+        .filter_map(|line| line.strip_prefix("  ")?.split(' ').next())
+        .filter(|name| !["", "help"].contains(name))
+        .collect();
+    assert!(names.contains(&"check"), "{help}");
+
+    for name in names {
+        let (code, help, errors) = lab(&[name, "--help"], "");
+        assert_eq!(code, 0, "{name}: {errors}");
+        assert!(help.contains("\nExample: raft-lab "), "{name}: {help}");
+    }
+}
+
+#[test]
 fn all_errors_are_reported_with_their_places() {
     let text = "raft-scenario 1\nservers 3\nat 1s crush S1\nat 2s crash S9\n";
     let (code, told, _) = lab(&["check", "-"], text);

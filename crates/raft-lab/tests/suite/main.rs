@@ -1,5 +1,9 @@
 //! The crate's integration tests. They are one binary, which compiles and links faster than one per file.
 
+#[allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
+#[path = "../clusters/mod.rs"]
+mod clusters;
+
 mod advisories;
 mod algorithm;
 mod answers;
@@ -32,6 +36,7 @@ mod profiles;
 mod properties;
 mod puzzles;
 mod readings;
+mod real;
 mod runbooks;
 mod show;
 mod sites;

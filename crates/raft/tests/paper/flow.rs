@@ -84,7 +84,7 @@ fn while_the_logs_are_compared_one_request_is_in_flight() {
     for previous in 21..=25 {
         assert_eq!(s1.receive(refusal(S2, 2, previous, (None, 11))), []);
     }
-    assert_eq!(to_s2(&s1.propose("y")), [], "nor is anything sent ahead of the answer");
+    assert!(to_s2(&s1.propose("y")).is_empty(), "nor is anything sent ahead of the answer");
     assert_eq!(to_s2(&s1.receive(refusal(S2, 2, 10, (Some(7), 5)))), [1]);
     assert_eq!(s1.receive(success(S2, 2, 2)), [], "an old answer does not say that they agree");
     assert_eq!(to_s2(&s1.receive(success(S2, 2, 5))), [1; 4], "the room doubled twice");

@@ -126,7 +126,7 @@ fn configurations_before_the_committed_one_are_forgotten() {
         s1.change_one(MemberChange::Remove(S2));
     }
     s1.act(Input::Compact);
-    assert_eq!(s1.log(), []);
+    assert!(s1.log().is_empty());
     let remembered = format!("{:?}", s1.node).matches("Configuration {").count();
     assert!(remembered < 40, "{remembered} of 201: the log's last chunk has some");
 }

@@ -25,8 +25,11 @@ mod network;
 mod nonsense;
 mod peers;
 mod prevote;
+mod quotations;
 mod reading;
+mod readme;
 mod replication;
+mod serialization;
 mod settings;
 
 mod snapshot;

@@ -15,6 +15,7 @@ mod leaderless;
 mod liveness;
 mod members;
 mod oracle;
+mod paxos;
 mod program;
 mod reads;
 mod recovery;

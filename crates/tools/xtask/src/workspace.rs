@@ -68,12 +68,17 @@ struct Crate {
     folder: String,
 }
 
-/// The crates whose tests the step `native` runs.
-fn tested_crates() -> Outcome<Vec<Crate>> {
+/// Cargo's description of each member.
+fn members() -> Outcome<Vec<Value>> {
     let metadata = run::answer(&mut run::cargo(&["metadata", "--no-deps", "--format-version=1"]))?;
     let metadata: Value = serde_json::from_str(&metadata).context("cargo metadata")?;
+    Ok(metadata["packages"].as_array().cloned().unwrap_or_default())
+}
+
+/// The crates whose tests the step `native` runs.
+fn tested_crates() -> Outcome<Vec<Crate>> {
     let mut crates = Vec::new();
-    for member in metadata["packages"].as_array().into_iter().flatten() {
+    for member in members()? {
         let package = member["name"].as_str().unwrap_or_default();
         if package == PEERS || BUILD_TOOLS.contains(&package) || package == SHARED_FEATURES {
             continue;
@@ -90,6 +95,7 @@ fn tested_crates() -> Outcome<Vec<Crate>> {
 mod tests {
     use super::*;
     use std::collections::BTreeSet;
+    use std::path::Path;
 
     /// The crates of a selection with their features, as lines such as `serde v1.0.0 derive,std`.
     fn features(packages: &[&str]) -> BTreeSet<String> {
@@ -119,6 +125,46 @@ mod tests {
         for Crate { package, .. } in tested_crates().unwrap() {
             let is_selected = roots.lines().any(|line| line.starts_with(&format!("{package} v")));
             assert!(is_selected, "add {package} to default-members in Cargo.toml");
+        }
+    }
+
+    /// The lines of all files in this folder, without their indentation.
+    fn lines_below(folder: &Path) -> Vec<String> {
+        let files = walkdir::WalkDir::new(folder).into_iter().flatten();
+        let texts: Vec<String> =
+            files.filter_map(|file| fs_err::read_to_string(file.path()).ok()).collect();
+        texts.iter().flat_map(|text| text.lines()).map(|line| line.trim().to_owned()).collect()
+    }
+
+    fn has_doctest(lines: &[String]) -> bool {
+        let docs = lines.iter().filter_map(|it| it.strip_prefix("///").or(it.strip_prefix("//!")));
+        let fences = docs.filter_map(|line| line.trim_start().strip_prefix("```"));
+
+        // Every other fence opens a block.
+        fences.step_by(2).any(|language| !["text", "sh"].contains(&language))
+            || lines.iter().any(|line| line.starts_with("#![doc = include_str!"))
+    }
+
+    #[test]
+    fn every_test_has_a_target_and_no_target_is_built_without_a_test() {
+        for member in members().unwrap() {
+            let name = &member["name"];
+            let sources =
+                Path::new(member["manifest_path"].as_str().unwrap()).with_file_name("src");
+            let count = |kinds: &[&str], flag: &str| {
+                let targets = member["targets"].as_array().unwrap().iter();
+                let is_of_kind = |it: &&Value| kinds.iter().any(|kind| it["kind"][0] == *kind);
+                targets.filter(is_of_kind).filter(|it| it[flag] == true).count()
+            };
+
+            let lines = lines_below(&sources);
+            let has_unit_tests = lines.iter().any(|line| line == "#[test]");
+            let units = count(&["lib", "cdylib", "bin"], "test");
+            assert_eq!(units, usize::from(has_unit_tests), "{name}: correct `test` in Cargo.toml");
+
+            let docs = count(&["lib"], "doctest");
+            assert_eq!(docs == 1, has_doctest(&lines), "{name}: correct `doctest`");
+            assert!(count(&["test"], "test") <= 1, "{name}: make its integration tests one binary");
         }
     }
 

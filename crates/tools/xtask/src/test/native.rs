@@ -40,7 +40,7 @@ pub(super) fn others(counts: &mut Counts) -> Outcome {
             clusters.env(variable, path);
         }
     }
-    let clusters = clusters.args(["--test", "real", "--", "--ignored", "--nocapture"]);
+    let clusters = clusters.args(["--test", "suite", "--", "real::", "--ignored", "--nocapture"]);
     let of_clusters = run::read(clusters, |line| counts.read_cargo(line));
     let of_tables = match setup::tables() {
         Ok(tables) => {
@@ -58,7 +58,7 @@ pub(super) fn others(counts: &mut Counts) -> Outcome {
 }
 
 pub(super) fn parity(counts: &mut Counts) -> Outcome {
-    let mut release = cargo(&["test", "--release", "--package", "sim", "--test", "parity"]);
+    let mut release = cargo(&["test", "--release", "--package", "parity", "--test", "digests"]);
     release.args(["--", "--include-ignored"]);
     run::read(&mut release, |line| counts.read_cargo(line))?;
     page::build_engine()
@@ -66,5 +66,5 @@ pub(super) fn parity(counts: &mut Counts) -> Outcome {
 
 pub(super) fn peers(counts: &mut Counts) -> Outcome {
     let mut test = workspace::cargo("test", &["peers"]);
-    run::read(test.args(["--test", "*"]), |line| counts.read_cargo(line))
+    run::read(test.args(["--test", "suite"]), |line| counts.read_cargo(line))
 }

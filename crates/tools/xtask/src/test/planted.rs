@@ -5,7 +5,7 @@
 
 use super::Counts;
 use crate::tree::Tree;
-use crate::{Outcome, project, report, run};
+use crate::{Outcome, project, report, run, rustc_wrapper};
 use anyhow::{Context, bail};
 use std::path::Path;
 
@@ -134,19 +134,17 @@ const LONG_SEARCH: u64 = 3_000;
 /// A test in the copy that looks for faults.
 struct Test {
     package: &'static str,
-    file: &'static str,
     name: &'static str,
 }
 
 /// The test that plays clusters with all rules on.
 const SEARCH: Test =
-    Test { package: "sim-search", file: "search", name: "with_all_rules_on_nothing_fails" };
+    Test { package: "sim-search", name: "search::with_all_rules_on_nothing_fails" };
 
 /// The test that plays clusters with elections as in Paxos.
 const STORMS: Test = Test {
     package: "sim",
-    file: "paxos",
-    name: "after_any_storm_every_operation_is_kept_and_a_healed_cluster_agrees",
+    name: "paxos::after_any_storm_every_operation_is_kept_and_a_healed_cluster_agrees",
 };
 
 /// Builds the copy, and searches it once for each fault.
@@ -222,12 +220,13 @@ fn with_fault(source: &str, number: usize, fault: &Fault) -> Outcome<String> {
 fn fails(copy: &Path, test: &Test, fault: Option<usize>, percent: u64) -> Outcome<bool> {
     // Both packages are selected, so that both tests share one build of the algorithm.
     let mut cargo = run::cargo(&["test", "--package", SEARCH.package, "--package", STORMS.package]);
-    cargo.args(["--test", test.file, "--", "--include-ignored", "--exact", test.name]);
+    cargo.args(["--test", "suite", "--", "--include-ignored", "--exact", test.name]);
     cargo.current_dir(copy).env_remove("CARGO_TARGET_DIR").env("RUSTFLAGS", "-Awarnings");
     cargo.env(test_scale::VARIABLE, percent.to_string()).env_remove("PLANTED");
     if let Some(number) = fault {
         cargo.env("PLANTED", number.to_string());
     }
+    rustc_wrapper::install(&mut cargo);
     let output = cargo.output().context("cargo could not be run")?;
     has_failed(&String::from_utf8_lossy(&output.stdout)).with_context(|| {
         format!("{} did not run:\n{}", test.name, String::from_utf8_lossy(&output.stderr))

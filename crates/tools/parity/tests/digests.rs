@@ -7,7 +7,7 @@ use sim::{
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-const DIGESTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/digests.txt");
+const DIGESTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../sim/tests/digests.txt");
 
 /// `UPDATE=1` rewrites the file. A change of it is a new engine version, on purpose.
 #[test]

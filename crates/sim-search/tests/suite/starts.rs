@@ -1,9 +1,6 @@
 //! From every start that can occur, Raft converges without faults, and clients see a linearizable history.
 
-#[path = "../../sim/tests/common/mod.rs"]
-mod common;
-
-use common::{Dice, act, ask, play, put, report};
+use crate::common::{Dice, act, ask, play, put, report};
 use sim::{Command, InitialLogs, InitialRow, Script, Settings, Target, Time, Timeline};
 use sim_search::history::{Verdict, check_all};
 use sim_search::{LogQuestions, Occurrence};

@@ -1,9 +1,6 @@
 //! The answers about tables of logs, against brute force and against random runs.
 
-#[path = "../../sim/tests/common/mod.rs"]
-mod common;
-
-use common::{Dice, do_something, play, server};
+use crate::common::{Dice, do_something, play, server};
 use raft::Index;
 use sim::table::Logs;
 use sim::{

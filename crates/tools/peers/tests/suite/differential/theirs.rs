@@ -1,6 +1,6 @@
 //! `raft` 0.7, as its documentation drives it.
 
-use crate::{Cluster, Envelope, View};
+use super::{Cluster, Envelope, View};
 use theirs::eraftpb::{Message, MessageType};
 use theirs::storage::MemStorage;
 use theirs::{Config, RawNode, StateRole};

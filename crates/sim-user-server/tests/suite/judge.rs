@@ -169,7 +169,8 @@ fn a_harmless_difference_is_not_blamed_for_another_bug() {
 #[test]
 fn an_acknowledgement_from_an_earlier_term_is_blamed_where_it_is_counted() {
     let code = edited(SERVER, "\"leader\" || asked.term !== this.currentTerm", "\"leader\"");
-    let judgement = judged(&code, &scenario::parse(include_str!("runs/old-reply.raft")).unwrap());
+    let judgement =
+        judged(&code, &scenario::parse(include_str!("../runs/old-reply.raft")).unwrap());
     let (rule, line) = blamed(&code, &judgement);
     assert!(rule == "stale-response" && line.starts_with("if (success) this.matchIndex"), "{line}");
 }
@@ -280,7 +281,7 @@ fn a_slow_sync_that_began_before_the_last_action_is_no_stall() {
 
 #[test]
 fn a_handler_that_leaves_the_commit_to_another_is_not_blamed() {
-    let code = edited(include_str!("servers/ticks.js"), "this.commitIndex = n", "");
+    let code = edited(include_str!("../servers/ticks.js"), "this.commitIndex = n", "");
     let Judgement { outcome, blame, .. } = judged(&code, &run(""));
     assert_eq!((outcome, blame), (Outcome::Stalled(Stall::NotCommitted), None));
 }

@@ -1,6 +1,6 @@
 //! Our Raft.
 
-use crate::{Cluster, Envelope, View};
+use super::{Cluster, Envelope, View};
 use ours::{
     Config, Effect, Index, Input, LocalTime, Message, Node, NodeSet, Output, Payload, Persistent,
     Request, RequestId, Role, Timer,

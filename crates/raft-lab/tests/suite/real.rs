@@ -5,8 +5,7 @@
 //! whose program is missing is skipped, with a word. `cargo xtask test others` fetches them and runs this.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-mod clusters;
-
+use crate::clusters;
 use clusters::{
     Cluster, etcd_member, etcdctl_output, failovers, leader_of_etcd, ports, program, wait_for,
 };

@@ -1,9 +1,7 @@
 //! Random faults on clusters that elect their leaders as in Paxos: no committed operation is lost or
 //! changed, and a healed cluster agrees.
 
-mod common;
-
-use common::{Dice, do_something, report};
+use crate::common::{Dice, do_something, report};
 use raft::{Index, NodeId, NodeSet, Payload, Rule, Term};
 use sim::{
     Action, ClientAction, Clock, ClockAction, DiskAction, DiskState, Duration, DurationRange,

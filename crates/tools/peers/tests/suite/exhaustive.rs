@@ -1,7 +1,6 @@
 //! Our exhaustive search and `stateright` count the same states.
 
-mod common;
-
+use crate::common;
 use sim_search::{Bound, Bounds, Pass, Status};
 
 #[test]
