@@ -64,20 +64,12 @@ impl Drawing for Roles {
 /// An arrow is a button that leads to when it was last taken.
 fn arrow(arrow: ArrowDrawing, is_tab_stop: bool, dispatch: &Dispatch) -> Html {
     let ArrowDrawing { pair, is_taken, description, line, shape } = arrow;
-
-    // Users of voice control say the label, which is shortened in a narrow diagram.
-    let label = shape.texts().join(" ");
-    let name = if description.starts_with(&label) {
-        description.clone()
-    } else {
-        format!("{label}: {description}")
-    };
     html! {
         <g
             class="edge"
             role="button"
             tabindex={if is_tab_stop { "0" } else { "-1" }}
-            aria-label={name}
+            aria-label={shape.name(&description)}
             aria-disabled={(!is_taken).to_string()}
             onclick={on_click(dispatch, Msg::SeekArrow(pair))}
             onkeydown={on_key_press(dispatch, Msg::SeekArrow(pair))}

@@ -118,8 +118,7 @@ impl Shape {
     }
 
     /// Its lines of text, in the order of drawing.
-    #[must_use]
-    pub fn texts(&self) -> Vec<&str> {
+    pub(crate) fn texts(&self) -> Vec<&str> {
         match &self.kind {
             ShapeKind::Text(text, ..) => vec![text],
             ShapeKind::Group(shapes) => shapes.iter().flat_map(Self::texts).collect(),
@@ -127,6 +126,19 @@ impl Shape {
             | ShapeKind::Rect(..)
             | ShapeKind::Path(_)
             | ShapeKind::Timer { .. } => Vec::new(),
+        }
+    }
+
+    /// The accessible name of a control with this shape. It has the visible text, which users of voice control say.
+    #[must_use]
+    pub fn name(&self, description: &str) -> String {
+        let shown = self.texts().join(" ");
+        if description.contains(&shown) {
+            description.to_owned()
+        } else if shown.contains(description) {
+            shown
+        } else {
+            format!("{shown}: {description}")
         }
     }
 

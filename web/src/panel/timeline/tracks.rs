@@ -127,7 +127,7 @@ impl Drawing for Marker {
                 {class}
                 role="button"
                 tabindex="0"
-                aria-label={marker.label.clone()}
+                aria-label={shape.name(&marker.label)}
                 onclick={on_click(dispatch, msg.clone())}
                 onkeydown={on_key_press(dispatch, msg)}
             >

@@ -129,7 +129,10 @@ fn row(
     } else {
         (text!(language, "recent-delete", title = name), "×")
     };
-    let address = format!("#{}/{}/{}", ports::CONTINUE, version.run, version.id);
+
+    // With the page's address, the link is not mistaken for a skip link while it is scrolled out of view.
+    let (page, _) = ports::address();
+    let address = format!("{page}#{}/{}/{}", ports::CONTINUE, version.run, version.id);
     let href = if is_deleted { None } else { Some(address) };
     let time = time(version, language);
 
