@@ -34,6 +34,7 @@ for (const [input, options, openFirstStack] of [
 test('on a phone, Write shows its entry arrive, and a card keeps Play within reach', async (t) => {
   const page = await openLab(t, here, ELECTED.slice(1), { ...PHONE, pace: 8 });
   await click(page, 'Write x=1');
+  await page.locator('.play.is-awaited').click();
   await page.locator('.logs .is-committed .command', { hasText: 'x=1' }).nth(4).waitFor();
   await click(page, 'Pause');
   await click(page, 'Crash the leader');

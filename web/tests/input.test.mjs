@@ -99,6 +99,7 @@ test('new events keep the rows of the story', async (t) => {
 
   await page.keyboard.press('Escape');
   await click(page, /^Write/);
+  await page.locator('.play.is-awaited').click();
   await page.locator('.story-row', { hasText: 'committed' }).first().waitFor();
   assert.ok(await page.locator('.story-row').count() > kept.length);
   assert.deepEqual(await page.evaluate((all) => all.filter((it) => !it.isConnected).map((it) => it.outerHTML), kept), []);
