@@ -33,6 +33,8 @@ struct Transfer {
     position: usize,
     from: Option<NodeId>,
     to: NodeId,
+    /// True once the leader has sent TimeoutNow. Without that, the target can only win an ordinary election.
+    is_handed_over: bool,
 }
 
 impl Progress {
@@ -54,8 +56,12 @@ impl Progress {
                 self.without_effect.push(self.next);
             } else if let Fired::BeginsTransfer { target } = *fired {
                 self.fail_transfer();
-                self.transfer =
-                    Some(Transfer { position: self.next, from: consequences.server, to: target });
+                self.transfer = Some(Transfer {
+                    position: self.next,
+                    from: consequences.server,
+                    to: target,
+                    is_handed_over: sends_timeout_now(world),
+                });
             }
         }
 
@@ -74,12 +80,14 @@ impl Progress {
     pub(super) fn update(&mut self, world: &World) {
         self.joining.retain(|(id, ..)| !world.configuration().0.voters.contains(*id));
 
-        let Some(transfer) = self.transfer else { return };
+        let Some(transfer) = &mut self.transfer else { return };
+        transfer.is_handed_over |= sends_timeout_now(world);
+
         let consequences = &world.record().consequences;
         let leader = world.leader();
         let is_aborted =
             consequences.rules.iter().any(|it| matches!(it, Fired::AbortsTransfer { .. }));
-        if leader == Some(transfer.to) {
+        if leader == Some(transfer.to) && transfer.is_handed_over {
             self.transfer = None;
         } else if is_aborted || leader.is_some() && leader != transfer.from {
             self.fail_transfer();
@@ -118,6 +126,10 @@ impl Progress {
             self.without_effect.push(transfer.position);
         }
     }
+}
+
+fn sends_timeout_now(world: &World) -> bool {
+    world.record().consequences.rules.iter().any(|it| matches!(it, Fired::SendsTimeoutNow { .. }))
 }
 
 /// True if a request was served. One without a reply has had its effect if its entry is committed.

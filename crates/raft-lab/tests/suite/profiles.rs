@@ -441,3 +441,11 @@ fn a_stored_comparison_with_a_profile_keeps_its_rules_of_membership() {
         assert_eq!(gained, expected, "{id}");
     }
 }
+
+#[test]
+fn an_ordinary_election_of_its_target_is_no_transfer() {
+    let text = "profile vault-1.19\nservers 3\nnetwork latency 1ms\nat 0us timeout S1\n\
+        at 5s transfer S2\nat 5.2s crash S1\nend 60s";
+    let (code, text) = on(&["compare", "-", "--seeds", "10", "--max-outage", "30s"], text);
+    assert!(code == 1 && text.contains("no effect in 10 of 10"), "{text}");
+}
