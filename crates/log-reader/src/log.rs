@@ -11,6 +11,7 @@ use crate::format::pattern::MAX_MATCHED;
 use crate::format::suggest;
 use crate::line::prose::may_have_event;
 use crate::line::report::Report;
+use crate::line::sources::FileStart;
 use crate::line::{LineSkipReason, Reader};
 use crate::text::grep::{Excerpt, Prefix};
 use crate::text::heading::{Heading, heading};
@@ -345,10 +346,9 @@ impl Log {
             if !line.trim_start().is_empty() {
                 *lines += 1;
                 is_kept |= read_line(reader, file, left_out, line, above);
-
-                let cursor = reader.sources.current();
-                cursor.starts_without_heading |=
-                    !cursor.has_heading && reader.reports.len() > reports_before;
+                if reader.reports.len() > reports_before {
+                    reader.sources.current().start_with(FileStart::Report);
+                }
             }
 
             let has_break = line.len() < whole.len();

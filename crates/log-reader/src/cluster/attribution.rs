@@ -6,6 +6,7 @@
 
 use super::line_names::{LineNames, distinct_line_names, relation, resembles_any, words_are_names};
 use super::line_names::{Subjects, Writer};
+use super::tags::{Evidence, Tags};
 use crate::cluster::doubt::Naming;
 use crate::cluster::event::Event;
 use crate::file::Limit;
@@ -15,10 +16,8 @@ use crate::line::message::Message;
 use crate::line::names::{NameId, Names, Roster};
 use crate::line::report::{LineKind, Number, Origin, Report};
 use crate::line::{Reader, SilentWriter};
-use crate::text::server_names::is_numbered_word;
 use alloc::vec::Vec;
 use litemap::LiteMap;
-use raft::Term;
 use sim::RoleKind;
 
 /// The most servers that are remembered although they have no line of their own.
@@ -47,12 +46,7 @@ pub(crate) struct Attribution {
     /// The other hosts and files, which report only symptoms.
     symptom_writers: Vec<NameId>,
     words_are_names: bool,
-    /// The uncertain names that end in a number, as those of threads do.
-    tags: LiteMap<NameId, ()>,
-    /// True if a line names one of them as a leader, a candidate or a peer, so that they are servers.
-    tags_are_names: bool,
-    /// True if two of them lead in one term. They may then be servers, and as one server they would hide that.
-    tags_are_rivals: bool,
+    tags: Tags,
     /// True if a line names its server with certainty.
     has_names: bool,
     /// The number of files and headings that hold one server each.
@@ -64,29 +58,22 @@ pub(crate) struct Attribution {
 impl Attribution {
     /// Infers from all reports of a cluster which server each writer is, and which names belong to one server.
     pub(crate) fn of<'a>(
-        mut reports: impl Iterator<Item = &'a Report> + Clone,
+        reports: impl Iterator<Item = &'a Report> + Clone,
         reader: &Reader,
     ) -> Result<Self, Limit> {
         let combinations = distinct_line_names(reports.clone())?;
         let has_names =
             combinations.iter().any(|line| line.server.is_some() && !line.is_name_uncertain);
-        let is_tag = |line: &LineNames| {
-            line.is_name_uncertain
-                && line.server.is_some_and(|name| is_numbered_word(reader.names.get(name)))
-        };
-        let (tagged, others): (Vec<_>, Vec<_>) = combinations.iter().copied().partition(is_tag);
+        let tags = Tags::of(&combinations, reports, &reader.names);
+        let others: Vec<LineNames> =
+            combinations.iter().copied().filter(|line| !tags.has_tag(line)).collect();
         let mut attribution = Self {
-            tags: tagged.iter().filter_map(|line| Some((line.server?, ()))).collect(),
+            tags,
             combinations: combinations.iter().map(|line| (*line, ())).collect(),
             has_names,
             words_are_names: words_are_names(&others, has_names || reader.sources.has_several()),
             ..Self::default()
         };
-
-        attribution.tags_are_rivals =
-            !tagged.is_empty() && attribution.has_rival_tags(reports.clone());
-        attribution.tags_are_names =
-            !tagged.is_empty() && reports.any(|report| attribution.mentions_tag(report));
 
         let subjects_by_writer = attribution.subjects_by_writer(&combinations);
         attribution.relate(&subjects_by_writer, reader);
@@ -190,30 +177,7 @@ impl Attribution {
 
     /// True if an earlier line used the same names in the same way, so that this one changes no relation.
     pub(crate) fn knows(&self, report: &Report) -> bool {
-        let is_first_proof = !self.tags_are_names && self.mentions_tag(report);
-        let may_be_first_rival =
-            !self.tags_are_names && !self.tags_are_rivals && self.leading_tag(report).is_some();
-        !is_first_proof
-            && !may_be_first_rival
-            && self.combinations.get(&LineNames::of(report)).is_some()
-    }
-
-    /// The term and the tag of a line in which that becomes leader.
-    fn leading_tag(&self, report: &Report) -> Option<(Term, NameId)> {
-        let tag = report.server.filter(|name| self.tags.get(name).is_some())?;
-        let wins = report.role == Some(RoleKind::Leader) && report.line_kind == LineKind::Event;
-        if wins { Some((report.own_term()?, tag)) } else { None }
-    }
-
-    fn has_rival_tags<'a>(&self, reports: impl Iterator<Item = &'a Report>) -> bool {
-        let mut leaders = LiteMap::<Term, NameId>::new();
-        let mut wins = reports.filter_map(|report| self.leading_tag(report));
-        wins.any(|(term, tag)| leaders.insert(term, tag).is_some_and(|other| other != tag))
-    }
-
-    fn mentions_tag(&self, report: &Report) -> bool {
-        let mut others = [report.vote.flatten(), report.leader, report.peer].into_iter().flatten();
-        others.any(|name| self.tags.get(&name).is_some())
+        self.combinations.get(&LineNames::of(report)).is_some() && !self.tags.is_affected_by(report)
     }
 
     /// Removes a plain word that has turned out not to be a name. If other lines name their servers, this one is then
@@ -223,12 +187,13 @@ impl Attribution {
             return line;
         }
 
-        let is_tag = line.server.is_some_and(|name| self.tags.get(&name).is_some());
-        if is_tag && self.tags_are_names {
-            return LineNames { is_name_uncertain: false, ..line };
-        }
-        let may_be_name = if is_tag { self.tags_are_rivals } else { self.words_are_names };
-        if may_be_name {
+        if self.tags.has_tag(&line) {
+            match self.tags.evidence {
+                Evidence::Mention => return LineNames { is_name_uncertain: false, ..line },
+                Evidence::Conflict => return line,
+                Evidence::None => {}
+            }
+        } else if self.words_are_names {
             return line;
         }
         LineNames {

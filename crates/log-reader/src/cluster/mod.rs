@@ -32,6 +32,7 @@ mod runs;
 pub(crate) mod state;
 pub(crate) mod status;
 mod story;
+mod tags;
 mod times;
 mod timestamp;
 pub(crate) mod trace;

@@ -39,10 +39,24 @@ pub(crate) struct Cursor {
     pub(crate) above: Option<LineContext>,
     /// True if the file was truncated since its last report.
     pub(crate) is_reset: bool,
-    /// True if the file has had a report before any heading.
-    pub(crate) starts_without_heading: bool,
-    /// True if a heading has named a file or a server.
-    pub(crate) has_heading: bool,
+    start: FileStart,
+}
+
+/// The first thing of note in a file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum FileStart {
+    Nothing,
+    /// A heading that names a file or a server.
+    Heading,
+    Report,
+}
+
+impl Cursor {
+    pub(crate) fn start_with(&mut self, start: FileStart) {
+        if self.start == FileStart::Nothing {
+            self.start = start;
+        }
+    }
 }
 
 /// The facts of a line that also hold for indented lines below it.
@@ -104,8 +118,7 @@ impl Sources {
             test: 0,
             above: None,
             is_reset: false,
-            starts_without_heading: false,
-            has_heading: false,
+            start: FileStart::Nothing,
         });
     }
 
@@ -171,10 +184,10 @@ impl Sources {
         reports: usize,
     ) {
         match heading {
-            Heading::Server(_) if self.current().starts_without_heading => {}
+            Heading::Server(_) if self.current().start == FileStart::Report => {}
             Heading::File(name) | Heading::Server(name) => {
                 let name = names.intern(name);
-                self.current().has_heading = true;
+                self.current().start_with(FileStart::Heading);
                 self.current().writer = name;
                 self.uses_mut(name).is_file = true;
             }

@@ -92,26 +92,14 @@ impl Date {
         let text = words[index].trim_start_matches(|letter: char| !letter.is_ascii_digit());
         let next = words.get(index + 1).copied().unwrap_or_default();
 
-        if let Some((days, rest)) = day(text) {
+        let date = day(text);
+        if let Some(rest) = date.map(|(_, rest)| rest).or_else(|| after_iso_date(text)) {
             let (time, word_count) = if rest.is_empty() { (next, 2) } else { (rest, 1) };
-            let time = match time_of_day(time) {
-                Some((time, _)) => Timestamp::Seconds(time.on(days)),
+            let time = match date.zip(time_of_day(time)) {
+                Some(((days, _), (time, _))) => Timestamp::Seconds(time.on(days)),
                 None if has_form_of_time(time) => Timestamp::Impossible,
                 None => return None,
             };
-            return Some(Self {
-                words: index..index + word_count,
-                time,
-                has_year: true,
-                is_of_glog: false,
-            });
-        }
-        if let Some(rest) = after_iso_date(text) {
-            let (time, word_count) = if rest.is_empty() { (next, 2) } else { (rest, 1) };
-            if !has_form_of_time(time) {
-                return None;
-            }
-            let time = Timestamp::Impossible;
             return Some(Self {
                 words: index..index + word_count,
                 time,

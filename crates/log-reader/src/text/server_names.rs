@@ -41,3 +41,14 @@ pub(crate) fn is_server_name(name: &str) -> bool {
     const POOLS: &[&str] = &["grpc", "rpc", "http", "https", "netty", "nio", "io", "tcp", "thread"];
     has_server_noun(name) && !name.split(['-', '_']).any(|part| is_one_of(part, POOLS))
 }
+
+/// True for such a noun with a letter in place of the number: `node-a`, `NodeB`.
+pub(crate) fn is_lettered_server(name: &str) -> bool {
+    let Some(rest) = name.strip_suffix(|it: char| it.is_ascii_alphabetic()) else { return false };
+    let noun = match rest.strip_suffix(['-', '_']) {
+        Some(noun) => noun,
+        None if rest.ends_with(char::is_lowercase) && name.ends_with(char::is_uppercase) => rest,
+        None => return false,
+    };
+    noun.len() > 1 && is_one_of(noun, NOUNS)
+}

@@ -197,3 +197,38 @@ fn a_period_from_an_impossible_time_has_no_length() {
         2026-03-01 10:00:13 a1 became leader at term 6\n";
     assert_says(&show(log), &["No leader"], &["12 s"]);
 }
+
+#[test]
+fn tags_whose_terms_cannot_be_one_servers_are_kept_apart() {
+    let log = "12:00:01.000 [kv-1] became leader in term 5\n\
+        12:00:02.000 [kv-2] became follower in term 3\n\
+        12:00:03.000 [kv-2] became follower in term 5\n";
+    assert_eq!(servers(log), ["kv-1", "kv-2"]);
+    assert_says(&show(log), &["No violation found", "Server names are a guess"], &[]);
+}
+
+#[test]
+fn the_threads_of_different_files_are_not_compared() {
+    let log = "==> a.log <==\n12:00:01.000 [io-1] became leader in term 5\n\
+        12:00:02.000 [io-2] became follower in term 6\n\
+        ==> b.log <==\n12:00:01.500 [io-3] became leader in term 5\n";
+    assert_eq!(servers(log), ["a", "b"]);
+    assert_says(&show(log), &["a and b are both leaders"], &["io-1 and"]);
+}
+
+#[test]
+fn a_noun_with_a_letter_names_a_server() {
+    for [one, other] in [["NodeA", "NodeB"], ["n1", "node-a"], ["server_A", "server_B"]] {
+        let log = format!(
+            "12:00:00.100 INFO [{one}] became leader in term 2\n12:00:00.200 INFO [{other}] became leader in term 2\n"
+        );
+        assert_eq!(servers(&log), [one, other]);
+        assert_eq!(lab(&["show", "-"], &log).0, 1, "{log}");
+    }
+    for word in ["Nodes", "io-a", "RaftNode"] {
+        let log = format!(
+            "12:00:01 [n1] became leader in term 1\n12:00:02 [{word}] became follower in term 1\n"
+        );
+        assert_eq!(servers(&log), ["n1"], "{word}");
+    }
+}

@@ -4,7 +4,9 @@ use super::Sentence;
 use super::vocabulary::{
     BECOMES, CHANGES, FIELDS, FOR, LEVELS, NO_NAMES, OTHERS, REFUSES, SERVERS, THREADS, is_in,
 };
-use crate::text::server_names::{is_numbered_word, is_server_name, last_noun, numbered};
+use crate::text::server_names::{
+    is_lettered_server, is_numbered_word, is_server_name, last_noun, numbered,
+};
 use crate::text::words::{has_digit, is_number, is_thread_id};
 
 impl Sentence<'_> {
@@ -12,7 +14,7 @@ impl Sentence<'_> {
     pub(super) fn is_name(&self, index: usize) -> bool {
         let word = self.text(index);
         if !has_digit(word) {
-            return false;
+            return is_lettered_server(word);
         }
 
         // `<0.602.0>` is a process of Erlang.
