@@ -133,7 +133,7 @@ test("a pinned value stands below its server's log, on a phone too", async (t) =
 });
 
 test('a figure plays in place and stops at its picture, also in a second run and in manual mode', async (t) => {
-  const roles = (labels) => labels.filter((it) => /^S\d/.test(it)).map((it) => it.split(',').slice(0, 2).join());
+  const roles = (labels) => labels.filter((it) => /^S\d/.test(it)).map((it) => it.match(/^S\d+|leader|follower|candidate|down/g).slice(0, 2).join());
   for (const [name, number] of [['old-entry', 4], ['lossy-link', 6], ['figure-7', 4]]) {
     const watched = await open(t, `course/en/${name}.html`, { pace: 8 });
     const figure = watched.page.locator(`#step-${number} raft-playground`);

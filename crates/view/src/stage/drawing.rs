@@ -258,7 +258,7 @@ fn flight(flight: &Flight) -> Vec<FlightMark<'_>> {
     all
 }
 
-fn server<'a>(scene: &'a Scene, server: &'a StageServer) -> Vec<ServerMark<'a>> {
+pub(super) fn server<'a>(scene: &'a Scene, server: &'a StageServer) -> Vec<ServerMark<'a>> {
     let stage = &scene.stage;
     let language = scene.language;
     let mut all = Vec::new();

@@ -10,6 +10,7 @@ pub(crate) mod clients;
 mod cluster;
 pub(crate) mod clusters;
 pub(crate) mod columns;
+mod description;
 pub(crate) mod details;
 pub(crate) mod drawing;
 pub(crate) mod faults;

@@ -13,13 +13,12 @@ use super::runs::RunTab;
 use crate::geometry::shapes::TERM_COLOURS;
 use crate::state::stage_size::{StageSize, cuts};
 use crate::text::words::Language;
-use core::fmt::Display;
 use playback::messages::entry::short;
 use playback::messages::fault_label;
 use playback::{Playback, ServerState, removed_servers};
 use raft::{Index, NodeId, NodeSet};
+use scenario::text;
 use scenario::typography::colon;
-use scenario::{key, text};
 use sim::quorum::can_send;
 use sim::{Command, EditTarget, RoleKind, ServerFault, World};
 
@@ -231,53 +230,6 @@ impl Scene {
             text!(self.language, "scene.no-server").to_owned()
         } else {
             names.join(", ")
-        }
-    }
-
-    /// A server in words, for a screen reader.
-    #[must_use]
-    pub fn describe(&self, server: &StageServer) -> String {
-        let log: Vec<String> = server.log.iter().map(|it| self.describe_entry(it)).collect();
-        let log = if log.is_empty() {
-            text!(self.language, "scene.no-entry").to_owned()
-        } else {
-            log.join(", ")
-        };
-        let key = match server.lane {
-            Lane::Leader => key!("scene.server-leader"),
-            Lane::Candidate => key!("scene.server-candidate"),
-            Lane::Follower => key!("scene.server-follower"),
-            Lane::Down => key!("scene.server-down"),
-        };
-        let values: [(&str, &dyn Display); 5] = [
-            ("server", &server.id),
-            ("term", &server.term.0),
-            ("votes", &server.votes),
-            ("needed", if self.hides_majority { &"?" } else { &self.stage.needed }),
-            ("log", &log),
-        ];
-        let mut text = self.language.format(key, &values);
-        if !server.notes.is_empty() {
-            text = format!("{text}, {}", server.note());
-        }
-        if !self.is_free {
-            return text;
-        }
-        let does = if server.lane == Lane::Down {
-            key!("scene.restart-it")
-        } else {
-            key!("scene.crash-it")
-        };
-        format!("{text}. {}", self.language.text(does))
-    }
-
-    /// An entry in words, with its term if the picture shows it.
-    fn describe_entry(&self, entry: &super::logs::EntryView) -> String {
-        let text = self.entry(entry);
-        if self.stage.size.has_indexes && !entry.text.is_empty() {
-            format!("{text} ({})", self.term(entry.term))
-        } else {
-            text
         }
     }
 
