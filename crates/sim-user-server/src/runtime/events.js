@@ -1,4 +1,4 @@
-// Calls a handler, validates the state that it leaves, and reports to the host (`js/report.rs`).
+// Calls a handler, validates the state that it leaves, and reports to the host (`engine/report.rs`).
 //
 // This code runs once per event, so its normal path avoids closures and temporary objects.
 

@@ -35,28 +35,38 @@ use std::path::Path;
 /// Sets up everything.
 pub(crate) fn everything() -> Outcome {
     report::heading("setup");
-    let outcome = for_tests().and(for_release());
+    let outcome = toolchains().and(for_page_tests()).and(for_release());
     for_strict();
     outcome
 }
 
-/// Sets up what the quick tier needs. A tool that cannot be installed does not stop the
-/// others.
-pub(crate) fn for_tests() -> Outcome {
-    let failures: Vec<&str> = [
+/// Sets up Rust with the crates, and Node.
+pub(crate) fn toolchains() -> Outcome {
+    require([
         ("components", components().map(|()| "rustfmt, clippy".into())),
         ("page target", wasm_target().map(str::to_string)),
         ("crates", crates().map(|()| "as locked".into())),
+        ("node", node().map(|version| format!("version {version}"))),
+    ])
+}
+
+/// Sets up the tools that build the development page and try it.
+fn for_page_tests() -> Outcome {
+    require([
         ("wasm-bindgen", wasm_bindgen().map(shown)),
         ("trunk", trunk().map(shown)),
-        ("node", node().map(|version| format!("version {version}"))),
         ("website", website_packages().map(shown)),
         ("packages", test_packages().map(shown)),
         ("browser", headless().map(shown)),
-    ]
-    .into_iter()
-    .filter_map(|(what, outcome)| (!is_installed(what, outcome)).then_some(what))
-    .collect();
+    ])
+}
+
+/// Reports each tool, and fails if one is not there. Such a tool has not stopped the others.
+fn require<const N: usize>(tools: [(&str, Outcome<String>); N]) -> Outcome {
+    let failures: Vec<&str> = tools
+        .into_iter()
+        .filter_map(|(what, outcome)| (!is_installed(what, outcome)).then_some(what))
+        .collect();
     if failures.is_empty() {
         Ok(())
     } else {

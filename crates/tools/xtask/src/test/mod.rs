@@ -39,6 +39,7 @@ pub(crate) fn test(request: Request) -> Outcome<ExitCode> {
     let plan = Plan::of(request)?;
     let mut reports: Vec<Report> = Vec::new();
     let mut second_build = None;
+    let mut smoke_preparation = None;
     for &step in &plan.steps {
         report::heading(&format!("{}: {}", step.name(), step.about()));
         let failed = |needed| reports.iter().any(|r| r.step == needed && r.result.is_err());
@@ -47,6 +48,15 @@ pub(crate) fn test(request: Request) -> Outcome<ExitCode> {
             // Both builds use one processor for much of their time. What fails here is said at its turn.
             second_build = SecondBuild::begin().ok();
         }
+        if step == Step::Native && plan.steps.contains(&Step::Smoke) {
+            // Each of the two waits for downloads or a single compiler at times.
+            smoke_preparation = Some(std::thread::spawn(smoke::prepare));
+        }
+        if let Some(thread) = smoke_preparation.take_if(|_| step == Step::Smoke) {
+            // The step repeats what failed, and reports it.
+            drop(thread.join());
+        }
+
         let begun = second_build.take_if(|_| step == Step::Reproducible);
         let mut counts = Counts::default();
         let result = match step.needs().filter(|&needed| failed(needed)) {
@@ -86,7 +96,7 @@ fn run(
     second_build: Option<SecondBuild>,
 ) -> Outcome<Verdict> {
     match step {
-        Step::Setup => setup::for_tests()?,
+        Step::Setup => setup::toolchains()?,
         Step::Format => build::format()?,
         Step::Cycles => cycles::check()?,
         Step::Native => native::native(plan, counts)?,

@@ -15,6 +15,11 @@ struct Listed {
     name: String,
 }
 
+/// Installs the tools of these tests, and builds their page.
+pub(super) fn prepare() -> Outcome {
+    browser::prepare(&[], Profile::Development).map(drop)
+}
+
 /// Runs the listed tests on the development page.
 pub(super) fn run(counts: &mut Counts) -> Outcome {
     let text = fs::read_to_string(project::root().join(LIST));

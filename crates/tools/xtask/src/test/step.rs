@@ -2,7 +2,7 @@
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Step {
-    /// Tools for the quick tier are fetched, so that each takes its own time only.
+    /// The toolchains and the crates are fetched.
     Setup,
     /// The sources are formatted.
     Format,
@@ -123,7 +123,7 @@ impl Step {
 
     pub(crate) fn about(self) -> &'static str {
         match self {
-            Step::Setup => "fetches what these steps need",
+            Step::Setup => "fetches the toolchains and the crates",
             Step::Format => "the sources are formatted",
             Step::Cycles => "no files or folders import each other in a cycle",
             Step::Native => "the tests that need no browser",
