@@ -458,7 +458,7 @@ for (const locale of LOCALES) {
       await page.keyboard.press('o');
       await page.locator('.drawer').waitFor();
       const rows = page.locator('.setting');
-      assert.equal(await rows.count(), 53);
+      assert.equal(await rows.count(), 54);
       const missed = await rows.evaluateAll((all) => all.filter((row) => {
         row.querySelector('input, .switch').scrollIntoViewIfNeeded();
         const box = row.querySelector('input, .switch').getBoundingClientRect();

@@ -67,9 +67,10 @@ const PROCEDURE_MECHANISMS: [(&str, SettingValue); 3] = [
     ("raft transfer-delay", SettingValue::Duration(Duration::ms(60))),
     ("raft strict-reconfig", SettingValue::Switch(true)),
 ];
-const MEMBERSHIP_CHECKS: [(&str, SettingValue); 4] = [
+const MEMBERSHIP_CHECKS: [(&str, SettingValue); 5] = [
     ("raft strict-reconfig", SettingValue::Switch(true)),
     ("raft strict-removal", SettingValue::Switch(true)),
+    ("raft strict-promotion", SettingValue::Switch(true)),
     ("raft max-learners", SettingValue::Number(1)),
     ("raft autopilot", SettingValue::Switch(true)),
 ];
@@ -187,6 +188,7 @@ fn settings(seed: u64) -> Settings {
         transfer_delay: Duration::ZERO,
         strict_reconfig: false,
         strict_removal: false,
+        strict_promotion: false,
         max_learners: 0,
         autopilot: false,
         start: InitialLogs::default(),

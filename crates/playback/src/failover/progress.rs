@@ -65,10 +65,16 @@ impl Progress {
             }
         }
 
-        if let Some(Action::Member(MemberAction::Add(id))) = world.record().action()
-            && world.settings().autopilot
-        {
-            self.joining.push((*id, self.next, world.now()));
+        if let Some(Action::Member(action)) = world.record().action() {
+            match *action {
+                MemberAction::Add(id) if world.settings().autopilot => {
+                    self.joining.push((id, self.next, world.now()));
+                }
+                MemberAction::Remove(id) => self.joining.retain(|(other, ..)| *other != id),
+                MemberAction::Add(_)
+                | MemberAction::AddLearner(_)
+                | MemberAction::SetMembers(_) => {}
+            }
         }
 
         if let Some(request) = consequences.request {

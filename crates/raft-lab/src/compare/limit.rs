@@ -74,7 +74,7 @@ const fn caveat(validity: Validity) -> &'static str {
         }
         Validity::NoMemberChecks => {
             ", because etcd checks each membership change, and the run does not; \
-             write raft strict-removal on, and raft max-learners 1"
+             write profile etcd-3.6 in place of its settings"
         }
         Validity::ForeignChange => {
             ", because etcd has no joint change and no demotion; write one add or remove for each step"

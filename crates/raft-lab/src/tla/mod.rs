@@ -56,6 +56,7 @@ fn unmet_requirements(settings: Settings) -> Vec<&'static str> {
         transfer_delay: _,
         strict_reconfig: _,
         strict_removal: _,
+        strict_promotion: _,
         max_learners: _,
         autopilot: _,
         revision: _,

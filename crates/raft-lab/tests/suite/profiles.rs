@@ -400,6 +400,7 @@ fn a_replacement_passes_only_if_it_waits_for_autopilot() {
         ("etcd-3.6", "at 10s add S3 learner", 2),
         ("etcd-3.6", "at 10s add S4 learner; at 11s members S1 S2 S4", 2),
         ("nomad-1.10", "at 58s add S4", 0),
+        ("nomad-1.10", "at 5s add S4; at 6s remove S4; at 7s add S4 learner", 0),
         ("nomad-1.10", "at 58s add S4; at 59s isolate S4", 1),
         ("consul-1.20", "at 5s add S4; at 6s crash S4", 1),
     ] {
@@ -435,7 +436,7 @@ fn a_stored_comparison_with_a_profile_keeps_its_rules_of_membership() {
         });
         let gained: Vec<_> = now.iter().copied().filter(|name| !then.contains(name)).collect();
         let expected: &[&str] = match id {
-            "etcd-3.6" => &["raft strict-removal", "raft max-learners"],
+            "etcd-3.6" => &["raft strict-removal", "raft strict-promotion", "raft max-learners"],
             _ => &["raft autopilot"],
         };
         assert_eq!(gained, expected, "{id}");
@@ -448,4 +449,11 @@ fn an_ordinary_election_of_its_target_is_no_transfer() {
         at 5s transfer S2\nat 5.2s crash S1\nend 60s";
     let (code, text) = on(&["compare", "-", "--seeds", "10", "--max-outage", "30s"], text);
     assert!(code == 1 && text.contains("no effect in 10 of 10"), "{text}");
+}
+
+#[test]
+fn a_limit_on_learners_does_not_hinder_their_promotion() {
+    let steps = "at 1s add S4 learner; at 1.001s crash S4; at 2s add S4";
+    assert_eq!(promotion("paper; raft max-learners 5", 1, steps), Some(2));
+    assert_eq!(promotion("etcd-3.6", 1, steps), None);
 }

@@ -201,6 +201,7 @@ fn missing_feature(timeline: &Timeline) -> Option<Obstacle> {
         transfer_delay: _,
         strict_reconfig: _,
         strict_removal: _,
+        strict_promotion: _,
         max_learners: _,
         autopilot: _,
         repairs_losses: _,

@@ -81,6 +81,7 @@ impl Feature {
             transfer_delay: _,
             strict_reconfig: _,
             strict_removal: _,
+            strict_promotion: _,
             max_learners: _,
             autopilot: _,
             repairs_losses: _,

@@ -68,7 +68,7 @@ impl Cluster {
         if max > 0 && learners > max as usize { Err(Refusal::TooManyLearners(max)) } else { Ok(()) }
     }
 
-    /// Refuses to promote a learner that lacks a tenth of the log (`isLearnerReady`), if learners are limited.
+    /// Refuses to promote a learner that lacks a tenth of the log (`isLearnerReady`).
     pub(crate) fn require_ready_learner(&self, leader: NodeId, id: NodeId) -> Result<(), Refusal> {
         // A simulated log is so short that the entries in flight can be a tenth of it.
         const IN_FLIGHT: u64 = 2;
@@ -76,7 +76,7 @@ impl Cluster {
         let [own, leaders] = [id, leader]
             .map(|id| self.server(id).map_or(0, |server| server.node.log().last_index().0));
         let is_behind = own == 0 || leaders.saturating_sub(own) > IN_FLIGHT.max(leaders / 10);
-        if self.settings.max_learners > 0 && is_behind {
+        if self.settings.strict_promotion && is_behind {
             return Err(Refusal::LearnerBehind(id));
         }
         Ok(())

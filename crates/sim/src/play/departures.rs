@@ -133,6 +133,7 @@ impl Reversible {
             transfer_delay: _,
             strict_reconfig: _,
             strict_removal: _,
+            strict_promotion: _,
             max_learners: _,
             autopilot: _,
             repairs_losses: _,

@@ -223,6 +223,7 @@ impl Setting {
             => transfer_delay;
         52 "raft strict-reconfig" Mechanisms Live Switch = false => strict_reconfig;
         53 "raft strict-removal" Mechanisms Live Switch = false => strict_removal;
+        56 "raft strict-promotion" Mechanisms Live Switch = false => strict_promotion;
         54 "raft max-learners" Mechanisms Live Number(0, 1_000) = 0 => max_learners;
         55 "raft autopilot" Mechanisms Live Switch = false => autopilot;
         26 "raft lease-reads" Mechanisms Live Switch = false => raft.lease_reads;
@@ -249,8 +250,13 @@ impl Setting {
 
     /// The settings whose values a text gets from later releases: the revision, and those that profiles have gained.
     pub fn corrections() -> impl Iterator<Item = &'static Self> {
-        const NAMES: [&str; 4] =
-            ["revision", "raft strict-removal", "raft max-learners", "raft autopilot"];
+        const NAMES: [&str; 5] = [
+            "revision",
+            "raft strict-removal",
+            "raft strict-promotion",
+            "raft max-learners",
+            "raft autopilot",
+        ];
         Self::ALL.iter().filter(|setting| NAMES.contains(&setting.name))
     }
 
@@ -434,6 +440,7 @@ mod tests {
             transfer_delay: _,
             strict_reconfig: _,
             strict_removal: _,
+            strict_promotion: _,
             max_learners: _,
             autopilot: _,
             repairs_losses: _,
@@ -477,7 +484,7 @@ mod tests {
                         },
                 },
         } = Settings::default();
-        assert_eq!(Setting::ALL.len(), 54, "thirty-one of the world and twenty-three of Raft");
+        assert_eq!(Setting::ALL.len(), 55, "thirty-two of the world and twenty-three of Raft");
     }
 
     #[test]

@@ -53,6 +53,8 @@ pub struct Settings {
     pub strict_reconfig: bool,
     /// True if `strict_reconfig` also refuses a removal that leaves no majority with five seconds of connection.
     pub strict_removal: bool,
+    /// True if a learner that has not caught up is not promoted.
+    pub strict_promotion: bool,
     /// The maximum number of learners; 0 for any number.
     pub max_learners: u32,
     /// True if an added server is a learner until it has been healthy for ten seconds.
@@ -99,6 +101,7 @@ impl Default for Settings {
             transfer_delay: Duration::ZERO,
             strict_reconfig: false,
             strict_removal: false,
+            strict_promotion: false,
             max_learners: 0,
             autopilot: false,
             start: InitialLogs::default(),
@@ -198,6 +201,7 @@ impl Settings {
             clients: _,
             strict_reconfig: _,
             strict_removal: _,
+            strict_promotion: _,
             max_learners: _,
             autopilot: _,
             repairs_losses: _,

@@ -341,6 +341,7 @@ pub(crate) fn with_real_mechanisms(mut settings: Settings, seed: u64) -> Setting
     settings.transfer_delay = Duration::ms(dice.one_of(&[0, 0, 40, 500]));
     settings.strict_reconfig = dice.below(4) == 0;
     settings.strict_removal = dice.below(2) == 0;
+    settings.strict_promotion = settings.strict_removal;
     settings.max_learners = dice.one_of(&[0, 0, 1]);
     settings.autopilot = dice.below(4) == 0;
     settings

@@ -104,6 +104,8 @@ const ETCD_ADDITIONS: &[KnownSetting] = known_settings! {
 const ETCD_MEMBERS: &[KnownSetting] = known_settings! {
     "raft strict-removal" = "on", "the same option checks a removal",
         "etcd-io/etcd server/etcdserver/server.go, mayRemoveMember";
+    "raft strict-promotion" = "on", "a learner needs 90% of the leader's log",
+        "etcd-io/etcd server/etcdserver/server.go, isLearnerReady";
     "raft max-learners" = "1", "1 learner",
         "etcd-io/etcd server/etcdserver/api/membership/cluster_opts.go";
 };
