@@ -46,7 +46,7 @@ pub(crate) struct Attribution {
     /// The other hosts and files, which report only symptoms.
     symptom_writers: Vec<NameId>,
     words_are_names: bool,
-    tags: Tags,
+    pub(super) tags: Tags,
     /// True if a line names its server with certainty.
     has_names: bool,
     /// The number of files and headings that hold one server each.

@@ -9,6 +9,7 @@ use crate::format::pattern::Pattern;
 use crate::text::calendar::DateDoubt;
 use crate::text::field::Field;
 use crate::text::heading::{Heading, heading};
+use alloc::string::String;
 use alloc::vec::Vec;
 use raft::NodeId;
 use sim::Time;
@@ -62,6 +63,12 @@ impl Trace {
     pub fn is_guessed(&self) -> bool {
         // A product's few other lines do not make its log a guess.
         self.has_guesses && !(self.has_known_product && self.has_known_roles)
+    }
+
+    /// Some of the tags that were taken for threads, although they may be servers.
+    #[must_use]
+    pub fn thread_tags(&self) -> &[String] {
+        &self.thread_tags
     }
 
     /// True if a server's name is that of its file.

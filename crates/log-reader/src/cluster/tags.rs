@@ -5,6 +5,8 @@ use super::line_names::LineNames;
 use crate::line::names::{NameId, Names};
 use crate::line::report::{LineKind, Report};
 use crate::text::server_names::is_numbered_word;
+use alloc::string::String;
+use alloc::vec::Vec;
 use litemap::LiteMap;
 use raft::Term;
 use sim::RoleKind;
@@ -56,6 +58,15 @@ impl Tags {
             }
         }
         tags
+    }
+
+    /// The first few tags, if there are several and they count as threads.
+    pub(super) fn threads(&self, names: &Names) -> Vec<String> {
+        const MAX_NAMED: usize = 3;
+        if self.evidence != Evidence::None || self.names.len() < 2 {
+            return Vec::new();
+        }
+        self.names.iter().take(MAX_NAMED).map(|(name, ())| names.get(*name).into()).collect()
     }
 
     /// True if the uncertain name of this line is a tag.

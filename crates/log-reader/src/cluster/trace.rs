@@ -51,6 +51,7 @@ pub struct Trace {
     /// True if a server of this cluster states its term.
     pub(crate) has_own_terms: bool,
     pub(crate) names_servers_by_file: bool,
+    pub(crate) thread_tags: Vec<String>,
     /// True if a plain word was taken for a server's name.
     pub(crate) names_servers_by_word: bool,
     /// True if the general reader of sentences has read a line.
@@ -128,6 +129,7 @@ impl Trace {
             run_number: None,
             has_own_terms: false,
             names_servers_by_file: false,
+            thread_tags: Vec::new(),
             names_servers_by_word: false,
             has_prose: false,
             has_guesses: false,

@@ -363,7 +363,10 @@ impl Reader {
 
         // `[S1] role=leader term=2`.
         let mut values = values.clone();
-        if let Some(speaker) = prose::speaker(line.text, Date::range(line.text)) {
+        let context = self.user_formats.context(line.text);
+        if let Some((_, name)) = context.iter().find(|(capture, _)| *capture == sentence::SERVER) {
+            values.set(Field::Server, Some(*name));
+        } else if let Some(speaker) = prose::speaker(line.text, Date::range(line.text)) {
             if speaker.is_name_uncertain {
                 values.possible_server = Some(Value(speaker.name));
             } else {

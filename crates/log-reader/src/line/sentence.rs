@@ -23,7 +23,7 @@ const MAX_PATTERNS: usize = 8;
 /// The most server ids whose addresses are kept.
 const MAX_ADDRESSES: usize = 256;
 
-const SERVER: Capture = Capture::Field(Field::Server);
+pub(super) const SERVER: Capture = Capture::Field(Field::Server);
 
 impl Reader {
     /// Reads a line by its message text. Returns `None` if that text reports nothing.

@@ -36,13 +36,13 @@ pub(crate) fn has_server_noun(name: &str) -> bool {
     is_one_of(noun, NOUNS) || is_one_of(last_word, NOUNS) && last_word.len() > 1
 }
 
-/// True if no part of such a name could mean a pool of threads: `raft-node-2`, but not `grpc-server-2`.
-pub(crate) fn is_server_name(name: &str) -> bool {
+/// True if a part of a name means a pool of threads: `io-2`, `grpc-server-2`.
+pub(crate) fn names_thread_pool(name: &str) -> bool {
     const POOLS: &[&str] = &["grpc", "rpc", "http", "https", "netty", "nio", "io", "tcp", "thread"];
-    has_server_noun(name) && !name.split(['-', '_']).any(|part| is_one_of(part, POOLS))
+    numbered(name).0.split(['-', '_']).any(|part| is_one_of(part, POOLS))
 }
 
-/// True for such a noun with a letter in place of the number: `node-a`, `NodeB`.
+/// True for a server's noun with a letter in place of the number: `node-a`, `NodeB`.
 pub(crate) fn is_lettered_server(name: &str) -> bool {
     let Some(rest) = name.strip_suffix(|it: char| it.is_ascii_alphabetic()) else { return false };
     let noun = match rest.strip_suffix(['-', '_']) {

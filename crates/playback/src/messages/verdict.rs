@@ -183,7 +183,15 @@ pub fn guesses(trace: &Trace, language: Language) -> Vec<String> {
         notes.push(text!(language, "log-word-names").to_owned());
     }
     if trace.names_servers_by_file() {
-        notes.push(text!(language, "log-file-names").to_owned());
+        notes.push(match trace.thread_tags() {
+            [] => text!(language, "log-file-names").to_owned(),
+            tags => text!(
+                language,
+                "log-thread-tags",
+                tags = tags.join(", "),
+                pattern = "around: [{server}]"
+            ),
+        });
     }
     notes
 }

@@ -209,11 +209,11 @@ fn tags_whose_terms_cannot_be_one_servers_are_kept_apart() {
 
 #[test]
 fn the_threads_of_different_files_are_not_compared() {
-    let log = "==> a.log <==\n12:00:01.000 [io-1] became leader in term 5\n\
-        12:00:02.000 [io-2] became follower in term 6\n\
-        ==> b.log <==\n12:00:01.500 [io-3] became leader in term 5\n";
+    let log = "==> a.log <==\n12:00:01.000 [loop-1] became leader in term 5\n\
+        12:00:02.000 [loop-2] became follower in term 6\n\
+        ==> b.log <==\n12:00:01.500 [loop-3] became leader in term 5\n";
     assert_eq!(servers(log), ["a", "b"]);
-    assert_says(&show(log), &["a and b are both leaders"], &["io-1 and"]);
+    assert_says(&show(log), &["a and b are both leaders"], &["loop-1 and"]);
 }
 
 #[test]
@@ -225,10 +225,32 @@ fn a_noun_with_a_letter_names_a_server() {
         assert_eq!(servers(&log), [one, other]);
         assert_eq!(lab(&["show", "-"], &log).0, 1, "{log}");
     }
-    for word in ["Nodes", "io-a", "RaftNode"] {
+    for word in ["Nodes", "server", "io-a", "RaftNode"] {
         let log = format!(
             "12:00:01 [n1] became leader in term 1\n12:00:02 [{word}] became follower in term 1\n"
         );
-        assert_eq!(servers(&log), ["n1"], "{word}");
+        assert!(!servers(&log).iter().any(|name| name == word), "{word}");
+    }
+}
+
+#[test]
+fn tags_that_count_as_threads_are_named_with_a_pattern_that_works() {
+    for words in ["state=leader term=2", "is leader in term 2"] {
+        let log = format!("12:00:02 [kv-1] {words}\n12:00:03 [kv-2] {words}\n");
+        assert_says(&show(&log), &["kv-1, kv-2 were taken for threads", "around: [{server}]"], &[]);
+
+        let (_, text, _) = lab(&["show", "-", "--pattern", "around: [{server}]"], &log);
+        assert_says(&text, &["kv-1 and kv-2 are both leaders"], &["taken for threads"]);
+    }
+}
+
+#[test]
+fn the_tag_of_a_thread_pool_is_never_the_server() {
+    let two = |tags: [&str; 2]| {
+        tags.map(|it| format!("12:00:02 {it} became leader in term 2\n")).concat()
+    };
+    assert_says(&show(&two(["[io-1] [kv-1]", "[io-1] [kv-2]"])), &["kv-1 and kv-2 are both"], &[]);
+    for tags in [["[io-1] [kv-1]", "[io-2] [kv-1]"], ["[io-1]", "[io-2]"]] {
+        assert_says(&show(&two(tags)), &["No violation found"], &["io-1 and"]);
     }
 }

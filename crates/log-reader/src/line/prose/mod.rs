@@ -140,7 +140,7 @@ pub(crate) fn speaker(line: &str, time: Range<usize>) -> Option<Speaker<'_>> {
     }
 
     let is_tag =
-        |index: &usize| sentence.is_unproven_tag(*index) && sentence.gap(*index).ends_with('[');
+        |index: &usize| sentence.may_be_server_tag(*index) && sentence.gap(*index).ends_with('[');
     let tag = (0..count).find(is_tag);
     let word = tag.or_else(|| (0..count).find(|index| sentence.is_word_in_brackets(*index)))?;
     Some(Speaker { name: sentence.text(word), is_name_uncertain: true })

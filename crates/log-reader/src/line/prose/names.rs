@@ -5,7 +5,7 @@ use super::vocabulary::{
     BECOMES, CHANGES, FIELDS, FOR, LEVELS, NO_NAMES, OTHERS, REFUSES, SERVERS, THREADS, is_in,
 };
 use crate::text::server_names::{
-    is_lettered_server, is_numbered_word, is_server_name, last_noun, numbered,
+    has_server_noun, is_lettered_server, is_numbered_word, last_noun, names_thread_pool, numbered,
 };
 use crate::text::words::{has_digit, is_number, is_thread_id};
 
@@ -37,9 +37,10 @@ impl Sentence<'_> {
 
     /// True if the word only ends in a number, and stands apart from the sentence, where a logger prints its thread:
     /// `[io-2] became leader`. It is a server only if other lines show that.
-    pub(super) fn is_unproven_tag(&self, index: usize) -> bool {
+    fn is_unproven_tag(&self, index: usize) -> bool {
         let word = self.text(index);
-        if !looks_like_name(word) || !is_numbered_word(word) || is_server_name(word) {
+        let names_server = has_server_noun(word) && !names_thread_pool(word);
+        if !looks_like_name(word) || !is_numbered_word(word) || names_server {
             return false;
         }
 
@@ -68,6 +69,11 @@ impl Sentence<'_> {
             && self.text(index + 1).starts_with(char::is_lowercase)
             && !self.word_is(index + 1, LEVELS);
         !is_object && !is_subject
+    }
+
+    /// True for such a tag that does not say that it is a thread.
+    pub(super) fn may_be_server_tag(&self, index: usize) -> bool {
+        self.is_unproven_tag(index) && !names_thread_pool(self.text(index))
     }
 
     /// True for a name at the start of the line, in brackets, or after a noun such as `node`. One in the middle of a
