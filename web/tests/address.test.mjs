@@ -57,11 +57,12 @@ test('what was done while the browser ignored changes of the address survives a 
   await led(page);
   await settles(page);
   const ignored = await page.evaluate(() => {
-    const { href } = location;
-    for (let count = 0; count < 400; count += 1) history.replaceState(history.state, '', `#${count}`);
-    const last = location.hash;
-    history.replaceState(history.state, '', href);
-    return last !== '#399';
+    // The limit holds for ten seconds at a time, which a busy machine can need for a fixed number of changes.
+    for (let count = 0; count < 2000; count += 1) {
+      history.replaceState(history.state, '', `#${count}`);
+      if (location.hash !== `#${count}`) return true;
+    }
+    return false;
   });
   assert.ok(ignored, 'Chromium has the limit');
   await crash(page, 'S5');
