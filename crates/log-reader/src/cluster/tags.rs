@@ -23,7 +23,7 @@ pub(super) struct Tags {
 /// The evidence that tags are servers, from the weakest.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Evidence {
-    /// They may all be threads of their writer.
+    /// The tags may all be threads of their writer.
     #[default]
     None,
     /// As one server, they would win a term twice or go back to an earlier one.

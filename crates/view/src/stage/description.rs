@@ -19,6 +19,7 @@ impl Scene {
         } else {
             log.join(", ")
         };
+
         let key = match server.lane {
             Lane::Leader => key!("scene.server-leader"),
             Lane::Candidate => key!("scene.server-candidate"),
@@ -33,10 +34,12 @@ impl Scene {
             ("log", &log),
         ];
         let mut text = self.language.format(key, &values);
+
         let note = server.note();
         if !shown.contains(&note) {
             text = format!("{text}, {note}");
         }
+
         if !self.is_free {
             return text;
         }
