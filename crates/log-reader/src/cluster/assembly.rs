@@ -241,7 +241,7 @@ impl Assembly {
                 number_run(&mut trace, index + 1);
             }
             trace.names_servers_by_file = attribution.has_file_names;
-            trace.thread_tags = attribution.tags.threads(&reader.names);
+            trace.thread_tags = attribution.tags.threads(&reader.names, attribution.has_names);
             trace.entries.spare = *spare_entries;
 
             let mut builder = Builder::new(roster, reader.is_paxos);

@@ -48,7 +48,7 @@ pub(crate) struct Attribution {
     words_are_names: bool,
     pub(super) tags: Tags,
     /// True if a line names its server with certainty.
-    has_names: bool,
+    pub(super) has_names: bool,
     /// The number of files and headings that hold one server each.
     pub(crate) files: usize,
     /// True if a server is named after its file, because no line there names it.

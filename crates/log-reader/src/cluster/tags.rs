@@ -15,8 +15,8 @@ use sim::RoleKind;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Tags {
     names: LiteMap<NameId, ()>,
-    /// The highest term in the tagged lines of each writer.
-    latest: LiteMap<Option<NameId>, TaggedTerm>,
+    /// For each writer, the first tag that won each term.
+    winners: LiteMap<Option<NameId>, LiteMap<Term, NameId>>,
     pub(super) evidence: Evidence,
 }
 
@@ -26,18 +26,10 @@ pub(super) enum Evidence {
     /// The tags may all be threads of their writer.
     #[default]
     None,
-    /// As one server, they would win a term twice or go back to an earlier one.
+    /// As one server, they would win a term twice. A falling term is no evidence: threads write out of order.
     Conflict,
     /// A line names one of them as a leader, a candidate or a peer.
     Mention,
-}
-
-#[derive(Clone, Copy, Debug)]
-struct TaggedTerm {
-    term: Term,
-    /// The first tag with that term.
-    tag: NameId,
-    winner: Option<NameId>,
 }
 
 impl Tags {
@@ -60,10 +52,12 @@ impl Tags {
         tags
     }
 
-    /// The first few tags, if there are several and they count as threads.
-    pub(super) fn threads(&self, names: &Names) -> Vec<String> {
+    /// The first few tags, if they count as threads and that can change the report. A single tag matters only beside
+    /// certain names, where its lines belong to nobody.
+    pub(super) fn threads(&self, names: &Names, has_certain_names: bool) -> Vec<String> {
         const MAX_NAMED: usize = 3;
-        if self.evidence != Evidence::None || self.names.len() < 2 {
+        let matters = has_certain_names || self.names.len() > 1;
+        if self.evidence != Evidence::None || !matters {
             return Vec::new();
         }
         self.names.iter().take(MAX_NAMED).map(|(name, ())| names.get(*name).into()).collect()
@@ -79,11 +73,7 @@ impl Tags {
         match self.evidence {
             Evidence::Mention => false,
             Evidence::Conflict => self.is_mentioned_in(report),
-            Evidence::None => {
-                let latest = self.latest.get(&report.writer).map(|latest| latest.term);
-                let is_new = |own: TaggedTerm| own.winner.is_some() || Some(own.term) != latest;
-                self.is_mentioned_in(report) || self.term_of(report).is_some_and(is_new)
-            }
+            Evidence::None => self.is_mentioned_in(report) || self.win_in(report).is_some(),
         }
     }
 
@@ -92,28 +82,21 @@ impl Tags {
             self.evidence = Evidence::Mention;
         }
 
-        let Some(own) = self.term_of(report) else { return };
-        let latest = self.latest.entry(report.writer).or_insert(own);
-        if own.term > latest.term {
-            *latest = own;
-            return;
-        }
-
-        let has_conflict = if own.term < latest.term {
-            own.tag != latest.tag
-        } else {
-            latest.winner = latest.winner.or(own.winner);
-            own.winner.is_some() && own.winner != latest.winner
-        };
-        if has_conflict {
+        let Some((term, tag)) = self.win_in(report) else { return };
+        let winners = self.winners.entry(report.writer).or_default();
+        if *winners.entry(term).or_insert(tag) != tag {
             self.evidence = self.evidence.max(Evidence::Conflict);
         }
     }
 
-    fn term_of(&self, report: &Report) -> Option<TaggedTerm> {
+    /// The term and the tag, if the line says that a tag has won an election.
+    fn win_in(&self, report: &Report) -> Option<(Term, NameId)> {
+        if report.role != Some(RoleKind::Leader) || report.line_kind != LineKind::Event {
+            return None;
+        }
+
         let tag = report.server.filter(|name| self.contains(*name))?;
-        let wins = report.role == Some(RoleKind::Leader) && report.line_kind == LineKind::Event;
-        Some(TaggedTerm { term: report.own_term()?, tag, winner: wins.then_some(tag) })
+        Some((report.own_term()?, tag))
     }
 
     fn is_mentioned_in(&self, report: &Report) -> bool {

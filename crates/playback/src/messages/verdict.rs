@@ -183,15 +183,11 @@ pub fn guesses(trace: &Trace, language: Language) -> Vec<String> {
         notes.push(text!(language, "log-word-names").to_owned());
     }
     if trace.names_servers_by_file() {
-        notes.push(match trace.thread_tags() {
-            [] => text!(language, "log-file-names").to_owned(),
-            tags => text!(
-                language,
-                "log-thread-tags",
-                tags = tags.join(", "),
-                pattern = "around: [{server}]"
-            ),
-        });
+        notes.push(text!(language, "log-file-names").to_owned());
+    }
+    if !trace.thread_tags().is_empty() {
+        let tags = trace.thread_tags().join(", ");
+        notes.push(text!(language, "log-thread-tags", tags = tags, pattern = "around: [{server}]"));
     }
     notes
 }

@@ -157,7 +157,7 @@ fn a_period_within_one_timestamp_is_a_moment() {
 
 #[test]
 fn two_tags_that_win_one_term_are_neither_a_pass_nor_a_proven_violation() {
-    for [one, other] in [["db1:", "db2:"], ["[kv-1]", "[kv-2]"]] {
+    for [one, other] in [["db1:", "db2:"], ["[kv-1]", "[kv-2]"], ["[tcp-node-1]", "[tcp-node-2]"]] {
         let log = format!(
             "12:00:00.100 {one} became leader in term 2\n12:00:00.200 {other} became leader in term 2\n"
         );
@@ -199,12 +199,27 @@ fn a_period_from_an_impossible_time_has_no_length() {
 }
 
 #[test]
-fn tags_whose_terms_cannot_be_one_servers_are_kept_apart() {
-    let log = "12:00:01.000 [kv-1] became leader in term 5\n\
-        12:00:02.000 [kv-2] became follower in term 3\n\
-        12:00:03.000 [kv-2] became follower in term 5\n";
-    assert_eq!(servers(log), ["kv-1", "kv-2"]);
-    assert_says(&show(log), &["No violation found", "Server names are a guess"], &[]);
+fn a_falling_term_does_not_make_threads_servers() {
+    let log = "12:00:01.000 [nuraft_w_0] became leader in term 5\n\
+        12:00:01.001 [nuraft_w_2] became candidate in term 4\n";
+    assert_eq!(servers(log), ["this server"]);
+    assert_says(&show(log), &["nuraft_w_0, nuraft_w_2 were taken for threads"], &["Violated"]);
+}
+
+#[test]
+fn a_second_winner_of_an_earlier_term_is_found() {
+    let log = "12:00:01 [kv-1] became leader in term 2\n12:00:02 [kv-1] became leader in term 3\n\
+        12:00:03 [kv-2] became leader in term 2\n";
+    assert_says(&show(log), &["kv-1 and kv-2 are both leaders"], &[]);
+}
+
+#[test]
+fn a_tag_whose_lines_are_left_out_is_named() {
+    let log = "12:00:01 [n1] became leader in term 2\n12:00:02 [kv-1] is leader in term 2\n";
+    assert_says(&show(log), &["kv-1 were taken for threads"], &["counts as one server"]);
+
+    let (_, text, _) = lab(&["show", "-", "--pattern", "around: [{server}]"], log);
+    assert_says(&text, &["are both leaders"], &["taken for threads"]);
 }
 
 #[test]
@@ -249,7 +264,10 @@ fn the_tag_of_a_thread_pool_is_never_the_server() {
     let two = |tags: [&str; 2]| {
         tags.map(|it| format!("12:00:02 {it} became leader in term 2\n")).concat()
     };
-    assert_says(&show(&two(["[io-1] [kv-1]", "[io-1] [kv-2]"])), &["kv-1 and kv-2 are both"], &[]);
+    for pool in ["io-1", "grpc-server-1"] {
+        let log = two([&format!("[{pool}] [kv-1]"), &format!("[{pool}] [kv-2]")]);
+        assert_says(&show(&log), &["kv-1 and kv-2 are both"], &[]);
+    }
     for tags in [["[io-1] [kv-1]", "[io-2] [kv-1]"], ["[io-1]", "[io-2]"]] {
         assert_says(&show(&two(tags)), &["No violation found"], &["io-1 and"]);
     }

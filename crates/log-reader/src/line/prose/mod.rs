@@ -139,9 +139,8 @@ pub(crate) fn speaker(line: &str, time: Range<usize>) -> Option<Speaker<'_>> {
         }
     }
 
-    let is_tag =
-        |index: &usize| sentence.may_be_server_tag(*index) && sentence.gap(*index).ends_with('[');
-    let tag = (0..count).find(is_tag);
+    let tag =
+        sentence.likeliest_tag((0..count).filter(|index| sentence.gap(*index).ends_with('[')));
     let word = tag.or_else(|| (0..count).find(|index| sentence.is_word_in_brackets(*index)))?;
     Some(Speaker { name: sentence.text(word), is_name_uncertain: true })
 }

@@ -71,9 +71,14 @@ impl Sentence<'_> {
         !is_object && !is_subject
     }
 
-    /// True for such a tag that does not say that it is a thread.
-    pub(super) fn may_be_server_tag(&self, index: usize) -> bool {
-        self.is_unproven_tag(index) && !names_thread_pool(self.text(index))
+    /// The tag among these words that is most likely a server. One with the name of a thread pool comes last, and only
+    /// if it has a server's noun too: `tcp-node-1`.
+    pub(super) fn likeliest_tag(&self, words: impl Iterator<Item = usize>) -> Option<usize> {
+        let is_pool = |index: &usize| names_thread_pool(self.text(*index));
+        words
+            .filter(|index| self.is_unproven_tag(*index))
+            .filter(|index| !is_pool(index) || has_server_noun(self.text(*index)))
+            .min_by_key(is_pool)
     }
 
     /// True for a name at the start of the line, in brackets, or after a noun such as `node`. One in the middle of a

@@ -61,7 +61,7 @@ impl<'a> Sentence<'a> {
         }
 
         let tag = (0..from).find(|index| self.is_word_in_brackets(*index));
-        let tag = (0..from).find(|index| self.may_be_server_tag(*index)).or(tag);
+        let tag = self.likeliest_tag(0..from).or(tag);
         tag.or_else(|| (0..from).find(|index| self.is_labelled(*index)))
     }
 
