@@ -101,9 +101,13 @@ impl Trace {
         &self.file.patterns[..self.file.user_patterns]
     }
 
-    /// The patterns that show how free-form lines were read.
+    /// The patterns that show how free-form lines were read. There are none if tags were taken for threads, because
+    /// a pattern is guessed from one line, and takes its tag for the server.
     #[must_use]
     pub fn guessed_patterns(&self) -> &[Pattern] {
+        if !self.thread_tags.is_empty() {
+            return &[];
+        }
         &self.file.patterns[self.file.user_patterns..]
     }
 

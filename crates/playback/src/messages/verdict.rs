@@ -185,9 +185,12 @@ pub fn guesses(trace: &Trace, language: Language) -> Vec<String> {
     if trace.names_servers_by_file() {
         notes.push(text!(language, "log-file-names").to_owned());
     }
-    if !trace.thread_tags().is_empty() {
+    if let Some(first) = trace.thread_tags().first() {
+        // Brackets alone would match a thread that stands before the tag.
+        let prefix = first.trim_end_matches(|character: char| character.is_ascii_digit());
+        let pattern = format!("around: {prefix}{{server}}");
         let tags = trace.thread_tags().join(", ");
-        notes.push(text!(language, "log-thread-tags", tags = tags, pattern = "around: [{server}]"));
+        notes.push(text!(language, "log-thread-tags", tags = tags, pattern = pattern));
     }
     notes
 }

@@ -86,6 +86,10 @@ struct Reported {
     keys: HashSet<String>,
     /// The state of each cluster at the last report.
     seen: Vec<Seen>,
+    /// The servers of all clusters at the last report.
+    servers: HashSet<String>,
+    /// True if tags were taken for threads at the last report.
+    has_thread_tags: bool,
 }
 
 #[derive(Clone, Copy, Default)]
@@ -100,6 +104,8 @@ impl Reported {
     /// The lines about everything in the log that has not been reported, which then counts as reported.
     fn unreported_text(&mut self, log: &OpenLog, args: &Show) -> String {
         let language = args.language.value;
+        let is_restarted = self.restart_if_outdated(log);
+
         // A file that has no events yet may get some.
         let skipped = log
             .trace
@@ -109,6 +115,9 @@ impl Reported {
             .collect();
         let mut notes = skipped_files(skipped, text::MAX_FILES, language);
         notes.retain(|note| self.keys.insert(note.clone()));
+        if is_restarted {
+            notes.insert(0, text!(language, "log-follow-restarts").to_owned());
+        }
 
         self.seen.resize(log.clusters.len(), Seen::default());
         for (number, trace) in log.clusters.iter().enumerate() {
@@ -123,6 +132,23 @@ impl Reported {
             notes.extend(lines.iter().map(|line| format!("{prefix}{line}")));
         }
         notes.iter().map(|note| format!("{note}\n")).collect()
+    }
+
+    /// Forgets all reports if new lines have renamed a server, or shown that tags are servers. True if they have.
+    fn restart_if_outdated(&mut self, log: &OpenLog) -> bool {
+        let servers = log.clusters.iter().flat_map(|trace| trace.servers());
+        let servers: HashSet<String> = servers.map(|(_, name)| name.clone()).collect();
+        let has_thread_tags = log.clusters.iter().any(|trace| !trace.thread_tags().is_empty());
+
+        let has_lost_server = !self.servers.is_subset(&servers);
+        let is_outdated = has_lost_server || (self.has_thread_tags && !has_thread_tags);
+        if is_outdated {
+            *self = Self::default();
+        }
+
+        self.servers = servers;
+        self.has_thread_tags = has_thread_tags;
+        is_outdated
     }
 
     /// The new guesses and the new leaders of the cluster at position `number`.

@@ -250,12 +250,17 @@ fn a_noun_with_a_letter_names_a_server() {
 
 #[test]
 fn tags_that_count_as_threads_are_named_with_a_pattern_that_works() {
-    for words in ["state=leader term=2", "is leader in term 2"] {
-        let log = format!("12:00:02 [kv-1] {words}\n12:00:03 [kv-2] {words}\n");
-        assert_says(&show(&log), &["kv-1, kv-2 were taken for threads", "around: [{server}]"], &[]);
+    for (line, pattern) in [
+        ("[kv-#] state=leader term=2", "around: kv-{server}"),
+        ("[kv-#] is leader in term 2", "around: kv-{server}"),
+        ("[pool-1-thread-7] [kv-#] is leader in term 2", "around: kv-{server}"),
+        ("db#: is leader in term 2", "around: db{server}"),
+    ] {
+        let log = ["1", "2"].map(|n| format!("12:00:0{n} {}\n", line.replace('#', n))).concat();
+        assert_says(&show(&log), &["were taken for threads", pattern], &["Guessed patterns"]);
 
-        let (_, text, _) = lab(&["show", "-", "--pattern", "around: [{server}]"], &log);
-        assert_says(&text, &["kv-1 and kv-2 are both leaders"], &["taken for threads"]);
+        let (_, text, _) = lab(&["show", "-", "--pattern", pattern], &log);
+        assert_says(&text, &["node 1 and node 2 are both leaders"], &["taken for threads"]);
     }
 }
 

@@ -202,6 +202,27 @@ fn says(lines: &std::sync::mpsc::Receiver<String>, text: &str) {
 }
 
 #[test]
+fn a_followed_report_starts_again_when_tags_turn_out_to_be_servers() {
+    for first_line in ["", "12:00:00 [n9] became follower in term 1\n"] {
+        let (mut follows, lines) = followed(&["-"]);
+        let mut input = follows.0.stdin.take().unwrap();
+        let mut append =
+            |text: &str| std::io::Write::write_all(&mut input, text.as_bytes()).unwrap();
+
+        append(first_line);
+        append(
+            "12:00:01 [kv-1] became leader in term 1\n12:00:02 [kv-2] became leader in term 2\n",
+        );
+        says(&lines, "were taken for threads");
+
+        append("12:00:03 [kv-1] voted for kv-2 in term 3\n");
+        says(&lines, "the report starts again");
+        says(&lines, "kv-1 was leader in term 1");
+        says(&lines, "kv-2 was leader in term 2");
+    }
+}
+
+#[test]
 fn a_log_is_followed_while_it_grows_and_when_its_file_is_put_aside() {
     let temporary = tempfile::tempdir().unwrap();
     let folder = temporary.path().to_owned();
